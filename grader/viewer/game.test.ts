@@ -177,3 +177,11 @@ describe('the playground', () => {
     leaderIn(game);
   });
 });
+
+it('proposes another command with each click, also before the worker has responded', () => {
+  const requests: PlayRequest[] = [];
+  const game = new Game({ send: (request) => requests.push(request), restart() {} });
+  game.propose('s1');
+  game.propose('s1');
+  expect(requests).toMatchObject([{ steps: [{ command: 'v1' }] }, { steps: [{ command: 'v2' }] }]);
+});

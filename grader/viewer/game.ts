@@ -167,6 +167,13 @@ export class Game {
     this.#send({ does: 'take', steps: [step] });
   }
 
+  /** Gives a new command to a server. The schedule does not have the steps of pending requests yet, so they count too. */
+  propose(server: ServerId): void {
+    const pending = this.#pending.filter((request) => request === 'take').length;
+    const command = `v${this.schedule.value.steps.length + pending + 1}`;
+    this.take({ does: 'clientRequest', server, command });
+  }
+
   /** Undoes the last action, and stops time. */
   undo(): void {
     this.isRunning.value = false;

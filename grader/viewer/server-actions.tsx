@@ -20,16 +20,18 @@ export function ServerActions({
   if (lane === undefined) return null;
   const { state, armed } = serverAt(lane, Number.POSITIVE_INFINITY);
   const isIsolated = game.isolated.value.has(server);
-  const act = (name: string, step: NewStep, isPossible: boolean) => (
+  const button = (name: string, onClick: () => void, isPossible: boolean) => (
     <button
       type="button"
       aria-label={`${name}: ${nameOf(server)}`}
       disabled={!isPossible || game.failure.value !== null}
-      onClick={() => game.take(step)}
+      onClick={onClick}
     >
       {name}
     </button>
   );
+  const act = (name: string, step: NewStep, isPossible: boolean) =>
+    button(name, () => game.take(step), isPossible);
   const leader = leaderOf(
     picture.lanes.map((lane) => ({
       server: lane.server,
@@ -39,12 +41,11 @@ export function ServerActions({
   const members = leader === null ? [] : membersOf(leader.state, picture);
   const isMember = members.includes(server);
   const changed = isMember ? members.filter((one) => one !== server) : [...members, server];
-  const command = `v${game.schedule.value.steps.length + 1}`;
   return (
     <span class="actions">
       {act('Time out', { does: 'electionTimeout', server }, armed.election !== undefined)}
       {act('Heartbeat', { does: 'heartbeatTimeout', server }, armed.heartbeat !== undefined)}
-      {act('Propose', { does: 'clientRequest', server, command }, state !== null)}
+      {button('Propose', () => game.propose(server), state !== null)}
       {act('Snapshot', { does: 'takeSnapshot', server, behind: 0 }, (state?.lastApplied ?? 0) > 0)}
       {state === null
         ? act('Restart', { does: 'restart', server }, true)
