@@ -72,6 +72,16 @@ Gus,7,gus,
     expect(remarks).toEqual(['Handed in nothing, and get the points of their group: eve_5.']);
   });
 
+  it.each(['ada', 'monday-adda'])('nobody else in the tutorial of %s', async (name) => {
+    const rows = ['ada', 'bo', 'cleo', 'dan', 'eve', 'fay'].map((login) => `${login},Monday\n`);
+    const { logins, remarks } = await loginsIn(
+      under(name, raft('a')),
+      `login,group\n${rows.join('')}`,
+    );
+    expect(logins).toMatchObject({ bo: ['bo', 0], fay: ['fay', 0] });
+    expect(remarks).toContain('Groups with more than 5 members share no points: Monday.');
+  });
+
   it('no group in the name of a person who is not on the list', async () => {
     const files = under('Anna Red_99_assignsubmission_file_', raft('a'));
     const { logins, remarks } = await loginsIn(files, 'name,login,group\nBo,bo,Red\n');

@@ -40,6 +40,7 @@ export async function findEverybody({ folder, list, attempt }: ClassSource): Pro
     attempt === 'best'
       ? submissions
       : submissions.map((one) => ({ ...one, attempts: one.attempts.slice(-1) }));
+  const tutorials = tutorialsIn(list ?? []);
   const remarks = [
     ...(ignored.length === 0
       ? []
@@ -48,6 +49,9 @@ export async function findEverybody({ folder, list, attempt }: ClassSource): Pro
     ...(partners.length === 0
       ? []
       : [`Handed in nothing, and get the points of their group: ${someOf(partners)}.`]),
+    ...(tutorials.length === 0
+      ? []
+      : [`Groups with more than ${GROUP_MAX} members share no points: ${someOf(tutorials)}.`]),
   ];
   return { submissions: graded, remarks, close };
 }
@@ -60,6 +64,17 @@ function someOf(names: readonly string[]): string {
   return rest > 0 ? `${shown} and ${rest} more` : shown;
 }
 
+/** The size of the largest group that hands in together. Platforms also call tutorials "groups". */
+const GROUP_MAX = 5;
+
+/** The groups that are too large to hand in together. */
+function tutorialsIn(list: readonly Person[]): readonly string[] {
+  const groups = new Set(list.flatMap(({ group }) => group ?? []));
+  return [...groups].filter(
+    (name) => list.filter(({ group }) => group === name).length > GROUP_MAX,
+  );
+}
+
 /** Adds the people who handed in nothing, and what the list knows about the others. */
 function compared(
   submissions: readonly ClassSubmission[],
@@ -69,6 +84,8 @@ function compared(
   readonly strangers: readonly string[];
   readonly partners: readonly string[];
 } {
+  const tutorials = tutorialsIn(list);
+  const inTeams = list.filter(({ group }) => group !== undefined && !tutorials.includes(group));
   const present = new Set<Person>();
   const strangers: string[] = [];
   const known = submissions.map((submission) => {
@@ -83,7 +100,7 @@ function compared(
     const found = matches.flatMap(({ listed }) => listed ?? []);
     for (const person of found) present.add(person);
     if (found.length === 0) {
-      const members = list.filter(({ group }) => group !== undefined && isNamed(submission, group));
+      const members = inTeams.filter(({ group = '' }) => isNamed(submission, group));
       for (const member of members) present.add(member);
       if (members.length > 0) return { ...submission, people: members };
       strangers.push(id);
@@ -96,7 +113,10 @@ function compared(
   const missing = list.filter(
     (person) => ![...present].some((one) => one === person || isSamePerson(one, person)),
   );
-  const shared = known.map((submission) => withPartners(submission, { known, missing }));
+  const candidates = missing.filter((person) => inTeams.includes(person));
+  const shared = known.map((submission) =>
+    withPartners(submission, { known, missing: candidates }),
+  );
   const people = new Set(shared.flatMap((submission) => submission.people));
   const partners = missing.filter((person) => people.has(person));
   const ids = new Set(known.map(({ id }) => id));
@@ -130,7 +150,7 @@ function withPartners(
 ): ClassSubmission {
   const partners = missing.filter(({ group }) => {
     const ofGroup = known.filter(({ people }) => people.some((one) => one.group === group));
-    return group !== undefined && ofGroup.length === 1 && ofGroup[0] === submission;
+    return ofGroup.length === 1 && ofGroup[0] === submission;
   });
   return { ...submission, people: [...submission.people, ...partners] };
 }
