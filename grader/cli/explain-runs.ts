@@ -1,19 +1,19 @@
 /** Compares recorded runs with the specification. */
-import { explanation } from '../conformance/explanation.ts';
-import { loadSpecification } from '../conformance/spec-source.ts';
-import { checkTrace } from '../conformance/trace-check.ts';
+import { specSource } from '../conformance/spec-source.ts';
 import { buildPrograms } from '../grade/build.ts';
-import type { ExplainedRun } from '../grade/explain-run.ts';
+import { actionLines, countLines, type ExplainedRun } from '../grade/explain-run.ts';
 import { type SeedExplanation, Session } from '../grade/session.ts';
-import { describeEvent } from '../report/story.ts';
+import { EXPLAIN_TRACE } from '../grade/trace-file.ts';
+import { visible } from '../report/visible.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { seedsOf } from '../run/seeds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { refuseOn } from './command-line.ts';
-import { checkSubmission, readTraceFile } from './files.ts';
+import { checkSubmission } from './files.ts';
 import { type SeedOptions, seedChoice } from './options.ts';
 import { type Selection, selectLabs } from './selection.ts';
 import { counted, print } from './terminal.ts';
+import { inReader, readTraceText } from './trace-file.ts';
 
 export interface ExplainOptions extends Selection, SeedOptions {
   readonly jobs?: number;
@@ -26,11 +26,10 @@ type Counts = ExplainedRun['actions'];
 
 /** Explains one trace file. The exit code is 0 if the specification allows all steps, otherwise 1. */
 export async function explainTrace(file: string): Promise<0 | 1> {
-  const trace = await readTraceFile(file);
-  const findings = checkTrace(await loadSpecification(), trace);
-  if (findings.forbidden === null) print(actionLines(Object.fromEntries(findings.actions)));
-  print(explanation(findings, describeEvent));
-  return findings.forbidden === null ? 0 : 1;
+  const input = { text: await readTraceText(file), specification: await specSource() };
+  const { isAllowed, lines } = await inReader(file, EXPLAIN_TRACE, input);
+  print(lines.map(visible));
+  return isAllowed ? 0 : 1;
 }
 
 /** Plays scenarios, and explains the first forbidden step of each run. Returns the exit code, as {@link explainTrace} does. */
@@ -55,7 +54,7 @@ export async function explainFolder(folder: string, options: ExplainOptions): Pr
   try {
     for (const { scenario, running } of started) {
       const runs = await running.catch(refuseOn(SubmissionError));
-      print(linesOf(scenario, runs));
+      print(linesOf(scenario, runs).map(visible));
       all.push(...runs);
     }
     return printTotals(all);
@@ -77,7 +76,7 @@ function linesOf({ id, name }: Scenario, runs: readonly SeedExplanation[]): read
 
 function printTotals(all: readonly ExplainedRun[]): 0 | 1 {
   const forbidden = all.filter((run) => run.forbidden.length > 0).length;
-  const beyond = listed(sum(all.map((run) => run.beyond)));
+  const beyond = countLines(sum(all.map((run) => run.beyond))).map(visible);
   print([
     `${counted(all.length, 'run')}, ${counted(stepsOf(all), 'step')}. The specification forbids a step in ${counted(forbidden, 'run')}.`,
     ...actionLines(sum(all.map(({ actions }) => actions))),
@@ -99,12 +98,4 @@ function sum(all: readonly Counts[]): Counts {
     for (const [name, count] of Object.entries(counts)) total[name] = (total[name] ?? 0) + count;
   }
   return total;
-}
-
-function actionLines(actions: Counts): readonly string[] {
-  return ['Steps by the action that allows them:', ...listed(actions)];
-}
-
-function listed(counts: Counts): readonly string[] {
-  return Object.entries(counts).map(([name, count]) => `  ${name}: ${count}`);
 }

@@ -2,9 +2,7 @@
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { type Results, ResultsError, readResults } from '../report/formats/results.ts';
-import { readTrace, type Trace, TraceError } from '../trace/file.ts';
 import { refuseOn, UsageError } from './command-line.ts';
 
 /** Throws a {@link UsageError} unless the folder contains `raft.ts`. */
@@ -59,17 +57,6 @@ export async function read(path: string, hint = ''): Promise<Buffer> {
   return await readFile(path).catch((error: NodeJS.ErrnoException) => {
     throw new UsageError(`Cannot read ${path} (${error.code}).${hint}`);
   });
-}
-
-/** Reads a trace file. Those of a class are compressed. */
-export async function readTraceFile(path: string): Promise<Trace> {
-  const content = await read(path, ' To record a run: npx raft-lab grade <folder> --trace <file>');
-  const compressed = content[0] === 0x1f && content[1] === 0x8b;
-  try {
-    return readTrace((compressed ? gunzipSync(content) : content).toString('utf8'));
-  } catch (error) {
-    return refuseOn(TraceError, path)(error);
-  }
 }
 
 /** Reads a file of results. */

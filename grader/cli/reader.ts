@@ -4,5 +4,6 @@ import { classSkills } from '../class/reader-tasks.ts';
 import { bundling } from '../grade/bundle-task.ts';
 import { serveReader } from '../grade/reader-program.ts';
 import { traceChecking } from '../grade/trace-check.ts';
+import { traceFileSkills } from '../grade/trace-file.ts';
 
-serveReader([bundling, traceChecking(labs), ...classSkills]);
+serveReader([bundling, traceChecking(labs), ...traceFileSkills, ...classSkills]);

@@ -1,5 +1,6 @@
 /** `raft-lab replay`: gives the inputs of a recorded run to a Raft, and compares what it does. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { visible } from '../report/visible.ts';
 import { inKit } from './command-line.ts';
 import { print } from './terminal.ts';
 
@@ -25,18 +26,22 @@ Exit code: 0 if every step is the same, 1 if one differs.`,
 
 /** Replays, prints, and returns the exit code. */
 export async function replayOn(file: string, folder: string): Promise<0 | 1> {
-  const { checkSubmission, readTraceFile } = await import('./files.ts');
+  const { checkSubmission } = await import('./files.ts');
+  const { inReader, readTraceText } = await import('./trace-file.ts');
+  const { VALIDATE_TRACE } = await import('../grade/trace-file.ts');
   const { buildPrograms } = await import('../grade/build.ts');
   const { Session } = await import('../grade/session.ts');
   checkSubmission(folder);
-  const { run, events } = await readTraceFile(file);
+  const text = await readTraceText(file);
+  await inReader(file, VALIDATE_TRACE, { text });
   const session = await Session.open({
-    ...{ folder, programs: await buildPrograms(), labs: [], seedChoice: { firstSeed: run.seed } },
+    ...{ folder, programs: await buildPrograms(), labs: [], seedChoice: { firstSeed: 1 } },
     ...{ sandbox: 'process', jobs: 1 },
   });
   try {
-    const { isSame, lines, result } = await session.replay({ run, events });
-    print(lines.length > 0 ? lines : [`${folder} cannot be replayed. ${result.text}`]);
+    const { isSame, lines, result } = await session.replay(text);
+    const report = lines.length > 0 ? lines : [`${folder} cannot be replayed. ${result.text}`];
+    print(report.map(visible));
     return isSame ? 0 : 1;
   } finally {
     await session.close();

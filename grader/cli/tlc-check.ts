@@ -1,6 +1,7 @@
 /** Checks models, weakenings and recorded runs with TLC. */
 import { join } from 'node:path';
 import { traceJob } from '../conformance/trace-job.ts';
+import { VALIDATE_TRACE } from '../grade/trace-file.ts';
 import type { StateCounts } from '../tla/check/search.ts';
 import { type Coverage, coverageLines, coverageOf, mergeCoverage } from '../tla/tlc/coverage.ts';
 import { runDistributed } from '../tla/tlc/distributed.ts';
@@ -8,11 +9,12 @@ import { findJar, NoTlc } from '../tla/tlc/jar.ts';
 import { checksLiveness, type Job } from '../tla/tlc/models.ts';
 import { runTlc, type TlcRun } from '../tla/tlc/run.ts';
 import { readValue } from '../tla/values/read.ts';
+import { readRecording } from '../trace/lines.ts';
 import { inKit, refuseOn, UsageError } from './command-line.ts';
 import { describeCounterexample, isOfRaft } from './counterexample.ts';
-import { readTraceFile } from './files.ts';
 import { findByName, type ModelSelection, type NamedModel } from './spec-names.ts';
 import { counted, paint, print } from './terminal.ts';
+import { inReader, readTraceText } from './trace-file.ts';
 
 /** The options of `raft-lab spec tlc`. */
 export interface TlcOptions extends ModelSelection {
@@ -54,7 +56,9 @@ export async function checkWithTlc(
 
 /** Returns whether the specification allows each step of a recorded run. */
 export async function checkTrace(file: string, options: TlcOptions): Promise<boolean> {
-  const { job, events } = await traceJob(await readTraceFile(file));
+  const text = await readTraceText(file);
+  await inReader(file, VALIDATE_TRACE, { text });
+  const { job, events } = await traceJob(readRecording(text));
   const outcome = await checkerFor(await tlcJar(), options, () => {})({
     folder: SPEC,
     job,

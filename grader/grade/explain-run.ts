@@ -32,3 +32,11 @@ export function explainRun(
     beyond: Object.fromEntries([...beyond].map(([kind, { count }]) => [kind, count])),
   };
 }
+
+export function actionLines(actions: ExplainedRun['actions']): readonly string[] {
+  return ['Steps by the action that allows them:', ...countLines(actions)];
+}
+
+export function countLines(counts: ExplainedRun['actions']): readonly string[] {
+  return Object.entries(counts).map(([name, count]) => `  ${name}: ${count}`);
+}

@@ -1,7 +1,7 @@
 /** The messages between the grader and its worker processes. */
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { SpecSource } from '../conformance/spec-query.ts';
-import { type Recording, type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
 import type { SandboxLevel } from '../sandbox/level.ts';
 import { type ExplainedRun, NOTHING_EXPLAINED } from './explain-run.ts';
@@ -51,9 +51,11 @@ export type RunJob =
 /** Gives the inputs of a recorded run to the submission. */
 export interface ReplayJob {
   readonly kind: 'replay';
-  readonly scenario: string;
+  /** Scenario and seed only label the result. The trace has its own. */
+  readonly scenario: 'replay';
   readonly seed: number;
-  readonly recording: Recording;
+  /** The text of a valid trace. */
+  readonly trace: string;
 }
 
 /** Searches for a failing run for a short time. The next job with the same options continues the search. */

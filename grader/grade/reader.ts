@@ -37,6 +37,9 @@ export interface ReaderOptions {
 /** Puts a file in the place where the reader looks for it. Returns `null`, or the reason why there is no such file. */
 export type Supply = (file: number) => Promise<Supplied['problem']>;
 
+/** The error of a reader that crashed, or that was ended at a limit. */
+export class ReaderEnded extends SubmissionError {}
+
 export class Reader {
   readonly #options: ReaderOptions;
   readonly #processorMs: number;
@@ -64,7 +67,7 @@ export class Reader {
     if (last.kind === 'done') return last.output;
     throw last.why === 'fault'
       ? new Error(last.text)
-      : new SubmissionError(explain(last, this.#processorMs));
+      : new ReaderEnded(explain(last, this.#processorMs));
   }
 
   close(): void {

@@ -16,7 +16,7 @@ import {
 import type { Scenario } from '../run/scenario.ts';
 import { type SeedChoice, seedsOf } from '../run/seeds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
-import { type Recording, type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import type { Bundle, Edit } from '../sandbox/bundle.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
 import type { Programs } from './build.ts';
@@ -151,10 +151,9 @@ export class Session {
     return reports.flatMap((report) => (report.kind === 'explained' ? [report] : []));
   }
 
-  /** Gives the inputs of a recorded run to the submission. */
-  async replay(recording: Recording): Promise<ReplayedRun & { readonly result: RunResult }> {
-    const { scenario, seed } = recording.run;
-    const report = await this.#do({ kind: 'replay', scenario, seed, recording });
+  /** Gives the inputs of a valid trace to the submission. */
+  async replay(trace: string): Promise<ReplayedRun & { readonly result: RunResult }> {
+    const report = await this.#do({ kind: 'replay', scenario: 'replay', seed: 1, trace });
     if (report.kind !== 'replayed') throw new Error('a worker did not replay the run');
     return report;
   }

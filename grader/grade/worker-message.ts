@@ -13,6 +13,7 @@ import {
   type TracePiece,
   type WorkerMessage,
 } from './jobs.ts';
+import { isRecord } from './reading.ts';
 
 /** Returns the value as a message about this job, without any extra fields; `null` if it is none. */
 export function parseWorkerMessage(value: unknown, job: RunJob): WorkerMessage | null {
@@ -115,10 +116,6 @@ function parseResult(value: unknown, { scenario, seed }: RunJob): RunResult | nu
 const COUNTS = ['tries', 'virtualMs', 'events', 'messages', 'elections'] as const;
 
 type Fields = Readonly<Record<string, unknown>>;
-
-function isRecord(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 function isTexts(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((text) => typeof text === 'string');

@@ -22,7 +22,7 @@ import { load } from '../sandbox/load.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { toLines } from '../trace/file.ts';
 import { RunHash } from '../trace/hash.ts';
-import type { Recorded } from '../trace/lines.ts';
+import { type Recorded, readRecording } from '../trace/lines.ts';
 import { describeFailedRun, shortLines } from './describe-run.ts';
 import { explainRun, NOTHING_EXPLAINED } from './explain-run.ts';
 import { FrameReader, frameOf, writeFrame } from './frames.ts';
@@ -257,7 +257,7 @@ function replayJob({ subject }: Stage, job: ReplayJob, calling: Calling): JobRep
   if (subject instanceof SubmissionError) {
     return reportOf(job, resultWithoutRun(job, subject.verdict, subject.message));
   }
-  const { isSame, lines } = replayRun(job.recording, subject, calling);
+  const { isSame, lines } = replayRun(readRecording(job.trace), subject, calling);
   const result = resultWithoutRun(job, 'passed', '');
   return { kind: 'replayed', result, isSame, lines: shortLines(lines) };
 }

@@ -1,0 +1,58 @@
+/**
+ * The tasks of a reader for a trace file that a command names.
+ *
+ * A student may have sent the file. Its lines contain only changes, so a small file can describe gigabytes of states.
+ */
+import { explanation } from '../conformance/explanation.ts';
+import { Specification, type SpecSource } from '../conformance/spec-query.ts';
+import { checkTrace } from '../conformance/trace-check.ts';
+import { describeEvent } from '../report/story.ts';
+import { SubmissionError } from '../run/submission-error.ts';
+import { readTrace, type Trace, TraceError } from '../trace/file.ts';
+import { shortLines } from './describe-run.ts';
+import { actionLines } from './explain-run.ts';
+import { LINES_MAX } from './jobs.ts';
+import { type Skill, skill } from './reader-program.ts';
+import { isRecord, isTexts, type Task } from './reading.ts';
+
+/** Refuses a text that is not a valid trace. */
+export const VALIDATE_TRACE: Task<{ readonly text: string }, true> = {
+  name: 'validate trace',
+  check: (output) => (output === true ? output : null),
+};
+
+/** Compares a trace with the specification. */
+export const EXPLAIN_TRACE: Task<
+  { readonly text: string; readonly specification: SpecSource },
+  { readonly isAllowed: boolean; readonly lines: readonly string[] }
+> = {
+  name: 'explain trace',
+  check(output) {
+    if (!isRecord(output)) return null;
+    const { isAllowed, lines } = output;
+    return typeof isAllowed === 'boolean' && isTexts(lines, LINES_MAX)
+      ? { isAllowed, lines }
+      : null;
+  },
+};
+
+export const traceFileSkills: readonly Skill[] = [
+  skill(VALIDATE_TRACE, async ({ text }) => {
+    validTrace(text);
+    return true;
+  }),
+  skill(EXPLAIN_TRACE, async ({ text, specification }) => {
+    const findings = checkTrace(new Specification(specification), validTrace(text));
+    const isAllowed = findings.forbidden === null;
+    const actions = isAllowed ? actionLines(Object.fromEntries(findings.actions)) : [];
+    return { isAllowed, lines: shortLines([...actions, ...explanation(findings, describeEvent)]) };
+  }),
+];
+
+function validTrace(text: string): Trace {
+  try {
+    return readTrace(text);
+  } catch (error) {
+    throw error instanceof TraceError ? new SubmissionError(error.message) : error;
+  }
+}
