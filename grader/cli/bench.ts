@@ -14,7 +14,7 @@ export function addBench(program: CommandUnknownOpts): void {
     .command('bench', { hidden: true }) // See docs/sandbox.md.
     .description('Measure the speed of the simulator.')
     .option('--checker [models...]', 'compare spec with TLC instead; needs Java and Linux')
-    .option('--shrink', 'measure the short runs of reports instead, on all mutants')
+    .option('--shrink', 'measure the shortening of failed runs instead, on all mutants')
     .option('--viewer', 'measure the pages with failures in Chromium instead')
     .option('--etcd', 'compare the writes of real servers with etcd instead')
     .addOption(

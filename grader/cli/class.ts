@@ -161,7 +161,8 @@ function addRegrade(group: CommandUnknownOpts): void {
     .addHelpText(
       'after',
       `
-The labs, seeds, sandbox and class list are those of the earlier grading.
+The labs, seeds and sandbox are those of the earlier grading. Repeat --salt,
+--roster and --attempt if you used them.
 
 Examples:
   npx raft-lab class regrade results submissions --only latest --out results-2
@@ -269,7 +270,7 @@ Exit code: 0 if all grades are the same, otherwise 1.`,
 function addReport(group: CommandUnknownOpts): void {
   group
     .command('report')
-    .description('Write the last report again, and add the progress since earlier results.')
+    .description('Rewrite the report of the last folder, with the progress since the others.')
     .argument('<results...>', 'folders of results, the oldest first')
     .addOption(earlierOption())
     .addHelpText(

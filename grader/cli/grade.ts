@@ -42,6 +42,7 @@ Examples:
   npx raft-lab grade skeleton --lab 2A
   npx raft-lab grade skeleton --scenario 2A.3 --seed 5 --seeds 1 --trace trace.jsonl
 
+Without --to, the --json file has all results, and --audience has no effect.
 To grade a class: npx raft-lab class grade --help
 Exit code: 0 for all points, 1 for lost points, 2 for a wrong command line.`,
     )

@@ -16,11 +16,13 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .description('Play the scenarios of a lab on your Raft.')
     .argument('[lab]', '2A, 2B, 2C, 2D, 2E or 2T (default: all except 2T)')
     .option('--watch', 'play again after each change')
-    .option('--test <text>', 'only scenarios with this text in their names, such as 2A.3')
+    .option('--test <text>', 'only scenarios with this text in id, name or title, such as 2A.3')
     .option('--past <rule...>', 'do not judge these rules, to see what else fails')
     .option('--folder <folder>', 'folder that contains raft.ts', inKit('skeleton'))
     .option('--open', 'open the picture of the failure in your browser')
-    .addOption(new Option('--ui', 'open the results in a browser').hideHelp(openLabs === undefined))
+    .addOption(
+      new Option('--ui', 'show the scenarios in Vitest UI').hideHelp(openLabs === undefined),
+    )
     .optionsGroup('Lab 2T, which runs your own scenarios on right and wrong Rafts:')
     .option('--file <file>', 'file with your scenarios', inKit('labs/2T/scenarios.ts'))
     .option('--panel <file>', 'file with other Rafts')

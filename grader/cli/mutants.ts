@@ -14,7 +14,7 @@ export function addMutants(program: CommandUnknownOpts): void {
   program
     .command('mutants')
     .description('Test the labs with wrong and right Rafts.')
-    .option('--mutant <id...>', 'only these mutants')
+    .option('--mutant <id...>', 'only these mutants (wrong Rafts)')
     .option('--variants', 'all right Rafts instead of the mutants')
     .option('--variant <id...>', 'only these right Rafts')
     .addOption(labOption())

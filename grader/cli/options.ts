@@ -53,7 +53,7 @@ export const sandboxOption = (level: SandboxLevel) =>
     .default(level);
 
 export const readsOption = () =>
-  new Option('--reads <from>', 'where a leader reads (memory gives wrong answers)')
+  new Option('--reads <from>', 'how a leader answers reads; memory can be outdated')
     .choices(['log', 'majority', 'memory'])
     .default('log');
 

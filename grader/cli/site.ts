@@ -17,7 +17,7 @@ export function addSite(program: CommandUnknownOpts): void {
         .choices(['everybody', 'students'])
         .default('everybody' as const),
     )
-    .option('--serve', 'show it at an address of this machine')
+    .option('--serve', 'serve the site on this machine')
     .addHelpText(
       'after',
       `

@@ -15,7 +15,7 @@ export function addSpec(program: CommandUnknownOpts): void {
     .description('Check the TLA+ specification.')
     .argument(
       '[names...]',
-      'models such as MCElection, weakenings such as ForgetsItsVote, or files',
+      'models such as MCElection, weakenings (the specification with one deliberate mistake) such as ForgetsItsVote, or .tla files',
     )
     .option('--weakenings', 'check all weakenings: each must break a property')
     .addOption(otherModelOption())
@@ -35,7 +35,7 @@ export function addSpec(program: CommandUnknownOpts): void {
       'after',
       `
 Examples:
-  npx raft-lab spec                   all models but the largest
+  npx raft-lab spec                   all models but the largest ones
   npx raft-lab spec MCElection
   npx raft-lab spec ForgetsItsVote    what goes wrong without this rule
   npx raft-lab spec MCReplication --simulate

@@ -12,7 +12,7 @@ export function addTlc(program: CommandUnknownOpts): void {
     .description('Check models or a recorded run with TLC. Needs Java; finds or downloads TLC.')
     .argument(
       '[names...]',
-      'models such as MCElection, or weakenings (the specification with one deliberate mistake) such as ForgetsItsVote',
+      'models such as MCElection, weakenings (the specification with one deliberate mistake) such as ForgetsItsVote, or .tla files',
     )
     .option('--weakenings', 'check all weakenings: each must break a property')
     .addOption(otherModelOption())
