@@ -9,6 +9,7 @@ import {
   type Layout,
   LINE_HEIGHT,
   rowOf,
+  SPACE,
   widthOf,
   xOf,
 } from './layout.ts';
@@ -40,7 +41,9 @@ interface Box extends Point {
 }
 
 /** The places on an arrow where its text can be, the best first: 0 is the sender, 1 the receiver. */
-const TEXT_PLACES = [0.5, 0.62, 0.38, 0.74, 0.26] as const;
+const TEXT_PLACES = [0.5, 0.62, 0.38, 0.68, 0.32, 0.74, 0.26, 0.8] as const;
+/** The cost of a text on a band, compared with a text on another text. */
+const BAND_COST = 0.02;
 /** A lost message gets this far. */
 const LOST_AT = 0.7;
 /** The number of events before a part with which its arrows could collide. */
@@ -59,10 +62,11 @@ export function arrowsOf(part: number, layout: Layout): readonly Arrow[] {
 
 /**
  * The arrows that end in these columns, and those that leave the last column of the picture. Their texts avoid each other and
- * the words of the events.
+ * the words of the events. If there is room, they also avoid the bands of the servers and the names above them.
  */
 export function arrowsAt(columns: readonly Column[], layout: Layout): readonly Arrow[] {
   const taken = columns.flatMap((column) => wordsOf(column, layout));
+  const bands = layout.rows.map(({ y }) => ({ x: 0, y: y - 24, width: layout.width, height: 34 }));
   const last = columns.at(-1);
   const isEnd = last !== undefined && last === layout.columns.at(-1);
   const arrows = [
@@ -70,9 +74,11 @@ export function arrowsAt(columns: readonly Column[], layout: Layout): readonly A
     ...(isEnd ? arrowsFrom(last, layout) : []),
   ];
   return arrows.map(({ textPlaces, ...arrow }) => {
-    const isFree = (at: Point): boolean =>
-      !taken.some((box) => touch(box, boxAround(at, arrow.text)));
-    const textAt = textPlaces.find(isFree) ?? textPlaces[0];
+    const costs = textPlaces.map((at) => {
+      const box = boxAround(at, arrow.text);
+      return covered(box, taken) + BAND_COST * covered(box, bands);
+    });
+    const textAt = textPlaces[costs.indexOf(Math.min(...costs))] ?? textPlaces[0];
     taken.push(boxAround(textAt, arrow.text));
     return { ...arrow, textAt };
   });
@@ -135,7 +141,8 @@ function between(from: Point, to: Point, place: number): Point {
 }
 
 function boxAround({ x, y }: Point, text: string): Box {
-  return { x: x - widthOf(text) / 2, y: y - 11, width: widthOf(text), height: 13 };
+  const width = widthOf(text) + SPACE;
+  return { x: x - width / 2, y: y - 11, width, height: 13 };
 }
 
 /** The box of the words under an event. */
@@ -148,11 +155,13 @@ function wordsOf({ moment, label, x }: Column, layout: Layout): readonly Box[] {
   return [{ x: x - width / 2, y: row.y + LABEL_TOP - 11, width, height }];
 }
 
-function touch(one: Box, other: Box): boolean {
-  return (
-    one.x < other.x + other.width &&
-    other.x < one.x + one.width &&
-    one.y < other.y + other.height &&
-    other.y < one.y + one.height
-  );
+/** The area of a box that others cover, rounded so that equal areas compare as equal. */
+function covered(box: Box, others: readonly Box[]): number {
+  let area = 0;
+  for (const { x, y, width, height } of others) {
+    const across = Math.min(box.x + box.width, x + width) - Math.max(box.x, x);
+    const down = Math.min(box.y + box.height, y + height) - Math.max(box.y, y);
+    if (across > 0 && down > 0) area += across * down;
+  }
+  return Math.round(area);
 }

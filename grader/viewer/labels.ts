@@ -119,7 +119,7 @@ export function arrowLabel(message: Message, receiver: ServerState | null = null
     messageLabel(message),
     ...(isShort ? [`prev ${message.prevLogIndex}`] : []),
     ...(term ? [] : [`term ${message.term}`]),
-  ].join(', ');
+  ].join(message.type === 'RequestVoteRequest' ? ' ' : ', ');
 }
 
 function messageLabel(message: Message): string {

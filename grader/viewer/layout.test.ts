@@ -100,7 +100,7 @@ describe('the layout', () => {
     const layout = filling(layoutOf(picture, withoutStarts(picture.moments)), 1200);
     const arrows = arrowsAt(layout.columns, layout);
     expect(arrows.map(({ text }) => text)).toEqual([
-      'vote?, term 1',
+      'vote? term 1',
       'vote',
       'append 1',
       'match 1',
@@ -110,6 +110,18 @@ describe('the layout', () => {
       'match 1',
     ]);
     expect(overlaps(arrows)).toEqual([]);
+  });
+
+  it('leaves a space between the texts of arrows, whatever the width', async () => {
+    const picture = await run();
+    for (let room = 1000; room <= 2000; room += 10) {
+      const layout = filling(layoutOf(picture, withoutStarts(picture.moments)), room);
+      const spaced = arrowsAt(layout.columns, layout).map((one) => ({
+        ...one,
+        text: `${one.text} `,
+      }));
+      expect(overlaps(spaced), `${room} pixels`).toEqual([]);
+    }
   });
 
   it('draws the same arrows in parts', async () => {

@@ -47,7 +47,7 @@ const MARGIN = 44;
 /** The space after the last event, for its messages and the names of the bands. */
 const END = 200;
 /** The space between two texts. */
-const SPACE = 8;
+export const SPACE = 8;
 const GAP_MIN = 34;
 const GAP_MAX = 250;
 /** The picture is drawn in parts of this many columns, when they come into view. */
