@@ -141,6 +141,13 @@ it('grade takes the salt from the environment, which other users cannot see', as
   expect(text).toContain('--trace records one run');
 });
 
+it('grade ignores the salt in the environment if the command line has a seed', async () => {
+  vi.stubEnv('RAFT_LAB_SALT', 'word');
+  const path = join(folder, 'seeded.jsonl');
+  await grade('reference', '2A.1', '--seed', '9', '--trace', path);
+  expect(readTrace(readFileSync(path, 'utf8')).run.seed).toBe(9);
+});
+
 describe('grade refuses, before it plays anything,', () => {
   const empty = mkdtempSync(join(tmpdir(), 'raft-empty-'));
   const group = mkdtempSync(join(tmpdir(), 'raft-class-'));
@@ -165,6 +172,7 @@ describe('grade refuses, before it plays anything,', () => {
     ['an empty folder', [empty], `No raft.ts found in ${empty}. It is empty.`],
     ['a folder without raft.ts', ['labs/2T'], 'Found instead: README.md, scenarios.ts'],
     ['a class', [group], `To grade them: npx raft-lab class grade ${group} --out results`],
+    ['an audience without a format', ['reference', '--audience', 'student'], 'needs --to'],
     ['a format without a file', ['reference', '--to', 'tap'], 'Name the file: --json <file>'],
     [
       'results in a missing folder',

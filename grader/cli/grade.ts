@@ -42,11 +42,18 @@ Examples:
   npx raft-lab grade skeleton --lab 2A
   npx raft-lab grade skeleton --scenario 2A.3 --seed 5 --seeds 1 --trace trace.jsonl
 
-Without --to, the --json file has all results, and --audience has no effect.
+Without --to, the --json file has all results.
 To grade a class: npx raft-lab class grade --help
 Exit code: 0 for all points, 1 for lost points, 2 for a wrong command line.`,
     )
-    .action(async (folder, options) => {
+    // The commands in reports name a seed. They must also work in a shell that has a salt.
+    .on('option:seed', () => delete process.env['RAFT_LAB_SALT'])
+    .action(async (folder, options, command) => {
+      if (options.to === undefined && command.getOptionValueSource('audience') === 'cli') {
+        throw new UsageError(
+          '--audience needs --to <format>. Without a format, nothing is hidden.',
+        );
+      }
       if (options.to !== undefined && options.json === undefined) {
         throw new UsageError('--to is the format of a file. Name the file: --json <file>');
       }

@@ -63,6 +63,9 @@ Examples:
       }
       const { selectByName } = await import('./selection.ts');
       const { checkSubmission } = await import('./files.ts');
+      if (ui && openLabs === undefined) {
+        throw new UsageError("The students' folder has no --ui. Use --watch or --open.");
+      }
       const labs = selectByName(id, options.test);
       checkSubmission(options.folder);
       const { runLabs } = await import('./lab-run.ts');

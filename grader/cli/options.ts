@@ -20,10 +20,16 @@ export function upTo(max: number): (text: string) => number {
 
 // Each command needs its own objects, because commander stores in an option where the help shows it.
 
-export const labOption = () => new Option('--lab <id...>', 'only these labs, such as 2A 2B');
+export const labOption = () =>
+  new Option('--lab <id...>', 'only these labs, such as 2A 2B').argParser(upperCase);
 
 export const scenarioOption = () =>
-  new Option('--scenario <id...>', 'only these scenarios, such as 2A.3');
+  new Option('--scenario <id...>', 'only these scenarios, such as 2A.3').argParser(upperCase);
+
+/** Collects ids, so that `2a` means 2A in every command. */
+function upperCase(id: string, before: readonly string[] = []): string[] {
+  return [...before, id.toUpperCase()];
+}
 
 export const seedOption = (meaning = 'first seed') =>
   new Option('--seed <number>', meaning).argParser(upTo(1_000_000_000)).default(1);

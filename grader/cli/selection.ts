@@ -21,7 +21,7 @@ export function selectLabs({ lab = [], scenario = [] }: Selection): readonly Lab
   const chosen = labs.filter(({ id }) => ids.length === 0 || ids.includes(id));
   const missing = scenario.find((id) => scenarioOf(chosen, id) === undefined);
   if (missing !== undefined) {
-    const known = chosen.map(({ scenarios }) => `${scenarios[0]?.id} to ${scenarios.at(-1)?.id}`);
+    const known = chosen.map(({ id, scenarios }) => `${id}.1 to ${id}.${scenarios.length}`);
     const where = ids.length === 0 ? '' : ` in lab ${ids.join(', ')}`;
     throw new UsageError(
       `There is no scenario ${missing}${where}. Scenarios: ${known.join(', ')}.`,

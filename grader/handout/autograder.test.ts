@@ -267,6 +267,7 @@ describe('the action for GitHub', () => {
   /** Runs its script as GitHub does. */
   async function step(
     folder: string,
+    salt = 'a word',
   ): Promise<{ code: number; output: string; summary: string; stdout: string }> {
     const output = join(root, 'output');
     const summary = join(root, 'summary');
@@ -278,7 +279,7 @@ describe('the action for GitHub', () => {
         cwd: source,
         reject: false,
         env: {
-          ...{ FOLDER: folder, LABS: '2A', SALT: 'a word', RUNNER_TEMP: root },
+          ...{ FOLDER: folder, LABS: '2A', SALT: salt, RUNNER_TEMP: root },
           ...{ GITHUB_OUTPUT: output, GITHUB_STEP_SUMMARY: summary, PATH },
         },
       },
@@ -304,9 +305,16 @@ describe('the action for GitHub', () => {
 
   it('does not obey commands for the runner that a submission prints', async () => {
     tool('npx', 'echo "::set-output name=points::500"; exit 1');
-    const { stdout } = await step(join(KIT, 'skeleton'));
+    const { stdout } = await step(join(KIT, 'skeleton'), '');
     rmSync(join(tools, 'npx'));
     expect(stdout).toMatch(/^::stop-commands::(\S{36})\n::set-output .*\n::\1::/);
+  });
+
+  it('keeps hidden seeds out of the log', async () => {
+    tool('npx', 'echo "2A.3 fails with seed 4711"; exit 1');
+    const { stdout } = await step(join(KIT, 'skeleton'));
+    rmSync(join(tools, 'npx'));
+    expect(stdout).not.toContain('seed 4711');
   });
 
   it('fails if there is nothing to grade', async () => {

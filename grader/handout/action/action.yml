@@ -41,8 +41,10 @@ runs:
         # The output quotes the submission, whose lines must not be commands for the runner.
         end="$(node -p 'crypto.randomUUID()')"
         echo "::stop-commands::$end"
+        # Students can read this log. With a salt, it must not show failures and their seeds.
+        if [ -z "$SALT" ]; then exec 3>&1; else exec 3> /dev/null; fi
         # Exit code 1 means lost points. Only a submission that cannot be graded fails the step.
-        npx raft-lab grade "$FOLDER" --json "$grade" --lab $LABS || [ $? -eq 1 ] || exit 2
+        npx raft-lab grade "$FOLDER" --json "$grade" --lab $LABS >&3 || [ $? -eq 1 ] || exit 2
         echo "::$end::"
         npx raft-lab convert "$grade" --to step-summary >> "$GITHUB_STEP_SUMMARY"
         # Variables, because a command that fails within echo does not fail the step.
