@@ -31,8 +31,8 @@ export function counterexamples({
       title: 'Servers break no rule in runs in which a wrong Raft breaks one',
       story: `The kit has specifications of Raft with one broken rule each. For each of them, a model checker found the
         shortest run that breaks a guarantee of Raft. Each seed plays one of these runs: messages arrive and timers fire
-        in exactly the same order. The first line of the trace names the broken rule. Then the network works again, and
-        the cluster must make progress.`,
+        in exactly the same order. A remark near the start of the trace describes the mistake that the run tests. Then
+        the network works again, and the cluster must make progress.`,
       play(world) {
         const { name, story, lab, schedule } = inTurns(own, world.seed);
         world.record(`${name}: ${story}`);

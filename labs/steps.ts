@@ -1,7 +1,7 @@
 /** The steps that the handouts suggest, in their order. A test compares them with the handouts. */
 import type { LabId } from '../skeleton/contract/index.ts';
 
-/** The last step of some labs names no scenarios, and means all others. */
+/** The last step of each lab names no scenarios, and means all others. */
 export const steps: Readonly<Record<LabId, readonly string[]>> = {
   '2A': [
     '2A.6: there is only one server. Write `restart`, `electionTimeout` and `heartbeatTimeout`.',
@@ -12,7 +12,7 @@ export const steps: Readonly<Record<LabId, readonly string[]>> = {
     'All others, in the order of the table below.',
   ],
   '2B': [
-    '2B.1: three of your servers agree on three commands.',
+    '2B.1: three or five of your servers agree on three commands.',
     '2B.10 to 2B.26: your server is a follower. A leader relies on what its followers tell it.',
     '2B.28 to 2B.30: your server votes only for logs that are up to date.',
     '2B.31 to 2B.41: your server is the leader.',
@@ -25,6 +25,7 @@ export const steps: Readonly<Record<LabId, readonly string[]>> = {
     '2C.15 to 2C.22: a crash at every place in each handler.',
     '2C.34 and 2C.35: followers that are far behind.',
     '2C.1 to 2C.14: whole clusters. 2C.14 finds the bugs that the other scenarios miss.',
+    'All others, in the order of the table below.',
   ],
   '2D': [
     '2D.18 and 2D.19: your server takes snapshots.',

@@ -27,8 +27,8 @@ export function commitIndexOfLeader(_state: ServerState, _env: Environment): num
  *         log[lastApplied] to state machine"
  * Spec    CommitTo(s, index)
  *
- * Write this in lab 2B. Return one `apply` effect per entry, each entry once and in order, and a state that remembers
- * it.
+ * Write this in lab 2B. Return one `apply` effect per entry, each entry once and in order, and a state with the new
+ * `commitIndex` and `lastApplied`.
  */
 export function commitTo(_state: ServerState, _commitIndex: number): Step {
   return notWrittenYet('commitTo', '2B');

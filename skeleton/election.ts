@@ -24,8 +24,8 @@ import {
  *         servers"; "If election timeout elapses: start new election"
  * Spec    ElectionTimeout(i)
  *
- * Write this in lab 2A. Return a candidate, its election timer, and one RequestVoteRequest for each peer. A cluster can
- * have only one server. In lab 2C, add `persist` at the right position of the effects.
+ * Write this in lab 2A. Return a candidate, its election timer, and one RequestVoteRequest for each peer. The server may
+ * have no peers. In lab 2C, add `persist` at the right position of the effects.
  */
 export function electionTimeout(_state: ServerState, _env: Environment): Step {
   return notWrittenYet('electionTimeout', '2A');

@@ -9,12 +9,12 @@
  * 3. `election.ts`       how a leader is elected
  * 4. `replication.ts`    how all logs become equal to the leader's
  * 5. `commit.ts`         when an entry is committed and applied
- * 6. `restart.ts`        the state of a server that boots
+ * 6. `restart.ts`        the state of a server that starts
  * 7. `snapshot.ts`       how the log is shortened
  * 8. `configuration.ts`  the servers of the cluster
  * 9. `membership.ts`     how the cluster changes
  *
- * `effects.ts` and `assert.ts` are complete, and `timing.ts` almost. `quorum.ts` is small.
+ * `effects.ts` and `assert.ts` are complete. `timing.ts` has one stub, and `quorum.ts` has two.
  *
  * A handler gets the state and an input. It returns the new state and a list of effects. All arguments are frozen, so
  * it cannot change them: `{ ...state, role: 'candidate' }` makes a new state. The handlers must keep their names. You

@@ -22,7 +22,7 @@ import {
  *
  * Write this in lab 2D. You get an index and the data of the state machine at that index. Persist the new snapshot
  * together with the rest of the log. If the index is not applied yet, or not newer than your snapshot, change nothing.
- * From then on, the index of an entry and its position in the array differ by `lastIncludedIndex`.
+ * From then on, `log[0]` is the entry with the index `lastIncludedIndex + 1`.
  */
 export function takeSnapshot(
   _state: ServerState,
@@ -44,7 +44,7 @@ export function takeSnapshot(
  *         in the log, but the state machine still needs their effect.
  * Spec    HandleInstallSnapshotRequest(i, m)
  *
- * Write this in lab 2D. Also make the leader send this request when it has discarded the next entry for a follower.
+ * Write this in lab 2D. Also make the leader send this request when a follower needs a discarded entry.
  * Return an InstallSnapshotResponse, and perhaps a `restore`. The snapshot can arrive late or twice, but the state
  * machine must never go back.
  */

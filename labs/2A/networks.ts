@@ -104,8 +104,8 @@ export const networks = scenarios(usual, {
     name: 'message-budget',
     title: 'An election takes few messages, and so does an idle second',
     story: `MIT allows 30 RPCs for the first election of three servers, and 60 for an idle second. Here each request and
-      each reply counts as one message, and the limits are four times and three times as high. This finds servers that
-      resend in a loop, and heartbeats every few milliseconds.`,
+      each reply counts as one message, and the limits are 240 and 360 messages. This finds servers that resend in a
+      loop, and heartbeats every few milliseconds.`,
     kind: 'efficiency',
     sometimes: ['elected'],
     play(world) {
@@ -127,8 +127,8 @@ export const networks = scenarios(usual, {
     name: 'swarm',
     title:
       'There is one leader in the end, although messages are lost, late or duplicated and links fail',
-    story: `The seed chooses the size of the cluster, the faults of the network, and a dozen links to cut, most of them
-      to or from the leader. Every rule is checked after every step. In the end the network works again, and the cluster
+    story: `The seed chooses the size of the cluster and the faults of the network. Links are cut twelve times, often
+      those of the leader. Every rule is checked after every step. In the end the network works again, and the cluster
       must agree on a leader and keep it.`,
     kind: 'safety',
     points: 3,

@@ -153,9 +153,9 @@ export const puppetCounting = scenarios(usual, {
   '2A.39': {
     name: 'alone-for-a-minute',
     title: 'A server that has won no election for a minute still starts the next one soon',
-    story: `For a minute, nobody replies to the candidate, so it loses hundreds of elections. Then its peers are back.
-      Some servers wait longer after each lost election. Without a limit, the next one starts minutes later, and if only
-      this server can win, there is no leader until then.`,
+    story: `For a minute, nobody replies to the candidate, so it loses one election after another. Then its peers are
+      back. Some servers wait longer after each lost election. Without a limit, the next one starts minutes later, and
+      if only this server can win, there is no leader until then.`,
     kind: 'liveness',
     points: 1,
     seeds: 3,

@@ -102,9 +102,10 @@ export const puppetTerms = scenarios(usual, {
   '2A.21': {
     name: 'older-leader-is-refused',
     title: 'A leader of an older term deposes no leader and gets no followers',
-    story: `A led term 2, was partitioned, and does not know that its term is over. Its heartbeats reach the leader of a
-      newer term, which must remain leader, and later a follower, which must stay with its own leader. A reply, if there
-      is one, rejects the heartbeat and has the newer term. A server that obeys such a heartbeat passes MIT’s tests.`,
+    story: `Peer A led term 2, was partitioned, and does not know that its term is over. Its heartbeats reach the leader
+      of a newer term, which must remain leader, and later a follower, which must stay with its own leader. A reply, if
+      there is one, rejects the heartbeat and has the newer term. A server that obeys such a heartbeat passes MIT’s
+      tests.`,
     play: amongPuppets((world, server, old, leader) => {
       old.lead({ term: 2 });
       startsElection(server, 2);

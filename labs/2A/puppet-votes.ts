@@ -18,9 +18,9 @@ export const puppetVotes = scenarios(usual, {
     name: 'one-vote-per-term',
     title: 'A server votes for one candidate per term, even if requests are late or repeated',
     story: `Peer A gets the server’s vote and becomes leader of the term. Peer B is a candidate of the same term. Its
-      requests arrive three times: at once, after a repeated request of A, and after heartbeats of A. The server must
-      deny all of them, because only a newer term clears its vote. eliben/raft and etcd cleared it whenever they became
-      followers, and so could elect two leaders in one term. Such a server passes MIT’s tests.`,
+      requests arrive again and again: at once, after a repeated request of A, and after heartbeats of A. The server
+      must deny all of them, because only a newer term clears its vote. eliben/raft and etcd cleared it whenever they
+      became followers, and so could elect two leaders in one term. Such a server passes MIT’s tests.`,
     seeds: 4,
     play: amongPuppets((world, server, one, other) => {
       const pairs = [
@@ -51,7 +51,7 @@ export const puppetVotes = scenarios(usual, {
     name: 'candidate-keeps-its-vote',
     title: 'A candidate has voted for itself, and denies its vote to others',
     story: `The server starts an election. Before any reply arrives, other candidates of the same term ask for its vote.
-      It must deny it, because it has voted for itself (nebula voted a second time).`,
+      The server must deny its vote, because it has voted for itself. The Raft of nebula voted a second time.`,
     play: amongPuppets((world, server) => {
       let term = 0;
       for (let round = 0; round < 4; round += 1) {

@@ -82,8 +82,7 @@ export const sizes = scenarios(usual, {
   '2A.35': {
     name: 'cluster-of-six',
     title: 'Three of six servers cannot elect a leader, but five can',
-    story: `The same as 2A.8, with six servers. A quorum from a table, or one that is rounded to the nearest integer,
-      may be right for four servers and wrong for six.`,
+    story: `The same as 2A.8, with six servers. A quorum from a table may be right for four servers and wrong for six.`,
     points: 1,
     setup: cluster(6),
     play: evenCluster,

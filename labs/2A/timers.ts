@@ -22,8 +22,8 @@ export const timers = scenarios(usual, {
   '2A.25': {
     name: 'heartbeats-keep-the-peace',
     title: 'A follower that hears its leader never starts an election',
-    story: `A leader sends an empty AppendEntries request every 40 milliseconds for two and a half seconds. Each one
-      must restart the follower’s election timer, so that it remains a follower in the leader’s term.`,
+    story: `A leader sends an empty AppendEntries request every 40 milliseconds for 2.6 seconds. Each one must restart
+      the follower’s election timer, so that it remains a follower in the leader’s term.`,
     points: 3,
     play: amongPuppets((_world, server, leader) => {
       follows(server, leader);

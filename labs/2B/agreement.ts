@@ -23,7 +23,7 @@ import {
 import { scenarios, type Usual } from '../scenarios.ts';
 import { majorityCommits } from './rules.ts';
 
-/** Commands with a common first name. */
+/** Commands with a common prefix. */
 function commandsOf(name: string, count: number): string[] {
   return Array.from({ length: count }, (_, place) => `${name}${place + 1}`);
 }
@@ -116,8 +116,8 @@ export const agreement = scenarios(usual, {
   '2B.4': {
     name: 'fail-agree',
     title: 'A follower that was partitioned gets all commands that it missed',
-    story: `A follower is partitioned long enough to start several elections. Meanwhile, the other servers commit four
-      commands. The follower comes back with a high term and a short log. It must not win an election, and it must get
+    story: `A follower is partitioned for more than a second. Meanwhile, the other servers commit four commands. The
+      follower comes back with a short log, and usually with a higher term. It must not win an election, and it must get
       the missing entries.`,
     points: 1,
     play(world) {

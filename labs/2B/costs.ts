@@ -21,7 +21,7 @@ export const costs = scenarios(usual, {
   '2B.48': {
     name: 'message-count',
     title: 'Twelve commands at once take few messages per follower and command',
-    story: `MIT allows (12 + 2) × 3 RPCs for twelve commands that are proposed together. Here the limit is thirty
+    story: `MIT allows (12 + 2) × 3 RPCs for twelve commands that are proposed together. Here the limit is about thirty
       requests and thirty replies per command and follower. Only a leader that keeps sending all entries that are not
       yet acknowledged needs more.`,
     points: 2,

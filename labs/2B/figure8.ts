@@ -152,7 +152,7 @@ export const newLeaders = scenarios(usual, {
     story: `The server has 1,100 entries and wins an election. One of its followers has not received any of them. The
       leader must send it everything from the first entry on. A leader that keeps only its latest entries at hand, such
       as the last 512 or 1,000, sends the same request again and again, and the follower must reject it each time. A
-      leader may go back by one entry with each heartbeat, so this may take two minutes.`,
+      leader may go back by one entry with each heartbeat, so the scenario waits 150 seconds.`,
     points: 1,
     seeds: 3,
     setup: oneAmongPuppets(3),

@@ -52,11 +52,11 @@ export const followerCommits = scenarios(usual, {
   '2B.17': {
     name: 'old-tail-is-not-committed',
     title: 'A follower commits only entries that a request has shown to match the leader’s log',
-    story: `A follower has the entries a, x, y, and the last two are from an old leader. The new leader has committed a,
-      B, C. It sends a heartbeat with prevLogIndex 1 and leaderCommit 3. The follower may commit only a, and its
-      matchIndex must be 1. If it uses the end of its own log instead of the "index of last new entry", it applies x and
-      y, or the leader counts B and C as replicated. Copycat, Scylla and RabbitMQ had this bug; MIT’s tests do not find
-      it.`,
+    story: `The seed varies this example. A follower has the entries a, x, y, and the last two are from an old leader.
+      The new leader has committed a, B, C. It sends a heartbeat with prevLogIndex 1 and leaderCommit 3. The follower
+      may commit only a, and its matchIndex must be 1. If it uses the end of its own log instead of the "index of last
+      new entry", it applies x and y, or the leader counts B and C as replicated. Copycat, Scylla and RabbitMQ had this
+      bug; MIT’s tests do not find it.`,
     play: amongPuppets((world, server, old, next) => {
       old.lead({ term: 1, entries: 4 });
       const shared = world.random.int(1, 2);
@@ -136,9 +136,9 @@ export const followerCommits = scenarios(usual, {
     name: 'requests-of-any-size',
     title: 'A reply acknowledges exactly the entries of its request, whether they are new or not',
     story: `A leader begins far back and sends entries that the follower has already. Each reply must acknowledge them:
-      a leader that hears nothing new sends them forever (in YugabyteDB this lasted for hours). At last one request has
-      three hundred entries, and one of them is long. The follower must store and acknowledge all of them. If the
-      replies are lost, the leader begins with the first entries again, and the follower must reply again.`,
+      a leader that hears nothing new sends them forever (in YugabyteDB this lasted for hours). Finally, one request has
+      more than three hundred entries, and one of them is long. The follower must store and acknowledge all of them. If
+      the replies are lost, the leader begins with the first entries again, and the follower must reply again.`,
     kind: 'liveness',
     play: amongPuppets((world, server, old, next) => {
       old.lead({ term: 2, log: logOf(1, 1, 1, 1), entries: 2 });

@@ -58,10 +58,11 @@ export const follower = scenarios(usual, {
   '2B.11': {
     name: 'conflict-in-the-middle',
     title: 'A conflicting entry is deleted together with all entries after it',
-    story: `A follower has the entries a, b, c and d of an old leader. A new leader sends B for index 2. Now b, c and d
-      must be deleted. If only b were replaced, c and d would stay after an entry that they never followed. Then two
-      logs could have the same entry at index 4 and different ones before it (Log Matching). Another leader sends an
-      entry that the follower has, and after it one that conflicts: each entry must be compared.`,
+    story: `The seed varies this example. A follower has the entries a, b, c and d of an old leader. A new leader sends
+      B for index 2. Now b, c and d must be deleted. If only b were replaced, c and d would stay after an entry that
+      they never followed. Then two logs could have the same entry at index 4 and different ones before it (Log
+      Matching). Another leader sends an entry that the follower has, and after it one that conflicts: each entry must
+      be compared.`,
     play: amongPuppets((world, server, old, next, last) => {
       old.lead({ term: 1, entries: 5 });
       old.appendEntries({ prevLogIndex: 0, count: 5, leaderCommit: 1 });
@@ -193,7 +194,7 @@ export const follower = scenarios(usual, {
     title: 'A follower that rejects the requests of its leader starts no election',
     story: `The leader’s requests have a prevLogIndex that the follower’s log does not reach. The replies are lost, so a
       request arrives every 40 milliseconds. The follower rejects it each time, but must also restart its election timer
-      each time. Otherwise a follower that needs many entries deposes the leader that sends them. At last the entries
+      each time. Otherwise a follower that needs many entries deposes the leader that sends them. Finally, the entries
       arrive, and the reply to the next heartbeat must acknowledge all of them.`,
     kind: 'liveness',
     points: 1,

@@ -75,7 +75,7 @@ export const leader = scenarios(usual, {
   '2B.31': {
     name: 'exactly-a-majority',
     title: 'A leader commits an entry when a majority has it, itself included, and not before',
-    story: `In a cluster of 3 to 7 servers, also of even size, one server less than a majority has an entry, and all
+    story: `In a cluster of 3 to 7 servers, also of even size, an entry is one copy short of a majority, and all
       acknowledgements arrive twice. The leader must not commit it. Then one more server gets it, and the leader must
       commit it without waiting for the others. This finds counts that are off by one, that leave out the leader or that
       count replies instead of servers, and majorities of n/2.`,

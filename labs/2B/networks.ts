@@ -119,9 +119,9 @@ export const networks = scenarios(usual, {
     name: 'swarm',
     title:
       'All logs are equal in the end, although messages are lost, late or duplicated and links fail',
-    story: `The seed chooses the size of the cluster, the faults of the network, and a dozen links to cut, most of them
-      to or from leaders that get commands at that moment. Some messages are late by many election timeouts. Every rule
-      is checked after every step. In the end the network works again, and all servers must have applied the same log.`,
+    story: `The seed chooses the size of the cluster and the faults of the network. Links are cut twelve times, often
+      those of a leader that gets commands at that moment. Messages can be up to two seconds late. Every rule is checked
+      after every step. In the end the network works again, and all servers must have applied the same log.`,
     points: 2,
     seeds: 10,
     setup: (random) => {
@@ -154,9 +154,9 @@ export const networks = scenarios(usual, {
   '2B.57': {
     name: 'term-here-and-log-there',
     title: 'Three servers elect a leader if one has the newest log and the others a newer term',
-    story: `The old leader sends an entry to one of five servers, and then both are partitioned. The others elect a
-      leader of a newer term, which is partitioned too. Three servers remain: the logs of two are too old for the third,
-      and its term is too old for them. They must learn the newer term from each other, also from denied votes and
+    story: `The old leader of five servers sends an entry to one follower, and then both are partitioned. The others
+      elect a leader of a newer term, which is partitioned too. Three servers remain: one has the newest log, and the
+      other two have the newer term. They must learn the newer term from each other, also from denied votes and
       pre-votes. In etcd they did not, and there was no leader anymore.`,
     kind: 'liveness',
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'lost'],

@@ -106,10 +106,11 @@ export const votes = scenarios(usual, {
   '2B.58': {
     name: 'deposed-without-a-vote',
     title: 'A leader that steps down without granting a vote starts an election later',
-    story: `A server that was partitioned has a newer term and an old log. It asks the leader, which steps down and
-      denies its vote. Now there is no leader, the candidate cannot win, and the other servers are silent, so only the
-      old leader can win. A leader has no election timer, and denying a vote starts none, so the server must start it
-      when it steps down. Later a new leader deposes it with a request that does not match its log, and falls silent.`,
+    story: `A server that was partitioned has a newer term and an old log. It asks for the leader’s vote. The leader
+      steps down and denies it. Now there is no leader, the candidate cannot win, and the other servers are silent, so
+      only the old leader can win. A leader has no election timer, and denying a vote starts none, so the server must
+      start it when it steps down. Later a new leader deposes it with a request that does not match its log, and falls
+      silent.`,
     kind: 'liveness',
     points: 1,
     sometimes: ['elected', 'committed', 'applied'],

@@ -115,7 +115,7 @@ export const agreement = scenarios(usual, {
   '2C.4': {
     name: 'every-order',
     title: 'No command is lost when three servers crash and restart one by one, in any order',
-    story: `The servers crash in each of the six possible orders, and restart in another one. Each time there is a
+    story: `The servers crash in each of the six possible orders, and restart in a random order. Each time there is a
       command that may or may not be committed.`,
     seeds: 3,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'crashed', 'restarted'],

@@ -142,9 +142,9 @@ export const backup = scenarios(usual, {
     ...efficiency,
     name: 'fast-backup-of-a-short-log',
     title: 'A leader replicates 120 missing entries after a few rejected requests',
-    story: `As in the scenario fast-backup, but the partitioned server has accepted only one command, and lacks 120. The
-      next leader starts at the end of its own log, where the other server has no entry. If the server then replies
-      without a conflictIndex, because there is no conflicting entry, the leader needs 120 rejected requests.`,
+    story: `As in 2C.34, but the partitioned server has accepted only one command, and lacks 120. The next leader starts
+      at the end of its own log, where the other server has no entry. If the server then replies without a
+      conflictIndex, because there is no conflicting entry, the leader needs 120 rejected requests.`,
     points: 1,
     play: (world) => mustNeedFewRejections(world, { count: 1, ownTerm: false }),
   },

@@ -275,8 +275,8 @@ export const boundaries = scenarios(usual, {
   '2C.22': {
     name: 'crash-when-restarting',
     title: 'A server that crashes again while it restarts loses nothing from its disk',
-    story: `The server crashes in the middle of restart, and restarts again. The disk must be as before. If a server
-      empties the disk and then writes everything again, its disk is empty in between.`,
+    story: `The server crashes in the middle of its restart handler, and restarts again. The disk must be as before. If
+      a server empties the disk and then writes everything again, its disk is empty in between.`,
     points: 1,
     seeds: 3,
     play: amongPuppets((world, server) => {

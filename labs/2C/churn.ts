@@ -116,8 +116,8 @@ export const churns = scenarios(usual, {
   '2C.13': {
     name: 'unreliable-churn',
     title: 'No applied command is lost if the network also loses, duplicates and delays messages',
-    story: `As in the scenario churn, servers crash and restart. Messages are lost, duplicated or late. So a server that
-      forgot a promise in its crash may get an old message that makes it break the promise.`,
+    story: `As in 2C.12, servers crash and restart. Messages are lost, duplicated or late. So a server that forgot a
+      promise in its crash may get an old message that makes it break the promise.`,
     sometimes: [...usual.sometimes, 'lost', 'duplicated'],
     setup: (random) => ({
       ...cluster(5)(random),

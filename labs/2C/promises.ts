@@ -76,9 +76,8 @@ export const promises = scenarios(usual, {
     name: 'vote-survives',
     title: 'After a restart, a server denies its vote to another candidate of the same term',
     story: `The server votes for A and crashes. After the restart, B asks for its vote in the same term. If the server
-      has forgotten its vote, A and B can both get a majority, and the term has two leaders. A may ask again, and must
-      get the same reply as before. A Raft that never stores its vote, or never reads it from the disk, passes MIT’s
-      tests.`,
+      has forgotten its vote, A and B can both get a majority, and the term has two leaders. A Raft that never stores
+      its vote, or never reads it from the disk, passes MIT’s tests.`,
     seeds: 5,
     setup: oneAmongPuppets(3, 5),
     play: amongPuppets((world, server) => {
@@ -137,9 +136,8 @@ export const promises = scenarios(usual, {
   '2C.25': {
     name: 'own-vote-survives',
     title: 'After a restart, a candidate denies its vote to another candidate of the same term',
-    story: `The server starts an election, asks some of the others for their votes, and crashes. After the restart,
-      another candidate of the same term asks for its vote. The server has already voted for itself, and the votes that
-      it asked for may still make it leader.`,
+    story: `The server starts an election, asks the others for their votes, and crashes. After the restart, another
+      candidate of the same term asks for its vote. The server must deny it, because it has already voted for itself.`,
     setup: oneAmongPuppets(3, 5),
     play: amongPuppets((world, server) => {
       for (let round = 1; round <= 4; round += 1) {
@@ -185,9 +183,9 @@ export const promises = scenarios(usual, {
     name: 'term-survives',
     title: 'After a restart, a server is still in the last term in which it sent a message',
     story: `The server learns a new term from a candidate, from a leader, from a leader whose entries it rejects, from a
-      denied vote, or from a follower that rejects the server’s entries. It replies to an older candidate with this
-      term, and crashes. After the restart, it gets late requests of an older leader and an older candidate, and must
-      reject them. No entry in its log has the new term, so only a stored currentTerm can show it.`,
+      denied vote, or from a follower that rejects the server’s entries. It sends this term in its reply to an older
+      candidate, and crashes. After the restart, it gets late requests of an older leader and an older candidate, and
+      must reject them. No entry in its log has the new term, so only a stored currentTerm can show it.`,
     points: 4,
     seeds: 5,
     play: amongPuppets((world, server) => {

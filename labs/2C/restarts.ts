@@ -134,8 +134,8 @@ export const restarts = scenarios(usual, {
   '2C.32': {
     name: 'restarted-server-starts-an-election',
     title: 'A restarted server that hears no leader starts an election',
-    story: `After a crash of all servers, each one waits for the others, unless restart starts the election timer. It
-      must do so with and without a stored state, and whatever role the server had.`,
+    story: `After a crash of all servers, each one waits for the others, unless the restart handler starts the election
+      timer. It must do so with and without a stored state, and whatever role the server had.`,
     kind: 'liveness',
     points: 1,
     sometimes: ['crashed', 'restarted'],

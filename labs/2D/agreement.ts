@@ -46,9 +46,9 @@ export const agreement = scenarios(usual, {
     name: 'snapshot-basic',
     title:
       'With a snapshot every ten entries, all logs stay short and all state machines are equal',
-    story: `Three servers get 150 commands, several at a time. If a server does not delete the entries that its snapshot
-      covers, its log grows forever. If it ignores the snapshot when it computes positions in its log, it applies the
-      wrong entries.`,
+    story: `Three servers get about 150 commands, several at a time. If a server does not delete the entries that its
+      snapshot covers, its log grows forever. If it ignores the snapshot when it computes positions in its log, it
+      applies the wrong entries.`,
     kind: 'efficiency',
     points: 1,
     sometimes: ['elected', 'committed', 'applied', 'snapshotted'],
@@ -64,7 +64,7 @@ export const agreement = scenarios(usual, {
   '2D.2': {
     name: 'snapshot-install',
     title: 'A partitioned server that needs discarded entries gets a snapshot when it comes back',
-    story: `One server is partitioned while the others agree on a dozen commands and discard them from their logs. No
+    story: `One server is partitioned while the others agree on 12 to 16 commands and discard them from their logs. No
       log still has the next entry that it needs. This happens six times, and at least twice the server is the leader.`,
     points: 3,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'snapshotted', 'lost'],
@@ -83,16 +83,16 @@ export const agreement = scenarios(usual, {
   '2D.4': {
     name: 'snapshot-install-crash',
     title: 'A crashed server that needs discarded entries gets a snapshot when it restarts',
-    story: `As in the scenario snapshot-install, but the server crashes. It restarts with its own old snapshot and an
-      empty state machine. The state machine must get that snapshot first, and then everything after it.`,
+    story: `As in 2D.2, but the server crashes. It restarts with its own old snapshot and an empty state machine. The
+      state machine must get that snapshot first, and then everything after it.`,
     points: 1,
     play: oneNeedsSnapshot('crashed'),
   },
   '2D.5': {
     name: 'snapshot-install-crash-unreliable',
     title: 'A crashed server gets its snapshot even if one message in ten is lost',
-    story: `As in the scenario snapshot-install-crash, but one message in ten is lost. The leader must send its snapshot
-      again, and the restarted server may get several snapshots.`,
+    story: `As in 2D.4, but one message in ten is lost. The leader must send its snapshot again, and the restarted
+      server may get several snapshots.`,
     points: 1,
     setup: compactingUnderLoss,
     play: oneNeedsSnapshot('crashed'),
@@ -140,8 +140,8 @@ export const agreement = scenarios(usual, {
     name: 'far-behind-in-bad-weather',
     title: 'A server that is far behind catches up while messages are lost, duplicated and late',
     story: `One of five servers misses a hundred commands, and the others have discarded them. When it comes back, one
-      message in five is lost, and others arrive twice or a second late. New commands arrive, and the leader takes more
-      snapshots. When the server acknowledges a snapshot, the leader already has a newer one.`,
+      message in five is lost, and others arrive twice or up to a second late. New commands arrive, and the leader takes
+      more snapshots. When the server acknowledges a snapshot, the leader already has a newer one.`,
     seeds: 4,
     sometimes: [
       'elected',

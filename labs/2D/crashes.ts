@@ -91,7 +91,7 @@ export const crashes = scenarios(usual, {
     title: 'A server that crashes again while it restarts loses nothing from its disk',
     story: `The server restarts from its snapshot and its log, crashes in the middle of that, and restarts again. Each
       time the state machine must start from the snapshot, never from the empty state. A late heartbeat, in which only
-      entry 1 is committed, takes nothing back.`,
+      entry 1 is committed, must not lower commitIndex.`,
     points: 1,
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 6 });

@@ -117,8 +117,8 @@ export const follower = scenarios(usual, {
   '2D.11': {
     name: 'old-snapshot-changes-nothing',
     title: 'A late snapshot of entries that are already applied does not reset the state machine',
-    story: `The follower has applied six entries. Then a snapshot of the first three or four arrives, which its own
-      leader sent long ago. If the follower installed it, its state machine would go back, and it would lose the log
+    story: `The follower has applied five or six entries. Then a snapshot of the first three or four arrives, which its
+      own leader sent long ago. If the follower installed it, its state machine would go back, and it would lose the log
       after it. The delays in MIT’s suite are too short for this.`,
     seeds: 4,
     sometimes: ['applied'],
@@ -215,9 +215,9 @@ export const follower = scenarios(usual, {
   '2D.14': {
     name: 'matching-suffix-stays',
     title: 'If the log matches a snapshot, the entries after it stay',
-    story: `The follower has acknowledged six entries and knows that one is committed. A snapshot up to index 4 arrives,
-      and the log matches it. Entries 5 and 6 must stay: the leader counts on them, and a majority that includes this
-      server may have committed them. A server that discards its whole log breaks its promise.`,
+    story: `The follower has acknowledged six entries and has committed at most two. A snapshot up to index 3, 4 or 5
+      arrives, and the log matches it. The later entries must stay: the leader counts on them, and a majority that
+      includes this server may have committed them. A server that discards its whole log breaks its promise.`,
     points: 2,
     seeds: 4,
     sometimes: ['applied'],
@@ -250,8 +250,8 @@ export const follower = scenarios(usual, {
     name: 'conflicting-suffix-goes',
     title:
       'If the log has another entry at the snapshot’s last index, the snapshot replaces the log',
-    story: `The follower has entries of a deposed leader that committed none of them. The snapshot of the next leader
-      ends in the middle of these. If the old entries after it stayed, the log would combine two histories.`,
+    story: `The follower has uncommitted entries of a deposed leader. The snapshot of the next leader ends in the middle
+      of these. If the old entries after it stayed, the log would combine two histories.`,
     points: 2,
     seeds: 4,
     setup: oneWithService(5),

@@ -1,4 +1,4 @@
-/** One real server with a snapshot: requests that reach under the snapshot, silence after one, and a long history. */
+/** One real server with a snapshot: requests with entries that it covers, a silent leader, and a long history. */
 import { snapshotIndex } from '../../grader/index.ts';
 import type { LogEntry, Snapshot } from '../../skeleton/contract/index.ts';
 import { QUIET } from '../clusters.ts';
@@ -84,8 +84,8 @@ export const requests = scenarios(usual, {
     title:
       'A leader whose log is in its snapshot repairs a follower that has entries of an older term',
     story: `A follower has forty entries of a leader that is gone. It rejects the new leader’s request, and its hint
-      names their term. The new leader has no entry of that term, and none at all before its snapshot. If it searches on
-      below the snapshot, it crashes.`,
+      names their term. The new leader has no entry of that term. Its search for one must stop at its snapshot, because
+      the earlier entries are gone.`,
     sometimes: ['elected', 'committed', 'applied', 'snapshotted'],
     play: amongPuppets((world, server, behind, other) => {
       behind.adoptLog(logOf(...Array<number>(40).fill(1)));
@@ -109,7 +109,7 @@ export const requests = scenarios(usual, {
   },
   '2D.42': {
     name: 'long-history',
-    title: 'A server can start from a snapshot of five thousand million entries',
+    title: 'A server can start from a snapshot of five billion entries',
     story: `The cluster has been running for years. A new server gets the snapshot and two entries after it, crashes,
       restarts, and starts an election. Nothing may take longer because the history is long, and indexes must not be cut
       to 32 bits.`,

@@ -28,9 +28,9 @@ export const taking = scenarios(usual, {
   '2D.18': {
     name: 'not-applied-is-not-taken',
     title: 'A server ignores a snapshot of entries that it has not applied',
-    story: `The follower has six entries and has applied three. It gets a snapshot up to index 5, and one up to index 9,
-      which is after the end of its log. Entries 4 and 5 may still be replaced, so it must keep them. Then it gets a
-      valid snapshot.`,
+    story: `The follower has six entries and has applied three. Its takeSnapshot is called with index 5, and with index
+      9, which is after the end of its log. Entries 4 and 5 may still be replaced, so it must keep them. Then
+      takeSnapshot is called with index 3.`,
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 6 });
       applies(server, leader, { prevLogIndex: 0, count: 6, leaderCommit: 3 });
@@ -69,8 +69,8 @@ export const taking = scenarios(usual, {
     name: 'nothing-left-but-the-snapshot',
     title: 'Servers whose whole log is in their snapshot elect, agree and restart as before',
     story: `Every server takes a snapshot after each entry. Its last log index and term are now those of the snapshot:
-      in elections, for the next request, and after a restart. A server that uses 0 instead votes for a leader without
-      any entries, or becomes one.`,
+      in elections, for the next request, and after a restart. A server that uses 0 instead votes for candidates that
+      lack committed entries.`,
     seeds: 4,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'snapshotted', 'restarted'],
     setup: (random) => ({ ...compacting(3, 4, 5)(random), service: EVERY_SINGLE }),

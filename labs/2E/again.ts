@@ -131,8 +131,8 @@ export const again = scenarios(usual, {
     title: 'A server that knows no configuration grants its vote',
     story: `The leader has added the server, sent the new configuration to one follower, and fallen silent. The server
       is a member now, but all that it got is a heartbeat that did not match its log. The follower needs its vote. A
-      server that ignores candidates while it hears a leader must stop this when the leader is silent. Then it gets the
-      log.`,
+      server that ignores candidates while it hears a leader must vote again once the leader is silent. Then the new
+      leader sends it the log.`,
     sometimes: ['applied'],
     play: amongPuppets((world, server, candidate, gone) => {
       const log = [

@@ -25,8 +25,8 @@ export const follower = scenarios(usual, {
     name: 'uncommitted-configuration-counts',
     title: 'A candidate needs a majority of the latest configuration in its log, committed or not',
     story: `The leader of three servers sends a follower a configuration of four, and falls silent. The follower starts
-      an election and gets one vote. It has two of four votes then, which elect nobody. A snapshot of the entries before
-      the configuration changes nothing. It must also ask the fourth server, and with that vote it becomes leader.`,
+      an election and gets one vote. Two of four votes are no majority, even after a snapshot of the entries before the
+      configuration. The follower must also ask the fourth server, and with that vote it becomes leader.`,
     kind: 'safety',
     setup: withService(oneInClusterOf(3, 1)),
     play: amongPuppets((world, server, leader, voter, added) => {
@@ -63,9 +63,9 @@ export const follower = scenarios(usual, {
   '2E.37': {
     name: 'used-configuration-is-replaced',
     title: 'A configuration that is replaced no longer counts, even if the server has used it',
-    story: `As in the scenario before, but the follower first starts elections with the configuration of four servers,
-      and nobody votes for it. Then the next leader replaces the configuration by a command. The log has as many entries
-      as before, so a server that remembers the servers for this length still waits for a third vote.`,
+    story: `As in 2E.16, but the follower first starts elections with the configuration of four servers, and nobody
+      votes for it. Then the next leader replaces the configuration by a command. The log has as many entries as before,
+      so a server that caches its configuration by the length of its log still waits for a third vote.`,
     points: 1,
     seeds: 3,
     sometimes: ['elected', 'truncated'],
@@ -79,9 +79,9 @@ export const follower = scenarios(usual, {
     name: 'the-one-before-counts-again',
     title: 'When a configuration is replaced, the previous one counts again, not the first one',
     story: `The cluster has grown from three servers to four, and then the follower gets a configuration of five. The
-      next leader replaces it by a command, so the cluster has four servers. One vote more than its own must not elect
-      the follower, and two must. A server that goes back to the first configuration counts two of three, and the
-      cluster has two leaders.`,
+      next leader replaces it by a command, so the cluster has four servers. The follower must not win with two votes,
+      its own included, and must win with three. A server that goes back to the first configuration counts two of three,
+      and the cluster has two leaders.`,
     kind: 'safety',
     points: 2,
     sometimes: ['elected', 'truncated'],
@@ -112,7 +112,7 @@ export const follower = scenarios(usual, {
   '2E.17': {
     name: 'strangers-may-lead',
     title: 'A server votes for a candidate that it does not know, and follows it as leader',
-    story: `A new server can be elected before the others have the entry that added it (dissertation §4.2.2). They must
+    story: `A new server can be elected before the others have the entry that added it (dissertation §4.1). They must
       accept its requests, or they never get that entry. They must also vote for it if they have heard no leader for a
       while, or the cluster may remain without a leader.`,
     sometimes: ['applied'],

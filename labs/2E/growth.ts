@@ -114,8 +114,8 @@ export const growth = scenarios(usual, {
     name: 'one-to-five-and-back',
     title: 'A cluster grows from one server to five and shrinks to one again while clients use it',
     story: `While the cluster grows, a majority is 1, 2, 2, 3 and 3 servers. The first server and the leader are among
-      those that are removed. Clients read and write all the time, and all replies must fit one copy of the data. There
-      is a snapshot every ten entries, and each has the servers of its time.`,
+      those that are removed. Clients read and write between the changes, and one order of all operations must explain
+      all replies. There is a snapshot every ten entries, and each has the configuration at its last index.`,
     kind: 'safety',
     points: 4,
     sometimes: ['elected', 'reelected', 'committed', 'applied'],
@@ -202,7 +202,7 @@ export const growth = scenarios(usual, {
     title: 'Either server of a cluster of two can be removed, and the other one continues alone',
     story: `Two servers are the smallest cluster that can shrink. A leader that removes itself needs the acknowledgement
       of the other server to commit that, and its own copy does not count. The remaining server must then become leader
-      by its own vote. At last it is asked for an empty configuration. It must reject that and continue.`,
+      by its own vote. Finally, it is asked for an empty configuration. It must reject that and continue.`,
     seeds: 6,
     setup: clusterOf(2),
     play(world) {

@@ -118,8 +118,8 @@ export const leader = scenarios(usual, {
     name: 'removed-leader-does-not-count',
     title: 'A leader that removes itself needs a majority of the other servers',
     story: `A leader of three removes itself. The new configuration has two servers, and both are needed to commit it.
-      One acknowledgement and the leader’s own copy are not enough: if the leader counted itself, only one server of the
-      new configuration would have the entry, and the other one could be elected without it.`,
+      One acknowledgement and the leader’s own copy are not enough: if the leader counted itself, it would commit an
+      entry that only half of the new configuration has.`,
     setup: oneInClusterOf(3),
     play: amongPuppets((world, server, b, c) => {
       leadsCluster(server, b, c);
@@ -197,8 +197,8 @@ export const leader = scenarios(usual, {
     story: `The dissertation had this bug until 2015. A new leader is asked for a change before any follower has
       acknowledged an entry, so it cannot know whether a change of an earlier leader will still be committed. Once an
       entry of its own term is committed, it must accept the change. No client sends a command: the leader must append
-      such an entry itself. Then another server leads, and this one is elected again. The change that it has made before
-      proves nothing now.`,
+      such an entry itself. Then another server leads, and this one is elected again. It must again commit an entry of
+      its new term first.`,
     setup: (random) => oneInClusterOf(random.pick([3, 4, 5]), 1)(random),
     play: amongPuppets((world, server, next) => {
       const { servers } = world;

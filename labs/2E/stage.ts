@@ -22,7 +22,7 @@ const PATIENCE_MS = 30_000;
 /** The time between two checks for a result, in milliseconds. */
 const PAUSE_MS = 20;
 
-/** A cluster of the first servers. The last ones boot without a configuration and wait to be added. */
+/** A cluster of the first servers. The last ones start without a configuration and wait to be added. */
 export function clusterOf(members: number, waiting = 0): (random: Random) => Setup {
   return (random) => {
     const { servers } = cluster(members + waiting)(random);

@@ -81,9 +81,9 @@ export const trouble = scenarios(usual, {
     name: 'the-bug-of-2015',
     title:
       'An uncommitted change of an old leader cannot elect a leader that lacks committed entries',
-    story: `a leads {a, b, c, d} and adds e, but only a and e get that entry. The next leader, b, does not have it, and
-      is asked to remove d, which is partitioned. If b accepts this at once, two of {a, b, c} commit it, and more
-      commands. Then a gets the votes of d and e, three of five, and leads without these entries. One rule prevents
+    story: `Server a leads {a, b, c, d} and adds e, but only a and e get that entry. The next leader, b, does not have
+      it, and is asked to remove d, which is partitioned. If b accepts this at once, two of {a, b, c} commit it, and
+      more commands. Then a gets the votes of d and e, three of five, and leads without these entries. One rule prevents
       this: a leader first commits an entry of its own term, which needs three of {a, b, c, d}.`,
     kind: 'safety',
     points: 4,
@@ -205,7 +205,8 @@ export const trouble = scenarios(usual, {
       'Servers know the latest configuration after a restart, even if only their snapshot has it',
     story: `A cluster of three has grown to five, and every log is empty because a snapshot has replaced it. All five
       crash, and two of the first three restart. Two of five are no majority, so they must elect no leader. If a server
-      uses the configuration of its first start again, two of three votes elect it. At last the others restart as well.`,
+      uses the configuration of its first start again, two of three votes elect it. Finally, the others restart as
+      well.`,
     kind: 'safety',
     points: 4,
     sometimes: ['elected', 'committed', 'applied', 'crashed', 'restarted'],
@@ -274,9 +275,9 @@ export const trouble = scenarios(usual, {
     name: 'leader-goes-too-early-with-a-snapshot',
     title:
       'A leader that has not completed its removal starts elections, even if it has a snapshot',
-    story: `As in the scenario before, but the leader has a snapshot of all entries before the change. The servers that
-      are known to be committed are now in the snapshot. A server that looks for them only in its log believes that it
-      was removed. It starts no election, and nobody else can win one.`,
+    story: `As in 2E.25, but the leader has a snapshot of all entries before the change. The last committed
+      configuration is now in the snapshot. A server that looks for it only in its log believes that its removal is
+      complete. It starts no election, and nobody else can win one.`,
     points: 1,
     seeds: 3,
     sometimes: [...LEADS_AGAIN, 'snapshotted'],
