@@ -3,7 +3,7 @@
 (* Raft: all possible steps of the servers and of the network.             *)
 (*                                                                         *)
 (* Every handler of the contract (skeleton/contract/raft.ts) is one atomic *)
-(* action with the same name. Section and figure numbers are those of the  *)
+(* action with the same name. "Section 5" and "Figure 2" are parts of the  *)
 (* paper, "In Search of an Understandable Consensus Algorithm".            *)
 (*                                                                         *)
 (* A handler has the same structure as in the reference. It reads the      *)
@@ -330,7 +330,7 @@ ClientRequest(i, v) ==
     IN  /\ Leads(before)
         /\ \E sent \in Replications(i, next) : Step(i, next, sent)
 
-\* Sends heartbeats, with entries that the followers have not acknowledged yet.
+\* Sends heartbeats, entries or the snapshot (see Replications).
 HeartbeatTimeout(i) ==
     LET s == State(i)
     IN  /\ Leads(s)
@@ -342,7 +342,7 @@ FromOldLeader(s, m) == m.term < s.currentTerm
 \* Figure 2, receiver 2: whether the log matches the leader's log at prevLogIndex.
 LogOk(s, m) == AgreesAt(s, m.prevLogIndex, m.prevLogTerm)
 
-\* The number of entries, counted from the first one, that are already in the log.
+\* The number of entries at the start of the request that are already in the log.
 Present(s, m) ==
     Max({n \in 0..Len(m.entries) :
             \A k \in 1..n : AgreesAt(s, m.prevLogIndex + k, m.entries[k].term)})

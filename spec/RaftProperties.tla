@@ -261,7 +261,7 @@ SnapshotsNeverGoBack ==
             snapshot'[i].lastIncludedIndex > snapshot[i].lastIncludedIndex]_vars
 
 \* matchIndex never decreases while a server leads, except together with nextIndex, and for a server
-\* that the leader adds.
+\* outside the leader's configuration.
 MatchIndexNeverFalls ==
     [][\A i, j \in Server :
         role[i] = Leader /\ role'[i] = Leader =>

@@ -6,11 +6,10 @@
 (* behaviours does not get that far. A guide fixes the order of timeouts,  *)
 (* client requests, crashes, snapshots and configuration changes. After    *)
 (* each of these events, it also says which servers can reach each other   *)
-(* until the next one. All messages between them are free.                 *)
+(* until the next one. Their messages can arrive in any order.             *)
 (*                                                                         *)
 (* A guide only forbids steps, so each counterexample is a behaviour of    *)
-(* Raft. Without a weakening, no property may fail under a guide. Tests    *)
-(* check this.                                                             *)
+(* Raft. Without a weakening, no property may fail under a guide.          *)
 (***************************************************************************)
 EXTENDS MCRaft
 
@@ -115,7 +114,7 @@ VoterWithAShortLog ==
     <<TimesOut(s1, {s1, s2, s3}), IsAsked(s1, {s1, s2, s3}), IsAsked(s1, {s1, s3}),
       Compacts(s3, 1, {s3}), TimesOut(s2, {s2, s3})>>
 
-(* s1 compacts its log twice, while s2 lacks the last entry.               *)
+(* s1 appends three entries, and compacts its log twice.                   *)
 TwoSnapshots ==
     <<TimesOut(s1, {s1, s2}), IsAsked(s1, {s1}), IsAsked(s1, {s1}), IsAsked(s1, {s1, s2}),
       Compacts(s1, 1, {s1, s2}), Compacts(s1, 2, {s1, s2})>>
@@ -132,7 +131,7 @@ TwoChangesAndALeader ==
       TimesOut(s3, {s2, s3, s4}), ChangesTo(s3, {s2, s3, s4}, {s3, s4}),
       Boots(s1, {s1}), TimesOut(s1, {s1}), TimesOut(s1, {s1, s2})>>
 
-(* The same with the rule of 2015. Each leader first commits an entry of   *)
+(* TwoChanges with the rule of 2015. Each leader first commits an entry of *)
 (* its own term. Therefore the change of s1 can no longer be committed.    *)
 TwoRightChanges ==
     <<TimesOut(s1, {s1, s2, s3}), ChangesTo(s1, {s1, s2, s3}, {s1, s2, s3}),

@@ -1,9 +1,9 @@
 ------------------------------ MODULE MCFollows ------------------------------
 (***************************************************************************)
-(* Liveness after a change of the leader, a crash and a snapshot.          *)
+(* Liveness after a crash, a second election and a snapshot.               *)
 (*                                                                         *)
-(* MCLiveness has one election and no crash. Here, a follower can lack     *)
-(* entries that the leader has already compacted, or have others.          *)
+(* MCLiveness has one election and no crash. Here, s1 can be elected       *)
+(* again, and must then find out which entries its follower has.           *)
 (***************************************************************************)
 EXTENDS MCLiveness
 =============================================================================

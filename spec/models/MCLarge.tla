@@ -4,7 +4,7 @@
 (* Every server may start an election.                                     *)
 (*                                                                         *)
 (* This model uses no SYMMETRY, no VIEW and no HideDead, so it also checks *)
-(* all states that the other models merge. It takes hours, and is checked  *)
+(* all states that the other models merge. It takes long, and is checked   *)
 (* only if it is named.                                                    *)
 (***************************************************************************)
 EXTENDS MCRaft

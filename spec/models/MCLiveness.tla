@@ -21,7 +21,7 @@ Busy ==
 \* weak fairness, with the conditions of the steps written out. It is sufficient because every
 \* budget is finite: the only possible cycle of a correct Raft is a leader that repeats a request
 \* while the response is on its way. WF would say the same, but TLC evaluates ENABLED for it in every
-\* state. With WF for the handlers of each server, it made 376 states in a minute. WF of MCNext alone
+\* state. With WF for the handlers of each server, TLC found 376 states a minute. WF of MCNext alone
 \* is not enough, because it may ignore a server forever.
 Fairness ==
     /\ []<>~Busy \/ []<><<TRUE>>_vars

@@ -21,7 +21,7 @@ NewDiskSpec == MCInit /\ [][MCNext \/ \E i \in Server : LosesItsLog(i)]_mcVars
 \* After a rejection, nextIndex decreases by one, also below matchIndex.
 BackByOne(s, j) == {Max({1, s.nextIndex[j] - 1})}
 
-\* A leader that is rejected can go back further. This is a promise of progress in the form of an
+\* After a rejection, a leader can go back further. This is a promise of progress in the form of an
 \* invariant. Without it, the leader would repeat one request forever.
 NobodyIsStuck ==
     \A i \in Leaders : \A j \in Configuration(State(i)) \ {i} :

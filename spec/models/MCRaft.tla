@@ -215,7 +215,7 @@ LiveMessages == IF HideDead THEN {m \in messages : ~Dead(m)} ELSE messages
 \* only one of the states with the same view.
 MCView == <<persistentVars, volatileVars, historyVars, LiveMessages, budget>>
 
-\* Servers with the same role in a model are interchangeable, and so are commands. There is one
+\* Servers that the constants treat alike are interchangeable, and so are commands. There is one
 \* UNION around both sets for a technical reason: TLC ignores a symmetry if its outermost operator
 \* has as many arguments as there are permutations.
 MCSymmetry == UNION {
