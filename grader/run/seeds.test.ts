@@ -15,6 +15,12 @@ describe('the seeds of a scenario', () => {
     for (const seed of seeds) expect(seed).toSatisfy((one: number) => one >= 1 && one <= 1e9);
   });
 
+  it.each([2, 3, 5, 11])('take %i cases in the same turns with a salt as without', (cases) => {
+    const turns = (salt: { salt?: string }) =>
+      seedsOf({ id: '2D.48', seeds: 11 }, { firstSeed: 1, ...salt }).map((seed) => seed % cases);
+    expect(turns({ salt: 'pepper' })).toEqual(turns({}));
+  });
+
   it('are the same for the same salt and scenario', () => {
     const salted = (salt: string, id = '2A.1') => seedsOf({ id, seeds: 4 }, { firstSeed: 1, salt });
     expect(salted('pepper')).toEqual(salted('pepper'));

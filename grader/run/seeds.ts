@@ -23,6 +23,12 @@ export function seedsOf(
   if (salt === undefined) return Array.from({ length: seeds }, (_, at) => firstSeed + at);
   const stream = new Stream(JSON.stringify([salt, scenario.id]), 'seeds');
   const chosen = new Set<number>();
-  while (chosen.size < seeds) chosen.add(stream.int(1, SEED_MAX));
+  // Some scenarios take their cases in turns: one for each seed, or 2, 3 or 5 sizes of a cluster. Hidden seeds have the same
+  // remainders as 1, 2, 3 and so on, so they leave out no case.
+  const period = scenario.seeds * 2 * 3 * 5;
+  const turns = Math.floor(SEED_MAX / period);
+  while (chosen.size < seeds) {
+    chosen.add(stream.int(0, turns - 1) * period + (chosen.size % period) + 1);
+  }
   return [...chosen];
 }
