@@ -140,7 +140,7 @@ export interface HeldMessages {
 export interface NetworkControl {
   /** Changes loss, duplicates and delays from now on. */
   weather(change: Partial<Weather>): void;
-  /** Changes loss, duplicates and delays in one direction of one link. */
+  /** Changes loss, duplicates and delays in one direction of one link, also for the messages of a puppet. */
   linkWeather(from: ServerId, to: ServerId, change: Partial<Weather>): void;
   /** Cuts one direction of a link. */
   cut(from: ServerId, to: ServerId): void;

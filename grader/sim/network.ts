@@ -92,6 +92,10 @@ export class Network {
     return weather;
   }
 
+  hasLinkWeather(from: number, to: number): boolean {
+    return this.#links.has(from * this.#servers.length + to);
+  }
+
   lose(which: (message: Message) => boolean): () => void {
     this.#losers.add(which);
     return () => this.#losers.delete(which);

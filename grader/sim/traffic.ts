@@ -29,21 +29,16 @@ export class Traffic {
 
   /** Sends a message of a server: first through partitions and filters, then through the weather. */
   send(letter: Letter): void {
-    const { from, to, message } = letter;
     this.messages++;
-    this.sentMessages?.push(message);
-    if (!this.#leaves(letter)) return;
-    const copies = this.#network.copies(from, to);
-    if (copies === 0) this.#fate.lose(letter, 'weather');
-    if (copies === 2) this.duplicated++;
-    for (let copy = 0; copy < copies; copy++) {
-      this.#fate.carry(letter, this.#network.delay(from, to));
-    }
+    this.sentMessages?.push(letter.message);
+    if (this.#leaves(letter)) this.#throughWeather(letter);
   }
 
-  /** Sends a message of a puppet: through partitions and filters, but without weather. */
+  /** Sends a message of a puppet. It meets no weather, unless the scenario has set one for this link. */
   sendSteadily(letter: Letter): void {
-    if (this.#leaves(letter)) this.#fate.carry(letter, STEADY);
+    if (!this.#leaves(letter)) return;
+    if (this.#network.hasLinkWeather(letter.from, letter.to)) this.#throughWeather(letter);
+    else this.#fate.carry(letter, STEADY);
   }
 
   /** Releases held messages in their order, one millisecond apart. */
@@ -58,6 +53,16 @@ export class Traffic {
     const cut = this.#network.isCut(letter.from, letter.to);
     if (cut) this.#fate.lose(letter, 'partition');
     return !cut;
+  }
+
+  #throughWeather(letter: Letter): void {
+    const { from, to } = letter;
+    const copies = this.#network.copies(from, to);
+    if (copies === 0) this.#fate.lose(letter, 'weather');
+    if (copies === 2) this.duplicated++;
+    for (let copy = 0; copy < copies; copy++) {
+      this.#fate.carry(letter, this.#network.delay(from, to));
+    }
   }
 
   #leaves(letter: Letter): boolean {

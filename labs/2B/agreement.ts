@@ -197,6 +197,7 @@ export const agreement = scenarios(usual, {
       world.network.isolate(next);
       proposeAll(world, next, ['lost too', 'and this']);
       world.network.rejoin(old);
+      world.network.isolate(next); // `rejoin` has also restored the links between the two.
       world.agree('two', { count: 2 });
       world.network.rejoin(next);
       allAgree(world);

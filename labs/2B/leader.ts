@@ -80,6 +80,7 @@ export const leader = scenarios(usual, {
       commit it without waiting for the others. This finds counts that are off by one, that leave out the leader or that
       count replies instead of servers, and majorities of n/2.`,
     seeds: 8,
+    sometimes: [...usual.sometimes, 'duplicated'],
     setup: oneAmongPuppets(3, 4, 4, 5, 6, 7),
     play: amongPuppets((world, server) => {
       for (const { id } of server.peers) world.network.linkWeather(id, server.id, { duplicate: 1 });
@@ -226,6 +227,7 @@ export const leader = scenarios(usual, {
       must commit only what a majority has, and in the end all logs must be equal.`,
     points: 1,
     seeds: 6,
+    sometimes: [...usual.sometimes, 'duplicated'],
     setup: oneAmongPuppets(3, 4, 5),
     play: amongPuppets((world, server) => {
       const end = server.leadsWithEqualLogs();

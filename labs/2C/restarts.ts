@@ -83,7 +83,7 @@ export const restarts = scenarios(usual, {
       lastApplied start at 0. A server that stores lastApplied never applies the first entries again. A server that
       applies its whole log applies entries that a new leader is about to replace.`,
     sometimes: ['applied', 'crashed', 'restarted', 'truncated'],
-    setup: (random) => ({ ...oneAmongPuppets(3, 5)(random), service: { machine: journal } }),
+    setup: (random) => ({ ...oneAmongPuppets(5)(random), service: { machine: journal } }),
     play: amongPuppets((world, server, old, next) => {
       old.lead({ term: 1, entries: 6 });
       old.appendEntries({ prevLogIndex: 0, count: 6, leaderCommit: 4 });

@@ -183,6 +183,7 @@ export const follower = scenarios(usual, {
     points: 1,
     seeds: 3,
     sometimes: ['applied', 'refused'],
+    setup: oneWithService(5),
     play: amongPuppets((world, server, leader, next) => {
       leader.lead({ term: world.random.int(1, 12), entries: 10 });
       leader.installSnapshot(leader.snapshotAt(6));

@@ -97,7 +97,7 @@ export const taking = scenarios(usual, {
       own empty log would elect it, and the committed commands would be lost.`,
     seeds: 4,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'snapshotted'],
-    setup: compacting(5),
+    setup: (random) => ({ ...compacting(5)(random), service: EVERY_SINGLE }),
     play(world) {
       const { network } = world;
       world.agree('first');

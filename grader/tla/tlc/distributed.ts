@@ -138,7 +138,7 @@ function newsOf(code: number, text: string, place: ServerAddress): readonly stri
   if (code !== CODE.serverReady) return [];
   const others =
     place.address === LOOPBACK
-      ? 'other machines cannot connect without --address; with it, run this on each of them:'
+      ? 'other machines cannot join without --address; with it, run this on each of them:'
       : 'run this on each other machine, with the same tla2tools.jar:';
   return [`the server is ready; ${others}`, `  ${workerLine(place)}`];
 }
