@@ -44,12 +44,17 @@ export async function filesOf(parts: readonly Part[]): Promise<readonly HandedIn
     if (entry.isFolder) files.push(...inner);
     else files.push(...inner.map((one) => ({ ...one, path: file })));
     // The other files import `log.ts`, even if Canvas has renamed it to `log-1.ts`.
-    const { name } = versionOf(file);
+    const name = RANDOM_VERSION.test(file)
+      ? file.replace(RANDOM_VERSION, '')
+      : versionOf(file).name;
     if (names.has(name) || isArchive(name)) continue;
     files.push(...inner.map((one) => ({ ...one, path: name })));
   }
   return files;
 }
+
+/** After `log-7.ts`, Canvas adds a UUID instead of a number. */
+const RANDOM_VERSION = /-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}(?=\.)/;
 
 /** Separates the name of a file from its version. Canvas calls the file of a second attempt `raft-1.zip`. */
 function versionOf(file: string): { readonly name: string; readonly version: number } {

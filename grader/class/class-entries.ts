@@ -71,18 +71,21 @@ async function unwrapped(opened: ClassEntries): Promise<ClassEntries> {
   return unwrapped({ entries: found.entries, close });
 }
 
-/** True if a platform wrote the names, or if there are several entries and each can be a submission. */
+/** True if a platform wrote the names, or if several entries can be submissions. */
 async function isClass(entries: readonly ClassEntry[]): Promise<boolean> {
   const shown = entries.filter(({ name }) => !isIgnored(name));
   if (shown.some(({ name }) => name === GRADESCOPE_METADATA || readExportName(name) !== null)) {
     return true;
   }
+  // The folder of one student can contain several copies of a Raft.
+  if (shown.some(({ name }) => name === 'raft.ts' || name === 'package.json')) return false;
+  let submissions = 0;
   for (const entry of shown) {
-    if (isArchive(entry.name)) continue;
-    const files = entry.isFolder ? await entry.files().catch(() => []) : [];
-    if (!files.some(({ path }) => isArchive(path) || basename(path) === 'raft.ts')) return false;
+    const files = await entry.files().catch(() => []);
+    if (files.some(({ path }) => isArchive(path) || basename(path) === 'raft.ts')) submissions += 1;
+    if (submissions > 1) return true;
   }
-  return shown.length > 1;
+  return false;
 }
 
 function folderOnDisk(path: string): ClassEntry {

@@ -17,6 +17,18 @@ async function loginsIn(files: Files, csv: string) {
   return { logins, remarks: found.remarks };
 }
 
+it('a date in a name is not a number of Canvas', async () => {
+  const { logins } = await loginsIn({ 'bo_2026_11_30.zip': zip(raft('b')) }, 'login\nbo');
+  expect(Object.values(logins)).toEqual([['bo', 1]]);
+});
+
+it('a student does not get the submission of somebody with the same name in Canvas', async () => {
+  const files = { 'libo_9_10_raft.zip': zip(raft('b')) };
+  const { remarks } = await loginsIn(files, 'Student,ID\n"Li, Bo",2');
+  expect(remarks).toEqual(['Not on the class list: libo_9.']);
+  expect((await loginsIn(files, 'Student,ID\n"Li, Bo",9.0')).remarks).toEqual([]);
+});
+
 describe('a class list finds', () => {
   it('people in names that somebody typed or a browser changed', async () => {
     const files = {

@@ -113,7 +113,7 @@ function personOf(row: readonly string[], fields: readonly (Field | null)[]): Li
     login: cell('login'),
     email: cell('email'),
     student: cell('student'),
-    canvas: cell('canvas'),
+    canvas: cell('canvas')?.replace(/\.0$/, ''),
   };
   const moodle = cell('moodle')?.replace(/^\D+/, '');
   const group = cell('group');

@@ -38,6 +38,8 @@ export function readExportName(text: string): ExportName | null {
     const found = pattern.exec(text)?.groups;
     if (found === undefined) continue;
     const { name, login, canvas, moodle, number, late, time, file = '' } = found;
+    // `ada_2026_11_30.zip` has a date in the place of Canvas's numbers.
+    if (/^20\d\d$/.test(canvas ?? '') && /_20\d\d_\d\d?_\d/.test(text)) continue;
     const parts = [login ?? name, moodle ?? canvas ?? number].filter((part) => part !== undefined);
     return {
       id: parts.join('_'),

@@ -6,6 +6,8 @@ import { TEST_ALL } from '../testing.ts';
 import { ClassError } from './class-error.ts';
 import { readClassList } from './class-list.ts';
 import { type ClassSource, findEverybody } from './everybody.ts';
+import { findRaft, skeletonFiles } from './find-raft.ts';
+import { filesInFolder } from './handed-in.ts';
 import { openFiles } from './open-files.ts';
 import { newFolder } from './samples.test-helper.ts';
 import { type Files, onDisk, raft, under, zip } from './shapes.test-helper.ts';
@@ -127,6 +129,37 @@ it.each([
   writeFileSync(path, Buffer.from(start, 'hex'));
   await expect(read(path)).rejects.toThrow(ClassError);
   await expect(read(path)).rejects.toThrow(says);
+});
+
+it('a packed class can contain other files, and submissions without a Raft', async () => {
+  const files = {
+    'ada.zip': zip(raft('a')),
+    ...under('bo', raft('b')),
+    ...fileOf('cy/raft.js', ''),
+    ...fileOf('list.csv', ''),
+  };
+  for (const packed of [files, under('class', files)]) {
+    const { all } = await read(zipped('class.zip', packed));
+    expect(all).toMatchObject([{ id: 'ada' }, { id: 'bo' }, { id: 'cy' }]);
+  }
+});
+
+it('a file that Canvas has renamed with a UUID can be imported', async () => {
+  const name = 'ada_1_10_log-3f2b8c1e-9a4d-4e6f-8b7a-1c2d3e4f5a6b.ts';
+  const { submissions } = await findEverybody({
+    folder: onDisk(fileOf(name, '')),
+    list: null,
+    attempt: 'last',
+  });
+  const files = await submissions[0]?.attempts[0]?.files();
+  expect(files?.map(({ path }) => path)).toContain('log.ts');
+});
+
+it('an untouched skeleton does not hide a Raft in an archive', async () => {
+  const files = { ...under('skeleton', raft('stub')), 'solution.zip': zip(raft('mine')) };
+  const handedIn = await filesInFolder(onDisk({ 'ada.zip': zip(files) }));
+  const { folder } = await findRaft(handedIn, await skeletonFiles(onDisk(raft('stub'))));
+  expect(folder).toBe('ada.zip/solution.zip');
 });
 
 describe('an export of', () => {

@@ -28,7 +28,7 @@ export async function skeletonFiles(folder: string): Promise<ReadonlySet<string>
 
 /**
  * Searches all folders, and all archives that were handed in directly. Archives deeper inside are opened only if there
- * is no Raft yet.
+ * is no Raft yet, or only the untouched skeleton.
  *
  * @param skeleton - The checksums of the skeleton's files. An untouched skeleton beside a Raft does not count.
  * @throws UnreadableError if there is no Raft, or more than one.
@@ -43,7 +43,7 @@ export async function findRaft(
     (path) => !path.includes('/'),
   );
   let mains = await mainFilesIn(files);
-  while (mains.length === 0 && files.some(({ path }) => isArchive(path))) {
+  while (files.some(({ path }) => isArchive(path)) && !(await hasOwnCode(mains, files, skeleton))) {
     files = await opener.open(files, () => true);
     mains = await mainFilesIn(files);
   }
@@ -62,6 +62,21 @@ export async function findRaft(
   if (`${raft.code.get(MAIN_FILE)}`.trim() !== '') return raft;
   const text = `${MAIN_FILE} is empty. Hand it in again.`;
   throw new UnreadableError('an empty file', text);
+}
+
+async function hasOwnCode(
+  mains: readonly HandedInFile[],
+  files: readonly HandedInFile[],
+  skeleton: ReadonlySet<string>,
+): Promise<boolean> {
+  for (const main of mains) {
+    if (!isUntouched(await importedFiles(main, MAIN_FILE, files), skeleton)) return true;
+  }
+  return false;
+}
+
+function isUntouched(code: FoundRaft['code'], skeleton: ReadonlySet<string>): boolean {
+  return [...code.values()].every((content) => skeleton.has(checksumOf(content.toString('utf8'))));
 }
 
 /** Keeps only the last attempt. Microsoft Teams puts each one into its own folder: `Version 1`, `Version 2`, … */
@@ -164,11 +179,9 @@ const CAN_EXPORT_RAFT = new RegExp(`${EXPORTS_RAFT.source}|^\\s*export\\s*\\*`, 
  * returns the one that contains all files of the others.
  */
 function theOnlyOne(all: readonly FoundRaft[], skeleton: ReadonlySet<string>): FoundRaft {
-  const isUntouched = ({ code }: FoundRaft): boolean =>
-    [...code.values()].every((content) => skeleton.has(checksumOf(content.toString('utf8'))));
   const exporting = all.filter(({ code }) => CAN_EXPORT_RAFT.test(`${code.get(MAIN_FILE)}`));
   const named = exporting.length === 0 ? all : exporting;
-  const begun = named.filter((one) => !isUntouched(one));
+  const begun = named.filter(({ code }) => !isUntouched(code, skeleton));
   const rafts = begun.length === 0 ? named : begun;
   const whole = rafts.find((one) => rafts.every((other) => includes(one, other)));
   if (whole !== undefined && begun.length > 0) return whole;

@@ -21,7 +21,9 @@ export function findPerson(id: string, person: Person, all: readonly Person[]): 
   const named = Object.keys(person).length === 0 ? findNamed(id, all) : undefined;
   if (named !== undefined) return named;
   const names = new Set(nameKeys(person.name ?? id));
-  const similar = all.filter(({ name = '' }) => nameKeys(name).some((key) => names.has(key)));
+  // A person has the same number everywhere in Canvas, so another number means another person.
+  const possible = all.filter(({ canvas }) => canvas === undefined || person.canvas === undefined);
+  const similar = possible.filter(({ name = '' }) => nameKeys(name).some((key) => names.has(key)));
   return similar.length === 1 ? similar[0] : undefined;
 }
 
