@@ -7,7 +7,7 @@ import { csv } from '../report/formats/csv.ts';
 import { visible } from '../report/visible.ts';
 import { ClassError } from './class-error.ts';
 import { isMachineFault } from './code-files.ts';
-import { ResultsDirectory } from './directory.ts';
+import { ResultsDirectory, type SubmissionFiles } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { type ClassSource, type Everybody, findEverybody } from './everybody.ts';
 import { skeletonFiles } from './find-raft.ts';
@@ -153,10 +153,17 @@ async function reuseGrades(
       stored !== null &&
       stored.hash === (await hashOf(submission, opener)) &&
       (only === 'latest' || stored.results.earned === stored.results.points);
-    if (isReusable) await directory.store(id, await from.filesOf(id));
+    if (isReusable) await directory.store(id, withPeople(await from.filesOf(id), submission));
     else waiting.push(submission);
   }
   return waiting;
+}
+
+/** Replaces the people of a stored submission, because the class list may have changed. */
+function withPeople(files: SubmissionFiles, { people }: ClassSubmission): SubmissionFiles {
+  if (people.length === 0) return files;
+  const record = { ...JSON.parse(`${files.get('submission.json')}`), people };
+  return new Map([...files, ['submission.json', `${JSON.stringify(record, null, 2)}\n`]]);
 }
 
 /** Grades several submissions at a time, and returns those that a fault of the kit left without a grade. */

@@ -4,7 +4,8 @@ import { canvas } from '../report/formats/csv.ts';
 import type { Person } from '../report/formats/person.ts';
 import { sample } from '../report/formats/samples.test-helper.ts';
 import { readClassList, readTable } from './class-list.ts';
-import { gradebookCsv } from './gradebook.ts';
+import type { ResultsDirectory } from './directory.ts';
+import { gradebookCsv, readGradebook } from './gradebook.ts';
 import type { KeptStudent } from './late.ts';
 import { feedbackZip, fillWorksheet } from './moodle.ts';
 import { stored } from './samples.test-helper.ts';
@@ -38,6 +39,31 @@ describe('a gradebook', () => {
     );
     const twice = [submission('ada', []), submission('ada', [])].map((one) => [one]);
     expect(() => kept(...twice)).toThrow('ada has two grades for lab 2A');
+  });
+
+  it('names both submissions of a student who handed in twice', () => {
+    expect(() => kept([submission('ada', [ada]), submission('ada (1)', [ada])])).toThrow(
+      '"ada" and "ada (1)" belong to the same student',
+    );
+  });
+
+  it('takes the time of each grading from its own list, also by the name of the submission', async () => {
+    const gradings = labs.map(
+      (lab): Partial<ResultsDirectory> => ({
+        readAll: async () => [submission('ada_101', [ada], [lab])],
+      }),
+    );
+    const [student] = await readGradebook({
+      gradings: gradings as ResultsDirectory[],
+      audience: 'staff',
+      safetyCap: 70,
+      policy: { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, daysMax: 5 },
+      due: '2026-11-30T23:59:00Z',
+      times: ['Ada Lovelace,2026-11-30T10:00Z', 'ada_101,2026-12-02T10:00Z'].map((line) =>
+        readClassList(Buffer.from(line), ''),
+      ),
+    });
+    expect(student?.labs.map(({ days }) => days)).toEqual([0, 2]);
   });
 
   it('has a row for each person of a group', () => {
@@ -88,6 +114,21 @@ describe('the grading worksheet of Moodle', () => {
       'Teilnehmer/in101,Ada Lovelace,Abgegeben,38.46,"100,00",,"Lab 2A: 6 of 18 points. 7 points, capped at 6: 2A.3 broke a safety rule. Lab 2B: 1.5 of 1.5 points."',
     );
     expect(rows[2]).toBe('Teilnehmer/in103,Cleo,,,"100,00",,');
+  });
+
+  it.each([
+    ['already has grades', '12.00', '100.00'],
+    ['was saved by a spreadsheet', '', '100'],
+  ])('is filled if it %s', (_, grade, maximum) => {
+    const rows = [
+      ['Identifier', 'Status', 'Grade', 'Maximum'],
+      ['Participant 101', 'Graded', grade, maximum],
+    ];
+    expect(fillWorksheet(all, rows)).toContain(`Participant 101,Graded,38.46,${maximum}`);
+  });
+
+  it('needs results with participant numbers', () => {
+    expect(() => fillWorksheet(kept([submission('eve', [])]), null)).toThrow('--roster');
   });
 
   it('is made from the names of the submissions', () => {

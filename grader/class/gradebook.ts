@@ -21,8 +21,8 @@ export interface Gradebook {
   readonly policy: LatePolicy | null;
   /** See `LateRules`. */
   readonly due: string | null;
-  /** Lists with submission times. */
-  readonly times: readonly ListedPerson[];
+  /** A list with submission times for each grading, or no lists. */
+  readonly times: readonly (readonly ListedPerson[])[];
 }
 
 /** Returns all students with the points that count, and with nothing that the audience may not see. */
@@ -43,12 +43,20 @@ export async function readGradebook(book: Gradebook): Promise<readonly KeptStude
       labs: labs.map((lab) => ({ ...lab, earned: lab.grade.earned, days: 0, percent: 100 })),
     }));
   }
-  const listed = times.map(({ person }) => person);
   return afterPolicy(students, {
     ...{ policy, due },
-    submittedBy: ({ id, person }) => {
-      const found = findPerson(id, person, listed);
-      return times.find((one) => one.person === found)?.submitted ?? null;
+    submittedBy: ({ id, person }, { submission, grade }) => {
+      const at = all.findIndex((stored) =>
+        stored.some(
+          (one) => one.id === submission && one.results.labs.some((lab) => lab.id === grade.id),
+        ),
+      );
+      const rows = times[at] ?? [];
+      const listed = rows.map((row) => row.person);
+      const found =
+        findPerson(id, person, listed) ??
+        listed.find(({ login, name }) => [id, submission].includes(login ?? name ?? ''));
+      return rows.find((row) => row.person === found)?.submitted ?? null;
     },
   });
 }

@@ -54,6 +54,18 @@ describe('a late policy', () => {
     );
   });
 
+  it('can begin with a byte order mark', () => {
+    expect(readPolicy(`\uFEFF${JSON.stringify(policy)}`)).toEqual(policy);
+  });
+
+  it.each([
+    [{ extensions: { ada: { '2a': 3 } } }, '"2a" is not a lab'],
+    [{ due: { 'Lab 2A': '' } }, '"Lab 2A" is not a lab'],
+    [{ extension: {} }, '"extension" is unknown'],
+  ])('is refused with the misspelled name in %j', (change, says) => {
+    expect(() => readPolicy(JSON.stringify({ ...policy, ...change }))).toThrow(says);
+  });
+
   it('is read from valid JSON only', () => {
     expect(readPolicy(JSON.stringify(policy))).toEqual(policy);
     const wrong = ['{', '{}', JSON.stringify({ ...policy, percentPerDay: 101 })];
@@ -137,11 +149,22 @@ describe('late days', () => {
     expect(() => afterPolicy(dated, { ...rules, due: null })).toThrow('lab 2A has no due date');
   });
 
+  it.each([
+    ['01.12.2026 10:00', 'with the day or with the month'],
+    ['1/12/26 10:00', 'with the day or with the month'],
+    ['Dec 1 10:00', 'has no year'],
+    ['Dienstag, 1. Dezember 2026, 10:00', 'unknown notation or language'],
+  ])('are not guessed from %s', (text, says) => {
+    expect(() => readTime(text, '+01:00')).toThrow(says);
+  });
+
   it('understand the times of platforms', () => {
     const expected = Date.parse('2026-11-30T22:15:00Z');
     for (const text of [
       '2026-11-30T23:15:00+01:00',
       '2026-11-30 22:15:00 UTC',
+      '2026-11-30 17:15 EST',
+      '11/30/26 23:15',
       '2026-11-30T23:15:00',
       'Monday, 30 November 2026, 11:15 PM',
     ]) {

@@ -2,12 +2,14 @@
  * Subtracts late days from stored grades. The stored grades do not change, so you can change the policy and apply it
  * again.
  */
-import { Ajv2020 } from 'ajv/dist/2020.js';
+import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { ClassError } from './class-error.ts';
 import { findPerson } from './people.ts';
 import type { Student, StudentLab } from './students.ts';
 
 const DAYS = { type: 'number', minimum: 0 } as const;
+
+const BY_LAB = { type: 'object', propertyNames: { pattern: '^[0-9][A-Z]$' } } as const;
 
 const POLICY = {
   version: { const: 1 },
@@ -25,11 +27,16 @@ const OPTIONAL = {
   /** Additional late days without penalty, for all labs together. */
   budgetDays: { type: 'integer', minimum: 0 },
   /** The due date of each lab. */
-  due: { type: 'object', additionalProperties: { type: 'string' } },
+  due: { ...BY_LAB, additionalProperties: { type: 'string' } },
   /** Additional days for single students: one number for all labs, or a number for each lab. */
   extensions: {
     type: 'object',
-    additionalProperties: { anyOf: [DAYS, { type: 'object', additionalProperties: DAYS }] },
+    additionalProperties: {
+      ...BY_LAB,
+      ...DAYS,
+      type: ['number', 'object'],
+      additionalProperties: DAYS,
+    },
   },
 } as const;
 
@@ -47,19 +54,27 @@ const isPolicy = new Ajv2020({ allowUnionTypes: true }).compile<LatePolicy>({
 });
 
 export function readPolicy(text: string): LatePolicy {
+  let problem: string;
   try {
-    const document: unknown = JSON.parse(text);
+    // Editors on Windows can write a byte order mark.
+    const document: unknown = JSON.parse(text.replace(/^\uFEFF/, ''));
     if (isPolicy(document)) return document;
+    [problem = ''] = (isPolicy.errors ?? []).map(problemOf);
   } catch {
-    // Invalid JSON is reported below.
+    problem = 'it is not JSON in UTF-8';
   }
-  const [error] = isPolicy.errors ?? [];
-  const problem = error === undefined ? 'it is not JSON' : `${error.instancePath} ${error.message}`;
   const example =
     '{"version": 1, "graceMinutes": 15, "freeDays": 0, "percentPerDay": 10, "daysMax": 5}';
   throw new ClassError(
     `the late policy is not valid (${problem.trim()}); write it like this: ${example}`,
   );
+}
+
+function problemOf({ instancePath, message, propertyName, params }: ErrorObject): string {
+  const { additionalProperty } = params;
+  if (additionalProperty !== undefined) return `the field "${additionalProperty}" is unknown`;
+  if (propertyName !== undefined) return `"${propertyName}" is not a lab such as "2A"`;
+  return `${instancePath} ${message}`;
 }
 
 /**
@@ -68,15 +83,20 @@ export function readPolicy(text: string): LatePolicy {
  * @param zone - The time zone of a time without one, such as `+01:00`. It keeps the result the same on every machine.
  */
 export function readTime(text: string, zone?: string): number {
+  const refuse = (problem: string): never => {
+    throw new ClassError(`the time "${text}" ${problem}; write it like 2026-11-30T23:59:00+01:00`);
+  };
+  // `Date.parse` reads 01.12.2026 as January 12, and a date without a year as one in 2001.
+  if (DAY_OR_MONTH.test(text)) refuse('can begin with the day or with the month');
+  if (!/\d{4}|\d[./]\d+[./]\d\d/.test(text)) refuse('has no year');
   const hasZone = ZONE.test(text);
+  if (!hasZone && zone === undefined) refuse('has no time zone');
   const time = Date.parse(hasZone ? text : `${text.replace(/(\d)T(\d)/, '$1 $2')} ${zone}`);
-  if ((hasZone || zone !== undefined) && !Number.isNaN(time)) return time;
-  throw new ClassError(
-    `${text} is not a time with a time zone; write it like 2026-11-30T23:59:00+01:00`,
-  );
+  return Number.isNaN(time) ? refuse('is in an unknown notation or language') : time;
 }
 
-const ZONE = /(Z|UTC|GMT|[+-]\d\d:?\d\d)$/;
+const DAY_OR_MONTH = /^\D*((0?[1-9]|1[0-2])[./-] ?){2}\d/;
+const ZONE = /(Z|UTC|GMT|\b[ECMP][SD]T|[+-]\d\d:?\d\d)$/;
 
 const MINUTE = 60_000;
 const DAY = 24 * 60 * MINUTE;
@@ -118,7 +138,7 @@ export interface LateRules {
   /** The due date of all labs for which the policy has none, with a time zone. */
   readonly due: string | null;
   /** The time of a submission, if a list has it. */
-  submittedBy(student: Student): string | null;
+  submittedBy(student: Student, lab: StudentLab): string | null;
 }
 
 /**
@@ -134,7 +154,7 @@ export function afterPolicy(all: readonly Student[], rules: LateRules): readonly
     const extended = extensions.get(student);
     const labs = student.labs.map((lab) => {
       const due = dueOf(lab.grade.id, rules);
-      const late = lateMs(lab, due, rules.submittedBy(student));
+      const late = lateMs(lab, due, rules.submittedBy(student, lab));
       if (late === null) missing.push(student.id);
       const days = typeof extended === 'number' ? extended : (extended?.[lab.grade.id] ?? 0);
       return { lab, due: readTime(due), days: daysLate(policy, (late ?? 0) - days * DAY) };
@@ -143,7 +163,9 @@ export function afterPolicy(all: readonly Student[], rules: LateRules): readonly
   });
   if (missing.length === 0) return kept;
   const names = [...new Set(missing)].join(', ');
-  throw new ClassError(`no submission time found for ${names}; name a file with --submitted`);
+  throw new ClassError(
+    `no submission time found for ${names}; list their times in a file, and name it with --submitted`,
+  );
 }
 
 /** Returns the extensions of each student who has some. */

@@ -31,7 +31,7 @@ export function hardest(played: readonly StoredSubmission[]): string[] {
   return [
     '<h2 id="hardest">The hardest scenarios</h2>',
     rows.length === 0
-      ? '<p>Everybody passed all scenarios.</p>'
+      ? '<p>Everybody passed all scenarios. Submissions that need attention are left out.</p>'
       : '<table><thead><tr><th>scenario<th class="n">passed by<th>what happens</thead>',
     ...rows,
     rows.length === 0 ? '' : '</table>',

@@ -10,6 +10,7 @@ import type { Lab } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
 import { ClassError } from './class-error.ts';
+import type { ClassSource } from './everybody.ts';
 
 /** The submissions that a regrade grades again: the changed ones, or also those that lost points. */
 export const ONLY = ['failed', 'latest'] as const;
@@ -42,21 +43,29 @@ const SCHEMA = {
     /** The kit of the reused grades; `null` if no grades were reused. */
     regrade: { properties: { only: { enum: ONLY }, kitHash: text }, nullable: true },
   },
+  optionalProperties: {
+    /** Absent if the last attempt counts. */
+    attempt: { enum: ['best'] },
+    /** Absent without a class list. */
+    hasClassList: { type: 'boolean' },
+  },
 } as const;
 
 export type Manifest = Readonly<JTDDataType<typeof SCHEMA>>;
 
 const isManifest = new Ajv().compile<Manifest>(SCHEMA);
 
-export function manifestOf(grading: {
-  readonly kit: Kit;
-  readonly seedChoice: SeedChoice;
-  readonly labs: readonly Lab[];
-  readonly sandbox: SandboxLevel;
-  readonly shard: Manifest['shard'];
-  readonly regrade: Manifest['regrade'];
-}): Manifest {
-  const { kit, labs, sandbox, shard, regrade } = grading;
+export function manifestOf(
+  grading: {
+    readonly kit: Kit;
+    readonly seedChoice: SeedChoice;
+    readonly labs: readonly Lab[];
+    readonly sandbox: SandboxLevel;
+    readonly shard: Manifest['shard'];
+    readonly regrade: Manifest['regrade'];
+  } & Partial<Pick<ClassSource, 'attempt' | 'list'>>,
+): Manifest {
+  const { kit, labs, sandbox, shard, regrade, attempt, list = null } = grading;
   const { firstSeed, seeds = null, salt } = grading.seedChoice;
   return {
     version: 1,
@@ -70,6 +79,8 @@ export function manifestOf(grading: {
     labs: labs.map(({ id, scenarios }) => ({ id, scenarios: scenarios.map((one) => one.id) })),
     shard,
     regrade,
+    ...(attempt === 'best' ? { attempt } : {}),
+    ...(list === null ? {} : { hasClassList: true }),
   };
 }
 
@@ -116,6 +127,7 @@ function settingsOf(manifest: Manifest): ReadonlyMap<string, unknown> {
     ['number of seeds', seeds ?? 'chosen by each scenario'],
     ['salt', [manifest.saltHash]],
     ['sandbox', sandbox],
+    ['attempt that counts', manifest.attempt ?? 'last'],
     ['labs or scenarios', labs],
     ['shard', shard?.index ?? 'none'],
     ['number of shards', shard?.of ?? 'none'],

@@ -14,6 +14,9 @@ import { resultsOf } from './students.ts';
 
 type Rows = readonly (readonly string[])[];
 
+const NO_NUMBERS =
+  'the results have no participant numbers of Moodle; grade again with --roster <grading worksheet>';
+
 /** A worksheet in English. */
 const HEADINGS = [
   'Identifier',
@@ -31,20 +34,28 @@ const HEADINGS = [
  * @throws ClassError if the file is no worksheet, or belongs to another assignment.
  */
 export function fillWorksheet(all: readonly KeptStudent[], worksheet: Rows | null): string {
+  if (all.every(({ person }) => person.moodle === undefined)) throw new ClassError(NO_NUMBERS);
   const students = new Map(all.map((student) => [student.person.moodle, student]));
   const [head = [], ...rows] = worksheet ?? emptyWorksheet(all);
-  const columnOf = (pattern: RegExp): number =>
-    head.findIndex((_, at) => rows.every((row) => pattern.test(row[at] ?? '')));
+  const columns = head.map((_, at) => rows.map((row) => row[at]?.trim() ?? ''));
+  const allMatch = (at: number, pattern: RegExp): boolean =>
+    columns[at]?.every((cell) => pattern.test(cell)) === true;
   // The headings depend on the language of the site, but the cells do not.
-  const identifier = columnOf(/^\D+\d+$/);
-  const maximum = columnOf(/^\d+[.,]\d\d$/);
+  const identifier = columns.findIndex((_, at) => allMatch(at, /^\D+\d+$/));
+  // The grades in front of the maximum can be filled in already. Spreadsheets save `100.00` as `100`.
+  const maximum = columns.findLastIndex(
+    (cells, at) =>
+      new Set(cells).size === 1 && allMatch(at, /^\d+([.,]\d+)?$/) && allMatch(at - 1, /^[\d.,]*$/),
+  );
   const comments = head.findLastIndex((heading) => /feedback/i.test(heading));
   if (rows.length === 0 || identifier === -1 || maximum < 1) {
-    throw new ClassError('this is no grading worksheet; download it from the assignment in Moodle');
+    throw new ClassError(
+      'this is no grading worksheet, or its rows or columns were changed; download it from the assignment in Moodle',
+    );
   }
   let filled = 0;
   const result = rows.map((row) => {
-    const student = students.get(row[identifier]?.replace(/^\D+/, ''));
+    const student = students.get(row[identifier]?.trim().replace(/^\D+/, ''));
     if (student === undefined) return row;
     filled += 1;
     const { earned, points } = resultsOf(student);
@@ -95,5 +106,5 @@ export function feedbackZip(
     files[`${name}_${person.moodle}_assignsubmission_file_/raft-labs.txt`] = strToU8(text);
   }
   if (Object.keys(files).length > 0) return zipSync(files);
-  throw new ClassError('no submission has a participant number of Moodle in its name');
+  throw new ClassError(NO_NUMBERS);
 }

@@ -27,9 +27,13 @@ export function seedChoiceOf(
   throw new ClassError(`${path} was graded with another salt; use the same one`);
 }
 
-/** Returns the class list of an earlier grading; `null` if it had none, or if everybody handed in something. */
+/** Returns the class list of an earlier grading; `null` if it had none. */
 export async function classListOf(from: ResultsDirectory): Promise<readonly Person[] | null> {
   const all = await from.readAll();
-  if (all.every(({ unreadable }) => unreadable !== NOTHING)) return null;
-  return all.flatMap(({ people }) => people);
+  // The manifests of older kits do not say whether there was a list.
+  const { hasClassList = all.some(({ unreadable }) => unreadable === NOTHING) } = from.manifest;
+  if (!hasClassList) return null;
+  // A student with two submissions is listed only once.
+  const people = all.flatMap((stored) => stored.people);
+  return [...new Map(people.map((person) => [JSON.stringify(person), person])).values()];
 }

@@ -34,7 +34,7 @@ interface GrowingStudent {
 export function studentsOf(gradings: readonly (readonly StoredSubmission[])[]): readonly Student[] {
   const students = new Map<string, GrowingStudent>();
   for (const grading of gradings) {
-    const present = new Set<GrowingStudent>();
+    const present = new Map<GrowingStudent, string>();
     for (const { id, person, stored } of grading.flatMap(peopleBehind)) {
       // Two submissions of one grading can be from students with the same name.
       const possible = [...students].filter(
@@ -52,12 +52,20 @@ export function studentsOf(gradings: readonly (readonly StoredSubmission[])[]): 
       const student = known ?? { person, labs: [] };
       if (known === undefined)
         students.set(students.has(id) ? `${id} (${stored.id})` : id, student);
-      present.add(student);
+      refuseSecond(present.get(student), stored.id);
+      present.set(student, stored.id);
       student.person = { ...person, ...student.person };
       addLabs(student, stored, id);
     }
   }
   return [...students].map(([id, student]) => ({ id, ...student }));
+}
+
+function refuseSecond(first: string | undefined, second: string): void {
+  if (first === undefined) return;
+  throw new ClassError(
+    `the submissions "${first}" and "${second}" belong to the same student; remove one, and run \`npx raft-lab class regrade\``,
+  );
 }
 
 function addLabs({ labs }: GrowingStudent, stored: StoredSubmission, id: string): void {

@@ -42,9 +42,10 @@ const listOption = () =>
   new Option('--roster <csv>', 'class list from any platform; adds students who handed in nothing');
 
 const attemptOption = () =>
-  new Option('--attempt <which>', 'the attempt that counts, if there are several')
-    .choices(['last', 'best'] as const)
-    .default('last' as const);
+  new Option('--attempt <which>', 'the attempt that counts, if there are several').choices([
+    'last',
+    'best',
+  ] as const);
 
 const earlierOption = () =>
   new Option('--earlier <results...>', 'results of earlier classes, to find copies of their code');
@@ -76,7 +77,7 @@ function addGrade(group: CommandUnknownOpts): void {
     .option('--out <folder>', 'new folder for the results', 'results')
     .option('--check', 'only find and build the Raft of each submission, which takes seconds')
     .addOption(listOption())
-    .addOption(attemptOption())
+    .addOption(attemptOption().default('last' as const))
     .addOption(earlierOption())
     .addOption(resumeOption())
     .option('--shard <i/n>', 'grade only part i of n; class merge joins the parts')
@@ -161,7 +162,8 @@ function addRegrade(group: CommandUnknownOpts): void {
     .addHelpText(
       'after',
       `
-The labs, seeds, sandbox and class list are those of the earlier grading.
+The labs, seeds, sandbox, class list and --attempt are those of the earlier
+grading.
 
 Examples:
   npx raft-lab class regrade results submissions --only latest --out results-2
@@ -176,6 +178,7 @@ Examples:
       const { labs, sandbox } = from.manifest;
       await gradeAll({
         ...{ folder, out, resume, sandbox, ...options },
+        attempt: options.attempt ?? from.manifest.attempt ?? 'last',
         list: (await readList(roster)) ?? (await classListOf(from)),
         labs: selectLabs({ scenario: labs.flatMap(({ scenarios }) => scenarios) }),
         seedChoice: seedChoiceOf(from, salt),

@@ -27,7 +27,10 @@ export function addGradebook(group: CommandUnknownOpts): void {
     .optionsGroup('Late days:')
     .option('--late <file>', 'policy for late submissions')
     .option('--due <time>', 'due date, such as 2026-11-30T23:59:00+01:00')
-    .option('--submitted <csv>', 'list with submission times, if the export had none')
+    .option(
+      '--submitted <csv...>',
+      'submission times, if the export had none; one list for each folder of results',
+    )
     .addHelpText(
       'after',
       `
@@ -60,13 +63,20 @@ Examples:
       if (late === undefined && (due ?? submitted) !== undefined) {
         throw new UsageError('--due and --submitted need a policy. Add --late <file>');
       }
+      if (submitted !== undefined && submitted.length !== results.length) {
+        throw new UsageError(
+          '--submitted needs one list for each folder of results, in the same order',
+        );
+      }
       const book = {
         gradings: await Promise.all(results.map((path) => ResultsDirectory.open(path))),
         audience,
         safetyCap,
         policy: late === undefined ? null : policies.readPolicy(`${await read(late)}`),
         due: due ?? null,
-        times: submitted === undefined ? [] : readClassList(await read(submitted), submitted),
+        times: await Promise.all(
+          (submitted ?? []).map(async (path) => readClassList(await read(path), path)),
+        ),
       };
       const all = await gradebooks.readGradebook(book);
       const notes = policies.lateNotes(all);
