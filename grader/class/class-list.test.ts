@@ -29,6 +29,22 @@ it('a student does not get the submission of somebody with the same name in Canv
   expect((await loginsIn(files, 'Student,ID\n"Li, Bo",9.0')).remarks).toEqual([]);
 });
 
+it('two submissions of one student are named before the grading', async () => {
+  const files = { 'bo.zip': zip(raft('a')), 'lab-bo-final.zip': zip(raft('b')) };
+  const { remarks } = await loginsIn(files, 'login\nbo');
+  expect(remarks).toEqual([
+    'Several submissions of the same student; keep only one: bo, lab-bo-final.',
+  ]);
+});
+
+it('the worksheet of another assignment does not change a participant number', async () => {
+  const folder = onDisk(under('Bo Li_202_assignsubmission_file_', raft('b')));
+  const list = [{ name: 'Bo Li', moodle: '102' }];
+  const { submissions, close } = await findEverybody({ folder, list, attempt: 'last' });
+  close();
+  expect(submissions.map(({ people }) => people)).toEqual([[{ name: 'Bo Li', moodle: '202' }]]);
+});
+
 describe('a class list finds', () => {
   it('people in names that somebody typed or a browser changed', async () => {
     const files = {

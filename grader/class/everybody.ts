@@ -2,7 +2,7 @@
 
 import type { Person } from '../report/formats/person.ts';
 import { ClassError } from './class-error.ts';
-import { contains, findPerson, isSamePerson } from './people.ts';
+import { contains, defined, findPerson, isSamePerson } from './people.ts';
 import { type ClassSubmission, findSubmissions, idOf } from './submissions.ts';
 import { printable } from './unreadable.ts';
 
@@ -40,28 +40,34 @@ export async function findEverybody({ folder, list, attempt }: ClassSource): Pro
     attempt === 'best'
       ? submissions
       : submissions.map((one) => ({ ...one, attempts: one.attempts.slice(-1) }));
-  const tutorials = tutorialsIn(list ?? []);
   const remarks = [
-    ...(ignored.length === 0
-      ? []
-      : [`Ignored, because it is not a submission: ${someOf(ignored)}.`]),
-    ...(strangers.length === 0 ? [] : [`Not on the class list: ${someOf(strangers)}.`]),
-    ...(partners.length === 0
-      ? []
-      : [`Handed in nothing, and get the points of their group: ${someOf(partners)}.`]),
-    ...(tutorials.length === 0
-      ? []
-      : [`Groups with more than ${GROUP_MAX} members share no points: ${someOf(tutorials)}.`]),
+    ...remark('Ignored, because it is not a submission', ignored),
+    ...remark('Not on the class list', strangers),
+    ...remark('Handed in nothing, and get the points of their group', partners),
+    ...remark(
+      `Groups with more than ${GROUP_MAX} members share no points`,
+      tutorialsIn(list ?? []),
+    ),
+    ...remark('Several submissions of the same student; keep only one', doublesIn(submissions)),
   ];
   return { submissions: graded, remarks, close };
 }
 
 const NAMES_SHOWN = 50;
 
-function someOf(names: readonly string[]): string {
+/** One line about the names, or no line if there are none. */
+function remark(text: string, names: readonly string[]): readonly string[] {
+  if (names.length === 0) return [];
   const rest = names.length - NAMES_SHOWN;
   const shown = names.slice(0, NAMES_SHOWN).map(printable).join(', ');
-  return rest > 0 ? `${shown} and ${rest} more` : shown;
+  return [`${text}: ${shown}${rest > 0 ? ` and ${rest} more` : ''}.`];
+}
+
+/** The ids of the submissions that share a person with another one. */
+function doublesIn(all: readonly ClassSubmission[]): readonly string[] {
+  const isShared = (person: Person): boolean =>
+    all.filter(({ people }) => people.some((other) => isSamePerson(person, other))).length > 1;
+  return all.filter(({ people }) => people.some(isShared)).map(({ id }) => id);
 }
 
 /** The size of the largest group that hands in together. Platforms also call tutorials "groups". */
@@ -91,7 +97,7 @@ function compared(
   const known = submissions.map((submission) => {
     const { id, people } = submission;
     // Names that somebody typed, such as `ada+bob`.
-    const typed = id.split(/[+&]|\band\b/).map((name) => ({ name, person: {} }));
+    const typed = id.split(/[+&]|\band\b/).map((name) => ({ name, person: defined({}) }));
     const named = people.length === 0 ? typed : people.map((person) => ({ name: id, person }));
     const matches = named.map(({ name, person }) => ({
       person,
@@ -106,7 +112,12 @@ function compared(
       strangers.push(id);
       return submission;
     }
-    const all = matches.map(({ person, listed }) => ({ ...person, ...listed }));
+    const all = matches.map(({ person, listed }) => ({
+      ...person,
+      ...listed,
+      // The list can be the worksheet of another assignment, in which everybody has another number.
+      ...defined({ moodle: person.moodle }),
+    }));
     return { ...submission, people: all.filter((person) => Object.keys(person).length > 0) };
   });
   // A list can have two rows of a student who is in two sections.

@@ -5,7 +5,7 @@ import type { Person } from '../report/formats/person.ts';
 import { sample } from '../report/formats/samples.test-helper.ts';
 import { readClassList, readTable } from './class-list.ts';
 import type { ResultsDirectory } from './directory.ts';
-import { gradebookCsv, readGradebook } from './gradebook.ts';
+import { gradebookCsv, onlyLabs, readGradebook } from './gradebook.ts';
 import type { KeptStudent } from './late.ts';
 import { feedbackZip, fillWorksheet } from './moodle.ts';
 import { stored } from './samples.test-helper.ts';
@@ -125,6 +125,23 @@ describe('the grading worksheet of Moodle', () => {
       ['Participant 101', 'Graded', grade, maximum],
     ];
     expect(fillWorksheet(all, rows)).toContain(`Participant 101,Graded,38.46,${maximum}`);
+  });
+
+  it('names the students who have no row', () => {
+    const warnings: string[] = [];
+    fillWorksheet(all, null, (line) => warnings.push(line));
+    expect(warnings).toEqual(['eve is not in the worksheet. Enter this grade by hand.']);
+  });
+
+  it('gets one lab of a term, with the participant numbers of its assignment', () => {
+    const term = kept(
+      [submission('Ada Lovelace_101', [ada], labs.slice(0, 1))],
+      [submission('Ada Lovelace_201', [{ ...ada, moodle: '201' }], labs.slice(1))],
+    );
+    expect(fillWorksheet(onlyLabs(['2B'], term), null)).toContain(
+      'Participant 201,Ada Lovelace,1.5,1.50,',
+    );
+    expect(() => onlyLabs(['2C'], term)).toThrow('no lab 2C, only 2A, 2B');
   });
 
   it('needs results with participant numbers', () => {

@@ -5,10 +5,11 @@ import { csv } from '../report/formats/csv.ts';
 import { PERSON_FIELDS } from '../report/formats/person.ts';
 import { redactFor } from '../report/formats/redact.ts';
 import { cappedAt, SAFETY_CAP } from '../run/points.ts';
+import { ClassError } from './class-error.ts';
 import type { ListedPerson } from './class-list.ts';
 import type { ResultsDirectory } from './directory.ts';
 import { afterPolicy, type KeptStudent, type LatePolicy } from './late.ts';
-import { findPerson } from './people.ts';
+import { defined, findPerson } from './people.ts';
 import { resultsOf, studentsOf } from './students.ts';
 
 export interface Gradebook {
@@ -58,6 +59,27 @@ export async function readGradebook(book: Gradebook): Promise<readonly KeptStude
         listed.find(({ login, name }) => [id, submission].includes(login ?? name ?? ''));
       return rows.find((row) => row.person === found)?.submitted ?? null;
     },
+  });
+}
+
+/**
+ * Keeps only these labs. The others have already taken their part of the budget of late days.
+ *
+ * @throws ClassError if nobody has one of the labs.
+ */
+export function onlyLabs(
+  ids: readonly string[],
+  all: readonly KeptStudent[],
+): readonly KeptStudent[] {
+  const graded = new Set<string>(all.flatMap(({ labs }) => labs.map(({ grade }) => grade.id)));
+  const missing = ids.find((id) => !graded.has(id));
+  if (missing !== undefined) {
+    throw new ClassError(`the results have no lab ${missing}, only ${[...graded].join(', ')}`);
+  }
+  return all.flatMap((student) => {
+    const labs = student.labs.filter(({ grade }) => ids.includes(grade.id));
+    const person = defined({ ...student.person, moodle: labs[0]?.moodle });
+    return labs.length === 0 ? [] : [{ ...student, person, labs }];
   });
 }
 

@@ -11,6 +11,7 @@ import { unplayable } from '../report/formats/test-result.ts';
 import { ClassError } from './class-error.ts';
 import type { KeptStudent } from './late.ts';
 import { resultsOf } from './students.ts';
+import { printable } from './unreadable.ts';
 
 type Rows = readonly (readonly string[])[];
 
@@ -31,9 +32,14 @@ const HEADINGS = [
  * Fills the offline grading worksheet. Points are converted to the maximum grade of the assignment.
  *
  * @param worksheet - The worksheet that Moodle exports, in any language; `null` to make one in English.
+ * @param warn - Gets a line for each student who has no row.
  * @throws ClassError if the file is no worksheet, or belongs to another assignment.
  */
-export function fillWorksheet(all: readonly KeptStudent[], worksheet: Rows | null): string {
+export function fillWorksheet(
+  all: readonly KeptStudent[],
+  worksheet: Rows | null,
+  warn: (line: string) => void = () => {},
+): string {
   if (all.every(({ person }) => person.moodle === undefined)) throw new ClassError(NO_NUMBERS);
   const students = new Map(all.map((student) => [student.person.moodle, student]));
   const [head = [], ...rows] = worksheet ?? emptyWorksheet(all);
@@ -53,11 +59,11 @@ export function fillWorksheet(all: readonly KeptStudent[], worksheet: Rows | nul
       'this is no grading worksheet, or its rows or columns were changed; download it from the assignment in Moodle',
     );
   }
-  let filled = 0;
+  const left = new Set(all);
   const result = rows.map((row) => {
     const student = students.get(row[identifier]?.trim().replace(/^\D+/, ''));
     if (student === undefined) return row;
-    filled += 1;
+    left.delete(student);
     const { earned, points } = resultsOf(student);
     const most = Number(row[maximum]?.replace(',', '.'));
     const grade = `${Math.round((100 * most * earned) / points) / 100}`;
@@ -67,10 +73,14 @@ export function fillWorksheet(all: readonly KeptStudent[], worksheet: Rows | nul
       return at === comments ? pointsText(student) : cell;
     });
   });
-  if (filled > 0) return csv([head, ...result]);
-  throw new ClassError(
-    'nobody in the worksheet has results; each assignment in Moodle has its own participant numbers',
-  );
+  if (left.size === all.length) {
+    throw new ClassError(
+      'nobody in the worksheet has results; each assignment in Moodle has its own participant numbers',
+    );
+  }
+  for (const { id } of left)
+    warn(`${printable(id)} is not in the worksheet. Enter this grade by hand.`);
+  return csv([head, ...result]);
 }
 
 function emptyWorksheet(all: readonly KeptStudent[]): Rows {

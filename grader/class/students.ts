@@ -12,6 +12,8 @@ export interface StudentLab {
   readonly grade: LabGrade;
   /** The name of the submission. */
   readonly submission: string;
+  /** The student's participant number in Moodle, which differs from assignment to assignment. */
+  readonly moodle?: string | undefined;
   /** See `Attempt`. */
   readonly submitted: string | null;
   readonly isLate: boolean | null;
@@ -55,7 +57,7 @@ export function studentsOf(gradings: readonly (readonly StoredSubmission[])[]): 
       refuseSecond(present.get(student), stored.id);
       present.set(student, stored.id);
       student.person = { ...person, ...student.person };
-      addLabs(student, stored, id);
+      addLabs(student, stored, id, person);
     }
   }
   return [...students].map(([id, student]) => ({ id, ...student }));
@@ -68,7 +70,12 @@ function refuseSecond(first: string | undefined, second: string): void {
   );
 }
 
-function addLabs({ labs }: GrowingStudent, stored: StoredSubmission, id: string): void {
+function addLabs(
+  { labs }: GrowingStudent,
+  stored: StoredSubmission,
+  id: string,
+  { moodle }: Person,
+): void {
   const { submitted, unreadable, results } = stored;
   const isLate = unreadable === NOTHING ? false : stored.isLate;
   for (const grade of results.labs) {
@@ -77,7 +84,7 @@ function addLabs({ labs }: GrowingStudent, stored: StoredSubmission, id: string)
         `${id} has two grades for lab ${grade.id}; name only one of the results`,
       );
     }
-    labs.push({ grade, submission: stored.id, submitted, isLate });
+    labs.push({ grade, submission: stored.id, moodle, submitted, isLate });
   }
 }
 

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { formatsOfMany } from '../report/formats/index.ts';
 import { UsageError } from './command-line.ts';
-import { audienceOption, safetyCapOption } from './options.ts';
+import { audienceOption, labOption, safetyCapOption } from './options.ts';
 
 const WORKSHEET = 'moodle-worksheet';
 const FEEDBACK = 'moodle-feedback';
@@ -22,6 +22,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
     )
     .option('--out <file>', 'write to this file instead of the terminal')
     .option('--worksheet <csv>', 'grading worksheet from Moodle, to be filled in')
+    .addOption(labOption())
     .addOption(audienceOption())
     .addOption(safetyCapOption())
     .optionsGroup('Late days:')
@@ -53,7 +54,8 @@ Examples:
     --out import.csv
   npx raft-lab class gradebook results --late policy.json --due 2026-11-30T23:59:00+01:00`,
     )
-    .action(async (results, { to, out, worksheet, audience, safetyCap, late, due, submitted }) => {
+    .action(async (results, options) => {
+      const { to, out, worksheet, lab, audience, safetyCap, late, due, submitted } = options;
       const { checkOutput, read } = await import('./files.ts');
       const { readClassList, readTable } = await import('../class/class-list.ts');
       const { ResultsDirectory } = await import('../class/directory.ts');
@@ -78,14 +80,15 @@ Examples:
           (submitted ?? []).map(async (path) => readClassList(await read(path), path)),
         ),
       };
-      const all = await gradebooks.readGradebook(book);
+      const whole = await gradebooks.readGradebook(book);
+      const all = lab === undefined ? whole : gradebooks.onlyLabs(lab, whole);
       const notes = policies.lateNotes(all);
       const document = async (): Promise<string | Uint8Array> => {
         if (to === undefined) return gradebooks.gradebookCsv(all);
         if (to === WORKSHEET) {
           const { fillWorksheet } = await import('../class/moodle.ts');
           const rows = worksheet === undefined ? null : readTable(await read(worksheet), worksheet);
-          return fillWorksheet(all, rows);
+          return fillWorksheet(all, rows, console.error);
         }
         if (to === FEEDBACK) {
           const { feedbackZip } = await import('../class/moodle.ts');

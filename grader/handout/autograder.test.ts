@@ -163,6 +163,16 @@ describe('run_autograder', () => {
     },
   );
 
+  it.runIf(TEST_ALL).each([
+    ['skeleton', { score: 7 }],
+    ['mine', { score: 0, output: expect.stringContaining('Several folders contain a raft.ts') }],
+  ])('does not grade a backup beside the folder %s', async (folder, results) => {
+    handIn(folder);
+    mkdirSync(join(root, 'submission/backup'));
+    writeFileSync(join(root, 'submission/backup/raft.ts'), '');
+    expect(await graded()).toMatchObject(results);
+  });
+
   it.runIf(TEST_ALL)('shows a leaderboard and earlier submissions', async () => {
     handIn('.');
     const previous = [{ submission_time: '2026-11-01T10:00:00Z', score: '4.5', results: {} }];
