@@ -55,8 +55,8 @@ function parseReport(value: Fields, job: RunJob): JobReport | null {
         kind === 'described' &&
         isLines(steps) &&
         isLines(explanation) &&
-        (shortTrace === null || isText(shortTrace, TRACE_MAX)) &&
-        (trace === null || isText(trace, TRACE_MAX)) &&
+        isFileOrNull(shortTrace) &&
+        isFileOrNull(trace) &&
         isText(hash);
       if (!isDescription) return null;
       return { kind, result, steps, explanation, shortTrace, trace, hash };
@@ -75,7 +75,7 @@ function parseSearch(value: Fields, result: RunResult): SearchReport | null {
   const { kind, steps, schedule, shortTrace } = value;
   const state = parseSearchState(value['state']);
   const isReport = kind === 'searched' && isTexts(steps);
-  if (!isReport || !isTextOrNull(schedule) || !isTextOrNull(shortTrace)) return null;
+  if (!isReport || !isFileOrNull(schedule) || !isFileOrNull(shortTrace)) return null;
   return { kind, result, steps, schedule, shortTrace, state };
 }
 
@@ -143,6 +143,10 @@ function isText(value: unknown, most = TEXT_MAX): value is string {
 
 function isTextOrNull(value: unknown): value is string | null {
   return value === null || isText(value);
+}
+
+function isFileOrNull(value: unknown): value is string | null {
+  return value === null || isText(value, TRACE_MAX);
 }
 
 function isRule(value: unknown): value is RunResult['rule'] {
