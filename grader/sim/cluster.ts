@@ -119,7 +119,7 @@ export class Cluster {
   /** Runs the next event if it is due by `until`. Otherwise moves the clock there and returns false. */
   advance(until: number): boolean {
     if (this.#queue.nextAt > until) {
-      this.now = until;
+      this.now = Math.max(this.now, until);
       return false;
     }
     this.now = this.#queue.nextAt;
