@@ -100,9 +100,11 @@ function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
   const to = isLost ? between(from, end, LOST_AT) : end;
   const text = arrowLabel(message, stateBefore(moment));
   const [first, ...others] = TEXT_PLACES;
+  const middle = between(from, to, first);
   const textPlaces = [
-    between(from, to, first),
+    middle,
     ...others.map((place) => between(from, to, place)),
+    ...[1, -1].map((side) => ({ ...middle, x: middle.x + (side * (widthOf(text) + SPACE)) / 2 })),
   ] as const;
   return [{ id: `${moment.event.n}`, column, message, from, to, isLost, text, textPlaces }];
 }
