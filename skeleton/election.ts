@@ -39,7 +39,7 @@ export function electionTimeout(_state: ServerState, _env: Environment): Step {
  *         grant vote"
  * Spec    HandleRequestVoteRequest(i, m)
  *
- * Write this in lab 2A. Return exactly one RequestVoteResponse, with this server's term. In lab 2B, add the comparison
+ * Write this in lab 2A. Reply with a RequestVoteResponse that has this server's term. In lab 2B, add the comparison
  * of the logs; in lab 2C, persist before you reply.
  */
 export function handleRequestVoteRequest(

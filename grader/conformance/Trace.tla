@@ -18,6 +18,7 @@ Plain == INSTANCE Raft
 
 \* "Late" is correct but not in the specification: a leader may commit later than it could, and may append
 \* a no-op at any time. Before it handles its input, it does both as far as the trace shows it.
+IsLate == query.override \in {"Late", "Acknowledged"}
 CaughtUp(i, s) ==
     LET noop == NoopEntry(s.currentTerm)
         next == LastIndex(s) + 1
@@ -25,7 +26,7 @@ CaughtUp(i, s) ==
     IN  AdvanceCommitIndex(i, IF adds THEN [s EXCEPT !.log = Append(@, noop)] ELSE s)
 
 TraceServers  == query.servers
-TraceState(i) == IF query.override \in {"Late", "Acknowledged"} /\ query.before.role = Leader
+TraceState(i) == IF IsLate /\ query.before.role = Leader
                  THEN CaughtUp(i, query.before) ELSE query.before
 TraceDisk(i)  == IF query.override = "Disk" THEN [currentTerm |-> query.after.currentTerm,
                     votedFor |-> query.after.votedFor, log |-> query.after.log,
@@ -107,7 +108,8 @@ TraceCommittedInOwnTerm(s)         == Tested("CommittedInOwnTerm", Plain!Committ
 
 TraceCommittable(i, s) ==
     LET servers == Configuration(s)
-    IN  {n \in s.commitIndex + 1 .. LastIndex(s) :
+        last    == IF IsLate THEN Min({LastIndex(s), query.after.commitIndex}) ELSE LastIndex(s)
+    IN  {n \in s.commitIndex + 1 .. last :
             IsQuorum(Holders(i, s, n), servers) /\ OfOwnTerm(s, n)}
 
 TracePresent(s, m) ==

@@ -157,7 +157,8 @@ function otherSteps(spec: Specification, step: RecordedStep): readonly Tried[] {
   }
   const name = action === 'ChangeServers' ? 'Acknowledged' : skipsTerm(step) ? 'EnterTerm' : 'Late';
   const matches = matchesOf(spec, action, step, { name, holds: true }) ?? [];
-  return [...others, { name, matches }];
+  const onlyLate = matchesOf(spec, 'DoNothing', step, { name: 'Late', holds: true }) ?? [];
+  return [...others, { name, matches }, { name: 'Late', matches: onlyLate }];
 }
 
 /** True if a candidate enters a higher term than the next one. */

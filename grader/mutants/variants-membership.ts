@@ -27,6 +27,18 @@ export const membership = variantsOf({
       change.election("    role: 'leader',\n", "    role: 'leader',\n    learner: null,\n"),
     ],
   },
+  'noop-only-on-request': {
+    story: `A new leader appends a no-op only when it is asked for a change. Until then, or until the next command, it does
+      not commit a configuration of an older term.`,
+    edits: [
+      change.membership('return isUnderWay(leader) ? appendNoop(leader, env) : {', 'return {'),
+      change.membership(' && !isUnderWay(s);', ';'),
+      change.membership(
+        'if (!hasCommitted(s)) return',
+        'if (!hasCommitted(s) || isUnderWay(s)) return',
+      ),
+    ],
+  },
   'no-commands-during-changes': {
     story: `A leader rejects commands while a configuration change is in progress. Clients try again.`,
     edits: [

@@ -62,9 +62,7 @@ export const replication = variantsOf({
     ],
   },
   'commits-with-heartbeats': {
-    story: `A leader only counts acknowledgements when it sends heartbeats, so it commits later. The variant is not for
-      lab 2E, where the reference steps down after a commit.`,
-    labs: ['2A', '2B', '2C', '2D'],
+    story: `A leader only counts acknowledgements when it sends heartbeats, so it commits later.`,
     edits: [
       change.replication(
         'const committed = commitTo(informed, commitIndexOfLeader(informed, env));',
@@ -73,6 +71,7 @@ export const replication = variantsOf({
       change.replication(
         '  return { state: s, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };',
         `  const { state, effects } = commitTo(s, commitIndexOfLeader(s, env));
+  if (!belongs(state, env)) return stepDown({ state, effects });
   return { state, effects: [...effects, ...replicateToAll(state, env), armHeartbeatTimer()] };`,
       ),
     ],
@@ -83,6 +82,29 @@ export const replication = variantsOf({
       '      ...replicateToAll(leader, env),\n      accepted',
       '      accepted',
     ),
+  },
+  'stores-later': {
+    story: `A leader neither stores nor sends a new entry until its next step, so a crash can lose an accepted command.`,
+    edits: [
+      change.replication(
+        '  const committed = commitTo(leader, commitIndexOfLeader(leader, env));',
+        `  if (peers(leader, env).length > 0 && payload.kind !== 'noop') {
+    return { state: { ...leader, unsaved: true }, effects: [accepted(index, s.currentTerm)] };
+  }
+  const committed = commitTo(leader, commitIndexOfLeader(leader, env));`,
+      ),
+      change.raft(
+        'import { changeServers }',
+        "import { persist } from './effects.ts';\nimport { changeServers }",
+      ),
+      ...wrapped(`function wrap(handler) {
+  return (before, ...input) => {
+    if (!before?.unsaved) return handler(before, ...input);
+    const { state, effects } = handler({ ...before, unsaved: false }, ...input);
+    return { state, effects: [persist(before), ...effects] };
+  };
+}`),
+    ],
   },
   'one-entry-a-message': {
     story: 'A message has at most one entry. The same log takes more messages.',

@@ -8,7 +8,7 @@ import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { accepts, aLeader, allAgree, cluster, downServers, take, without } from '../clusters.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
-import { comes, endOf, isAppend } from '../stage.ts';
+import { comes, endOf, isAppend, waitForDisk } from '../stage.ts';
 import { ownTermCommits } from './rules.ts';
 import { allHaveApplied, restart, restartAll, upServers } from './stage.ts';
 
@@ -42,7 +42,7 @@ function playUntilC(world: World): { readonly s1: ServerId; readonly s5: ServerI
   // (b) One of the others is S5: it becomes leader, accepts another entry, and crashes.
   const endOfB = loseEntriesAbove(world, world.state(s1).currentTerm);
   const s5 = world.reach('one of the other three servers becomes leader', () => world.leader());
-  accepts(world, s5, 'the entry of S5');
+  waitForDisk(world, s5, accepts(world, s5, 'the entry of S5').index);
   world.crash(s5);
   endOfB();
 

@@ -101,19 +101,43 @@ export function haveApplied(
   config: readonly ServerId[],
 ): boolean {
   return some.every((server) => {
-    const latest = latestConfig(world, server);
-    const same = [...(latest?.servers ?? [])].sort().join() === [...config].sort().join();
-    return latest !== null && same && world.state(server).lastApplied >= latest.index;
+    const index = indexOfLatest(world, server, config);
+    return index !== null && world.state(server).lastApplied >= index;
   });
+}
+
+/** The index of a configuration; `null` if it is not the latest one of the server. */
+function indexOfLatest(world: World, server: ServerId, config: readonly ServerId[]): number | null {
+  const latest = latestConfig(world, server);
+  return latest?.servers.toSorted().join() === config.toSorted().join() ? latest.index : null;
+}
+
+/**
+ * True if all of these servers have a configuration, but their new leader has no entry of its own term. The leader need not
+ * append a no-op, and commits the configuration with the next command (§5.4.2).
+ */
+function needsCommand(
+  world: World,
+  some: readonly ServerId[],
+  config: readonly ServerId[],
+): boolean {
+  const leader = leaderAmong(world, config);
+  if (leader === undefined) return false;
+  const { commitIndex, currentTerm, log } = world.state(leader);
+  return (
+    some.every((server) => indexOfLatest(world, server, config) !== null) &&
+    commitIndex < (indexOfLatest(world, leader, config) ?? 0) &&
+    log.at(-1)?.term !== currentTerm
+  );
 }
 
 /**
  * Goal: the configuration changes by one server. The current leader is asked as often as necessary, until all servers
- * that are up and remain in the cluster have applied the change.
+ * that are up and remain in the cluster have applied the change, or only lack a command to do so.
  */
 export function mustChange(world: World, from: readonly ServerId[], to: readonly ServerId[]): void {
   const staying = from.filter((server) => to.includes(server) && world.isUp(server));
-  const isDone = (): boolean => haveApplied(world, staying, to);
+  const isDone = (): boolean => haveApplied(world, staying, to) || needsCommand(world, staying, to);
   keepTrying(world, `the configuration changes from ${show(from)} to ${show(to)}`, () => {
     if (isDone()) return true;
     const leader = leaderAmong(world, from);

@@ -7,6 +7,7 @@ import type { ServerId } from '../../skeleton/contract/index.ts';
 import { hasApplied, QUIET, take, without } from '../clusters.ts';
 import { EVERY_SINGLE } from '../journal.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
+import { waitForDisk } from '../stage.ts';
 import { newestCounts, removedDisruptNothing } from './rules.ts';
 import {
   clusterOf,
@@ -44,7 +45,7 @@ function goesTooEarly(takesSnapshot: boolean): (world: World) => void {
     const [other] = take(1, without(world, leader));
     if (takesSnapshot) world.takeSnapshot(leader);
     network.isolate(leader);
-    mustAccept(world, leader, [other]);
+    waitForDisk(world, leader, mustAccept(world, leader, [other]).index);
     world.crash(leader);
     network.heal();
     world.run(50);
