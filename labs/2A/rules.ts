@@ -46,12 +46,6 @@ export const votingResetsTimer: Rule = {
   paper: 'Figure 2, Rules for Servers, Followers',
 };
 
-export const heartbeatsAreRegular: Rule = {
-  id: 'heartbeats-are-regular',
-  sentence: 'A leader sends each server a heartbeat at least every 100 milliseconds.',
-  paper: '§5.2 and the handout of lab 2A',
-};
-
 export const messageBudget: Rule = {
   id: 'message-budget',
   sentence: 'An election takes few messages, and an idle cluster sends only heartbeats.',

@@ -5,9 +5,10 @@
  * from firing sends a message every 40 milliseconds, and an expected election may take up to ten seconds.
  */
 import { oneAmongPuppets } from '../clusters.ts';
+import { heartbeatsAreRegular } from '../rules.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending } from '../stage.ts';
-import { heartbeatsAreRegular, votingResetsTimer } from './rules.ts';
+import { votingResetsTimer } from './rules.ts';
 import { follows, mustFollow, mustStayLeader, votesFor } from './stage.ts';
 
 const usual: Usual = {

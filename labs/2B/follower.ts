@@ -194,7 +194,8 @@ export const follower = scenarios(usual, {
     story: `The leader’s requests have a prevLogIndex that the follower’s log does not reach. The replies are lost, so a
       request arrives every 40 milliseconds. The follower rejects it each time, but must also restart its election timer
       each time. Otherwise a follower that needs many entries deposes the leader that sends them. At last the entries
-      arrive, and the reply to the next heartbeat must acknowledge all of them.`,
+      arrive again and again, and each copy must restart the timer, too. The reply to the next heartbeat must acknowledge
+      all of them.`,
     kind: 'liveness',
     points: 1,
     sometimes: ['applied', 'refused'],
@@ -203,8 +204,9 @@ export const follower = scenarios(usual, {
       world.run(QUIET);
       leader.lead({ term: server.newTerm(), entries: 5 });
       const { currentTerm } = leader;
-      for (let time = 0; time < 65; time += 1) {
-        leader.appendEntries({ prevLogIndex: 4, count: world.random.int(0, 1) });
+      for (let time = 0; time < 95; time += 1) {
+        if (time < 65) leader.appendEntries({ prevLogIndex: 4, count: world.random.int(0, 1) });
+        else leader.appendEntries({ prevLogIndex: 0, count: 5 });
         world.watch(38, leaderIsHeard, () =>
           server.currentTerm === currentTerm
             ? null

@@ -1,7 +1,8 @@
-/** Clients that never pause, and clients that ask the wrong server. */
+/** Clients that never pause, clients that ask the wrong server, and followers that keep a leader busy. */
 import type { Proposal, World } from '../../grader/index.ts';
 import type { Json } from '../../skeleton/contract/index.ts';
 import { aLeader, allAgree, cluster, oneAmongPuppets } from '../clusters.ts';
+import { heartbeatsAreRegular } from '../rules.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, OFTEN } from '../stage.ts';
 import { commandsAreData, loadDeposesNobody } from './rules.ts';
@@ -58,7 +59,6 @@ export const load = scenarios(usual, {
       they always lack some entries. Some leaders treat each command as a heartbeat, but send it only to followers that
       have all earlier entries. Then the other followers hear nothing, and depose the leader. The commands are any JSON:
       some look like the content of a log entry, some are equal, and some are long. Raft never looks inside.`,
-    points: 2,
     sometimes: ['elected', 'committed', 'applied'],
     setup: cluster(3),
     play(world) {
@@ -85,7 +85,8 @@ export const load = scenarios(usual, {
     name: 'clients-keep-asking',
     title: 'A server without a leader starts an election, even if clients keep sending it commands',
     story: `There is no leader, and a client sends a command every 40 milliseconds. The server rejects each one, and its
-      election timer must continue. Otherwise the clients that wait for a leader keep all servers from electing one.`,
+      election timer must continue. Otherwise the clients that wait for a leader keep all servers from electing one.
+      This also holds for a candidate whose election has failed.`,
     play: amongPuppets((world, server, leader) => {
       const asks = (): unknown => world.propose(server.id, 'is anybody there?');
       const what = `${server.id} starts an election, although a client asks it every ${OFTEN} ms`;
@@ -93,6 +94,35 @@ export const load = scenarios(usual, {
       leader.lead({ term: server.newTerm(3), entries: 1 });
       leader.appendEntries({ prevLogIndex: 0, count: 1 });
       expectWhileSending(world, what, () => server.currentTerm > leader.currentTerm, asks);
+      const term = server.currentTerm;
+      const again = `${server.id}, a candidate, starts another election, although a client asks it every ${OFTEN} ms`;
+      expectWhileSending(world, again, () => server.currentTerm > term, asks);
+    }),
+  },
+  '2B.68': {
+    name: 'heartbeats-during-a-repair',
+    title: 'A leader sends heartbeats to all followers while it repairs the log of one',
+    story: `One follower lacks six hundred entries, and messages to it take 30 milliseconds. It rejects requests without
+      hints at first, and then with hints. The other follower has all entries, and still needs heartbeats. A leader that
+      restarts its heartbeat timer with each retry or each batch sends it none, and is deposed.`,
+    sometimes: ['elected'],
+    setup: oneAmongPuppets(3),
+    play: amongPuppets((world, server, other, behind) => {
+      other.lead({ term: server.newTerm(), entries: 600 });
+      other.appendEntries({ prevLogIndex: 0, count: 600 });
+      const term = server.becomesLeader([other]);
+      world.network.linkWeather(server.id, behind.id, { delay: [30, 30] });
+      for (let round = 1; round <= 8; round += 1) {
+        behind.replyTo({ acks: true, hints: round > 3 });
+        const before = other.heard().length;
+        world.run(120);
+        if (server.role !== 'leader' || server.currentTerm !== term) {
+          world.notReached(`${server.id} remains leader`);
+        }
+        if (other.heard().length > before) continue;
+        const seen = `${other.id} gets no message for 120 ms while ${server.id} repairs the log of ${behind.id}`;
+        world.wrong(heartbeatsAreRegular, seen);
+      }
     }),
   },
 });

@@ -40,7 +40,8 @@ export const votes = scenarios(usual, {
       candidate with a shorter log, with a longer log that ends in term 1 or 2, with only the committed entry, and with
       an empty log. Otherwise a server that lacks committed entries can become leader. This finds servers that compare
       only the lengths, only the terms or the commit indexes. Later the server has ten entries and the candidate nine:
-      compared as text, "9" is more than "10".`,
+      compared as text, "9" is more than "10". At last a candidate has a thousand million entries of an older term.
+      This finds servers that combine term and index in one number.`,
     play: amongPuppets((world, server, leader, ...candidates) => {
       getsThreeEntries(server, leader);
       const logs = [
@@ -61,6 +62,12 @@ export const votes = scenarios(usual, {
       world.reach(`${server.id} has ten entries`, () => server.lastIndex === 10, 100);
       const [candidate] = take(1, candidates);
       getsVote(server, candidate, ten.slice(0, 9));
+      candidate.becomeCandidate(server.newTerm(3));
+      candidate.deliver({
+        ...candidate.voteRequest(),
+        lastLogIndex: 1_000_000_000,
+        lastLogTerm: 2,
+      });
     }),
   },
   '2B.29': {

@@ -1,6 +1,5 @@
 /** Followers that are far behind: how many rejected requests a leader needs to find where two logs differ (§5.3). */
 import type { World } from '../../grader/index.ts';
-import type { ServerId } from '../../skeleton/contract/index.ts';
 import {
   accepts,
   aLeader,
@@ -12,34 +11,10 @@ import {
   hasApplied,
   without,
 } from '../clusters.ts';
+import { CONFLICTS, countRejections, proposeMany, REJECTIONS_MAX } from '../fast-backup.ts';
+import { fastBackup } from '../rules.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
-import { fastBackup } from './rules.ts';
 import { crashAll, powerCycle, restart, restartAll } from './stage.ts';
-
-/** The number of entries after the index where the logs start to differ. */
-const CONFLICTS = 120;
-
-/**
- * The maximum number of rejected requests. It leaves room for requests that are under way at the same time, even if
- * each is sent twice.
- */
-const REJECTIONS_MAX = 40;
-
-/** Counts the AppendEntries requests that a server rejects from now on. */
-function countRejections(world: World, server: ServerId): () => number {
-  let rejections = 0;
-  world.network.lose((message) => {
-    const rejected = message.type === 'AppendEntriesResponse' && !message.success;
-    if (rejected && message.from === server) rejections += 1;
-    return false;
-  });
-  return () => rejections;
-}
-
-/** Sends many commands to a leader. */
-function proposeMany(world: World, leader: ServerId, name: string, count: number): void {
-  for (let number = 1; number <= count; number += 1) world.propose(leader, `${name} ${number}`);
-}
 
 /** The leader restarts, and one of these servers becomes leader of a newer term. */
 function restartLeader(world: World, among = world.servers): void {

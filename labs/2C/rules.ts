@@ -18,13 +18,6 @@ export const promisesSurvive: Rule = {
   paper: 'Figure 2, State, "Updated on stable storage before responding to RPCs"',
 };
 
-export const diskIsWhole: Rule = {
-  id: 'disk-is-whole',
-  sentence:
-    'No log entry on the disk of a server has a higher term than the currentTerm on that disk.',
-  paper: 'Figure 2, State, and the contract, `data.ts`',
-};
-
 export const freeVoteIsGranted: Rule = {
   id: 'free-vote-is-granted-after-restart',
   sentence: 'A restarted server grants its vote in a term in which it has not voted yet.',
@@ -42,12 +35,4 @@ export const ownTermCommits: Rule = {
   sentence:
     'Only log entries from the leader’s current term are committed by counting replicas; earlier ones are committed with them.',
   paper: '§5.4.2, Figure 8',
-};
-
-export const fastBackup: Rule = {
-  id: 'fast-backup',
-  sentence:
-    'With the conflict hints of §5.3, a leader needs about one rejected request per conflicting term, not one per entry.',
-  paper:
-    '§5.3, "the protocol can be optimized to reduce the number of rejected AppendEntries RPCs"',
 };

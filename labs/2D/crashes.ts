@@ -1,5 +1,7 @@
 /** A server crashes between any two effects while it takes, installs or restores a snapshot. */
+
 import { commandsOf, type Puppet } from '../puppets.ts';
+import { diskIsWhole } from '../rules.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
 import { amongPuppets, type RealServer } from '../stage.ts';
 import { sameState, suffixStays } from './rules.ts';
@@ -10,11 +12,17 @@ const EFFECTS_MAX = 8;
 /** A number of effects that no step has. It cancels a planned crash. */
 const NEVER = 1_000_000;
 
-/** Restarts the real server if it has crashed. Rule: its state machine then matches its lastApplied. */
+/** Restarts the real server if it has crashed. Rules: its disk is a valid state, and its state machine matches lastApplied. */
 function restartIfDown(server: RealServer, leader: Puppet): void {
   const { world, id } = server;
   world.crashAfterEffects(id, NEVER);
   if (world.isUp(id)) return;
+  const disk = world.disk(id);
+  const lastTerm = disk?.snapshot?.lastIncludedTerm ?? 0;
+  if (disk !== null && lastTerm > disk.currentTerm) {
+    const seen = `the disk of ${id} has currentTerm ${disk.currentTerm} and a snapshot with an entry of term ${lastTerm}`;
+    world.wrong(diskIsWhole, seen);
+  }
   world.restart(id);
   const { lastApplied } = server.state;
   const expected = JSON.stringify(commandsOf(leader.log.slice(0, lastApplied)));
@@ -39,15 +47,19 @@ export const crashes = scenarios(usual, {
     story: `The follower installs a snapshot and crashes before the first effect, after it, after the second, and so on.
       All acknowledged entries must survive. A snapshot that was stored but not restored must be restored at the
       restart, since the state machine is then empty. If the snapshot is stored without its log, every entry gets a
-      wrong index.`,
+      wrong index. Some snapshots are the first message of a new term. If such a snapshot is stored before its term, the
+      restarted server accepts the requests of a deposed leader.`,
     sometimes: ['applied', 'installed', 'crashed', 'restarted'],
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12) });
       for (let effects = 0; effects <= EFFECTS_MAX; effects += 1) {
         for (const known of world.random.shuffle([0, world.random.int(1, 5)])) {
           const before = leader.lastIndex;
+          if (known === 0) leader.lead({ term: server.newTerm() });
           leader.addEntries(5);
-          leader.appendEntries({ prevLogIndex: before, count: known, leaderCommit: before });
+          if (known > 0) {
+            leader.appendEntries({ prevLogIndex: before, count: known, leaderCommit: before });
+          }
           const end = server.lastIndex;
           const snapshot = leader.snapshotAt(before + 4);
           world.crashAfterEffects(server.id, effects, 'handleInstallSnapshotRequest');
@@ -71,6 +83,7 @@ export const crashes = scenarios(usual, {
     story: `The server gets the state of its service and crashes before the first effect, after it, and so on. Its disk
       then has either the new snapshot with the short log, or the old snapshot with the long log, but never a mix of
       both.`,
+    points: 2,
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12) });
       for (let effects = 0; effects <= EFFECTS_MAX; effects += 1) {

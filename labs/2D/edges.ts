@@ -27,7 +27,8 @@ export const edges = scenarios(usual, {
     title: 'The reply to a snapshot acknowledges no entry after the snapshot',
     story: `The follower has seven entries of an old leader. The next leader has the first four of them, and sends a
       snapshot of these. The follower may keep the others for now, but must not acknowledge them: the new leader does
-      not have them. If matchIndex were the end of that log, the leader would count entries that the follower lacks.`,
+      not have them. If matchIndex were the end of that log, the leader would count entries that the follower lacks.
+      A request whose entries end with the snapshot proves nothing about them either, and must not commit them.`,
     kind: 'safety',
     sometimes: ['applied'],
     setup: oneWithService(5),
@@ -38,6 +39,7 @@ export const edges = scenarios(usual, {
       const snapshot = next.snapshotAt(4);
       next.installSnapshot(snapshot);
       next.installSnapshot(snapshot);
+      next.appendEntries({ prevLogIndex: 1, count: 3, leaderCommit: 9 });
       next.appendEntries({ prevLogIndex: 4, count: 5, leaderCommit: 9 });
       mustHaveJournalOf(server, next);
     }),

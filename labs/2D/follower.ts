@@ -303,7 +303,7 @@ export const follower = scenarios(usual, {
     title: 'A follower that receives only snapshots from its leader starts no election',
     story: `The follower’s replies are lost, so the leader sends the same snapshot every 50 ms and no heartbeat. A
       snapshot is also a message of the leader. If it does not reset the election timer, the follower deposes a leader
-      that works.`,
+      that works. The same holds for AppendEntries requests whose entries are all in the follower’s snapshot.`,
     kind: 'liveness',
     sometimes: ['installed'],
     play: amongPuppets((world, server, leader) => {
@@ -317,6 +317,14 @@ export const follower = scenarios(usual, {
           const seen = `${server.id} gets the snapshot of ${leader.id} every 50 ms, and starts an election in term ${server.currentTerm}`;
           world.wrong(snapshotIsHeartbeat, seen);
         }
+      }
+      for (let round = 1; round <= 25; round += 1) {
+        leader.appendEntries({ prevLogIndex: 2, count: 2, leaderCommit: 5 });
+        world.watch(48, snapshotIsHeartbeat, () =>
+          server.currentTerm > leader.currentTerm
+            ? `${server.id} gets entries of its snapshot from ${leader.id} every 50 ms, and starts an election in term ${server.currentTerm}`
+            : null,
+        );
       }
       mustHaveJournalOf(server, leader);
     }),

@@ -7,6 +7,7 @@ import { crashes } from './crashes.ts';
 import { edges } from './edges.ts';
 import { follower } from './follower.ts';
 import { leader } from './leader.ts';
+import { longLogs } from './long-logs.ts';
 import { requests } from './requests.ts';
 import { silence } from './silence.ts';
 import { swarms } from './swarm.ts';
@@ -21,6 +22,7 @@ const scenarios: readonly Scenario[] = [
   ...swarms,
   ...edges,
   ...requests,
+  ...longLogs,
   ...silence,
   ...counterexamples({ id: '2D.35', points: 2, sometimes: ['elected', 'committed', 'applied'] }),
 ];

@@ -55,7 +55,6 @@ export const requests = scenarios(usual, {
     story: `The server has applied five entries and taken a snapshot of them, but its replies are lost. The leader knows
       nothing of the snapshot, and sends the entries from the third one on. If the server rejects them, the leader can
       only try the same again, and the server gets no more entries (a bug of ScyllaDB).`,
-    points: 2,
     sometimes: ['applied', 'snapshotted'],
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 8 });

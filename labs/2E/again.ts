@@ -1,9 +1,11 @@
 /** Servers that return, and the configuration in a snapshot. */
 import type { Random, Setup } from '../../grader/index.ts';
-import { take } from '../clusters.ts';
+import { QUIET, take } from '../clusters.ts';
 import { journal } from '../journal.ts';
+import { heartbeatsAreRegular } from '../rules.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
-import { amongPuppets } from '../stage.ts';
+import { amongPuppets, comes } from '../stage.ts';
+import { newestCounts } from './rules.ts';
 import {
   clusterOf,
   config,
@@ -63,7 +65,8 @@ export const again = scenarios(usual, {
     story: `A server is removed from the cluster, loses its log, and is added again under its old name. The entries that
       it once acknowledged are gone. A leader that still uses its old nextIndex sends only later entries, which are
       rejected forever. A leader that remembers which servers it removed sends nothing. Then a copy of an old
-      acknowledgement arrives, and the leader must believe the rejections that follow.`,
+      acknowledgement arrives, and the leader must believe the rejections that follow. The log has more than a hundred
+      entries, so the first new acknowledgement can be lower than the old one.`,
     points: 3,
     sometimes: ['elected', 'committed'],
     setup: oneInClusterOf(4),
@@ -71,6 +74,11 @@ export const again = scenarios(usual, {
       const members = leadsCluster(server, b, c, d);
       const [gone, ...others] = take(3, world.random.shuffle([b, c, d]));
       const rest = members.filter((member) => member !== gone.id);
+      server.peersReplyTo({ acks: true });
+      for (let number = 1; number <= 110; number += 1) world.propose(server.id, number);
+      world.reach('all peers have all entries', () =>
+        server.peers.every(({ lastIndex }) => lastIndex === server.lastIndex),
+      );
       const { currentTerm: term, lastIndex: matchIndex } = gone;
       const removal = mustAccept(world, server.id, rest);
       onlyAcksOf(server, ...others);
@@ -78,6 +86,7 @@ export const again = scenarios(usual, {
       world.expect(`${server.id} commits the removal of ${gone.id}`, isRemoved);
       world.run(100);
       gone.adoptLog([]);
+      gone.replyTo({ hints: true });
       server.peersReplyTo({ acks: true });
       mustAccept(world, server.id, [...rest, gone.id]);
       gone.send({ type: 'AppendEntriesResponse', term, success: true, matchIndex });
@@ -106,9 +115,11 @@ export const again = scenarios(usual, {
     title: 'A server uses the configuration of an installed snapshot until its log has a newer one',
     story: `A new server gets the snapshot that includes the configuration with it, and then no more messages. It is a
       member of the cluster now, so it must start an election and become leader with the vote of one of the two others.
-      A server that installs only the data of the snapshot waits forever.`,
+      A server that installs only the data of the snapshot waits forever. Its first election timeout is long past, so
+      the snapshot must start the timer. After a restart it needs the timer again, although env.servers is still empty.`,
     sometimes: ['elected', 'installed'],
     play: amongPuppets((world, server, leader, voter) => {
+      world.run(QUIET);
       leader.lead({ term: world.random.int(1, 5), entries: 2 });
       leader.add(config(...world.servers));
       const { lastIndex } = leader;
@@ -124,6 +135,8 @@ export const again = scenarios(usual, {
       voter.replyTo({ votes: true, acks: true });
       const what = `${server.id} becomes leader with the vote of ${voter.id}`;
       world.expect(what, () => server.role === 'leader');
+      world.restart(server.id);
+      world.expect(`${what} after a restart`, () => server.role === 'leader');
     }),
   },
   '2E.32': {
@@ -153,6 +166,96 @@ export const again = scenarios(usual, {
       candidate.appendEntries({ prevLogIndex: 0, count: 3, leaderCommit: 2 });
       const isApplied = (): boolean => server.state.lastApplied === 2;
       world.expect(`${server.id} applies both committed entries`, isApplied);
+    }),
+  },
+  '2E.40': {
+    name: 'newcomer-comes-and-goes',
+    title: 'A new server starts elections from when it is added until its removal is committed',
+    story: `A server has waited for longer than an election timeout. One request adds it, and then the leader falls
+      silent. The server must start an election, and becomes leader. It appends its own removal, but a newer term deposes
+      it before anybody has that entry. It must start an election again, because the cluster may need its longer log
+      (dissertation §4.2.2). It is then neither in the latest configuration nor in env.servers.`,
+    points: 1,
+    play: amongPuppets((world, server, leader, other) => {
+      world.run(QUIET);
+      getsConfig(server, leader);
+      world.expect(
+        `${server.id}, which was added, starts an election`,
+        () => server.currentTerm > leader.currentTerm,
+      );
+      server.leadsForLong();
+      world.agree('as a leader', { count: 1 });
+      server.peersReplyTo({ votes: false, acks: false });
+      mustAccept(world, server.id, [leader.id, other.id]);
+      const term = server.newTerm();
+      other.enterTerm(term);
+      other.deliver({ type: 'AppendEntriesResponse', term, success: false, matchIndex: 0 });
+      world.expect(
+        `${server.id}, whose removal is not committed, starts an election`,
+        () => server.currentTerm > term,
+      );
+    }),
+  },
+  '2E.41': {
+    name: 'alone-for-a-while',
+    title: 'A leader that was alone sends heartbeats and needs votes again when the cluster grows',
+    story: `A leader removes its only follower, is alone for a while, and adds another server. If it has stopped its
+      heartbeat timer, it must start it again. Then it takes a snapshot from the time when it was alone, and restarts.
+      The configuration in its log has two servers, so its own vote must not elect it.`,
+    points: 1,
+    sometimes: ['elected', 'committed', 'snapshotted', 'restarted'],
+    setup: withService(oneInClusterOf(2, 1)),
+    play: amongPuppets((world, server, gone, added) => {
+      const { id } = server;
+      leadsCluster(server, gone);
+      gone.replyTo({ acks: true });
+      const { index } = mustAccept(world, id, [id]);
+      world.run(QUIET);
+      mustAdd(server, [id], added);
+      added.replyTo({ votes: true, acks: true });
+      world.expect(`${id} commits the change`, () => server.state.lastApplied > index);
+      world.run(200);
+      const before = added.heard().length;
+      if (!comes(world, 200, () => added.heard().length > before)) {
+        if (server.role !== 'leader') world.notReached(`${id} remains leader`);
+        world.wrong(
+          heartbeatsAreRegular,
+          `${id} has added ${added.id}, and sends it nothing for 200 ms`,
+        );
+      }
+      world.takeSnapshot(id, index);
+      server.peersReplyTo({ votes: false, acks: false });
+      world.restart(id);
+      world.watch(QUIET, newestCounts, () =>
+        server.role === 'leader' ? `${id} becomes leader without the vote of ${added.id}` : null,
+      );
+    }),
+  },
+  '2E.42': {
+    name: 'snapshot-replaces-a-change',
+    title: 'A configuration still counts when the leader’s snapshot replaces its entry',
+    story: `The follower has a snapshot with three servers, and a configuration of four in its log. The leader’s snapshot
+      ends with that entry, so the log matches it. A server that only shortens its log, and keeps the servers of its old
+      snapshot, forgets the change. Then two of four votes elect it.`,
+    kind: 'safety',
+    points: 1,
+    sometimes: ['elected', 'snapshotted'],
+    setup: withService(oneInClusterOf(3, 1)),
+    play: amongPuppets((world, server, leader, voter, added) => {
+      getsConfig(server, leader);
+      leader.appendEntries({ leaderCommit: 2 });
+      world.takeSnapshot(server.id, 2);
+      for (const peer of [voter, added]) peer.adoptLog(leader.log);
+      leader.installSnapshot(leader.snapshotAt(3));
+      voter.replyTo({ votes: true });
+      world.watch(QUIET, newestCounts, () =>
+        server.role === 'leader'
+          ? `${server.id} becomes leader in term ${server.currentTerm}, but of four servers only ${voter.id} votes for it`
+          : null,
+      );
+      added.replyTo({ votes: true });
+      const what = `${server.id} becomes leader with the votes of ${voter.id} and ${added.id}`;
+      world.expect(what, () => server.role === 'leader');
     }),
   },
 });

@@ -6,6 +6,7 @@ import { awkwardCluster, take, without } from '../clusters.ts';
 import { kv } from '../kv.ts';
 import { linearizable } from '../linearizable.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
+import { DEADLINE } from '../stage.ts';
 import { newestCounts, removedLeaderStepsDown } from './rules.ts';
 import {
   clusterOf,
@@ -30,6 +31,18 @@ function mustAcceptUnderLoad(world: World, leader: ServerId, servers: readonly S
     world.notReached(`${leader} remains leader`);
   }
   world.expect(`${leader} accepts ${show(servers)} within 500 requests`, () => accepted, 0);
+}
+
+/** Goal: a leader removes itself and steps down, although its last command is never committed before the next one comes. */
+function mustLeaveUnderLoad(world: World, leader: ServerId): void {
+  world.network.weather({ delay: [8, 10] });
+  mustAccept(world, leader, without(world, leader));
+  const hasLeft = (): boolean => world.state(leader).role !== 'leader';
+  for (let ms = 0; ms < DEADLINE && !hasLeft(); ms += 10) {
+    world.propose(leader, ms);
+    world.run(10);
+  }
+  world.expect(`${leader}, which has removed itself, steps down while commands arrive`, hasLeft, 0);
 }
 
 const usual: Usual = {
@@ -203,6 +216,7 @@ export const growth = scenarios(usual, {
     story: `Two servers are the smallest cluster that can shrink. A leader that removes itself needs the acknowledgement
       of the other server to commit that, and its own copy does not count. The remaining server must then become leader
       by its own vote. At last it is asked for an empty configuration. It must reject that and continue.`,
+    points: 2,
     seeds: 6,
     setup: clusterOf(2),
     play(world) {
@@ -243,7 +257,8 @@ export const growth = scenarios(usual, {
     title: 'A leader accepts a configuration change while commands arrive all the time',
     story: `Directly before each request for the change, the leader gets a command, which cannot be committed yet. Only
       an uncommitted configuration may delay the next one. If a leader waits until all commands are committed, its
-      cluster cannot be repaired when that is needed most.`,
+      cluster cannot be repaired when that is needed most. At last the leader removes itself. It must step down when that
+      change is committed, although later commands are not.`,
     points: 2,
     seeds: 3,
     setup: clusterOf(4),
@@ -257,6 +272,7 @@ export const growth = scenarios(usual, {
       if (leaderAmong(world, rest) !== leader) world.notReached(`${leader} remains leader`);
       mustAcceptUnderLoad(world, leader, servers);
       mustApply(world, servers, 'c');
+      mustLeaveUnderLoad(world, waitForLeader(world));
     },
   },
   '2E.34': {

@@ -12,7 +12,15 @@ import {
   ownEntryFirst,
   removedLeaderDoesNotCount,
 } from './rules.ts';
-import { leadsCluster, mustAccept, mustAdd, oneInClusterOf, onlyAcksOf, show } from './stage.ts';
+import {
+  leadsCluster,
+  mustAccept,
+  mustAdd,
+  oneInClusterOf,
+  onlyAcksOf,
+  show,
+  withService,
+} from './stage.ts';
 
 /** Rule: for 300 ms the real server does not commit an index, because too few servers have it. */
 function mustNotCommit(server: RealServer, index: number, rule: Rule, holders: string): void {
@@ -40,11 +48,8 @@ function mustCommit(server: RealServer, index: number): void {
   });
 }
 
-/**
- * The real server becomes leader, and no peer acknowledges anything. Rule: it accepts no change. Goal: it does when the
- * peers reply.
- */
-function mustCommitFirst(server: RealServer, servers: readonly ServerId[]): void {
+/** The real server becomes leader, and no peer acknowledges anything. Rule: it accepts no change. */
+function mustRejectAtFirst(server: RealServer, servers: readonly ServerId[]): void {
   const { world, id } = server;
   server.peersReplyTo({ votes: true, acks: false });
   world.reach(`${id} becomes leader`, () => server.role === 'leader');
@@ -56,8 +61,13 @@ function mustCommitFirst(server: RealServer, servers: readonly ServerId[]): void
     }
     world.run(20);
   }
+}
+
+/** Rule: as a new leader, the real server rejects a change. Goal: it accepts the change when the peers reply. */
+function mustCommitFirst(server: RealServer, servers: readonly ServerId[]): void {
+  mustRejectAtFirst(server, servers);
   server.peersReplyTo({ acks: true });
-  mustAccept(world, id, servers);
+  mustAccept(server.world, server.id, servers);
 }
 
 const usual: Usual = {
@@ -198,8 +208,8 @@ export const leader = scenarios(usual, {
       acknowledged an entry, so it cannot know whether a change of an earlier leader will still be committed. Once an
       entry of its own term is committed, it must accept the change. No client sends a command: the leader must append
       such an entry itself. Then another server leads, and this one is elected again. The change that it has made before
-      proves nothing now.`,
-    setup: (random) => oneInClusterOf(random.pick([3, 4, 5]), 1)(random),
+      proves nothing now. Neither does a snapshot from which it restarts.`,
+    setup: withService((random) => oneInClusterOf(random.pick([3, 4, 5]), 1)(random)),
     play: amongPuppets((world, server, next) => {
       const { servers } = world;
       const members = servers.slice(0, -1);
@@ -212,6 +222,13 @@ export const leader = scenarios(usual, {
       next.lead({ term: server.newTerm(3) });
       next.appendEntries();
       mustCommitFirst(server, members);
+      world.reach(
+        `${server.id} applies the change`,
+        () => server.state.lastApplied === server.lastIndex,
+      );
+      world.takeSnapshot(server.id);
+      world.restart(server.id);
+      mustRejectAtFirst(server, members.slice(0, -1));
     }),
   },
   '2E.14': {

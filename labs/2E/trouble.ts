@@ -4,7 +4,7 @@
  */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { hasApplied, QUIET, take, without } from '../clusters.ts';
+import { hasApplied, inTurns, QUIET, take, without } from '../clusters.ts';
 import { EVERY_SINGLE } from '../journal.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
 import { newestCounts, removedDisruptNothing } from './rules.ts';
@@ -57,6 +57,20 @@ function goesTooEarly(takesSnapshot: boolean): (world: World) => void {
     });
     mustApply(world, [other], 'c');
   };
+}
+
+/** Rule: the leader keeps its term for this time, although a removed server can reach all servers. */
+function mustKeepLeader(world: World, gone: ServerId, ms: number): void {
+  const rest = without(world, gone);
+  world.run(QUIET);
+  const leader = waitForLeader(world, rest);
+  const { currentTerm: term } = world.state(leader);
+  world.network.heal();
+  world.watch(ms, removedDisruptNothing, () => {
+    const { role, currentTerm } = world.state(leader);
+    if (role === 'leader' && currentTerm === term) return null;
+    return `${leader} was leader of ${show(rest)} in term ${term}; since ${gone}, which was removed, is reachable again, it is ${role} in term ${currentTerm}`;
+  });
 }
 
 const LEADS_AGAIN = [
@@ -176,9 +190,10 @@ export const trouble = scenarios(usual, {
     name: 'removed-server-keeps-calling',
     title: 'A server that does not know of its removal deposes no leader',
     story: `A follower is partitioned, and then removed. After the partition heals, it gets no heartbeats, so it starts
-      one election after another. The leader has a majority, and must remain leader of its term.`,
+      one election after another. The leader has a majority, and must remain leader of its term. This also holds when
+      older snapshots still name the removed server, and when a follower gets only snapshots from the leader.`,
     sometimes: ['elected', 'committed', 'applied', 'lost'],
-    setup: (random) => clusterOf(random.pick([3, 4, 5]))(random),
+    setup: (random, seed) => withService(clusterOf(inTurns([3, 4, 5], seed)))(random),
     play(world) {
       const { network, servers, random } = world;
       mustApply(world, servers, 'a');
@@ -187,15 +202,21 @@ export const trouble = scenarios(usual, {
       const rest = without(world, gone);
       mustChangeAmong(world, rest, rest);
       mustApply(world, rest, 'b');
-      world.run(QUIET);
-      const leader = waitForLeader(world, rest);
-      const { currentTerm: term } = world.state(leader);
-      network.heal();
-      world.watch(15_000, removedDisruptNothing, () => {
-        const { role, currentTerm } = world.state(leader);
-        if (role === 'leader' && currentTerm === term) return null;
-        return `${leader} was leader of ${show(rest)} in term ${term}; since ${gone}, which was removed, is reachable again, it is ${role} in term ${currentTerm}`;
-      });
+      mustKeepLeader(world, gone, 11_000);
+      for (const server of rest) world.takeSnapshot(server, 1);
+      mustKeepLeader(world, gone, QUIET);
+      if (rest.length > 2) {
+        network.isolate(gone);
+        const stopLosing = network.lose(({ type }) => type === 'InstallSnapshotResponse');
+        const behind = random.pick(without(world, gone, waitForLeader(world, rest)));
+        const others = without(world, gone, behind);
+        world.crash(behind);
+        mustApply(world, others, 'missed');
+        for (const server of others) world.takeSnapshot(server);
+        world.restart(behind);
+        mustKeepLeader(world, gone, QUIET);
+        stopLosing();
+      }
       mustApply(world, rest, 'c');
     },
   },
@@ -207,7 +228,6 @@ export const trouble = scenarios(usual, {
       crash, and two of the first three restart. Two of five are no majority, so they must elect no leader. If a server
       uses the configuration of its first start again, two of three votes elect it. At last the others restart as well.`,
     kind: 'safety',
-    points: 4,
     sometimes: ['elected', 'committed', 'applied', 'crashed', 'restarted'],
     setup: (random) => ({ ...clusterOf(3, 2)(random), service: EVERY_SINGLE }),
     play(world) {
@@ -237,6 +257,7 @@ export const trouble = scenarios(usual, {
     story: `No server has the first entries in its log any more. Two new servers are added, and get a snapshot with the
       configuration and the entries after it. One of the two old servers crashes and is removed, and then the leader
       crashes as well. At least one of the two remaining servers is a new one, and both are needed.`,
+    points: 2,
     seeds: 4,
     setup: (random) => ({ ...clusterOf(2, 2)(random), service: EVERY_SINGLE }),
     play(world) {

@@ -1,0 +1,82 @@
+/** Logs that have many entries after their snapshot. */
+import type { World } from '../../grader/index.ts';
+import type { ServerId } from '../../skeleton/contract/index.ts';
+import { aLeader, aLeaderAmong, cluster, replaceLeader, without } from '../clusters.ts';
+import { CONFLICTS, countRejections, proposeMany, REJECTIONS_MAX } from '../fast-backup.ts';
+import { journal } from '../journal.ts';
+import { fastBackup } from '../rules.ts';
+import { scenarios, type Usual } from '../scenarios.ts';
+import { amongPuppets } from '../stage.ts';
+import { suffixStays } from './rules.ts';
+import { allServicesAgree, applies, mustHaveJournalOf, oneWithService } from './stage.ts';
+
+/** Restarts the leader, and returns the leader of a newer term. */
+function nextLeader(world: World, among = world.servers): ServerId {
+  const leader = aLeader(world);
+  const { currentTerm } = world.state(leader);
+  world.restart(leader);
+  return aLeaderAmong(world, among, currentTerm);
+}
+
+const usual: Usual = {
+  kind: 'safety',
+  points: 1,
+  seeds: 3,
+  sometimes: ['applied', 'snapshotted'],
+  setup: oneWithService(3, 5),
+};
+
+export const longLogs = scenarios(usual, {
+  '2D.49': {
+    name: 'long-suffix-stays',
+    title: 'All entries after a snapshot stay, even if there are hundreds',
+    story: `The follower has acknowledged three hundred entries. It takes a snapshot of the first two, and then gets a
+      snapshot of the first four. A server that copies the rest of its log with the function that fills a request keeps
+      only one batch, and loses entries that may be committed.`,
+    play: amongPuppets((world, server, leader) => {
+      const { lastIndex } = leader.lead({ term: world.random.int(1, 12), entries: 300 });
+      applies(server, leader, { prevLogIndex: 0, count: lastIndex, leaderCommit: 2 });
+      world.takeSnapshot(server.id, 2);
+      leader.installSnapshot(leader.snapshotAt(4));
+      if (server.lastIndex < lastIndex) {
+        const seen = `${server.id} had acknowledged entries up to index ${lastIndex}; after two snapshots its log ends at ${server.lastIndex}`;
+        world.wrong(suffixStays, seen);
+      }
+      mustHaveJournalOf(server, leader);
+    }),
+  },
+  '2D.50': {
+    name: 'fast-backup-after-a-snapshot',
+    title:
+      'A new leader repairs a follower after a few rejected requests, even if both have snapshots',
+    story: `A partitioned leader has a snapshot and 120 uncommitted entries after it. The others commit 120 entries at
+      the same indexes. Their next leader takes a snapshot that ends a little later, which tells it nothing about the
+      partitioned server. That server comes back and may reject 40 requests, as in lab 2C. Its hints must be indexes,
+      and not positions in the array.`,
+    kind: 'liveness',
+    sometimes: ['elected', 'reelected', 'committed', 'applied', 'snapshotted'],
+    setup: (random) => ({ ...cluster(3)(random), service: { machine: journal } }),
+    play(world) {
+      proposeMany(world, aLeader(world), 'early', 60);
+      const shared = world.agree('all');
+      for (const server of world.servers) world.takeSnapshot(server, shared);
+      const behind = nextLeader(world);
+      const others = without(world, behind);
+      world.network.isolate(behind);
+      proposeMany(world, behind, 'vain', CONFLICTS);
+      proposeMany(world, replaceLeader(world, behind), 'good', CONFLICTS);
+      world.crash(behind);
+      world.agree('good for the others');
+      const leader = nextLeader(world, others);
+      world.agree('an entry of the new leader’s term');
+      world.takeSnapshot(leader, shared + 5);
+      const rejections = countRejections(world, behind);
+      world.network.heal();
+      world.restart(behind);
+      allServicesAgree(world);
+      if (rejections() <= REJECTIONS_MAX) return;
+      const seen = `${behind} rejected ${rejections()} requests before it got the entries that it missed; ${REJECTIONS_MAX} are allowed`;
+      world.wrong(fastBackup, seen);
+    },
+  },
+});
