@@ -41,7 +41,7 @@ interface Box extends Point {
 }
 
 /** The places on an arrow where its text can be, the best first: 0 is the sender, 1 the receiver. */
-const TEXT_PLACES = [0.5, 0.62, 0.38, 0.68, 0.32, 0.74, 0.26, 0.8] as const;
+const TEXT_PLACES = [0.5, 0.62, 0.38, 0.68, 0.32, 0.74, 0.26, 0.8, 0.14, 0.88] as const;
 /** The cost of a text on a band, compared with a text on another text. */
 const BAND_COST = 0.02;
 /** A lost message gets this far. */
@@ -100,11 +100,9 @@ function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
   const to = isLost ? between(from, end, LOST_AT) : end;
   const text = arrowLabel(message, stateBefore(moment));
   const [first, ...others] = TEXT_PLACES;
-  const middle = between(from, to, first);
   const textPlaces = [
-    middle,
+    between(from, to, first),
     ...others.map((place) => between(from, to, place)),
-    ...[1, -1].map((side) => ({ ...middle, x: middle.x + (side * (widthOf(text) + SPACE)) / 2 })),
   ] as const;
   return [{ id: `${moment.event.n}`, column, message, from, to, isLost, text, textPlaces }];
 }
