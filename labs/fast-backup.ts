@@ -11,12 +11,16 @@ export const CONFLICTS = 120;
  */
 export const REJECTIONS_MAX = 40;
 
-/** Counts the AppendEntries requests that a server rejects from now on. */
+/**
+ * Counts the AppendEntries requests that a server rejects from now on, until it stores an entry of a newer term. The leader
+ * has then found where the logs differ. Later rejections come from requests that overtake each other.
+ */
 export function countRejections(world: World, server: ServerId): () => number {
+  const term = world.lastTerm(server);
   let rejections = 0;
   world.network.lose((message) => {
     const rejected = message.type === 'AppendEntriesResponse' && !message.success;
-    if (rejected && message.from === server) rejections += 1;
+    if (rejected && message.from === server && world.lastTerm(server) <= term) rejections += 1;
     return false;
   });
   return () => rejections;

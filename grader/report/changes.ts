@@ -38,8 +38,26 @@ export function changesOf(event: StepEvent): string[] {
     if (name === 'lastApplied' && isShownByApply(event)) return [];
     const [old, now]: readonly unknown[] = [Reflect.get(before, name), Reflect.get(state, name)];
     if (sameJson(old, now) && !(name === 'votedFor' && isNewVote(before, state))) return [];
-    return [`${name}: ${valueText(name, old)} → ${valueText(name, now)}`];
+    return valueChanges(name, old, now);
   });
+}
+
+/** The maximum number of changes that are shown inside one field. */
+const INNER_MAX = 6;
+
+/** Names the changes inside an object, such as `progress.s2.next: 4 → 5`, because its text may end before them. */
+function valueChanges(name: string, old: unknown, now: unknown): string[] {
+  if (!isObject(old) || !isObject(now)) {
+    return [`${name}: ${valueText(name, old)} → ${valueText(name, now)}`];
+  }
+  const changes = Object.keys({ ...old, ...now })
+    .filter((key) => !sameJson(old[key], now[key]))
+    .flatMap((key) => valueChanges(`${name}.${key}`, old[key], now[key]));
+  return changes.length > INNER_MAX ? [...changes.slice(0, INNER_MAX), '…'] : changes;
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** A vote for the same candidate in another term is another vote. */

@@ -8,7 +8,7 @@ import type { InstallSnapshotRequest, LogEntry } from '../../skeleton/contract/i
 import { QUIET } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
-import { amongPuppets, comes, type RealServer } from '../stage.ts';
+import { amongPuppets, comes, DEADLINE, type RealServer } from '../stage.ts';
 import { oldLeaderInstallsNothing, snapshotIsWhole } from './rules.ts';
 import { mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
 
@@ -153,7 +153,7 @@ export const leader = scenarios(usual, {
           .heard('InstallSnapshotRequest')
           .slice(sent)
           .find(({ snapshot }) => snapshot.lastIncludedIndex > first);
-      comes(world, 1_000, () => newer() !== undefined || behind.lastIndex >= server.lastIndex);
+      comes(world, DEADLINE, () => newer() !== undefined || behind.lastIndex >= server.lastIndex);
       const again = newer();
       if (again !== undefined) acceptSnapshot(behind, again);
       mustBringUpToDate(server, behind);
