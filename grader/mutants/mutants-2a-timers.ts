@@ -141,4 +141,19 @@ export const mutants2ATimers = mutantsOf('2A', {
       ),
     ],
   },
+  'timeout-grows-with-each-lost-election': {
+    story: `A candidate waits 10 ms longer after each lost election, without a limit. After a long partition, the
+      cluster waits many seconds for its next election.`,
+    source: 'the handout of lab 2A',
+    edits: [
+      change.election(
+        'votesGranted: [env.id],',
+        "votesGranted: [env.id], lost: state.role === 'candidate' ? state.lost + 1 : 0,",
+      ),
+      change.election(
+        'const effects = [persist(candidate), armElectionTimer(env),',
+        'const timer = armElectionTimer(env);\n  const effects = [persist(candidate), { ...timer, ms: timer.ms + 10 * candidate.lost },',
+      ),
+    ],
+  },
 });

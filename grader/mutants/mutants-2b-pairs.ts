@@ -53,4 +53,13 @@ export const mutants2BPairs = mutantsOf('2B', {
       'return last.term * 1000 + last.index >= lastTerm(s) * 1000 + lastIndex(s);',
     ),
   },
+  'conflicting-term-restarts-no-timer': {
+    story: `A follower does not restart its election timer if it has another term at prevLogIndex. It deposes the leader
+      that repairs its log.`,
+    source: 'Figure 2, Followers',
+    edits: change.replication(
+      '{ restart: true }',
+      '{ restart: logOk || m.prevLogIndex > lastIndex(s) }',
+    ),
+  },
 });

@@ -34,4 +34,10 @@ export const mutants2CCorners = mutantsOf('2C', {
     source: '§5.3, fast backup',
     edits: change.replication('{ ...no, conflictIndex: lastIndex(s) + 1 }', 'no'),
   },
+  'alone-it-stores-no-term': {
+    story: `A server that is alone becomes leader without storing its term and its vote. After a restart, its term is
+      lower, and it leads the same term again.`,
+    source: 'the handout of lab 2C',
+    edits: change.election('[...effects, ...elected.effects]', 'elected.effects'),
+  },
 });

@@ -65,4 +65,36 @@ export const mutants2DPairs = mutantsOf('2D', {
       '...(isNew ? [persist({ ...state, snapshot: next.snapshot, log: next.log })] : []), ...persistIfChanged(state, next),',
     ),
   },
+  'old-snapshot-delays-a-candidate': {
+    story: `A snapshot of an older term restarts the election timer of a candidate. An old leader that receives nothing
+      prevents the next election.`,
+    source: 'Figure 13, receiver 1',
+    edits: change.snapshot(
+      '[send(respond(s, m, env, 0))]',
+      "[...timersAfter(s, s, { restart: s.role === 'candidate' }, env), send(respond(s, m, env, 0))]",
+    ),
+  },
+  'known-snapshot-leaves-a-candidate': {
+    story: `A candidate follows the sender of a snapshot only if it installs the snapshot. Otherwise it remains a
+      candidate, although it hears the leader of its term.`,
+    source: '§5.2',
+    edits: change.snapshot(
+      'install(follower, m.snapshot) : follower',
+      'install(follower, m.snapshot) : s',
+    ),
+  },
+  'own-snapshot-delays-heartbeats': {
+    story: `A leader restarts its heartbeat timer when it takes a snapshot. While its service delivers many snapshots,
+      the followers hear nothing.`,
+    source: '§5.2',
+    edits: change.snapshot(
+      'effects: [persist(state)]',
+      "effects: [persist(state), ...(s.role === 'leader' ? [{ type: 'setTimer', timer: 'heartbeat', ms: 50 }] : [])]",
+    ),
+  },
+  'candidate-takes-no-snapshot': {
+    story: `A candidate ignores the snapshots of its service, and keeps the entries that they cover.`,
+    source: 'the handout of lab 2D',
+    edits: change.snapshot('servers.length > 0', "servers.length > 0 && s.role !== 'candidate'"),
+  },
 });

@@ -128,4 +128,67 @@ export const mutants2EPairs = mutantsOf('2E', {
       'isQuorum(candidate.votesGranted, servers) || isQuorum(candidate.votesGranted, state.snapshot?.servers ?? []);',
     ),
   },
+  'unknown-leader-restarts-no-timer': {
+    story: `A member restarts its election timer only for a leader in its configuration. It deposes a new server that
+      leads and repairs its log.`,
+    source: 'dissertation §4.1',
+    edits: change.replication(
+      '{ restart: true }',
+      '{ restart: peers(stored.state, env).includes(m.from) || !belongs(stored.state, env) }',
+    ),
+  },
+  'ignores-snapshot-of-unknown-leader': {
+    story: `A server ignores the snapshot of a leader that is not in its configuration. It never catches up if that
+      snapshot covers the entry that added the leader.`,
+    source: 'dissertation §4.1',
+    edits: change.snapshot(
+      'const follower = followLeader',
+      'const known = configurationAt(s, Infinity, env);\n  if (known.length > 0 && !known.includes(m.from)) return { state, effects: [] };\n  const follower = followLeader',
+    ),
+  },
+  'sends-snapshot-with-latest-servers': {
+    story: `A leader sends its snapshot with its latest configuration. The follower counts by this configuration, even
+      if a later leader replaces it.`,
+    source: '§7',
+    edits: [
+      change.replication('import { belongs, ', 'import { belongs, configuration, '),
+      change.replication(
+        'to, term, snapshot });',
+        'to, term, snapshot: { ...snapshot, servers: configuration(s, env) } });',
+      ),
+    ],
+  },
+  'no-snapshot-without-itself': {
+    story: `A server takes a snapshot only if it is in the configuration at that index. A new server keeps all entries
+      while it catches up.`,
+    source: 'the handout of lab 2D',
+    edits: change.snapshot('servers.length > 0', 'servers.includes(env.id)'),
+  },
+  'snapshot-before-any-configuration': {
+    story: `A new server takes a snapshot at an index for which it knows no configuration. The snapshot has no servers,
+      and a member that installs it starts no election.`,
+    source: 'the handout of lab 2E',
+    edits: change.snapshot(' && servers.length > 0', ''),
+  },
+  'commit-stops-at-a-configuration': {
+    story: `A leader commits only up to a new configuration, and the rest with the next acknowledgement. A command that
+      was acknowledged together with the change waits until another command comes.`,
+    source: 'Figure 2, Leaders',
+    edits: [
+      change.commit('import { configuration }', 'import { configuration, configurationIndex }'),
+      change.commit(
+        'const N = indexOfMajority(reached);',
+        'const at = configurationIndex(s, lastIndex(s));\n  const stops = at > s.commitIndex && termAt(s, at) === s.currentTerm;\n  const N = Math.min(indexOfMajority(reached), stops ? at : Infinity);',
+      ),
+    ],
+  },
+  'removed-server-denies-votes': {
+    story: `A server denies all votes once its removal is committed. If it is added again and the leader crashes, the
+      others may never get a majority.`,
+    source: 'dissertation §4.1',
+    edits: change.election(
+      'thisTerm && voteFree && logOk',
+      'thisTerm && voteFree && logOk && (configuration(s, env).length === 0 || belongs(s, env))',
+    ),
+  },
 });

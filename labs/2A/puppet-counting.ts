@@ -1,5 +1,5 @@
 /** One real server is a candidate, and puppets vote. It must count the right votes, and needs a majority. */
-import { oneAmongPuppets } from '../clusters.ts';
+import { oneAmongPuppets, QUIET } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, DEADLINE, type RealServer } from '../stage.ts';
@@ -155,7 +155,8 @@ export const puppetCounting = scenarios(usual, {
     title: 'A server that has won no election for a minute still starts the next one soon',
     story: `For a minute, nobody replies to the candidate, so it loses one election after another. Then its peers are
       back. Some servers wait longer after each lost election. Without a limit, the next one starts minutes later, and
-      if only this server can win, there is no leader until then.`,
+      if only this server can win, there is no leader until then. A timeout can also grow slowly, so the timer fires 300
+      more times before the peers are back. The next election must then start within 2.4 seconds.`,
     kind: 'liveness',
     points: 1,
     seeds: 3,
@@ -166,6 +167,14 @@ export const puppetCounting = scenarios(usual, {
       const asked = peer.heard().length;
       const what = `${server.id} starts another election after a minute without replies`;
       world.expect(what, () => peer.heard().length > asked, DEADLINE);
+      for (let times = 0; times < 300; times += 1) world.goesOff(server.id, 'election');
+      world.run(ALL_HEARD);
+      const heard = peer.heard().length;
+      world.expect(
+        `${server.id} starts another election after 300 more timeouts`,
+        () => peer.heard().length > heard,
+        2 * QUIET,
+      );
       world.run(ALL_HEARD);
       server.peersReplyTo({ votes: true, acks: true });
       world.expect(`${server.id} becomes leader`, () => server.role === 'leader', DEADLINE);

@@ -192,21 +192,24 @@ export const follower = scenarios(usual, {
   '2B.56': {
     name: 'refused-leader-is-heard',
     title: 'A follower that rejects the requests of its leader starts no election',
-    story: `The leader’s requests have a prevLogIndex that the follower’s log does not reach. The replies are lost, so a
-      request arrives every 40 milliseconds. The follower rejects it each time, but must also restart its election timer
-      each time. Otherwise a follower that needs many entries deposes the leader that sends them. Finally, the entries
-      arrive again and again, and each copy must restart the timer, too. The reply to the next heartbeat must acknowledge
-      all of them.`,
+    story: `The leader’s requests have a prevLogIndex that the follower’s log does not reach, and later one at which it
+      has an entry of another term. The replies are lost, so a request arrives every 40 milliseconds. The follower
+      rejects it each time, but must also restart its election timer each time. Otherwise a follower that needs many
+      entries deposes the leader that sends them. Finally, the entries arrive again and again, and each copy must
+      restart the timer, too. The reply to the next heartbeat must acknowledge all of them.`,
     kind: 'liveness',
     points: 1,
     sometimes: ['applied', 'refused'],
-    setup: oneAmongPuppets(3, 5),
-    play: amongPuppets((world, server, leader) => {
+    setup: oneAmongPuppets(5),
+    play: amongPuppets((world, server, leader, old) => {
       world.run(QUIET);
+      old.lead({ term: server.newTerm(), entries: 2 });
+      old.appendEntries({ prevLogIndex: 0, count: 2 });
       leader.lead({ term: server.newTerm(), entries: 5 });
       const { currentTerm } = leader;
       for (let time = 0; time < 95; time += 1) {
-        if (time < 65) leader.appendEntries({ prevLogIndex: 4, count: world.random.int(0, 1) });
+        const prevLogIndex = time < 33 ? 4 : 2;
+        if (time < 65) leader.appendEntries({ prevLogIndex, count: world.random.int(0, 1) });
         else leader.appendEntries({ prevLogIndex: 0, count: 5 });
         world.watch(38, leaderIsHeard, () =>
           server.currentTerm === currentTerm

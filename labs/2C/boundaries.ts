@@ -293,12 +293,18 @@ export const boundaries = scenarios(usual, {
     title: 'A server that is alone in its cluster stores an entry before it applies it',
     story: `In a cluster of one server, an entry is committed as soon as it is stored, and applied in the same step. The
       server crashes after each effect of that step. If it applied the entry before it stored it, the client has a
-      reply, but the command is lost, and the next one takes its index.`,
+      reply, but the command is lost, and the next one takes its index. Before the first command, the server must store
+      its term and its vote, although it sends no message. Otherwise it leads the same term again after a restart.`,
     points: 1,
     seeds: 3,
     setup: oneAmongPuppets(1),
     play(world) {
       const [server] = take(1, world.servers);
+      world.expect(`${server} becomes leader and stores its term and its vote`, () => {
+        const { role, currentTerm } = world.state(server);
+        const disk = world.disk(server);
+        return role === 'leader' && disk?.currentTerm === currentTerm && disk.votedFor === server;
+      });
       world.agree('before');
       for (let effects = 0; effects <= EFFECTS_MAX; effects += 1) {
         world.crashAfterEffects(server, effects, 'clientRequest');

@@ -285,18 +285,27 @@ export const follower = scenarios(usual, {
     name: 'snapshot-at-a-candidate',
     title: 'A candidate that gets a snapshot from the leader of its term becomes its follower',
     story: `A candidate has lost the election, and the first message of the new leader is a snapshot. It counts like an
-      AppendEntries request: the candidate becomes a follower and installs the snapshot.`,
+      AppendEntries request: the candidate becomes a follower and installs the snapshot. Then this happens again in a
+      later term. The candidate already has the snapshot, and must still become a follower.`,
     play: amongPuppets((world, server, leader) => {
-      const term = world.reach(`${server.id} becomes a candidate`, () => {
-        const { role, currentTerm, votedFor } = server.state;
-        return role === 'candidate' && votedFor === server.id && currentTerm;
-      });
-      leader.lead({ term, entries: 6 });
-      leader.installSnapshot(leader.snapshotAt(5));
-      if (server.currentTerm !== term) world.notReached(`${server.id} is still in term ${term}`);
-      mustHaveInstalled(server, leader.snapshotAt(5));
-      leader.appendEntries({ prevLogIndex: 5, count: 1, leaderCommit: 6 });
-      mustHaveJournalOf(server, leader);
+      for (const entries of [6, 0]) {
+        const term = world.reach(`${server.id} becomes a candidate`, () => {
+          const { role, currentTerm, votedFor } = server.state;
+          const isNewTerm = currentTerm > leader.currentTerm;
+          return role === 'candidate' && isNewTerm && votedFor === server.id && currentTerm;
+        });
+        leader.lead({ term, entries });
+        leader.installSnapshot(leader.snapshotAt(5));
+        if (server.currentTerm !== term) world.notReached(`${server.id} is still in term ${term}`);
+        world.expect(
+          `${server.id} becomes a follower of ${leader.id}`,
+          () => server.role === 'follower',
+          0,
+        );
+        mustHaveInstalled(server, leader.snapshotAt(5));
+        leader.appendEntries({ prevLogIndex: 5, count: 1, leaderCommit: 6 });
+        mustHaveJournalOf(server, leader);
+      }
     }),
   },
   '2D.17': {

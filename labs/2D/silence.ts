@@ -84,11 +84,18 @@ export const silence = scenarios(usual, {
     name: 'silence-after-anything',
     title: 'Whatever a server has handled last, it starts an election if it then hears no leader',
     story: `The server is a leader, a follower or a candidate. The seed chooses its role and the last thing that it
-      handles: a request, a reply, a snapshot or a command. From then on, only heartbeats of a leader of an older term
-      arrive, every 40 milliseconds. If the server does not lead, it must start an election. This finds handlers that
-      stop the election timer, and handlers that do not start one when a leader or candidate becomes a follower.`,
+      handles: a request, a reply, a snapshot or a command. From then on, only requests of a leader of an older term
+      arrive: a heartbeat, a snapshot and a vote request every 40 milliseconds. If the server does not lead, it must
+      start an election. This finds handlers that stop the election timer, and handlers that do not start one when a
+      leader or candidate becomes a follower.`,
     play: amongPuppets((world, server, old, empty, leader, peer) => {
-      const heartbeat = old.lead({ term: 1, voters: [empty, leader] }).appendRequest();
+      old.lead({ term: 1, voters: [empty, leader] });
+      const voteRequest = old.voteRequest();
+      const heartbeat = old.appendRequest();
+      old.addEntries(1);
+      old.appendEntries({ prevLogIndex: 0, count: 1 });
+      leader.adoptLog(old.log);
+      const snapshot = old.snapshotAt(1);
       server.becomesLeader([old, leader, peer]);
       world.agree('in peace', { count: 1 });
       world.reach(`${leader.id} and ${peer.id} have the log of ${server.id}`, () =>
@@ -101,9 +108,13 @@ export const silence = scenarios(usual, {
       const term = server.currentTerm;
       expectWhileSending(
         world,
-        `${server.id}, ${server.role} of term ${term}, starts an election after ${last}, although ${old.id}, leader of term 1, sends a heartbeat every ${OFTEN} ms`,
+        `${server.id}, ${server.role} of term ${term}, starts an election after ${last}, although ${old.id}, leader of term 1, sends requests every ${OFTEN} ms`,
         () => server.role === 'leader' || server.currentTerm > term,
-        () => old.send(heartbeat),
+        () => {
+          old.send(heartbeat);
+          old.send({ type: 'InstallSnapshotRequest', term: 1, snapshot });
+          old.send(voteRequest);
+        },
       );
     }),
   },

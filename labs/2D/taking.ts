@@ -2,8 +2,9 @@
 import { snapshotIndex } from '../../grader/index.ts';
 import { aLeader, without } from '../clusters.ts';
 import { EVERY_SINGLE, EVERY_TENTH } from '../journal.ts';
+import { heartbeatsAreRegular } from '../rules.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
-import { amongPuppets } from '../stage.ts';
+import { ALL_HEARD, amongPuppets, type RealServer } from '../stage.ts';
 import { onlyAppliedIsTaken } from './rules.ts';
 import {
   agreeOn,
@@ -15,6 +16,14 @@ import {
   oneWithService,
   requireShortLogs,
 } from './stage.ts';
+
+/** Goal: the real server takes a snapshot at an index that it has applied. */
+function mustTake(server: RealServer, index: number): void {
+  const { world, id, role } = server;
+  world.takeSnapshot(id, index);
+  const what = `${id} takes the snapshot up to index ${index}, which it got as a ${role}`;
+  world.expect(what, () => snapshotIndex(server.state) === index);
+}
 
 const usual: Usual = {
   kind: 'safety',
@@ -52,6 +61,7 @@ export const taking = scenarios(usual, {
     story: `A service that writes its snapshots in the background may finish the second before the first. By then the
       log no longer has the entries of the first. A server that computes a negative position from it keeps the wrong
       entries.`,
+    points: 2,
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 8 });
       applies(server, leader, { prevLogIndex: 0, count: 8, leaderCommit: 6 });
@@ -137,5 +147,39 @@ export const taking = scenarios(usual, {
       for (const server of world.servers) world.restart(server);
       allServicesAgree(world);
     },
+  },
+  '2D.51': {
+    name: 'snapshots-in-every-role',
+    title: 'A server takes snapshots in every role, and they do not delay its heartbeats',
+    story: `The service does not know the role of its server. It delivers a snapshot to a follower, then to a candidate,
+      and then one every 10 milliseconds to a leader. The server must shorten its log in each role. A leader that
+      restarts its heartbeat timer with each snapshot sends no heartbeats, and is deposed.`,
+    kind: 'liveness',
+    points: 1,
+    sometimes: ['elected', 'applied', 'snapshotted'],
+    play: amongPuppets((world, server, old) => {
+      const { id } = server;
+      old.lead({ term: world.random.int(1, 12), entries: 20 });
+      for (const peer of server.peers) peer.adoptLog(old.log);
+      applies(server, old, { prevLogIndex: 0, count: 20, leaderCommit: 20 });
+      mustTake(server, 1);
+      world.reach(`${id} becomes a candidate`, () => server.role === 'candidate');
+      mustTake(server, 2);
+      server.becomesLeader();
+      world.run(200);
+      world.takeSnapshot(id, 3);
+      world.run(ALL_HEARD);
+      const before = old.heard().length;
+      for (let index = 4; index < 19; index += 1) {
+        world.takeSnapshot(id, index);
+        world.run(10);
+      }
+      if (server.role !== 'leader') world.notReached(`${id} remains leader`);
+      if (old.heard().length === before) {
+        const seen = `${old.id} gets no message for 150 ms while ${id} takes snapshots`;
+        world.wrong(heartbeatsAreRegular, seen);
+      }
+      mustTake(server, 20);
+    }),
   },
 });

@@ -4,7 +4,7 @@ import { QUIET, take } from '../clusters.ts';
 import { journal } from '../journal.ts';
 import { heartbeatsAreRegular } from '../rules.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
-import { amongPuppets, comes } from '../stage.ts';
+import { amongPuppets, comes, expectWhileSending } from '../stage.ts';
 import { newestCounts } from './rules.ts';
 import {
   clusterOf,
@@ -141,11 +141,12 @@ export const again = scenarios(usual, {
   },
   '2E.32': {
     name: 'waiting-server-votes',
-    title: 'A server that knows no configuration grants its vote',
+    title: 'A server grants its vote even if it knows no configuration, or was removed',
     story: `The leader has added the server, sent the new configuration to one follower, and fallen silent. The server
       is a member now, but all that it got is a heartbeat that did not match its log. The follower needs its vote. A
       server that ignores candidates while it hears a leader must vote again once the leader is silent. Then the new
-      leader sends it the log.`,
+      leader sends it the log, removes it, and adds it again. The server knows only of its removal, and the next
+      candidate needs its vote, too.`,
     sometimes: ['applied'],
     play: amongPuppets((world, server, candidate, gone) => {
       const log = [
@@ -166,6 +167,19 @@ export const again = scenarios(usual, {
       candidate.appendEntries({ prevLogIndex: 0, count: 3, leaderCommit: 2 });
       const isApplied = (): boolean => server.state.lastApplied === 2;
       world.expect(`${server.id} applies both committed entries`, isApplied);
+
+      candidate.addEntries(1);
+      candidate.add(config(candidate.id, gone.id));
+      candidate.appendEntries({ prevLogIndex: 3, count: 2, leaderCommit: 5 });
+      candidate.add(config(...world.servers));
+      gone.adoptLog(candidate.log);
+      gone.becomeCandidate(server.hearsNothing());
+      expectWhileSending(
+        world,
+        `${server.id}, which was removed and added again, votes for ${gone.id}`,
+        () => gone.hasVote(),
+        () => gone.sendRequestVote(),
+      );
     }),
   },
   '2E.40': {

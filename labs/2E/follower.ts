@@ -1,8 +1,8 @@
 /** One real server that does not lead: which configuration it uses, and which leaders it accepts. */
-import { QUIET, take } from '../clusters.ts';
+import { inTurns, QUIET, take } from '../clusters.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
-import { amongPuppets } from '../stage.ts';
-import { newestCounts, newServersWait, onlyLeadersChange } from './rules.ts';
+import { amongPuppets, OFTEN } from '../stage.ts';
+import { newestCounts, newServersWait, onlyLeadersChange, unknownLeaderIsHeard } from './rules.ts';
 import {
   clusterOf,
   config,
@@ -114,7 +114,9 @@ export const follower = scenarios(usual, {
     title: 'A server votes for a candidate that it does not know, and follows it as leader',
     story: `A new server can be elected before the others have the entry that added it (dissertation §4.1). They must
       accept its requests, or they never get that entry. They must also vote for it if they have heard no leader for a
-      while, or the cluster may remain without a leader.`,
+      while, or the cluster may remain without a leader. Its first heartbeats do not match the log, but must restart the
+      election timer. The seed chooses whether the configuration then arrives as an entry or in a snapshot.`,
+    setup: withService(oneInClusterOf(3, 1)),
     sometimes: ['applied'],
     play: amongPuppets((world, server, old, _other, added) => {
       old.lead({ term: server.newTerm() });
@@ -133,10 +135,21 @@ export const follower = scenarios(usual, {
       world.expect(`${server.id} votes for ${added.id}`, () => added.hasVote(), 2_000);
       old.voteFor(added.id, term);
       added.becomeLeader();
+      for (let ms = 0; ms < QUIET; ms += OFTEN) {
+        added.sendAppendEntries();
+        world.watch(OFTEN, unknownLeaderIsHeard, () =>
+          server.currentTerm > term
+            ? `${server.id} gets a heartbeat of ${added.id} every ${OFTEN} ms, and starts an election in term ${server.currentTerm}`
+            : null,
+        );
+      }
+      added.addEntries(1);
+      const prevLogIndex = inTurns([0, 2], world.seed);
       world.expect(`${server.id} applies the log of ${added.id}`, () => {
-        added.sendAppendEntries({ prevLogIndex: 0, count: 2, leaderCommit: 2 });
+        if (prevLogIndex > 0) added.installSnapshot(added.snapshotAt(prevLogIndex));
+        added.sendAppendEntries({ prevLogIndex, count: 3 - prevLogIndex, leaderCommit: 3 });
         world.run(10);
-        return world.applied(server.id).length >= 2;
+        return server.state.lastApplied >= 3;
       });
     }),
   },
@@ -147,6 +160,7 @@ export const follower = scenarios(usual, {
       knows no other server, so it cannot ask for votes, and its own vote is no majority. If it elected itself, it would
       have a log of its own when the real leader finds it. Then it is added, and must apply the leader’s log.`,
     kind: 'safety',
+    points: 2,
     seeds: 3,
     sometimes: ['elected', 'committed'],
     setup: clusterOf(1, 1),

@@ -6,6 +6,7 @@ import { again } from './again.ts';
 import { follower } from './follower.ts';
 import { growth } from './growth.ts';
 import { leader } from './leader.ts';
+import { snapshots } from './snapshots.ts';
 import { swarms } from './swarm.ts';
 import { trouble } from './trouble.ts';
 
@@ -16,6 +17,7 @@ const scenarios: readonly Scenario[] = [
   ...trouble,
   ...swarms,
   ...again,
+  ...snapshots,
   ...counterexamples({ id: '2E.31', points: 2, sometimes: ['elected', 'committed', 'applied'] }),
 ];
 

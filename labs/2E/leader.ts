@@ -1,7 +1,7 @@
 /** One real leader among puppets: which configurations it accepts, and which servers count in its majorities. */
 import type { Rule } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { take } from '../clusters.ts';
+import { inTurns, take } from '../clusters.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, OFTEN, type RealServer } from '../stage.ts';
 import {
@@ -84,15 +84,17 @@ export const leader = scenarios(usual, {
     title: 'A leader counts by the new configuration as soon as it is in its log',
     story: `A leader of three servers adds a fourth. One follower acknowledges the change: two of four servers are no
       majority, so nothing is committed. With one more acknowledgement, of the new server or of an old one, the change
-      is committed. A leader that uses the old configuration until the new one is committed commits too early.`,
+      is committed. A leader that uses the old configuration until the new one is committed commits too early. With
+      every second seed, a command follows the change. The same acknowledgements must commit both.`,
     play: amongPuppets((world, server, b, c, added) => {
       const members = leadsCluster(server, b, c);
       const [one, other] = take(2, world.random.shuffle([b, c]));
       const { index } = mustAdd(server, members, added);
+      const command = inTurns([false, true], world.seed) ? world.propose(server.id, 'next') : null;
       onlyAcksOf(server, one);
       mustNotCommit(server, index, newestCounts, `only ${server.id} and ${one.id} of four have`);
       onlyAcksOf(server, one, world.random.pick([other, added]));
-      mustCommit(server, index);
+      mustCommit(server, command?.index ?? index);
     }),
   },
   '2E.9': {

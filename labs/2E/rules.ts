@@ -60,3 +60,17 @@ export const removedLeaderStepsDown: Rule = {
     'A leader that is not in the new configuration steps down once that configuration is committed.',
   paper: '§6, dissertation §4.2.2',
 };
+
+export const unknownLeaderIsHeard: Rule = {
+  id: 'unknown-leader-is-heard',
+  sentence:
+    'A request of the current leader restarts the election timer, even if the leader is not in the server’s configuration.',
+  paper: '§5.2, dissertation §4.1',
+};
+
+export const snapshotHasItsServers: Rule = {
+  id: 'snapshot-has-its-servers',
+  sentence:
+    'A snapshot has the configuration at its last included index. A server that does not know this configuration takes no snapshot.',
+  paper: '§7 and the handout of lab 2E',
+};

@@ -77,6 +77,7 @@ export function takeSnapshot<S extends ServerState>(
 ): Step<S> {
   if (index > s.lastApplied || index < firstIndex(s)) return { state: s, effects: [] };
   const { servers } = configuration(s, env, index);
+  if (servers.length === 0) return { state: s, effects: [] };
   const lastIncludedTerm = termAt(s, index);
   const snapshot = { lastIncludedIndex: index, lastIncludedTerm, servers, data };
   const state = { ...s, snapshot, log: s.log.slice(index + 1 - firstIndex(s)) };
