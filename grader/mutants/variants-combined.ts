@@ -67,6 +67,19 @@ export const combined = variantsOf({
       term with a no-op.`,
     edits: editsOf('catches-up-first', 'pre-vote', 'noop-at-start'),
   },
+  'slow-catch-up-check-quorum': {
+    story: `A new server gets the log for at least twenty heartbeats before it counts. A leader that hears from no
+      majority in that time steps down.`,
+    edits: [
+      ...editsOf('catches-up-first', 'check-quorum'),
+      change.membership('learner: added }', 'learner: added, rounds: 0 }'),
+      change.membership('if (isBehind)', 'if (isBehind || (added !== undefined && s.rounds < 20))'),
+      change.replication(
+        'const beats = s.beats + 1;',
+        'if (s.rounds < 20) s = { ...s, rounds: s.rounds + 1 };\n  const beats = s.beats + 1;',
+      ),
+    ],
+  },
   'lazy-snapshots': {
     story: `Few messages with snapshots, no restore if the log has the entries, one entry per message, the term on disk
       before the log, and late application.`,

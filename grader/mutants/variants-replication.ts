@@ -146,6 +146,44 @@ export const replication = variantsOf({
       persist(leader),`,
     ),
   },
+  'pipelines-small-batches': {
+    story: `After a full batch, a leader sends up to 64 requests at once, with one entry each. They overtake
+      each other, so the follower rejects many of them.`,
+    edits: change.replication(
+      'const batch = leftBehind ? [replicate(committed.state, m.from, env)] : [];',
+      `const batch = [];
+  const end = Math.min(lastIndex(s), matchIndex + entriesPerMessageMax);
+  if (matchIndex >= oldMatch + entriesPerMessageMax && nextIndex > baseIndex(s)) {
+    for (let next = nextIndex; next <= end; next += 1) {
+      const { message } = replicate({ ...committed.state, nextIndex: { [m.from]: next } }, m.from, env);
+      batch.push(send({ ...message, entries: message.entries.slice(0, 1) }));
+    }
+  }`,
+    ),
+  },
+  'repeats-snapshots-late': {
+    story: `A leader sends a follower a snapshot at most every 2 s, and empty requests in between.`,
+    edits: wrapped(`function wrap(handler, name) {
+  return (...input) => {
+    const step = handler(...input);
+    if (step.state.role !== 'leader') return step;
+    const beats = (step.state.beats ?? 0) + (name === 'heartbeatTimeout' ? 1 : 0);
+    const dueAt = { ...step.state.dueAt };
+    const effects = step.effects.map((effect) => {
+      if (effect.message?.type !== 'InstallSnapshotRequest') return effect;
+      const { from, to, term, snapshot } = effect.message;
+      if (beats >= (dueAt[to] ?? 0)) {
+        dueAt[to] = beats + 40;
+        return effect;
+      }
+      const { lastIncludedIndex: prevLogIndex, lastIncludedTerm: prevLogTerm } = snapshot;
+      const empty = { prevLogIndex, prevLogTerm, entries: [], leaderCommit: step.state.commitIndex };
+      return { ...effect, message: { type: 'AppendEntriesRequest', from, to, term, ...empty } };
+    });
+    return { state: { ...step.state, beats, dueAt }, effects };
+  };
+}`),
+  },
   'tells-commits': {
     story: `When commitIndex advances, the leader informs all followers at once instead of with the next heartbeat.`,
     edits: change.replication(

@@ -194,16 +194,18 @@ export function leadsCluster(
 
 /**
  * Goal: the real server accepts a configuration with one more puppet. A leader may wait for a new server to catch up,
- * so the puppet acknowledges entries until then.
+ * and may step down without a majority. So all of these puppets acknowledge entries until then, and none afterwards.
  */
 export function mustAdd(
-  { world, id }: RealServer,
+  { world, id, peers }: RealServer,
   members: readonly ServerId[],
   added: Puppet,
 ): ConfigProposal {
-  added.replyTo({ acks: true });
-  const change = mustAccept(world, id, [...members, added.id]);
-  added.replyTo({ acks: false });
+  const servers = [...members, added.id];
+  const puppets = peers.filter((peer) => servers.includes(peer.id));
+  for (const puppet of puppets) puppet.replyTo({ acks: true });
+  const change = mustAccept(world, id, servers);
+  for (const puppet of puppets) puppet.replyTo({ acks: false });
   return change;
 }
 

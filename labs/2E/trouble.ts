@@ -7,7 +7,7 @@ import type { ServerId } from '../../skeleton/contract/index.ts';
 import { hasApplied, inTurns, QUIET, take, without } from '../clusters.ts';
 import { EVERY_SINGLE } from '../journal.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
-import { waitForDisk } from '../stage.ts';
+import { isAppend, waitForDisk } from '../stage.ts';
 import { newestCounts, removedDisruptNothing } from './rules.ts';
 import {
   clusterOf,
@@ -111,21 +111,20 @@ export const trouble = scenarios(usual, {
       const [e] = take(1, servers.slice(4));
       mustApply(world, members, 'first');
       const a = waitForLeader(world, members);
-      const { currentTerm } = world.state(a);
       const others = random.shuffle(without(world, a, e));
+      // The partition begins after the change, because a leader may first let the new server catch up.
+      const stopLosing = network.lose(
+        (message) =>
+          message.to !== e &&
+          isAppend(message) &&
+          message.entries.some(({ payload }) => payload.kind === 'config'),
+      );
+      const { index, term } = mustAccept(world, a, servers);
       for (const server of others) network.isolate(server);
-      let added = world.changeServers(a, servers);
-      for (let asked = 0; asked < 20 && added === null; asked += 1) {
-        world.run(5);
-        added = world.changeServers(a, servers);
-      }
-      if (added === null || world.state(a).currentTerm !== currentTerm) {
-        return world.notReached(`${a} adds ${e}`);
-      }
-      const { index } = added;
+      stopLosing();
       world.reach(`${e} has the change`, () => world.lastIndex(e) >= index);
       network.partition([a, e], others);
-      const b = waitForLeader(world, others, currentTerm);
+      const b = waitForLeader(world, others, term);
       const followers = others.filter((server) => server !== b);
       const [c, d] = take(2, followers);
       network.isolate(d);
