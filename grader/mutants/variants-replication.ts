@@ -69,6 +69,10 @@ export const replication = variantsOf({
         'const committed = { state: informed, effects: [] };',
       ),
       change.replication(
+        'const committed = commitTo(leader, commitIndexOfLeader(leader, env));',
+        'const committed = { state: leader, effects: [] };',
+      ),
+      change.replication(
         '  return { state: s, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };',
         `  const { state, effects } = commitTo(s, commitIndexOfLeader(s, env));
   if (!belongs(state, env)) return stepDown({ state, effects });

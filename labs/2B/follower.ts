@@ -203,7 +203,7 @@ export const follower = scenarios(usual, {
     setup: oneAmongPuppets(5),
     play: amongPuppets((world, server, leader, old) => {
       world.run(QUIET);
-      old.lead({ term: server.newTerm(), entries: 2 });
+      old.lead({ term: server.newTerm(3), entries: 2 });
       old.appendEntries({ prevLogIndex: 0, count: 2 });
       leader.lead({ term: server.newTerm(), entries: 5 });
       const { currentTerm } = leader;

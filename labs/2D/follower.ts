@@ -318,7 +318,7 @@ export const follower = scenarios(usual, {
     sometimes: ['installed'],
     play: amongPuppets((world, server, leader) => {
       world.run(QUIET);
-      leader.lead({ term: server.newTerm(), entries: 5 });
+      leader.lead({ term: server.newTerm(3), entries: 5 });
       const snapshot = leader.snapshotAt(5);
       for (let round = 1; round <= 60; round += 1) {
         leader.installSnapshot(snapshot);

@@ -198,7 +198,7 @@ export const leader = scenarios(usual, {
     setup: oneWithService(5),
     play: amongPuppets((world, server, old, next) => {
       world.run(QUIET);
-      old.lead({ term: server.newTerm(), entries: 4 });
+      old.lead({ term: server.newTerm(3), entries: 4 });
       old.appendEntries({ prevLogIndex: 0, count: 4, leaderCommit: 3 });
       const others = server.peers.slice(1);
       for (const peer of others) peer.adoptLog(old.log);

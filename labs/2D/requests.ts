@@ -35,7 +35,7 @@ export const requests = scenarios(usual, {
     setup: oneWithService(5),
     play: amongPuppets((world, server, old, leader) => {
       world.run(QUIET);
-      old.lead({ term: server.newTerm(), entries: 6 });
+      old.lead({ term: server.newTerm(3), entries: 6 });
       old.appendEntries({ prevLogIndex: 0, count: 2, leaderCommit: 1 });
       const late = old.snapshotAt(4);
       leader.lead({ term: server.newTerm(3), log: old.log, entries: 2 });
