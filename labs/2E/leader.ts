@@ -210,7 +210,8 @@ export const leader = scenarios(usual, {
       acknowledged an entry, so it cannot know whether a change of an earlier leader will still be committed. Once an
       entry of its own term is committed, it must accept the change. No client sends a command: the leader must append
       such an entry itself. Then another server leads, and this one is elected again. It must again commit an entry of
-      its new term first, also after a restart from a snapshot.`,
+      its new term first. After a restart, it does not know that the last change is committed, and must still accept the
+      next one without a client. Finally, it restarts from a snapshot, which is no entry of its term either.`,
     setup: withService((random) => oneInClusterOf(random.pick([3, 4, 5]), 1)(random)),
     play: amongPuppets((world, server, next) => {
       const { servers } = world;
@@ -224,13 +225,14 @@ export const leader = scenarios(usual, {
       next.lead({ term: server.newTerm(3) });
       next.appendEntries();
       mustCommitFirst(server, members);
-      world.reach(
-        `${server.id} applies the change`,
-        () => server.state.lastApplied === server.lastIndex,
-      );
+      const isApplied = () => server.state.lastApplied === server.lastIndex;
+      world.reach(`${server.id} applies the second change`, isApplied);
+      world.restart(server.id);
+      mustCommitFirst(server, servers);
+      world.reach(`${server.id} applies the third change`, isApplied);
       world.takeSnapshot(server.id);
       world.restart(server.id);
-      mustRejectAtFirst(server, members.slice(0, -1));
+      mustRejectAtFirst(server, members);
     }),
   },
   '2E.14': {
