@@ -29,7 +29,7 @@ export function attemptsOf(parts: readonly Part[]): readonly (readonly Part[])[]
     const latest = new Map<string, (typeof versions)[number]>();
     for (const one of versions) {
       const known = latest.get(one.name)?.version ?? -1;
-      if (one.version <= number && one.version > known) latest.set(one.name, one);
+      if (one.version <= number && one.version >= known) latest.set(one.name, one);
     }
     return [...latest.values()].map(({ part }) => part);
   });
@@ -44,9 +44,7 @@ export async function filesOf(parts: readonly Part[]): Promise<readonly HandedIn
     if (entry.isFolder) files.push(...inner);
     else files.push(...inner.map((one) => ({ ...one, path: file })));
     // The other files import `log.ts`, even if Canvas has renamed it to `log-1.ts`.
-    const name = RANDOM_VERSION.test(file)
-      ? file.replace(RANDOM_VERSION, '')
-      : versionOf(file).name;
+    const { name } = versionOf(file);
     if (names.has(name) || isArchive(name)) continue;
     files.push(...inner.map((one) => ({ ...one, path: name })));
   }
@@ -58,6 +56,9 @@ const RANDOM_VERSION = /-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}(?=\.)/;
 
 /** Separates the name of a file from its version. Canvas calls the file of a second attempt `raft-1.zip`. */
 function versionOf(file: string): { readonly name: string; readonly version: number } {
+  if (RANDOM_VERSION.test(file)) {
+    return { name: file.replace(RANDOM_VERSION, ''), version: Number.MAX_SAFE_INTEGER };
+  }
   const [, start = '', version = '0', ending = ''] =
     /^(.+?)-(\d+)(\.\w+(?:\.\w+)?)$/.exec(file) ?? [];
   return start === ''

@@ -80,7 +80,7 @@ async function isClass(entries: readonly ClassEntry[]): Promise<boolean> {
   // The folder of one student can contain several copies of a Raft.
   if (shown.some(({ name }) => name === 'raft.ts' || name === 'package.json')) return false;
   let submissions = 0;
-  for (const entry of shown) {
+  for (const entry of shown.filter(({ name }) => name !== 'skeleton')) {
     const files = await entry.files().catch(() => []);
     if (files.some(({ path }) => isArchive(path) || basename(path) === 'raft.ts')) submissions += 1;
     if (submissions > 1) return true;

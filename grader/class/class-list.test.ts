@@ -110,6 +110,12 @@ Gus,7,gus,
     expect(remarks).toContain('Groups with more than 5 members share no points: Monday.');
   });
 
+  it.each(['ada', 'red'])('each member of %s once, even with two rows', async (name) => {
+    const csv = `login,group\n${'ada,Red\nbo,Red\ncleo,Red\n'.repeat(2)}`;
+    const { logins } = await loginsIn(under(name, raft('a')), csv);
+    expect(logins).toEqual({ [name]: ['ada', 'bo', 'cleo', 1] });
+  });
+
   it('no group in the name of a person who is not on the list', async () => {
     const files = under('Anna Red_99_assignsubmission_file_', raft('a'));
     const { logins, remarks } = await loginsIn(files, 'name,login,group\nBo,bo,Red\n');

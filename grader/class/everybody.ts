@@ -77,7 +77,14 @@ const GROUP_MAX = 5;
 function tutorialsIn(list: readonly Person[]): readonly string[] {
   const groups = new Set(list.flatMap(({ group }) => group ?? []));
   return [...groups].filter(
-    (name) => list.filter(({ group }) => group === name).length > GROUP_MAX,
+    (name) => distinct(list.filter(({ group }) => group === name)).length > GROUP_MAX,
+  );
+}
+
+/** A list can have two rows of a student who is in two sections. */
+function distinct(people: readonly Person[]): readonly Person[] {
+  return people.filter(
+    (person, at) => !people.slice(0, at).some((one) => isSamePerson(one, person)),
   );
 }
 
@@ -106,7 +113,7 @@ function compared(
     const found = matches.flatMap(({ listed }) => listed ?? []);
     for (const person of found) present.add(person);
     if (found.length === 0) {
-      const members = inTeams.filter(({ group = '' }) => isNamed(submission, group));
+      const members = distinct(inTeams.filter(({ group = '' }) => isNamed(submission, group)));
       for (const member of members) present.add(member);
       if (members.length > 0) return { ...submission, people: members };
       strangers.push(id);
@@ -120,9 +127,10 @@ function compared(
     }));
     return { ...submission, people: all.filter((person) => Object.keys(person).length > 0) };
   });
-  // A list can have two rows of a student who is in two sections.
-  const missing = list.filter(
-    (person) => ![...present].some((one) => one === person || isSamePerson(one, person)),
+  const missing = distinct(
+    list.filter(
+      (person) => ![...present].some((one) => one === person || isSamePerson(one, person)),
+    ),
   );
   const candidates = missing.filter((person) => inTeams.includes(person));
   const shared = known.map((submission) =>

@@ -155,6 +155,22 @@ it('a file that Canvas has renamed with a UUID can be imported', async () => {
   expect(files?.map(({ path }) => path)).toContain('log.ts');
 });
 
+it('a file with a UUID from Canvas is the last attempt', async () => {
+  const newest = 'raft-3f2b8c1e-9a4d-4e6f-8b7a-1c2d3e4f5a6b.ts';
+  const folder = onDisk({
+    ...fileOf('ada_1_10_raft-7.ts', ''),
+    ...fileOf(`ada_1_11_${newest}`, ''),
+  });
+  const { submissions } = await findEverybody({ folder, list: null, attempt: 'last' });
+  const files = await submissions[0]?.attempts[0]?.files();
+  expect(files?.map(({ path }) => path)).toEqual([newest, 'raft.ts']);
+});
+
+it('a skeleton and its backup are not two students', async () => {
+  const files = { ...under('ada/skeleton', raft('a')), ...under('ada/backup', raft('b')) };
+  expect((await read(onDisk(files))).all).toMatchObject([{ id: 'ada' }]);
+});
+
 it('an untouched skeleton does not hide a Raft in an archive', async () => {
   const files = { ...under('skeleton', raft('stub')), 'solution.zip': zip(raft('mine')) };
   const handedIn = await filesInFolder(onDisk({ 'ada.zip': zip(files) }));

@@ -9,6 +9,7 @@ import { ClassError } from './class-error.ts';
 import type { ListedPerson } from './class-list.ts';
 import type { ResultsDirectory } from './directory.ts';
 import { afterPolicy, type KeptStudent, type LatePolicy } from './late.ts';
+import type { Manifest } from './manifest.ts';
 import { defined, findPerson } from './people.ts';
 import { resultsOf, studentsOf } from './students.ts';
 
@@ -101,6 +102,23 @@ export function gradebookCsv(all: readonly KeptStudent[]): string {
       return [student.id, ...person, ...cells, points, earned];
     }),
   ]);
+}
+
+/**
+ * The gradings whose feedback is about these labs.
+ *
+ * @throws ClassError if one of them also has another lab, whose hidden seeds its feedback would reveal.
+ */
+export function gradingsOf<Grading extends { readonly manifest: Pick<Manifest, 'labs'> }>(
+  ids: readonly string[],
+  all: readonly Grading[],
+): readonly Grading[] {
+  const chosen = all.filter(({ manifest }) => manifest.labs.some(({ id }) => ids.includes(id)));
+  const other = chosen.flatMap(({ manifest }) => manifest.labs).find(({ id }) => !ids.includes(id));
+  if (other === undefined) return chosen;
+  throw new ClassError(
+    `the stored feedback also covers lab ${other.id}; add it to --lab, or grade the labs separately`,
+  );
 }
 
 /** Returns the feedback of each student. It starts with the deductions, which are not in the stored texts. */

@@ -152,6 +152,8 @@ describe('late days', () => {
   it.each([
     ['01.12.2026 10:00', 'with the day or with the month'],
     ['1/12/26 10:00', 'with the day or with the month'],
+    ['23:59 03.12.2026', 'with the day or with the month'],
+    ['Dec 3 23:59 +0100', 'has no year'],
     ['Dec 1 10:00', 'has no year'],
     ['Dienstag, 1. Dezember 2026, 10:00', 'unknown notation or language'],
   ])('are not guessed from %s', (text, says) => {

@@ -87,8 +87,9 @@ export function readTime(text: string, zone?: string): number {
     throw new ClassError(`the time "${text}" ${problem}; write it like 2026-11-30T23:59:00+01:00`);
   };
   // `Date.parse` reads 01.12.2026 as January 12, and a date without a year as one in 2001.
-  if (DAY_OR_MONTH.test(text)) refuse('can begin with the day or with the month');
-  if (!/\d{4}|\d[./]\d+[./]\d\d/.test(text)) refuse('has no year');
+  const date = text.replace(/\d\d?:\d\d(:[\d.]+)?(\D*[+-]\d\d:?\d\d)?/, '');
+  if (DAY_OR_MONTH.test(date)) refuse('can begin with the day or with the month');
+  if (!/\d{4}|\d[./]\d+[./]\d\d/.test(date)) refuse('has no year');
   const hasZone = ZONE.test(text);
   if (!hasZone && zone === undefined) refuse('has no time zone');
   const time = Date.parse(hasZone ? text : `${text.replace(/(\d)T(\d)/, '$1 $2')} ${zone}`);

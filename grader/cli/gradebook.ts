@@ -92,7 +92,12 @@ Examples:
         }
         if (to === FEEDBACK) {
           const { feedbackZip } = await import('../class/moodle.ts');
-          return feedbackZip(all, await gradebooks.feedbackTexts(all, book, notes));
+          const gradings =
+            lab === undefined ? book.gradings : gradebooks.gradingsOf(lab, book.gradings);
+          return feedbackZip(
+            all,
+            await gradebooks.feedbackTexts(all, { ...book, gradings }, notes),
+          );
         }
         const { resultsOf } = await import('../class/students.ts');
         const { convert } = await import('./formats.ts');

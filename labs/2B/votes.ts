@@ -40,7 +40,7 @@ export const votes = scenarios(usual, {
       candidate with a shorter log, with a longer log that ends in term 1 or 2, with only the committed entry, and with
       an empty log. Otherwise a server that lacks committed entries can become leader. This finds servers that compare
       only the lengths, only the terms or the commit indexes. Later the server has ten entries and the candidate nine:
-      compared as text, "9" is more than "10". Finally, a candidate has a thousand million entries of an older term.
+      compared as text, "9" is more than "10". Finally, a candidate has a billion entries of an older term.
       This finds servers that combine term and index in one number.`,
     play: amongPuppets((world, server, leader, ...candidates) => {
       getsThreeEntries(server, leader);
