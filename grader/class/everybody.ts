@@ -26,7 +26,9 @@ export interface Everybody {
 }
 
 /** @throws ClassError if there are no submissions. */
-export async function findEverybody({ folder, list, attempt }: ClassSource): Promise<Everybody> {
+export async function findEverybody(source: ClassSource): Promise<Everybody> {
+  const { folder, attempt } = source;
+  const list = source.list === null ? null : distinct(source.list);
   const { submissions: found, ignored, close } = await findSubmissions(folder);
   const { submissions, strangers, partners } =
     list === null ? { submissions: found, strangers: [], partners: [] } : compared(found, list);
@@ -53,6 +55,14 @@ export async function findEverybody({ folder, list, attempt }: ClassSource): Pro
   return { submissions: graded, remarks, close };
 }
 
+/** A list can have two rows of a student who is in two sections. Rows with different names are never merged. */
+function distinct(list: readonly Person[]): readonly Person[] {
+  return list.filter(
+    (person, at) =>
+      !list.slice(0, at).some((one) => one.name === person.name && isSamePerson(one, person)),
+  );
+}
+
 const NAMES_SHOWN = 50;
 
 /** One line about the names, or no line if there are none. */
@@ -77,14 +87,7 @@ const GROUP_MAX = 5;
 function tutorialsIn(list: readonly Person[]): readonly string[] {
   const groups = new Set(list.flatMap(({ group }) => group ?? []));
   return [...groups].filter(
-    (name) => distinct(list.filter(({ group }) => group === name)).length > GROUP_MAX,
-  );
-}
-
-/** A list can have two rows of a student who is in two sections. */
-function distinct(people: readonly Person[]): readonly Person[] {
-  return people.filter(
-    (person, at) => !people.slice(0, at).some((one) => isSamePerson(one, person)),
+    (name) => list.filter(({ group }) => group === name).length > GROUP_MAX,
   );
 }
 
@@ -113,7 +116,7 @@ function compared(
     const found = matches.flatMap(({ listed }) => listed ?? []);
     for (const person of found) present.add(person);
     if (found.length === 0) {
-      const members = distinct(inTeams.filter(({ group = '' }) => isNamed(submission, group)));
+      const members = inTeams.filter(({ group = '' }) => isNamed(submission, group));
       for (const member of members) present.add(member);
       if (members.length > 0) return { ...submission, people: members };
       strangers.push(id);
@@ -127,10 +130,8 @@ function compared(
     }));
     return { ...submission, people: all.filter((person) => Object.keys(person).length > 0) };
   });
-  const missing = distinct(
-    list.filter(
-      (person) => ![...present].some((one) => one === person || isSamePerson(one, person)),
-    ),
+  const missing = list.filter(
+    (person) => ![...present].some((one) => one === person || isSamePerson(one, person)),
   );
   const candidates = missing.filter((person) => inTeams.includes(person));
   const shared = known.map((submission) =>

@@ -5,7 +5,7 @@ import type { Person } from '../report/formats/person.ts';
 import { sample } from '../report/formats/samples.test-helper.ts';
 import { readClassList, readTable } from './class-list.ts';
 import type { ResultsDirectory } from './directory.ts';
-import { gradebookCsv, onlyLabs, readGradebook } from './gradebook.ts';
+import { gradebookCsv, gradingsOf, onlyLabs, readGradebook } from './gradebook.ts';
 import type { KeptStudent } from './late.ts';
 import { feedbackZip, fillWorksheet } from './moodle.ts';
 import { stored } from './samples.test-helper.ts';
@@ -28,6 +28,14 @@ const ada = { name: 'Ada Lovelace', moodle: '101' };
 const bo = { name: 'Bo Li', moodle: '102' };
 
 describe('a gradebook', () => {
+  it('has no feedback about labs that were not chosen', () => {
+    const of = (...ids: readonly string[]) => ({
+      manifest: { labs: ids.map((id) => ({ id, scenarios: [] })) },
+    });
+    expect(gradingsOf(['2A'], [of('2A'), of('2B')])).toEqual([of('2A')]);
+    expect(() => gradingsOf(['2A'], [of('2A', '2B')])).toThrow('also covers lab 2B');
+  });
+
   it('has all labs of a student, also from several gradings', () => {
     const all = kept(
       [submission('ada_1', [{ name: 'ada', canvas: '7' }], labs.slice(0, 1))],
@@ -162,7 +170,7 @@ describe('the grading worksheet of Moodle', () => {
     expect(() => sheet('Identifier,Grade,Maximum\nParticipant 999,,100.00')).toThrow(
       'nobody in the worksheet has results',
     );
-    expect(() => sheet('name,grade\nada,1')).toThrow('this is no grading worksheet');
+    expect(() => sheet('name,grade\nada,1')).toThrow('this is not a grading worksheet');
   });
 
   it('has feedback files in folders with the names of the export', () => {

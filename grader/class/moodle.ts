@@ -56,7 +56,7 @@ export function fillWorksheet(
   const comments = head.findLastIndex((heading) => /feedback/i.test(heading));
   if (rows.length === 0 || identifier === -1 || maximum < 1) {
     throw new ClassError(
-      'this is no grading worksheet, or its rows or columns were changed; download it from the assignment in Moodle',
+      'this is not a grading worksheet, or its rows or columns were changed; download it from the assignment in Moodle',
     );
   }
   const left = new Set(all);

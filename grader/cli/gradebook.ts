@@ -8,6 +8,26 @@ import { audienceOption, labOption, safetyCapOption } from './options.ts';
 const WORKSHEET = 'moodle-worksheet';
 const FEEDBACK = 'moodle-feedback';
 
+const HELP = `
+A policy for late submissions is a file such as
+  {"version": 1, "graceMinutes": 15, "freeDays": 1, "percentPerDay": 10, "daysMax": 5}
+
+  graceMinutes   minutes after the due date that are still on time
+  freeDays       late days of each lab without penalty
+  percentPerDay  deducted for each started day
+  daysMax        a submission that is later than this earns 0
+
+It can also contain
+  budgetDays     additional late days without penalty, for all labs together
+  due            due dates, such as {"2A": "2026-11-30T23:59:00+01:00"}
+  extensions     additional days for a student, such as {"ada": 3, "bob": {"2A": 7}}
+
+Examples:
+  npx raft-lab class gradebook results --to canvas --out canvas.csv
+  npx raft-lab class gradebook results --to moodle-worksheet --worksheet grades.csv \\
+    --out import.csv
+  npx raft-lab class gradebook results --late policy.json --due 2026-11-30T23:59:00+01:00`;
+
 export function addGradebook(group: CommandUnknownOpts): void {
   group
     .command('gradebook')
@@ -32,28 +52,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
       '--submitted <csv...>',
       'submission times, if the export had none; one list for each folder of results',
     )
-    .addHelpText(
-      'after',
-      `
-A policy for late submissions is a file such as
-  {"version": 1, "graceMinutes": 15, "freeDays": 1, "percentPerDay": 10, "daysMax": 5}
-
-  graceMinutes   minutes after the due date that are still on time
-  freeDays       late days of each lab without penalty
-  percentPerDay  deducted for each started day
-  daysMax        a submission that is later than this earns 0
-
-It can also contain
-  budgetDays     additional late days without penalty, for all labs together
-  due            due dates, such as {"2A": "2026-11-30T23:59:00+01:00"}
-  extensions     additional days for a student, such as {"ada": 3, "bob": {"2A": 7}}
-
-Examples:
-  npx raft-lab class gradebook results --to canvas --out canvas.csv
-  npx raft-lab class gradebook results --to moodle-worksheet --worksheet grades.csv \\
-    --out import.csv
-  npx raft-lab class gradebook results --late policy.json --due 2026-11-30T23:59:00+01:00`,
-    )
+    .addHelpText('after', HELP)
     .action(async (results, options) => {
       const { to, out, worksheet, lab, audience, safetyCap, late, due, submitted } = options;
       const { checkOutput, read } = await import('./files.ts');
@@ -62,14 +61,7 @@ Examples:
       const gradebooks = await import('../class/gradebook.ts');
       const policies = await import('../class/late.ts');
       if (out !== undefined) checkOutput(out);
-      if (late === undefined && (due ?? submitted) !== undefined) {
-        throw new UsageError('--due and --submitted need a policy. Add --late <file>');
-      }
-      if (submitted !== undefined && submitted.length !== results.length) {
-        throw new UsageError(
-          '--submitted needs one list for each folder of results, in the same order',
-        );
-      }
+      checkLateOptions(options, results);
       const book = {
         gradings: await Promise.all(results.map((path) => ResultsDirectory.open(path))),
         audience,
@@ -108,4 +100,18 @@ Examples:
       else if (to !== FEEDBACK) process.stdout.write(await document());
       else throw new UsageError(`--to ${FEEDBACK} makes a zip file. Name it: --out <file>`);
     });
+}
+
+function checkLateOptions(
+  { late, due, submitted }: { late?: string; due?: string; submitted?: readonly string[] },
+  results: readonly string[],
+): void {
+  if (late === undefined && (due ?? submitted) !== undefined) {
+    throw new UsageError('--due and --submitted need a policy. Add --late <file>');
+  }
+  if (submitted !== undefined && submitted.length !== results.length) {
+    throw new UsageError(
+      '--submitted needs one list for each folder of results, in the same order',
+    );
+  }
 }

@@ -1,4 +1,4 @@
-/** The trace file of a command line. A student may have sent it, so only a confined process parses it. */
+/** The trace file of a command line. A student may have sent it, so a confined process checks it first. */
 import { gunzipSync } from 'node:zlib';
 import { buildPrograms } from '../grade/build.ts';
 import { Reader, ReaderEnded } from '../grade/reader.ts';

@@ -8,7 +8,7 @@ export interface SeedChoice {
   readonly seeds?: number;
   /**
    * A secret word of the instructor. It selects other seeds for each scenario. A failing seed can be shown to the
-   * student, who replays it with `--seed`. This seed reveals nothing about the others.
+   * student, who replays it with `--seed`. This seed does not reveal the others.
    */
   readonly salt?: string;
 }

@@ -34,7 +34,7 @@ export class Traffic {
     if (this.#leaves(letter)) this.#throughWeather(letter);
   }
 
-  /** Sends a message of a puppet. It meets no weather, unless the scenario has set one for this link. */
+  /** Sends a message of a puppet. Only the weather of its own link applies, and not that of the network. */
   sendSteadily(letter: Letter): void {
     if (!this.#leaves(letter)) return;
     if (this.#network.hasLinkWeather(letter.from, letter.to)) this.#throughWeather(letter);

@@ -33,7 +33,7 @@ function mustAcceptUnderLoad(world: World, leader: ServerId, servers: readonly S
   world.expect(`${leader} accepts ${show(servers)} within 500 requests`, () => accepted, 0);
 }
 
-/** Goal: a leader removes itself and steps down, although its last command is never committed before the next one comes. */
+/** Goal: a leader removes itself and steps down, although it always has an uncommitted command. */
 function mustLeaveUnderLoad(world: World, leader: ServerId): void {
   world.network.weather({ delay: [8, 10] });
   mustAccept(world, leader, without(world, leader));

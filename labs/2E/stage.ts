@@ -133,7 +133,7 @@ function needsCommand(
 
 /**
  * Goal: the configuration changes by one server. The current leader is asked as often as necessary, until all servers
- * that are up and remain in the cluster have applied the change, or only lack a command to do so.
+ * that are up and remain in the cluster have applied the change. For an exception, see {@link needsCommand}.
  */
 export function mustChange(world: World, from: readonly ServerId[], to: readonly ServerId[]): void {
   const staying = from.filter((server) => to.includes(server) && world.isUp(server));
