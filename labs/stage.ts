@@ -4,7 +4,7 @@
  * Every step waits for an effect and for nothing else. So it also works with a Raft that sends whole logs, one entry per
  * message, entries only with its heartbeats, or everything twice.
  */
-import { lastIndex, type World } from '../grader/index.ts';
+import type { World } from '../grader/index.ts';
 import type {
   AppendEntriesRequest,
   LogEntry,
@@ -172,14 +172,6 @@ export function comes(
   const until = world.now + withinMs;
   while (!condition() && world.now < until) world.run(everyMs);
   return condition();
-}
-
-/** Waits up to a second until a leader has an entry on its disk. It need not store the entry when it accepts it. */
-export function waitForDisk(world: World, leader: ServerId, index: number): void {
-  comes(world, 1_000, () => {
-    const disk = world.disk(leader);
-    return disk !== null && lastIndex(disk) >= index;
-  });
 }
 
 /** Goal: a condition becomes true within ten seconds. Until then, a message is sent again every 40 ms. */

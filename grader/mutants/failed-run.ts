@@ -25,14 +25,14 @@ export async function failedRun(mutant: Mutant): Promise<FailedRun | null> {
   return failed !== null && isBroken(failed) ? failed : null;
 }
 
-/** The same, or a run without progress if there is no other. */
+/** The same, or a run without progress if there is no other. Runs with short logs are preferred. */
 export async function clearestRun(mutant: Mutant): Promise<FailedRun | null> {
-  let first: FailedRun | null = null;
+  const others: FailedRun[] = [];
   for (const failed of failedRuns(mutant, await codeOf(mutant))) {
-    if (isBroken(failed)) return failed;
-    first ??= failed;
+    if (isBroken(failed) && hasShortLogs(failed)) return failed;
+    others.push(failed);
   }
-  return first;
+  return others.find(isBroken) ?? others.find(hasShortLogs) ?? others[0] ?? null;
 }
 
 /** The first failed run of each scenario of its lab that kills the mutant, the cheapest first. */
@@ -58,14 +58,15 @@ function isBroken({ result: { rule, server, verdict } }: FailedRun): boolean {
   return (rule !== null && server !== null) || verdict === 'crashed';
 }
 
-/** Its runs have few events, but logs of 1,100 entries, which nobody likes to read. */
-const LONG_LOGS = '2B.65';
+/** Some runs have few events, but logs with hundreds of entries, which nobody likes to read. */
+function hasShortLogs({ recording }: FailedRun): boolean {
+  return recording.events.every((event) => event.kind !== 'step' || event.state.log.length < 100);
+}
 
 /** The scenarios that kill a mutant, in the order of docs/mutants.md. */
 function killersOf({ id }: Mutant): readonly string[] {
   const row = readFileSync(PAGE, 'utf8')
     .split('\n')
     .find((line) => line.startsWith(`| \`${id}\` |`));
-  const killers = row?.split('|').at(-2)?.trim().split(' ') ?? [];
-  return killers.sort((one, other) => Number(one === LONG_LOGS) - Number(other === LONG_LOGS));
+  return row?.split('|').at(-2)?.trim().split(' ') ?? [];
 }

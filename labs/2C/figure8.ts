@@ -7,8 +7,9 @@
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { accepts, aLeader, allAgree, cluster, downServers, take, without } from '../clusters.ts';
+import { waitForDisk } from '../disk.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
-import { comes, endOf, isAppend, waitForDisk } from '../stage.ts';
+import { comes, endOf, isAppend } from '../stage.ts';
 import { ownTermCommits } from './rules.ts';
 import { allHaveApplied, restart, restartAll, upServers } from './stage.ts';
 

@@ -5,9 +5,10 @@
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { hasApplied, inTurns, QUIET, take, without } from '../clusters.ts';
+import { waitForDisk } from '../disk.ts';
 import { EVERY_SINGLE } from '../journal.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
-import { isAppend, waitForDisk } from '../stage.ts';
+import { isAppend } from '../stage.ts';
 import { newestCounts, removedDisruptNothing } from './rules.ts';
 import {
   clusterOf,
