@@ -23,7 +23,7 @@ const RAFTS = {
   '2D': 'installs-old-snapshots',
   '2E': 'first-servers-commit',
 };
-const WIDTH = 1100;
+const WIDTH = 1280;
 
 async function pageFor(id: string): Promise<string> {
   const mutant = mutants.find((one) => one.id === id);
