@@ -17,6 +17,16 @@ async function loginsIn(files: Files, csv: string) {
   return { logins, remarks: found.remarks };
 }
 
+it('the staff on a class list gets no grade', async () => {
+  const csv = 'login,Role\nada,Instructor\nbo,Student\ncleo,TA\ndan,Guest student\neve,';
+  const { logins } = await loginsIn(under('lab-raft-bo-1', raft('b')), csv);
+  expect(Object.values(logins).sort()).toEqual([
+    ['bo', 1],
+    ['dan', 0],
+    ['eve', 0],
+  ]);
+});
+
 it('a date in a name is not a number of Canvas', async () => {
   const { logins } = await loginsIn({ 'bo_2026_11_30.zip': zip(raft('b')) }, 'login\nbo');
   expect(Object.values(logins)).toEqual([['bo', 1]]);

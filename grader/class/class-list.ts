@@ -16,11 +16,12 @@ export interface ListedPerson {
   readonly submitted: string | null;
 }
 
-type Field = PersonField | 'first' | 'last' | 'submitted';
+type Field = PersonField | 'first' | 'last' | 'role' | 'submitted';
 
 const HEADINGS: readonly (readonly [field: Field, heading: RegExp])[] = [
   ['email', /e-?mail/],
   ['group', /^(group|team)([ _]name)?$/],
+  ['role', /^roles?$/],
   ['canvas', /^canvas_user_id$/],
   [
     'submitted',
@@ -47,7 +48,9 @@ export function readClassList(bytes: Buffer, file: string): readonly ListedPerso
     const heading = all[start]?.[at];
     return heading === undefined ? fieldByContent(cells) : fieldByHeading(heading, cells);
   });
-  const people = rows.map((row) => personOf(row, fields));
+  const people = rows
+    .filter((row) => !STAFF.test(row[fields.indexOf('role')]?.trim() ?? ''))
+    .map((row) => personOf(row, fields));
   // Canvas adds a row with the possible points, and a row for a test student.
   const real = people.filter(
     ({ person: { name = '', ...ids } }) =>
@@ -59,6 +62,10 @@ export function readClassList(bytes: Buffer, file: string): readonly ListedPerso
 }
 
 const ABOVE_MAX = 10;
+
+/** The roles that get no grade. Every unknown role counts as a student. */
+const STAFF =
+  /^(instructor|(non-editing )?teacher|ta|teaching assistant|reader|observer|designer)$/i;
 
 function isHeading(cell: string): boolean {
   return !cell.includes('@') && fieldByHeading(cell, []) !== null;

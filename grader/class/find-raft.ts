@@ -42,10 +42,10 @@ export async function findRaft(
     lastVersions(checkedFiles(handedIn)),
     (path) => !path.includes('/'),
   );
-  let mains = await mainFilesIn(files);
+  let mains = await mainFilesIn(files, skeleton);
   while (files.some(({ path }) => isArchive(path)) && !(await hasOwnCode(mains, files, skeleton))) {
     files = await opener.open(files, () => true);
-    mains = await mainFilesIn(files);
+    mains = await mainFilesIn(files, skeleton);
   }
   const [problem] = opener.problems;
   if (mains.length === 0) throw problem ?? missing(files);
@@ -137,17 +137,33 @@ class Opener {
 }
 
 /**
- * Returns each `raft.ts`, except those in a subfolder of another Raft. If there is no `raft.ts`, returns the files that
- * export `raft`.
+ * Returns each `raft.ts`, except the parts and backups of another Raft in its subfolders. If there is no `raft.ts`,
+ * returns the files that export `raft`.
  */
-async function mainFilesIn(files: readonly HandedInFile[]): Promise<readonly HandedInFile[]> {
+async function mainFilesIn(
+  files: readonly HandedInFile[],
+  skeleton: ReadonlySet<string>,
+): Promise<readonly HandedInFile[]> {
   // Skips `contract/raft.ts`, which belongs to the kit.
   const named = files.filter(
     ({ path }) => posix.basename(path) === MAIN_FILE && !/(^|\/)contract\/[^/]+$/.test(path),
   );
   if (named.length === 0) return exportersIn(files);
-  const folders = named.map(({ path }) => folderOf(path));
-  return named.filter(({ path }) => !folders.some((folder) => isBelow(folder, folderOf(path))));
+  const mains = new Set(named.toSorted((one, other) => one.path.length - other.path.length));
+  for (const outer of mains) {
+    const folder = folderOf(outer.path);
+    const below = [...mains].filter(({ path }) => isBelow(folder, folderOf(path)));
+    if (below.length === 0) continue;
+    const code = await importedFiles(outer, MAIN_FILE, files);
+    const isRaft = canExportRaft(code) && !isUntouched(code, skeleton);
+    for (const inner of below) {
+      const way = posix.relative(folder, inner.path);
+      // Students work in `skeleton/`, so the outer file can be the backup.
+      const isBackup = isRaft && way !== `skeleton/${MAIN_FILE}`;
+      if (isBackup || code.has(way)) mains.delete(inner);
+    }
+  }
+  return named.filter((file) => mains.has(file));
 }
 
 /** True for `skeleton` and `skeleton/old`, but not for `skeleton` and `skeleton/old.zip`. */
@@ -172,14 +188,17 @@ async function exportersIn(files: readonly HandedInFile[]): Promise<readonly Han
 }
 
 /** Re-exports count, because the Raft can be in the other file. */
-const CAN_EXPORT_RAFT = new RegExp(`${EXPORTS_RAFT.source}|^\\s*export\\s*\\*`, 'm');
+function canExportRaft(code: FoundRaft['code']): boolean {
+  const text = `${code.get(MAIN_FILE)}`;
+  return EXPORTS_RAFT.test(text) || /^\s*export\s*\*/m.test(text);
+}
 
 /**
  * Returns the only Raft, ignoring untouched skeletons and files that only have the name of a Raft. If several are left,
  * returns the one that contains all files of the others.
  */
 function theOnlyOne(all: readonly FoundRaft[], skeleton: ReadonlySet<string>): FoundRaft {
-  const exporting = all.filter(({ code }) => CAN_EXPORT_RAFT.test(`${code.get(MAIN_FILE)}`));
+  const exporting = all.filter(({ code }) => canExportRaft(code));
   const named = exporting.length === 0 ? all : exporting;
   const begun = named.filter(({ code }) => !isUntouched(code, skeleton));
   const rafts = begun.length === 0 ? named : begun;

@@ -11,7 +11,6 @@ import {
   percentKept,
   pointsKept,
   readPolicy,
-  readTime,
 } from './late.ts';
 import { stored } from './samples.test-helper.ts';
 import { type Student, studentsOf } from './students.ts';
@@ -147,33 +146,5 @@ describe('late days', () => {
     ]);
     expect(afterPolicy(dated, rules).map(({ labs }) => labs[0]?.days)).toEqual([0, 1]);
     expect(() => afterPolicy(dated, { ...rules, due: null })).toThrow('lab 2A has no due date');
-  });
-
-  it.each([
-    ['01.12.2026 10:00', 'with the day or with the month'],
-    ['1/12/26 10:00', 'with the day or with the month'],
-    ['23:59 03.12.2026', 'with the day or with the month'],
-    ['Dec 3 23:59 +0100', 'has no year'],
-    ['Dec 1 10:00', 'has no year'],
-    ['Dienstag, 1. Dezember 2026, 10:00', 'unknown notation or language'],
-  ])('are not guessed from %s', (text, says) => {
-    expect(() => readTime(text, '+01:00')).toThrow(says);
-  });
-
-  it('understand the times of platforms', () => {
-    const expected = Date.parse('2026-11-30T22:15:00Z');
-    for (const text of [
-      '2026-11-30T23:15:00+01:00',
-      '2026-11-30 22:15:00 UTC',
-      '2026-11-30 17:15 EST',
-      '11/30/26 23:15',
-      '2026-11-30T23:15:00',
-      'Monday, 30 November 2026, 11:15 PM',
-    ]) {
-      expect(readTime(text, '+01:00')).toBe(expected);
-    }
-    for (const text of ['2026-11-30T23:15:00', 'yesterday Z']) {
-      expect(() => readTime(text)).toThrow(ClassError);
-    }
   });
 });

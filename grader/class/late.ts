@@ -6,6 +6,7 @@ import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { ClassError } from './class-error.ts';
 import { findPerson } from './people.ts';
 import type { Student, StudentLab } from './students.ts';
+import { readTime, zoneOf } from './times.ts';
 
 const DAYS = { type: 'number', minimum: 0 } as const;
 
@@ -76,28 +77,6 @@ function problemOf({ instancePath, message, propertyName, params }: ErrorObject)
   if (propertyName !== undefined) return `"${propertyName}" is not a lab such as "2A"`;
   return `${instancePath} ${message}`;
 }
-
-/**
- * Reads a time in the notation of any platform.
- *
- * @param zone - The time zone of a time without one, such as `+01:00`. It keeps the result the same on every machine.
- */
-export function readTime(text: string, zone?: string): number {
-  const refuse = (problem: string): never => {
-    throw new ClassError(`the time "${text}" ${problem}; write it like 2026-11-30T23:59:00+01:00`);
-  };
-  // `Date.parse` reads 01.12.2026 as January 12, and a date without a year as one in 2001.
-  const date = text.replace(/\d\d?:\d\d(:[\d.]+)?(\D*[+-]\d\d:?\d\d)?/, '');
-  if (DAY_OR_MONTH.test(date)) refuse('can begin with the day or with the month');
-  if (!/\d{4}|\d[./]\d+[./]\d\d/.test(date)) refuse('has no year');
-  const hasZone = ZONE.test(text);
-  if (!hasZone && zone === undefined) refuse('has no time zone');
-  const time = Date.parse(hasZone ? text : `${text.replace(/(\d)T(\d)/, '$1 $2')} ${zone}`);
-  return Number.isNaN(time) ? refuse('is in an unknown notation or language') : time;
-}
-
-const DAY_OR_MONTH = /^\D*((0?[1-9]|1[0-2])[./-] ?){2}\d/;
-const ZONE = /(Z|UTC|GMT|\b[ECMP][SD]T|[+-]\d\d:?\d\d)$/;
 
 const MINUTE = 60_000;
 const DAY = 24 * 60 * MINUTE;
@@ -199,8 +178,8 @@ function dueOf(lab: string, { policy, due }: LateRules): string {
 function lateMs({ submitted, isLate }: StudentLab, due: string, listed: string | null) {
   const time = listed ?? submitted;
   if (time === null) return isLate === false ? 0 : null;
-  const [zone = ''] = ZONE.exec(due) ?? [];
-  return readTime(time, zone === 'Z' ? 'UTC' : zone) - readTime(due);
+  const dueTime = readTime(due);
+  return readTime(time, zoneOf(due)) - dueTime;
 }
 
 /** The labs that are due first use the budget first. A lab without points uses none of it. */

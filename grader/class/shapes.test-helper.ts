@@ -1,11 +1,11 @@
 /** The shapes in which students hand in a Raft. Each is a function from a right Raft to the files that arrive. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { strToU8, zipSync } from 'fflate';
 import { pack } from 'tar-stream';
-import { newFolder } from './samples.test-helper.ts';
+import { folderOf, newFolder } from './samples.test-helper.ts';
 
 /** The content of each file by its path. */
 export type Files = Readonly<Record<string, Uint8Array>>;
@@ -152,7 +152,28 @@ const right: readonly (readonly [name: string, handIn: Shape['handIn']])[] = [
     'tests in a file with the same name',
     (raft) => ({ ...under('src', raft), 'test/raft.ts': strToU8('export const test = 1;') }),
   ],
+  [
+    'a folder beside an empty raft.ts',
+    (raft) => ({ ...under('mine', raft), 'raft.ts': new Uint8Array() }),
+  ],
+  [
+    'a folder beside a copy of its raft.ts',
+    (raft) => ({ ...under('skeleton', raft), ...only('raft.ts', raft) }),
+  ],
+  [
+    'a folder in the untouched skeleton',
+    (raft) => under('skeleton', { ...sourcesIn('skeleton'), ...under('mine', raft) }),
+  ],
 ];
+
+/** The code in a folder of the kit, without tests and subfolders. */
+export function sourcesIn(folder: 'reference' | 'skeleton'): Files {
+  return Object.fromEntries(
+    readdirSync(folderOf(folder))
+      .filter((name) => name.endsWith('.ts') && !name.includes('.test'))
+      .map((name) => [name, new Uint8Array(readFileSync(join(folderOf(folder), name)))]),
+  );
+}
 
 function only(name: string, files: Files): Files {
   return Object.fromEntries(Object.entries(files).filter(([path]) => path === name));
@@ -208,6 +229,11 @@ const wrong: readonly (readonly [name: string, deserves: RegExp, handIn: Shape['
       'lab2a.zip': zip({ 'raft.ts': stub }),
       'lab2b.zip': zip(under('skeleton', raft)),
     }),
+  ],
+  [
+    'another Raft beside the folder skeleton',
+    /^found 2 Rafts: raft\.ts and skeleton\/raft\.ts\. Hand in only one\.$/,
+    (raft) => ({ 'raft.ts': stub, ...under('skeleton', raft) }),
   ],
   [
     'a package',

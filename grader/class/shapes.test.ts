@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { buildPrograms } from '../grade/build.ts';
@@ -6,14 +6,10 @@ import { unplayable } from '../report/formats/test-result.ts';
 import { sample } from '../testing.ts';
 import { ResultsDirectory, type StoredSubmission } from './directory.ts';
 import { gradeClass } from './grade-class.ts';
-import { folderOf, gradingOf, newFolder } from './samples.test-helper.ts';
-import { type Files, shapes, under } from './shapes.test-helper.ts';
+import { gradingOf, newFolder } from './samples.test-helper.ts';
+import { type Files, shapes, sourcesIn, under } from './shapes.test-helper.ts';
 
-const raft: Files = Object.fromEntries(
-  readdirSync(folderOf('reference'))
-    .filter((name) => name.endsWith('.ts') && !name.includes('.test'))
-    .map((name) => [name, new Uint8Array(readFileSync(join(folderOf('reference'), name)))]),
-);
+const raft = sourcesIn('reference');
 
 function write(folder: string, files: Files): void {
   for (const [path, content] of Object.entries(files)) {

@@ -173,6 +173,12 @@ describe('run_autograder', () => {
     expect(await graded()).toMatchObject(results);
   });
 
+  it.runIf(TEST_ALL)('does not choose between raft.ts and skeleton/raft.ts', async () => {
+    handIn('skeleton');
+    writeFileSync(join(root, 'submission/raft.ts'), 'export const raft = {};');
+    expect((await graded()).output).toContain('Several folders contain a raft.ts');
+  });
+
   it.runIf(TEST_ALL)('shows a leaderboard and earlier submissions', async () => {
     handIn('.');
     const previous = [{ submission_time: '2026-11-01T10:00:00Z', score: '4.5', results: {} }];
