@@ -3,6 +3,7 @@ import { brief, show } from '../tla/values/print.ts';
 import { textOf } from '../tla/values/table.ts';
 import { Func, type Value } from '../tla/values/value.ts';
 import { isTest, meaningOf } from './operators.ts';
+import { isPlaceholder } from './recorded-values.ts';
 import type { Override } from './spec-query.ts';
 import type { RecordedStep, SpecDifference } from './step-match.ts';
 import type { BeyondCount, ForbiddenStep, LastBeyond, TraceFindings } from './trace-check.ts';
@@ -100,17 +101,41 @@ function overrideLines(
 const DIFFERENCES_SHOWN = 6;
 
 function differenceText(differences: readonly SpecDifference[], step: RecordedStep): string[] {
-  const lines = [...new Set(differences.flatMap((each) => differenceLines(each, step)))];
+  // Logs that start at different indexes differ everywhere, so only their snapshots are compared.
+  const shown = differences.some(movesTheLog)
+    ? differences.filter((each) => each.field !== 'log')
+    : differences;
+  const lines = [...new Set(shown.flatMap((each) => differenceLines(each, step)))];
   const left = lines.length - DIFFERENCES_SHOWN;
   if (left <= 0) return lines;
   return [...lines.slice(0, DIFFERENCES_SHOWN), `and ${left} more`];
+}
+
+function movesTheLog({ field: name, specification, trace }: SpecDifference): boolean {
+  if (name !== 'snapshot' || specification === null || trace === null) return false;
+  return field(specification, 'lastIncludedIndex') !== field(trace, 'lastIncludedIndex');
 }
 
 function differenceLines(difference: SpecDifference, { query }: RecordedStep): string[] {
   const { field: name, specification: spec, trace, message } = difference;
   if (message) return messageLines(name, spec, trace);
   if (name === 'log' && spec !== null && trace !== null) return [logLine(spec, trace, query.after)];
-  return [line(name, valueText(spec, null), valueText(trace, null))];
+  if (name === 'lastApplied') {
+    return [
+      `lastApplied is ${valueText(trace, null)}, but the state machine is at index ${valueText(spec, null)}`,
+    ];
+  }
+  return [valueLine(name, spec, trace)];
+}
+
+/** Two values that differ. For two snapshots, only the first field that differs. */
+function valueLine(name: string, spec: Value | null, trace: Value | null): string {
+  if (!isSnapshot(spec) || !isSnapshot(trace))
+    return line(name, valueText(spec, null), valueText(trace, null));
+  const key = SNAPSHOT_HEAD.find((each) => field(spec, each) !== field(trace, each));
+  if (key === undefined)
+    return `${name}.data: expected the data for index ${show(field(spec, 'lastIncludedIndex'))}, got other data`;
+  return valueLine(`${name}.${key}`, field(spec, key), field(trace, key));
 }
 
 /** The fields in which two messages of one type differ, or a message that may not be sent. */
@@ -121,7 +146,7 @@ function messageLines(name: string, spec: Value | null, trace: Value | null): st
   return trace.domain.elements.map(nameOf).flatMap((key) => {
     const [right, wrong] = [field(spec, key), field(trace, key)];
     if (right === wrong) return [];
-    return [line(`${to}, ${key}`, valueText(right, null), valueText(wrong, null))];
+    return [valueLine(`${to}, ${key}`, right, wrong)];
   });
 }
 
@@ -163,8 +188,17 @@ function entryText(entry: Value | undefined): string {
   const payload = field(entry, 'payload');
   const kind = nameOf(field(payload, 'kind'));
   const term = numberOf(field(entry, 'term'));
+  if (kind === 'command' && isPlaceholder(term, nameOf(field(payload, 'command'))))
+    return 'an entry from a snapshot';
   if (kind === 'command') return `${nameOf(field(payload, 'command'))} in term ${term}`;
   return `${kind === 'config' ? show(field(payload, 'servers')) : kind} in term ${term}`;
+}
+
+const SNAPSHOT_HEAD = ['lastIncludedIndex', 'lastIncludedTerm', 'servers'];
+const SNAPSHOT = set([...SNAPSHOT_HEAD, 'data'].map((key) => textOf(key)));
+
+function isSnapshot(value: Value | null): value is Func {
+  return value instanceof Func && value.domain === SNAPSHOT;
 }
 
 const ENTRY = set([textOf('term'), textOf('payload')]);

@@ -122,6 +122,11 @@ export class RecordedValues {
   }
 }
 
+/** True for the term and the command of an entry from {@link RecordedValues.entries}. */
+export function isPlaceholder(term: number, command: string): boolean {
+  return term === 0 && command.startsWith('snapshot ');
+}
+
 /** A server with another value in one field. */
 export function changed(server: Func, name: (typeof FIELDS)[number], value: Value): Func {
   if (field(server, name) === value) return server;

@@ -41,10 +41,17 @@ const explained: Readonly<Record<string, readonly [string, string, string]>> = {
   'changes-before-its-own-entry': ['2E.13', 'ChangeServers', 'CommittedInOwnTerm'],
 };
 
-/** Mutants that no operator explains, a scenario, and the difference. */
+/** Mutants, a scenario, and a difference from the specification. */
 const different: Readonly<Record<string, readonly [string, string]>> = {
   'append-answers-echo-the-term': ['2A.28', 'AppendEntriesResponse to s4, term: expected 4, got 2'],
   'vote-answers-echo-the-term': ['2A.27', 'RequestVoteResponse to s3, term: expected 4, got 1'],
+  'installs-and-does-not-restore': [
+    '2D.37',
+    'lastApplied is 6, but the state machine is at index 0',
+  ],
+  'installs-for-old-leaders': ['2D.10', 'applied[1]: expected none, got an entry from a snapshot'],
+  'term-after-the-cut': ['2D.45', 'snapshot.lastIncludedTerm: expected 2, got 0'],
+  'takes-older-snapshots': ['2D.19', ':\n  snapshot.lastIncludedIndex: expected 4, got 3'],
   'counts-a-name-twice': [
     '2E.11',
     'log at index 2: expected {s1, s3} in term 1, got {s1, s1 again 2, s3} in term 1',

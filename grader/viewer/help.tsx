@@ -1,6 +1,18 @@
 /** Explains the keys and the picture. */
 import type { RefObject } from 'preact';
 
+const SIGNS: readonly (readonly [sign: string, meaning: string])[] = [
+  ['thick bar', 'a leader; each term has a colour'],
+  ['dashed bar', 'a candidate'],
+  ['hatched bar', 'a server that is down'],
+  ['arrow', 'a message; it ends in ✕ if it is lost'],
+  ['small boxes', 'the end of a changed log; each number is a term'],
+  ['red curve', 'leads to the earlier event that the failure contradicts'],
+  ['red underline', 'the server has no timer, so it never acts on its own'],
+  ['timer bar', 'the time that is left until the timer fires'],
+  ['by test', 'the test plays this server; it does not run your code'],
+];
+
 export function Help({
   dialog,
   keys,
@@ -22,12 +34,15 @@ export function Help({
         ))}
       </dl>
       <h2>The picture</h2>
-      <p>
-        Each column is one event. The distance between columns does not show time. A thick bar is a
-        leader, and a dashed one a candidate. Each term has a colour. A red line under a server
-        means that it has no timer, so it never acts on its own. The bar of a timer shows how much
-        of its time is left.
-      </p>
+      <p>Each column is one event. The distance between columns does not show time.</p>
+      <dl>
+        {SIGNS.map(([sign, meaning]) => (
+          <div key={sign}>
+            <dt>{sign}</dt>
+            <dd>{meaning}</dd>
+          </div>
+        ))}
+      </dl>
       <form method="dialog">
         <button type="submit">Close</button>
       </form>

@@ -214,7 +214,7 @@ function Legend({
   if (logs.every((log) => lastIndex(log) === 0)) return null;
   return (
     <p class="legend">
-      <span class="committed">frame</span> committed
+      command<sub>term</sub> · <span class="committed">frame</span> committed
       {servers.some(isUnstored) && (
         <>
           {' '}
