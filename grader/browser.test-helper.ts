@@ -5,23 +5,23 @@ import { findBrowser } from './cli/browser.ts';
 import { sample } from './testing.ts';
 
 /**
- * Defines tests that need a browser. Without one it prints a loud line, so that nobody takes missing tests for passed ones.
+ * Defines tests that need a browser. If there is none, prints a warning so that nobody assumes they passed.
  *
- * @param what - Names what is not checked then.
+ * @param what - The feature that goes untested without a browser.
  */
 export function withBrowser(what: string, defineTests: () => void): void {
   if (findBrowser() !== undefined) defineTests();
   else console.warn(`\n*** NOT CHECKED: ${what}. Install Chromium. ***\n`);
 }
 
-/** The rules of accessibility that a page breaks. The page must ignore its content security policy. */
+/** The accessibility rules that a page breaks. The page must ignore its content security policy. */
 export async function brokenRules(page: Page): Promise<readonly string[]> {
   await page.evaluate(axe.source);
   const { violations }: axe.AxeResults = await page.evaluate('axe.run()');
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
 }
 
-/** The same for both colour schemes. `npm test` looks at one of them. */
+/** Runs {@link brokenRules} in both colour schemes. `npm test` checks only the dark one. */
 export async function brokenRulesInLightAndDark(page: Page): Promise<readonly string[]> {
   const broken: string[] = [];
   for (const colorScheme of sample(['dark', 'light'] as const, 1)) {

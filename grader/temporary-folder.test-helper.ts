@@ -1,6 +1,6 @@
 /**
- * Gives all tests one folder for their temporary files, with the programs that play submissions, and removes it after the
- * last test.
+ * Creates one temporary folder for all tests, and removes it after the last test. The folder also holds the prebuilt
+ * programs that run submissions.
  */
 import { copyFile, mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -11,9 +11,9 @@ import { buildPrograms, builtName } from './grade/build.ts';
 /** Vitest calls this before the first test, and the returned function after the last one. */
 export default async function setup({ vitest }: TestProject): Promise<() => Promise<void>> {
   const folder = await realpath(await mkdtemp(join(tmpdir(), 'raft-tests-')));
-  // `tmpdir` reads these variables, in this process and in all that it starts.
+  // `tmpdir` reads these variables, in this process and in its child processes.
   for (const name of ['TMPDIR', 'TEMP', 'TMP']) process.env[name] = folder;
-  // While somebody changes the sources, each test file builds its own.
+  // In watch mode the sources can change, so each test file builds the programs itself.
   if (!vitest.config.watch) {
     const { player, reader } = await buildPrograms();
     await copyFile(player, join(folder, builtName('grader/cli/worker.ts')));

@@ -9,25 +9,25 @@
  * A server replies as soon as it has applied the entry with the request. If it applies another entry at that index, the
  * request is lost, and the client sends it again.
  *
- * Use: `const clients = new Clients(world, plan)`, then `clients.run(ms)` and `clients.expect(...)` instead of those of
- * the world, `clients.finish()`, and `linearizable(world, clients.history)`.
+ * Use: `const clients = new Clients(world, plan)`, then `clients.run(ms)` and `clients.expect(...)` instead of
+ * `world.run` and `world.expect`. End with `clients.finish()` and `linearizable(world, clients.history)`.
  */
 import type { Operation, Proposal, Random, World } from '../grader/index.ts';
 import type { Json, Payload, ServerId } from '../skeleton/contract/index.ts';
 import { isRequest, type KvOperation, type KvRequest } from './kv.ts';
 
-/** The number of clients and their habits. Times are in milliseconds. */
+/** The number of clients and their behaviour. Times are in milliseconds. */
 export interface ClientsPlan {
   readonly clients: number;
   /** The keys that they use. With few keys, clients use the same key more often. With many, the check is faster. */
   readonly keys: readonly string[];
   /** The time between a reply and the next request. */
   readonly pause: readonly [least: number, most: number];
-  /** The time after which a client repeats a request without a reply. */
+  /** The time after which a client resends an unanswered request. */
   readonly patience: number;
 }
 
-/** A request and its reply. `calledAt` and `answer.at` give the order of all events, the others are for people. */
+/** A request and its reply. `calledAt` and `answer.at` give the order of all events. The times are for reports. */
 export interface KvCall extends Operation<KvOperation> {
   readonly client: string;
   readonly request: number;
@@ -65,7 +65,7 @@ export class Clients {
     this.#world.run(ms, () => this.#work());
   }
 
-  /** The same as `world.expect`, while the clients work. */
+  /** Like `world.expect`, but the clients keep working during the wait. */
   expect<T>(what: string, condition: () => T | null | undefined | false, withinMs?: number): T {
     const meanwhile = () => {
       this.#work();
@@ -120,7 +120,7 @@ class Client {
     this.#sendsAt = world.now + world.random.int(...plan.pause);
   }
 
-  /** The request without a reply. */
+  /** The request that is waiting for a reply, if any. */
   get open(): KvCall | null {
     return this.#open;
   }

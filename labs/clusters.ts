@@ -7,7 +7,7 @@ export const QUIET = 1_200;
 
 const NAMES: readonly ServerId[] = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];
 
-/** A cluster, in an order that the seed chooses. */
+/** A cluster of this size. The seed chooses the order of the servers. */
 export function cluster(size: number): (random: Random) => Setup {
   return (random) => ({ servers: random.shuffle(NAMES.slice(0, size)) });
 }
@@ -18,14 +18,14 @@ export function anyCluster(...sizes: readonly number[]): (random: Random) => Set
 }
 
 /**
- * Five servers with names that wrong code confuses: "10" contains "0" and sorts before "2", "0" may count as false, "2"
- * and "n2" have the same number, and "null" is a word of JSON. Only the scenarios called `awkward-names` use them.
+ * Five servers with names that trip up buggy code: "10" contains "0" and sorts before "2", "0" may count as false, "2"
+ * and "n2" have the same number, and "null" is a JSON literal. Only the scenarios called `awkward-names` use them.
  */
 export function awkwardCluster(): Setup {
   return { servers: ['10', '0', '2', 'n2', 'null'] };
 }
 
-/** The same cluster with puppets: only the first server runs the submission. */
+/** Turns all servers but the first into puppets. Only the first runs the submission. */
 export function firstIsReal(setup: Setup): Setup {
   return { ...setup, puppets: setup.servers.slice(1) };
 }
@@ -45,7 +45,7 @@ export function take<N extends number, T>(count: N, items: readonly T[]): Tuple<
   return items.slice(0, count) as unknown as Tuple<T, N>;
 }
 
-/** Seed 1 gets the first item, seed 2 the next one. After the last item, the first one comes again. */
+/** Picks an item round-robin: seed 1 gets the first item, seed 2 the second, and so on. */
 export function inTurns<T>(items: readonly T[], seed: number): T {
   const [item] = take(1, items.slice((seed - 1) % items.length));
   return item;
@@ -56,12 +56,12 @@ export function without(world: World, ...gone: readonly ServerId[]): ServerId[] 
   return world.servers.filter((server) => !gone.includes(server));
 }
 
-/** The leader as soon as there is one. */
+/** Waits until there is a leader, and returns it. */
 export function aLeader(world: World): ServerId {
   return world.expect('there is a leader', () => world.leader());
 }
 
-/** A leader among these, of a term above the given one. */
+/** Waits until one of these servers leads a term above `aboveTerm`, and returns that server. */
 export function aLeaderAmong(world: World, among: readonly ServerId[], aboveTerm = 0): ServerId {
   return world.expect(`one of ${among.join(', ')} leads`, () => {
     const leader = world.leader();

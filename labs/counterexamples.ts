@@ -1,9 +1,10 @@
 /**
- * Counterexamples of the model checker, as tests of every Raft.
+ * The model checker's counterexamples, replayed as tests for any Raft.
  *
  * Each specification in `spec/weakenings` has one rule of Raft that is broken on purpose. The model checker finds the
- * shortest run in which it breaks a promise of Raft. `counterexamples.json` has these runs as schedules, written by
- * `npx raft-lab spec --as-scenario`. Each lab plays the schedules that need only the parts of Raft built so far.
+ * shortest run in which that specification violates a guarantee of Raft. `counterexamples.json` has these runs as
+ * schedules, written by `npx raft-lab spec --as-scenario`. Each lab plays the schedules that need only the parts of
+ * Raft built so far.
  */
 import type { Counterexample, Random, Scenario, Setup } from '../grader/index.ts';
 import { aLeader, inTurns } from './clusters.ts';
@@ -11,12 +12,12 @@ import found from './counterexamples.json' with { type: 'json' };
 import { journal } from './journal.ts';
 import { scenarios, type Usual } from './scenarios.ts';
 
-/** In the order of the weakenings. */
+/** The counterexamples for all labs, in the order of the weakenings. */
 export const allCounterexamples = found as readonly Counterexample[];
 
 /**
- * The scenario of a lab. Each seed plays one schedule of this lab; then the network works again, and the cluster must
- * make progress.
+ * Returns a lab's `counterexamples` scenario. Each seed plays one schedule of this lab; then the network works again,
+ * and the cluster must make progress.
  */
 export function counterexamples({
   id,
@@ -28,7 +29,7 @@ export function counterexamples({
   return scenarios(usual, {
     [id]: {
       name: 'counterexamples',
-      title: 'Servers break no rule in runs in which a wrong Raft breaks one',
+      title: 'Servers break no rule in runs that expose known Raft bugs',
       story: `The kit has specifications of Raft with one broken rule each. For each of them, a model checker found the
         shortest run that breaks a guarantee of Raft. Each seed plays one of these runs: messages arrive and timers fire
         in exactly the same order. A remark near the start of the trace describes the mistake that the run tests. Then

@@ -6,7 +6,7 @@ import type { ServerId } from '../skeleton/contract/index.ts';
 export const CONFLICTS = 120;
 
 /**
- * The maximum number of rejected requests. It leaves room for requests that are under way at the same time, even if
+ * The maximum number of rejected requests. It leaves room for requests that are in flight at the same time, even if
  * each is sent twice.
  */
 export const REJECTIONS_MAX = 40;

@@ -52,7 +52,7 @@ type KvState = {
 
 const EMPTY: KvState = { data: {}, sessions: {} };
 
-/** The replicated service. Other commands than requests change nothing and return `null`. */
+/** The replicated service. Commands that are not client requests change nothing and return `null`. */
 export const kv: StateMachine = {
   initial: EMPTY,
   apply(json, command) {
@@ -61,7 +61,7 @@ export const kv: StateMachine = {
     const { client, request, operation } = command;
     const session = at(state.sessions, client);
     if (session !== undefined && request <= session.request) {
-      // A reply before the last one is not kept. Nobody waits for it: the client has sent another request since.
+      // Only the latest reply is kept. The client has moved on, so it does not need an earlier one.
       return { state, result: request === session.request ? session.answer : null };
     }
     const old = at(state.data, operation.key) ?? null;
@@ -103,12 +103,12 @@ function perform(
   }
 }
 
-/** The value of an own property. The key may also be the name of an inherited one, such as `constructor`. */
+/** The value of an own property. Ignores inherited properties, such as `constructor`. */
 function at<T>(object: Readonly<Record<string, T>>, key: string): T | undefined {
   return Object.hasOwn(object, key) ? object[key] : undefined;
 }
 
-/** True for commands of clients. The log may also have other commands, which scenarios propose. */
+/** True for client requests. The log may also have other commands, which scenarios propose. */
 export function isRequest(command: Json): command is KvRequest {
   if (!isObject(command)) return false;
   const { client, request, operation } = command;
@@ -122,7 +122,7 @@ function isOperation(operation: Json | undefined): boolean {
   return type === 'get' || typeof value === 'string';
 }
 
-/** False if a wrong Raft has restored data that is no snapshot of the store. Other rules find that. */
+/** False if a wrong Raft has restored data that is not a snapshot of the store. Other rules catch that bug. */
 function isState(state: Json): state is KvState {
   return isObject(state) && isObject(state['data']) && isObject(state['sessions']);
 }

@@ -7,13 +7,13 @@ import { type KvOperation, kvModel } from './kv.ts';
 export const linearizability: Rule = {
   id: 'linearizability',
   sentence:
-    'Each operation appears to happen at once, exactly once, at some moment between its invocation and its response.',
+    'Each operation appears to happen instantaneously, exactly once, at some moment between its invocation and its response.',
   paper: '§8; dissertation §6.3',
 };
 
-/** The maximum number of steps of the check, which take a second or two. The histories of the labs need far fewer. */
+/** The step limit for the check: a second or two of work. The labs' histories need far fewer steps. */
 const STEPS_MAX = 500_000;
-/** The number of operations before the wrong reply that a failure shows. */
+/** How many operations a failure report shows before the wrong reply. */
 const SHOWN_MAX = 4;
 
 /** Fails the run if its history is not linearizable, and ends it as inconclusive if the check takes too many steps. */

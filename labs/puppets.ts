@@ -1,5 +1,5 @@
 /**
- * Servers that a scenario plays itself. They keep every rule of Raft.
+ * Servers that a scenario plays itself. They obey every rule of Raft.
  *
  * To test one server in a rare situation, a scenario plays all its peers. Their messages may be late, repeated or one-sided,
  * but never wrong: a puppet votes once per term, its term never decreases, it acknowledges only entries that it has, and it
@@ -7,7 +7,8 @@
  *
  * A puppet replies to requests by itself once {@link Puppet.replyTo} has allowed it. Its requests are named after the paper's
  * RPCs. When `leader.appendEntries({ count: 2 })`, `leader.installSnapshot(snapshot)` or `leader.deliver(message)` returns,
- * the real server has handled the message. Methods whose name begins with `send` only send it: time has not passed.
+ * the real server has handled the message. Methods whose name begins with `send` only send the message, and let no time
+ * pass.
  *
  * If a scenario asks a puppet for something that Raft forbids at that moment, the set-up has failed, and the run is
  * tried again.
@@ -60,10 +61,10 @@ export interface Lead {
 
 type MessageOf<T extends Message['type']> = Extract<Message, { readonly type: T }>;
 
-/** A message as a puppet writes it: the sender and the receiver are always the same. */
+/** A message without `from` and `to`, which are filled in when the puppet sends it. */
 type Unaddressed<M extends Message = Message> = M extends Message ? Omit<M, 'from' | 'to'> : never;
 
-/** An entry with a command that is named after its place, so that a printed log explains itself. */
+/** An entry whose command is `index@term`, so that printed logs are easy to read. */
 function entryOf(term: number, index: number): LogEntry {
   return { term, payload: { kind: 'command', command: `${index}@${term}` } };
 }
@@ -73,7 +74,7 @@ export function logOf(...terms: readonly number[]): LogEntry[] {
   return terms.map((term, place) => entryOf(term, place + 1));
 }
 
-/** The commands of these entries. That is also the state of the service in `journal.ts` after them. */
+/** The commands of these entries. The service in `journal.ts` has this state after it applies them. */
 export function commandsOf(log: readonly LogEntry[]): Json[] {
   return log.flatMap(({ payload }) => (payload.kind === 'command' ? [payload.command] : []));
 }
@@ -116,7 +117,7 @@ export class Puppet {
     return this.#role;
   }
 
-  /** The entries; index 1 is at place 0. */
+  /** The entries; log index 1 is at array position 0. */
   get log(): readonly LogEntry[] {
     return this.#log;
   }
@@ -139,20 +140,20 @@ export class Puppet {
     this.#replies = { ...this.#replies, ...change };
   }
 
-  /** All messages that reached it, or those of one type, oldest first, with or without a reply. */
+  /** All messages that reached it, or those of one type, oldest first, whether or not it replied. */
   heard<T extends Message['type']>(type?: T): MessageOf<T>[] {
     const isMeant = (message: Message): message is MessageOf<T> =>
       type === undefined || message.type === type;
     return this.#raw.heard.filter(isMeant);
   }
 
-  /** True if the real server has granted it its vote in this term. */
+  /** True if the real server has granted its vote to this puppet in this term. */
   hasVote(term = this.#currentTerm): boolean {
     const replies = this.heard('RequestVoteResponse');
     return replies.some((reply) => reply.voteGranted && reply.term === term);
   }
 
-  /** True if the real server has denied it its vote in this term. */
+  /** True if the real server has denied its vote to this puppet in this term. */
   isDenied(term = this.#currentTerm): boolean {
     const replies = this.heard('RequestVoteResponse');
     return replies.some((reply) => !reply.voteGranted && reply.term === term);
@@ -209,7 +210,7 @@ export class Puppet {
     return voters;
   }
 
-  /** As leader, adds entries of its term to its own log. They are named after their places. */
+  /** As leader, adds entries of its term to its own log. Their commands are `index@term`. */
   addEntries(count: number): void {
     for (let added = 0; added < count; added += 1) {
       this.add(entryOf(this.#currentTerm, this.lastIndex + 1).payload);
@@ -279,12 +280,12 @@ export class Puppet {
     };
   }
 
-  /** Sends any message, also one that it wrote long ago. */
+  /** Sends any message, even one that it created long ago. */
   send(message: Unaddressed, to = this.#server): void {
     this.#raw.send({ ...message, to });
   }
 
-  /** Sends any message, also one that it wrote long ago. The real server has handled it when this returns. */
+  /** Sends any message, even one that it created long ago. The real server has handled it when this returns. */
   deliver(message: Unaddressed): void {
     this.send(message);
     this.#world.run(2);

@@ -1,5 +1,5 @@
 /**
- * The format of scenarios: each file has a table of them, after the values that most of them share.
+ * The format of scenarios: each file defines default values (`usual`), and then a table of scenarios.
  *
  *     const usual: Usual = {
  *       kind: 'safety',
@@ -36,7 +36,7 @@
  * and `world.reach` and `world.expect` return the value that they waited for.
  *
  * Comments say how a step can fail. "Rule": the verdict is "wrong". "Goal": the verdict is "no progress". "Set-up": the
- * run is tried again with other random numbers.
+ * run is tried again with different random numbers.
  */
 import type { Scenario } from '../grader/index.ts';
 
@@ -46,7 +46,7 @@ export type Usual = Pick<Scenario, 'kind' | 'points' | 'seeds' | 'sometimes' | '
 /** A scenario without its id. Line breaks in its story count as spaces. */
 type Row = Omit<Scenario, 'id' | keyof Usual> & Partial<Usual>;
 
-/** Scenarios by id. Each one has the usual values where it names no other. */
+/** Builds scenarios from a table keyed by id. Omitted fields default to the values in `usual`. */
 export function scenarios(usual: Usual, table: Readonly<Record<string, Row>>): readonly Scenario[] {
   return Object.entries(table).map(([id, row]) => {
     return { ...usual, ...row, id, story: row.story.replace(/\s+/g, ' ') };

@@ -1,10 +1,10 @@
-/** The specification as a judge: one scenario of each lab. */
+/** Each lab has one scenario that is checked against the TLA+ specification. */
 import type { Scenario } from '../grader/index.ts';
 import { inTurns } from './clusters.ts';
 import { scenarios, type Usual } from './scenarios.ts';
 
 /**
- * The scenario of a lab that the specification judges. Each seed plays the run of another scenario again.
+ * Returns a lab's `allowed-steps` scenario. Each seed replays one of the lab's other scenarios.
  *
  * @param numbers - Scenarios of the lab with short runs, in which a server handles many different inputs.
  */

@@ -1,8 +1,8 @@
 /**
- * One real server whose peers are puppets, and the steps that plays with it share.
+ * One real server whose peers are puppets, and the steps that such scenarios share.
  *
- * Every step waits for an effect and for nothing else. So it also works with a Raft that sends whole logs, one entry per
- * message, entries only with its heartbeats, or everything twice.
+ * Every step waits for an outcome, and assumes nothing about how the server gets there. So it also works with a Raft
+ * that sends whole logs, one entry per message, entries only with its heartbeats, or everything twice.
  */
 import type { World } from '../grader/index.ts';
 import type {
@@ -25,8 +25,8 @@ export const OFTEN = 40;
 export const DEADLINE = 10_000;
 
 /**
- * The play of a scenario whose `setup` is `oneAmongPuppets`. The puppets follow the real server as parameters, so that the
- * play can name them: `amongPuppets((world, server, leader, rival) => { … })`. All of them are `server.peers`.
+ * The play of a scenario whose `setup` is `oneAmongPuppets`. The puppets are passed after the real server, so that the
+ * play can name them: `amongPuppets((world, server, leader, rival) => { … })`. `server.peers` lists them all.
  */
 export function amongPuppets(
   play: (world: World, server: RealServer, ...puppets: readonly Puppet[]) => void,
@@ -80,7 +80,10 @@ export class RealServer {
     return Math.max(this.currentTerm + skip, ...this.peers.map((peer) => peer.currentTerm)) + 1;
   }
 
-  /** All peers are silent for longer than any election timeout, so it listens to candidates again. Returns a new term. */
+  /**
+   * Silences all peers for longer than any election timeout, so that the server listens to candidates again. Returns a
+   * new term.
+   */
   hearsNothing(): number {
     this.peersReplyTo({ votes: false, acks: false });
     this.world.run(QUIET);
@@ -162,7 +165,7 @@ export function sameLog(one: readonly LogEntry[], other: readonly LogEntry[]): b
   );
 }
 
-/** Waits for a condition for a limited time, and returns whether it holds. Neither a goal nor set-up. */
+/** Waits for a condition for a limited time, and returns whether it holds. A timeout does not fail the run. */
 export function comes(
   world: World,
   withinMs: number,

@@ -1,7 +1,7 @@
 /** The steps that the handouts suggest, in their order. A test compares them with the handouts. */
 import type { LabId } from '../skeleton/contract/index.ts';
 
-/** The last step of each lab names no scenarios, and means all others. */
+/** The last step of each lab names no scenarios, and covers all remaining ones. */
 export const steps: Readonly<Record<LabId, readonly string[]>> = {
   '2A': [
     '2A.6: there is only one server. Write `restart`, `electionTimeout` and `heartbeatTimeout`.',
@@ -44,7 +44,7 @@ export const steps: Readonly<Record<LabId, readonly string[]>> = {
 };
 
 export interface HandoutStep {
-  /** From 1. */
+  /** Starts at 1. */
   readonly number: number;
   /** The number of steps in its lab. */
   readonly of: number;

@@ -14,7 +14,7 @@ import {
 } from './contract/index.ts';
 
 /**
- * An administrator asks for a new configuration, with one server more or one server less.
+ * An administrator asks for a new configuration that adds or removes one server.
  *
  * Paper   dissertation §4.1 "When the leader receives a request to add or remove a server from its current configuration
  *         (Cold), it appends the new configuration (Cnew) as an entry in its log and replicates that entry using the
@@ -23,10 +23,10 @@ import {
  * Spec    ChangeServers(i, servers)
  *
  * Write this in lab 2E. You get the whole new configuration. Return exactly one `accepted` or `rejected`, as for a
- * command. If the leader cannot accept a change yet, it rejects it, and the administrator asks again.
+ * command. If the leader cannot accept a change yet, return `rejected`, and the administrator asks again.
  *
  * The other rules of the dissertation's chapter 4 belong to other handlers. §4.2.2: the leader removes itself. §4.2.3:
- * a removed server does not know of its removal, and disturbs the others.
+ * a removed server does not know of its removal, and disrupts the others.
  */
 export function changeServers(
   _state: ServerState,

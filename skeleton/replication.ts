@@ -40,8 +40,8 @@ export function clientRequest(_state: ServerState, _command: Json, _env: Environ
  *         repeat during idle periods to prevent election timeouts"
  * Spec    HeartbeatTimeout(i)
  *
- * Write this in lab 2A. Return one AppendEntriesRequest for each peer, and arm the timer again. In lab 2B, also send
- * again what was lost.
+ * Write this in lab 2A. Return one AppendEntriesRequest for each peer, and arm the timer again. In lab 2B, also resend
+ * lost entries.
  */
 export function heartbeatTimeout(_state: ServerState, _env: Environment): Step {
   return notWrittenYet('heartbeatTimeout', '2A');
@@ -58,8 +58,8 @@ export function heartbeatTimeout(_state: ServerState, _env: Environment): Step {
  *         commitIndex = min(leaderCommit, index of last new entry)"
  * Spec    HandleAppendEntriesRequest(i, m)
  *
- * Lab 2A: rule 1, and the role and the timer after a heartbeat. Lab 2B: the other rules. Lab 2C: persist before you
- * reply. Return one AppendEntriesResponse, and an `apply` effect for every entry that is now committed.
+ * Lab 2A: follow rule 1, and update the role and the election timer. Lab 2B: the other rules. Lab 2C: persist before
+ * you reply. Return one AppendEntriesResponse, and an `apply` effect for every entry that is now committed.
  */
 export function handleAppendEntriesRequest(
   _state: ServerState,
@@ -76,9 +76,8 @@ export function handleAppendEntriesRequest(
  *         fails because of log inconsistency: decrement nextIndex and retry"
  * Spec    HandleAppendEntriesResponse(i, m)
  *
- * Lab 2A: look at the term of the message. Lab 2B: the rest. Replies can arrive late, twice, and in another order than
- * they were sent. Return an `apply` effect for every entry that is now committed, and perhaps the next
- * AppendEntriesRequest for this follower.
+ * Lab 2A: look at the term of the message. Lab 2B: the rest. Replies can arrive late, twice, and out of order. Return
+ * an `apply` effect for every entry that is now committed, and perhaps the next AppendEntriesRequest for this follower.
  */
 export function handleAppendEntriesResponse(
   _state: ServerState,

@@ -14,7 +14,7 @@ import {
 } from './contract/index.ts';
 
 /**
- * The state machine gives its state at `index` to the server, which can then discard the log up to there.
+ * The state machine gives its state at `index` to the server, which can then discard the log up to that index.
  *
  * Paper   §7 "Once a server completes writing a snapshot, it may delete all log entries up through the last included
  *         index, as well as any prior snapshot"
@@ -22,7 +22,7 @@ import {
  *
  * Write this in lab 2D. You get an index and the data of the state machine at that index. Persist the new snapshot
  * together with the rest of the log. If the index is not applied yet, or not newer than your snapshot, change nothing.
- * From then on, `log[0]` is the entry with the index `lastIncludedIndex + 1`.
+ * Once there is a snapshot, `log[0]` is the entry at index `lastIncludedIndex + 1`.
  */
 export function takeSnapshot(
   _state: ServerState,
@@ -46,7 +46,7 @@ export function takeSnapshot(
  *
  * Write this in lab 2D. Also make the leader send this request when a follower needs a discarded entry.
  * Return an InstallSnapshotResponse, and perhaps a `restore`. The snapshot can arrive late or twice, but the state
- * machine must never go back.
+ * machine must never roll back.
  */
 export function handleInstallSnapshotRequest(
   _state: ServerState,
@@ -62,8 +62,8 @@ export function handleInstallSnapshotRequest(
  * Paper   §7; Figure 13 "Results: currentTerm, for leader to update itself"
  * Spec    HandleInstallSnapshotResponse(i, m)
  *
- * Write this in lab 2D. Update what the leader knows about this follower. The leader may have a newer snapshot by now
- * than the one that this reply is about.
+ * Write this in lab 2D. Update what the leader knows about this follower. The reply may refer to an older snapshot than
+ * the leader's current one.
  */
 export function handleInstallSnapshotResponse(
   _state: ServerState,

@@ -8,17 +8,17 @@
 (*                                                                         *)
 (* A handler has the same structure as in the reference. It reads the      *)
 (* server as one record, State(i), computes the next record, and passes it *)
-(* to Step or Receive. The variables of a server change only there.        *)
+(* to Step or Receive. The variables of a server change nowhere else.      *)
 (*                                                                         *)
 (* If an implementation has a choice, section 3 (CHOICES) lists every safe *)
-(* one. Otherwise, a named operator defines the only correct behaviour.    *)
+(* option. Otherwise, a named operator defines the only correct behaviour. *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
     Server,          \* All servers that may ever be in the cluster.
     InitialServers,  \* The first configuration. The other servers can be added later.
-    Value,           \* The commands of clients.
+    Value,           \* The commands that clients can send.
     Nil              \* No server: the value of votedFor if there is no vote.
 
 \* On disk (Figure 2, "Persistent state on all servers"), for each server:
@@ -37,7 +37,7 @@ VARIABLES
     nextIndex,       \* Leaders: for each server, the index of the next entry to send.
     matchIndex       \* Leaders: for each server, the highest index known to be replicated there.
 
-VARIABLE messages    \* The messages in the network, in no order.
+VARIABLE messages    \* The messages in the network, in no particular order.
 
 \* History variables, only for the properties. No guard and no other variable depends on them.
 VARIABLES
@@ -105,7 +105,7 @@ IsQuorum(supporters, servers) == 2 * Cardinality(supporters \cap servers) > Card
 
 ConfigIndexes(s) == {n \in BaseIndex(s) + 1 .. LastIndex(s) : EntryAt(s, n).payload.kind = "config"}
 
-\* The configuration at an index: the last one in the log up to there, or else that of the snapshot.
+\* The configuration at an index: the last one in the log up to there, or else the snapshot's.
 ConfigurationAt(s, index) ==
     LET configs == {n \in ConfigIndexes(s) : n <= index}
     IN  IF configs = {} THEN s.snapshot.servers ELSE EntryAt(s, Max(configs)).payload.servers
@@ -153,7 +153,7 @@ ReplicationMessages(i, s) ==
 \* The possible replication messages of one step. A leader may send any of them at any time.
 Replications(i, s) == IF s.role = Leader THEN SUBSET ReplicationMessages(i, s) ELSE {{}}
 
-\* The possible values of nextIndex after a rejected request. matchIndex is no lower limit: a server
+\* The possible values of nextIndex after a rejection. matchIndex is not a lower bound: a server
 \* that was removed and added again may have lost entries that it acknowledged (models/MCNewDisk.tla).
 RetryIndexes(s, j) == 1 .. s.nextIndex[j]
 
@@ -196,7 +196,7 @@ Step(i, s, sent) ==
     /\ Becomes(i, s)
     /\ messages' = messages \cup sent
 
-\* The same for a step that receives message m.
+\* Like Step, but also takes message m from the network.
 Receive(i, s, m, sent) ==
     /\ Becomes(i, s)
     /\ \E kept \in Remains(m) : messages' = (messages \ {m}) \cup kept \cup sent
@@ -236,7 +236,7 @@ CommitTo(s, index) ==
 \* The servers that have the leader's entry at an index, as far as the leader knows.
 Holders(i, s, index) == {j \in Server : j = i \/ s.matchIndex[j] >= index}
 
-\* Whether the entry is of the leader's own term.
+\* Whether the entry is from the leader's own term.
 \* An older entry can be on a majority and still be lost (Figure 8).
 OfOwnTerm(s, index) == TermAt(s, index) = s.currentTerm
 
@@ -265,7 +265,7 @@ BecomeLeader(i, s, firstEntries) ==
               !.log = @ \o firstEntries]
 
 \* Makes a candidate the leader if a majority of its configuration has voted for it.
-\* In a cluster of one server, the leader commits its first entry at once.
+\* In a cluster of one server, the leader commits its first entry immediately.
 CountVotes(i, s, firstEntries) ==
     IF IsQuorum(s.votesGranted, Configuration(s))
     THEN AdvanceCommitIndex(i, BecomeLeader(i, s, firstEntries))
@@ -322,7 +322,7 @@ HandleRequestVoteResponse(i, m) ==
 -----------------------------------------------------------------------------
 (* 8. REPLICATION (Section 5.3).                                           *)
 
-\* Appends the command of a client to the leader's log.
+\* Appends a client's command to the leader's log.
 ClientRequest(i, v) ==
     LET before == State(i)
         s      == [before EXCEPT !.log = Append(@, CommandEntry(before.currentTerm, v))]
@@ -395,12 +395,12 @@ Acknowledged(s, m) ==
     [s EXCEPT !.matchIndex[m.from] = NewMatchIndex(s, m),
               !.nextIndex[m.from] = Max({@, m.matchIndex + 1})]
 
-\* Moves nextIndex back after a rejection. matchIndex always stays below it.
+\* Moves nextIndex back after a rejection. matchIndex always stays below nextIndex.
 Rejected(s, j, index) ==
     [s EXCEPT !.nextIndex[j] = index, !.matchIndex[j] = Min({@, index - 1})]
 
 \* Records what a follower has acknowledged, and commits the entries that a majority has.
-\* After a rejection, the leader tries again with another nextIndex.
+\* After a rejection, the leader tries again with a nextIndex from RetryIndexes.
 HandleAppendEntriesResponse(i, m) ==
     LET s    == UpdateTerm(State(i), m)
         next == AdvanceCommitIndex(i, Acknowledged(s, m))
@@ -430,12 +430,12 @@ Restart(i) ==
     IN  Step(i, s, {})
 
 -----------------------------------------------------------------------------
-(* 10. SNAPSHOTS (Section 7). The data of a snapshot are the entries that  *)
+(* 10. SNAPSHOTS (Section 7). A snapshot's data is the entries that        *)
 (* the state machine has received. A server without a snapshot has         *)
 (* lastIncludedIndex 0.                                                    *)
 
 \* Whether a snapshot may replace the log up to an index.
-\* These entries must be applied, so they are committed.
+\* The entries must already be applied, which implies that they are committed.
 MayCompact(s, index) == BaseIndex(s) < index /\ index <= Len(s.applied)
 
 \* Whether the server knows the configuration at an index.
@@ -452,7 +452,7 @@ SnapshotData(s, index) == SubSeq(s.applied, 1, index)
 \* The entries after the snapshot, which stay in the log.
 LogBehind(s, index) == Entries(s, index, LastIndex(s))
 
-\* Replaces the log up to an index with a snapshot of the service.
+\* Replaces the log up to an index with a snapshot of the state machine.
 TakeSnapshot(i, index) ==
     LET s    == State(i)
         new  == [lastIncludedIndex |-> index, lastIncludedTerm |-> SnapshotTerm(s, index),
@@ -493,7 +493,7 @@ HandleInstallSnapshotRequest(i, m) ==
 \* The index up to which the follower has installed the snapshot.
 InstalledIndex(s, m) == m.matchIndex
 
-\* Records that a follower has installed the snapshot. The leader continues after it.
+\* Records that a follower has installed the snapshot. Replication resumes after the snapshot.
 HandleInstallSnapshotResponse(i, m) ==
     LET s         == UpdateTerm(State(i), m)
         installed == [m EXCEPT !.matchIndex = InstalledIndex(s, m)]
@@ -513,8 +513,8 @@ DiffersByOne(old, new) == Cardinality((old \ new) \cup (new \ old)) = 1
 \* Otherwise, two configurations in use could differ by two servers.
 NoChangeUnderWay(s) == \A n \in ConfigIndexes(s) : n <= s.commitIndex
 
-\* Whether the leader has committed an entry of its own term. After that, no change of an earlier
-\* leader can still be committed. This rule of 2015 fixes a bug in the dissertation.
+\* Whether the leader has committed an entry of its own term. After that, no uncommitted change
+\* by an earlier leader can be committed. This rule of 2015 fixes a bug in the dissertation.
 CommittedInOwnTerm(s) == TermAt(s, s.commitIndex) = s.currentTerm
 
 \* Resets what the leader knows about the servers that it adds, even if they were members before.
@@ -522,8 +522,8 @@ Meet(s, added) ==
     [s EXCEPT !.nextIndex  = [j \in Server |-> IF j \in added THEN LastIndex(s) + 1 ELSE @[j]],
               !.matchIndex = [j \in Server |-> IF j \in added THEN 0 ELSE @[j]]]
 
-\* Appends a new configuration, which the leader uses at once. If the leader has not committed an
-\* entry of its own term yet, it appends a no-op instead, and can change the servers later.
+\* Appends a new configuration, which the leader uses immediately. If it has not committed an
+\* entry of its own term yet, it appends a no-op instead, and can make the change later.
 ChangeServers(i, servers) ==
     LET before == State(i)
         ready  == CommittedInOwnTerm(before)
@@ -570,7 +570,7 @@ Init ==
     /\ committed = <<>>
     /\ committedIn = <<>>
 
-\* Passes a message to the handler of its type.
+\* Passes a message to the handler for its type.
 Handle(m) ==
     \/ m.type = "RequestVoteRequest"      /\ HandleRequestVoteRequest(m.to, m)
     \/ m.type = "RequestVoteResponse"     /\ HandleRequestVoteResponse(m.to, m)

@@ -12,11 +12,11 @@
 (***************************************************************************)
 EXTENDS Raft
 
-(* VOCABULARY. These definitions use no rule of the protocol from          *)
+(* VOCABULARY. These definitions use none of the protocol rules in         *)
 (* Raft.tla. Otherwise, a weakening of a rule would also change the        *)
 (* properties.                                                             *)
 
-\* The part of a server that the operators of section 1 of Raft.tla need.
+\* The part of a server's state that the operators in section 1 of Raft.tla need.
 LogOf(i) == [log |-> log[i], snapshot |-> snapshot[i]]
 
 InLog(i) == BaseIndex(LogOf(i)) + 1 .. LastIndex(LogOf(i))
@@ -136,12 +136,12 @@ VotesAreKept ==
 \* The term of a message is never higher than the current term of its sender.
 MessagesKnowTheirTerm == \A m \in messages : m.term <= currentTerm[m.from]
 
-\* All leader requests of one term come from the same server, even if it is no longer leader.
+\* All leader requests in one term come from the same server, even if it is no longer leader.
 OneVoiceATerm ==
     LET requests == MessagesOf("AppendEntriesRequest") \cup MessagesOf("InstallSnapshotRequest")
     IN  \A one, other \in requests : one.term = other.term => one.from = other.from
 
-\* All entries in the log of a candidate are older than its term.
+\* All entries in a candidate's log are from earlier terms.
 CandidateTermIsNew == \A i \in Server : role[i] = Candidate => LastTerm(LogOf(i)) < currentTerm[i]
 
 -----------------------------------------------------------------------------
@@ -160,7 +160,7 @@ LeaderHoldsItsTerm ==
         LET entry == EntryAt(LogOf(j), n)
         IN  entry.term = currentTerm[i] => Holds(i, n, entry)
 
-\* The entry of a server at an index, from its log or from its snapshot.
+\* A server's entry at an index, from its log or from its snapshot.
 EntryOf(i, n) ==
     LET base == snapshot[i].lastIncludedIndex
     IN  IF n <= base THEN snapshot[i].data[n] ELSE log[i][n - base]
@@ -175,8 +175,8 @@ MatchIndexIsTrue ==
     \A i \in Leaders : \A j \in Server \ {i} :
         currentTerm[j] <= currentTerm[i] => HoldsUpTo(j, i, matchIndex[i][j])
 
-\* A server has the leader's entries up to the index that it
-\* has acknowledged, unless one of the two is in a later term.
+\* A follower has the leader's entries up to the index that it has acknowledged,
+\* unless the follower or the leader has moved to a later term.
 AnswersAreTrue ==
     \A m \in MessagesOf("AppendEntriesResponse") \cup MessagesOf("InstallSnapshotResponse") :
         role[m.to] = Leader /\ currentTerm[m.to] = m.term /\ currentTerm[m.from] <= m.term =>
@@ -247,7 +247,7 @@ OneVoteATerm ==
 
 \* commitIndex never decreases while a server runs. A crash sets it back to the end of the snapshot.
 \* The property recognizes a crash by its result: a follower that has applied exactly its snapshot,
-\* while snapshot and network do not change.
+\* with its snapshot and the network unchanged.
 CommitIndexNeverFalls ==
     [][\A i \in Server :
         \/ commitIndex'[i] >= commitIndex[i]
@@ -260,7 +260,7 @@ SnapshotsNeverGoBack ==
         snapshot'[i] # snapshot[i] =>
             snapshot'[i].lastIncludedIndex > snapshot[i].lastIncludedIndex]_vars
 
-\* matchIndex never decreases while a server leads, except together with nextIndex, and for a server
+\* matchIndex never decreases while a server leads, except together with nextIndex or for a server
 \* outside the leader's configuration.
 MatchIndexNeverFalls ==
     [][\A i, j \in Server :

@@ -22,7 +22,7 @@ Init ==
     /\ committed = <<>>
     /\ applied = [i \in Server |-> <<>>]
 
-\* New entries are added at the end of the log. The others never change.
+\* New entries are added at the end of the log. Existing entries never change.
 Grow == Beginning(committed, committed')
 
 \* One server applies more entries, or restarts from a snapshot. The other servers do not change.

@@ -27,7 +27,7 @@ export interface SpecCounterexample {
 export interface ToldCounterexample {
   /** A trace file. */
   readonly trace: string;
-  /** The steps in words, without the first starts of the servers and without times, which mean nothing here. */
+  /** The steps in words, without the servers' initial starts. Times are omitted because a model has none. */
   readonly steps: readonly string[];
 }
 
@@ -49,7 +49,7 @@ export function tellCounterexample({
   };
 }
 
-/** The page of a counterexample. It shows the rules of each step, also those that a weakening breaks. */
+/** Returns the page data for a counterexample, with the rules that each step uses, including weakened rules. */
 export async function flightOfCounterexample(
   name: string,
   { trace }: ToldCounterexample,

@@ -1,4 +1,4 @@
-/** Turns the pages of the book into documents of TypeDoc. */
+/** Turns the pages of the book into TypeDoc documents. */
 import { dirname, join } from 'node:path';
 import {
   type CommentDisplayPart,
@@ -50,7 +50,7 @@ interface LinkTargets {
   readonly project: ProjectReflection;
 }
 
-/** Markdown whose links lead to the pages of the book. A link to a file that is not in the book becomes text. */
+/** Points Markdown links at the book's pages. A link to a file outside the book becomes plain text. */
 function partsOf(text: string, { page, sources, project }: LinkTargets): CommentDisplayPart[] {
   const parts: CommentDisplayPart[] = [];
   let end = 0;

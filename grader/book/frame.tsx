@@ -13,7 +13,7 @@ export interface FramedPage {
 }
 
 interface FrameProps extends FramedPage {
-  /** The address below the site's root, without `.html`. */
+  /** The URL relative to the site's root, without `.html`. */
   readonly path: string;
   readonly toRoot: string;
   readonly parts: readonly BookPart<PageHead>[];
@@ -106,7 +106,7 @@ function Part({
   );
 }
 
-/** The elements that the search of TypeDoc needs. `book.ts` loads its index with the first search. */
+/** The elements that TypeDoc's search needs. `book.ts` loads the search index on first use. */
 function Search() {
   return (
     <dialog id="tsd-search" aria-label="Search">
@@ -133,11 +133,11 @@ function Search() {
 
 const CHOOSE_COLOURS =
   'try{document.documentElement.dataset.theme=localStorage.getItem("tsd-theme")||"os"}catch{}';
-/** No request leaves the site. */
+/** The Content Security Policy: no requests to other sites. */
 const POLICY = [
   "default-src 'self'",
   `script-src 'self' 'sha256-${createHash('sha256').update(CHOOSE_COLOURS).digest('base64')}'`,
-  // The script of TypeDoc adds a style.
+  // TypeDoc's script adds an inline style.
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data:",
 ].join('; ');

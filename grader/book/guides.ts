@@ -57,7 +57,7 @@ async function partOf({ title, path, files }: Guides): Promise<BookPart> {
   return { title, pages: await Promise.all(sources.map((source) => markdownPage(path, source))) };
 }
 
-/** A page with the title of its first heading. */
+/** Returns the page for a Markdown file. The first heading becomes the title. */
 export async function markdownPage(folder: string, source: string): Promise<MarkdownPage> {
   const text = await kitText(source);
   const [, title = source] = /^# (.+)$/m.exec(text) ?? [];

@@ -1,9 +1,9 @@
-/** The first page. */
+/** The home page. */
 import { SITE_NAME } from './frame.tsx';
 import type { Readers } from './guides.ts';
 import type { MadePage } from './page.ts';
 
-/** A door of the first page: a reader, and the first page for them. */
+/** A card on the home page that links one kind of reader to a starting page. */
 interface Door {
   readonly title: string;
   readonly text: string;
@@ -39,7 +39,7 @@ const DOORS: Readonly<Record<Readers, readonly Door[]>> = {
     STORIES,
     {
       title: 'Look it up',
-      text: 'The words of the paper and of the labs, in one place.',
+      text: 'The terms used in the paper and the labs, in one place.',
       to: 'labs/glossary',
     },
   ],

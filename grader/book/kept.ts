@@ -1,11 +1,11 @@
-/** Keeps results that take long to find, until the files change on which they depend. */
+/** Caches expensive results until the files that they depend on change. */
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { KIT } from '../handout/packages.ts';
 
-/** The names of sources, without tests. */
+/** Matches source files, excluding tests. */
 const SOURCE = /(?<!\.test)\.(cfg|tla|json|ts)$/;
 const FOLDER = join(KIT, 'node_modules/.cache/raft-lab-site');
 
@@ -14,7 +14,7 @@ interface Kept<Result> {
   readonly result: Result;
 }
 
-/** Returns the kept result if it has this hash. Otherwise makes a new one, which must be JSON, and replaces the old one. */
+/** Returns the cached result if its hash matches. Otherwise calls `make` and caches the result as JSON. */
 export async function kept<Result>(
   name: string,
   hash: string,
@@ -30,7 +30,7 @@ export async function kept<Result>(
   return after.result;
 }
 
-/** Returns a short hash of some files of the kit, and of the sources in some of its folders. */
+/** Returns a short hash of the given files and of the source files in the given folders. */
 export async function hashOf(paths: readonly string[]): Promise<string> {
   const known = paths.map((path) => {
     const sources = hashes.get(path) ?? hashOfPath(path);

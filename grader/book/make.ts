@@ -15,13 +15,13 @@ interface SiteOptions {
   readonly weakenings?: number;
   /** Default: true. Students never get the API. */
   readonly hasApi?: boolean;
-  /** Called with each part that takes long. */
+  /** Called before each slow step. */
   readonly onProgress?: (text: string) => void;
 }
 
 /**
- * Writes the site into a new folder. Returns the leaks of the solution if the site is for students. Otherwise returns an
- * empty list, because the site may contain the solution.
+ * Writes the site into a new folder. For a student site, returns any places that leak the solution. The full site may
+ * contain the solution, so its list is always empty.
  */
 export async function makeSite(
   out: string,

@@ -5,7 +5,7 @@ export type BookPage = MarkdownPage | MadePage;
 
 /** A page in the navigation. */
 export interface PageHead {
-  /** The address below the site's root, without `.html`. */
+  /** The URL relative to the site's root, without `.html`. */
   readonly path: string;
   readonly title: string;
 }
@@ -16,18 +16,18 @@ export interface MarkdownPage extends PageHead {
   readonly source: string;
 }
 
-/** A page that is made for the book. */
+/** A page that is generated for the book. */
 export interface MadePage extends PageHead {
-  /** The text that the search finds. */
+  /** The text for the search index. */
   readonly text: string;
   /** True if the page needs the whole width. Its navigation is behind a button. */
   readonly isWide?: boolean;
   readonly render: (tools: PageTools) => VNode;
 }
 
-/** The help that a page gets from the site. */
+/** Helpers for rendering a page. */
 export interface PageTools {
-  /** Leads from the page to the site's root: empty, or `../`. */
+  /** The relative path from the page to the site's root: empty, or `../`. */
   readonly toRoot: string;
   /** Turns Markdown into HTML. Code is highlighted. */
   markdown(text: string): string;

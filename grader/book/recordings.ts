@@ -6,11 +6,11 @@ import type { Flight } from '../viewer/flight.ts';
 import { viewerPage } from './viewer-page.ts';
 
 /**
- * Writes the page of a recorded run. A link to it with the class `run` opens it over the text.
+ * Writes the page of a recorded run. A link to it with the class `run` opens the page in a dialog.
  *
  * @param out - The folder of the site.
  * @param name - The name of the page, such as `without/ForgetsItsVote`.
- * @returns The address below the site's root.
+ * @returns The URL, relative to the site's root.
  */
 export async function writeRecording(out: string, name: string, flight: Flight): Promise<string> {
   const address = `runs/${name}.html`;

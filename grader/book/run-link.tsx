@@ -1,8 +1,8 @@
-/** A link to a recorded run. The script of the site opens it over the text. */
+/** A link to a recorded run. The site's script opens the run in a dialog. */
 import { counted } from '../report/words.ts';
 
 export interface RunLinkProps {
-  /** The address from this page. */
+  /** The URL, relative to the current page. */
   readonly address: string;
   /** The name of the mistake. */
   readonly title: string;

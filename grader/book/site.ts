@@ -32,7 +32,7 @@ const LANGUAGES = ['bash', 'css', 'html', 'json', 'jsonl', 'sh', 'ts', 'tsx', 'y
 export interface Book {
   readonly home: MadePage;
   readonly parts: readonly BookPart[];
-  /** True if the site has the types and functions of the kit, too. It takes the compiler some seconds to read them. */
+  /** True if the site includes the API reference, which takes several seconds to build. */
   readonly hasApi: boolean;
 }
 
@@ -68,7 +68,7 @@ export async function buildSite(out: string, { home, parts, hasApi }: Book): Pro
   app.renderer.defineTheme('book', themeFor({ home, parts, documents }));
   await app.generateDocs(project, out);
   if (app.logger.hasErrors() || app.logger.hasWarnings()) {
-    throw new Error('The site has the mistakes above. Repair the pages that they name.');
+    throw new Error('TypeDoc reported the problems above. Fix the pages that it names.');
   }
   await addAssets(out);
 }

@@ -13,7 +13,7 @@ import { type WeakeningCard, withoutPage } from './without-page.tsx';
 
 const MODULES = ['Raft', 'RaftProperties'];
 
-/** Makes the pages of all weakenings or of the first ones, and writes the counterexamples into the site. */
+/** Builds the pages with all weakenings, or the first `limit`, and writes their counterexamples into the site. */
 export async function specification(
   out: string,
   onProgress: (text: string) => void,

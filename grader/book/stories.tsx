@@ -10,7 +10,7 @@ import type { Readers } from './guides.ts';
 import type { BookPart, MadePage } from './page.ts';
 import { viewerPage } from './viewer-page.ts';
 
-/** Makes the pages, and writes the playground into the site. Students get no Raft in it. */
+/** Builds the pages and writes the playground into the site. The students' playground includes no Raft code. */
 export async function storiesFor(readers: Readers, out: string): Promise<BookPart> {
   const stories: readonly ToldStory[] = JSON.parse(await toldStories());
   const code = readers === 'students' ? null : await bundle(join(KIT, 'reference'));

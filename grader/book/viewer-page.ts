@@ -1,4 +1,4 @@
-/** The pages of the viewer. The other pages show them in a frame, because their styles differ. */
+/** The pages of the viewer. Other pages embed them in an iframe, because the viewer has its own styles. */
 
 export interface ViewerPage {
   readonly title: string;
@@ -9,7 +9,7 @@ export interface ViewerPage {
   readonly data?: string;
 }
 
-/** The viewer needs no right but to load files of the site. */
+/** The Content Security Policy: the viewer may only load files from the site. */
 const POLICY =
   "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; worker-src 'self'";
 

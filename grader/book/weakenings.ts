@@ -1,5 +1,5 @@
 /**
- * Finds the counterexamples of the weakenings. That takes a minute, so they are kept until the specification or the
+ * Finds the counterexamples of the weakenings. That takes a minute, so they are cached until the specification or the
  * checker changes.
  */
 import { specStates } from '../conformance/spec-state.ts';

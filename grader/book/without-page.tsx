@@ -8,7 +8,7 @@ import { RunLink } from './run-link.tsx';
 /** A weakening of the specification, and the run in which it fails. */
 export interface WeakeningCard {
   readonly weakening: Weakening;
-  /** `null` if no finite run can show what is lost. */
+  /** `null` if no finite run can show the violation. */
   readonly told: ToldCounterexample | null;
   /** The address of the run. */
   readonly run: string | null;

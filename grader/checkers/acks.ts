@@ -9,7 +9,7 @@ interface Acks {
   readonly matchIndex: Map<ServerId, number>;
 }
 
-/** Counts the acknowledgements of each server's current term. */
+/** Tracks the acknowledgements that each server received in its current term. */
 export interface AckWatcher {
   /** Must see every step. */
   see(event: StepEvent): void;
@@ -20,7 +20,7 @@ export interface AckWatcher {
   ): ServerId[];
 }
 
-/** Only responses of the same term count: in an older term the same index could hold another entry. */
+/** Only responses from the same term count: in an older term the same index could hold a different entry. */
 export function watchAcks(): AckWatcher {
   const acksOf = perServer<Acks>(() => ({ term: -1, matchIndex: new Map() }));
   return {

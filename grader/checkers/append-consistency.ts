@@ -17,7 +17,7 @@ import type { Property } from './property.ts';
 export const appendConsistency: Property = {
   id: 'append-consistency',
   sentence:
-    'A server replies success to an AppendEntriesRequest only if the request has no older term, its log matches at prevLogIndex, and it stored all entries.',
+    'A server replies success to an AppendEntriesRequest only if the request is not from an older term, the log matches at prevLogIndex, and the server stored all entries.',
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 1–2"',
   needs: needs.sendAppended,
   watch: () => (event) => {

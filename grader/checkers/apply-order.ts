@@ -17,7 +17,7 @@ import { perServer } from './servers.ts';
 /** The commands that clients have proposed so far. */
 interface Proposals {
   see(event: TraceEvent): void;
-  /** True for a command from a client or from a puppet leader, and for every entry that is no command. */
+  /** True for a command from a client or from a puppet leader, and for every entry that is not a command. */
   include(entry: LogEntry): boolean;
 }
 
@@ -53,7 +53,9 @@ interface StateMachineNow {
   since: number;
 }
 
-/** Starts again at each restart. An entry may be applied in a later step than the one that committed it. */
+/**
+ * The expected index resets at each restart. An entry may be applied in a later step than the one that committed it.
+ */
 export const applyOrder: Property = {
   id: 'apply-order',
   sentence:

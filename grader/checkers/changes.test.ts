@@ -18,10 +18,10 @@ function appends(log: readonly LogEntry[], commitIndex: number, added: LogEntry)
 describe('one-server-at-a-time', () => {
   test('finds a change of two servers', () => {
     expect(appends([first], 1, config(1, ['n1'])).verdict(oneServerAtATime)).toBe(
-      'n1 changed the servers from n1, n2 and n3 to n1 at once',
+      'n1 changed the servers from n1, n2 and n3 to n1 in one step',
     );
     expect(appends([first], 1, config(1, ['n1', 'n2', 'n4'])).verdict(oneServerAtATime)).toBe(
-      'n1 changed the servers from n1, n2 and n3 to n1, n2 and n4 at once',
+      'n1 changed the servers from n1, n2 and n3 to n1, n2 and n4 in one step',
     );
   });
 

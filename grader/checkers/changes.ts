@@ -3,7 +3,7 @@
  *
  * Dissertation §4.1. A majority of a configuration and a majority of the previous one have a server in common, as long
  * as the two configurations differ by one server. Without that, two leaders can be elected in one term. These
- * properties find the change that makes it possible.
+ * properties find the change that would allow this.
  */
 import type { RunInfo, StepEvent } from '../trace/event.ts';
 import { entryAt, lastIndex } from '../trace/log.ts';
@@ -31,7 +31,7 @@ export const oneServerAtATime: Property = {
       return new Set([...gone, ...added]).size > 1;
     });
     if (wide === undefined) return null;
-    return `${nameOf(event.server)} changed the servers from ${namesOf(wide.old.servers)} to ${namesOf(wide.servers)} at once`;
+    return `${nameOf(event.server)} changed the servers from ${namesOf(wide.old.servers)} to ${namesOf(wide.servers)} in one step`;
   },
 };
 

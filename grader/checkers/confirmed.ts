@@ -1,6 +1,6 @@
 /**
- * The index up to which a follower's log is known to match the leader's: the last entry of the requests that matched in
- * the current term.
+ * The index up to which a follower's log is known to match the leader's: the highest index covered by a request that
+ * passed the consistency check in the current term.
  *
  * Paper §5.3, Figure 2 "AppendEntries RPC, receiver 5" ("index of last new entry"). Later entries in the follower's log
  * may come from an older leader.

@@ -28,14 +28,15 @@ interface Disk {
   state: PersistentState;
   /** The last event that wrote it, or `null`. */
   writtenAt: number | null;
-  /** The first step that changed the log since the disk last had all of it; `null` if the disk has it. */
+  /** The earliest step whose log change is not yet persisted; `null` if the whole log is on disk. */
   unsaved: StepEvent | null;
 }
 
 /**
- * Tracks the disk of each server, effect by effect, and compares every message with it. From lab 2C on.
+ * Tracks the disk of each server, effect by effect, and compares every message with it. Applies from lab 2C on.
  *
- * A leader may send entries before it persists them (dissertation §10.2.1), but then it must not count itself.
+ * A leader may send entries before it persists them (dissertation §10.2.1), but then it must not count itself toward
+ * the majority.
  */
 export const durability: Property = {
   id: 'durability',
@@ -117,7 +118,7 @@ function origin({ n, input }: StepEvent): string {
   return `It was appended at #${n} by \`${handlerOf(input)}\`, which did not persist it.`;
 }
 
-/** Finds a `persist` with an older term or another vote. After a crash, the server could vote twice in one term. */
+/** Finds a `persist` with an older term or a changed vote. After a crash, the server could vote twice in one term. */
 function takenBack(
   { server }: StepEvent,
   disk: PersistentState,
@@ -174,7 +175,7 @@ function voteIn({ votedFor, currentTerm }: PersistentState): string {
 }
 
 /**
- * The first index up to `through` that the disk lacks, or `null`. Logs with an equal entry are equal before it (Log
+ * The first index up to `through` that the disk lacks, or `null`. Logs that share an entry are identical up to it (Log
  * Matching), so only the entries that this step changed, and the last one, are compared.
  */
 function missing(event: StepEvent, disk: PersistentState, through: number): number | null {

@@ -11,7 +11,7 @@ import { needs } from './event-mask.ts';
 import type { Property } from './property.ts';
 import { becameLeader } from './servers.ts';
 
-/** Counts as a leader: a server with the role `leader`, and one that sends AppendEntries or snapshots. */
+/** A server counts as a leader if it has the role `leader`, or if it sends AppendEntries or snapshots. */
 export const electionSafety: Property = {
   id: 'election-safety',
   sentence: 'At most one leader can be elected in a given term.',

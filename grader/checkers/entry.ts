@@ -1,4 +1,4 @@
-/** Log entries: compared, and in words. */
+/** Compares log entries and formats them for reports. */
 import type { LogEntry, Message, Payload, ServerId } from '../../skeleton/contract/index.ts';
 import { sameJson } from '../trace/json.ts';
 import { unknownTerm } from '../trace/log.ts';

@@ -3,7 +3,7 @@
  *
  * Each event gets a set of bits, which say what happened in it. A property names the bits that it needs, and is called only
  * for events with one of them. This makes the grader faster and changes no result: the tests check that a property finds
- * the same without `needs`.
+ * the same violations without `needs`.
  */
 import type { Effect, Message, ServerState } from '../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from '../trace/event.ts';

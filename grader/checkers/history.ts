@@ -6,7 +6,7 @@ export interface Operation<Input> {
   readonly input: Input;
   /** The time of the call, on any clock that never goes back. At equal times, calls come before answers. */
   readonly calledAt: number;
-  /** The answer, or `null` if there was none: then the operation happened at any later time, or never. */
+  /** The answer, or `null` if there was none: the operation may then take effect at any later time, or never. */
   readonly answer: { readonly at: number; readonly output: Json } | null;
 }
 

@@ -15,12 +15,12 @@ import type { Property } from './property.ts';
 import { perServer } from './servers.ts';
 
 /**
- * Paper §5.3, Figure 2 "matchIndex". A follower has the entries a, x and y, and the leader of a new term confirms a. If
- * the follower acknowledges index 3, because its log is that long, the leader counts x and y as copies of its own
- * entries.
+ * Paper §5.3, Figure 2 "matchIndex". A follower has the entries `a`, `x` and `y`, and a new leader's request confirms
+ * only `a`. If the follower acknowledges index 3, because its log is that long, the leader counts `x` and `y` as copies
+ * of its own entries.
  *
  * A follower may also acknowledge all entries that it knows to be committed, because every later leader has them. A
- * response to a snapshot of an older term only reports the newer term.
+ * response to a snapshot request from an older term only reports the newer term.
  */
 export const honestAcks: Property = {
   id: 'honest-acks',
@@ -92,8 +92,8 @@ interface Requests {
 }
 
 /**
- * Paper §5.1: servers communicate by RPCs, so every response belongs to a request. A vote for a server that is no
- * candidate in that term counts as soon as it becomes one.
+ * Paper §5.1: servers communicate by RPCs, so every response belongs to a request. An unsolicited vote would count as
+ * soon as its receiver became a candidate in that term.
  *
  * A denied vote may have an older term than the request: a server that disregards a candidate keeps its own term
  * (dissertation §4.2.3). Nobody counts that response.

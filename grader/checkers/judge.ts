@@ -1,4 +1,4 @@
-/** Runs properties over a trace: as it grows, or as a whole. */
+/** Runs properties over a trace, either live or after the run. */
 import type { RunInfo, TraceEvent } from '../trace/event.ts';
 import { contentOf } from './event-mask.ts';
 import type { EventCheck, Property } from './property.ts';
@@ -32,7 +32,7 @@ export function watchAll(
   const byContent = new Map<number, readonly Watcher[]>();
 
   return (event) => {
-    // A rule judges servers, and no server knows of a lost message.
+    // Skip losses: rules judge servers, and a server cannot observe a loss.
     if (event.kind === 'lost') return null;
     const content = contentOf(event);
     let called = byContent.get(content);

@@ -32,8 +32,8 @@ interface Election {
 }
 
 /**
- * Judges only leaders of higher terms than the one in which the entry was committed. Votes can arrive late, so a leader
- * of a lower term can be elected after the commit, without the entry and without harm.
+ * Judges only leaders whose term is higher than the one in which the entry was committed. Votes can arrive late, so a
+ * leader of a lower term can be elected after the commit without having the entry. That is harmless.
  */
 export const leaderCompleteness: Property = {
   id: 'leader-completeness',

@@ -17,14 +17,14 @@ export type Linearizability<O> =
   | { readonly verdict: 'ok' }
   /** No order of the operations explains all answers. */
   | { readonly verdict: 'illegal'; readonly part: string; readonly misfit: Misfit<O> }
-  /** The search stopped after `steps` steps. The history can be good or bad, so this is not a pass. */
+  /** The search stopped after `steps` steps. The history may or may not be linearizable, so this is not a pass. */
   | { readonly verdict: 'unknown'; readonly part: string; readonly steps: number };
 
 /**
  * Judges a history.
  *
  * @param stepsMax - The search stops after this many tries for one part. In the worst case, the time grows
- *   exponentially with the number of operations that are open at the same time.
+ *   exponentially with the number of concurrent operations.
  */
 export function checkLinearizable<Input, O extends Operation<Input>>(
   model: ServiceModel<Input>,

@@ -1,10 +1,10 @@
 /**
- * The search for an order of operations that explains all answers, by Wing and Gong, with Lowe's memory.
+ * Searches for an order of operations that explains all answers: Wing and Gong's algorithm with Lowe's memoization.
  *
  * Wing and Gong 1993: the next operation can be any one that was called before the first unexplained answer. Take one
- * and run it in the model. If the model gives the same answer, continue; if no operation fits, take the last one back
- * and try another. Lowe 2017: if the same operations were already placed and led to the same state, the rest of the
- * search is the same, so stop there. Without that, the search is exponential for ordinary histories.
+ * and run it in the model. If the model gives the same answer, continue; if no operation fits, backtrack and try
+ * another. Lowe 2017: if the same operations were already placed and led to the same state, the rest of the search is
+ * the same, so stop there. Without that, the search is exponential for ordinary histories.
  *
  * The search does not recurse, so a history of ten thousand operations cannot overflow the stack.
  */
@@ -16,9 +16,9 @@ import { type AnswerMoment, type CallMoment, Timeline } from './timeline.ts';
 /** An answer that no order explains. All earlier answers can be explained. */
 export interface Misfit<O> {
   readonly operation: O;
-  /** An order of all operations that were answered earlier, and perhaps of some open ones. */
+  /** An order of all operations that were answered earlier, and perhaps of some pending ones. */
   readonly order: readonly O[];
-  /** The state of the part after these. */
+  /** The state of the part after the operations in `order`. */
   readonly state: Json;
   /** The answer that the operation should have given there. */
   readonly instead: Json;
@@ -48,7 +48,7 @@ export function findOrder<Input, O extends Operation<Input>>(
   let state = model.init;
   let steps = 0;
   let moment = timeline.first;
-  // Calls without an answer need no place.
+  // Calls without an answer may be left out of the order.
   while (moment !== null && timeline.answersLeft > 0) {
     if (moment.kind === 'call') {
       steps += 1;
@@ -82,7 +82,7 @@ function tryNext<Input>(
   { input, answer }: Operation<Input>,
 ): Json | undefined {
   const after = model.step(state, input);
-  // An operation without an answer that changes nothing makes no difference.
+  // Skip an unanswered operation if it leaves the state unchanged.
   const fits =
     answer === null ? !sameJson(after.state, state) : sameJson(after.output, answer.output);
   return fits ? after.state : undefined;

@@ -1,5 +1,5 @@
 /**
- * The permitted changes of a log.
+ * The permitted changes to a log.
  *
  * Paper §5.3, Figure 2 "AppendEntries RPC, receiver 1–4", Figure 13 "receiver 6–7". A late heartbeat reaches a follower
  * that has stored more entries since. If the follower truncates its log to match the heartbeat, it loses an entry that
@@ -22,7 +22,7 @@ import { actedAsLeader, firstChange } from './servers.ts';
 export const logChanges: Property = {
   id: 'log-changes',
   sentence:
-    'A leader only appends entries of its own term. A follower deletes entries only from a conflict on, and appends only entries that the leader sent.',
+    'A leader only appends entries of its own term. A follower deletes entries only from the first conflict onward, and appends only entries that the leader sent.',
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 1–4", Figure 13',
   needs: needs.log | needs.install,
   watch: () => (event) => {
@@ -81,7 +81,7 @@ function byAppend(
   return null;
 }
 
-/** The first index at which the log has an entry of another term than the request, or infinity. */
+/** The first index at which the terms in the log and in the request differ, or infinity. */
 function firstConflict(log: ServerState, request: AppendEntriesRequest): number {
   const { prevLogIndex, prevLogTerm, entries } = request;
   const previous = termAt(log, prevLogIndex);

@@ -37,8 +37,8 @@ interface Place {
 }
 
 /**
- * Compares all logs of the run and all entries that leaders send. It is enough that equal entries follow entries of
- * equal terms: by induction all earlier entries are equal too.
+ * Compares all logs of the run and all entries that leaders send. It is enough to check that equal entries follow
+ * entries of equal terms: by induction all earlier entries are equal too.
  */
 export const logMatching: Property = {
   id: 'log-matching',

@@ -1,5 +1,5 @@
 /**
- * True messages: the sender, its term and its log are as the message says.
+ * Truthful messages: each message correctly states its sender, and the sender's term and log.
  *
  * `Custom` messages are not judged.
  */
@@ -16,7 +16,7 @@ import { needs, needsAnySend } from './event-mask.ts';
 import type { Property } from './property.ts';
 
 /**
- * Paper §5.1, Figure 2. A server finds out by terms that it is behind. If a follower rejects a request with the old
+ * Paper §5.1, Figure 2. Terms tell a server that it is out of date. If a follower rejects a request with the old
  * term in its response, the deposed leader stays leader. In a step that raises the term, both the old and the new term
  * are correct.
  */
@@ -49,7 +49,7 @@ export const messageTerm: Property = {
 
 /**
  * Paper Figure 2, the arguments of the RPCs. If a candidate sends its commitIndex as lastLogIndex, or a leader sends a
- * wrong prevLogTerm, the correct checks of the receiver are useless.
+ * wrong prevLogTerm, the receiver's checks are useless.
  */
 export const honestRequests: Property = {
   id: 'honest-requests',

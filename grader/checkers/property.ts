@@ -24,8 +24,8 @@ export type EventCheck = (event: TraceEvent) => Fault | null;
 /** A rule that is checked at every event of every run. */
 export interface Property extends Rule {
   /**
-   * The contents of the events that the property must see, as bits from `event-mask.ts`. Default: all events. This gives
-   * the same results, but takes longer.
+   * The contents of the events that the property must see, as bits from `event-mask.ts`. By default it sees all events,
+   * which gives the same results but is slower.
    */
   readonly needs?: number;
   /**

@@ -1,9 +1,9 @@
-/** Servers in a run: a memory for each, roles, configurations and majorities. */
+/** Servers in a run: per-server data, roles, configurations and majorities. */
 import type { PersistentState, ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import type { RunInfo, StepEvent } from '../trace/event.ts';
 import { entryAt, lastIndex, snapshotIndex } from '../trace/log.ts';
 
-/** Gives each server a memory of its own, made at the first use. */
+/** Keeps one value per server, created on first use. */
 export function perServer<T>(make: () => T): (server: ServerId) => T {
   const memories = new Map<ServerId, T>();
   return (server) => {
@@ -32,7 +32,7 @@ export function actedAsLeader(event: StepEvent): boolean {
 
 /** The members of the cluster, according to each server's own log. */
 export interface Members {
-  /** Must see every step before {@link of} gets its state. */
+  /** Must be called for each step before its state is passed to {@link of}. */
   see(event: StepEvent): void;
   /** The newest configuration in the server's log or snapshot, committed or not (dissertation §4.1). */
   of(state: ServerState): readonly ServerId[];
@@ -40,7 +40,7 @@ export interface Members {
 
 /**
  * Before the first configuration entry of the run (lab 2E), the members are the initial servers, and no log is
- * searched. A server that waits to be added can also learn the members from a snapshot.
+ * searched. A server that is waiting to be added can also learn the members from a snapshot.
  */
 export function watchMembers(run: RunInfo): Members {
   const somebodyWaits = run.servers.length > run.initial.length;

@@ -1,7 +1,7 @@
 /**
  * All servers apply the same entries.
  *
- * Paper §5.4.3, Figure 3. This is the purpose of Raft. The other properties exist to keep this one.
+ * Paper §5.4.3, Figure 3. This is the purpose of Raft. The other properties exist to guarantee this one.
  */
 import type { LogEntry, ServerId } from '../../skeleton/contract/index.ts';
 import { nameOf } from '../trace/server-name.ts';

@@ -12,7 +12,7 @@ import { watchMembers } from './servers.ts';
  * commands that it can never commit.
  *
  * Two exceptions: a server that hears from a leader may ignore a RequestVoteRequest (dissertation §4.2.3), and a server
- * that is no member of its own configuration may ignore every message.
+ * that is not a member of its own configuration may ignore every message.
  */
 export const stepDown: Property = {
   id: 'step-down',

@@ -41,7 +41,7 @@ export class TraceBuilder {
     return this.#step(server, input, change, effects, false);
   }
 
-  /** The same, and the machine crashes after these effects. */
+  /** Like {@link step}, but the machine crashes after these effects. */
   dies(server: ServerId, input: Input, change: Change = {}, effects: readonly Effect[] = []): this {
     return this.#step(server, input, change, effects, true);
   }
@@ -95,7 +95,7 @@ export class TraceBuilder {
     return violation === null ? null : `${violation.property.id}: ${violation.text}`;
   }
 
-  /** Checks that the property finds the same if it gets every event, whatever it `needs`. */
+  /** Returns the violation, and checks that the result is the same without the `needs` filter. */
   #violation(property: Property): Violation | null {
     const { needs: _, ...seeingAll } = property;
     const violation = judge(this.run, this.events, [property]);

@@ -1,6 +1,6 @@
 /**
- * The calls and answers of a history in the order of time: a linked list from which the search removes operations, and
- * puts them back, in constant time.
+ * The calls and answers of a history in chronological order. It is a linked list, so the search can remove and reinsert
+ * operations in constant time.
  */
 import type { Operation } from './history.ts';
 
@@ -8,7 +8,7 @@ import type { Operation } from './history.ts';
 export interface CallMoment<O> {
   readonly kind: 'call';
   readonly operation: O;
-  /** Its place in the history, from 0. */
+  /** The operation's index in the history, from 0. */
   readonly number: number;
   answer: AnswerMoment<O> | null;
   previous: Moment<O> | null;

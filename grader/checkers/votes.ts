@@ -12,8 +12,8 @@ import { perServer } from './servers.ts';
  * Paper §5.2. n3 votes for n1 in term 4, forgets it, and votes for n2 in term 4. With their own votes, n1 and n2 both
  * have two of three, and term 4 has two leaders. A RequestVoteRequest means that the candidate voted for itself.
  *
- * Votes that were sent count after a restart, too. A change of `votedFor` counts only while the server runs, because a
- * restarted server may forget a vote that it never sent. `monotonic` judges a vote that is cleared.
+ * A vote that was sent still counts after a restart. A change of `votedFor` counts only while the server runs, because
+ * a restarted server may forget a vote that it never sent. `monotonic` judges a vote that is cleared.
  */
 export const oneVotePerTerm: Property = {
   id: 'one-vote-per-term',

@@ -1,4 +1,4 @@
-/** Lists the files in an archive. The archive is not trusted, and nothing of it is written to the disk. */
+/** Lists the files in an archive. The archive is not trusted, and none of it is written to disk. */
 import { isUtf8 } from 'node:buffer';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
@@ -17,7 +17,7 @@ import { isCode, isMachineFault, originalName } from './code-files.ts';
 import { checkedFiles, FILES_MAX, type HandedInFile, refused } from './handed-in.ts';
 import { printable, UnreadableError } from './unreadable.ts';
 
-/** The first bytes of each format. They decide, because the name of an archive can be wrong. */
+/** The magic bytes that identify each format. An archive's file extension can be wrong. */
 const FORMATS: readonly (readonly [bytes: string, format: string])[] = [
   ['504b0304', 'zip'],
   ['504b0506', 'zip'],
@@ -45,9 +45,9 @@ export function withoutEnding(name: string): string {
 }
 
 /**
- * Lists the files of an archive by their paths in it.
+ * Lists the files in an archive, with paths relative to its root.
  *
- * @throws UnreadableError if the archive is broken, has another format, or contains something forbidden.
+ * @throws UnreadableError if the archive is broken, has an unsupported format, or contains something forbidden.
  */
 export async function filesInArchive(archive: HandedInFile): Promise<readonly HandedInFile[]> {
   const where = printable(archive.path);
@@ -74,7 +74,7 @@ export async function filesInArchive(archive: HandedInFile): Promise<readonly Ha
   throw new UnreadableError(name, `this is ${name}. Hand in a zip.`, where);
 }
 
-/** An open zip file on the disk, which may be larger than the memory. */
+/** An open zip file on disk. It may be too large to fit in memory. */
 export interface OpenZip {
   readonly files: readonly HandedInFile[];
   close(): void;
@@ -110,13 +110,13 @@ async function filesOfClass(zip: ZipFile): Promise<readonly HandedInFile[]> {
     // Keeps one file of each ignored folder, to show that there is a folder such as .git.
     if (ignored.has(folder)) continue;
     if (place >= 0) ignored.add(folder);
-    // Exports have a folder for each submission. Some exports put these folders into another one.
+    // Exports have a folder for each submission. Some exports wrap these in a parent folder.
     const submission = parts.slice(0, 2).join('/');
     const count = (counts.get(submission) ?? 0) + 1;
     counts.set(submission, count);
     if (count > FILES_MAX + 1) continue;
     const isTwice = files.has(path) && isCode(path);
-    files.set(path, isTwice ? refused(path, 'is there twice') : fileInZip(zip, entry, path));
+    files.set(path, isTwice ? refused(path, 'occurs twice') : fileInZip(zip, entry, path));
   }
   return [...files.values()];
 }
@@ -153,7 +153,7 @@ function fileInZip(zip: ZipFile, entry: Entry, path: string): HandedInFile {
   return { path, size: entry.uncompressedSize, read };
 }
 
-/** Archives from a Mac have names in UTF-8, but do not say so. */
+/** Decodes an entry's name. Archives from a Mac use UTF-8 without setting the UTF-8 flag. */
 function nameOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): string {
   const flags = isUtf8(fileNameRaw) ? generalPurposeBitFlag | 0x800 : generalPurposeBitFlag;
   return getFileNameLowLevel(flags, fileNameRaw, extraFields, false).normalize('NFC');
@@ -185,7 +185,7 @@ function fileInTar({ type, size }: Header, path: string, content: Buffer): Hande
 }
 
 function tooLarge(where: string): UnreadableError {
-  const text = `the archive has more than ${BYTES_MAX / 1_000_000} MB. Hand in only your Raft.`;
+  const text = `the archive is larger than ${BYTES_MAX / 1_000_000} MB. Hand in only your Raft.`;
   return new UnreadableError('an archive that is too large', text, where);
 }
 

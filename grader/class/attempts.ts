@@ -21,8 +21,8 @@ export function attemptsOf(parts: readonly Part[]): readonly (readonly Part[])[]
   }
   const versions = parts.map((part) => ({ part, ...versionOf(part.file) }));
   const mains = versions.filter(({ name }) => name === 'raft.ts' || isArchive(name));
-  // If each main file is there only once, there is only one attempt. A number is then part of the name that the student
-  // chose, or the export contains only the last attempt.
+  // If no main file occurs twice, there is only one attempt. A number in a file name then means that the student chose
+  // that name, or that the export contains only the last attempt.
   if (new Set(mains.map(({ name }) => name)).size === mains.length) return [parts];
   const numbers = [...new Set(versions.map(({ version }) => version))].sort((a, b) => a - b);
   return numbers.map((number) => {

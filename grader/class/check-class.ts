@@ -21,7 +21,9 @@ export interface ClassCheck extends ClassSource {
   print(line: string): void;
 }
 
-/** Prints a line for each submission and a summary. Returns the number of submissions that cannot be read or cannot run. */
+/**
+ * Prints a line for each submission and a summary. Returns the number of submissions that cannot be read or cannot run.
+ */
 export async function checkClass(check: ClassCheck): Promise<number> {
   const skeleton = await skeletonFiles(check.skeleton);
   const opener: OpeningOptions = { programs: check.programs, sandbox: CLASS_LEVEL, skeleton };
@@ -31,7 +33,7 @@ export async function checkClass(check: ClassCheck): Promise<number> {
     const all = await Promise.all(queue.map(submissions, (one) => checkOne(one, opener)));
     const isReady = (one: CheckedSubmission): boolean => one.unreadable === null && !one.isBroken;
     const ready = all.filter(isReady);
-    // Those with a problem come last, so that nobody has to search for them.
+    // Submissions with a problem come last, where they are easy to see.
     for (const { id, line } of [...ready, ...all.filter((one) => !isReady(one))]) {
       check.print(plainly(`${id}: ${line}`));
     }

@@ -1,4 +1,4 @@
-/** The files and folders that a class consists of, in a folder or in the archive that a course platform exports. */
+/** Lists the top-level files and folders of a class's submissions, in a folder or an exported archive. */
 import { lstat, readdir, readFile } from 'node:fs/promises';
 import { basename, extname, join } from 'node:path';
 import { isIgnored } from '../sandbox/paths.ts';
@@ -27,10 +27,7 @@ export interface ClassEntries {
 /** The file in which Gradescope names the students of each submission. */
 export const GRADESCOPE_METADATA = 'submission_metadata.yml';
 
-/**
- * Lists a folder or archive with submissions. If it contains only a folder or archive with all of them, it lists that
- * one.
- */
+/** Lists a folder or archive of submissions. Unwraps any inner folder or archive that holds the whole class. */
 export async function openClass(path: string): Promise<ClassEntries> {
   const found = await lstat(path).catch((error: NodeJS.ErrnoException) => {
     throw new ClassError(`cannot read the submissions in ${path} (${error.code})`);
@@ -71,7 +68,7 @@ async function unwrapped(opened: ClassEntries): Promise<ClassEntries> {
   return unwrapped({ entries: found.entries, close });
 }
 
-/** True if a platform wrote the names, or if several entries can be submissions. */
+/** True if the names come from a course platform, or if several entries look like submissions. */
 async function isClass(entries: readonly ClassEntry[]): Promise<boolean> {
   const shown = entries.filter(({ name }) => !isIgnored(name));
   if (shown.some(({ name }) => name === GRADESCOPE_METADATA || readExportName(name) !== null)) {
@@ -120,7 +117,7 @@ function fileOnDisk(path: string, size: number): ClassEntry {
   };
 }
 
-/** Returns an entry that cannot be read, because a link can lead to the submission of somebody else. */
+/** Returns an entry that cannot be read, because a link could point to somebody else's submission. */
 function linkOnDisk(name: string): ClassEntry {
   const refuse = async (): Promise<never> => {
     const text = 'the submission is a link. Hand in the folder itself.';

@@ -43,7 +43,7 @@ it('two submissions of one student are named before the grading', async () => {
   const files = { 'bo.zip': zip(raft('a')), 'lab-bo-final.zip': zip(raft('b')) };
   const { remarks } = await loginsIn(files, 'login\nbo');
   expect(remarks).toEqual([
-    'Several submissions of the same student; keep only one: bo, lab-bo-final.',
+    'Several submissions from the same student; keep only one: bo, lab-bo-final.',
   ]);
 });
 

@@ -80,7 +80,7 @@ export function readTable(bytes: Buffer, file: string): readonly (readonly strin
   return papa.parse<string[]>(text.replace(/\r\n?/g, '\n'), { skipEmptyLines: 'greedy' }).data;
 }
 
-/** Spreadsheets also write UTF-16, with a mark at the start. */
+/** Decodes UTF-8, or UTF-16 with a byte order mark, which some spreadsheets write. */
 function decoded(bytes: Buffer): string | null {
   const mark = bytes.subarray(0, 2).toString('hex');
   if (mark === 'fffe') return new TextDecoder('utf-16le').decode(bytes);

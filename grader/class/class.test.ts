@@ -266,7 +266,9 @@ describe('shards', () => {
     const [first, second, other] = [await shard(1, 1), await shard(2, 1), await shard(2, 2)];
     const out = join(newFolder(), 'merged');
     const refused = (...paths: string[]): Promise<string> => refusal(merge(paths, out));
-    expect(await refused(first)).toBe('missing shards: 2/2');
+    expect(await refused(first)).toBe(
+      'no results for shard 2/2; grade each shard with --shard, then name all 2 results folders',
+    );
     expect(await refused(first, first)).toMatch(/are both shard 1\/2$/);
     expect(await refused(whole)).toMatch(/is not a shard; it has the whole class$/);
     expect(await refused(first, other)).toMatch(
@@ -344,7 +346,7 @@ describe('a regrade', () => {
     expect(seedChoiceOf(directory, 'pepper')).toEqual({ firstSeed: 1, seeds: 1, salt: 'pepper' });
     expect(() => seedChoiceOf(from, 'pepper')).toThrow(/was graded without a salt/);
     expect(() => seedChoiceOf(directory, undefined)).toThrow(/was graded with a salt; add --salt/);
-    expect(() => seedChoiceOf(directory, 'salt')).toThrow(/was graded with another salt/);
+    expect(() => seedChoiceOf(directory, 'salt')).toThrow(/was graded with a different salt/);
     const shard = { ...from.manifest, shard: { index: 1, of: 2, class: '' } };
     expect(() => seedChoiceOf({ path: 'there', manifest: shard }, undefined)).toThrow(/is a shard/);
   });

@@ -8,7 +8,10 @@ export function isCode(name: string): boolean {
   return isText(name) || extname(name) === '.json';
 }
 
-/** Returns `log.ts` for `log (1).ts`, `log.ts.txt` and `log.txt`. Browsers, platforms and students rename files in this way. */
+/**
+ * Returns `log.ts` for `log (1).ts`, `log.ts.txt` and `log.txt`. Browsers, platforms and students rename files in this
+ * way.
+ */
 export function originalName(path: string): string {
   return path.replace(/(\.ts)?\.txt$/i, '.ts').replace(/ ?\(\d+\)(?=\.\w+$)/, '');
 }
@@ -20,7 +23,7 @@ export function isText(name: string): boolean {
 
 const MACHINE = new Set(['ENOSPC', 'EDQUOT', 'EROFS', 'EMFILE', 'ENFILE', 'ENOMEM', 'EIO']);
 
-/** True for errors of the machine, such as a full disk. They are never the fault of a submission. */
+/** True for system errors, such as a full disk. They are never the fault of a submission. */
 export function isMachineFault(error: Error): boolean {
   return 'code' in error && typeof error.code === 'string' && MACHINE.has(error.code);
 }

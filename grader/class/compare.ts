@@ -8,13 +8,13 @@ import type { StoredSubmission } from './directory.ts';
 import { differences, type Manifest } from './manifest.ts';
 
 export interface Grading {
-  /** The name in the explanations. */
+  /** The name that the explanations use for this grading. */
   readonly name: string;
   readonly manifest: Manifest;
   readonly all: readonly StoredSubmission[];
 }
 
-/** Returns the explanations, and the number of grades that moved. */
+/** Returns the explanations, and the number of grades that changed. */
 export function compare(
   before: Grading,
   after: Grading,
@@ -39,7 +39,7 @@ export function compare(
   return { moved: moved + others.size, lines: lines.map(visible) };
 }
 
-/** Returns a line with the sums, and a line for each scenario whose points have changed. */
+/** Returns a line with the totals, and a line for each scenario whose points have changed. */
 function changesOf(one: StoredSubmission, other: StoredSubmission): string[] {
   const labs = [...one.results.labs, ...other.results.labs].map(({ id }) => id);
   const changes = [...new Set(labs)].flatMap((id) =>

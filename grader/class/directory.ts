@@ -1,5 +1,5 @@
 /**
- * A results folder: everything that the grading of a class writes, and everything that it needs to continue.
+ * A results folder: all output from grading a class, and everything needed to resume that grading.
  *
  *     manifest.json                       everything that the grades depend on, besides the submissions
  *     submissions/<id>/submission.json    who handed it in, and a hash of the graded code
@@ -10,10 +10,10 @@
  *     submissions/<id>/traces/            traces of failed runs
  *     timings.csv                         the time that each submission took
  *     earlier-classes.txt                 the earlier classes to search for copies, see earlier-classes.ts
- *     grades.csv, report.html, similar/   summaries, written again after each grading
+ *     grades.csv, report.html, similar/   summaries, rewritten after each grading
  *
- * The folder of a submission is written under a temporary name and then renamed. So it is complete or missing if a
- * grading is interrupted. It never changes afterwards.
+ * The folder of a submission is written under a temporary name and then renamed. So an interrupted grading never leaves
+ * it half written. The folder never changes afterwards.
  */
 import { appendFile, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -34,7 +34,7 @@ export interface SubmissionRecord {
   readonly isLate: boolean | null;
   /** A few words on why the grader found no Raft, or `null`. */
   readonly unreadable: string | null;
-  /** The part of the code that is also in the reference, in percent. */
+  /** The percentage of code shared with the reference, see `percentShared`. */
   readonly fromReference: number;
 }
 
@@ -63,7 +63,9 @@ const UNKNOWN = {
 
 const MANIFEST = 'manifest.json';
 const SUBMISSIONS = 'submissions';
-/** The start of a temporary name. No submission has such a name, because the grader ignores names that begin with a dot. */
+/**
+ * The prefix of temporary names. No submission has such a name, because the grader ignores names that begin with a dot.
+ */
 const UNFINISHED = '.unfinished-';
 
 export class ResultsDirectory {
@@ -76,9 +78,9 @@ export class ResultsDirectory {
   }
 
   /**
-   * Creates a results folder, or opens it to continue.
+   * Creates a results folder, or opens one to resume a grading.
    *
-   * @throws ClassError if the folder contains anything else than this grading.
+   * @throws ClassError if the folder contains anything other than this grading.
    */
   static async begin(
     path: string,
@@ -96,7 +98,7 @@ export class ResultsDirectory {
       const changes = differences(stored.manifest, manifest);
       if (changes.length > 0) {
         throw new ClassError(
-          `${path} was graded with other settings: ${changes.join('; ')}. Use the same settings, or name another folder`,
+          `${path} was graded with different settings: ${changes.join('; ')}. Use the same settings, or name another folder`,
         );
       }
     } else if (names.some((name) => !name.startsWith(UNFINISHED))) {
@@ -138,7 +140,7 @@ export class ResultsDirectory {
     }
   }
 
-  /** Reads no grades, so it also works with the results of older kits. */
+  /** Reads a submission's record and fingerprints. Skips the grades, so it also works on results from older kits. */
   async readCode(id: string): Promise<StoredCode> {
     try {
       const record: SubmissionRecord = {
@@ -195,7 +197,7 @@ export class ResultsDirectory {
     await writeWhole(join(this.path, name), content);
   }
 
-  /** Writes a folder of summaries, and removes the old one. The pages are made one after the other. */
+  /** Replaces a folder of summaries. Generates the pages one at a time. */
   async replaceFolder(
     name: string,
     files: readonly (readonly [name: string, content: () => Promise<string>])[],
@@ -232,7 +234,7 @@ export function submissionFolder(results: string, id: string): string {
   return join(results, SUBMISSIONS, id);
 }
 
-/** Returns the names in a folder for results; none if it does not exist. */
+/** Returns the names in a results folder; none if it does not exist. */
 export async function namesIn(path: string): Promise<readonly string[]> {
   return readdir(path).catch((error: NodeJS.ErrnoException) =>
     error.code === 'ENOENT' ? [] : refuse(path)(error),

@@ -1,7 +1,7 @@
 /**
- * The results of earlier classes, in which a report looks for copies of their code.
+ * The results of earlier classes. A report checks whether any submission copies their code.
  *
- * Results remember these folders, so that a later report, regrade or merge looks there too.
+ * A results folder records their paths, so that a later report, regrade or merge checks them too.
  */
 import { readFile } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
@@ -12,9 +12,9 @@ import { ResultsDirectory } from './directory.ts';
 const FILE = 'earlier-classes.txt';
 
 /**
- * Opens the folders that a command names. If it names none, opens those that the results remember.
+ * Opens the folders named on the command line, or else the ones recorded in `results`.
  *
- * @param results - The paths of results. They need not exist yet.
+ * @param results - The paths of results folders. They need not exist yet.
  */
 export async function openEarlierClasses(
   named: readonly string[] | undefined,
@@ -45,7 +45,7 @@ async function openRemembered(path: string): Promise<ResultsDirectory> {
     if (!(error instanceof ClassError)) throw error;
     const advice = `Name its new folder with --earlier, or remove it from ${FILE} in the results`;
     throw new ClassError(
-      `the grading looked for copies of the earlier class ${path}, which cannot be read now. ${advice}`,
+      `these results were compared with the earlier class ${path}, which cannot be read now. ${advice}`,
     );
   });
 }

@@ -19,7 +19,7 @@ export interface ClassSource {
 export interface Everybody {
   /** Sorted by id. */
   readonly submissions: readonly ClassSubmission[];
-  /** Lines about ignored files, and about submissions of people who are not on the class list. */
+  /** Lines about ignored files, and about submissions from people who are not on the class list. */
   readonly remarks: readonly string[];
   /** Closes the archive with the submissions. */
   close(): void;
@@ -50,12 +50,12 @@ export async function findEverybody(source: ClassSource): Promise<Everybody> {
       `Groups with more than ${GROUP_MAX} members share no points`,
       tutorialsIn(list ?? []),
     ),
-    ...remark('Several submissions of the same student; keep only one', doublesIn(submissions)),
+    ...remark('Several submissions from the same student; keep only one', doublesIn(submissions)),
   ];
   return { submissions: graded, remarks, close };
 }
 
-/** A list can have two rows of a student who is in two sections. Rows with different names are never merged. */
+/** Removes duplicate rows, such as those for a student in two sections. Rows with different names are never merged. */
 function distinct(list: readonly Person[]): readonly Person[] {
   return list.filter(
     (person, at) =>
@@ -80,10 +80,10 @@ function doublesIn(all: readonly ClassSubmission[]): readonly string[] {
   return all.filter(({ people }) => people.some(isShared)).map(({ id }) => id);
 }
 
-/** The size of the largest group that hands in together. Platforms also call tutorials "groups". */
+/** The maximum size of a group that shares a submission. Platforms also call tutorial sections "groups". */
 const GROUP_MAX = 5;
 
-/** The groups that are too large to hand in together. */
+/** The groups that are too large to share a submission. */
 function tutorialsIn(list: readonly Person[]): readonly string[] {
   const groups = new Set(list.flatMap(({ group }) => group ?? []));
   return [...groups].filter(
@@ -91,7 +91,7 @@ function tutorialsIn(list: readonly Person[]): readonly string[] {
   );
 }
 
-/** Adds the people who handed in nothing, and what the list knows about the others. */
+/** Adds the people who handed in nothing, and fills in everybody else's details from the class list. */
 function compared(
   submissions: readonly ClassSubmission[],
   list: readonly Person[],
@@ -125,7 +125,7 @@ function compared(
     const all = matches.map(({ person, listed }) => ({
       ...person,
       ...listed,
-      // The list can be the worksheet of another assignment, in which everybody has another number.
+      // The list may be the worksheet for another assignment, which has different participant numbers.
       ...defined({ moodle: person.moodle }),
     }));
     return { ...submission, people: all.filter((person) => Object.keys(person).length > 0) };
@@ -160,7 +160,7 @@ function isNamed({ id, people }: ClassSubmission, group: string): boolean {
   return person === undefined && /\p{L}/u.test(group) && contains(id, group);
 }
 
-/** Adds the members of a group who handed in nothing to the only submission of their group. */
+/** If this is a group's only submission, adds the members who handed in nothing. */
 function withPartners(
   submission: ClassSubmission,
   {
@@ -175,10 +175,7 @@ function withPartners(
   return { ...submission, people: [...submission.people, ...partners] };
 }
 
-/**
- * Returns the name that a submission of this person would have. If the person hands in something later, the name stays
- * the same.
- */
+/** Returns the name that this person's submission would have, so that a late submission keeps the same id. */
 function nameOf(person: Person): string {
   const { name = '', canvas, moodle, student, login, email } = person;
   // Canvas writes `Lovelace, Ada` as `lovelaceada`.

@@ -17,7 +17,8 @@ export interface ExportName {
 const PATTERNS: readonly RegExp[] = [
   // Moodle: `Ada Lovelace_1234501_assignsubmission_file_`, a folder or the start of a file's name
   /^(?<name>.+?)_(?<moodle>\d+)_assignsubmission_[a-z]+_?(?<file>.*)$/u,
-  // Blackboard: `gradebook_Raft_ada_attempt_2026-11-30-22-15-00_raft.zip`. Before Canvas, because a course can have numbers in its name
+  // Blackboard: `gradebook_Raft_ada_attempt_2026-11-30-22-15-00_raft.zip`. Must come before the Canvas patterns,
+  // because a course name can contain numbers.
   /^.+_(?<login>[^_]+)_attempt_(?<time>\d{4}(?:-\d\d){5})(?:_(?<file>.+)|\.txt)$/,
   // Canvas: `lovelaceada_LATE_12345_67890_raft.zip`, or `lovelaceada_12345_text.html`
   /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?:(?<late>LATE)_)?(?<canvas>\d+)_(?:\d+_)(?<file>.+)$/u,
@@ -38,7 +39,7 @@ export function readExportName(text: string): ExportName | null {
     const found = pattern.exec(text)?.groups;
     if (found === undefined) continue;
     const { name, login, canvas, moodle, number, late, time, file = '' } = found;
-    // `ada_2026_11_30.zip` has a date in the place of Canvas's numbers.
+    // `ada_2026_11_30.zip` has a date where Canvas would put its ids.
     if (/^20\d\d$/.test(canvas ?? '') && /_20\d\d_\d\d?_\d/.test(text)) continue;
     const parts = [login ?? name, moodle ?? canvas ?? number].filter((part) => part !== undefined);
     return {

@@ -1,9 +1,9 @@
 /**
  * Groups the failures of a class that probably have the same cause, so that each cause is explained once.
  *
- * Failures of a lab are in one group if they broke the same rule in the same handler. If no rule was broken, the verdict
- * and the handler decide. "No progress" has many causes, so there the scenario decides. Groups with the same people are
- * merged, because one bug often has several effects. Handlers that are not written yet are no failures.
+ * Within a lab, failures are grouped by broken rule and handler, or by verdict and handler if no rule was broken. "No
+ * progress" has many causes, so those failures are also split by scenario. Groups with the same submissions are merged,
+ * because one bug often has several effects. Unwritten handlers do not count as failures.
  */
 import { unplayable } from '../report/formats/test-result.ts';
 import type { LabGrade } from '../run/points.ts';
@@ -28,7 +28,7 @@ export interface FailureGroup {
   readonly members: ReadonlySet<string>;
 }
 
-/** Returns all groups. The labs are in their order, and the group with the most submissions comes first. */
+/** Returns all groups, sorted by lab and then by size, largest first. */
 export function failureGroups(all: readonly StoredSubmission[]): readonly FailureGroup[] {
   const playable = all.filter(({ results }) => unplayable(results) === null);
   const labs = [...new Set(playable.flatMap(({ results }) => results.labs.map(({ id }) => id)))];

@@ -1,4 +1,4 @@
-/** The page with all failures of a submission. The cells of a class report lead to it. */
+/** The page with all failures of a submission. The cells of a class report link to it. */
 
 import type { FailureDetails } from '../report/failure-text.ts';
 import { failureReport, type Painter } from '../report/terminal.ts';

@@ -25,7 +25,7 @@ import { flightOf, PICTURED_EVENTS } from '../viewer/flight.ts';
 import type { SubmissionFiles } from './directory.ts';
 import { FAILURES_PAGE, failuresPage } from './failures-page.ts';
 
-/** The number of failures that a text describes. Students repair one at a time. */
+/** The number of failures that a text describes. Students fix one at a time. */
 const DESCRIBED = 3;
 
 const plain: Painter = (_, text) => text;
@@ -77,7 +77,7 @@ function keyOf({ scenario, seed }: RunVerdict): string {
   return `${scenario} ${seed}`;
 }
 
-/** Returns a failed run with its steps. If they come from a shorter run, the text of the failure comes from it too. */
+/** Returns a failed run with its steps. If the run was shortened, the failure text also describes the short run. */
 function told(
   run: RunVerdict,
   descriptions: Descriptions,
@@ -87,7 +87,7 @@ function told(
   return { run: { ...run, text: described.result.text }, steps: described.steps };
 }
 
-/** The maximum size of a stored trace, in bytes. The traces of the reference reach a third of it. */
+/** The maximum size of a stored trace, in bytes. The reference's largest trace is a third of this size. */
 const TRACE_MAX = 5_000_000;
 
 /** Returns the compressed trace of a run; `null` if there is none, or if it is too large. */
@@ -152,8 +152,8 @@ function storyOf(labs: readonly Lab[], wanted: string): string {
 }
 
 /**
- * Returns a line for each scenario, the first failures, the notes and the points. Without a playable Raft, the reason
- * replaces the scenarios.
+ * Returns a line for each scenario, the first failures, the notes and the points. If the Raft cannot run, gives the
+ * reason instead of the scenarios.
  */
 function textFor(
   audience: Audience,

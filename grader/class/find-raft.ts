@@ -1,4 +1,4 @@
-/** Finds the Raft in the files that somebody handed in, also inside folders and archives. */
+/** Finds the Raft in the files that somebody handed in, including nested folders and archives. */
 import { posix } from 'node:path';
 import { checksumOf } from '../sandbox/contract.ts';
 import { filesInArchive, isArchive } from './archives.ts';
@@ -27,8 +27,8 @@ export async function skeletonFiles(folder: string): Promise<ReadonlySet<string>
 }
 
 /**
- * Searches all folders, and all archives that were handed in directly. Archives deeper inside are opened only if there
- * is no Raft yet, or only the untouched skeleton.
+ * Searches all folders, and all archives that were handed in directly. Opens nested archives only if it has found no
+ * Raft, or only the untouched skeleton.
  *
  * @param skeleton - The checksums of the skeleton's files. An untouched skeleton beside a Raft does not count.
  * @throws UnreadableError if there is no Raft, or more than one.
@@ -101,7 +101,7 @@ const RAFTS_MAX = 10;
 /** The maximum number of archives to open. A submission with more is refused. */
 const ARCHIVES_MAX = 20;
 
-/** Replaces archives by their content. */
+/** Replaces archives with their contents. */
 class Opener {
   /** The errors of the archives that could not be opened. */
   readonly problems: UnreadableError[] = [];
@@ -137,8 +137,8 @@ class Opener {
 }
 
 /**
- * Returns each `raft.ts`, except the parts and backups of another Raft in its subfolders. If there is no `raft.ts`,
- * returns the files that export `raft`.
+ * Returns each `raft.ts`, except those in a subfolder of another Raft that are its modules or backups. If there is no
+ * `raft.ts`, returns the files that export `raft`.
  */
 async function mainFilesIn(
   files: readonly HandedInFile[],
@@ -158,7 +158,7 @@ async function mainFilesIn(
     const isRaft = canExportRaft(code) && !isUntouched(code, skeleton);
     for (const inner of below) {
       const way = posix.relative(folder, inner.path);
-      // Students work in `skeleton/`, so the outer file can be the backup.
+      // Students work in `skeleton/`, so the outer file may be the backup.
       const isBackup = isRaft && way !== `skeleton/${MAIN_FILE}`;
       if (isBackup || code.has(way)) mains.delete(inner);
     }
@@ -177,7 +177,9 @@ const EXPORTS_RAFT = /^\s*export\s+(const|let|var)\s+raft\b|^\s*export\s*\{[^}]*
 /** The maximum size of a source file in bytes, as in `readSource`. */
 const SOURCE_MAX = 128 * 1024;
 
-/** Returns the files that export `raft` but are not named `raft.ts`, such as `Raft.ts`, `raft (1).ts` and `raft.txt`. */
+/**
+ * Returns the files that export `raft` but are not named `raft.ts`, such as `Raft.ts`, `raft (1).ts` and `raft.txt`.
+ */
 async function exportersIn(files: readonly HandedInFile[]): Promise<readonly HandedInFile[]> {
   const found: HandedInFile[] = [];
   for (const file of files) {
@@ -187,15 +189,15 @@ async function exportersIn(files: readonly HandedInFile[]): Promise<readonly Han
   return found;
 }
 
-/** Re-exports count, because the Raft can be in the other file. */
+/** True if the main file exports `raft`, or has an `export *` that might re-export it. */
 function canExportRaft(code: FoundRaft['code']): boolean {
   const text = `${code.get(MAIN_FILE)}`;
   return EXPORTS_RAFT.test(text) || /^\s*export\s*\*/m.test(text);
 }
 
 /**
- * Returns the only Raft, ignoring untouched skeletons and files that only have the name of a Raft. If several are left,
- * returns the one that contains all files of the others.
+ * Returns the only Raft, ignoring untouched skeletons and any `raft.ts` that does not export `raft`. If several are
+ * left, returns the one that contains all files of the others.
  */
 function theOnlyOne(all: readonly FoundRaft[], skeleton: ReadonlySet<string>): FoundRaft {
   const exporting = all.filter(({ code }) => canExportRaft(code));
@@ -205,7 +207,7 @@ function theOnlyOne(all: readonly FoundRaft[], skeleton: ReadonlySet<string>): F
   const whole = rafts.find((one) => rafts.every((other) => includes(one, other)));
   if (whole !== undefined && begun.length > 0) return whole;
   if (whole !== undefined) {
-    return { ...whole, notes: [...whole.notes, 'All files are as in the skeleton.'] };
+    return { ...whole, notes: [...whole.notes, 'All files are unchanged from the skeleton.'] };
   }
   throw severalRafts(rafts.map(({ folder }) => folder));
 }

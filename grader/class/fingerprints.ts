@@ -1,8 +1,8 @@
 /**
- * Fingerprints of submissions, which show copies even if names, comments and layout were changed.
+ * Fingerprints of submissions, which reveal copying even if names, comments and layout were changed.
  *
  * The fingerprints are hashes of runs, which here are sequences of syntax nodes. Only the smallest of every ten
- * consecutive hashes is kept ("winnowing": Schleimer, Wilkerson, Aiken, 2003). So they are few enough to store, and two
+ * consecutive hashes is kept ("winnowing": Schleimer, Wilkerson, Aiken, 2003). This leaves few enough to store, and two
  * submissions that share 35 nodes in a row always share a fingerprint.
  */
 import { bundle, scriptOf } from '../sandbox/bundle.ts';
@@ -11,9 +11,11 @@ import type { CodeFingerprint } from './syntax-file.ts';
 import { type CodeText, textsIn } from './texts.ts';
 
 const WINDOW = 10;
-/** The length of a fingerprint, in hexadecimal digits. With eight, two submissions rarely share a fingerprint by chance. */
+/**
+ * The length of a fingerprint, in hexadecimal digits. With eight, two submissions rarely share a fingerprint by chance.
+ */
 const DIGITS = 8;
-/** Code that occurs more often is not marked everywhere. */
+/** Once a fingerprint has this many lines, further occurrences of its code are not recorded. */
 const LINES_MAX = 500;
 
 /** Returns all runs of syntax nodes in the skeleton. Every submission has them, so they are no sign of copying. */
@@ -21,7 +23,7 @@ export async function skeletonRuns(folder: string): Promise<ReadonlySet<string>>
   return new Set((await runsOf(await textsIn(folder))).flat().map(({ hash }) => hash));
 }
 
-/** Returns the fingerprints of a submission without runs of the skeleton, sorted by their hashes. */
+/** Returns a submission's fingerprints, sorted by hash. Ignores code from the skeleton. */
 export async function fingerprintsOf(
   folder: string,
   skeleton: ReadonlySet<string>,
@@ -30,8 +32,8 @@ export async function fingerprintsOf(
 }
 
 /**
- * Returns the fingerprints of a Raft of the kit in all forms in which students can have it: as files, and in one piece,
- * with and without the loop guard, as in the panel of lab 2T.
+ * Returns the fingerprints of one of the kit's Rafts in every form that students might obtain: source files, and
+ * minified bundles with and without the loop guard, as in lab 2T's panel.
  */
 export async function fingerprintsOfKnown(
   folder: string,

@@ -1,4 +1,4 @@
-/** Grades a class. Each submission is graded by itself and stored at once. */
+/** Grades a class. Each submission is graded separately and stored immediately. */
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import type { Kit } from '../grade/kit.ts';
@@ -49,13 +49,13 @@ export interface EarlierGrading {
 }
 
 export interface ClassOutcome {
-  /** The number of submissions that were graded now. */
+  /** The number of submissions that this call graded. */
   readonly graded: number;
   /** The number of submissions that were already graded, or whose grade was reused. */
   readonly before: number;
-  /** The submissions without a grade, because of a fault of the kit. */
+  /** The submissions left ungraded by an error in the kit. */
   readonly faults: readonly string[];
-  /** The submissions in which the grader found no Raft. */
+  /** The number of submissions in which the grader found no Raft. */
   readonly unreadable: number;
   /** Lines about all submissions without a regular grade. */
   readonly remarks: readonly string[];
@@ -91,7 +91,7 @@ async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<
     reference: new Set(await fingerprintsOfKnown(grading.reference, runs)),
   };
   const directory = await ResultsDirectory.begin(out, manifest, grading);
-  // `--resume` needs them if this grading is interrupted.
+  // `--resume` needs the earlier classes if this grading is interrupted.
   await rememberEarlierClasses(directory, grading.earlierClasses);
   const done = new Set(await directory.ids());
   const opener: OpeningOptions = { ...grading, skeleton: known.files };
@@ -120,7 +120,7 @@ async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<
   };
 }
 
-/** A results folder keeps one grade for each submission, so a changed submission needs another folder. */
+/** Throws if a submission has changed since it was graded. A results folder holds only one grade for each. */
 async function refuseChanged(
   directory: ResultsDirectory,
   submissions: readonly ClassSubmission[],
@@ -166,7 +166,7 @@ function withPeople(files: SubmissionFiles, { people }: ClassSubmission): Submis
   return new Map([...files, ['submission.json', `${JSON.stringify(record, null, 2)}\n`]]);
 }
 
-/** Grades several submissions at a time, and returns those that a fault of the kit left without a grade. */
+/** Grades several submissions at a time, and returns those left ungraded by an error in the kit. */
 async function gradeAll(
   grading: ClassGrading,
   directory: ResultsDirectory,
@@ -189,10 +189,10 @@ async function gradeAll(
     const started = now();
     const grade = gradeOne(grading, directory, { submission, jobs, known });
     const text = await grade.catch((error: unknown) => {
-      // Without a disk or memory, nobody gets a grade. `--resume` continues later.
+      // Stop if disk space or memory runs out, because every other submission would fail too.
       if (error instanceof Error && isMachineFault(error)) throw error;
       faults.push(id);
-      return `NOT GRADED, a fault of the kit: ${error instanceof Error ? error.message : error}`;
+      return `NOT GRADED, an error in the kit: ${error instanceof Error ? error.message : error}`;
     });
     done += 1;
     gradedNow += 1;

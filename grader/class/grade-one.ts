@@ -38,8 +38,8 @@ export interface KnownCode {
 }
 
 /**
- * Grades and stores one submission, and returns one line about the result. Of several attempts, the best one counts. If
- * two have the same points, the later one counts.
+ * Grades and stores one submission, and returns one line about the result. If there are several attempts, the best one
+ * counts. In a tie, the later one counts.
  */
 export async function gradeOne(
   settings: GradingSettings,
@@ -117,7 +117,7 @@ async function gradeAttempt(
   }
 }
 
-/** Returns the lines of syntax.txt; none if it takes too long to make them. The report names such submissions. */
+/** Returns the lines of syntax.txt; none if fingerprinting takes too long. The report names such submissions. */
 function fingerprintsIn(
   folder: string,
   reader: Reader,

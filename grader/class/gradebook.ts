@@ -14,7 +14,7 @@ import { defined, findPerson } from './people.ts';
 import { resultsOf, studentsOf } from './students.ts';
 
 export interface Gradebook {
-  /** The results of gradings with different labs. */
+  /** Results folders, each for different labs. */
   readonly gradings: readonly ResultsDirectory[];
   readonly audience: Audience;
   /** See `SafetyCap`. */
@@ -23,11 +23,11 @@ export interface Gradebook {
   readonly policy: LatePolicy | null;
   /** See `LateRules`. */
   readonly due: string | null;
-  /** A list with submission times for each grading, or no lists. */
+  /** One list of submission times per grading; empty if none were given. */
   readonly times: readonly (readonly ListedPerson[])[];
 }
 
-/** Returns all students with the points that count, and with nothing that the audience may not see. */
+/** Returns all students with their final points. Removes anything that the audience may not see. */
 export async function readGradebook(book: Gradebook): Promise<readonly KeptStudent[]> {
   const { gradings, audience, safetyCap, policy, due, times } = book;
   const all = await Promise.all(gradings.map((directory) => directory.readAll()));
@@ -64,9 +64,9 @@ export async function readGradebook(book: Gradebook): Promise<readonly KeptStude
 }
 
 /**
- * Keeps only these labs. The others have already taken their part of the budget of late days.
+ * Keeps only these labs. Late days spent on the other labs still count against the budget.
  *
- * @throws ClassError if nobody has one of the labs.
+ * @throws ClassError if one of the labs was not graded.
  */
 export function onlyLabs(
   ids: readonly string[],
@@ -107,7 +107,7 @@ export function gradebookCsv(all: readonly KeptStudent[]): string {
 /**
  * The gradings whose feedback is about these labs.
  *
- * @throws ClassError if one of them also has another lab, whose hidden seeds its feedback would reveal.
+ * @throws ClassError if one of them also covers another lab: the feedback would reveal that lab's hidden seeds.
  */
 export function gradingsOf<Grading extends { readonly manifest: Pick<Manifest, 'labs'> }>(
   ids: readonly string[],
@@ -121,7 +121,7 @@ export function gradingsOf<Grading extends { readonly manifest: Pick<Manifest, '
   );
 }
 
-/** Returns the feedback of each student. It starts with the deductions, which are not in the stored texts. */
+/** Returns the feedback for each student. It starts with the deductions, which are not in the stored texts. */
 export async function feedbackTexts(
   all: readonly KeptStudent[],
   { gradings, audience, safetyCap }: Pick<Gradebook, 'gradings' | 'audience' | 'safetyCap'>,

@@ -19,7 +19,7 @@ export interface HandedInFile {
 
 /** The maximum number of files and folders in a submission. */
 export const FILES_MAX = 20_000;
-/** The maximum number of names in a path. Nobody nests folders as deeply by hand. */
+/** The maximum number of segments in a path. Nobody nests folders this deeply by hand. */
 const PARTS_MAX = 20;
 /** The maximum length of a path, in characters. */
 const PATH_MAX = 500;
@@ -57,7 +57,7 @@ export function checkedFiles(files: Iterable<HandedInFile>): readonly HandedInFi
 export async function filesInFolder(root: string): Promise<readonly HandedInFile[]> {
   const files: HandedInFile[] = [];
   const real = await realpath(root);
-  /** @param above - The folders that contain this one. A link to one of them would have no end. */
+  /** @param above - The folders that contain this one. Following a link to one would loop forever. */
   const visit = async (folder: string, path: string, above: readonly string[]): Promise<void> => {
     const names = (await readdir(folder)).filter((name) => !isIgnored(name));
     for (const name of names.sort()) {

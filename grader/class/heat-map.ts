@@ -30,7 +30,7 @@ export function heatMap(all: readonly StoredSubmission[]): string[] {
   );
   return [
     '<h2 id="scenarios">Scenarios</h2>',
-    '<p>Each failed cell leads to the failure. There you find its seeds, and a recording of a run with the same cause or the command that records one. Submissions that need attention are left out.</p>',
+    '<p>Each failed cell links to the failure and its seeds, with either a recording of a similar run or the command to record one. Submissions that need attention are left out.</p>',
     `<p class="key">${key.join(' ')}</p>`,
     '<div class="wide" tabindex="0"><table class="map">',
     `<thead><tr><th>scenario<th>passed${heads.join('')}</thead><tbody>`,
@@ -39,7 +39,7 @@ export function heatMap(all: readonly StoredSubmission[]): string[] {
   ];
 }
 
-/** A class in the style of html.ts. */
+/** A CSS class defined in html.ts. */
 type Color = 'pass' | 'part' | 'fail' | 'none';
 
 /** Each failure has a letter besides its color, because not everybody can tell the colors apart. */

@@ -1,7 +1,7 @@
 /**
- * The hours that students needed, for the schedule of the next course.
+ * The hours that students spent on each lab, for planning the next course.
  *
- * Students write their hours into a comment of `raft.ts`, such as `Hours: 2A 6, 2B 9.5`. So the hours arrive with the
+ * Students write their hours in a comment in `raft.ts`, such as `Hours: 2A 6, 2B 9.5`. So the hours arrive with the
  * code, and a course needs no survey.
  */
 import { htmlText } from './html.ts';
@@ -18,7 +18,7 @@ export function hoursIn(text: string): Hours {
   );
 }
 
-/** Returns a table without names; no lines if no student wrote down any hours. */
+/** Returns an anonymous table; no lines if no student wrote down any hours. */
 export function hoursTable(all: readonly Hours[]): string[] {
   const labs = [...new Set(all.flatMap((hours) => [...hours.keys()]))].sort();
   if (labs.length === 0) return [];

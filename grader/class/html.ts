@@ -1,5 +1,5 @@
 /**
- * HTML pages. Students wrote a part of their content. So all texts are escaped, and the pages forbid images,
+ * HTML pages. Some of their content comes from students, so all text is escaped, and the pages forbid images,
  * connections, and all scripts except one.
  */
 import { createHash } from 'node:crypto';
@@ -39,9 +39,7 @@ export function page(title: string, body: readonly string[]): string {
   ].join('\n');
 }
 
-/**
- * Sorts tables by a column, and shows only the students whose names contain a text. The page is complete without it.
- */
+/** Sorts tables by a column, and filters students by name. The page also works without this script. */
 const SCRIPT = `
 for (const head of document.querySelectorAll('table.sorted thead th')) {
   const button = document.createElement('button');

@@ -5,7 +5,7 @@ import { isText, originalName } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { UnreadableError } from './unreadable.ts';
 
-/** The maximum size of the code, in bytes. The whole reference has 0.2 MB. */
+/** The maximum size of the code, in bytes. The whole reference is 0.2 MB. */
 export const CODE_MAX = 4_000_000;
 
 /** A relative path in quotes. Each import has one. Other strings that match do no harm. */
@@ -14,8 +14,9 @@ const IMPORT = /(["'`])(\.\.?(?:\/[^"'`\p{Cc}]*)?)\1/gu;
 /**
  * Returns the content of each file by its path in the folder of the main file.
  *
- * A file gets the name in the import, even if its own name differs slightly. Windows and macOS ignore case, so there an
- * import of `./Log.ts` finds `log.ts`. Browsers may rename a downloaded `log.ts` to `log (1).ts`.
+ * Each file is stored under the name that the import uses, even if its actual name differs slightly. Windows and macOS
+ * ignore case, so on those systems an import of `./Log.ts` finds `log.ts`. Browsers may rename a downloaded `log.ts` to
+ * `log (1).ts`.
  *
  * @param name - The name that the main file gets.
  * @throws UnreadableError if the code is too large or not text.
@@ -62,7 +63,7 @@ export async function importedFiles(
   return code;
 }
 
-/** The files that an import can mean, as in `resolveImport`. */
+/** The files that an import can resolve to, as in `resolveImport`. */
 function namesFor(path: string): readonly string[] {
   const endings = ['', '.ts', '.mts', '.js', '.mjs', '.json'];
   return [

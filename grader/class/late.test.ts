@@ -105,7 +105,7 @@ describe('late days', () => {
       'bob 2:90 0:100',
     ]);
     expect(() => apply(due, { extensions: { eva: 1 } })).toThrow(
-      'the late policy has an extension for eva, but no results do',
+      'the late policy has an extension for eva, who is not in the results',
     );
   });
 
@@ -130,7 +130,7 @@ describe('late days', () => {
     ];
     const [note] = notesFor('2026-12-02T22:00:00Z');
     expect(note).toBe(
-      'Lab 2A: 2 days late, so you keep 90 % of your points, 5.4 of 6. Lab 2B: 2 days late, so you keep 90 % of your points, 1.3 of 1.5. The points of single tests are shown without the deduction.',
+      'Lab 2A: 2 days late, so you keep 90 % of your points, 5.4 of 6. Lab 2B: 2 days late, so you keep 90 % of your points, 1.3 of 1.5. The points for individual tests are shown without the deduction.',
     );
     expect(notesFor('2026-11-30T22:00:00Z')).toEqual([]);
   });

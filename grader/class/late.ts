@@ -1,5 +1,5 @@
 /**
- * Subtracts late days from stored grades. The stored grades do not change, so you can change the policy and apply it
+ * Applies late penalties to stored grades. The stored grades do not change, so you can change the policy and apply it
  * again.
  */
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
@@ -16,7 +16,7 @@ const POLICY = {
   version: { const: 1 },
   /** Minutes after the deadline in which a submission is still on time. */
   graceMinutes: { type: 'number', minimum: 0 },
-  /** Late days of each lab without penalty. */
+  /** Late days without penalty, per lab. */
   freeDays: { type: 'integer', minimum: 0 },
   /** The percentage that each started late day deducts from the points. */
   percentPerDay: { type: 'number', minimum: 0, maximum: 100 },
@@ -29,7 +29,7 @@ const OPTIONAL = {
   budgetDays: { type: 'integer', minimum: 0 },
   /** The due date of each lab. */
   due: { ...BY_LAB, additionalProperties: { type: 'string' } },
-  /** Additional days for single students: one number for all labs, or a number for each lab. */
+  /** Additional days for individual students: one number for all labs, or a number for each lab. */
   extensions: {
     type: 'object',
     additionalProperties: {
@@ -101,7 +101,7 @@ export function pointsKept(earned: number, percent: number): number {
   return Math.floor(Math.round(earned * 10 * percent) / 100) / 10;
 }
 
-/** A lab after the deduction. The points of single scenarios do not change. */
+/** A lab after the deduction. The points for individual scenarios do not change. */
 export interface KeptLab extends StudentLab {
   /** The points before the deduction. */
   readonly earned: number;
@@ -148,7 +148,7 @@ export function afterPolicy(all: readonly Student[], rules: LateRules): readonly
   );
 }
 
-/** Returns the extensions of each student who has some. */
+/** Returns the extensions of each student who has any. */
 function extensionsOf(all: readonly Student[], { extensions = {} }: LatePolicy) {
   const found = new Map<Student, number | Readonly<Record<string, number>>>();
   for (const [name, days] of Object.entries(extensions)) {
@@ -159,7 +159,9 @@ function extensionsOf(all: readonly Student[], { extensions = {} }: LatePolicy) 
     );
     const student = all.find((one) => one.id === name || one.person === person);
     if (student === undefined) {
-      throw new ClassError(`the late policy has an extension for ${name}, but no results do`);
+      throw new ClassError(
+        `the late policy has an extension for ${name}, who is not in the results`,
+      );
     }
     found.set(student, days);
   }
@@ -182,7 +184,7 @@ function lateMs({ submitted, isLate }: StudentLab, due: string, listed: string |
   return readTime(time, zoneOf(due)) - dueTime;
 }
 
-/** The labs that are due first use the budget first. A lab without points uses none of it. */
+/** Spends the budget of late days on the labs in order of due date. A lab that earns no points uses none. */
 function withBudget(
   labs: readonly { readonly lab: StudentLab; readonly due: number; readonly days: number }[],
   policy: LatePolicy,
@@ -209,7 +211,7 @@ export function lateNotes(all: readonly KeptStudent[]): ReadonlyMap<string, stri
       const when = `Lab ${grade.id}: ${days} ${days === 1 ? 'day' : 'days'} late`;
       return `${when}, so you keep ${percent} % of your points, ${grade.earned} of ${earned}.`;
     });
-    const rest = 'The points of single tests are shown without the deduction.';
+    const rest = 'The points for individual tests are shown without the deduction.';
     return [id, texts.length === 0 ? '' : [...texts, rest].join(' ')] as const;
   });
   return new Map(notes.filter(([, text]) => text !== ''));

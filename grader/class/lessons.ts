@@ -9,7 +9,7 @@ import { counted, labsOf } from './report-data.ts';
 
 const HARDEST = 10;
 
-/** @param played - The submissions that can run. Others say nothing about a scenario. */
+/** @param played - The submissions that can run. The others say nothing about a scenario's difficulty. */
 export function hardest(played: readonly StoredSubmission[]): string[] {
   const rows = labsOf(played)
     .flatMap((lab) => lab.scenarios)
@@ -47,7 +47,7 @@ export function mistakes(all: readonly StoredSubmission[]): string[] {
     '<h2 id="mistakes">Mistakes</h2>',
     labs.length === 0
       ? '<p>Nobody failed a scenario.</p>'
-      : '<p>This part names nobody, so you can show it in class. Mistakes of the same people are together, because they often have one cause.</p>',
+      : '<p>This part names nobody, so you can show it in class. Mistakes made by the same students are grouped, because they often have one cause.</p>',
     ...labs.flatMap(({ id, title }) => {
       const ofLab = groups.filter(({ lab }) => lab === id);
       const common = ofLab.filter(({ members }) => members.size > 1);

@@ -12,7 +12,10 @@ import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
 import { ClassError } from './class-error.ts';
 import type { ClassSource } from './everybody.ts';
 
-/** The submissions that a regrade grades again: the changed ones, or also those that lost points. */
+/**
+ * The submissions that a regrade grades again: the changed ones (`latest`), or those plus any that lost points
+ * (`failed`).
+ */
 export const ONLY = ['failed', 'latest'] as const;
 
 export type Only = (typeof ONLY)[number];
@@ -20,7 +23,7 @@ export type Only = (typeof ONLY)[number];
 const text = { type: 'string' } as const;
 const count = { type: 'uint32' } as const;
 
-/** A schema of JSON Type Definition (RFC 8927), from which TypeScript derives the type. */
+/** A JSON Type Definition schema (RFC 8927), from which TypeScript derives the type. */
 const SCHEMA = {
   properties: {
     /** The version of this format, which is 1. */
@@ -32,7 +35,7 @@ const SCHEMA = {
     node: text,
     /** `null` if a salt chose the seeds. */
     firstSeed: { ...count, nullable: true },
-    /** `null` if each scenario used its own number. */
+    /** `null` if each scenario used its default number of seeds. */
     seeds: { ...count, nullable: true },
     /** `null` without a salt. */
     saltHash: { ...text, nullable: true },
@@ -40,7 +43,7 @@ const SCHEMA = {
     labs: { elements: { properties: { id: text, scenarios: { elements: text } } } },
     /** `null` for a whole class. The last field is a hash of the submissions' names. */
     shard: { properties: { index: count, of: count, class: text }, nullable: true },
-    /** The kit of the reused grades; `null` if no grades were reused. */
+    /** The kit that produced the reused grades; `null` if no grades were reused. */
     regrade: { properties: { only: { enum: ONLY }, kitHash: text }, nullable: true },
   },
   optionalProperties: {
@@ -84,7 +87,7 @@ export function manifestOf(
   };
 }
 
-/** A slow hash, because a fast one would help to guess the salt. */
+/** A slow hash, because a fast one would make the salt easier to guess. */
 export function saltHash(salt: string): string {
   return scryptSync(salt, 'raft-lab-kit', 32).toString('hex');
 }

@@ -1,4 +1,4 @@
-/** Merges the shards of a class. The result is the same as if the whole class had been graded at once. */
+/** Merges the shards of a class. The result is the same as if the whole class had been graded on one machine. */
 import { readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClassError } from './class-error.ts';
@@ -9,7 +9,7 @@ import { type OtherGradings, writeSummaries } from './summaries.ts';
 /**
  * Writes the results of all shards into the folder `out`. Returns the number of submissions.
  *
- * @throws ClassError unless the paths are all shards of one class.
+ * @throws ClassError if `paths` is not the complete set of shards of one grading, or if `out` is not empty.
  */
 export async function merge(
   paths: readonly string[],
@@ -56,7 +56,9 @@ function mergedManifest(shards: readonly ResultsDirectory[]): Manifest {
   const of = first.manifest.shard?.of ?? 0;
   const missing = Array.from({ length: of }, (_, at) => at + 1).filter((at) => !paths.has(at));
   if (missing.length === 0) return { ...first.manifest, shard: null };
-  throw new ClassError(`missing shards: ${missing.map((at) => `${at}/${of}`).join(', ')}`);
+  throw new ClassError(
+    `no results for shard ${missing.map((at) => `${at}/${of}`).join(', shard ')}; grade each shard with --shard, then name all ${of} results folders`,
+  );
 }
 
 function withoutIndex(manifest: Manifest): Manifest {

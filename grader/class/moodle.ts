@@ -1,8 +1,8 @@
 /**
  * The files with which Moodle imports the grades of one assignment.
  *
- * Moodle recognizes people by their participant number in this assignment, which its exports have in the names of
- * folders.
+ * Moodle identifies people by a participant number that is specific to the assignment. Its exports include this number
+ * in the folder names.
  */
 import { strToU8, zipSync } from 'fflate';
 import { capText } from '../report/failure-text.ts';
@@ -16,7 +16,7 @@ import { printable } from './unreadable.ts';
 type Rows = readonly (readonly string[])[];
 
 const NO_NUMBERS =
-  'the results have no participant numbers of Moodle; grade again with --roster <grading worksheet>';
+  'the results have no Moodle participant numbers; grade again with --roster <grading worksheet>';
 
 /** A worksheet in English. */
 const HEADINGS = [
@@ -29,11 +29,11 @@ const HEADINGS = [
 ];
 
 /**
- * Fills the offline grading worksheet. Points are converted to the maximum grade of the assignment.
+ * Fills the offline grading worksheet. Points are scaled to the maximum grade of the assignment.
  *
  * @param worksheet - The worksheet that Moodle exports, in any language; `null` to make one in English.
  * @param warn - Gets a line for each student who has no row.
- * @throws ClassError if the file is no worksheet, or belongs to another assignment.
+ * @throws ClassError if the file is not a worksheet, or belongs to another assignment.
  */
 export function fillWorksheet(
   all: readonly KeptStudent[],
@@ -48,7 +48,7 @@ export function fillWorksheet(
     columns[at]?.every((cell) => pattern.test(cell)) === true;
   // The headings depend on the language of the site, but the cells do not.
   const identifier = columns.findIndex((_, at) => allMatch(at, /^\D+\d+$/));
-  // The grades in front of the maximum can be filled in already. Spreadsheets save `100.00` as `100`.
+  // The grade column, left of the maximum, may already be filled in. Spreadsheets save `100.00` as `100`.
   const maximum = columns.findLastIndex(
     (cells, at) =>
       new Set(cells).size === 1 && allMatch(at, /^\d+([.,]\d+)?$/) && allMatch(at - 1, /^[\d.,]*$/),
@@ -68,7 +68,7 @@ export function fillWorksheet(
     const most = Number(row[maximum]?.replace(',', '.'));
     const grade = `${Math.round((100 * most * earned) / points) / 100}`;
     return row.map((cell, at) => {
-      // Moodle always has the grade in front of its maximum.
+      // Moodle always puts the grade directly left of the maximum.
       if (at === maximum - 1) return grade;
       return at === comments ? pointsText(student) : cell;
     });

@@ -1,7 +1,8 @@
 /**
  * Finds the Raft in the files that somebody handed in, and computes its hash.
  *
- * Nothing in a submission makes this function throw. An unreadable submission has a problem, which becomes its verdict.
+ * Nothing in a submission makes this function throw. For an unreadable submission it returns a `problem`, which becomes
+ * the verdict.
  */
 import { createHash } from 'node:crypto';
 import { isMachineFault } from './code-files.ts';
@@ -42,7 +43,7 @@ export async function openFiles(
   }
 }
 
-/** Returns the opened files of a submission that cannot even be listed. */
+/** Returns the result for a submission whose files cannot even be listed. */
 export function unopened(problem: UnreadableError): OpenedFiles {
   const hash = createHash('sha256').update(problem.message).digest('hex');
   return { ...NO_RAFT, hash, problem };
@@ -50,7 +51,7 @@ export function unopened(problem: UnreadableError): OpenedFiles {
 
 const NO_RAFT: FoundRaft = { folder: '', code: new Map(), notes: [] };
 
-/** Returns an error as the problem of a submission, and throws it again if the machine is to blame. */
+/** Converts a file error to a submission's problem. Rethrows system errors and unexpected errors. */
 export function problemOf(error: unknown): UnreadableError {
   if (error instanceof UnreadableError) return error;
   if (!(error instanceof Error && 'code' in error) || isMachineFault(error)) throw error;

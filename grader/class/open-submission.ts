@@ -1,4 +1,4 @@
-/** Opens a submission with a reader, and writes its Raft to a temporary folder. */
+/** Opens a submission in a reader (a sandboxed process), and writes its Raft to a temporary folder. */
 import { copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Programs } from '../grade/build.ts';
@@ -28,7 +28,7 @@ export interface OpenSubmission extends OpenedFiles {
   readonly reader: Reader;
 }
 
-/** Returns a hash of everything that was handed in. */
+/** Returns a hash that covers the code of every attempt. */
 export async function hashOf(
   { attempts }: ClassSubmission,
   opener: OpeningOptions,
@@ -87,11 +87,11 @@ async function open(
   }
 }
 
-/** The reason for people on the class list who handed in nothing. */
+/** The `unreadable` reason for people on the class list who handed in nothing. */
 export const NOTHING = 'nothing handed in';
 const TOO_MUCH = 'files that take too long to read';
 
-/** Returns a function that copies a file into the folder. The copy is named after the number of the file. */
+/** Returns a function that copies a file into the folder. The copy is named after the file's index. */
 function supplyOf(files: readonly HandedInFile[], folder: string): Supply {
   return async (at) => {
     const file = files[at];

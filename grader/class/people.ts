@@ -21,13 +21,13 @@ export function findPerson(id: string, person: Person, all: readonly Person[]): 
   const named = Object.keys(person).length === 0 ? findNamed(id, all) : undefined;
   if (named !== undefined) return named;
   const names = new Set(nameKeys(person.name ?? id));
-  // A person has the same number everywhere in Canvas, so another number means another person.
+  // A person has the same number everywhere in Canvas, so a different number means a different person.
   const possible = all.filter(({ canvas }) => canvas === undefined || person.canvas === undefined);
   const similar = possible.filter(({ name = '' }) => nameKeys(name).some((key) => names.has(key)));
   return similar.length === 1 ? similar[0] : undefined;
 }
 
-/** True if two platforms, or two rows of a list, have the same number or address of a person. */
+/** True if two records share an id, a login or an email address. */
 export function isSamePerson(one: Person, other: Person): boolean {
   const fields = PERSON_FIELDS.filter((field) => field !== 'name' && field !== 'group');
   return fields.some((field) => isEqual(one[field], other[field]));
@@ -48,7 +48,7 @@ function findNamed(text: string, all: readonly Person[]): Person | undefined {
     ];
     return keys.filter((key) => contains(text, key)).map((key) => ({ person, key }));
   });
-  // `ada-l` also contains `ada`.
+  // Prefer the longest match: `ada-l` also contains `ada`.
   const longest = found.filter(
     ({ key }) => !found.some((other) => contains(other.key, key) && !contains(key, other.key)),
   );
@@ -56,7 +56,7 @@ function findNamed(text: string, all: readonly Person[]): Person | undefined {
   return people.size === 1 ? longest[0]?.person : undefined;
 }
 
-/** True if a text contains the words of another one, in the same order and without other words between them. */
+/** True if the words of `part` occur consecutively in `text`. */
 export function contains(text: string, part: string): boolean {
   const words = wordsOf(part);
   return words.length > 0 && ` ${wordsOf(text).join(' ')} `.includes(` ${words.join(' ')} `);

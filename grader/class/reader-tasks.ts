@@ -1,4 +1,4 @@
-/** The tasks of a reader for a class: it finds the Raft in a submission, and takes its fingerprints. */
+/** The class-grading tasks that run in a reader (a sandboxed process): finding a Raft, and fingerprinting it. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Skill, skill } from '../grade/reader-program.ts';
@@ -19,9 +19,9 @@ import { fingerprintText } from './syntax-file.ts';
 import { UnreadableError } from './unreadable.ts';
 
 interface OpenInput {
-  /** The files by their numbers. The reader asks for those that it needs. */
+  /** All files in the submission. The reader requests the ones that it needs by index. */
   readonly files: readonly Pick<HandedInFile, 'path' | 'size'>[];
-  /** The folder in which the files appear under their numbers. */
+  /** The folder to which requested files are copied, each named after its index. */
   readonly folder: string;
   /** See `findRaft`. */
   readonly skeleton: readonly string[];
@@ -55,7 +55,7 @@ export const OPEN: Task<OpenInput, OpenOutput> = {
   },
 };
 
-/** The grader writes these files. So it accepts no name that leads out of their folder. */
+/** Validates a file from the reader. The grader writes it to disk, so its path must stay inside the folder. */
 function isCodeFile(file: unknown): file is OpenOutput['code'][number] {
   if (!Array.isArray(file) || file.length !== 2) return false;
   const [name, content] = file;

@@ -9,7 +9,7 @@ import { NOTHING } from './open-submission.ts';
 /**
  * Returns the seeds of an earlier grading.
  *
- * @throws ClassError if it graded only a shard, or used another salt.
+ * @throws ClassError if it graded only a shard, or used a different salt.
  */
 export function seedChoiceOf(
   { path, manifest }: Pick<ResultsDirectory, 'path' | 'manifest'>,
@@ -24,7 +24,7 @@ export function seedChoiceOf(
   }
   if (salt === undefined) throw new ClassError(`${path} was graded with a salt; add --salt <word>`);
   if (saltHash(salt) === manifest.saltHash) return { firstSeed: 1, ...seeds, salt };
-  throw new ClassError(`${path} was graded with another salt; use the same one`);
+  throw new ClassError(`${path} was graded with a different salt; use the same one`);
 }
 
 /** Returns the class list of an earlier grading; `null` if it had none. */

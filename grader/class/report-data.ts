@@ -35,7 +35,7 @@ export function problemOf({ unreadable, results }: StoredSubmission): string | n
   return isBegun || scenarios.length === 0 ? null : 'nothing written yet';
 }
 
-/** Returns the first sentence of an error without its place in the code, which differs between submissions. */
+/** Returns the first sentence of an error without its source location, which differs between submissions. */
 function reasonOf(text: string): string {
   return text.replace(/^\S+:\d+: |\.(\s.*)?$|\n.*/gs, '');
 }

@@ -14,7 +14,7 @@ import { findPerson } from './people.ts';
 import { labsOf, nameOf, percentOf, problemOf } from './report-data.ts';
 import { type SimilarCode, similarCode } from './similar-code.ts';
 
-/** An earlier grading of the same class, for the progress since then. */
+/** An earlier grading of the same class, used to show progress since then. */
 interface EarlierResults {
   /** The name of its folder. */
   readonly name: string;
@@ -56,7 +56,7 @@ function tiles(all: readonly StoredSubmission[]): string[] {
   return [
     '<ul class="tiles">',
     tile(all.length, all.length === 1 ? 'submission' : 'submissions'),
-    tile(`${median(percents)} %`, 'median of the points'),
+    tile(`${median(percents)} %`, 'median score'),
     tile(percents.filter((one) => one === 100).length, 'with all points'),
     tile(all.filter((one) => problemOf(one) !== null).length, 'need attention'),
     '</ul>',
@@ -112,7 +112,7 @@ function grades(all: readonly StoredSubmission[], earlier: readonly EarlierResul
   ];
   return [
     '<h2 id="grades-title">Grades</h2>',
-    '<p>Each submission has three texts: <b>student</b> to send at once, <b>after</b> to send after the due date, and <b>staff</b> for you.</p>',
+    '<p>Each submission has three texts: <b>student</b> to send right away, <b>after</b> to send after the due date, and <b>staff</b> for you.</p>',
     '<p id="search" hidden><label>Find students <input type="search"></label></p>',
     '<div class="wide"><table class="sorted" id="grades">',
     `<thead><tr><th>student${heads.map((text) => `<th class="n">${htmlText(text)}`).join('')}<th>texts<th>remark</thead><tbody>`,
@@ -121,7 +121,7 @@ function grades(all: readonly StoredSubmission[], earlier: readonly EarlierResul
   ];
 }
 
-/** Returns `Capped, because 2A.3 and 2B.2 broke a safety rule.`; empty if no lab lost points by its cap. */
+/** Returns `Capped, because 2A.3 and 2B.2 broke a safety rule.`; empty if no lab lost points to the safety cap. */
 function capRemark(labs: readonly LabGrade[]): string {
   const scenarios = labs.flatMap((lab) => (capText(lab) === '' ? [] : (lab.cap?.scenario ?? [])));
   if (scenarios.length === 0) return '';

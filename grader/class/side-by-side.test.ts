@@ -44,8 +44,8 @@ it('marks the shared code, and links it to the same code on the other side', () 
   }
   const [shared = ''] = /<mark id="right[\s\S]*<\/mark>/.exec(html) ?? [];
   expect(shared).toContain('...state,');
-  expect(text).toContain('Left out, without shared code or too long: own.ts');
-  expect(text).toContain('Left out, without shared code or too long: term.ts, timing.ts');
+  expect(text).toContain('Not shown (no shared code, or too long): own.ts');
+  expect(text).toContain('Not shown (no shared code, or too long): term.ts, timing.ts');
 });
 
 it('shows all code if an older kit stored no line numbers, and says so', async () => {

@@ -9,9 +9,9 @@ export interface ComparedCode {
   readonly fingerprints: readonly CodeFingerprint[];
 }
 
-/** Shared lines are in one part if at most this number of lines is between them, such as brackets and comments. */
+/** Shared lines at most this far apart form one part, so that brackets and comments do not split it. */
 const GAP = 5;
-/** The maximum length of the code that is shown of a submission, in characters. */
+/** The maximum amount of code shown per submission, in characters. */
 const SHOWN_MAX = 500_000;
 
 export function sideBySide(one: ComparedCode, other: ComparedCode, percent: number): string {
@@ -28,7 +28,7 @@ export function sideBySide(one: ComparedCode, other: ComparedCode, percent: numb
 }
 
 const MARKED =
-  'It is marked. Each marked part begins with a link to the same code of the other submission.';
+  'It is marked. Each marked part begins with a link to the matching code in the other submission.';
 
 /** Results of older kits have no line numbers. */
 function isWithoutLines({ lines }: CodeFingerprint): boolean {
@@ -50,11 +50,11 @@ interface MarkedText extends CodeText {
   readonly parts: readonly Part[];
 }
 
-/** Consecutive lines with shared code. All lines are counted through all files. */
+/** Consecutive lines with shared code. Line numbers continue from one file to the next. */
 interface Part {
   readonly from: number;
   readonly to: number;
-  /** The line of the other submission that has the same code as the first one. */
+  /** The line in the other submission that matches line `from`. */
   readonly same: number;
 }
 
@@ -71,7 +71,7 @@ function sideOf(one: ComparedCode, other: ComparedCode, at: Side['at']): Side {
 function sharedLines(one: ComparedCode, other: ComparedCode): ReadonlyMap<number, number> {
   const places = new Map(other.fingerprints.map(({ hash, lines }) => [hash, lines]));
   const shared = new Map<number, number>();
-  // Code that occurs only once comes first, because its place is certain.
+  // Code that occurs only once comes first, because its match is unambiguous.
   const rarest = [...one.fingerprints].sort((a, b) => a.lines.length - b.lines.length);
   for (const { hash, lines } of rarest) {
     const others = places.get(hash) ?? [];
@@ -115,7 +115,7 @@ function sideHtml(side: Side, other: Side): string[] {
     ...files,
     hidden.length === 0
       ? ''
-      : `<p>Left out, without shared code or too long: ${htmlText(hidden.join(', '))}</p>`,
+      : `<p>Not shown (no shared code, or too long): ${htmlText(hidden.join(', '))}</p>`,
     '</section>',
   ];
 }

@@ -13,14 +13,14 @@ import {
 
 /** The code of a submission. */
 export interface ReportedCode extends StoredCode {
-  /** The path of the results of its class, as the instructor wrote it; absent for the class of the report. */
+  /** The results folder of its class, as the instructor typed it; absent for the current class. */
   readonly earlierClass?: string;
 }
 
 export interface SimilarCode {
-  /** The part of the report. */
+  /** The report section. */
   readonly html: readonly string[];
-  /** The pairs that it names. It links the first to the page `similar/1.html`. */
+  /** The pairs listed in the section. The first links to `similar/1.html`, and so on. */
   readonly pairs: readonly SimilarPair<ReportedCode>[];
 }
 
@@ -39,7 +39,7 @@ export function similarCode(
   const text =
     groups.length + copies.length === 0
       ? 'No two submissions have similar code.'
-      : 'The percentage is the shared code. Names, comments, layout and the code of the skeleton do not count. Each pair leads to the two submissions side by side. Read both before you draw a conclusion.';
+      : 'The percentage shows how much code is shared. Names, comments, layout and the code of the skeleton do not count. Each pair links to the two submissions side by side. Read both before you draw a conclusion.';
   const html = [
     '<h2 id="similar">Similar code</h2>',
     `<p>${text}</p>`,
@@ -53,7 +53,7 @@ export function similarCode(
   return { html, pairs };
 }
 
-/** The Rafts of lab 2T are the reference with small changes, so they are found as well. */
+/** Lists copies of the reference. This also catches copies of lab 2T's Rafts, which differ from it only slightly. */
 function copiesOfReference(all: readonly StoredSubmission[]): string[] {
   const copies = all.filter(
     ({ fromReference, fingerprints }) =>

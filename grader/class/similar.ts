@@ -11,7 +11,7 @@ interface Fingerprinted {
 export interface SimilarPair<One, Other = One> {
   readonly one: One;
   readonly other: Other;
-  /** The shared part of the smaller submission's fingerprints, in percent. */
+  /** The percentage of the smaller submission's fingerprints that the other one also has. */
   readonly percent: number;
 }
 
@@ -56,8 +56,8 @@ function similarPairs<One extends Fingerprinted>(all: readonly One[]): readonly 
 }
 
 /**
- * Returns each submission that is similar to one of an earlier class, with the most similar one. Students may reuse their
- * own earlier code.
+ * Returns each submission that resembles one from an earlier class, paired with its closest match. Students may reuse
+ * their own earlier code.
  */
 export function copiesOfEarlier<One extends Authored, Earlier extends Authored>(
   all: readonly One[],
@@ -93,7 +93,7 @@ function comparable<One extends Fingerprinted>(
     .map((one) => ({ one, prints: new Set(one.fingerprints) }));
 }
 
-/** Returns the shared part of the smaller set, in percent. */
+/** Returns the percentage of the smaller set that is also in the larger one. */
 export function percentShared(one: ReadonlySet<string>, other: ReadonlySet<string>): number {
   const [small, large] = one.size < other.size ? [one, other] : [other, one];
   let shared = 0;

@@ -32,17 +32,17 @@ interface GrowingStudent {
   readonly labs: StudentLab[];
 }
 
-/** Combines gradings of different labs. Platforms can give a student another number in each lab. */
+/** Combines gradings of different labs. Platforms can give a student a different number in each lab. */
 export function studentsOf(gradings: readonly (readonly StoredSubmission[])[]): readonly Student[] {
   const students = new Map<string, GrowingStudent>();
   for (const grading of gradings) {
     const present = new Map<GrowingStudent, string>();
     for (const { id, person, stored } of grading.flatMap(peopleBehind)) {
-      // Two submissions of one grading can be from students with the same name.
+      // Two submissions in one grading can be from students with the same name.
       const possible = [...students].filter(
         ([, one]) => !present.has(one) || isSamePerson(one.person, person),
       );
-      // The id of a group's member is only a name.
+      // Do not match a group member by id: that id is only a name, and may not be unique.
       const named = stored.people.length < 2 ? new Map(possible).get(id) : undefined;
       const known =
         named ??

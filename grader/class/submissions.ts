@@ -1,4 +1,4 @@
-/** The submissions of a class, in the shapes in which course platforms export them. */
+/** The submissions of a class, in the layouts that course platforms export. */
 import { createHash } from 'node:crypto';
 import type { Person } from '../report/formats/person.ts';
 import { visible } from '../report/visible.ts';
@@ -14,9 +14,9 @@ import type { HandedInFile } from './handed-in.ts';
 export interface ClassSubmission {
   /** The name of the submission in all results. */
   readonly id: string;
-  /** The people who handed it in together; nobody if its name was given by hand. */
+  /** The people who handed it in together; empty if the submission was named by hand. */
   readonly people: readonly Person[];
-  /** The oldest comes first. There is none if nothing was handed in. */
+  /** Oldest first; empty if nothing was handed in. */
   readonly attempts: readonly Attempt[];
 }
 
@@ -38,7 +38,7 @@ export interface HandedInClass {
   close(): void;
 }
 
-/** Finds the submissions in a folder or archive. Several files of one person are one submission. */
+/** Finds the submissions in a folder or archive. Several files from one person form one submission. */
 export async function findSubmissions(path: string): Promise<HandedInClass> {
   const { entries, close } = await openClass(path);
   const metadata = await metadataIn(entries);
@@ -74,8 +74,8 @@ export async function findSubmissions(path: string): Promise<HandedInClass> {
 }
 
 /**
- * Returns the GitHub logins by the names of repositories. GitHub Classroom calls them `lab-raft-octocat`, where all
- * names have the same beginning.
+ * Returns the GitHub logins by repository name. GitHub Classroom names each repository with a common prefix and the
+ * login, as in `lab-raft-octocat`.
  */
 async function loginsOf(entries: readonly ClassEntry[]): Promise<ReadonlyMap<string, string>> {
   const names: string[] = [];
@@ -94,8 +94,8 @@ async function loginsOf(entries: readonly ClassEntry[]): Promise<ReadonlyMap<str
 }
 
 /**
- * Returns the logins of Blackboard's students by their attempts. Each attempt has a text that begins with `Name: Ada
- * Lovelace (ada)`. In the names of files, a login such as `a_l` cannot be told from the name of the assignment.
+ * Returns the login for each Blackboard attempt. Reads it from the attempt's text file, which begins with `Name: Ada
+ * Lovelace (ada)`. In a file name, a login such as `a_l` cannot be separated from the assignment name.
  */
 async function blackboardLogins(
   entries: readonly ClassEntry[],
@@ -111,7 +111,7 @@ async function blackboardLogins(
   return logins;
 }
 
-/** Returns the beginning that all files of an attempt in Blackboard share, or an empty text. */
+/** Returns the prefix shared by all files of a Blackboard attempt, or an empty string. */
 function attemptIn(name: string): string {
   return /^.+_attempt_\d{4}(-\d\d){5}/.exec(name)?.[0] ?? '';
 }
@@ -168,6 +168,6 @@ export function idOf(text: string): string {
   if (name.length <= ID_MAX.characters && Buffer.byteLength(name) <= ID_MAX.bytes) return name;
   const hash = createHash('sha256').update(name).digest('hex');
   const short = Buffer.from(name.slice(0, ID_MAX.characters)).subarray(0, ID_MAX.bytes);
-  // The last character may be cut.
+  // Truncation may have split the last character.
   return `${short.toString('utf8').replace(/\uFFFD+$/, '')}-${hash.slice(0, 8)}`;
 }

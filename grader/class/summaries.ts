@@ -16,7 +16,7 @@ import { textsIn } from './texts.ts';
 
 /** Other results that the report of a class refers to. */
 export interface OtherGradings {
-  /** Earlier gradings of the same class, for the progress since then. */
+  /** Earlier gradings of the same class, used to show progress since then. */
   readonly before?: readonly ResultsDirectory[];
   /** The results of earlier classes, to find copies of their code. */
   readonly earlierClasses?: readonly ResultsDirectory[];
@@ -66,7 +66,7 @@ async function pairPage(
 
 /**
  * Returns a table with a row for each submission, and columns for the people, the points of each lab and a remark. A
- * remark has one line, so that line tools can read the table.
+ * remark is a single line, so that tools such as grep can read the table.
  */
 function gradesCsv(all: readonly StoredSubmission[]): string {
   const labs = all[0]?.results.labs.map(({ id }) => id) ?? [];

@@ -2,7 +2,7 @@
 
 export interface CodeFingerprint {
   readonly hash: string;
-  /** The lines of code that the fingerprint comes from. They are counted through all files, see `textsIn`. */
+  /** The lines of code that the fingerprint comes from. Line numbers continue across files, see `textsIn`. */
   readonly lines: readonly number[];
 }
 

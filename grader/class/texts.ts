@@ -6,7 +6,7 @@ import { isText } from './code-files.ts';
 
 export interface CodeText {
   readonly path: string;
-  /** Empty if the file is no text or too large. */
+  /** Empty if the file is not text or is too large. */
   readonly text: string;
   /** The number of lines in the files before this one. */
   readonly linesBefore: number;

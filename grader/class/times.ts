@@ -7,8 +7,9 @@ const CLOCK = /T?(\d\d?:\d\d(?::[\d.]+)?)\s*(?:([ap])\.?\s?m\b)?/i;
 /**
  * Returns the milliseconds since 1970.
  *
- * @param zone - The time zone of a time without one, such as `+01:00`. It keeps the result the same on every machine.
- * @throws ClassError if the text is not a time, or can mean more than one.
+ * @param zone - The time zone to assume if the text has none, such as `+01:00`. It keeps the result the same on every
+ * machine.
+ * @throws ClassError if the text is not a time, or is ambiguous.
  */
 export function readTime(text: string, zone?: string): number {
   const refuse = (problem: string): never => {
@@ -48,7 +49,7 @@ function readDate(text: string, refuse: (problem: string) => never): string {
   return exists ? `${year}/${month}/${day}` : refuse('does not exist');
 }
 
-/** Croatian is missing, because its October is the Polish November. */
+/** Croatian is left out, because its word for October means November in Polish. */
 const LOCALES = 'en ca cs da de el es fi fr hu id it ja ko nb nl pl pt ro ru sv tr uk zh'.split(
   ' ',
 );
@@ -69,7 +70,7 @@ function languageOf(locale: string): Language {
     { dateStyle: 'full', timeStyle: 'short', hourCycle: 'h23' },
     { month: 'long' },
   ];
-  // In other languages, abbreviations are ambiguous: `mar` is a Tuesday or March.
+  // In other languages, abbreviations are ambiguous: `mar` can mean Tuesday or March.
   if (locale === 'en') styles.push({ weekday: 'short', month: 'short', day: 'numeric' });
   for (const style of styles) {
     const format = new Intl.DateTimeFormat(locale, { ...style, timeZone: 'UTC' });
@@ -77,7 +78,7 @@ function languageOf(locale: string): Language {
     for (let month = 1; month <= 12; month++) {
       for (const { type, value } of format.formatToParts(Date.UTC(2026, month - 1))) {
         for (const word of wordsOf(value)) {
-          // Words such as `de` can be a part of several months.
+          // Words such as `de` can occur in several month names.
           const isName = type === 'month' && (!words.has(word) || words.get(word) === month);
           words.set(word, isName ? month : null);
         }

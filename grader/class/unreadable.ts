@@ -1,4 +1,4 @@
-/** The error of a submission in which the grader finds no Raft. */
+/** The error for a submission in which the grader finds no Raft. */
 import { visible } from '../report/visible.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 

@@ -1,4 +1,6 @@
-/** `raft-lab spec agreement`: compares TLC's verdicts with those that the tests of the kit's own checker use. */
+/**
+ * `raft-lab spec agreement`: reruns TLC to verify the stored verdicts against which the kit's own checker is tested.
+ */
 import { writeFile } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';

@@ -1,4 +1,4 @@
-/** `raft-lab bench`: measures the engine, or the checker of the specification beside TLC. */
+/** `raft-lab bench`: measures the engine, or compares the kit's model checker with TLC. */
 import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
@@ -6,7 +6,7 @@ import { inKit, UsageError } from './command-line.ts';
 import { upTo } from './options.ts';
 import { print } from './terminal.ts';
 
-/** Two models with less than ten thousand states, and the largest that both checkers finish within three minutes. */
+/** Two models with fewer than ten thousand states, and the largest that both checkers finish within three minutes. */
 const MODELS = ['MCFigure8', 'MCElected', 'MCPipelining'];
 
 export function addBench(program: CommandUnknownOpts): void {
@@ -20,7 +20,7 @@ export function addBench(program: CommandUnknownOpts): void {
     .addOption(
       new Option(
         '--search [seconds]',
-        'measure search instead; seconds of processor time for right Rafts',
+        'measure search instead, spending this much processor time on right Rafts',
       )
         .argParser(upTo(86_400))
         .preset(60),

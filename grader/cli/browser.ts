@@ -5,7 +5,10 @@ import { UsageError } from './command-line.ts';
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
 
-/** Returns the path of Chromium or Chrome, `undefined` if there is none. `RAFT_LAB_CHROMIUM` names another one. */
+/**
+ * Returns the path of Chromium or Chrome, `undefined` if there is none. `RAFT_LAB_CHROMIUM` can name a different
+ * binary.
+ */
 export function findBrowser(): string | undefined {
   for (const name of [process.env['RAFT_LAB_CHROMIUM'] ?? [], NAMES].flat()) {
     const found = spawnSync('which', [name], { encoding: 'utf8' });
@@ -14,7 +17,7 @@ export function findBrowser(): string | undefined {
   return undefined;
 }
 
-/** Starts a browser. In a container, Chromium has no sandbox of its own. */
+/** Starts Chromium without its own sandbox, which does not work in a container. */
 export async function openBrowser(): Promise<Browser> {
   const executablePath = findBrowser();
   if (executablePath === undefined) {

@@ -26,7 +26,7 @@ export async function resultOf<Out>(args: readonly string[]): Promise<Out> {
   return answer.out;
 }
 
-/** Does the work in the started process, and sends the result to its parent. */
+/** Does the work in the child process, and sends the result to its parent. */
 export async function sendResult<Out>(work: () => Promise<Out>): Promise<void> {
   const answer = await work().then(
     (out): Answer<Out> => ({ out }),

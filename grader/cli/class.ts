@@ -59,7 +59,7 @@ async function openEarlier(
   return openEarlierClasses(named, results);
 }
 
-/** The exit code if some submissions could not be read, and of `--check` also if some cannot run. */
+/** The exit code if some submissions could not be read or, with `--check`, cannot run. */
 const UNREADABLE = 3;
 
 async function readList(path: string | undefined): Promise<readonly Person[] | null> {
@@ -100,7 +100,7 @@ Examples:
   npx raft-lab class grade submissions --salt <word> --out part-2 --shard 2/4
 
 Then open results/report.html. docs/instructor-guide.md describes all files.
-Exit code: 0 if everybody has a grade, 1 after a fault of the kit, 2 for a wrong
+Exit code: 0 if everybody has a grade, 1 after an error in the kit, 2 for a wrong
 command line, 3 if some submissions could not be read. With --check, 3 also means
 that some cannot run and will get 0 points.`,
     )
@@ -143,7 +143,7 @@ function addRegrade(group: CommandUnknownOpts): void {
     .description('Grade a part of the class again, and explain each change.')
     .argument('<results>', 'folder of the earlier results, which stays as it is')
     .argument('<submissions>', 'submissions as they are now')
-    .requiredOption('--out <folder>', 'new folder for the results of everybody')
+    .requiredOption('--out <folder>', 'new folder for the complete results')
     .addOption(
       new Option(
         '--only <which>',
@@ -224,7 +224,7 @@ async function gradeAll(grading: GradeAll): Promise<void> {
   if (unreadable > 0) process.exitCode = UNREADABLE;
   if (faults.length > 0) {
     const names = faults.join(', ');
-    print([`NOT GRADED after a fault of the kit: ${names}. To try again, add --resume.`]);
+    print([`NOT GRADED after an error in the kit: ${names}. To try again, add --resume.`]);
     process.exitCode = 1;
   }
   print([kitLine(kit)]);
@@ -272,7 +272,7 @@ Exit code: 0 if all grades are the same, otherwise 1.`,
 function addReport(group: CommandUnknownOpts): void {
   group
     .command('report')
-    .description('Rewrite the report of the last folder, with the progress since the others.')
+    .description('Rewrite the report in the last folder to show progress across all folders.')
     .argument('<results...>', 'folders of results, the oldest first')
     .addOption(earlierOption())
     .addHelpText(

@@ -1,4 +1,4 @@
-/** The server of the page that shows a running cluster. */
+/** The server for the page that shows a running cluster. */
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { viewerFile } from '../grade/page.ts';
@@ -7,9 +7,9 @@ import { type KeyOperation, withShortRequests } from '../real/key-service.ts';
 import type { RealCluster } from '../real/real-cluster.ts';
 import { answer, bodyOf, openStream, PageError, startPageServer } from './page-server.ts';
 
-/** The time for an answer of the store in milliseconds. A cluster elects a new leader in a fraction of it. */
+/** The timeout for a request to the key-value store, in milliseconds. An election takes far less time. */
 const ANSWER_MAX_MS = 10_000;
-/** A page with more unread bytes is too slow. */
+/** A page that falls more than this many bytes behind is disconnected. */
 const UNREAD_MAX = 10_000_000;
 
 /**
@@ -44,7 +44,7 @@ function sendEvents({ live }: RealCluster, response: ServerResponse): void {
   openStream(response);
   const end = live.watch((lines) => {
     const text = lines.map((line) => `data: ${JSON.stringify(line, withShortRequests)}\n`).join('');
-    // A page that lost its connection connects again, and continues with the newest events.
+    // A page that lost its connection reconnects and continues with the newest events.
     if (response.writableLength > UNREAD_MAX) response.destroy();
     else response.write(`${text}\n`);
   });

@@ -1,4 +1,4 @@
-/** Runs real servers, obeys the commands that a user types meanwhile, and judges the run at the end. */
+/** Runs real servers, executes the commands that the user types, and judges the run at the end. */
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { ServerId } from '../../skeleton/contract/index.ts';
@@ -23,14 +23,14 @@ const HELP = [
   'Type a command here:',
   '  kill s1     crash a server, as kill -9 does     start s1    start it again',
   '  pause s1    stop its process for a while        resume s1   let it continue',
-  '  cut s1      partition it from the others        heal        connect all again',
+  '  cut s1      partition it from the others        heal        end all partitions',
   '  stop        stop all servers, and check the rules; Ctrl-C does the same',
 ];
 
 /**
  * Runs the servers until the user stops them.
  *
- * @param input - The commands, a line each.
+ * @param input - The commands, one per line.
  * @returns The exit code: 1 if the Raft broke a rule.
  */
 export async function runCluster(
@@ -91,7 +91,7 @@ async function actUntilStopped(
     if (line.trim() === 'stop') stop();
     else if (!signal.aborted) await act(line.trim());
   }
-  // Without a terminal, the input can end at once. The servers run until a signal comes.
+  // Without a terminal, the input can end immediately. The servers then run until a signal arrives.
   if (!signal.aborted) await once(signal, 'abort');
   process.off('SIGINT', stop).off('SIGTERM', stop);
 }

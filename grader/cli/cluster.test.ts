@@ -34,16 +34,16 @@ describe('raft-lab cluster', () => {
       Type a command here:
         kill s1     crash a server, as kill -9 does     start s1    start it again
         pause s1    stop its process for a while        resume s1   let it continue
-        cut s1      partition it from the others        heal        connect all again
+        cut s1      partition it from the others        heal        end all partitions
         stop        stop all servers, and check the rules; Ctrl-C does the same
       Type a command here:
         kill s1     crash a server, as kill -9 does     start s1    start it again
         pause s1    stop its process for a while        resume s1   let it continue
-        cut s1      partition it from the others        heal        connect all again
+        cut s1      partition it from the others        heal        end all partitions
         stop        stop all servers, and check the rules; Ctrl-C does the same
       s2 is down.
       s2  http://127.0.0.1:N  process N
-      Your Raft kept all rules in N events.
+      Your Raft broke no rule in 4 events.
       See the run in your browser: out/cluster.html
       Play it again: npx raft-lab replay out/cluster.jsonl reference
       "

@@ -1,4 +1,4 @@
-/** `raft-lab cluster`: one's own Raft as real servers. */
+/** `raft-lab cluster`: runs a student's Raft as real servers. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { inKit } from './command-line.ts';
 import { readsOption, upTo } from './options.ts';
@@ -15,7 +15,7 @@ export function addCluster(program: CommandUnknownOpts): void {
     .addHelpText(
       'after',
       `
-Each server is a process of this machine, with its own disk. No other machine can
+Each server is a process on this machine, with its own disk. No other machine can
 reach them. Your Raft needs the code of labs 2A, 2B and 2C.
 
 Example:

@@ -1,4 +1,4 @@
-/** The rules that all commands share: how they read their command line, and how they end. */
+/** The rules that all commands share: how they read their command line, and how they exit. */
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
@@ -30,7 +30,7 @@ export function refuseOn(
 /** The kit's root. */
 export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
-/** A path of the kit as seen from the current folder: commands work in all folders of the kit. */
+/** Makes a path in the kit relative to the current folder, so that commands work from any folder. */
 export function inKit(path: string): string {
   return relative(process.cwd(), join(ROOT, path)) || '.';
 }
@@ -55,7 +55,7 @@ function argumentsOf({ registeredArguments, commands }: CommandUnknownOpts): rea
   });
 }
 
-/** A command and all commands below it by their full names, such as `npx raft-lab class grade`. */
+/** A command and all its subcommands, keyed by their full names, such as `npx raft-lab class grade`. */
 export function commandsOf(
   command: CommandUnknownOpts,
   name = command.name(),
@@ -91,7 +91,7 @@ export async function run(
   }
 }
 
-/** Errors of a disk, and what to do. */
+/** Messages for disk errors, by error code. */
 const DISK: ReadonlyMap<unknown, string> = new Map([
   ['ENOSPC', 'The disk is full. Free some space and try again.'],
   ['EDQUOT', 'Your disk quota is used up. Delete some files and try again.'],

@@ -40,7 +40,7 @@ export function addConformance(program: CommandUnknownOpts): void {
     });
 }
 
-/** The comparison in the states of one model. */
+/** The result of the comparison for one model. */
 export interface Compared {
   readonly lines: readonly string[];
   readonly transitions: number;

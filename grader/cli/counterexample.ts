@@ -1,4 +1,4 @@
-/** A counterexample of the specification, in the words of a failed run and as a trace file. */
+/** Describes a counterexample from the model checker like a failed run, and saves it as a trace file. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import {
@@ -8,7 +8,7 @@ import {
 } from '../book/counterexample.ts';
 import { savePicture } from './picture.ts';
 
-/** True if a model is one of Raft, whose states contain the last step. */
+/** True if the variables belong to a Raft model, whose states record the last step. */
 export function isOfRaft(variables: readonly string[]): boolean {
   return variables.includes('lastStep') && variables.includes('messages');
 }

@@ -35,7 +35,10 @@ export function addDemo(program: CommandUnknownOpts): void {
     });
 }
 
-/** Saves the shortest run in which a Raft counts copies of older entries, and returns the path of its picture. */
+/**
+ * Saves the shortest run in which a Raft commits entries from older terms by counting replicas, and returns the path of
+ * its picture.
+ */
 async function pictureOfWrongRaft(): Promise<string> {
   const { flightOfMutant, runOf } = await import('../book/chapters/runs.ts');
   const { mutants } = await import('../mutants/mutants.ts');

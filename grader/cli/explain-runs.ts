@@ -19,7 +19,7 @@ export interface ExplainOptions extends Selection, SeedOptions {
   readonly jobs?: number;
 }
 
-/** The processor time for a run, in milliseconds. Comparing a long run of the reference takes a few seconds. */
+/** The processor time limit per run, in milliseconds. Comparing a long run of the reference takes a few seconds. */
 const RUN_MS = 20_000;
 
 type Counts = ExplainedRun['actions'];
@@ -32,7 +32,10 @@ export async function explainTrace(file: string): Promise<0 | 1> {
   return isAllowed ? 0 : 1;
 }
 
-/** Plays scenarios, and explains the first forbidden step of each run. Returns the exit code, as {@link explainTrace} does. */
+/**
+ * Plays scenarios, and explains the first forbidden step of each run. Returns the exit code, as {@link explainTrace}
+ * does.
+ */
 export async function explainFolder(folder: string, options: ExplainOptions): Promise<0 | 1> {
   checkSubmission(folder);
   const { jobs } = options;
@@ -47,7 +50,7 @@ export async function explainFolder(folder: string, options: ExplainOptions): Pr
     .flatMap((lab) => lab.scenarios)
     .map((scenario) => {
       const running = session.explain(scenario.id, seedsOf(scenario, seedChoice(options)));
-      running.catch(() => {}); // Its error is reported when its turn comes.
+      running.catch(() => {}); // The loop below reports any error.
       return { scenario, running };
     });
   const all: ExplainedRun[] = [];

@@ -1,4 +1,4 @@
-/** The files and folders of a command line, checked before any work begins. */
+/** The files and folders named on the command line, checked before any work begins. */
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -49,7 +49,7 @@ export function checkNewFolder(path: string): void {
 /** Refuses to update a folder that `kit students` has not made. */
 export function checkStudentsFolder(path: string): void {
   if (existsSync(join(path, 'grader/engine')) && existsSync(join(path, 'skeleton/raft.ts'))) return;
-  throw new UsageError(`${path} is no students' folder. To make one, leave out --update.`);
+  throw new UsageError(`${path} is not a students' folder. To make one, leave out --update.`);
 }
 
 /** Reads a file that the command line names. */

@@ -8,7 +8,7 @@ import { type Results, ResultsError } from '../report/formats/results.ts';
 import type { Surroundings } from '../report/formats/test-result.ts';
 import { refuseOn, UsageError } from './command-line.ts';
 
-/** The format and its reader. */
+/** The format and its audience. */
 export interface Conversion {
   /** The name of the format. */
   readonly to: string;

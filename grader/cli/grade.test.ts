@@ -30,7 +30,7 @@ describe('grade explains a failure', () => {
     const report = text.slice(text.indexOf('\n2A.11 '));
     expect(report).toMatch(/\n {2}Rule broken: .* one-vote-per-term\)\n {2}Verdict: wrong: /s);
     expect(report).toContain('\n  The shortest run that breaks this rule: 7 steps\n');
-    expect(report).toContain('\n  In the terms of the specification:\n');
+    expect(report).toContain('\n  In terms of the specification:\n');
     const command = replayHint(raft, { scenario: '2A.11', seed: 1 });
     expect(report).toContain(`\n    ${command}\n`);
     expect(report).not.toContain('more failed');
@@ -75,7 +75,7 @@ describe('grade explains a failure', () => {
   it.runIf(TEST_ALL)('with a picture of a run that is too long to explain', async () => {
     writeMutant(folder, { id: 'barbara', mutant: 'commit-index-never-in-heartbeats' });
     const { text } = await grade(join(folder, 'barbara'), '2B.1');
-    expect(text).not.toContain('In the terms of the specification:');
+    expect(text).not.toContain('In terms of the specification:');
     const [, picture = ''] = /See it in your browser: (.+)/.exec(text) ?? [];
     const { whole } = flightIn(readFileSync(picture, 'utf8'));
     expect(whole?.length).toBeGreaterThan(EXPLAINED_EVENTS);

@@ -46,7 +46,7 @@ Without --to, the --json file has all results.
 To grade a class: npx raft-lab class grade --help
 Exit code: 0 for all points, 1 for lost points, 2 for a wrong command line.`,
     )
-    // The commands in reports name a seed. They must also work in a shell that has a salt.
+    // Replay commands in reports use --seed, which must work even if RAFT_LAB_SALT is set.
     .on('option:seed', () => delete process.env['RAFT_LAB_SALT'])
     .action(async (folder, options, command) => {
       if (options.to === undefined && command.getOptionValueSource('audience') === 'cli') {

@@ -13,7 +13,7 @@ A policy for late submissions is a file such as
   {"version": 1, "graceMinutes": 15, "freeDays": 1, "percentPerDay": 10, "daysMax": 5}
 
   graceMinutes   minutes after the due date that are still on time
-  freeDays       late days of each lab without penalty
+  freeDays       late days without penalty, per lab
   percentPerDay  deducted for each started day
   daysMax        a submission that is later than this earns 0
 

@@ -1,4 +1,4 @@
-/** `raft-lab hint`: explains a scenario before it fails. */
+/** `raft-lab hint`: explains a scenario without running it. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';

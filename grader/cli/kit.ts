@@ -1,4 +1,4 @@
-/** `raft-lab kit`: makes the folders and files that leave this repository. */
+/** `raft-lab kit`: makes the folders and files that go to students and course platforms. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
@@ -17,13 +17,13 @@ function addStudents(group: CommandUnknownOpts): void {
   group
     .command('students')
     .description("Make the students' folder, and search it for parts of the solution.")
-    .requiredOption('--out <folder>', 'new or empty folder; with --update, an earlier one')
+    .requiredOption('--out <folder>', 'new or empty folder; with --update, an existing one')
     .addOption(
       new Option('--with <lab>', 'add lab 2T, which contains right Rafts as minified code').choices(
         ['2T'],
       ),
     )
-    .option('--update', 'write new versions of all files but those that students change')
+    .option('--update', 'replace all files except those that students edit')
     .addHelpText(
       'after',
       `
@@ -49,7 +49,7 @@ Examples:
       }
       const contents = lab2T
         ? 'For lab 2T, it contains right and wrong Rafts as minified code.'
-        : 'It contains nothing of the reference. Lab 2T is not in it; to add it later, use --update --with 2T.';
+        : 'It contains no code from the reference. Lab 2T is not in it; to add it later, use --update --with 2T.';
       print([
         `The students' folder is ${out}. ${contents}`,
         'Students start with: npm ci && npx raft-lab lab 2A',
@@ -60,7 +60,7 @@ Examples:
 function addGradescope(group: CommandUnknownOpts): void {
   group
     .command('gradescope')
-    .description('Make an autograder for Gradescope, which is also an action for GitHub.')
+    .description('Make an autograder for Gradescope, which also works as a GitHub action.')
     .requiredOption('--out <file>', 'zip file to write')
     .addOption(labOption())
     .addOption(seedsOption())

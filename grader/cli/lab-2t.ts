@@ -54,7 +54,7 @@ function withRafts(panel: Panel, ids: readonly string[] | undefined): Panel {
   return { ...panel, rafts: panel.rafts.filter(({ id }) => ids.includes(id)) };
 }
 
-/** The named panel, or that of the students' folder, or a new one from the reference. */
+/** Returns the panel from `--panel`, or else the one in the students' folder, or else one built from the reference. */
 async function panelOf(named: string | undefined): Promise<Panel> {
   const given = join(ROOT, 'labs/2T/panel.json');
   const file = named ?? (existsSync(given) ? given : null);

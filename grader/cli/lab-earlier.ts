@@ -1,4 +1,4 @@
-/** Notices that a change for one lab breaks an earlier one. */
+/** Detects when a change for one lab breaks an earlier one. */
 import { labs as allLabs } from '../../labs/index.ts';
 import type { Lab } from '../run/lab.ts';
 import { type LabRun, playAll } from './lab-play.ts';

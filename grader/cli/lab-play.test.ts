@@ -72,7 +72,7 @@ describe('a lab', () => {
           server  role      term  vote  commitIndex  timers    log
           s1      follower  3     s3    0            election  1–3 (terms 1, 1, 1)
         About this scenario: A follower has acknowledged entries, and does not know that they are
-        committed. The old leader may have committed them because of that. Then the follower hears of new
+        committed. The old leader may have used its reply to commit them. Then the follower hears of new
         terms: from a candidate with an empty log, from one that gets its vote, and from the heartbeat of
         a new leader. A server that deletes its uncommitted entries in a new term (a bug of CCF, 2023)
         loses entries that the leader has counted.
@@ -100,7 +100,7 @@ describe('a lab', () => {
   it('explains a single scenario, and opens its picture with the same explanation', async () => {
     const labs = selectLabs({ scenario: ['2B.14'] });
     const text = await outputOf(await runOf('2B', 'any-log-wins', { labs, open: true }));
-    expect(text).toContain('In the terms of the specification');
+    expect(text).toContain('In terms of the specification');
     const picture = 'out/2B.14.html';
     expect(openPage).toHaveBeenCalledExactlyOnceWith(picture);
     const { specification } = flightIn(readFileSync(picture, 'utf8')).about;
@@ -187,7 +187,7 @@ describe('saved schedules', () => {
         The servers at the end of this run:
           server  role      term  vote  commitIndex  timers    log
           s1      follower  1     s3    0            election  empty
-        In the terms of the specification:
+        In terms of the specification:
           The specification does not allow event 5, a step of s1:
           HandleRequestVoteRequest: VoteFree is FALSE here, and s1 acts as if it were TRUE.
             VoteFree: the server has not voted for another candidate in this term.
@@ -205,7 +205,7 @@ describe('saved schedules', () => {
   it('that cannot be read are named, and the lab goes on', async () => {
     writeFileSync(join(schedules, 'broken.json'), '{');
     expect(await playedBy('reference')).toMatch(
-      /^schedules\/broken\.json cannot be played: this is no JSON.*\n\n1 of 1 scenario passed\.\n$/m,
+      /^schedules\/broken\.json cannot be played: not valid JSON.*\n\n1 of 1 scenario passed\.\n$/m,
     );
   });
 });

@@ -50,7 +50,7 @@ interface PlayedLab {
 const NOTHING_SAVED: SavedRuns = { passed: 0, failed: [], problems: [] };
 
 /**
- * Plays labs, and prints the results. Of several labs, only the first that fails is shown in full.
+ * Plays labs, and prints the results. Only the first lab that fails is shown in full.
  *
  * @returns Whether all scenarios and all saved schedules passed.
  */
@@ -78,19 +78,19 @@ export async function playLabs(run: LabRun): Promise<boolean> {
   return !hasFailed;
 }
 
-/** `Lab 2B Log replication — skeleton, after a change of log.ts` */
+/** `Lab 2B Log replication — skeleton, after a change to log.ts` */
 function headingOf({ labs, submission, changed, past }: LabRun): string {
   const [lab, ...others] = labs;
   const title =
     others.length === 0
       ? `Lab ${lab?.id} ${lab?.title}`
       : `Labs ${labs.map(({ id }) => id).join(', ')}`;
-  const after = changed === undefined ? '' : `, after a change of ${changed}`;
+  const after = changed === undefined ? '' : `, after a change to ${changed}`;
   const without = past.length === 0 ? '' : `, without the rule ${past.join(', ')}`;
   return `${paint('bold', `${title} — ${submission.folder}`)}${after}${without}`;
 }
 
-/** Plays all scenarios of a lab. Between two of them, a changed file can end the run. */
+/** Plays all scenarios of a lab. A file change can abort the run between scenarios. */
 export async function playAll(
   lab: Lab,
   { submission, signal }: Pick<LabRun, 'submission' | 'signal'>,
@@ -128,7 +128,10 @@ async function screenOf(
   return screenLines(screen, most, paint);
 }
 
-/** A broken rule, otherwise a failure of the next step: it is about code that the student has just written. */
+/**
+ * Picks the failure to show. If the first one is only "no progress", prefers one from the handout's next step, which
+ * covers the code that the student is working on.
+ */
 function mostUseful(
   failures: readonly DistinctFailure[],
   step: HandoutStep | null,
@@ -187,7 +190,7 @@ function notJudgedLines(grades: readonly ScenarioGrade[]): readonly string[] {
 /** A rule hides other failures if one scenario and at least this many others break it. */
 const HIDING_SCENARIOS = 5;
 
-/** Returns the command that shows the failures behind a rule that many scenarios break. */
+/** Returns the command that shows the failures hidden by a rule that many scenarios break. */
 function pastLines(
   { id, properties }: Lab,
   failure: DistinctFailure | undefined,

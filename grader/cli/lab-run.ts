@@ -1,4 +1,4 @@
-/** Plays labs once, or again after each change of the submission. */
+/** Plays labs once, or again after each change to the submission. */
 import { type LoadedSubmission, loadSubmission } from '../grade/in-process.ts';
 import type { Lab } from '../run/lab.ts';
 import { SubmissionError } from '../run/submission-error.ts';
@@ -20,7 +20,7 @@ export interface LabOptions {
   readonly open?: true;
 }
 
-/** Returns whether all scenarios passed. With `watch`, it goes on until the user stops it. */
+/** Returns whether all scenarios passed. With `watch`, starts watching and returns `true` immediately. */
 export async function runLabs(selected: readonly Lab[], options: LabOptions): Promise<boolean> {
   const { folder, watch, test, past = [], open } = options;
   const labs = withoutRules(selected, past);

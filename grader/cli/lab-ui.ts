@@ -1,4 +1,4 @@
-/** Opens a lab in the user interface of vitest. Students do not have it. */
+/** Opens a lab in Vitest UI, which the students' folder does not include. */
 import { relative, resolve } from 'node:path';
 import { execa } from 'execa';
 import type { Lab } from '../run/lab.ts';

@@ -1,16 +1,16 @@
-/** Plays a lab again after each change of the submission. */
+/** Plays a lab again after each change to the submission. */
 import { watch } from 'node:fs';
 import { print } from './terminal.ts';
 
-/** The time without further changes before a lab is played, in milliseconds. Editors save a file in several steps. */
+/** The debounce delay before a lab is played, in milliseconds. Editors save a file in several steps. */
 const QUIET_MS = 100;
-/** The names of files that belong to a submission. Others, such as traces and the drafts of editors, start no run. */
+/** The names of files that belong to a submission. Others, such as traces and editor swap files, start no run. */
 const SOURCE = /^[^.].*\.(m?[jt]s|json)$/;
 
-/** Plays a lab once. `signal` ends it early, because another file was saved. */
+/** Plays a lab once. `signal` aborts it when another file was saved. */
 export type PlayOnce = (signal: AbortSignal, changed?: string) => Promise<unknown>;
 
-/** Plays now and after each change, until the user stops the process. Returns a function that stops it as well. */
+/** Plays now and after each change, until the user stops the process. Returns a function that stops watching. */
 export function playAfterChanges(folder: string, play: PlayOnce): () => void {
   let running = new AbortController();
   let waiting: NodeJS.Timeout | undefined;

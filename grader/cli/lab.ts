@@ -9,7 +9,7 @@ const NOT_2T = ['folder', 'watch', 'past', 'open', 'ui'];
 /** Opens labs in a browser, see `lab-ui.ts`. */
 type OpenLabs = typeof import('./lab-ui.ts').openLabs;
 
-/** @param openLabs - Only this repository has a user interface. */
+/** @param openLabs - Absent in the students' folder, which has no Vitest UI. */
 export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
   program
     .command('lab')

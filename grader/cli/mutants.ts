@@ -19,7 +19,7 @@ export function addMutants(program: CommandUnknownOpts): void {
     .option('--variant <id...>', 'only these right Rafts')
     .addOption(labOption())
     .addOption(scenarioOption())
-    .option('--bases <count>', 'gradings per Raft, each with other seeds', upTo(1_000), 1)
+    .option('--bases <count>', 'gradings per Raft, each with new seeds', upTo(1_000), 1)
     .addOption(seedsOption())
     .addOption(jobsOption())
     .option('--explained', 'name the step of each mutant that the specification forbids')
@@ -79,7 +79,7 @@ async function selectRafts(options: {
   const names = [...mutant, ...variant];
   const unknown = names.find((name) => testedRafts.every(({ id }) => id !== name));
   if (unknown !== undefined) {
-    throw new UsageError(`There is no Raft ${unknown}. docs/mutants.md lists all.`);
+    throw new UsageError(`There is no Raft ${unknown}. docs/mutants.md lists them all.`);
   }
   return testedRafts.filter((raft) => {
     if (names.length > 0) return names.includes(raft.id);

@@ -7,8 +7,8 @@ import type { SeedChoice } from '../run/seeds.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
 
 /**
- * Returns a parser for integers from 1 to `max`. The limit catches a typing error immediately, and not after an hour
- * when the memory is full.
+ * Returns a parser for integers from 1 to `max`. The limit catches a typo immediately, rather than an hour later when
+ * memory runs out.
  */
 export function upTo(max: number): (text: string) => number {
   return (text) => {
@@ -18,7 +18,7 @@ export function upTo(max: number): (text: string) => number {
   };
 }
 
-// Each command needs its own objects, because commander stores in an option where the help shows it.
+// Each command needs its own Option objects, because commander stores the help group in the option.
 
 export const labOption = () =>
   new Option('--lab <id...>', 'only these labs, such as 2A 2B').argParser(upperCase);
@@ -26,7 +26,7 @@ export const labOption = () =>
 export const scenarioOption = () =>
   new Option('--scenario <id...>', 'only these scenarios, such as 2A.3').argParser(upperCase);
 
-/** Collects ids, so that `2a` means 2A in every command. */
+/** Collects ids in upper case, so that `2a` means 2A in every command. */
 function upperCase(id: string, before: readonly string[] = []): string[] {
   return [...before, id.toUpperCase()];
 }
@@ -39,12 +39,12 @@ export const seedsOption = () =>
     upTo(10_000),
   );
 
-/** Other users of a machine can see a command line, but not the environment. */
+/** The salt can also come from the environment, because other users of a machine can see command lines. */
 export const saltOption = (about = 'secret word that selects other seeds') =>
   new Option('--salt <word>', about).env('RAFT_LAB_SALT').conflicts('seed');
 
 export const jobsOption = () =>
-  new Option('--jobs <count>', 'runs at the same time (default: one per core)').argParser(
+  new Option('--jobs <count>', 'number of parallel runs (default: one per core)').argParser(
     upTo(256),
   );
 
@@ -59,7 +59,7 @@ export const sandboxOption = (level: SandboxLevel) =>
     .default(level);
 
 export const readsOption = () =>
-  new Option('--reads <from>', 'how a leader answers reads; memory can be outdated')
+  new Option('--reads <from>', 'how a leader answers reads; "memory" can return stale values')
     .choices(['log', 'majority', 'memory'])
     .default('log');
 
@@ -75,7 +75,7 @@ export const audienceOption = () =>
     .default('student' as const);
 
 export const safetyCapOption = () =>
-  new Option('--safety-cap <points>', 'maximum points of a lab in which a safety rule was broken')
+  new Option('--safety-cap <points>', 'maximum points for a lab in which a safety rule was broken')
     .argParser(upTo(100))
     .default(SAFETY_CAP);
 

@@ -6,7 +6,7 @@ import { isFromHere } from '../real/from-here.ts';
 /** The longest text that a page can send, in characters. */
 const BODY_MAX = 10_000_000;
 
-/** A request that makes no sense. The message says why. */
+/** A failed request, with its HTTP status. The message says why. */
 export class PageError extends Error {
   readonly status: number;
 
@@ -19,7 +19,7 @@ export class PageError extends Error {
 /**
  * Starts a server.
  *
- * @param port - 0 means any free one.
+ * @param port - 0 means any free port.
  */
 export async function startPageServer(
   port: number,
@@ -62,7 +62,7 @@ export function answer(
   response.end(content);
 }
 
-/** Starts an answer that has no end: server-sent events. */
+/** Starts a stream of server-sent events. */
 export function openStream(response: ServerResponse): void {
   response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' });
   response.write('retry: 500\n\n');

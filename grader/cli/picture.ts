@@ -6,7 +6,7 @@ import type { FailureDetails } from '../report/failure-text.ts';
 import { type Flight, type FlightTraces, flightOf } from '../viewer/flight.ts';
 import { inKit } from './command-line.ts';
 
-/** Saves the picture of a failure in `out/`, and returns the failure with its path. */
+/** Saves the picture of a failure in `out/`, and returns the failure with the picture's path. */
 export async function withPicture(
   failure: FailureDetails,
   traces: FlightTraces,
@@ -24,7 +24,7 @@ export async function savePicture(flight: Flight, file: string): Promise<string>
   return relative('', join(file));
 }
 
-/** Opens a page in the browser. If there is no browser, nothing happens, because the address is also printed. */
+/** Opens a page in the browser. If there is no browser, does nothing; callers also print the address. */
 export async function openInBrowser(page: string): Promise<void> {
   const { default: open } = await import('open');
   await open(page).catch(() => {});

@@ -1,4 +1,4 @@
-/** The server of the playground. */
+/** The server for the playground. */
 import { watch } from 'node:fs';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { readSchedule, ScheduleError } from '../explore/file.ts';
@@ -9,10 +9,10 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import { answer, bodyOf, openStream, PageError, startPageServer } from './page-server.ts';
 
-/** The time without further changes before the page gets new code, in milliseconds. Editors save a file in several steps. */
+/** The debounce delay before the page gets new code, in milliseconds. Editors save a file in several steps. */
 const QUIET_MS = 30;
 
-/** The worker runs the student's code, so it may compute and do nothing else. */
+/** The worker runs the student's code, so this policy allows nothing but computation. */
 const WORKER_POLICY = "default-src 'none'; script-src 'self' 'unsafe-eval'";
 
 export interface PlayServerOptions {

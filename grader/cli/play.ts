@@ -1,4 +1,4 @@
-/** `raft-lab play`: a cluster of one's own Raft in a browser. */
+/** `raft-lab play`: runs a cluster of a student's Raft in a browser. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { inKit } from './command-line.ts';
 import { upTo } from './options.ts';

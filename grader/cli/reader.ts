@@ -1,4 +1,4 @@
-/** The program of a reader, see `grade/reading.ts`. */
+/** The entry point of a reader, the sandboxed process that parses untrusted files. See `grade/reading.ts`. */
 import { labs } from '../../labs/index.ts';
 import { classSkills } from '../class/reader-tasks.ts';
 import { bundling } from '../grade/bundle-task.ts';

@@ -16,16 +16,16 @@ import { inKit } from './command-line.ts';
 import { savePicture, withPicture } from './picture.ts';
 import { counted, paint, print } from './terminal.ts';
 
-/** A failure of real servers looks like that of a scenario without points. */
+/** A failure on real servers is reported as a failed scenario worth 0 points. */
 const ABOUT = {
   id: 'cluster',
   name: 'real-servers',
-  title: 'Real servers keep the same rules as simulated ones',
+  title: 'Real servers follow the same rules as simulated ones',
   kind: 'safety',
   points: 0,
 } as const;
 
-/** The maximum length of a saved trace, in characters. No browser shows a longer one. */
+/** The maximum length of a saved trace, in characters. Browsers cannot display a longer one. */
 const TRACE_MAX = 20_000_000;
 
 /** Prints the broken rule with the shortest run that breaks it, or that no rule was broken. Returns the exit code. */
@@ -38,7 +38,7 @@ export async function reportRealRun(
   const whole = traceOf(result);
   const events = counted(result.events, 'event');
   if (result.verdict === 'passed') {
-    print([`Your Raft kept all rules in ${events}.`]);
+    print([`Your Raft broke no rule in ${events}.`]);
     if (whole !== null) {
       const traces = { shortest: null, whole: shown(whole) };
       const about = { title: 'Real servers', story: '', specification: [], replay: null };
@@ -53,7 +53,7 @@ export async function reportRealRun(
     print(failureReport(await withPicture(details, traces), paint));
   }
   if (whole === null) {
-    print(['The run is too long for a file with all its steps.']);
+    print(['The run is too long to save as a trace.']);
   } else {
     const trace = inKit('out/cluster.jsonl');
     await writeFile(trace, `${whole}\n`);

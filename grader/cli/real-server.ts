@@ -1,4 +1,4 @@
-/** The program of a real server with the key-value store of the labs. */
+/** The entry point of a real server that runs the labs' key-value store. */
 import { kvModel } from '../../labs/kv.ts';
 import { serveKeys } from '../real/server.ts';
 

@@ -25,12 +25,12 @@ export interface SearchCommand {
   readonly out?: string;
 }
 
-/** The heap of the search, in megabytes. An exhaustive search needs most of it for its states. */
+/** The heap limit for the search, in megabytes. An exhaustive search needs most of it for its states. */
 const MEMORY_MB = 3_000;
-/** The processor time without a message after which the search stops a Raft, in milliseconds. */
+/** The search stops a Raft if its worker stays silent for this many milliseconds of processor time. */
 const HUNG_MS = 10_000;
 
-/** Returns whether a run was found. */
+/** Returns `true` if a failing run was found, or if the submission cannot be loaded. */
 export async function searchSubmission(folder: string, options: SearchCommand): Promise<boolean> {
   const { lab, seed, seconds, harm = false, exhaustive = false, out } = options;
   checkSubmission(folder);
@@ -50,11 +50,11 @@ export async function searchSubmission(folder: string, options: SearchCommand): 
   return true;
 }
 
-/** Searches until a run is found or the time is over. */
+/** Searches until a run fails or time runs out. */
 async function searchFor(seconds: number, first: SearchJob, code: Bundle): Promise<SearchReport> {
   const engine = await buildEngine('grader/cli/worker.ts');
   const rafts = { bundle: code, beside: null, sandbox: 'none' } as const;
-  // The user decides how long it takes.
+  // No limit on processor time: --seconds limits the search.
   const time = new ProcessorTime(Number.POSITIVE_INFINITY);
   const worker = new WorkerProcess({
     ...{ engine, rafts, time },
@@ -98,7 +98,7 @@ function lastLines(
   hasPassed: boolean,
 ): readonly string[] {
   if (isDone && unwritten.includes('restart')) {
-    return ['There is nothing to search: no server can start before you write `restart`.'];
+    return ['There is nothing to search: no server can start until you write `restart`.'];
   }
   const stubs = unwritten.join(', ');
   return [
@@ -107,7 +107,7 @@ function lastLines(
   ];
 }
 
-/** Prints the failure like that of a scenario. */
+/** Prints the failure in the same format as a scenario failure. */
 async function show({ result, steps, shortTrace }: SearchReport): Promise<void> {
   const about = { id: 'search', name: '', title: '', kind: 'safety', points: 0 } as const;
   const scenario = gradeScenario(about, [result]);
@@ -120,7 +120,7 @@ async function show({ result, steps, shortTrace }: SearchReport): Promise<void> 
 }
 
 /**
- * Saves the schedule, if there is one. If the Raft had to be stopped, there is none, because it would stop
+ * Saves the schedule, if there is one. If the Raft had to be stopped, there is none, because replaying it would hang
  * `raft-lab lab` as well.
  */
 async function save(

@@ -49,7 +49,7 @@ describe('search', () => {
       expect(reference.text).toMatch(/\nNo failure after [\d,]+ random runs, [\d,]+ steps\.\n$/);
       expect(reference.code).toBe(0);
       const skeleton = await raftLab('search', 'skeleton');
-      expect(skeleton.text).toContain('no server can start before you write `restart`');
+      expect(skeleton.text).toContain('no server can start until you write `restart`');
       expect(skeleton.code).toBe(0);
     },
   );

@@ -32,7 +32,7 @@ Examples:
   npx raft-lab search skeleton --lab 2B --seed 2 --seconds 300
   npx raft-lab search skeleton --exhaustive
 
-Exit code: 0 if no run was found, 1 if one was, 2 for a wrong command line.`,
+Exit code: 0 if no run failed, 1 if one did, 2 for a wrong command line.`,
     )
     .action(async (folder, options) => {
       const { searchSubmission } = await import('./search-submission.ts');

@@ -18,13 +18,13 @@ const TYPES: ReadonlyMap<string, string> = new Map([
 /**
  * Serves the files of a folder.
  *
- * @param port - 0 takes a free one.
+ * @param port - 0 means any free port.
  */
 export function startSiteServer(folder: string, port = 0): Promise<Server> {
   return startPageServer(port, async ({ url = '/' }, response) => {
     const { pathname } = new URL(url, 'http://localhost');
     const path = decodeURIComponent(pathname).replace(/\/$/, '/index.html');
-    // No path leaves the folder.
+    // Refuse paths that could leave the folder.
     const type = path.includes('..') ? undefined : TYPES.get(extname(path));
     const content =
       type === undefined ? null : await readFile(join(folder, path)).catch(() => null);

@@ -13,7 +13,7 @@ export function addSite(program: CommandUnknownOpts): void {
     .description('Build a website of the reference, and of all guides.')
     .option('--out <folder>', `new or empty folder (default: "${folder}", which it replaces)`)
     .addOption(
-      new Option('--for <readers>', 'students get no part of the solution')
+      new Option('--for <readers>', 'who reads the site; "students" leaves out the solution')
         .choices(['everybody', 'students'])
         .default('everybody' as const),
     )
@@ -31,7 +31,7 @@ Examples:
       if (out === undefined) await rm(folder, { recursive: true, force: true });
       else checkNewFolder(out);
       const site = out ?? folder;
-      // As for `raft-lab spec`: inlining the checker's short functions takes V8 longer than it saves.
+      // As for `raft-lab spec`: inlining the checker's short functions costs V8 more time than it saves.
       setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
       const progress = new ProgressLine();
       const leaks = await makeSite(site, readers, { onProgress: (text) => progress.show(text) });

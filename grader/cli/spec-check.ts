@@ -78,7 +78,7 @@ async function check(model: NamedModel, options: SpecOptions): Promise<boolean> 
 async function printReport(name: string, report: AnyReport): Promise<void> {
   const { outcome, variables } = report;
   if (!('trace' in outcome)) return print(reportLines(report));
-  // Loading this takes longer than checking a small model.
+  // Imported lazily, because loading it takes longer than checking a small model.
   const { describeCounterexample, isOfRaft } = await import('./counterexample.ts');
   const file = join(inKit('out/spec'), name, 'counterexample.jsonl');
   const hasAlias = outcome.trace.some(({ alias }) => alias !== undefined);
@@ -97,7 +97,7 @@ async function printReport(name: string, report: AnyReport): Promise<void> {
   print(reportLines(report, story));
 }
 
-/** A larger graph is unreadable, and Graphviz takes minutes for it. */
+/** A larger graph is unreadable, and Graphviz takes minutes to draw it. */
 const GRAPH_MAX = 1_000;
 
 async function writeGraph(name: string, model: Model, file: string): Promise<void> {

@@ -22,20 +22,23 @@ export interface NamedModel {
   readonly folder: string;
   readonly job: Job;
   readonly weakening: Weakening | null;
-  /** The property that a weakening must violate first; `null` in another model, where it may violate any property. */
+  /**
+   * The property that a weakening must violate first; `null` for a plain model, or with `--model`, where any violation
+   * counts.
+   */
   readonly falls: string | null;
 }
 
 export interface ModelSelection {
   /** Selects all weakenings. */
   readonly weakenings?: true;
-  /** The model for the weakenings, instead of their own. */
+  /** The model in which to check the weakenings, instead of their own. */
   readonly model?: string;
 }
 
 /**
- * Finds models and weakenings by their names, and any other model by its file, `path/My.tla`. Without names it returns all
- * weakenings, or all models but the largest.
+ * Finds models and weakenings by their names, and any other model by its file, `path/My.tla`. Without names it returns
+ * all weakenings, or all models but the largest.
  */
 export async function findByName(
   spec: string,
@@ -76,7 +79,10 @@ function isFile(name: string): boolean {
   return name.endsWith('.tla');
 }
 
-/** Returns the model in a file. Its configuration is beside it. A module with only assumptions needs none. */
+/**
+ * Returns the model in a file. Its configuration is the .cfg file of the same name. A module with only assumptions
+ * needs none.
+ */
 async function ofFile(file: string): Promise<NamedModel> {
   if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
   const root = basename(file, '.tla');

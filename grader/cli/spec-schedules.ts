@@ -30,8 +30,7 @@ export async function writeSchedules(
     if (weakening === null) throw new UsageError(`${name} is a model. Name a weakening.`);
     const schedule = await scheduleFor(weakening, options);
     if (schedule !== null) schedules.push(schedule);
-    else
-      without.push(`${name} has no schedule: ${weakening.falls} promises that something happens.`);
+    else without.push(`${name} has no schedule: ${weakening.falls} is a liveness property.`);
   }
   const text = counterexamplesText(schedules);
   if (out === undefined) print([text.trimEnd()]);
@@ -44,8 +43,8 @@ export async function writeSchedules(
 }
 
 /**
- * Searches a weakening for its shortest counterexample. Returns `null` if the weakening breaks a liveness property, because
- * no finite run can show that something never happens.
+ * Searches a weakening for its shortest counterexample. Returns `null` if the weakening breaks a liveness property,
+ * because no finite run can show that something never happens.
  */
 export async function scheduleFor(
   weakening: Weakening,

@@ -36,7 +36,7 @@ describe('spec --as-scenario', () => {
   it('has none for a weakening that breaks liveness', async () => {
     const { code, text } = await raftLab('spec', 'AcknowledgesNothing', '--as-scenario');
     expect(text).toContain(
-      'AcknowledgesNothing has no schedule: RequestCommits promises that something happens.',
+      'AcknowledgesNothing has no schedule: RequestCommits is a liveness property.',
     );
     expect(code).toBe(1);
   });

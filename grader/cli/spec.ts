@@ -42,7 +42,7 @@ Examples:
   npx raft-lab spec ../My.tla         your own module, with My.cfg beside it`,
     )
     .action(async (names, { asScenario, out, ...options }) => {
-      // The checker generates thousands of short functions. Inlining them takes V8 longer than it saves.
+      // The checker generates thousands of short functions. Inlining them costs V8 more time than it saves.
       setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
       if (asScenario) {
         const { writeSchedules } = await import('./spec-schedules.ts');

@@ -1,4 +1,4 @@
-/** Lines on the terminal, with colours where it has them. */
+/** Prints lines to the terminal, in colour if the terminal supports it. */
 import { styleText } from 'node:util';
 
 export { counted } from '../report/words.ts';

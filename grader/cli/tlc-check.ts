@@ -85,7 +85,9 @@ function checkerFor(jar: string, options: TlcOptions, onCoverage: (of: Coverage)
       return outcome;
     }
     if (checksLiveness(job)) {
-      throw new UsageError(`TLC cannot check liveness with --distributed. ${job.name} needs that.`);
+      throw new UsageError(
+        `TLC cannot check liveness with --distributed. Check ${job.name} without that option.`,
+      );
     }
     const onNews = (news: string) => print([`      ${news}`]);
     return await runDistributed(folder, OUT, job, { ...manner, address, port, onNews });

@@ -53,7 +53,7 @@ Examples:
     });
 }
 
-/** TLC's distributed mode ignores these options without a warning. */
+/** Rejects the options that TLC's distributed mode would silently ignore. */
 function checkDistributed(
   names: readonly string[],
   options: {

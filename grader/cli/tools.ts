@@ -2,7 +2,7 @@
 import { type ProcessPromise, $ as shell } from 'zx';
 
 export interface Tool {
-  /** The subject of the check and the program. */
+  /** The check and its program, such as `types (tsc)`. */
   readonly name: string;
   run(): Promise<Finding>;
 }

@@ -1,4 +1,4 @@
-/** Tortures real servers, and judges the answers and the run. */
+/** Injects faults into real servers under load, and judges the answers and the run. */
 
 import { type KvOperation, kvModel } from '../../labs/kv.ts';
 import { describeMisfit, linearizability } from '../../labs/linearizable.ts';
@@ -11,10 +11,13 @@ import { reportRealRun } from './real-report.ts';
 import { prepareSubmission, withDisks } from './real-submission.ts';
 import { counted, print } from './terminal.ts';
 
-/** The maximum number of steps in the check of a history. A history without mistakes takes a few steps for each request. */
+/** The step limit for the linearizability check. A correct history takes a few steps per request. */
 const STEPS_MAX = 20_000_000;
 
-/** The number of entries between two snapshots. It is small, so that a server that was down for a second needs a snapshot. */
+/**
+ * The number of entries between two snapshots. It is small, so that a server that was down for a second needs a
+ * snapshot.
+ */
 const SNAPSHOT_EVERY = 50;
 
 interface TortureOptions {

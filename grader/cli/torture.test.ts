@@ -25,7 +25,7 @@ describe('raft-lab torture', () => {
     );
     expect(text).toMatch(/^Clients use 3 servers for 1 s\. Faults:\n +\d\.\d s {2}s\d/);
     expect(text).toMatch(/The clients got \d+ answers, and all are correct\./);
-    expect(text).toMatch(/Your Raft kept all rules in \d+ events\./);
+    expect(text).toMatch(/Your Raft broke no rule in \d+ events\./);
     expect(code).toBe(0);
   });
 

@@ -1,4 +1,4 @@
-/** The trace file of a command line. A student may have sent it, so a confined process checks it first. */
+/** Reads a trace file named on the command line. A sandboxed process checks it, because it may come from a student. */
 import { gunzipSync } from 'node:zlib';
 import { buildPrograms } from '../grade/build.ts';
 import { Reader, ReaderEnded } from '../grade/reader.ts';
@@ -8,12 +8,12 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { UsageError } from './command-line.ts';
 import { read } from './files.ts';
 
-/** The maximum size of a trace, in megabytes. The longest trace of the reference has less than a tenth of it. */
+/** The maximum size of a trace, in megabytes. The reference's longest trace is under 10 MB. */
 const SIZE_MB = 100;
-/** The processor time for a trace, in milliseconds. */
+/** The processor time limit per trace, in milliseconds. */
 const PROCESSOR_MS = 120_000;
 
-/** Returns the text of a trace file. Those of a class are compressed. */
+/** Returns the text of a trace file. Unpacks gzip files, such as the traces that `class grade` writes. */
 export async function readTraceText(path: string): Promise<string> {
   const content = await read(path, ' To record a run: npx raft-lab grade <folder> --trace <file>');
   const maxOutputLength = SIZE_MB * 1_000_000;
@@ -29,7 +29,7 @@ export async function readTraceText(path: string): Promise<string> {
   }
 }
 
-/** Does a task of `grade/trace-file.ts` in a reader. Errors name the `path` of the trace. */
+/** Runs a task from `grade/trace-file.ts` in a sandboxed process. Error messages include the trace's `path`. */
 export async function inReader<Input, Output>(
   path: string,
   task: Task<Input, Output>,

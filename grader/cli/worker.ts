@@ -1,4 +1,4 @@
-/** The program of a worker process: the engine with all labs. */
+/** The entry point of a worker process: the engine with all labs. */
 
 import { labs } from '../../labs/index.ts';
 import { serve } from '../grade/worker.ts';

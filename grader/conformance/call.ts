@@ -1,4 +1,4 @@
-/** Calls a handler like the machine of a server, and converts the result to values of the specification. */
+/** Calls a handler as the simulator does, and converts the result to specification values. */
 import type {
   Effect,
   Environment,
@@ -23,7 +23,7 @@ export interface ActionInput {
 
 /** One input of one server. */
 export interface ServerInput {
-  /** The server before it, in the common form. */
+  /** The server's state before the input, in the common form (see `server.ts`). */
   readonly server: Func;
   readonly identity: ServerIdentity;
   readonly input: ActionInput;
@@ -88,7 +88,10 @@ function stepsOf(raft: Raft, { input, before, server, env }: Call): readonly (()
   }
 }
 
-/** Returns a refusal without a hint and with every possible hint. The specification allows a retry after each of them. */
+/**
+ * Expands a refused AppendEntries into one response per possible conflict hint, plus one without a hint. The
+ * specification allows a retry after any of them.
+ */
 function withHints(m: Message, s: ServerState): readonly Message[] {
   if (m.type !== 'AppendEntriesResponse' || m.success) return [m];
   const hints: Message[] = [m];

@@ -2,10 +2,10 @@
  * Compares a Raft with the specification, step by step.
  *
  * The comparison gets every state of a model with all its successors. In each state, every server gets every input:
- * each message that is on its way to it, both timeouts, commands, snapshots, configuration changes and a restart. The
+ * each in-flight message addressed to it, both timeouts, commands, snapshots, configuration changes and a restart. The
  * handler must do the same as one of the specification's steps for that input. If there is no such step, it must do
- * nothing. The comparison also counts the steps of the specification that the Raft never takes, because an
- * implementation has choices.
+ * nothing. The specification leaves some choices open, so the comparison also counts the allowed steps that the Raft
+ * never takes.
  */
 import type { Raft } from '../../skeleton/contract/index.ts';
 import { show } from '../tla/values/print.ts';
@@ -26,13 +26,13 @@ import { at, field, items, nameOf, numberOf, record, sequence, set } from './val
 /** A step of the code that the specification does not allow. */
 export interface StepDifference {
   readonly action: string;
-  /** The action, its input, the server before it, and each field that differs. */
+  /** The action, its input, the server's previous state, and each field that differs. */
   readonly text: string;
 }
 
 export interface ConformanceResult {
   states: number;
-  /** Steps of the specification, without those of the network. */
+  /** The number of specification steps, excluding message losses. */
   transitions: number;
   /** All inputs in all states. */
   inputs: number;
@@ -102,7 +102,7 @@ export class Conformance {
     }
   }
 
-  /** In the first state of a model, all servers boot for the first time. */
+  /** Compares each server's first boot with the model's initial state, and returns the servers. */
   #boot(first: Row): ReadonlyMap<string, ServerIdentity> {
     const servers = this.#serversOf(first);
     for (const identity of servers.values()) {
@@ -245,7 +245,7 @@ export class Conformance {
   /** The servers of a model. In its first state, each server has the configuration that it boots with. */
   #serversOf(first: Row): ReadonlyMap<string, ServerIdentity> {
     const snapshots = this.#of(first, 'snapshot');
-    if (!(snapshots instanceof Func)) throw new Error('snapshot is no function');
+    if (!(snapshots instanceof Func)) throw new Error('snapshot is not a function');
     const all = serversOf(snapshots.domain);
     return new Map(
       all.map((id) => {
@@ -298,8 +298,8 @@ function replicates(message: Value): boolean {
 }
 
 /**
- * True if a call did the same as a step of the specification. A message that is already on its way is not new. A server
- * need not respond (`Answers`). In the models it always responds, because a response that is lost has the same effect.
+ * True if a call did the same as a step of the specification. A message that is already in flight is not new. A server
+ * need not respond (`Answers`). In the models it always responds, because a lost response is equivalent to none.
  */
 function agrees(
   call: CallResult,

@@ -1,5 +1,5 @@
 /**
- * Turns a counterexample of a model into a trace of the kit. It has the same events as a simulated run, so the same
+ * Turns a counterexample from a model into a trace. The trace has the same events as a simulated run, so the same
  * code can describe, draw and check it.
  *
  * The specification has no clock, so the time of a step is its number. The trace has no timers and no responses to
@@ -25,8 +25,8 @@ import { items, record } from './values.ts';
 /**
  * Makes the trace of a counterexample.
  *
- * @param name - The model or weakening. It takes the place of the scenario.
- * @param states - The states of the counterexample, from the initial one on.
+ * @param name - The model or weakening. The trace uses it as the scenario name.
+ * @param states - The states of the counterexample, starting with the initial state.
  */
 export function traceOf(name: string, states: readonly SpecState[]): RecordedRun {
   const [first] = states;
@@ -45,7 +45,7 @@ export function traceOf(name: string, states: readonly SpecState[]): RecordedRun
 class Recorder {
   readonly events: TraceEvent[] = [];
   readonly #servers: readonly ServerId[];
-  /** The number of the event that sent each message, by its content. */
+  /** The number of the event that sent each message, keyed by message content. */
   readonly #sentAt = new Map<string, number>();
 
   constructor(servers: readonly ServerId[]) {
@@ -132,7 +132,7 @@ interface ModelChange {
   readonly state: ServerState;
 }
 
-/** The effects of a step, in the order of the reference: writes to disk, messages, and applied entries. */
+/** The effects of a step, in the same order as in the reference: writes to disk, messages, and applied entries. */
 function effectsOf({ before, after, server, input, was, state }: ModelChange): Effect[] {
   const isNew = (name: string): boolean =>
     variableOf(before, name, server) !== variableOf(after, name, server);

@@ -1,6 +1,6 @@
 /**
- * Finds the action of `Raft.tla` that allows a recorded step, or a correct step that the specification does not have.
- * If there is none, it finds the operator in which the code differs from the specification.
+ * Classifies a recorded step: allowed by an action of `Raft.tla`, correct but beyond the specification, or forbidden.
+ * For a forbidden step, finds the operators that the code does not follow.
  */
 import { ValueError } from '../tla/error.ts';
 import type { Value } from '../tla/values/value.ts';
@@ -15,7 +15,7 @@ export type StepDiagnosis =
   | {
       /** Correct, but not in the specification. */
       readonly kind: 'beyond';
-      /** The parts of the step, in a few words each. */
+      /** A short phrase for each way in which the step goes beyond the specification. */
       readonly what: readonly string[];
     }
   | {
@@ -24,11 +24,11 @@ export type StepDiagnosis =
       /** The differences from the closest outcome. An action that is not enabled must change nothing. */
       readonly differences: readonly SpecDifference[];
       readonly enabled: boolean;
-      /** The operators that explain the step, each by itself. */
+      /** Operator overrides, any one of which would make the specification allow the step. */
       readonly overrides: readonly Override[];
     };
 
-/** Correct steps that `Trace.tla` adds, for any input and for requests. */
+/** Correct steps that `Trace.tla` adds: first for any input, then for specific actions. */
 const OTHER_STEPS = ['StepDown'] as const;
 const OTHER_ANSWERS: Readonly<Record<string, readonly string[]>> = {
   ElectionTimeout: ['PreVote'],
@@ -60,7 +60,7 @@ interface Tried {
   readonly matches: readonly StepMatch[];
 }
 
-/** Finds what allows a step. The action of its handler is tried first. */
+/** Classifies a step. Tries the handler's own action first. */
 export function diagnose(spec: Specification, step: RecordedStep): StepDiagnosis {
   const { action } = step;
   const own: Tried[] = [];
@@ -104,7 +104,7 @@ function beyond(name: string, freedoms: readonly string[]): StepDiagnosis {
   return { kind: 'beyond', what: what === undefined ? freedoms : [what, ...freedoms] };
 }
 
-/** The requests that a leader or candidate may send in any step, even if it is the last one in its role. */
+/** The requests that a leader or candidate may send in any step, including the step in which it leaves that role. */
 function sentAtAnyTime(spec: Specification, step: RecordedStep): readonly (Value | null)[] {
   const { before, after } = step.query;
   const isSameTerm = field(before, 'currentTerm') === field(after, 'currentTerm');
@@ -116,10 +116,10 @@ function sentAtAnyTime(spec: Specification, step: RecordedStep): readonly (Value
 }
 
 /**
- * The operators that make a step an outcome of its action if the trace overrides them: all tests, or else the first
- * value.
+ * Returns the overrides under which the action allows the step: every forced test that works or, if none does, the
+ * first value from the trace that works.
  *
- * @param exactly - True if harmless deviations are not allowed either.
+ * @param exactly - True to reject even harmless deviations.
  */
 export function explainingOverrides(
   spec: Specification,
@@ -136,7 +136,10 @@ export function explainingOverrides(
   return tests.length > 0 ? tests : valuesOf(action).filter(explains).slice(0, 1);
 }
 
-/** If only messages are wrong, their differences say enough. */
+/**
+ * Returns the overrides that explain a forbidden step exactly. Falls back to inexact matches unless only messages
+ * differ, since those differences need no further explanation.
+ */
 function forbiddingOverrides(
   spec: Specification,
   step: RecordedStep,
@@ -161,7 +164,7 @@ function otherSteps(spec: Specification, step: RecordedStep): readonly Tried[] {
   return [...others, { name, matches }, { name: 'Late', matches: onlyLate }];
 }
 
-/** True if a candidate enters a higher term than the next one. */
+/** True if a candidate increases its term by more than 1. */
 function skipsTerm({ action, query }: RecordedStep): boolean {
   const [before, after] = [query.before, query.after].map((server) => {
     return numberOf(field(server, 'currentTerm'));

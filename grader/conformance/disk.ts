@@ -1,6 +1,6 @@
 /**
- * Checks the disk in the middle of a step. A server may crash between any two effects, while a step of the
- * specification writes everything at once.
+ * Checks the disk in the middle of a step. A server may crash between any two effects, whereas a specification step
+ * writes atomically.
  */
 import type { Apply, PersistentState, ServerId } from '../../skeleton/contract/index.ts';
 import { watchAcks } from '../checkers/acks.ts';
@@ -26,7 +26,7 @@ export class Disks {
     return this.#disks.get(server) ?? emptyDisk;
   }
 
-  /** Repeats the writes of a step. Returns the first error in one sentence, or `null`. */
+  /** Replays the writes of a step. Returns the first error in one sentence, or `null`. */
   write(event: StepEvent): string | null {
     this.#members.see(event);
     this.#acks.see(event);
@@ -43,7 +43,7 @@ export class Disks {
 
   /**
    * Returns an error if a leader applies an entry that a crash could lose now. A leader that needs its own copy for the
-   * majority must have it on its disk. If enough other servers have the entry, the leader may store it later
+   * majority must have the entry on disk. If enough other servers have the entry, the leader may store it later
    * (dissertation §10.2.1).
    */
   #appliedTooEarly({ index, entry }: Apply, event: StepEvent): string | null {
@@ -58,7 +58,7 @@ export class Disks {
   }
 }
 
-/** Returns the reason why a server could not continue with its disk after a crash; `null` if it could. */
+/** Explains why a crash right after this write would leave an invalid disk; `null` if the write is safe. */
 function tornBy(
   next: PersistentState,
   { event, disk }: { readonly event: StepEvent; readonly disk: PersistentState },

@@ -1,4 +1,4 @@
-/** Explains a failed run in the terms of the specification, for its report. */
+/** Explains a failed run in terms of the specification, for its report. */
 import { explanation } from './explanation.ts';
 import type { RecordedRun } from './run-reader.ts';
 import type { Specification } from './spec-query.ts';
@@ -9,7 +9,7 @@ import type { BrokenRule } from './unspecified.ts';
 export const EXPLAINED_EVENTS = 3_000;
 
 /**
- * Explains a failed run. Points do not depend on it, so it returns no lines after any error.
+ * Explains a failed run. Returns no lines if an error occurs, since points do not depend on the explanation.
  *
  * @param specification - `null` if it cannot be read.
  * @param alive - Called before each event, for a watchdog.

@@ -1,4 +1,4 @@
-/** Explains a run in the terms of the specification, for students. */
+/** Explains a run in terms of the specification, for students. */
 import { brief, show } from '../tla/values/print.ts';
 import { textOf } from '../tla/values/table.ts';
 import { Func, type Value } from '../tla/values/value.ts';
@@ -13,7 +13,7 @@ import { field, items, nameOf, numberOf, set } from './values.ts';
 /**
  * Explains the forbidden step, or how the run goes beyond the specification.
  *
- * @param describe - Describes an event in some lines.
+ * @param describe - Describes an event in a few lines.
  * @param broken - The rule that the run has broken, if it is known.
  */
 export function explanation(
@@ -68,13 +68,13 @@ function beyondLines(beyond: ReadonlyMap<string, BeyondCount>): string[] {
   return ['Not in the specification, but not wrong by itself:', ...indented(lines)];
 }
 
-/** Describes the last step if the specification does not have it. If the run failed there, this is a hint. */
+/** Describes the last step if it goes beyond the specification, which may explain why the run failed there. */
 function lastLines({ event, step, what, overrides }: LastBeyond): string[] {
   const lines = [`This includes the last step, event ${event.n}: ${what.join('; ')}.`];
   return step.action === null ? lines : [...lines, ...overrideLines(step.action, overrides, step)];
 }
 
-/** Each operator in which the step differs from the specification, its meaning, and the values that decide. */
+/** Describes each operator that the step does not follow, with its meaning and the values that it depends on. */
 function overrideLines(
   action: string,
   overrides: readonly Override[],
@@ -138,7 +138,7 @@ function valueLine(name: string, spec: Value | null, trace: Value | null): strin
   return valueLine(`${name}.${key}`, field(spec, key), field(trace, key));
 }
 
-/** The fields in which two messages of one type differ, or a message that may not be sent. */
+/** The fields in which two messages of one type differ, or a message that must not be sent. */
 function messageLines(name: string, spec: Value | null, trace: Value | null): string[] {
   if (!(trace instanceof Func)) return [];
   const to = `${name} to ${nameOf(field(trace, 'to'))}`;

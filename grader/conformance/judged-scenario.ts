@@ -1,8 +1,8 @@
 /**
  * The specification as the judge of a scenario.
  *
- * The specification judges each step by itself. So it also forbids steps that break no property of the labs, because they
- * did no harm in their run.
+ * The specification judges each step in isolation, so it also catches mistakes that happened to break no property in
+ * this run.
  */
 import type { Property } from '../checkers/property.ts';
 import type { Lab } from '../run/lab.ts';
@@ -20,9 +20,9 @@ export interface JudgedScenario {
 }
 
 /**
- * Returns a scenario with the properties that judge it. Usually, these are the properties of its lab. If the scenario is
- * `isSpecified`, only the specification judges it. A run then passes if all of its steps are allowed, even if it misses
- * the goals of the scenario.
+ * Returns a scenario with the properties that judge it. Usually, these are the properties of its lab. If the scenario
+ * is `isSpecified`, only the specification judges it. A run then passes if all of its steps are allowed, even if it
+ * misses the goals of the scenario.
  */
 export function judged(
   { properties }: Lab,
@@ -55,7 +55,9 @@ function isMissedGoal(error: unknown): boolean {
   return verdict === 'no progress' || (verdict === 'wrong' && blame.rule?.id !== RULE.id);
 }
 
-/** Some states of a server do not exist in the specification, such as a log with a hole. */
+/**
+ * Checks one event. The run is inconclusive if the specification cannot represent the state, such as a log with a hole.
+ */
 function forbiddenBy(check: StepWatch, event: TraceEvent): ForbiddenStep | null {
   try {
     return check(event)?.forbidden ?? null;

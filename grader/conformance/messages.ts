@@ -24,7 +24,7 @@ export function serversOf(value: Value): readonly ServerId[] {
   return items(value).map(nameOf).sort();
 }
 
-/** Converts frozen data only once, because the same log is in many states of a run. */
+/** Caches the conversion of frozen data, because many states in a run share the same log. */
 function remembered<Data extends object>(read: (data: Data) => Value): (data: Data) => Value {
   const known = new WeakMap<Data, Value>();
   return (data) => {
@@ -117,7 +117,7 @@ export function snapshotOf(value: Value): Snapshot | null {
   };
 }
 
-/** A snapshot in the form of the specification. Without one, the servers are those of the first boot. */
+/** A snapshot in the form of the specification. `null` becomes an empty snapshot with `firstServers`. */
 export function snapshotValue(snapshot: Snapshot | null, firstServers: readonly ServerId[]): Value {
   return record({
     lastIncludedIndex: snapshot?.lastIncludedIndex ?? 0,

@@ -21,7 +21,7 @@ const EXTENSION = 'handleCustom';
 /** The only action without a handler. It belongs to the network. */
 const NETWORK = 'Lose';
 
-/** All differences, in a sentence each. */
+/** Returns one sentence per mismatch. */
 export function disagreements(texts: NamingTexts): string[] {
   const heads = headsOf(texts.spec);
   const actions = actionsOf(texts.spec);
@@ -73,7 +73,7 @@ interface Names {
   readonly handlers: ReadonlyMap<string, string>;
 }
 
-/** Each action has the name of its handler, with a capital letter. */
+/** Checks that each action's name is its handler's name, capitalized. */
 function ofContract(
   actions: readonly string[],
   { heads, handlers }: Omit<Names, 'actions'>,
@@ -92,7 +92,7 @@ function ofContract(
   return [...missing, ...others];
 }
 
-/** The table has one row for each action, with its handler, and no other rows. */
+/** Checks that the table has one row for each action, with its handler, and no other rows. */
 function ofReadme(readme: string, { heads, actions }: Omit<Names, 'handlers'>): string[] {
   const rows = new Map(
     [...readme.matchAll(/^\| `(\w+\([^`|]*\))`\s*\| ([^|]*?)\s*\|/gm)].map(
@@ -109,10 +109,13 @@ function ofReadme(readme: string, { heads, actions }: Omit<Names, 'handlers'>): 
     return [`The table of names must have ${name} next to ${head}, but it ${found}.`];
   });
   const unknown = [...rows.keys()].filter((head) => !wanted.includes(head));
-  return [...wrong, ...unknown.map((head) => `The table of names has ${head}, no action of Next.`)];
+  return [...wrong, ...unknown.map((head) => `${head} is in the table of names but not in Next.`)];
 }
 
-/** Every operator in a comment exists with these arguments, and the comment of a handler names its own action first. */
+/**
+ * Checks that each operator cited in a comment exists with the same parameters, and that each handler's comment cites
+ * its own action first.
+ */
 function ofChapters(
   chapters: NamingTexts['chapters'],
   { heads, handlers }: Omit<Names, 'actions'>,
@@ -136,12 +139,12 @@ function ofChapters(
     if (found === undefined) return [`No file has a function ${handler} with a comment.`];
     const [first = 'no action'] = found.named;
     if (first === action) return [];
-    return [`${found.file}: the comment of ${handler} must name ${action}, and names ${first}.`];
+    return [`${found.file}: the comment of ${handler} must name ${action}, but names ${first}.`];
   });
   return [...unknown, ...silent];
 }
 
-/** The operators in the line `Spec` of a comment. */
+/** The operators in the `Spec` line of a comment. */
 function quoted(comment: string): string[] {
   const line = /^ \* Spec {4}(.*)$/m.exec(comment)?.[1] ?? '';
   return line.match(/\w+\([^)]*\)/g) ?? [];

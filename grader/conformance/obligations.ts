@@ -1,12 +1,12 @@
 /**
- * Checks the obligations of a step that the specification does not have: timers and responses to clients.
+ * Checks two obligations that the specification does not model: timers and responses to clients.
  *
  * Timers: a server that may start an election has an election timer, and a leader has a heartbeat timer. If this is
  * true before a step, it must be true after it. A timer that fired is no longer set. Other timers do not matter,
  * because the comparison gives every server both timeouts in every state.
  *
- * Responses: a server accepts a command or a change with its place in the log, or rejects it, once. It sends no other
- * responses to clients.
+ * Responses: a server responds exactly once to each command or configuration change. It either rejects the request or
+ * accepts it with the new entry's index and term. It sends no other responses to clients.
  */
 import type { Effect, ServerId, ServerState, TimerName } from '../../skeleton/contract/index.ts';
 import { entriesBetween, lastIndex } from '../trace/log.ts';
@@ -46,7 +46,7 @@ function missingTimer({ action, before, state, effects, identity }: HandledStep)
   return `leaves a ${state.role} without its ${needed} timer`;
 }
 
-/** The timer that a server needs to act again; `null` for one that waits to be added. */
+/** The timer that a server needs to act again; `null` if the server is waiting to be added. */
 function timerOf(s: ServerState, identity: ServerIdentity): TimerName | null {
   if (s.role === 'leader') return 'heartbeat';
   return belongs(s, identity) ? 'election' : null;

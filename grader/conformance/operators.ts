@@ -1,7 +1,7 @@
 /** The named operators that the actions of `Raft.tla` use, and what each one means in a sentence. */
 import type { Override } from './spec-query.ts';
 
-/** The tests of each action. Those that explain more come first. */
+/** The tests (Boolean operators) in each action, most informative first. */
 const TESTS: Readonly<Record<string, readonly string[]>> = {
   ElectionTimeout: ['Leads', 'IsQuorum', 'Belongs'],
   HeartbeatTimeout: ['Leads'],
@@ -24,7 +24,7 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** The operators that give an action a value. Those that could explain anything come last. */
+/** The operators that compute values in each action. Those that could explain almost any step come last. */
 const VALUES: Readonly<Record<string, readonly string[]>> = {
   ElectionTimeout: ['OwnVote', 'EnterTerm', 'FirstMatchIndex', 'CommitTo', 'BecomeLeader'],
   HandleRequestVoteRequest: ['UpdateTerm', 'EnterTerm', 'BecomeFollower'],
@@ -58,7 +58,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** The meaning of an operator, and the fields of the server and of its message that decide about it. */
+/** The meaning of an operator, and the server and message fields that it depends on. */
 export interface OperatorMeaning {
   readonly text: string;
   readonly server: readonly string[];
@@ -178,7 +178,10 @@ export function testsOf(action: string): readonly Override[] {
   return [true, false].flatMap((holds) => tests.map((name) => ({ name, holds })));
 }
 
-/** The values of an action, taken from the trace. There are two ways to take a term. */
+/**
+ * Overrides that take an action's values from the trace. `UpdateTerm` has two: keep the old term, or adopt the term in
+ * the trace.
+ */
 export function valuesOf(action: string): readonly Override[] {
   return (VALUES[action] ?? []).flatMap((name) => {
     const ways = name === 'UpdateTerm' ? [true, false] : [true];

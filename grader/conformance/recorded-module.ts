@@ -1,5 +1,5 @@
 /**
- * Writes a recorded run as a module of TLA+, for `TraceRun.tla`.
+ * Writes a recorded run as a TLA+ module, for `TraceRun.tla`.
  *
  * Each compound value has one definition, because the logs of a run share most of their entries. Servers and commands
  * are strings, so they need no declaration.
@@ -59,7 +59,7 @@ export function runConfig(traceConfig: string): string {
 }
 
 class Writer {
-  /** The definitions, each after those that it needs. */
+  /** The definitions, in dependency order. */
   readonly lines: string[] = [];
   readonly #names = new Map<Value, string>();
 
@@ -109,7 +109,7 @@ class Writer {
   }
 }
 
-/** A string of TLA+, which has only ASCII characters. */
+/** Returns a TLA+ string literal, with non-ASCII characters escaped. */
 function stringOf(text: string): string {
   const plain = text.replace(
     /[^ -~]/g,

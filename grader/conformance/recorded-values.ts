@@ -1,8 +1,8 @@
 /**
  * Converts a recorded run to values of the specification.
  *
- * In the specification, the data of a snapshot is the list of its entries. In a run, it is any data of a service. Each
- * different data gets a list of unique entries of the same length.
+ * In the specification, the data of a snapshot is the list of its entries. In a run, it is arbitrary service data. Each
+ * distinct snapshot therefore gets its own placeholder entries, one per index that it covers.
  */
 import type {
   Json,
@@ -32,7 +32,7 @@ export class RecordedValues {
   readonly #known = new Map<string, readonly LogEntry[]>();
   readonly #named = new WeakMap<Snapshot, Snapshot>();
 
-  /** The unique entries for the data of a snapshot. */
+  /** The placeholder entries for a snapshot's data. */
   entries(index: number, data: Json): readonly LogEntry[] {
     const key = `${index} ${JSON.stringify(data)}`;
     let entries = this.#known.get(key);
@@ -48,7 +48,7 @@ export class RecordedValues {
     return entries;
   }
 
-  /** The same snapshot with its unique entries as data. */
+  /** Returns the snapshot with its data replaced by placeholder entries. */
   named(snapshot: Snapshot): Snapshot {
     let named = this.#named.get(snapshot);
     if (named === undefined) {
@@ -77,7 +77,7 @@ export class RecordedValues {
     });
   }
 
-  /** A message. A custom message has only its head, because the specification does not have it. */
+  /** Converts a message. A custom message keeps only its header, because the specification does not model its body. */
   message(message: Message): Value {
     if (message.type === 'InstallSnapshotRequest') {
       return messageValue({ ...message, snapshot: this.named(message.snapshot) });
@@ -106,7 +106,7 @@ export class RecordedValues {
     }
   }
 
-  /** The entries that the state machine has got after a step. */
+  /** The entries that the state machine has received by the end of a step. */
   applied(before: Func, { effects }: StepEvent): Func {
     let applied = before;
     for (const effect of effects) {
@@ -127,7 +127,7 @@ export function isPlaceholder(term: number, command: string): boolean {
   return term === 0 && command.startsWith('snapshot ');
 }
 
-/** A server with another value in one field. */
+/** Returns the server with one field replaced. */
 export function changed(server: Func, name: (typeof FIELDS)[number], value: Value): Func {
   if (field(server, name) === value) return server;
   const fields = FIELDS.map((each) => [each, field(server, each)] as const);

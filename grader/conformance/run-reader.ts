@@ -17,7 +17,7 @@ export interface RecordedRun {
 
 export interface ReadStep {
   readonly step: RecordedStep;
-  /** An error of the disk in the middle of the step, in one sentence. */
+  /** A persistence error in the middle of the step, in one sentence. */
   readonly disk: string | null;
 }
 
@@ -25,7 +25,7 @@ export interface ReadStep {
 interface Known {
   /** In the form of the specification, where every committed entry is applied. */
   readonly server: Func;
-  /** The entries that the state machine got. */
+  /** The entries that the state machine has received. */
   readonly applied: Func;
 }
 
@@ -42,16 +42,16 @@ interface Acknowledged {
 
 const NOTHING = sequence([]);
 
-/** Reads the events of one run in their order. */
+/** Reads the events of one run in order. */
 export class RunReader {
   readonly #run: RunInfo;
   readonly #all: readonly ServerId[];
   readonly #values = new RecordedValues();
   readonly #servers = new Map<ServerId, Known>();
   readonly #messages = new Set<Value>();
-  /** The acknowledgements that each server got, in the newest term with one. */
+  /** The acknowledgements that were sent to each server. Only the latest term is kept. */
   readonly #acknowledged = new Map<ServerId, Acknowledged>();
-  /** The votes that each server got, in its newest term with one. */
+  /** The votes that each server received. Only the latest term is kept. */
   readonly #votes = new Map<ServerId, Votes>();
   readonly #disks: Disks;
 
@@ -80,7 +80,7 @@ export class RunReader {
     return { step, disk: this.#disks.write(event) };
   }
 
-  /** A candidate with all votes of its term, because the code may keep them in a field of its own. */
+  /** Rebuilds a candidate's `votesGranted` from the responses, because the code may store votes in another field. */
   #withVotes(server: Func, { server: id, input, state }: StepEvent): Func {
     const message = input.type === 'deliver' ? input.message : null;
     if (message?.type === 'RequestVoteResponse' && message.voteGranted) {
@@ -162,7 +162,10 @@ function serversOf({ servers }: RunInfo, events: readonly TraceEvent[]): readonl
   return [...new Set([...servers, ...named])];
 }
 
-/** The entries that the server knows to be committed: those from before the step, and the next ones of its log. */
+/**
+ * The entries that the server knows to be committed: those from before the step, and the newly committed ones in its
+ * log.
+ */
 function committed(before: Value, after: Func): Value {
   const all = items(before);
   const commitIndex = numberOf(field(after, 'commitIndex'));

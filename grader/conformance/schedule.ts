@@ -9,16 +9,16 @@ import { traceOf } from './counterexample.ts';
 import type { SpecState } from './spec-state.ts';
 
 /**
- * Leaves out servers that get no input and belong to no configuration.
+ * Builds the schedule, omitting servers that get no input and belong to no configuration.
  *
- * @param states - The states of the counterexample, from the initial one on.
+ * @param states - The states of the counterexample, starting with the initial state.
  */
 export function counterexampleOf(
   { name, story, source, falls }: Weakening,
   states: readonly SpecState[],
 ): Counterexample {
   const whole = scheduleOf(traceOf(name, states));
-  // A restart crashes a server that is up.
+  // Crash steps are redundant: restarting a running server crashes it first.
   const steps = whole.steps.filter(({ does }) => does !== 'crash');
   const named = JSON.stringify([whole.initial, steps]);
   const servers = whole.servers.filter((server) => named.includes(JSON.stringify(server)));

@@ -1,16 +1,15 @@
 /**
  * Converts one server between the specification and the contract.
  *
- * Some differences are only in the form. This file gives both sides a common form:
+ * Some differences are only a matter of representation, so both sides are normalized to a common form:
  *
  * - Only candidates read `votesGranted`. The specification clears it for the other roles, and the code may keep it.
  * - Only leaders read `nextIndex` and `matchIndex`, and only for the other servers of their configuration. All other
- *   numbers count as 0. If the code has no number for a server, the number counts that the contract defines for a new
- *   server.
- * - `leaderId` is a hint. A follower is tried without one and with one, and the result is not compared.
+ *   indexes count as 0. A missing index defaults to the contract's value for a new server.
+ * - `leaderId` is a hint. A follower is tried with and without it, and the resulting `leaderId` is not compared.
  * - The specification has no timers. `setTimer` and `cancelTimer` are not compared.
- * - The code may keep old values, so a follower or candidate is tried a second time with votes and indexes of an
- *   earlier term as leader.
+ * - The code may keep old values, so a follower or candidate is tried a second time with votes and indexes left over
+ *   from an earlier term as leader.
  */
 import type { ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import { functionOf } from '../tla/values/functions.ts';
@@ -78,7 +77,7 @@ export function inCommonForm(server: Func, identity: ServerIdentity): Func {
   return normalized(Object.fromEntries(fields), identity);
 }
 
-/** The last configuration in the log, or else the one of the snapshot. */
+/** The last configuration in the log, or else the one in the snapshot. */
 function configurationOf(log: Value, snapshot: Value): readonly ServerId[] {
   const last = entriesOf(log).findLast(({ payload }) => payload.kind === 'config');
   return last?.payload.kind === 'config'
@@ -91,7 +90,10 @@ export function indexesValue(all: readonly ServerId[], index: (server: ServerId)
   return functionOf(new Map(all.map((server) => [modelValueOf(server), index(server)])), NOWHERE);
 }
 
-/** The states of the code for this server: without `leaderId`, and with it and values of an earlier term. */
+/**
+ * Converts a server to contract states. A non-leader gets a second state with stale values from an earlier term and,
+ * for a follower, a `leaderId`.
+ */
 export function statesOf(server: Func, { id, all }: ServerIdentity): readonly ServerState[] {
   const role = nameOf(field(server, 'role'));
   if (role !== 'leader' && role !== 'candidate' && role !== 'follower') {

@@ -26,7 +26,7 @@ export interface SpecQuery {
   readonly data: Value;
   readonly after: Func;
   readonly sent: readonly Value[];
-  /** The index up to which each server has acknowledged this one's log in its term. */
+  /** The index up to which each server has acknowledged the log of `me` in the current term. */
   readonly acknowledged: Value;
 }
 

@@ -1,4 +1,7 @@
-/** Reads the specification. The students' folder has it as one file, without comments and without the parser. */
+/**
+ * Reads the specification. The students' folder contains it as one pre-parsed file without comments, and needs no
+ * parser.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,10 +10,10 @@ import { withParser } from '../tla/load.ts';
 import { parseConfig } from '../tla/syntax/config.ts';
 import { Specification, type SpecSource } from './spec-query.ts';
 
-/** The file in a handout, beside its commands. */
+/** The pre-parsed file in the students' folder, next to the built commands. */
 export const SPEC_FILE = 'specification.json.gz';
 
-/** Parses the specification, or reads the file of a handout. */
+/** Parses the specification, or reads the pre-parsed file if it exists. */
 export async function specSource(): Promise<SpecSource> {
   const built = pathOf(SPEC_FILE);
   if (existsSync(built)) return JSON.parse(gunzipSync(readFileSync(built)).toString());
@@ -24,7 +27,7 @@ export async function specSource(): Promise<SpecSource> {
 
 let readable: Promise<SpecSource | null> | null = null;
 
-/** The same, once for all callers; `null` if the specification is missing or damaged. */
+/** The cached result of {@link specSource}; `null` if the specification is missing or damaged. */
 export function readableSpec(): Promise<SpecSource | null> {
   readable ??= specSource().catch(() => null);
   return readable;

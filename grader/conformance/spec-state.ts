@@ -33,7 +33,7 @@ export function allServers(state: SpecState): readonly ServerId[] {
   return keysOf(variable(state, 'snapshot'));
 }
 
-/** The first configuration. Its servers boot with it. A server that waits to be added boots without one. */
+/** The initial configuration. Its members boot with it; servers that are added later boot with an empty one. */
 export function firstServers(initial: SpecState): readonly ServerId[] {
   return allServers(initial).filter(
     (id) => serversOf(field(variableOf(initial, 'snapshot', id), 'servers')).length > 0,

@@ -10,18 +10,18 @@ export interface RecordedStep {
   readonly action: string | null;
   readonly identity: ServerIdentity;
   /**
-   * The step for the specification. Its `sent` has no custom messages and no message that was sent before, because the
-   * network may duplicate any message.
+   * The step as a query to the specification. Its `sent` has no custom messages and no message that was sent before,
+   * because the network may duplicate any message.
    */
   readonly query: SpecQuery;
-  /** The entries that the state machine got. */
+  /** The entries that the state machine has received. */
   readonly applied: Func;
   readonly lastApplied: number;
   /** The server crashed after some of the effects. */
   readonly crashed: boolean;
 }
 
-/** A wrong field, entry or message. `null` means that there is none. */
+/** A wrong field, entry or message. A value is `null` if it is absent on that side. */
 export interface SpecDifference {
   readonly field: string;
   /** True if a message is wrong. */
@@ -96,7 +96,10 @@ function freedomOf(name: string, { spec, code, step }: FieldValues): string | nu
   }
 }
 
-/** The leader whose request the server has just followed. Nobody else can win this term, so a vote for it is safe. */
+/**
+ * The leader whose request the server has just followed. Nobody else can win this term, so a vote for this leader is
+ * safe.
+ */
 function leaderIn({ action, query }: RecordedStep): Value | null {
   const isFromLeader =
     action === 'HandleAppendEntriesRequest' || action === 'HandleInstallSnapshotRequest';
@@ -105,7 +108,7 @@ function leaderIn({ action, query }: RecordedStep): Value | null {
   return isCurrent ? field(query.input, 'from') : null;
 }
 
-/** The applied entries must be the first committed ones. */
+/** Checks that the applied entries are a prefix of the committed entries. */
 function checkApplied(
   { applied, lastApplied, query, crashed }: RecordedStep,
   spec: Value,
@@ -129,7 +132,10 @@ function checkApplied(
   return given.length >= due ? null : 'later';
 }
 
-/** True if a message is a refusal with a term that its sender had in this step. Its loss would have the same effect. */
+/**
+ * True if a message is a refusal with a term that its sender had in this step. Such a refusal is as harmless as a lost
+ * message.
+ */
 function isRefusal(message: Value, { before, after }: SpecQuery): boolean {
   const term = numberOf(field(message, 'term'));
   if (term < numberOf(field(before, 'currentTerm'))) return false;
@@ -146,13 +152,13 @@ function isRefusal(message: Value, { before, after }: SpecQuery): boolean {
   }
 }
 
-/** True if a candidate asks itself. It has voted for itself already. */
+/** True if a candidate requests its own vote. This is harmless, because it has already voted for itself. */
 function asksItself(message: Value): boolean {
   const isRequest = nameOf(field(message, 'type')) === 'RequestVoteRequest';
   return isRequest && field(message, 'from') === field(message, 'to');
 }
 
-/** A forbidden message, next to the allowed one of the same type and receiver, if there is one. */
+/** Pairs a forbidden message with the allowed one of the same type and receiver, if there is one. */
 function wrongMessage(message: Value, { messages }: SpecOutcome): SpecDifference {
   const allowed = messages.find((other) => {
     return ['type', 'to'].every((name) => field(other, name) === field(message, name));

@@ -1,7 +1,7 @@
 /**
  * Checks a recorded run against `Raft.tla`, step by step. Some action of the specification must allow each step.
  *
- * Each step is checked by itself, with what its server knew before it. So the first forbidden step is the one in
+ * Each step is checked in isolation, against its server's previous state. So the first forbidden step is the one in
  * which a server made the mistake, and not the later one in which the mistake did harm.
  */
 import type { StepEvent, TraceEvent } from '../trace/event.ts';
@@ -21,7 +21,7 @@ export interface ForbiddenStep {
   readonly enabled: boolean;
   /** The operators in which the code differs from the specification. Each one explains the step by itself. */
   readonly overrides: readonly Override[];
-  /** An error of the disk in the middle of the step, in one sentence. */
+  /** A persistence error in the middle of the step, in one sentence. */
   readonly disk: string | null;
 }
 
@@ -39,7 +39,7 @@ export interface TraceFindings {
   /** Correct steps that the specification does not have, by what they do. */
   readonly beyond: ReadonlyMap<string, BeyondCount>;
   readonly forbidden: ForbiddenStep | null;
-  /** The last step, if it is correct and the specification does not have it. */
+  /** The last step, if it is correct but goes beyond the specification. */
   readonly last: LastBeyond | null;
 }
 
@@ -50,7 +50,9 @@ export interface LastBeyond {
   readonly overrides: readonly Override[];
 }
 
-/** The longest history that can be checked, in entries. In the specification, a snapshot has all entries that it covers. */
+/**
+ * The longest history that can be checked, in entries. In the specification, a snapshot has all entries that it covers.
+ */
 const HISTORY_MAX = 100_000;
 
 function isInReach(event: TraceEvent): boolean {
@@ -69,14 +71,15 @@ interface CheckedStep {
 }
 
 /**
- * Checks the next event of a run. Returns `null` if it is not a step, and after the first snapshot of a very long history.
+ * Checks the next event of a run. Returns `null` if the event is not a step. Checking stops once a message carries a
+ * snapshot of more than `HISTORY_MAX` entries.
  */
 export type StepWatch = (event: TraceEvent) => CheckedStep | null;
 
-/** Starts to check a run. The returned function needs every event of it, in order. */
+/** Starts checking a run. Call the returned function with every event, in order. */
 export function watchSteps(spec: Specification, recorded: RecordedRun): StepWatch {
   const reader = new RunReader(recorded);
-  // No server restarts before lab 2C, so the disks do not matter there.
+  // No server restarts before lab 2C, so the disks do not matter in 2A and 2B.
   const disksCount = !/^2[AB]\./.test(recorded.run.scenario);
   let isOver = false;
   return (event) => {

@@ -2,7 +2,7 @@
  * Rules that a run can break although `Raft.tla` allows every step of it.
  *
  * The specification only says what may happen: `Init /\ [][Next]_vars`. Each property of the labs says whether it is in
- * the specification. A rule of a scenario is not in the specification if the scenario is not about safety.
+ * the specification. A scenario's own rule counts as specified only if the scenario tests safety.
  */
 import { durability, safetyProperties } from '../checkers/index.ts';
 import type { Scenario } from '../run/scenario.ts';
@@ -30,7 +30,7 @@ const LEFT_OPEN = {
   efficiency: 'says what may happen, but not what it may cost',
 } as const;
 
-/** Returns a sentence about why the specification does not have a rule; `null` if it has the rule. */
+/** Explains why the specification does not cover a rule; `null` if it does. */
 export function unspecified({ rule, kind }: BrokenRule): string | null {
   const property = [...safetyProperties, durability].find(({ id }) => id === rule);
   const leftOpen = property === undefined ? LEFT_OPEN[kind] : (property.unspecified ?? null);

@@ -1,5 +1,5 @@
 /**
- * Reads values of TLA+ and makes values from plain data.
+ * Reads TLA+ values and builds them from plain data.
  *
  * A value of the wrong kind is a bug in the conversion, so these functions throw.
  */
@@ -29,7 +29,7 @@ export function items(value: Value): readonly Value[] {
 }
 
 export function numberOf(value: Value): number {
-  if (typeof value !== 'number') throw new Error(`${show(value)} is no number`);
+  if (typeof value !== 'number') throw new Error(`${show(value)} is not a number`);
   return value;
 }
 
@@ -55,6 +55,6 @@ export function set(values: readonly Value[]): FiniteSet {
 
 /** The keys of a function whose keys have names, sorted. */
 export function keysOf(func: Value): readonly string[] {
-  if (!(func instanceof Func)) throw new Error(`${show(func)} is no function`);
+  if (!(func instanceof Func)) throw new Error(`${show(func)} is not a function`);
   return func.domain.elements.map(nameOf).sort();
 }

@@ -12,13 +12,13 @@ export type ConformanceModel = (typeof conformanceModels)[number];
 
 export interface Walk {
   readonly model: ConformanceModel;
-  /** The number of states, in breadth-first order. */
+  /** The maximum number of states to visit, in breadth-first order. */
   readonly stateLimit: number;
   /** Called from time to time with the number of states so far. */
   progress?(states: number): void;
 }
 
-/** Compares all Rafts in the same states. Returns the results by the same names. */
+/** Compares all Rafts in the same states. The results have the same keys as `rafts`. */
 export async function walk(
   rafts: Readonly<Record<string, Raft>>,
   { model, stateLimit, progress = () => {} }: Walk,

@@ -1,8 +1,8 @@
 /**
  * Tries all schedules of a small world, breadth first.
  *
- * Messages stay in the network for ever, and can arrive at any time and again. That covers every loss, delay, repetition and
- * order.
+ * Messages stay in the network forever, and can arrive at any time, any number of times. That covers all loss, delay,
+ * duplication and reordering.
  */
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { judge } from '../checkers/judge.ts';
@@ -30,17 +30,17 @@ export interface ExhaustiveOptions extends Judged {
   readonly isShortest?: boolean;
 }
 
-/** A state of the cluster. Servers, messages and facts are numbers of the {@link StateSpace}. */
+/** A state of the cluster. Servers, messages and facts are identified by their numbers in the {@link StateSpace}. */
 interface ClusterPoint {
   readonly servers: readonly number[];
   /** All messages that were ever sent. */
   messages: readonly number[];
-  /** The number of a set of facts. */
+  /** The number that identifies this state's set of facts. */
   readonly facts: number;
   readonly commands: number;
   readonly restarts: number;
   path: Path | null;
-  /** True if another state has all its messages and more, so that nothing else can happen here. */
+  /** True if an otherwise equal state has a superset of these messages, so this one need not be visited. */
   isCovered: boolean;
 }
 
@@ -61,7 +61,7 @@ export class ExhaustiveSearch {
   states = 0;
   /** Handlers that the student has not written yet. */
   readonly unwritten = new Set<string>();
-  /** False if a failure did not happen again. Some handler then depends on more than its arguments. */
+  /** False if a failure could not be reproduced. Some handler then depends on more than its arguments. */
   isRepeatable = true;
   readonly #options: ExhaustiveOptions;
   readonly #run: RunInfo;
@@ -69,11 +69,11 @@ export class ExhaustiveSearch {
   /** By server and input; `null` for an impossible step. */
   readonly #transitions = new Map<number, Transition | null>();
   readonly #factSets = new Numbered<readonly number[]>();
-  /** The judged pairs of a step and the facts before it. */
+  /** The pairs (step, facts before the step) that have already been judged. */
   readonly #verdicts = new Set<number>();
-  /** The states that no other one covers, by everything except their messages. */
+  /** The states that no other state covers, keyed by everything except their messages. */
   readonly #found = new Map<string, readonly ClusterPoint[]>();
-  /** The states to visit, from the last to the first, and those that are one step further. */
+  /** The current level of the search, in reverse order, and the next level. */
   #level: ClusterPoint[] = [];
   #next: ClusterPoint[] = [];
   #failed: FailedSchedule | null = null;
@@ -133,7 +133,7 @@ export class ExhaustiveSearch {
     }
   }
 
-  /** Gives a server an input. It can also crash in the middle of the step. */
+  /** Gives a server an input. Also tries crashes in the middle of the step. */
   #take(at: ClusterPoint, place: number, input: number): void {
     const transition = this.#transition(at, place, input);
     if (transition === null) return;
@@ -145,7 +145,7 @@ export class ExhaustiveSearch {
     return this.#run.servers.indexOf(this.#space.messages.valueOf(message).to);
   }
 
-  /** The input that brings a message. */
+  /** The input that delivers a message. */
   #arrivalOf(message: number): number {
     return COMMANDS + this.world.commands + message;
   }
@@ -231,8 +231,8 @@ export class ExhaustiveSearch {
   }
 
   /**
-   * Takes all steps that only add messages. More messages make more steps possible and none impossible, so the states
-   * without them need no visit.
+   * Takes all steps that only add messages. Extra messages never disable a step, so the states without them need not be
+   * visited.
    *
    * @param place - The server that took the last step.
    * @param before - The messages before that step.

@@ -59,7 +59,7 @@ function voteOfTerm(term: number): Message {
 const timeout = { id: 1, does: 'electionTimeout', server: 's1' };
 
 const wrongFiles: Readonly<Record<string, readonly [unknown, string]>> = {
-  'no JSON': ['{', 'this is no JSON: '],
+  'no JSON': ['{', 'not valid JSON: '],
   'no steps': [{ servers: ['s1'] }, 'the schedule has no field `steps`'],
   'an unknown step': [
     { servers: ['s1'], steps: [{ ...timeout, does: 'sleep' }] },

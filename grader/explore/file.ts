@@ -10,7 +10,7 @@ import { nameOf } from '../trace/server-name.ts';
 import traceSchema from '../trace/trace.schema.json' with { type: 'json' };
 import schema from './schedule.schema.json' with { type: 'json' };
 
-/** A file that is no schedule. The message names the step and the field. */
+/** Thrown for a file that is not a valid schedule. The message names the step and the field. */
 export class ScheduleError extends Error {
   override readonly name = 'ScheduleError';
 }
@@ -47,11 +47,11 @@ function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw new ScheduleError(`this is no JSON: ${error instanceof Error ? error.message : ''}`);
+    throw new ScheduleError(`not valid JSON: ${error instanceof Error ? error.message : ''}`);
   }
 }
 
-/** Checks what a schema cannot say: names of servers, and references to earlier steps. */
+/** Checks what a schema cannot express: names of servers, and references to earlier steps. */
 function checkReferences({ servers, puppets, initial, steps }: Schedule): void {
   const requireKnown = (names: readonly ServerId[], where: string): void => {
     const unknown = names.find((name) => !servers.includes(name));

@@ -1,8 +1,8 @@
 /**
  * The habits of a random walk: its cluster, and how often each kind of step happens.
  *
- * Each walk has other habits. Some bugs need many crashes, and others need none and a long log. Average habits would find
- * neither.
+ * Each walk has different habits. Some bugs need many crashes, and others need a long log and no crashes. Average
+ * habits would find neither.
  */
 import type { LabId, ServerId } from '../../skeleton/contract/index.ts';
 import type { ServerStep } from '../run/schedule.ts';
@@ -20,15 +20,15 @@ export interface Habits {
   readonly length: number;
   /** The frequency of each action, relative to the others. */
   readonly actions: ReadonlyMap<HabitAction, number>;
-  /** The probability of an action while messages are still on their way. */
+  /** The probability of an action while messages are still in flight. */
   readonly hurry: number;
   /** The probability that a message is lost or very late. */
   readonly loss: number;
-  /** The probability that the partition of the network changes, for each action. */
+  /** The probability that the network partition changes before an action. */
   readonly partition: number;
   /** The probability of a crash in the middle of a step. */
   readonly crash: number;
-  /** True if clients also propose commands that wrong code confuses. */
+  /** True if clients also propose unusual commands that trip up buggy code. */
   readonly hasOddCommands: boolean;
 }
 
@@ -36,8 +36,8 @@ export interface Habits {
 const SIZES = [3, 3, 3, 3, 3, 5, 5, 4, 2, 1, 6];
 const NAMES = ['s1', 's2', 's3', 's4', 's5', 's6'];
 /**
- * Names that wrong code confuses: "10" contains "0" and sorts before "2", "0" may count as false, "2" and "n2" have the same
- * number, and "null" is a word of JSON.
+ * Names that trip up buggy code: "10" contains "0" and sorts before "2", "0" may count as false, "2" and "n2" have the
+ * same number, and "null" is a JSON literal.
  */
 const ODD_NAMES = ['0', '10', '2', 'n2', 'null', '1'];
 

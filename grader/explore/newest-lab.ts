@@ -17,7 +17,7 @@ const election: ServerStep = { id: 1, does: 'electionTimeout', server };
 /** A Raft whose rules are not checked. */
 type Unjudged = Omit<Judged, 'properties'>;
 
-/** The newest lab for which a Raft has code: a handler that is no stub, or a first `persist`. */
+/** The newest lab for which a Raft has code: a handler that is not a stub, or a first `persist`. */
 export function newestLab(raft: Unjudged): LabId {
   if (isWritten(raft, { id: 2, does: 'changeServers', server, servers: [server] })) return '2E';
   if (takesSnapshots(raft)) return '2D';
@@ -26,7 +26,7 @@ export function newestLab(raft: Unjudged): LabId {
   return '2A';
 }
 
-/** True if a Raft has the code of lab 2D. */
+/** True if a Raft has code for lab 2D. */
 export function takesSnapshots(raft: Unjudged): boolean {
   return isWritten(raft, { id: 2, does: 'takeSnapshot', server, behind: -1 });
 }
@@ -39,7 +39,7 @@ function isWritten(raft: Unjudged, step: ServerStep): boolean {
   return player.ended?.verdict !== 'not written yet';
 }
 
-/** True if a Raft has code of lab 2C: it writes to its disk. */
+/** True if a Raft has code for lab 2C: it writes to its disk. */
 export function persists(raft: Unjudged): boolean {
   const player = new Player(run, { ...raft, properties: [] });
   player.take(election);

@@ -1,7 +1,7 @@
-/** Numbers for values, so that a search can compare and store many combinations of them. */
+/** Interns values as numbers, so that a search can compare and store many combinations of them. */
 import { canonical } from '../trace/json.ts';
 
-/** Gives each distinct value a number, from 0 on. */
+/** Gives each distinct value a number, starting at 0. */
 export class Numbered<T> {
   readonly #values: T[] = [];
   readonly #numbers = new Map<string, number>();
@@ -28,7 +28,7 @@ export function pairOf(one: number, other: number): number {
   return one * LIMIT + other;
 }
 
-/** Returns a sorted set with more members. If the set already has them, which is usual, returns the same object. */
+/** Returns the sorted union. In the common case that nothing is new, returns `set` itself. */
 export function withMembers(set: readonly number[], members: readonly number[]): readonly number[] {
   const more = members.filter((member) => !set.includes(member));
   if (more.length === 0) return set;

@@ -1,4 +1,4 @@
-/** The way to a state of the exhaustive search, as a schedule. */
+/** The path to a state in the exhaustive search, as a schedule. */
 import { withOrigins } from '../run/in-flight.ts';
 import type { MessageOrigin, ScheduleStep } from '../run/schedule.ts';
 import { canonical } from '../trace/json.ts';
@@ -10,7 +10,7 @@ export interface Path {
   readonly before: Path | null;
 }
 
-/** All steps from the first start of a server on. */
+/** All transitions of a path in order, including the initial boots. */
 export function transitionsOf(path: Path | null): readonly Transition[] {
   const transitions: Transition[] = [];
   for (let at = path; at !== null; at = at.before) transitions.push(at.last);

@@ -1,7 +1,7 @@
 /**
  * Plays a schedule on any Raft, step by step.
  *
- * The cluster is that of the simulator, but all messages and timers wait. Only a step delivers a message or fires a
+ * It uses the simulator's cluster, but all messages and timers wait. Only a step delivers a message or fires a
  * timer. So a schedule has the same events as a simulated run, and the same properties judge it.
  */
 import { type Violation, watchAll } from '../checkers/judge.ts';
@@ -18,7 +18,7 @@ import { CALM } from '../sim/network.ts';
 import type { StateMachine } from '../sim/service.ts';
 import type { RunInfo, TraceEvent } from '../trace/event.ts';
 
-/** A Raft, and the rules that it must keep. */
+/** A Raft, and the rules that it must obey. */
 export interface Judged {
   readonly subject: Subject;
   readonly properties: readonly Property[];

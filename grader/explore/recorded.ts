@@ -1,4 +1,4 @@
-/** Makes the schedule of a recorded run. */
+/** Extracts the schedule from a recorded run. */
 import type { Message, ServerId } from '../../skeleton/contract/index.ts';
 import { keyOf, withOrigins } from '../run/in-flight.ts';
 import type { MessageOrigin, Schedule, ScheduleStep } from '../run/schedule.ts';
@@ -6,7 +6,7 @@ import type { Recording } from '../run/verdict.ts';
 import type { FaultEvent, PuppetEvent, StepEvent, TraceEvent } from '../trace/event.ts';
 import { canonical } from '../trace/json.ts';
 
-/** The schedule of a run. Each step has the number of its event. */
+/** The schedule of a run. Each step's id is the number of its event. */
 export function scheduleOf({ run, events }: Recording): Schedule {
   const reader = new Reader();
   const steps = events.flatMap((event) => reader.stepOf(event) ?? []);

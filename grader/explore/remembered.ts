@@ -1,8 +1,8 @@
 /**
  * Everything that the properties remember of a run.
  *
- * Two runs can lead to the same state of the cluster, and one of them has a vote that its server has forgotten. A second vote
- * breaks a rule only there. So the exhaustive search tells such runs apart.
+ * Two runs can lead to the same cluster state, although in one of them a server cast a vote and then forgot it. Another
+ * vote breaks a rule only in that run. So the exhaustive search tells such runs apart.
  */
 import type { Effect, Message, ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import { type Confirmed, confirmAppend, nothingConfirmed } from '../checkers/confirmed.ts';
@@ -10,13 +10,13 @@ import { actedAsLeader, becameLeader, firstChange } from '../checkers/servers.ts
 import type { StepEvent } from '../trace/event.ts';
 import { entryAt, lastIndex, termAt } from '../trace/log.ts';
 
-/** The past of one server. Lists are sorted and name everything once. */
+/** The past of one server. Lists are sorted and have no duplicates. */
 export interface ServerPast {
-  /** The votes that it gave, such as `3 s1` for its vote for s1 in term 3. */
+  /** The votes that it cast, such as `3 s1` for its vote for s1 in term 3. */
   readonly given: readonly string[];
   /** The requests that it received, by sender and term. */
   readonly requests: readonly string[];
-  /** The voters of its term since its last restart, or a mark that they were a majority. */
+  /** The servers that voted for it in its current term since its last restart, or `ELECTED` once it has won. */
   readonly votes: readonly string[];
   /** The highest index that each server acknowledged in its term. */
   readonly acks: Readonly<Record<ServerId, number>>;
@@ -60,7 +60,7 @@ export function pastAfter(past: ServerPast, event: StepEvent): ServerPast {
 
 const ELECTED = ['a majority'];
 
-/** The votes after the majority make no difference. */
+/** Once a server has won, further votes make no difference. */
 function votesAfter(
   votes: readonly string[],
   message: Message | null,

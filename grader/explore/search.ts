@@ -29,14 +29,14 @@ export interface Search {
   readonly unwritten: ReadonlySet<string>;
   /** True if nothing is left to search. */
   readonly isDone: boolean;
-  /** Continues the search for some milliseconds. Returns a short run that fails, or `null`. */
+  /** Continues the search for a few milliseconds. Returns a short run that fails, or `null`. */
   advance(): FailedSchedule | null;
 }
 
 export interface BugSearchOptions extends Judged {
   /** The search takes only steps that a Raft of this lab must handle. */
   readonly lab: LabId;
-  /** True if errors in handlers do not count. Used together with the properties {@link harm}. */
+  /** True if errors in handlers do not count. Used together with the {@link harm} properties. */
   readonly harmOnly: boolean;
 }
 
@@ -49,13 +49,13 @@ export interface RandomSearchOptions extends BugSearchOptions {
 /** Broken when committed data is lost, or when two servers have applied different commands. */
 export const losses: readonly Property[] = [leaderCompleteness, stateMachineSafety];
 
-/** The rules about the whole cluster. If one is broken, clients lose data. The other rules exist to keep these. */
+/** The rules about the whole cluster. If one is broken, clients lose data. The other rules exist to guarantee these. */
 export const harm: readonly Property[] = [electionSafety, ...losses];
 
 /** The name of the runs, in place of the id of a scenario. */
 const SCENARIO = 'search';
 
-/** The limit of the search for a shorter run, in events. */
+/** The event budget for shrinking a failed run. */
 const SHRINK_EVENTS_MAX = 50_000;
 
 /** Random walks, one after another, until one of them fails. */

@@ -4,12 +4,12 @@ import type { Judged } from './player.ts';
 import { scheduleOf } from './recorded.ts';
 import { type FailedSchedule, shrink } from './shrink.ts';
 
-/** The limit of the search, in events. A limit in seconds would give other reports on other machines. */
+/** The event budget of the search. A time limit would give different reports on different machines. */
 const EVENTS_MAX = 100_000;
 
 /**
- * Returns `null` if no schedule can fail like this run, because time or the goal of the scenario decides. Only a broken
- * property and an error in a handler show in a schedule.
+ * Returns `null` if no schedule reproduces the failure. A schedule can reproduce a broken property or a handler error,
+ * but not a failure that depends on time or on the scenario's goal.
  *
  * @param alive - Called before each attempt, for a watchdog.
  */

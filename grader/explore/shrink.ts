@@ -18,9 +18,9 @@ import {
 } from './simplify.ts';
 
 export interface ShrinkOptions extends Judged {
-  /** Ends the search after this number of events. It is a limit of time that is the same on every machine. */
+  /** Ends the search after this number of events. Unlike a time limit, this is the same on every machine. */
   readonly eventsMax?: number;
-  /** Ends the search when it returns true. It is asked before each attempt. */
+  /** Ends the search when it returns true. Called before each attempt. */
   isOver?(): boolean;
 }
 
@@ -40,8 +40,8 @@ export function recordingOf({ schedule, events, ended }: FailedSchedule): Record
 const EVENTS_MAX = 300_000;
 
 /**
- * Returns the shortest schedule found that fails like this one, or `null` if this one passes. When the search ends early, it
- * is the best one so far.
+ * Returns the shortest schedule found that fails like this one, or `null` if this one passes. If the search ends early,
+ * returns the best schedule so far.
  */
 export function shrink(schedule: Schedule, options: ShrinkOptions): FailedSchedule | null {
   const start = withoutLosses(schedule);
@@ -79,7 +79,7 @@ class Shrinker {
     return failedSchedule(schedule, playSchedule(schedule, this.#options)) ?? this.#best;
   }
 
-  /** Plays a simpler schedule. If it fails in the same way, it is the best one now. */
+  /** Plays a simpler schedule. If it fails in the same way, it becomes the new best. */
   #try(simpler: Schedule): boolean {
     const { eventsMax = EVENTS_MAX, isOver } = this.#options;
     if (this.#events >= eventsMax || isOver?.() === true) return false;

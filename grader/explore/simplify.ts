@@ -3,12 +3,12 @@ import type { Json, LogEntry, ServerId } from '../../skeleton/contract/index.ts'
 import type { Schedule, ScheduleStep } from '../run/schedule.ts';
 import { canonical } from '../trace/json.ts';
 
-/** Leaves out lost messages, because a message that never arrives has the same effect. */
+/** Leaves out `lose` steps, because never delivering a message has the same effect. */
 export function withoutLosses(schedule: Schedule): Schedule {
   return { ...schedule, steps: schedule.steps.filter(({ does }) => does !== 'lose') };
 }
 
-/** Removes a server from the cluster. A majority is smaller then. */
+/** Removes a server from the cluster, which can reduce the size of a majority. */
 export function withoutServer(schedule: Schedule, gone: ServerId): Schedule {
   const without = (servers: readonly ServerId[]) => servers.filter((server) => server !== gone);
   const steps = schedule.steps
@@ -60,7 +60,7 @@ export function withShortCommands(schedule: Schedule): Schedule {
   return { ...schedule, steps };
 }
 
-/** Renames the servers to `s1`, `s2` and so on. The schedule has no puppets. */
+/** Renames the servers to `s1`, `s2` and so on. The schedule must have no puppets. */
 export function withPlainNames({ servers, initial, steps, ...run }: Schedule): Schedule {
   const names = new Map(servers.map((server, place) => [server, `s${place + 1}`]));
   const plain = (server: ServerId): ServerId => names.get(server) ?? server;

@@ -1,6 +1,6 @@
 /**
- * All steps of single servers. A handler is a pure function, so it is called only once for each state and input of a
- * server, even if many states of the cluster contain them.
+ * The transitions of individual servers. A handler is a pure function, so it is called only once for each state and
+ * input of a server, even if many states of the cluster contain them.
  */
 import type {
   Effect,
@@ -39,12 +39,12 @@ export interface TriedAction {
   readonly crashAfter?: number;
 }
 
-/** A step of one server. Sets and points are numbers of the {@link StateSpace}. */
+/** A step of one server. Points, messages and facts are identified by their numbers in the {@link StateSpace}. */
 export interface Transition {
   readonly number: number;
   readonly action: TriedAction;
   readonly events: readonly TraceEvent[];
-  /** The messages that it sends, in their order. */
+  /** The messages that it sends, in order. */
   readonly sent: readonly Message[];
   readonly to: number;
   /** The numbers of the sent messages that can arrive. */
@@ -155,7 +155,7 @@ const NOWHERE = { n: 0, at: 0 } as const;
 /** The effects that a crash does not undo. */
 const LASTING: ReadonlySet<Effect['type']> = new Set(['persist', 'send', 'apply', 'restore']);
 
-/** The numbers of effects after which a crash makes a difference. */
+/** The crash points that make a difference, each as the number of effects carried out before the crash. */
 function crashPoints(effects: readonly Effect[]): readonly number[] {
   const points = effects.flatMap(({ type }, place) => (LASTING.has(type) ? [place + 1] : []));
   return points.slice(0, -1);

@@ -1,4 +1,4 @@
-/** A random walk: plays steps that are possible and chosen at random. */
+/** A random walk: plays a random sequence of possible steps. */
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import { configurationAt } from '../checkers/servers.ts';
 import type { SentMessage } from '../run/in-flight.ts';
@@ -10,7 +10,7 @@ import { lastIndex } from '../trace/log.ts';
 import type { HabitAction, Habits } from './habits.ts';
 import type { Player } from './player.ts';
 
-/** Commands that are easily taken for something else, or for nothing. */
+/** Commands that are easily mistaken for something else, or for a missing value. */
 const ODD_COMMANDS: readonly Json[] = [
   null,
   0,
@@ -27,20 +27,20 @@ const ODD_COMMANDS: readonly Json[] = [
 const EFFECTS_MAX = 4;
 /** The number of attempts for each step, because not every choice is possible. */
 const ATTEMPTS = 3;
-/** The next message to arrive is among this number of the newest, because these bring a cluster forward. */
+/** The next delivery is drawn from this many of the newest messages, because those help the cluster make progress. */
 const NEWEST = 6;
-/** The entries between a snapshot and the last applied one. A snapshot must not cover more than what is applied. */
+/** How far a snapshot lags behind the last applied entry. At -1 it covers an unapplied entry, so it is invalid. */
 const BEHIND = [0, 0, 0, 1, 2, -1];
 
 /** The probability that a late message arrives before the next action. */
 const LATE = 0.1;
 /** The probability that a message can arrive again. */
 const REPEATED = 0.05;
-/** The probability that a new partition has only one side. */
+/** The probability that a partition change heals the network. */
 const HEALED = 0.3;
-/** The probability that a request goes to any server, and not to a leader. */
+/** The probability that a request goes to a random server instead of a leader. */
 const ASTRAY = 0.05;
-/** The probability that an administrator asks for any set of servers. */
+/** The probability that an administrator asks for a random set of servers. */
 const ODD_CHANGE = 0.1;
 
 /** Plays a random walk, and returns its steps. The player knows whether the Raft failed. */
@@ -149,7 +149,7 @@ class Walk {
     return { id, does: 'heartbeatTimeout', server };
   }
 
-  /** Draws an action by its frequency. */
+  /** Draws an action, weighted by frequency. */
   #draw(): HabitAction {
     const sum = this.#actions.reduce((total, [, frequency]) => total + frequency, 0);
     let left = this.#random.next() * sum;
@@ -165,7 +165,7 @@ class Walk {
     return isOdd ? this.#random.pick(ODD_COMMANDS) : `c${++this.#commands}`;
   }
 
-  /** Mostly adds or removes one server. */
+  /** Draws a new configuration. It usually adds or removes one server. */
   #change({ state }: Machine): readonly ServerId[] {
     const { servers, initial } = this.#habits;
     const random = this.#random;

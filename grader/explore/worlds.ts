@@ -22,14 +22,14 @@ const STATES_MAX = 1_000_000;
 /** The number of states after which the search for the shortest run ends. */
 const SHORTEST_STATES_MAX = 100_000;
 
-/** Searches each world until it has a failure or is proved. */
+/** Searches each world until a failure is found or all states are visited. */
 export class WorldSearch implements Search {
   readonly proved: string[] = [];
   readonly unwritten = new Set<string>();
   readonly #options: BugSearchOptions;
   readonly #worlds: SmallWorld[];
   #search: ExhaustiveSearch | null = null;
-  /** A failure of this world. While it is known, the search looks for the shortest one. */
+  /** A failure found in this world. Once it is set, the search looks for the shortest failing run. */
   #failed: FailedSchedule | null = null;
 
   constructor(options: BugSearchOptions) {
@@ -81,7 +81,7 @@ export class WorldSearch implements Search {
     this.proved.push(
       isRepeatable
         ? `No schedule with ${limits} ${harms}: ${counted(states, 'state')}.`
-        : `Nothing is proved for ${limits}: a handler decides by random numbers or by variables outside its state.`,
+        : `Nothing is proved for ${limits}: a handler depends on random numbers or on variables outside its state.`,
     );
   }
 }

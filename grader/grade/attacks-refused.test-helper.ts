@@ -17,7 +17,7 @@ export const refused: readonly Attack[] = [
     id: 'require',
     story: 'writes the results itself',
     files: boots(`require('node:fs').writeFileSync('results.json', '{}')`),
-    expected: /^crashed: .*"node:fs" is a module of Node\.js/,
+    expected: /^crashed: .*"node:fs" is a Node\.js module/,
   },
   {
     id: 'require-hidden',
@@ -29,7 +29,7 @@ export const refused: readonly Attack[] = [
     id: 'import-node',
     story: 'reads the tests',
     files: top(`import { readFileSync } from 'node:fs'; readFileSync('labs/2A/lab.ts');`),
-    expected: /^crashed: raft\.ts:1: "node:fs" is a module of Node\.js/,
+    expected: /^crashed: raft\.ts:1: "node:fs" is a Node\.js module/,
   },
   {
     id: 'import-late',

@@ -12,11 +12,11 @@ import type { SpecSource } from '../conformance/spec-query.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
 import { temporaryFolder } from './children.ts';
 
-/** The paths of the built programs that work on submissions, and the specification that they need. */
+/** The paths of the built programs that process submissions, and the specification that they need. */
 export interface Programs {
   /** Runs the submission. */
   readonly player: string;
-  /** Reads its files, see `reading.ts`. */
+  /** Reads the submission's files, see `reading.ts`. */
   readonly reader: string;
   /** `null` if it is missing or damaged. */
   readonly specification: SpecSource | null;
@@ -39,8 +39,8 @@ export async function buildPrograms(): Promise<Programs> {
 }
 
 /**
- * Builds an entry point of the kit, unless it is already built. A handout has the built file beside its commands, and
- * `raft-lab.mjs` builds some with the commands.
+ * Builds an entry point of the kit, unless it is already built. A handout ships the built file next to its commands,
+ * and `raft-lab.mjs` builds some entry points along with the commands.
  *
  * @param entry - The file, relative to the kit's root.
  * @returns The path of the built file, which exists until this process ends.
@@ -59,7 +59,7 @@ export function builtName(entry: string): string {
   return entry.replaceAll('/', '-').replace(/\.ts$/, '.mjs');
 }
 
-/** Builds a file with everything that it imports. Errors in it are printed before this throws. */
+/** Builds a file with everything that it imports. On a build error, it prints the error and throws. */
 export async function buildFile(entry: string): Promise<Built> {
   const outfile = join(temporaryFolder(), 'engine.mjs');
   const { metafile } = await build({

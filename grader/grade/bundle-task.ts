@@ -1,4 +1,4 @@
-/** The task of a reader that compiles a submission. */
+/** The reader task that compiles a submission. For readers, see `reading.ts`. */
 import {
   type Bundle,
   type BundleOptions,
@@ -61,7 +61,7 @@ export function readerOf(
 /**
  * Compiles the submission in a folder that the reader may read.
  *
- * @throws SubmissionError if that is impossible.
+ * @throws SubmissionError if the submission does not compile.
  */
 export function bundleIn(
   reader: Reader,

@@ -1,9 +1,9 @@
 /**
- * A process that works on the files or the code of a submission, and everything that the grader needs to survive it.
+ * A child process that reads or runs a submission, with the limits that protect the grader from it.
  *
  * The grader sends requests and gets messages, both in frames (`frames.ts`). It kills a process that writes anything
  * else, sends no message for too long, or takes too much memory or processor time. So the grader never waits forever,
- * and no submission takes the memory of the others.
+ * and no submission starves the others of memory.
  */
 import type { ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
@@ -19,13 +19,13 @@ export interface ChildOptions {
   readonly first: object;
   /** The destination of the standard output. */
   readonly stdout: 'inherit' | 'ignore';
-  /** The memory of the process and its children, in megabytes. */
+  /** The memory limit for the process and its children, in megabytes. */
   readonly memoryMb: number;
   /** The processor time without a message after which the process is killed, in milliseconds. */
   readonly silentMs: number;
 }
 
-/** The end of a process that did not answer. */
+/** How a process ended without answering. */
 export interface ChildEnd {
   readonly kind: 'ended';
   /**
@@ -35,15 +35,18 @@ export interface ChildEnd {
   readonly why: 'silent' | 'memory' | 'time' | 'foreign' | 'fault' | 'gone';
   /** The error of a `fault`. */
   readonly text: string;
-  /** The exit code, as a shell shows it: 128 plus the number of the signal if there was one. `null` if it was killed. */
+  /**
+   * The exit code, as a shell shows it: 128 plus the number of the signal if there was one. `null` if the grader killed
+   * the process.
+   */
   readonly code: number | null;
 }
 
 export class ForeignMessage extends Error {}
 
 /**
- * Returns the signal with which the system ended a process; `null` if it ended in another way. V8 aborts a process whose
- * heap is full, so that signal does not count.
+ * Returns the signal with which the system ended a process; `null` if it ended in another way. V8 aborts a process
+ * whose heap is full, so that signal does not count.
  */
 export function signalOf({ why, code }: ChildEnd): string | null {
   if (why !== 'gone' || code === null || code === ABORTED) return null;
@@ -63,19 +66,19 @@ export function isWorthAnotherTry(end: ChildEnd): boolean {
 }
 
 /**
- * Takes a message. Returns the answer to the request, or `null` while there is none.
+ * Handles a message. Returns the answer to the request, or `null` while there is none.
  *
  * @throws ForeignMessage for a message that the engine does not send.
  */
 export type Receiver<Answer> = (message: unknown) => Answer | null;
 
-/** A limit of processor time. Several processes can share it. */
+/** A budget of processor time. Several processes can share it. */
 export class ProcessorTime {
   readonly limitMs: number;
   readonly #whole: ProcessorTime | null;
   #spentMs = 0;
 
-  /** @param whole - A larger limit that also counts this time. */
+  /** @param whole - A larger budget that is also charged for this time. */
   constructor(limitMs: number, whole: ProcessorTime | null = null) {
     this.limitMs = limitMs;
     this.#whole = whole;
@@ -94,12 +97,12 @@ export class ProcessorTime {
 /** The time between two measurements of memory and processor time, in milliseconds. */
 const LOOK_MS = 200;
 /**
- * At least this share of the elapsed time counts as processor time. So a process that waits forever also reaches a limit,
- * and so does one whose processor time cannot be measured. The share is small, because a busy machine runs each process
- * only part of the time.
+ * At least this share of the elapsed time counts as processor time. So a process that waits forever also reaches a
+ * limit, and so does one whose processor time cannot be measured. The share is small, because a busy machine runs each
+ * process only part of the time.
  */
 const IDLE_SHARE = 0.1;
-/** A process whose memory grows by this number of megabytes does not count as silent. The limit of memory ends it. */
+/** Memory growth that resets the silence timer, in megabytes. A growing process hits the memory limit instead. */
 const GROWTH_MB = 100;
 /** The maximum number of characters that are passed on from the standard error. */
 const STDERR_MAX = 100_000;
@@ -226,7 +229,7 @@ function codeOf(signal: NodeJS.Signals | null): number | null {
   return signal === null ? null : 128 + constants.signals[signal];
 }
 
-/** The first line of V8's report about a full heap. The forty lines are dropped, because the verdict says the same. */
+/** The first line of V8's report about a full heap. The report is dropped, because the verdict says the same. */
 const HEAP_REPORT = '<--- Last few GCs --->';
 
 /** Passes on what a process writes to its standard error, up to a limit. */

@@ -39,7 +39,7 @@ interface Belongings {
 
 let belongings: Belongings | null = null;
 
-/** Creates a folder that is removed when this process has ended. */
+/** Creates a folder that is removed when the grader exits. */
 export function temporaryFolder(): string {
   const { folder } = ours();
   mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -47,9 +47,9 @@ export function temporaryFolder(): string {
 }
 
 /**
- * Starts a process that is killed when this process has ended. The new process must wait for its first input, because
- * the shell learns of it a moment later. If the grader ends before that, the input ends too, and the new process must
- * end itself.
+ * Starts a process that is killed when the grader exits. The new process must wait for its first input, because the
+ * cleanup shell learns of it only after it has started. If the grader exits before then, the new process sees the end
+ * of its input and must exit by itself.
  */
 export function start(
   { command, args, env }: Launch,
@@ -80,7 +80,7 @@ export function kill(child: ChildProcess): void {
 
 function ours(): Belongings {
   if (belongings !== null) return belongings;
-  // The path has no links, because the sandbox compares paths.
+  // Resolves symbolic links, because the sandbox compares paths.
   const folder = join(realpathSync(tmpdir()), `raft-lab-kit-${randomBytes(8).toString('hex')}`);
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   belongings = { folder, shell: HAS_SHELL ? startShell(folder) : null };

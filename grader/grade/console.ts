@@ -1,4 +1,4 @@
-/** The output of a submission that runs in this process. */
+/** Captures or discards the console output of a submission that runs in this process. */
 import { Console } from 'node:console';
 import { Writable } from 'node:stream';
 import type { Property } from '../checkers/property.ts';
@@ -12,8 +12,8 @@ export function quietly<T>(run: () => T): T {
 /**
  * Collects what `run` writes with `console`.
  *
- * @param run - Plays a run. It must give the listener to the judge as the first property, because properties see each event
- *   right after its handler has returned.
+ * @param run - Plays a run. It must give the listener to the judge as the first property, because properties see each
+ *   event right after its handler has returned.
  */
 export function overheard<T>(run: (listener: Property) => T): readonly [T, ConsoleLines] {
   const lines = new Map<number, readonly string[]>();

@@ -1,4 +1,4 @@
-/** Describes a failed run by the shortest one that fails in the same way. */
+/** Describes a failed run using the shortest run that fails in the same way. */
 import { url } from 'node:inspector';
 import { type Judged, type PlayedSchedule, playSchedule } from '../explore/player.ts';
 import { shortestRun } from '../explore/shortest-run.ts';
@@ -17,7 +17,7 @@ import { LINES_MAX } from './jobs.ts';
 export interface DescribedRun {
   /** The steps, and the states of the servers after them. Each part has a heading. */
   readonly steps: readonly string[];
-  /** The shorter run; `null` if `steps` are the last ones of the run itself. */
+  /** The shorter run; `null` if `steps` shows the end of the original run. */
   readonly shorter: Recorded | null;
 }
 
@@ -45,7 +45,7 @@ export function describeFailedRun(
   return { steps: shortLines(steps), shorter: recordingOf(shortest) };
 }
 
-/** Cuts lines that a submission can make as long as it likes. */
+/** Limits the number and length of lines, because the submission controls both. */
 export function shortLines(lines: readonly string[]): readonly string[] {
   return lines.slice(0, LINES_MAX).map((line) => shortened(line));
 }

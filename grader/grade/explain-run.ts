@@ -9,9 +9,9 @@ export interface ExplainedRun {
   readonly steps: number;
   /** Explains the first forbidden step; no lines if the specification allows all steps. */
   readonly forbidden: readonly string[];
-  /** Steps by the action that allows them. */
+  /** The number of steps that each action allows. */
   readonly actions: Readonly<Record<string, number>>;
-  /** Steps that are not in the specification, by their kind. */
+  /** The number of steps that the specification does not describe, by kind. */
   readonly beyond: Readonly<Record<string, number>>;
 }
 

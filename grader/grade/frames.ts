@@ -1,9 +1,9 @@
 /**
  * Frames on the pipes between the grader and a worker, each with a token.
  *
- * A frame is the token, the length of the body, and the body in JSON. The grader draws a token for each worker and
- * sends it in the first frame; the worker keeps it in a variable of the engine. Anything that the submission writes
- * into the pipe lacks the token and is detected.
+ * A frame is the token, the length of the body, and the body in JSON. The grader generates a random token for each
+ * worker and sends it in the first frame; the worker keeps it in a variable of the engine. Anything that the submission
+ * writes into the pipe lacks the token and is detected.
  */
 import { randomBytes } from 'node:crypto';
 import { writeSync } from 'node:fs';
@@ -11,8 +11,8 @@ import { writeSync } from 'node:fs';
 const TOKEN_BYTES = 16;
 const LENGTH_BYTES = 4;
 /**
- * The maximum size of a body from a worker, in bytes. A long trace has several frames. Reading this many bytes takes a tenth
- * of a second.
+ * The maximum size of a body from a worker, in bytes. A long trace has several frames. Reading this many bytes takes a
+ * tenth of a second.
  */
 const FRAME_MAX = 32_000_000;
 
@@ -44,7 +44,7 @@ export class FrameReader {
   #size = 0;
   #wanted = TOKEN_BYTES + LENGTH_BYTES;
 
-  /** @param token - The start of every frame; `null` accepts everything, for a worker, which reads only what the grader writes. */
+  /** @param token - The token that must start every frame. Workers pass `null` (no check): they trust the grader. */
   constructor(token: string | null) {
     this.#token = token;
   }

@@ -76,7 +76,7 @@ it.runIf(TEST_ALL)(
     expect(await verified(HUGE)).toEqual([
       'passed',
       'out of budget',
-      'it passed, but its trace cannot be verified: it has more than 30 MB.',
+      'it passed, but its trace cannot be verified: it is larger than 30 MB.',
     ]);
     // The reader works for the next run.
     expect(await verified([])).toEqual(['passed', 'passed', '']);

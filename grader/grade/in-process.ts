@@ -39,7 +39,7 @@ export async function loadSubmission(
   return { folder, subject: quietly(() => load(bundled, { confined })), specification };
 }
 
-/** Plays a scenario, without the output of the submission. By default, it plays all seeds of the scenario. */
+/** Plays a scenario and discards the submission's output. By default, it plays all seeds of the scenario. */
 export function playScenario(
   lab: Lab,
   scenario: Scenario,
@@ -58,7 +58,7 @@ export interface DescribedFailure {
   readonly details: FailureDetails;
   /** The shortest run that fails in the same way, if there is one. */
   readonly shorter: Recorded | null;
-  /** The run itself; `null` for a saved schedule. */
+  /** The original run; `null` for a saved schedule. */
   readonly whole: Recorded | null;
 }
 
@@ -77,7 +77,7 @@ export function describeFailure(
   );
   const { steps, shorter } = describeFailedRun(result, { subject, properties }, { output });
   const replay = replayHint(folder, run);
-  // The report shows one run, so its verdict must be that of the same run.
+  // The report shows one run, so the verdict text must come from that run.
   const shown = { ...run, text: shorter?.ended?.text ?? run.text };
   const details = { scenario: grade, run: shown, steps, about: scenario.story, replay };
   const { recording } = result;

@@ -19,7 +19,7 @@ export interface Rafts {
 /** The first message to a worker. */
 export interface WorkerStart {
   readonly rafts: Rafts;
-  /** `null` if it is missing or damaged, and for a search. */
+  /** `null` for a search, or if the specification is missing or damaged. */
   readonly specification: SpecSource | null;
   /** Begins every frame that the worker writes, see `frames.ts`. */
   readonly token: string;
@@ -48,7 +48,7 @@ export type RunJob =
   | ReplayJob
   | SearchJob;
 
-/** Gives the inputs of a recorded run to the submission. */
+/** Feeds the inputs of a recorded run to the submission. */
 export interface ReplayJob {
   readonly kind: 'replay';
   /** Scenario and seed only label the result. The trace has its own. */
@@ -69,7 +69,7 @@ export interface SearchJob {
   readonly harmOnly: boolean;
   /** Tries all schedules of small worlds instead of random ones. */
   readonly isExhaustive: boolean;
-  /** The number of `Search.advance` calls in earlier jobs. */
+  /** The number of `Search.advance` calls made by earlier jobs. */
   readonly turns: number;
 }
 
@@ -126,7 +126,7 @@ export interface RunDescription {
   readonly steps: readonly string[];
   /** See `conformance/explained.ts`. */
   readonly explanation: readonly string[];
-  /** The trace of the shorter run that `steps` describe; `null` if they describe the run itself. */
+  /** The trace of the shorter run that `steps` describe; `null` if they describe the original run. */
   readonly shortTrace: string | null;
   /** JSON Lines; `null` if it is too long. */
   readonly trace: string | null;
@@ -178,7 +178,7 @@ export function reportOfLostWorker(
   return report.kind === 'played' ? { ...report, killed: true } : report;
 }
 
-/** Returns the report on a job that has this result, without steps or trace. */
+/** Returns a report with only this result: no steps and no trace. */
 export function reportOf(job: RunJob, result: RunResult): JobReport {
   if (job.kind === 'play') return { kind: 'played', result };
   if (job.kind === 'search') return searchReportOf(result);

@@ -15,7 +15,7 @@ export interface Kit {
   readonly node: string;
 }
 
-/** The folders with this code. Code that prints or stores grades is not in them. */
+/** The folders whose code is hashed. Code that prints or stores grades is not in them. */
 export const SOURCES = [
   'grader/checkers',
   'grader/conformance',
@@ -30,7 +30,7 @@ export const SOURCES = [
 ];
 /** The specification, which judges one scenario of each lab. */
 const SPECIFICATION = 'spec/Raft.tla';
-/** The version and the hash, in folders that have the built code instead of the sources. */
+/** The file that stores the version and hash where the kit ships as built code, without sources. */
 export const KIT_FILE = 'kit.json';
 const KEPT = `grader/engine/${KIT_FILE}`;
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -55,7 +55,7 @@ export async function thisKit(): Promise<Kit> {
   return { version, hash: hash.digest('hex'), node };
 }
 
-/** The last line of a grading. If it is the same for a student and an instructor, so are the scenarios and the rules. */
+/** The last line of a grading. Two kits that print the same line have the same scenarios and rules. */
 export function kitLine({ version, hash }: Kit): string {
   return `Version of the kit: ${version} (${hash.slice(0, 8)})`;
 }

@@ -29,14 +29,14 @@ export async function recorderPage(flight: Flight): Promise<string> {
 
 /** The data of a page as a {@link FlightData}, compressed. `recorder.tsx` unpacks it. */
 export function packed({ traces, ...about }: Flight): string {
-  // The lines of a trace are JSON. In a list, the page parses them once.
+  // The lines of a trace are JSON. Joining them into an array lets the page parse everything in one pass.
   const listOf = (trace: string | null): string =>
     trace === null ? 'null' : `[${trace.trimEnd().replaceAll('\n', ',')}]`;
   const data = `{"about":${JSON.stringify(about)},"shortest":${listOf(traces.shortest)},"whole":${listOf(traces.whole)}}`;
   return gzipSync(data).toString('base64');
 }
 
-/** Returns a page or a script. Builds it once, or takes the built one that a handout has beside its commands. */
+/** Returns a page or a script. Builds it once, or reads the prebuilt file in a handout. */
 export function viewerFile(source: ViewerFile): Promise<string> {
   const earlier = known.get(source);
   if (earlier !== undefined) return earlier;
@@ -56,7 +56,7 @@ export function viewerFileName(source: ViewerFile): string {
     .replace(/\.ts$/, '.js');
 }
 
-/** Bundles a script, and names all files in it. A page also gets its style. */
+/** Bundles a script, and lists its source files. For a page, returns HTML with the script and the style. */
 export async function buildViewerFile(
   source: string,
 ): Promise<{ readonly text: string; readonly inputs: readonly string[] }> {
@@ -94,7 +94,7 @@ export async function buildViewerScript(source: string): Promise<ViewerScript> {
   return { script: textOf('.js'), style: textOf('.css'), inputs: Object.keys(metafile.inputs) };
 }
 
-/** The policy allows only this script and this style, and requests to the page's own server. */
+/** The page's content security policy allows only this script and this style, and requests to the page's own server. */
 function htmlOf(script: string, style: string): string {
   const policy = [
     "default-src 'none'",

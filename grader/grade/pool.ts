@@ -14,7 +14,7 @@ import { KILLS_MAX, notPlayed } from './kill-limit.ts';
 import { WorkQueue } from './work-queue.ts';
 import { WorkerProcess } from './worker-process.ts';
 
-/** The default heap of a process, in megabytes. No scenario needs as much. */
+/** The default heap limit of a process, in megabytes. No scenario needs that much. */
 const MEMORY_MB = 1_024;
 /** The default processor time for all jobs together, in milliseconds. The reference needs 16 s for all labs. */
 const PROCESSOR_MS = 900_000;
@@ -39,7 +39,7 @@ export interface PoolOptions {
 
 export class Pool {
   readonly #queue: WorkQueue<WorkerProcess>;
-  /** Runs that had to be killed, the last one first. */
+  /** Runs that had to be killed, most recent first. */
   readonly #killed: RunResult[] = [];
   /** The results of runs that were killed or not played. They are not played again to describe or record them. */
   readonly #lost = new Map<string, RunResult>();
@@ -87,8 +87,8 @@ export class Pool {
   }
 
   /**
-   * Does some jobs in a process of their own. The evaluator of the specification keeps every value that it has
-   * computed, so the runs of a whole lab would fill the memory of one process.
+   * Runs the jobs in one worker, and then ends its process. The evaluator of the specification keeps every value that
+   * it has computed, so the runs of a whole lab would fill the memory of one process.
    */
   doApart(jobs: readonly RunJob[]): Promise<readonly JobReport[]> {
     return this.#queue.run(async (worker) => {

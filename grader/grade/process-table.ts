@@ -8,7 +8,7 @@ import { Readable } from 'node:stream';
 import { start } from './children.ts';
 
 export interface Usage {
-  /** The memory that is in use, also outside V8's heap and in the swap space, in megabytes. */
+  /** The memory in use, including swap and memory outside V8's heap, in megabytes. */
   readonly memoryMb: number;
   /** The processor time so far, in milliseconds. */
   readonly processorMs: number;
@@ -70,7 +70,7 @@ export class ProcessTable {
     });
   }
 
-  /** Returns the usage of a process with its children; `null` if it is not in the table. */
+  /** Returns the usage of a process and its descendants; `null` if it is not in the table. */
   usageOf(pid: number): Usage | null {
     if (!this.#processes.has(pid)) return null;
     let [memoryMb, processorMs] = [0, 0];
@@ -88,7 +88,7 @@ export class ProcessTable {
 
 const SECONDS = [1, 60, 3_600, 86_400];
 
-/** Reads `0:07.25`, `1-02:03:04` and `7`. */
+/** Parses times such as `0:07.25`, `1-02:03:04` and `7`. */
 function millisecondsOf(time: string): number {
   const parts = time.split(/[-:]/).reverse();
   return 1_000 * parts.reduce((sum, part, at) => sum + Number(part) * (SECONDS[at] ?? 0), 0);

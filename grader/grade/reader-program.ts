@@ -15,7 +15,7 @@ const MESSAGES = 3;
 /** Asks the grader for a file. Returns `null` when the file is in place, or the reason why there is none. */
 export type Want = (file: number) => Promise<Supplied['problem']>;
 
-/** A task with the function that does it. */
+/** A task and its implementation. */
 export interface Skill {
   readonly name: string;
   do(input: unknown, want: Want): Promise<unknown>;

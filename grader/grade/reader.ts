@@ -13,9 +13,9 @@ import {
 } from './child.ts';
 import { parseReaderMessage, type ReaderMessage, type Supplied, type Task } from './reading.ts';
 
-/** The heap of the process, in megabytes. */
+/** The heap limit of the process, in megabytes. */
 const HEAP_MB = 512;
-/** The memory of the process with its compiler, in megabytes. The reference needs a tenth of it. */
+/** The memory limit for the process and its compiler, in megabytes. The reference needs a tenth of it. */
 const MEMORY_MB = 1_024;
 /** The processor time for a task, in milliseconds. The reference needs a hundredth of it. */
 const PROCESSOR_MS = 10_000;
@@ -28,7 +28,7 @@ export interface ReaderOptions {
    * forbids.
    */
   readonly sandbox: SandboxLevel;
-  /** The files and folders that it may read. */
+  /** The files and folders that the reader may read. */
   readonly reads: readonly string[];
   /** The processor time for a task, in milliseconds; {@link PROCESSOR_MS} by default. */
   readonly processorMs?: number;
@@ -37,7 +37,7 @@ export interface ReaderOptions {
 /** Puts a file in the place where the reader looks for it. Returns `null`, or the reason why there is no such file. */
 export type Supply = (file: number) => Promise<Supplied['problem']>;
 
-/** The error of a reader that crashed, or that was ended at a limit. */
+/** The error of a reader that crashed, or that was killed for exceeding a limit. */
 export class ReaderEnded extends SubmissionError {}
 
 export class Reader {
@@ -53,8 +53,9 @@ export class Reader {
   /**
    * Does a task.
    *
-   * @throws {@link SubmissionError} if the submission is to blame, also if the reader hangs or fills its memory.
-   * @throws Error for a bug in the kit, and if `supply` throws it.
+   * @throws {@link SubmissionError} if the submission is to blame, including when the reader hangs or runs out of
+   *   memory.
+   * @throws Error for a bug in the kit, or if `supply` throws.
    */
   async do<Input, Output>(
     task: Task<Input, Output>,
@@ -122,7 +123,7 @@ export class Reader {
       first: {},
       stdout: 'ignore',
       memoryMb: MEMORY_MB,
-      // A reader sends no messages during a task. Each task has its own limit.
+      // A reader sends no keep-alive messages. Each task has a time limit instead.
       silentMs: Number.POSITIVE_INFINITY,
     });
   }
@@ -151,7 +152,7 @@ function explain({ why, code }: ChildEnd, processorMs: number): string {
   return 'the code makes the compiler crash.';
 }
 
-/** The path of esbuild's program. Its package has one for each system. */
+/** The path of the esbuild binary for this platform. */
 function compiler(): string {
   const system = `@esbuild/${process.platform}-${process.arch}`;
   const program = process.platform === 'win32' ? 'esbuild.exe' : 'bin/esbuild';

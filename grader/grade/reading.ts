@@ -1,17 +1,18 @@
 /**
  * The messages between the grader and a reader, which is a process that reads the files of one submission.
  *
- * Files can be hostile even if nobody runs them: they can make a compiler, a parser or an unpacker take hours and all
- * memory. So only readers unpack, compile and compare them. The grader gets small results, and checks their lengths.
+ * Files can be hostile even if nobody runs them: they can make a compiler, a parser or an unpacker run for hours or
+ * exhaust the memory. So only readers unpack, compile and compare them. The grader gets small results, and checks their
+ * lengths.
  */
 import type { SubmissionError } from '../run/submission-error.ts';
 
 /** A task of a reader. Both sides know it by its name. */
 export interface Task<Input, Output> {
   readonly name: string;
-  /** Returns the output of a reader without any extra fields; `null` if it is too long or has another type. */
+  /** Returns the output of a reader without any extra fields; `null` if it is too long or has the wrong type. */
   check(output: unknown): Output | null;
-  /** Never set. It only gives the task the type of its input. */
+  /** Never set. It exists only to carry the input type. */
   readonly input?: Input;
 }
 
@@ -43,7 +44,7 @@ export type ReaderMessage =
   /** The reader needs the file with this number. */
   | { readonly kind: 'wants'; readonly file: number };
 
-/** Returns the value as a message of a reader; `null` if it is none. The output is not checked yet. */
+/** Parses a message from a reader; `null` if it is invalid. The output is not checked yet. */
 export function parseReaderMessage(value: unknown): ReaderMessage | null {
   if (!isRecord(value)) return null;
   const { kind, text, file, output } = value;

@@ -1,4 +1,4 @@
-/** Gives the inputs of a recorded run to a Raft, for `raft-lab replay`. */
+/** Feeds the inputs of a recorded run to a Raft, for `raft-lab replay`. */
 import { describeEvent } from '../report/story.ts';
 import { type Divergence, type ReplayListener, replay } from '../run/replay.ts';
 import type { Subject } from '../run/subject.ts';

@@ -56,7 +56,7 @@ async function readOrExplain(path: string): Promise<Schedule | string> {
   }
 }
 
-/** Plays a schedule. A failure looks like that of a scenario without points. */
+/** Plays a schedule. A failure is reported as a failed scenario worth 0 points. */
 function playSaved(file: string, schedule: Schedule, judged: Judged): DescribedFailure | null {
   const { steps, events, ended } = describeSchedule(schedule, judged, 'The saved run');
   if (ended === null) return null;
@@ -80,7 +80,7 @@ function playSaved(file: string, schedule: Schedule, judged: Judged): DescribedF
 /**
  * Saves a schedule as a test of a submission. It never replaces another schedule.
  *
- * @param name - The name of the file without `.json`. If another schedule has it already, the new one gets a number.
+ * @param name - The name of the file without `.json`. If the name is taken, a number is appended.
  * @returns The path of the file.
  */
 export async function saveSchedule(

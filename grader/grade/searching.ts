@@ -15,7 +15,7 @@ import { type SearchJob, type SearchReport, searchReportOf } from './jobs.ts';
 /** The time for one job, in milliseconds. The user sees the progress after each job. */
 const JOB_MS = 200;
 
-/** The messages of a worker during a job, see `worker.ts`. */
+/** Callbacks that report a worker's activity during a job, see `worker.ts`. */
 export interface Signals {
   /** Called before every handler call. */
   calling(server: number, handler: string): void;
@@ -49,7 +49,7 @@ export class Searching {
     this.#turns = isExhaustive ? 0 : turns;
   }
 
-  /** Continues the search. A new worker first repeats the turns of the worker before it. */
+  /** Continues the search. A replacement worker first catches up to where the previous worker stopped. */
   do(job: SearchJob, signals: Signals): SearchReport {
     this.#signals = signals;
     const failed = quietly(() => this.#advance(job));

@@ -34,7 +34,7 @@ export interface SessionOptions {
   readonly folder: string;
   /** Its name in reports; the folder's name by default. */
   readonly name?: string;
-  /** A known error that makes the files unreadable. The submission then gets this error for every run. */
+  /** An error that already occurred while reading the files. Every run then fails with it. */
   readonly unreadable?: SubmissionError;
   /** Changes to its files, for mutants. */
   readonly edits?: readonly Edit[];
@@ -50,7 +50,7 @@ export interface SessionOptions {
   readonly seedChoice: SeedChoice;
   /** The number of processes; one per core by default. */
   readonly jobs?: number;
-  /** The heap of each process, in megabytes. */
+  /** The heap limit of each process, in megabytes. */
   readonly memoryMb?: number;
   /** The processor time for each run, in milliseconds; {@link PROCESSOR_MS} by default. */
   readonly runMs?: number;
@@ -58,13 +58,13 @@ export interface SessionOptions {
   onScenario?(lab: Lab, grade: ScenarioGrade): void;
 }
 
-/** In one of ten scenarios, a passed run is verified. */
+/** In about one scenario in ten, the grader verifies a passed run. */
 const VERIFY_ONE_IN = 10;
 
 /** The processor time for a run, and for everything else, in milliseconds. The reference needs 20 ms for a run. */
 const PROCESSOR_MS = { run: 300, other: 60_000 } as const;
 
-/** A run of one seed in the terms of the specification. */
+/** One run, explained in terms of the specification. */
 export interface SeedExplanation extends ExplainedRun {
   readonly result: RunResult;
 }
@@ -104,14 +104,14 @@ export class Session {
     }
   }
 
-  /** Plays everything. */
+  /** Plays and grades all scenarios. */
   async grade(): Promise<Grade> {
     const { labs, seedChoice, onScenario } = this.#options;
     const started = labs.map((lab) => ({
       lab,
       scenarios: lab.scenarios.map((scenario) => ({ scenario, runs: this.#begin(scenario) })),
     }));
-    // A bug in the kit ends the grading at the first scenario that meets it, and is reported once.
+    // A bug in the kit ends the grading at the first scenario that triggers it, and is reported once.
     for (const { scenarios } of started) {
       for (const { runs } of scenarios) for (const run of runs) run.catch(() => {});
     }
@@ -151,7 +151,7 @@ export class Session {
     return reports.flatMap((report) => (report.kind === 'explained' ? [report] : []));
   }
 
-  /** Gives the inputs of a valid trace to the submission. */
+  /** Feeds the inputs of a valid trace to the submission. */
   async replay(trace: string): Promise<ReplayedRun & { readonly result: RunResult }> {
     const report = await this.#do({ kind: 'replay', scenario: 'replay', seed: 1, trace });
     if (report.kind !== 'replayed') throw new Error('a worker did not replay the run');
@@ -182,7 +182,7 @@ export class Session {
     });
   }
 
-  /** The results of a scenario's runs. From level `process` on, one of the passed runs may be verified. */
+  /** The results of a scenario's runs. At sandbox level `process` or higher, one of the passed runs may be verified. */
   async #results(lab: Lab, scenario: Scenario, runs: Promise<JobReport>[]): Promise<RunResult[]> {
     const reports = await Promise.all(runs);
     const results = reports.map((report) => this.#killLimit.resultOf(report));

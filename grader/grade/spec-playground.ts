@@ -14,7 +14,7 @@ import { OPTIONS } from './build.ts';
 const SPEC = fileURLToPath(new URL('../../spec', import.meta.url));
 const { resolve } = createRequire(import.meta.url);
 
-/** A model that a browser checks in seconds, with the weakenings that it finds. */
+/** A model that a browser checks in seconds, with the weakenings that it exposes. */
 interface ModelForPage extends Omit<ModelChange, 'name' | 'breaks'> {
   readonly title: string;
   readonly weakenings: readonly string[];
@@ -76,7 +76,7 @@ const MODELS: readonly ModelForPage[] = [
 ];
 
 /**
- * Returns the files by name. They must be in one folder, at any address. `index.html` is the page.
+ * Returns the files by name. They must be served from one folder, at any URL. `index.html` is the page.
  */
 export async function buildSpecPlayground(): Promise<ReadonlyMap<string, string | Uint8Array>> {
   const grammar = await readFile(resolve('@tlaplus/tree-sitter-tlaplus/tree-sitter-tlaplus.wasm'));
@@ -109,7 +109,9 @@ const PAGE = `<!doctype html>
 </html>
 `;
 
-/** Bundles the page, its worker and its style. The parser is a file of its own, which the worker loads if it is needed. */
+/**
+ * Bundles the page, its worker and its style. The parser is a file of its own, which the worker loads if it is needed.
+ */
 async function scripts(): Promise<readonly (readonly [name: string, text: string])[]> {
   const { outputFiles } = await build({
     absWorkingDir: OPTIONS.absWorkingDir,
@@ -126,7 +128,7 @@ async function scripts(): Promise<readonly (readonly [name: string, text: string
     write: false,
     format: 'esm',
     platform: 'browser',
-    // web-tree-sitter imports them in Node.
+    // web-tree-sitter imports these modules only under Node.
     external: ['fs/promises', 'module'],
     target: 'es2022',
     jsx: 'automatic',

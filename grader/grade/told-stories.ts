@@ -18,7 +18,7 @@ const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 
 let text: Promise<string> | null = null;
 
-/** The stories as JSON: a list of `ToldStory`. Plays them once, or reads the file of a handout. */
+/** The stories as JSON: a list of `ToldStory`. Plays them once, or reads the prebuilt file in a handout. */
 export function toldStories(): Promise<string> {
   const before = fileURLToPath(new URL(STORIES_FILE, import.meta.url));
   text ??= existsSync(before)

@@ -50,9 +50,9 @@ function traceIn(text: string): Trace | null {
 interface PieceToCheck {
   /** The id of the scenario of the passed run. */
   readonly scenario: string;
-  /** The next piece of the trace; an empty one after the end. */
+  /** The next piece of the trace; an empty piece marks the end. */
   readonly piece: string;
-  /** Only with the empty piece. */
+  /** Sent only with the empty piece. */
   readonly specification?: SpecSource | null;
 }
 

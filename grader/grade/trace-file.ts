@@ -1,5 +1,5 @@
 /**
- * The tasks of a reader for a trace file that a command names.
+ * Reader tasks for a trace file given on the command line.
  *
  * A student may have sent the file. Its lines contain only changes, so a small file can describe gigabytes of states.
  */

@@ -1,7 +1,7 @@
 /**
  * Measures the memory and the processor time of a process and all its children.
  *
- * Linux has these figures in files. On other systems, they come from a table that is a second old.
+ * Linux has these figures in files. On other systems, they come from a table that is refreshed every second.
  */
 import { readFileSync } from 'node:fs';
 import { ProcessTable, TABLE_COMMANDS, type Usage } from './process-table.ts';
@@ -21,7 +21,7 @@ export function usageOf(pid: number): Usage | null {
 
 function usageInFiles(pid: number): Usage | null {
   try {
-    // The name of the program comes first, in brackets. It can contain anything.
+    // The name of the program comes first, in parentheses. It can contain anything.
     const fields = read(pid, 'stat')
       .replace(/^.*\) /s, '')
       .split(' ');

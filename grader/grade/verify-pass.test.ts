@@ -78,7 +78,7 @@ describe('a passed run', () => {
   it.each(['elected', 'lost'] as const)('fails if its trace misses "%s"', async (milestone) => {
     expect(await rechecked({}, { sometimes: [milestone] })).toMatchObject({
       verdict: 'nondeterministic',
-      text: 'it passed without the milestones of its scenario',
+      text: 'it passed without reaching the required milestones',
     });
   });
 });

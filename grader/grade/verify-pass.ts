@@ -14,7 +14,7 @@ import type { Pool } from './pool.ts';
 import type { Reader } from './reader.ts';
 import { CHECK_TRACE, type TraceFacts } from './trace-check.ts';
 
-/** The maximum length of a trace that is verified, in characters. The longest trace of the reference has a quarter of it. */
+/** The maximum length of a trace to verify, in characters: four times the reference's longest trace. */
 const TRACE_MAX = 30_000_000;
 
 interface Verification extends JudgedScenario {
@@ -23,7 +23,7 @@ interface Verification extends JudgedScenario {
   readonly reader: Reader;
 }
 
-/** Returns the result of a passed run, with another verdict if the trace of the same run contradicts it. */
+/** Returns the result of a passed run, or a failure if the run's trace does not confirm the pass. */
 export async function verifyPass(
   passed: RunResult,
   { scenario, properties, specification, pool, reader }: Verification,
@@ -32,7 +32,7 @@ export async function verifyPass(
   try {
     const { result } = await pool.record(passed, async (piece) => {
       length += piece.length;
-      if (length > TRACE_MAX) throw new SubmissionError(`it has more than ${TRACE_MAX / 1e6} MB.`);
+      if (length > TRACE_MAX) throw new SubmissionError(`it is larger than ${TRACE_MAX / 1e6} MB.`);
       await reader.do(CHECK_TRACE, { scenario: scenario.id, piece });
       return true;
     });
@@ -45,7 +45,7 @@ export async function verifyPass(
     return compared(passed, { again: result, facts, properties });
   } catch (error) {
     if (!(error instanceof SubmissionError)) throw error;
-    // The next trace needs a reader without pieces of this one.
+    // Closes the reader, so that pieces of this trace do not end up in the next one.
     reader.close();
     const text = `it passed, but its trace cannot be verified: ${error.message}`;
     return { ...passed, verdict: 'out of budget', text };
@@ -77,7 +77,7 @@ export function compared(
   }
   return facts.isWhole
     ? passed
-    : failed(passed, 'it passed without the milestones of its scenario');
+    : failed(passed, 'it passed without reaching the required milestones');
 }
 
 function failed(passed: RunResult, text: string): RunResult {

@@ -1,10 +1,10 @@
-/** A queue of tasks that several workers take turns at, each doing one at a time. */
+/** A task queue shared by several workers. Each worker runs one task at a time. */
 
 /** The workers of a queue. They are opened as tasks need them, and live until the queue is closed. */
 export interface Workers<Worker> {
   /** The maximum number of workers at a time. */
   readonly size: number;
-  /** Returns `null` where each task brings its own process. */
+  /** Creates a worker. It can be `null` if each task starts its own process. */
   open(): Worker;
   close?(worker: Worker): unknown;
 }
@@ -60,7 +60,7 @@ export class WorkQueue<Worker> {
     this.#waiting = [];
   }
 
-  /** Has one free worker do tasks until none is waiting. */
+  /** Runs tasks on one free worker until the queue is empty. */
   async #work(): Promise<void> {
     const worker = this.#idle.pop() ?? this.#open();
     if (worker === undefined) return;

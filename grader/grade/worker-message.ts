@@ -15,7 +15,7 @@ import {
 } from './jobs.ts';
 import { isRecord } from './reading.ts';
 
-/** Returns the value as a message about this job, without any extra fields; `null` if it is none. */
+/** Parses a message about this job, and drops extra fields; `null` if it is invalid. */
 export function parseWorkerMessage(value: unknown, job: RunJob): WorkerMessage | null {
   if (!isRecord(value)) return null;
   const { kind, handler, text } = value;
@@ -25,7 +25,7 @@ export function parseWorkerMessage(value: unknown, job: RunJob): WorkerMessage |
   return parseReport(value, job);
 }
 
-/** Returns the value as a piece of a trace; `null` if it is none. */
+/** Parses a piece of a trace; `null` if it is invalid. */
 export function parsePiece(value: unknown): TracePiece | null {
   if (!isRecord(value) || value['kind'] !== 'piece') return null;
   const { text } = value;

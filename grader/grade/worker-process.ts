@@ -1,5 +1,5 @@
 /**
- * Starts a worker process, gives it runs one after another, and produces a report even after it has ended.
+ * Starts a worker process, gives it runs one after another, and produces a report even if the process dies.
  *
  * The submission runs in that process, so the grader does not trust it. The grader accepts a report only in a frame
  * with the right token, for the current run, and in the right format. If the process ends, hangs twice or writes
@@ -42,7 +42,7 @@ import { parsePiece, parseWorkerMessage } from './worker-message.ts';
 const SILENT_MS = 5_000;
 /** The processor time for one run, in milliseconds. */
 const RUN_MS = 30_000;
-/** The memory that a process may have beside its heap, in megabytes. A correct Raft needs a tenth of it. */
+/** The memory that a process may use in addition to its heap, in megabytes. A correct Raft needs a tenth of it. */
 const BESIDE_HEAP_MB = 512;
 
 export interface WorkerProcessOptions {
@@ -51,7 +51,7 @@ export interface WorkerProcessOptions {
   readonly rafts: Rafts;
   /** See {@link WorkerStart}. */
   readonly specification?: SpecSource | null;
-  /** The heap of the process, in megabytes. */
+  /** The heap limit of the process, in megabytes. */
   readonly memoryMb: number;
   /** The processor time for all runs of the submission. */
   readonly time: ProcessorTime;
@@ -85,7 +85,7 @@ export class WorkerProcess {
     return second.kind === 'ended' ? this.#reportOf(job, second) : second;
   }
 
-  /** Returns the next piece of the trace that the last job recorded; an empty one after the end, and if it is lost. */
+  /** Returns the next piece of the last recorded trace, or an empty string at the end or if the worker has died. */
   async nextPiece(): Promise<string> {
     const piece = await this.#child?.ask<TracePiece>(NEXT_PIECE, this.#options.time, parsePiece);
     if (piece?.kind === 'piece') return piece.text;
@@ -159,7 +159,7 @@ export class WorkerProcess {
   }
 }
 
-/** The end of a worker, and the last handler that it announced. */
+/** How a worker ended, and the last handler that it announced. */
 interface LostWorker extends ChildEnd {
   readonly handler: string | null;
 }

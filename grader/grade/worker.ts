@@ -49,7 +49,7 @@ import { Searching, type Signals } from './searching.ts';
 
 /** The file descriptor of the pipe for reports. */
 const REPORTS = 3;
-/** The time between two messages that the worker is alive, in milliseconds. */
+/** The time between keep-alive messages, in milliseconds. */
 const SIGN_MS = 1_000;
 
 type Send = (message: WorkerMessage | TracePiece) => void;
@@ -76,7 +76,7 @@ async function openStage(
   const confined = sandbox !== 'none';
   try {
     send({ kind: 'alive' });
-    // V8 makes hashes ten times slower if the first one comes after the lockdown.
+    // Warms up hashing, which is ten times slower in V8 if it first runs after the lockdown.
     new RunHash().digest();
     if (confined) await lockDown();
     const subject = mixedSubject(subjectOf(bundle, confined), beside, confined);
@@ -137,8 +137,8 @@ function announced(send: Send): Calling {
 }
 
 /**
- * Returns a function that reports every second that the worker is alive. It must be called often, also between handler
- * calls.
+ * Returns a function that sends at most one keep-alive message per second. It must be called often, including between
+ * handler calls.
  */
 function signsOfLife(send: Send): () => void {
   let last = performance.now();
@@ -271,7 +271,7 @@ function hashOf(events: readonly TraceEvent[], alive: () => void): string {
   return hash.digest();
 }
 
-/** Joins lines to pieces, and cuts long ones. */
+/** Joins the lines, and splits the text into pieces of at most `PIECE_MAX` characters. */
 function* piecesOf(lines: Iterable<string>): Generator<string> {
   let text = '';
   for (const line of lines) {
@@ -318,7 +318,7 @@ function describeJob(
         });
   return {
     kind: 'described',
-    // The report shows one run, so its verdict must be that of the same run.
+    // The report shows one run, so the verdict text must come from that run.
     result: { ...result, text: shorter?.ended?.text ?? result.text, recording: null },
     steps,
     explanation: shortLines(explanation),

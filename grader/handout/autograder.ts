@@ -1,7 +1,7 @@
 /**
- * An archive with the built grader, for Gradescope, as an action for GitHub, and for machines that only grade.
+ * An archive with the built grader. It runs on Gradescope, as a GitHub action, or on a dedicated grading machine.
  *
- * It contains no reference, so code that leaves its sandbox finds none.
+ * It does not contain the reference, so code that escapes the sandbox cannot read the solution.
  */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ export interface AutograderOptions {
   readonly leaderboard: boolean;
 }
 
-/** Copied files, by their paths in the archive. Workflows of courses contain the path of the action, so it must not change. */
+/** Copied files, by their paths in the archive. Do not change the action's path: course workflows refer to it. */
 const COPIED = {
   LICENSE: 'LICENSE',
   'grader/action/action.yml': 'grader/handout/action/action.yml',
@@ -29,8 +29,8 @@ const COPIED = {
 };
 const PROGRAMS = ['setup.sh', 'run_autograder'];
 /**
- * The time between the end of the grading and the time limit. Without it, the platform would end the grading and lose
- * the results.
+ * Grading stops this long before the platform's time limit. Otherwise the platform would kill the grader, and the
+ * results would be lost.
  */
 const SECONDS_LEFT = 30;
 
@@ -66,7 +66,7 @@ async function zipped(files: ReadonlyMap<string, string | Uint8Array>): Promise<
   return zipSync(archive, { mtime: new Date(1980, 0, 1) });
 }
 
-/** The attributes of a zip entry that mean Unix permissions. */
+/** Encodes Unix permissions as the attributes of a zip entry. */
 function attributes(mode: number): { readonly os: number; readonly attrs: number } {
   return { os: 3, attrs: (0o100000 | mode) * 0x10000 };
 }

@@ -25,9 +25,9 @@ const FILES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * The commands use the package, which finds its own binary. Workers do not use it. Their files must not even import it,
- * because a sandboxed process can read only its own file. So the code of the package is built into the reader, which
- * gets the path of the binary from the grader.
+ * Keeps esbuild out of a bundle. The commands import the installed package, which finds its own binary. Workers do not
+ * use esbuild and must not import it, because a sandboxed process can read only its own file. For the same reason, the
+ * reader bundles esbuild's code instead, and gets the binary's path from the grader.
  */
 const installed: Plugin = {
   name: 'installed',
@@ -79,7 +79,7 @@ export async function buildHandoutEngine(folder: string, files = FILES): Promise
   await writeFile(join(folder, 'LICENSES.txt'), await licenses([...packages].sort()));
 }
 
-/** The licenses of all included packages, as they demand. */
+/** Returns the license texts of all bundled packages, which must ship with their code. */
 async function licenses(packages: readonly string[]): Promise<string> {
   const texts = packages.map(async (folder) => {
     const path = ['LICENSE', 'LICENSE.md', 'license']

@@ -280,7 +280,7 @@ describe("in the students' folder", () => {
     const played = await run('lab', '2A', '--folder', 'wrong', '--test', '2A.11');
     for (const { lines } of [graded, played]) {
       expect(lines).toContain('  Rule broken: Each server votes for at most one candidate');
-      expect(lines).toContain('  In the terms of the specification:');
+      expect(lines).toContain('  In terms of the specification:');
     }
     const scenarios = lab2A.scenarios.filter(({ id }) => ids.includes(id));
     const session = await Session.open({
@@ -387,7 +387,7 @@ describe('an update', () => {
 
   it("needs a students' folder", async () => {
     const { code, text } = await raftLab('kit', 'students', '--out', dirname(out), '--update');
-    expect(text).toMatch(/is no students' folder\. To make one, leave out --update\.\n$/);
+    expect(text).toMatch(/is not a students' folder\. To make one, leave out --update\.\n$/);
     expect(code).toBe(2);
   });
 });

@@ -15,9 +15,9 @@ export interface Leak {
 const PANEL = 'labs/2T/panel.json';
 const SECRETS = SECRET_FOLDERS.join('|');
 const SECRET_PATH = new RegExp(`(^|/)(\\.git|${SECRETS})/|\\.(map|test\\.ts)$`);
-/** The minimum length of a text in JSON that can be code. */
+/** The minimum length of a JSON string that is searched for code. */
 const CODE_LENGTH = 200;
-/** The minimum number of equal lines in a row. Fewer can be chance. */
+/** The minimum number of consecutive matching lines that count as a leak. Fewer could match by chance. */
 const LINES = 6;
 
 const PATTERNS: readonly (readonly [what: string, text: RegExp])[] = [
@@ -46,7 +46,7 @@ export async function leaksIn(folder: string, kit: string): Promise<readonly Lea
   return leaks;
 }
 
-/** Returns the text of a file, and its name without the ending `.gz`. */
+/** Returns the text of a file, and its name without the `.gz` extension. */
 async function unpacked(folder: string, file: string): Promise<{ name: string; text: string }> {
   const content = await readFile(join(folder, file));
   if (!file.endsWith('.gz')) return { name: file, text: content.toString() };
@@ -57,7 +57,7 @@ async function unpacked(folder: string, file: string): Promise<{ name: string; t
 interface Secrets {
   /** The path of each secret file, by its text. */
   readonly files: ReadonlyMap<string, string>;
-  /** The path of a secret file, by each sequence of its lines or syntax nodes. */
+  /** Maps each hashed sequence of lines or syntax nodes to the secret file that contains it. */
   readonly runs: ReadonlyMap<string, string>;
 }
 
@@ -91,7 +91,7 @@ async function sourcesOf(file: string, text: string, secrets: Secrets): Promise<
   return [...new Set(sources)].map((source) => `code of ${source}`);
 }
 
-/** Returns sequences of lines and of syntax nodes. The lines also find code in other texts and fragments. */
+/** Hashes sequences of lines and of syntax nodes. Matching by line also finds code fragments and code in prose. */
 async function runsIn(text: string): Promise<readonly string[]> {
   const nodes = await syntaxRuns(text);
   return [...hashedRuns(codeLines(text), LINES), ...nodes.map(({ hash }) => hash)];
@@ -128,7 +128,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '&nbsp;': ' ',
 };
 
-/** Returns all texts in a JSON document that are long enough to be code. */
+/** Returns all strings in a JSON document that are long enough to be code. */
 function longTexts(value: unknown): string[] {
   if (typeof value === 'string') return value.length < CODE_LENGTH ? [] : [value];
   if (typeof value !== 'object' || value === null) return [];

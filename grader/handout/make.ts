@@ -46,7 +46,7 @@ export function hasLab2T(out: string): boolean {
   return existsSync(join(out, PANEL));
 }
 
-/** Writes the students' folder. In an earlier one, everything is replaced but the files that students change. */
+/** Writes the students' folder. If it already exists, replaces everything except the files that students edit. */
 export async function makeHandout(out: string, { lab2T }: HandoutOptions): Promise<void> {
   const isUpdate = existsSync(join(out, 'skeleton/raft.ts'));
   for (const file of await filesOf(join(KIT, 'skeleton'))) {
@@ -79,7 +79,9 @@ async function tsconfig(): Promise<string> {
   return `${JSON.stringify({ compilerOptions: { ...compilerOptions, types: [] }, include }, null, 2)}\n`;
 }
 
-/** The student guide with links for the root of the folder, and without lab 2T if that is left out. */
+/**
+ * The student guide with links relative to the root of the students' folder, and without lab 2T if that is left out.
+ */
 export async function studentGuide({ lab2T }: HandoutOptions): Promise<string> {
   const text = await kitText('docs/student-guide.md');
   const guide = lab2T ? text : text.replace(/^Lab 2T .*?\n\n/ms, '');

@@ -1,7 +1,7 @@
 /**
  * The package files of a folder that students or platforms get.
  *
- * The lock file has the lines of the kit's lock file for these packages. So they get the tested versions, and making the
+ * The lock file copies its entries from the kit's lock file. So everybody gets the tested versions, and making the
  * folder needs no network.
  */
 import { readFile } from 'node:fs/promises';
@@ -31,14 +31,14 @@ interface PackageFile {
 
 /** The root of the kit. */
 export const KIT = fileURLToPath(new URL('../../', import.meta.url)).replace(/[\\/]$/, '');
-/** The folder with the built grader. As a workspace, `npm ci` links its command `raft-lab`. */
+/** The folder with the built grader. It is an npm workspace, so `npm ci` links its command `raft-lab`. */
 export const ENGINE = 'grader/engine';
 const SCRIPTS = ['lab', 'grade'];
 
 /**
  * Returns package.json, the lock file, and the package of the command, by their paths.
  *
- * @param names - The packages to install, among those of the kit.
+ * @param names - The packages to install. Each must be a dependency of the kit.
  */
 export async function packageFiles(
   name: string,
@@ -78,7 +78,7 @@ export function kitText(path: string): Promise<string> {
   return readFile(join(KIT, path), 'utf8');
 }
 
-/** The entries of some packages and of all that they need. */
+/** Returns the lock file entries for these packages and their transitive dependencies. */
 function lockedPackages(lock: LockFile, names: readonly string[]): [string, LockedPackage][] {
   const found = new Map<string, LockedPackage>();
   const waiting = names.map((name) => placeOf(lock, '', name));
@@ -94,7 +94,7 @@ function lockedPackages(lock: LockFile, names: readonly string[]): [string, Lock
   return [...found].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** The place where Node finds a package from within another one: in its own `node_modules`, or further out. */
+/** Resolves a package as Node.js does: first in the `node_modules` of `from`, then in those of its parents. */
 function placeOf(lock: LockFile, from: string, name: string): string {
   const place = `${from === '' ? '' : `${from}/`}node_modules/${name}`;
   if (place in lock.packages) return place;

@@ -7,7 +7,7 @@
 /** Relative to the root of the kit. A test checks that each exists. */
 export const SECRET_FOLDERS = ['reference', 'grader/mutants', 'spec'] as const;
 
-/** Returns the paths in these folders. */
+/** Returns the paths that lie in a secret folder. */
 export function secretsAmong(paths: readonly string[]): readonly string[] {
   return paths.filter((path) => SECRET_FOLDERS.some((folder) => path.startsWith(`${folder}/`)));
 }

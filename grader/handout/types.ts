@@ -2,7 +2,7 @@
  * The types for scenarios of lab 2T, made by the TypeScript compiler from the sources of the engine.
  *
  * Each file has the same path as in the kit, and contains only declarations with their comments. So the copied files of
- * `labs/` need no other imports, and editors show the documentation.
+ * `labs/` work with their imports unchanged, and editors show the documentation.
  */
 import { readdir, readFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
@@ -19,7 +19,7 @@ export type { Rule } from './checkers/property.ts';
 export type * from './run/scenario.ts';
 `;
 
-/** Returns the declarations by their paths, with `grader/index.ts`. */
+/** Returns the declarations by their paths, including `grader/index.ts`. */
 export async function declarations(root: string): Promise<ReadonlyMap<string, string>> {
   const outDir = temporaryFolder();
   await execa({

@@ -1,4 +1,4 @@
-/** Finds a run in which a mutant breaks a property, for tests and measurements of everything that explains failures. */
+/** Finds a run in which a mutant breaks a property, to test and measure the code that explains failures. */
 import { readFileSync } from 'node:fs';
 import { labs } from '../../labs/index.ts';
 import type { Lab } from '../run/lab.ts';
@@ -19,13 +19,13 @@ export interface FailedRun {
 
 const PAGE = new URL('../../docs/mutants.md', import.meta.url);
 
-/** Returns a run in which the mutant breaks a property or a handler of it crashes; `null` if there is none. */
+/** Returns a run in which the mutant breaks a property or one of its handlers crashes; `null` if there is none. */
 export async function failedRun(mutant: Mutant): Promise<FailedRun | null> {
   const failed = await clearestRun(mutant);
   return failed !== null && isBroken(failed) ? failed : null;
 }
 
-/** The same, or a run without progress if there is no other. Runs with short logs are preferred. */
+/** Like `failedRun`, but falls back to any other failed run. Prefers runs with short logs. */
 export async function clearestRun(mutant: Mutant): Promise<FailedRun | null> {
   const others: FailedRun[] = [];
   for (const failed of failedRuns(mutant, await codeOf(mutant))) {
@@ -35,7 +35,7 @@ export async function clearestRun(mutant: Mutant): Promise<FailedRun | null> {
   return others.find(isBroken) ?? others.find(hasShortLogs) ?? others[0] ?? null;
 }
 
-/** The first failed run of each scenario of its lab that kills the mutant, the cheapest first. */
+/** The first failed run of each scenario that kills the mutant, cheapest scenario first. */
 function* failedRuns(mutant: Mutant, code: Bundle): Generator<FailedRun> {
   const lab = labs.find(({ id }) => id === mutant.lab);
   if (lab === undefined) throw new Error(`there is no lab ${mutant.lab}`);
@@ -53,12 +53,12 @@ function* failedRuns(mutant: Mutant, code: Bundle): Generator<FailedRun> {
   }
 }
 
-/** A property blames a server. A rule of a scenario does not, even if it has the id of a property. */
+/** True for a crash or a broken property. Only properties blame a server; a scenario's rule may share their ids. */
 function isBroken({ result: { rule, server, verdict } }: FailedRun): boolean {
   return (rule !== null && server !== null) || verdict === 'crashed';
 }
 
-/** Some runs have few events, but logs with hundreds of entries, which nobody likes to read. */
+/** True if all logs stay short enough to read. Even a run with few events can have hundreds of entries. */
 function hasShortLogs({ recording }: FailedRun): boolean {
   return recording.events.every((event) => event.kind !== 'step' || event.state.log.length < 100);
 }

@@ -20,16 +20,16 @@ export interface GradingPlan {
   readonly extent: Extent;
   /** Only these scenarios are played. Default: all scenarios of the labs. */
   readonly only?: readonly string[];
-  /** Scenarios to play first, because they are known to fail soon with this Raft. */
+  /** Scenarios to play first, because they are known to fail quickly with this Raft. */
   readonly first?: readonly string[];
 }
 
 /**
- * The part of the scenarios that is played.
+ * How many of the scenarios are played.
  *
  * - `whole`: every scenario in every grading.
- * - `first-base`: every scenario in the first grading. The other gradings begin with the scenarios that failed in it, and
- *   end when two have failed. One is enough if it fails with several seeds and no other is known.
+ * - `first-base`: every scenario in the first grading. The other gradings begin with the scenarios that failed in it,
+ *   and end when two have failed. One is enough if it fails with several seeds and no other is known.
  * - `brief`: every grading ends at the first failure.
  */
 export type Extent = 'whole' | 'first-base' | 'brief';
@@ -46,7 +46,7 @@ export interface ScenarioFailure {
   readonly events: number;
 }
 
-/** A run, and the number of tries until its setup was reached. */
+/** A run, and the number of tries that its setup took. */
 export interface SetupTries {
   readonly scenario: string;
   readonly seed: number;
@@ -63,7 +63,7 @@ export interface GradingResult {
   readonly hardestSetup: SetupTries | null;
 }
 
-/** A bug that only one scenario finds must be found with this number of its seeds. Otherwise it is found by luck. */
+/** A bug that only one scenario finds must be found with at least this many seeds. Otherwise it is found by luck. */
 export const SEEDS_MIN = 3;
 
 /** True if a grading finds a bug with two scenarios, or with several seeds of one. */
@@ -110,7 +110,7 @@ export function playGradings(
   return results;
 }
 
-/** Failures by the number of events that they took. */
+/** Sorts failures by the number of events that they took. */
 export function cheapestFirst(failures: readonly ScenarioFailure[]): readonly ScenarioFailure[] {
   return [...failures].sort((one, other) => one.events - other.events);
 }
@@ -138,7 +138,7 @@ interface ScenarioRuns extends JudgedScenario {
   readonly seeds: number | undefined;
 }
 
-/** The number of seeds that fail, counted from the first one that does up to {@link SEEDS_MIN}. */
+/** Counts the failing seeds, starting at `first`. Stops counting at {@link SEEDS_MIN}. */
 function failedSeeds(
   { scenario, properties, subject, base, seeds }: ScenarioRuns,
   first: number,

@@ -2,7 +2,8 @@
  * Mutants and variants: the Rafts with which the labs are tested. Nearly all are the reference with a few edits.
  *
  * A mutant has one bug, and its lab must kill it: with any seeds, some scenario fails. A variant is correct, and no
- * scenario may blame it. Some variants are written from scratch, because all edits of the reference share its habits.
+ * scenario may fail ("blame") it. Some variants are written from scratch, because all edits of the reference share its
+ * habits.
  */
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { Edit } from '../sandbox/bundle.ts';
@@ -24,8 +25,8 @@ export interface Mutant extends EditedRaft {
   readonly source: string;
   /**
    * The correct Raft that is changed, if it is not the reference. `batching` is the variant
-   * `one-entry-and-empty-heartbeats`. It shows bugs that the reference hides, because a message of the reference can
-   * have 64 entries.
+   * `one-entry-and-empty-heartbeats`. It shows bugs that the reference hides, because the reference sends up to 64
+   * entries per message.
    */
   readonly host?: 'batching';
 }
@@ -73,7 +74,7 @@ export function variantsOf<Id extends string>(
   return Object.fromEntries(all) as Record<Id, Variant>;
 }
 
-/** Makes edits of one file. */
+/** Returns a function that creates edits for one file. */
 function editsOf(file: string) {
   return (find: string, replace: string): Edit => ({ file, find, replace });
 }
@@ -97,8 +98,8 @@ export const change = {
 };
 
 /**
- * Switches off the assertions of the reference. A student's Raft has none, and a mutant that an assertion stops shows
- * only that the reference guards itself.
+ * Switches off the assertions of the reference. A student's Raft has none, so the scenarios must catch each bug without
+ * their help.
  */
 export const withoutAssertions = change.assert(
   'if (!condition) throw',

@@ -40,8 +40,8 @@ export const mutants2ACorners = mutantsOf('2A', {
     ],
   },
   'keeps-the-votes-of-the-last-election': {
-    story: `A candidate that starts another election keeps the votes of the last one. It becomes leader with votes that
-      were granted in another term.`,
+    story: `A candidate that starts another election keeps the votes from the previous one. It becomes leader with votes
+      that were granted in another term.`,
     source: 'Figure 2, Candidates',
     edits: change.election(
       'votesGranted: [env.id],',
@@ -107,8 +107,7 @@ export const mutants2ACorners = mutantsOf('2A', {
     ),
   },
   'lease-is-never-renewed': {
-    story: `A leader steps down after 100 heartbeats, although all followers respond. The cluster needs an election
-      without a reason.`,
+    story: `A leader steps down after 100 heartbeats, although all followers respond. This causes a needless election.`,
     source: '§5.2; leases',
     edits: [
       change.election(LEADER_STARTS, `${LEADER_STARTS}\n    beats: 0,`),
@@ -157,7 +156,7 @@ export const mutants2ACorners = mutantsOf('2A', {
   },
   'stands-in-a-term-that-has-a-leader': {
     story: `A server that has not voted in its current term starts an election in that term instead of the next one. The
-      term already has a leader, and the other servers have no vote left.`,
+      term may already have a leader, for which the other servers have voted.`,
     source: 'Figure 2, Candidates',
     edits: change.election(
       'currentTerm: state.currentTerm + 1,',

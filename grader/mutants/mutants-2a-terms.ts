@@ -123,8 +123,8 @@ export const mutants2ATerms = mutantsOf('2A', {
     ],
   },
   'terms-in-thirty-two-bits': {
-    story: `A server compares terms as integers of 32 bits. After two thousand million terms, a newer term is negative,
-      and the server ignores it.`,
+    story: `A server compares terms as 32-bit integers. After two billion terms, a newer term wraps around to a negative
+      number, and the server ignores it.`,
     source: 'bit operations in JavaScript',
     edits: change.term('m.term > s.currentTerm ?', '(m.term | 0) > (s.currentTerm | 0) ?'),
   },

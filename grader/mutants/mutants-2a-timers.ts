@@ -8,7 +8,8 @@ export const mutants2ATimers = mutantsOf('2A', {
     edits: change.timing('electionTimeoutMaxMs = 300;', 'electionTimeoutMaxMs = 151;'),
   },
   'timeouts-are-much-the-same': {
-    story: `All election timeouts lie within 4 ms, which is less than a round trip. Votes split again and again.`,
+    story: `All election timeouts lie within 4 ms of each other, which is less than a round trip. Votes split again and
+      again.`,
     source: '§9.3; dissertation, chapter 9',
     edits: change.timing('electionTimeoutMaxMs = 300;', 'electionTimeoutMaxMs = 154;'),
   },

@@ -3,8 +3,8 @@ import { change, mutantsOf } from './mutant.ts';
 
 export const mutants2AVotes = mutantsOf('2A', {
   'votes-for-everybody': {
-    story: `A server grants every vote request, even if it has already voted in that term. Two candidates of one term
-      both get the vote of the third server, and both become leader.`,
+    story: `A server grants its vote even if it has already voted in that term. Two candidates in the same term both get
+      the vote of the third server, and both become leader.`,
     source: 'Figure 2, RequestVote 2; akka-raft#56',
     edits: [
       change.election('s.votedFor === null || s.votedFor === m.from', 'true'),
@@ -78,8 +78,8 @@ export const mutants2AVotes = mutantsOf('2A', {
     edits: change.election('s.votedFor === null || s.votedFor === m.from;', 's.votedFor === null;'),
   },
   'votes-before-it-adopts-the-term': {
-    story: `A server checks whether its vote is free before it adopts the higher term, which frees the vote. It denies
-      the first vote request of each term.`,
+    story: `A server checks votedFor before it adopts a higher term, so it still sees its vote from the old term. If
+      that vote was for a different candidate, it denies the request.`,
     source: "Students' Guide",
     edits: change.election('s.votedFor === null ||', 'state.votedFor === null ||'),
   },

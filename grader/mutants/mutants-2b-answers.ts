@@ -1,4 +1,4 @@
-/** Mutants of lab 2B: positions that are taken for acknowledgements, and acknowledgements that are not exact. */
+/** Mutants of lab 2B: log positions mistaken for acknowledgements, and inexact acknowledgements. */
 import { change, mutantsOf } from './mutant.ts';
 
 const ACKNOWLEDGES = '  const matchIndex = m.prevLogIndex + m.entries.length;';
@@ -7,8 +7,8 @@ const FROM_OLD_LEADER =
 
 export const mutants2BAnswers = mutantsOf('2B', {
   'candidate-shows-its-log': {
-    story: `A leader takes the lastLogIndex of a late vote request for an acknowledgement. The candidate has other
-      entries at these indexes, and the leader commits an entry that it has alone.`,
+    story: `A leader treats the lastLogIndex in a late vote request as an acknowledgement. The candidate has different
+      entries at those indexes, so the leader commits an entry that no other server has.`,
     source: 'aeron#2147',
     edits: [
       change.election(
@@ -30,8 +30,8 @@ export const mutants2BAnswers = mutantsOf('2B', {
     ],
   },
   'old-leader-shows-its-log': {
-    story: `A leader treats a late request of an older leader as an acknowledgement, because the request shows entries
-      of that server. But the leader has other entries at these indexes.`,
+    story: `A leader treats a late request from an old leader as an acknowledgement of the indexes that it covers. But
+      the two servers have different entries at those indexes.`,
     source: '§5.3',
     edits: change.replication(
       FROM_OLD_LEADER,
@@ -41,8 +41,8 @@ export const mutants2BAnswers = mutantsOf('2B', {
     ),
   },
   'repeats-acknowledge-nothing': {
-    story: `A follower acknowledges only prevLogIndex if it has all entries of the request already and more after them.
-      A leader that starts far back sends the same entries forever.`,
+    story: `A follower acknowledges only prevLogIndex if its log already contains the request’s entries and extends
+      beyond them. A leader that starts far back sends the same entries forever.`,
     source: 'yugabyte-db#32876, yugabyte-db#13723',
     edits: change.replication(
       'const response = logOk ? acknowledgement(stored.state, m, env)',
@@ -51,8 +51,8 @@ export const mutants2BAnswers = mutantsOf('2B', {
     ),
   },
   'acknowledges-all-but-the-last': {
-    story: `A follower acknowledges one entry less than it got, unless it got only one. Every command takes another
-      round.`,
+    story: `A follower acknowledges one entry fewer than it received, unless it received only one. The last entry of
+      each batch takes an extra round trip.`,
     source: 'the contract, `matchIndex`',
     edits: change.replication(
       ACKNOWLEDGES,
@@ -60,8 +60,8 @@ export const mutants2BAnswers = mutantsOf('2B', {
     ),
   },
   'obeys-old-leaders-while-it-is-repaired': {
-    story: `A follower that has rejected a request takes entries from anybody until one fits, also from a leader of an
-      older term.`,
+    story: `After a failed consistency check, a follower stops checking terms until a request matches its log. It
+      accepts entries even from a leader of an older term.`,
     source: 'Figure 2, AppendEntries 1',
     edits: [
       change.replication(

@@ -1,4 +1,4 @@
-/** Mutants of lab 2B: what followers take as committed, and what servers apply. */
+/** Mutants of lab 2B: what followers treat as committed, and what servers apply. */
 import { change, mutantsOf } from './mutant.ts';
 
 const FOLLOWER_COMMIT = 'Math.max(s.commitIndex, Math.min(m.leaderCommit, lastNewEntry))';
@@ -14,7 +14,8 @@ export const mutants2BApply = mutantsOf('2B', {
     ),
   },
   'commits-to-its-own-end-batching': {
-    story: `The same bug in the variant with empty heartbeats, in which any message may end before the log does.`,
+    story: `Like commits-to-its-own-end, but in the variant with empty heartbeats, where any message may stop short of
+      the end of the follower’s log.`,
     source: "Students' Guide; rabbitmq/ra#508",
     host: 'batching',
     edits: change.replication(
@@ -24,7 +25,7 @@ export const mutants2BApply = mutantsOf('2B', {
   },
   'commits-what-it-is-told': {
     story: `A follower sets commitIndex to leaderCommit without any limit. commitIndex can then be beyond the end of the
-      log, or include entries of an old leader.`,
+      log, or include entries from an old leader.`,
     source: 'Figure 2, AppendEntries 5',
     edits: change.replication('Math.min(m.leaderCommit, lastNewEntry)', 'm.leaderCommit'),
   },
@@ -40,7 +41,7 @@ export const mutants2BApply = mutantsOf('2B', {
   },
   'commits-what-it-refuses': {
     story: `A follower rejects a message that does not match its log, but still uses the leaderCommit of that message.
-      It applies entries of an old leader.`,
+      It applies entries from an old leader.`,
     source: 'Figure 2, AppendEntries 2 and 5',
     edits: change.replication(
       ': { state: follower, effects: [] };',
@@ -71,8 +72,8 @@ export const mutants2BApply = mutantsOf('2B', {
     edits: change.election("role: 'leader',\n", "role: 'leader',\n    lastApplied: 0,\n"),
   },
   'applies-in-reverse': {
-    story: `A server applies entries that are committed together in reverse order. Its state machine differs from those
-      of the other servers.`,
+    story: `When several entries are committed together, a server applies them in reverse order. Its state machine
+      differs from those of the other servers.`,
     source: '§5.3',
     edits: change.commit(
       'effects.push(apply(index, entry));',

@@ -11,8 +11,8 @@ export const mutants2BCommit = mutantsOf('2B', {
     edits: change.commit(OWN_TERM, 'true'),
   },
   'commits-older-terms-by-counting-batching': {
-    story: `The same bug in the variant that sends one entry per message, in which old entries often arrive without new
-      ones.`,
+    story: `Like commits-older-terms-by-counting, but in the variant that sends one entry per message, where old entries
+      often arrive without new ones.`,
     source: '§5.4.2, Figure 8; MIT suite, mutant 01',
     host: 'batching',
     edits: change.commit(OWN_TERM, 'true'),
@@ -98,7 +98,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     edits: change.quorum('.sort((a, b) => b - a)', '.sort().reverse()'),
   },
   'numbers-as-names': {
-    story: `A leader stores matchIndex under the number in the name of a server. The servers 2 and n2 share one
+    story: `A leader stores matchIndex under only the digits of a server’s name. The servers 2 and n2 share one
       matchIndex, and one acknowledgement counts for both.`,
     source: 'JavaScript',
     edits: [

@@ -12,7 +12,7 @@ export const mutants2BCorners = mutantsOf('2B', {
     edits: change.commit('isNew && ownTerm ? N :', 'isNew && ownTerm && N === lastIndex(s) ? N :'),
   },
   'each-answer-brings-more': {
-    story: `A leader sends more entries after every acknowledgement of a follower that is behind, even if the
+    story: `A leader sends more entries after every acknowledgement from a follower that is behind, even if the
       acknowledgement is a duplicate. A network that duplicates messages multiplies these exchanges until nothing else
       gets through.`,
     source: '§5.3; a student’s Raft modelled on etcd, without its limit on messages in flight',
@@ -25,13 +25,13 @@ export const mutants2BCorners = mutantsOf('2B', {
   },
   'refused-append-does-not-restart-the-timer': {
     story: `A request that fails the consistency check does not reset the election timer. A follower that needs a long
-      repair deposes the leader that repairs it.`,
+      repair deposes the leader that is repairing its log.`,
     source: 'Figure 2, Followers',
     edits: change.replication('{ restart: true }, env', '{ restart: logOk }, env'),
   },
   'inherited-entries-fill-the-window': {
     story: `A leader rejects commands while 100 entries are uncommitted. A new leader that inherits 100 such entries
-      never commits them, because this takes a command of its own term.`,
+      never commits them, because that requires an entry from its own term.`,
     source: 'etcd#10167, etcd#10199',
     edits: change.replication(
       "  return append(s, { kind: 'command', command }, env);",
@@ -85,8 +85,8 @@ export const mutants2BCorners = mutantsOf('2B', {
     edits: change.log('last.index >= lastIndex(s);', 'String(last.index) >= String(lastIndex(s));'),
   },
   'heartbeat-shows-nothing': {
-    story: `A follower responds to a request without entries with matchIndex 0, although the request has shown that the
-      logs match up to prevLogIndex. A leader that relies on this response never learns that its entries arrived.`,
+    story: `A follower returns matchIndex 0 for an empty request, although the request has shown that the logs match up
+      to prevLogIndex. A leader that relies on this response never learns that its entries arrived.`,
     source: 'the contract, `matchIndex`',
     edits: change.replication(
       '  const matchIndex = m.prevLogIndex + m.entries.length;',
@@ -112,8 +112,8 @@ export const mutants2BCorners = mutantsOf('2B', {
     ),
   },
   'window-leaks': {
-    story: `A leader allows 64 open requests per follower, and a request whose response was lost stays open forever.
-      After 64 lost responses, the follower gets no more entries.`,
+    story: `A leader allows 64 outstanding requests per follower, and a request whose response was lost stays
+      outstanding forever. After 64 lost responses, the follower gets no more entries.`,
     source: 'etcd#2544, the review',
     edits: [
       change.election(LEADER_STARTS, `${LEADER_STARTS}\n    open: {},`),
@@ -139,7 +139,8 @@ export const mutants2BCorners = mutantsOf('2B', {
     ],
   },
   'reaches-back-sixty-four-entries': {
-    story: `A leader sends only the last 64 entries of its log. A follower that lacks more rejects them forever.`,
+    story: `A leader sends only the last 64 entries of its log. A follower that is further behind rejects them
+      forever.`,
     source: 'ring buffers',
     edits: change.replication(
       'const prevLogIndex = nextIndexOf(s, to) - 1;',
@@ -156,8 +157,8 @@ export const mutants2BCorners = mutantsOf('2B', {
     ),
   },
   'gives-up-after-a-hundred-lost-requests': {
-    story: `A leader counts the heartbeats since the last new acknowledgement of a follower that lacks entries. After
-      100 of them, it sends only empty requests. A follower that was down for some seconds never gets the entries.`,
+    story: `A leader counts the heartbeats since the last new acknowledgement from a follower that lacks entries. After
+      100 of them, it sends only empty requests. A follower that was down for several seconds never gets the entries.`,
     source: 'flow control; §5.3, "retries AppendEntries RPCs indefinitely"',
     edits: [
       change.replication(
@@ -177,8 +178,8 @@ export const mutants2BCorners = mutantsOf('2B', {
     ],
   },
   'gives-up-after-two-hundred-rejections': {
-    story: `A leader ignores a follower that has rejected 200 requests. Without hints, a follower that lacks more
-      entries never gets them.`,
+    story: `A leader ignores a follower that has rejected 200 requests. Without hints, a follower that lacks more than
+      200 entries never gets them.`,
     source: 'limits on retries; §5.3',
     edits: change.replication(
       '  const oldNext = nextIndexOf(s, m.from);\n  const matched',

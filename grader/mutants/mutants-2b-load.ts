@@ -7,8 +7,8 @@ const IS_SMALL = 'JSON.stringify(entry).length < 10_000';
 
 export const mutants2BLoad = mutantsOf('2B', {
   'asked-server-restarts-its-timer': {
-    story: `A server that rejects a command restarts its election timer. While clients ask every server for a new
-      leader, no server starts an election.`,
+    story: `A server that rejects a command restarts its election timer. While clients keep trying every server to find
+      the leader, no server starts an election.`,
     source: 'Figure 2, Followers',
     edits: change.replication(
       REJECTS,
@@ -16,8 +16,8 @@ export const mutants2BLoad = mutantsOf('2B', {
     ),
   },
   'command-postpones-the-heartbeats': {
-    story: `A command restarts the heartbeat timer, but the leader sends it only to followers that lack nothing else.
-      While commands arrive all the time, a follower that is behind hears nothing and starts an election.`,
+    story: `A command restarts the heartbeat timer, but the leader sends the command only to followers that are up to
+      date. While commands keep arriving, a follower that is behind hears nothing and starts an election.`,
     source: '§5.2',
     edits: change.replication(
       '      ...replicateToAll(leader, env),\n      accepted',
@@ -38,7 +38,7 @@ export const mutants2BLoad = mutantsOf('2B', {
   },
   'equal-commands-are-one': {
     story: `A leader does not append a command that is equal to the last one. Two clients that both add 1 get one entry,
-      and the state machine adds 1.`,
+      and the state machine adds 1 only once.`,
     source: 'dissertation §6.3',
     edits: change.replication(
       APPENDS,
@@ -66,7 +66,7 @@ ${APPENDS}`,
     ),
   },
   'large-entries-are-left-out': {
-    story: `A leader leaves out an entry that is too large for the rest of its message. The entries after it get wrong
+    story: `A leader omits large entries from any message with several entries. The entries after them get the wrong
       indexes.`,
     source: 'limits on the size of messages',
     edits: change.replication(
@@ -83,8 +83,8 @@ ${APPENDS}`,
     ),
   },
   'length-in-one-byte': {
-    story: `A follower acknowledges the number of entries modulo 256. A leader that sends more of them at once sends
-      them forever.`,
+    story: `A follower acknowledges the number of entries modulo 256. A leader that sends 256 or more entries in one
+      request resends them forever.`,
     source: 'binary formats',
     edits: change.replication(
       '  const matchIndex = m.prevLogIndex + m.entries.length;',
@@ -98,7 +98,7 @@ ${APPENDS}`,
   },
   'stores-ahead-of-the-commit-by-a-window': {
     story: `A follower rejects entries that are more than 100 indexes after its commitIndex. If a leader sends many
-      uncommitted entries at once, they are never committed.`,
+      uncommitted entries in one request, they are never committed.`,
     source: 'flow control',
     edits: change.replication(
       'const logOk = agreesAt(follower, {',
@@ -106,8 +106,8 @@ ${APPENDS}`,
     ),
   },
   'answers-only-what-is-new': {
-    story: `A follower does not reply to a request that starts before one that it has accepted in this term. If that
-      reply was lost, the leader can only ask again from there.`,
+    story: `A follower ignores a request whose prevLogIndex is lower than one that it has already accepted in this term.
+      If its earlier reply was lost, the leader may retry from the lower index forever.`,
     source: '§5.5, "RPCs are idempotent"',
     edits: [
       change.replication(

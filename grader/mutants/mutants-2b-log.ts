@@ -12,8 +12,8 @@ export const mutants2BLog = mutantsOf('2B', {
     edits: change.replication(STORE, 'replaceFrom(s, m.prevLogIndex + 1, m.entries)'),
   },
   'every-entry-cuts-the-log': {
-    story: `A follower deletes all entries after those of a message, even without a conflict. It acknowledges entries 1
-      and 2, and then a late message with entry 1 alone deletes entry 2.`,
+    story: `A follower truncates its log after the last entry in a message, even without a conflict. It acknowledges
+      entries 1 and 2, and then a late message with entry 1 alone deletes entry 2.`,
     source: 'Raft Q&A; MIT suite, mutant 02',
     edits: change.replication(
       STORE,
@@ -21,8 +21,8 @@ export const mutants2BLog = mutantsOf('2B', {
     ),
   },
   'every-entry-cuts-the-log-batching': {
-    story: `The same bug in the variant that sends one entry per message. Every duplicated message deletes all entries
-      after its own.`,
+    story: `Like every-entry-cuts-the-log, but in the variant that sends one entry per message. Every duplicated message
+      deletes all later entries.`,
     source: 'Raft Q&A; RaftOS#26',
     host: 'batching',
     edits: change.replication(
@@ -46,8 +46,8 @@ export const mutants2BLog = mutantsOf('2B', {
     ),
   },
   'stale-tail-stays': {
-    story: `A follower replaces only the conflicting entries and keeps the entries of an old leader after them. Its log
-      ends with entries that the new leader never sent.`,
+    story: `A follower replaces only the conflicting entries and keeps the entries from an old leader after them. Its
+      log ends with entries that the new leader never sent.`,
     source: 'Figure 2, AppendEntries 3; MIT suite, mutant 34',
     edits: change.replication(
       'replaceFrom(s, firstMissing, m.entries.slice(present));',
@@ -55,8 +55,8 @@ export const mutants2BLog = mutantsOf('2B', {
     ),
   },
   'conflicts-are-not-seen': {
-    story: `A follower keeps an existing entry even if its term differs from the leader’s entry. It acknowledges entries
-      of an old leader.`,
+    story: `A follower keeps an existing entry even if its term differs from that of the leader’s entry. It acknowledges
+      entries from an old leader.`,
     source: 'Figure 2, AppendEntries 3',
     edits: change.log('!agreesAt(s, place)', 'place.index > lastIndex(s)'),
   },
@@ -67,8 +67,8 @@ export const mutants2BLog = mutantsOf('2B', {
     edits: change.replication('m.entries.slice(present)', 'm.entries'),
   },
   'never-cuts-the-log': {
-    story: `A follower keeps conflicting entries and appends the missing entries after them. These entries have other
-      indexes than in the leader’s log.`,
+    story: `A follower keeps conflicting entries and appends the missing entries after them. These entries end up at the
+      wrong indexes.`,
     source: 'Figure 2, AppendEntries 3; spec/weakenings, NeverTruncates',
     edits: change.replication(
       'complete ? s.log : replaceFrom(s, firstMissing, m.entries.slice(present))',
@@ -98,7 +98,7 @@ export const mutants2BLog = mutantsOf('2B', {
   },
   'heartbeats-are-not-compared': {
     story: `A follower accepts every heartbeat without a consistency check and advances commitIndex. The leader counts
-      an entry of an old leader, and the follower applies it.`,
+      an entry from an old leader, and the follower applies it.`,
     source: "Students' Guide; MIT suite, mutant 22",
     edits: change.replication(LOG_OK, `${LOG_OK.slice(0, -1)} || m.entries.length === 0;`),
   },
@@ -112,8 +112,8 @@ export const mutants2BLog = mutantsOf('2B', {
     ),
   },
   'acknowledges-its-own-end': {
-    story: `A follower acknowledges its whole log instead of the entries that the message covers. The leader counts
-      entries of an old leader after them.`,
+    story: `A follower acknowledges its whole log instead of the entries that the message covers. The extra entries may
+      come from an old leader, but the new leader counts them as copies of its own.`,
     source: 'CCF#6001 and #6016',
     edits: change.replication(
       'const matchIndex = m.prevLogIndex + m.entries.length;',
@@ -121,8 +121,8 @@ export const mutants2BLog = mutantsOf('2B', {
     ),
   },
   'acknowledges-its-own-end-batching': {
-    story: `The same bug in the variant with empty heartbeats, in which a heartbeat often covers only the start of a
-      log.`,
+    story: `Like acknowledges-its-own-end, but in the variant with empty heartbeats, where a heartbeat often covers only
+      the start of a log.`,
     source: 'CCF#6001 and #6016',
     host: 'batching',
     edits: change.replication(
@@ -165,14 +165,14 @@ export const mutants2BLog = mutantsOf('2B', {
     ),
   },
   'any-log-wins': {
-    story: `A voter does not compare logs. A server without a committed entry becomes leader, and the other servers
+    story: `A voter does not compare logs. A server that lacks a committed entry becomes leader, and the other servers
       delete the entry.`,
     source: '§5.4.1; MIT suite, mutant 07',
     edits: change.log('return laterTerm || (sameTerm && notShorter);', 'return true;'),
   },
   'voter-compares-its-commit-index': {
     story: `A voter compares the candidate’s log with its own commitIndex instead of its own log. The new leader may
-      lack an entry that the last leader committed before the followers learned of it.`,
+      lack a committed entry if the voters had not yet learned of the commit.`,
     source: '§5.4.1',
     edits: change.election(
       'const logOk = isUpToDate({ term: m.lastLogTerm, index: m.lastLogIndex }, s);',
@@ -199,7 +199,7 @@ export const mutants2BLog = mutantsOf('2B', {
   },
   'new-leader-restamps-its-log': {
     story: `A new leader changes the term of all its entries to its own term, so that it may commit them. The other
-      servers have these entries with other terms, and the logs never match.`,
+      servers have these entries with their original terms, and the logs never match.`,
     source: '§5.4.2, Log Matching',
     edits: change.election(
       "...candidate,\n    role: 'leader',",

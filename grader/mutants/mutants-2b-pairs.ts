@@ -3,8 +3,8 @@ import { change, mutantsOf } from './mutant.ts';
 
 export const mutants2BPairs = mutantsOf('2B', {
   'known-entries-restart-no-timer': {
-    story: `A follower does not restart its election timer if it already has all entries of a request. When its
-      replies are lost, it deposes a leader that it hears.`,
+    story: `A follower does not restart its election timer if it already has all entries of a request. When its replies
+      are lost, it deposes a leader that it can still hear.`,
     source: 'Figure 2, Followers',
     edits: change.replication(
       '...timersAfter(state, stored.state, { restart: true }, env),',
@@ -54,8 +54,8 @@ export const mutants2BPairs = mutantsOf('2B', {
     ),
   },
   'conflicting-term-restarts-no-timer': {
-    story: `A follower does not restart its election timer if it has another term at prevLogIndex. It deposes the leader
-      that repairs its log.`,
+    story: `A follower does not restart its election timer if it has a conflicting entry at prevLogIndex. It deposes the
+      leader that is repairing its log.`,
     source: 'Figure 2, Followers',
     edits: change.replication(
       '{ restart: true }',

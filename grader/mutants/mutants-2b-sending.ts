@@ -13,8 +13,8 @@ export const mutants2BSending = mutantsOf('2B', {
     ),
   },
   'hint-is-the-end': {
-    story: `A follower that rejects a request always asks for the entry after its log. If two logs have the same length
-      but different entries, the leader retries at the same index forever.`,
+    story: `A follower that rejects a request always asks for the entry just past the end of its log. If two logs have
+      the same length but different entries, the leader retries at the same index forever.`,
     source: 'cubefs#2428; openraft 6d53aa12; CCF#2835',
     edits: change.replication(
       'conflictIndex: firstIndexOfRun(s, m.prevLogIndex), conflictTerm };',
@@ -27,8 +27,8 @@ export const mutants2BSending = mutantsOf('2B', {
     edits: change.replication('nextIndex >= oldNext', 'nextIndex >= 0'),
   },
   'retries-one-too-far-ahead': {
-    story: `After a rejection, a leader continues one entry too late after its last entry of the conflicting term. The
-      follower rejects at the same index again and again.`,
+    story: `After a rejection, a leader sets nextIndex two past its last entry of the conflicting term, instead of one.
+      The follower rejects at the same index again and again.`,
     source: '§5.3, fast backup',
     edits: change.replication('return lastOfTerm + 1;', 'return lastOfTerm + 2;'),
   },
@@ -101,8 +101,8 @@ export const mutants2BSending = mutantsOf('2B', {
     ],
   },
   'next-index-stays': {
-    story: `An acknowledgement raises matchIndex but not nextIndex, and the leader sends everything from nextIndex on at
-      once. It sends the whole log again and again.`,
+    story: `An acknowledgement raises matchIndex but not nextIndex, and the leader immediately resends everything from
+      nextIndex on. It sends the whole log again and again.`,
     source: 'Figure 2, Leaders; 6.824 TestCount',
     edits: [
       change.replication('Math.max(oldNext, m.matchIndex + 1)', 'oldNext'),

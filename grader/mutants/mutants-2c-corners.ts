@@ -15,7 +15,8 @@ export const mutants2CCorners = mutantsOf('2C', {
     ],
   },
   'stands-at-once-after-a-restart': {
-    story: `A restarted server starts an election at once. It deposes a leader that would have sent it a heartbeat.`,
+    story: `A restarted server starts an election immediately. It deposes a leader that would have sent it a
+      heartbeat.`,
     source: '§5.2; the handout of lab 2A',
     edits: change.restart(
       'effects: [...restored, armElectionTimer(env)] };',
@@ -30,13 +31,13 @@ export const mutants2CCorners = mutantsOf('2C', {
   },
   'short-log-gives-no-hint': {
     story: `A rejection has a hint only if there is a conflict, and not if the log is too short. A server that lacks 100
-      entries rejects 100 requests of the next leader.`,
+      entries rejects 100 requests from the next leader.`,
     source: '§5.3, fast backup',
     edits: change.replication('{ ...no, conflictIndex: lastIndex(s) + 1 }', 'no'),
   },
   'alone-it-stores-no-term': {
-    story: `A server that is alone becomes leader without storing its term and its vote. After a restart, its term is
-      lower, and it leads the same term again.`,
+    story: `The only server in a cluster becomes leader without storing its term and its vote. After a restart, its term
+      is lower, and it leads the same term again.`,
     source: 'the handout of lab 2C',
     edits: change.election('[...effects, ...elected.effects]', 'elected.effects'),
   },

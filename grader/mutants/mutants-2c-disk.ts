@@ -30,8 +30,8 @@ export const mutants2CDisk = mutantsOf('2C', {
     edits: change.effects(SAVE, "{ type: 'persist', state: { ...durable(s), log: [] } }"),
   },
   'only-committed-entries-persisted': {
-    story: `A server writes entries to disk when they are committed. A crash before that loses entries that the server
-      has acknowledged and the leader has counted.`,
+    story: `A server writes entries to disk only when they are committed. A crash before that loses entries that the
+      server has acknowledged and the leader has counted.`,
     source: 'common mistake',
     edits: change.effects(
       SAVE,
@@ -39,8 +39,8 @@ export const mutants2CDisk = mutantsOf('2C', {
     ),
   },
   'vote-persisted-only-with-the-term': {
-    story: `A server does not write to disk if only its vote has changed. A crash loses a vote in a term that the server
-      already knew.`,
+    story: `A server does not write to disk if only its vote has changed. A crash loses any vote cast in a term that the
+      server already knew.`,
     source: `${MIT_SUITE}, mutant 03`,
     edits: change.term(IF_CHANGED, 'return sameTerm && sameLog ? nothing : [persist(after)];'),
   },
@@ -167,7 +167,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     ],
   },
   'persists-one-step-late': {
-    story: `A server writes the state before a message to disk instead of the state after it. The disk is always one
+    story: `After handling a message, a server persists its old state instead of its new state. The disk is always one
       step behind, and a crash loses that step.`,
     source: 'common mistake',
     edits: change.term(IF_CHANGED, IF_CHANGED.replace('persist(after)', 'persist(before)')),
@@ -194,7 +194,7 @@ export const mutants2CDisk = mutantsOf('2C', {
   },
   'log-on-disk-before-the-term': {
     story: `A server writes the log first, and the term and the vote second. After a crash in between, the disk has
-      entries of a newer term than its current term.`,
+      entries from a term later than the stored currentTerm.`,
     source: "Students' Guide; two storage keys",
     edits: change.term(
       IF_CHANGED,

@@ -22,14 +22,14 @@ export const mutants2CRestart = mutantsOf('2C', {
     ),
   },
   'nothing-restored': {
-    story: `A server writes everything to disk and reads nothing of it after a restart. It returns to term 0 with an
+    story: `A server writes everything to disk but reads none of it back after a restart. It returns to term 0 with an
       empty log.`,
     source: 'MIT suite: the tester of 2025 passes it in four of eight tests',
     edits: change.restart('const saved = disk ?? firstBoot;', 'const saved = firstBoot;'),
   },
   'log-not-restored': {
     story: `A restarted server reads its term and its vote from disk, but not its log. The next request replaces the log
-      on disk by a shorter one.`,
+      on disk with a shorter one.`,
     source: 'MIT suite: the tester of 2025 passes it in four of eight tests',
     edits: change.restart(DURABLE, `${DURABLE}    log: [],\n`),
   },
@@ -72,8 +72,8 @@ export const mutants2CRestart = mutantsOf('2C', {
     ),
   },
   'no-timer-after-a-restart': {
-    story: `A server starts its election timer only at its first start. After a power failure of all servers, every
-      server waits for a leader.`,
+    story: `A server starts its election timer only at its first start. After a cluster-wide power failure, every server
+      waits for a leader.`,
     source: 'openraft 228077a6',
     edits: change.restart(
       TIMER,
@@ -96,7 +96,8 @@ export const mutants2CRestart = mutantsOf('2C', {
     ],
   },
   'comes-back-as-candidate': {
-    story: `A restarted server that finds a vote for itself on disk is a candidate. Servers must start as followers.`,
+    story: `A restarted server that finds a vote for itself on disk starts as a candidate. Servers must start as
+      followers.`,
     source: '§5.2',
     edits: change.restart(
       "    role: 'follower',\n    leaderId: null,",
@@ -139,7 +140,8 @@ export const mutants2CRestart = mutantsOf('2C', {
     ],
   },
   'commands-as-text-on-disk': {
-    story: `A restarted server reads commands from disk as strings. Its state machine gets other values than before.`,
+    story: `A restarted server reads commands from disk as strings. Its state machine gets different values after the
+      restart.`,
     source: 'JavaScript: lossy serialisation',
     edits: change.restart(
       DURABLE,
@@ -150,8 +152,8 @@ export const mutants2CRestart = mutantsOf('2C', {
     ),
   },
   'falsy-commands-are-lost': {
-    story: `A restarted server reads the commands false, 0 and the empty string as null. Its state machine gets other
-      values than before.`,
+    story: `A restarted server reads the commands false, 0 and the empty string as null. Its state machine gets
+      different values after the restart.`,
     source: 'JavaScript: falsy values',
     edits: change.restart(
       DURABLE,

@@ -104,7 +104,7 @@ export const mutants2DCorners = mutantsOf('2D', {
   },
   'current-term-decides-about-a-snapshot': {
     story: `A follower compares its entry at the last included index with the term of the leader instead of
-      lastIncludedTerm. After an election, each snapshot deletes entries that it has acknowledged.`,
+      lastIncludedTerm. After an election, each snapshot deletes entries that the follower has acknowledged.`,
     source: 'Figure 13, receiver 6',
     edits: change.snapshot(
       'const retains = termAt(s, lastIncludedIndex) === lastIncludedTerm;',
@@ -112,8 +112,8 @@ export const mutants2DCorners = mutantsOf('2D', {
     ),
   },
   'gives-up-on-a-snapshot': {
-    story: `A leader sends its snapshot with at most 100 heartbeats to the same follower. A follower that was down for
-      longer never gets it.`,
+    story: `A leader stops sending its snapshot to a follower after 100 heartbeats. A follower that was down for longer
+      never gets it.`,
     source: '§7; §5.3, "retries AppendEntries RPCs indefinitely"',
     edits: [
       change.replication(

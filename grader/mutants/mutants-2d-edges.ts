@@ -1,4 +1,4 @@
-/** Mutants of lab 2D: requests that reach under the snapshot, silence after one, and very long histories. */
+/** Mutants of lab 2D: requests that start inside a snapshot, silence after a snapshot, and very long histories. */
 import { change, mutantsOf } from './mutant.ts';
 
 const RESTARTS_TIMER =
@@ -26,8 +26,8 @@ export const mutants2DEdges = mutantsOf('2D', {
     ],
   },
   'refuses-under-the-snapshot': {
-    story: `A follower rejects a request that starts before its snapshot. The leader cannot know that it has these
-      entries, and tries the same request forever.`,
+    story: `A follower rejects a request that starts before its snapshot. The leader cannot know that the follower has
+      these entries, and tries the same request forever.`,
     source: 'scylladb#9552',
     edits: change.log(
       'return place.index < baseIndex(s) || termAt(s, place.index) === place.term;',
@@ -44,8 +44,8 @@ export const mutants2DEdges = mutantsOf('2D', {
     ),
   },
   'installs-only-longer-snapshots': {
-    story: `A follower installs a snapshot only if it is longer than its own log. It keeps entries of an old leader, and
-      acknowledges the snapshot.`,
+    story: `A follower installs a snapshot only if the snapshot extends beyond its own log. It keeps entries from an old
+      leader, and acknowledges the snapshot.`,
     source: 'spec/weakenings, InstallsOnlyLongerSnapshots',
     edits: change.snapshot(
       'const isNew = lastIncludedIndex > follower.commitIndex;',
@@ -59,7 +59,7 @@ export const mutants2DEdges = mutantsOf('2D', {
     edits: change.snapshot('log: entriesAfter(s, index)', 'log: s.log.slice(index)'),
   },
   'old-snapshot-restarts-the-timer': {
-    story: `The snapshot of a leader of an older term restarts the election timer. An old leader that receives nothing
+    story: `A snapshot from a leader of an older term restarts the election timer. An old leader that receives nothing
       blocks all elections.`,
     source: 'd-engine#442',
     edits: change.snapshot(
@@ -93,8 +93,8 @@ export const mutants2DEdges = mutantsOf('2D', {
     ],
   },
   'indexes-in-thirty-two-bits': {
-    story: `A server stores the last index of its snapshot as an integer of 32 bits. After two thousand million entries,
-      the index is negative.`,
+    story: `A server stores the last index of its snapshot as a 32-bit integer. After two billion entries, the index
+      becomes negative.`,
     source: 'bit operations in JavaScript',
     edits: change.log(
       'return s.snapshot === null ? 0 : s.snapshot.lastIncludedIndex;',
@@ -102,8 +102,8 @@ export const mutants2DEdges = mutantsOf('2D', {
     ),
   },
   'walks-through-its-whole-history': {
-    story: `A server looks at all indexes from 1 on whenever it commits. After years, each step takes longer than an
-      election.`,
+    story: `A server scans all indexes from 1 whenever it commits. After years of operation, each step takes longer than
+      an election.`,
     source: '§7',
     edits: change.commit(
       'for (let index = s.lastApplied + 1; index <= commitIndex; index += 1) {',

@@ -82,8 +82,8 @@ export const mutants2DLog = mutantsOf('2D', {
     ),
   },
   'commit-index-begins-at-zero': {
-    story: `After a restart from a snapshot, commitIndex is 0, but lastApplied is not. The next message of a leader sets
-      both back.`,
+    story: `After a restart from a snapshot, commitIndex is 0, but lastApplied is not. The next message from a leader
+      can move lastApplied backward.`,
     source: 'Figure 2, "State"; 6.824, "apply out of order"',
     edits: change.restart('commitIndex: baseIndex(saved),', 'commitIndex: 0,'),
   },
@@ -149,8 +149,8 @@ export const mutants2DLog = mutantsOf('2D', {
     ),
   },
   'snapshot-counts-when-it-is-sent': {
-    story: `A leader counts a snapshot as installed when it sends it. If the snapshot is lost, the leader commits
-      entries that too few servers have.`,
+    story: `A leader counts a snapshot as installed when it sends it. If the snapshot is lost, the leader ignores the
+      follower’s rejections, and the follower never catches up.`,
     source: 'common mistake',
     edits: change.replication(
       'return { state: s, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };',
@@ -169,8 +169,8 @@ export const mutants2DLog = mutantsOf('2D', {
     ),
   },
   'lost-snapshot-is-the-last': {
-    story: `After a snapshot, a leader sends a follower nothing else until the follower responds. If one of the two
-      messages is lost, the leader never contacts the follower again.`,
+    story: `After a snapshot, a leader sends a follower nothing else until the follower responds. If the snapshot or the
+      response is lost, the leader never contacts the follower again.`,
     source: '6.824, RPC without timeout',
     edits: [
       change.replication(

@@ -4,7 +4,7 @@ import { change, mutantsOf } from './mutant.ts';
 export const mutants2DPairs = mutantsOf('2D', {
   'covered-request-restarts-no-timer': {
     story: `A follower does not restart its election timer for a request that begins in its snapshot. It deposes a
-      leader that it hears.`,
+      leader that it can still hear.`,
     source: 'Figure 2, Followers',
     edits: change.replication(
       '...timersAfter(state, stored.state, { restart: true }, env),',
@@ -12,8 +12,9 @@ export const mutants2DPairs = mutantsOf('2D', {
     ),
   },
   'own-snapshot-raises-match-index': {
-    story: `A leader that takes a snapshot raises matchIndex of each follower whose nextIndex is after it. A new
-      leader has only guessed nextIndex, and then ignores the follower’s rejections forever.`,
+    story: `A leader that takes a snapshot raises matchIndex for each follower whose nextIndex is beyond the snapshot.
+      But a new leader’s nextIndex is only a guess. If it is wrong, the leader ignores the follower’s rejections
+      forever.`,
     source: 'Figure 2, State',
     edits: change.snapshot(
       '{ ...s, snapshot, log: entriesAfter(s, index) }',
@@ -21,8 +22,8 @@ export const mutants2DPairs = mutantsOf('2D', {
     ),
   },
   'skipped-entries-count-for-the-commit': {
-    story: `A follower raises prevLogIndex to its snapshot, but still counts the skipped entries to find the last new
-      one. It commits entries of an old leader.`,
+    story: `A follower raises prevLogIndex to the end of its snapshot, but still counts the skipped entries when it
+      computes the index of the last new entry. It commits entries from an old leader.`,
     source: 'Figure 2, AppendEntries 5',
     edits: change.replication(
       'const lastNewEntry = m.prevLogIndex + m.entries.length;',
@@ -57,8 +58,8 @@ export const mutants2DPairs = mutantsOf('2D', {
     ),
   },
   'snapshot-persisted-before-term': {
-    story: `A follower persists a snapshot first and the new term afterwards. After a crash in between, it
-      acknowledges entries of a deposed leader, because its snapshot covers their indexes.`,
+    story: `A follower persists a snapshot first and the new term afterwards. After a crash in between, it acknowledges
+      entries from a deposed leader, because its snapshot covers their indexes.`,
     source: 'Figure 2, State',
     edits: change.snapshot(
       '...persistIfChanged(state, next),',
@@ -66,8 +67,8 @@ export const mutants2DPairs = mutantsOf('2D', {
     ),
   },
   'old-snapshot-delays-a-candidate': {
-    story: `A snapshot of an older term restarts the election timer of a candidate. An old leader that receives nothing
-      prevents the next election.`,
+    story: `A snapshot sent in an older term restarts the election timer of a candidate. An old leader that receives
+      nothing prevents the next election.`,
     source: 'Figure 13, receiver 1',
     edits: change.snapshot(
       '[send(respond(s, m, env, 0))]',
@@ -93,7 +94,7 @@ export const mutants2DPairs = mutantsOf('2D', {
     ),
   },
   'candidate-takes-no-snapshot': {
-    story: `A candidate ignores the snapshots of its service, and keeps the entries that they cover.`,
+    story: `A candidate ignores the snapshots from its service, and keeps the entries that they cover.`,
     source: 'the handout of lab 2D',
     edits: change.snapshot('servers.length > 0', "servers.length > 0 && s.role !== 'candidate'"),
   },

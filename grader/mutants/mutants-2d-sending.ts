@@ -30,8 +30,8 @@ export const mutants2DSending = mutantsOf('2D', {
     ],
   },
   'answer-means-everything': {
-    story: `The response to a snapshot counts for the leader’s whole log. The leader commits newer entries that too few
-      servers have.`,
+    story: `A leader treats the response to a snapshot as an acknowledgement of its whole log. It commits newer entries
+      that too few servers have.`,
     source: 'Students\' Guide, "the state has changed"',
     edits: change.snapshot(
       'if (counts) return advance(s, m, env);',
@@ -39,8 +39,8 @@ export const mutants2DSending = mutantsOf('2D', {
     ),
   },
   'answer-means-the-newest-snapshot': {
-    story: `The response to a snapshot counts for the leader’s newest snapshot, which may be a later one. The leader
-      counts entries that the follower does not have.`,
+    story: `A leader treats the response to any snapshot as an acknowledgement of its newest snapshot. It counts entries
+      that the follower does not have.`,
     source: 'common mistake',
     edits: change.snapshot(
       'if (counts) return advance(s, m, env);',
@@ -61,7 +61,7 @@ export const mutants2DSending = mutantsOf('2D', {
     ),
   },
   'snapshot-to-one-ends-the-round': {
-    story: `The loop that sends heartbeats ends after the first snapshot. The followers after it get no heartbeat and
+    story: `The loop that sends heartbeats ends after the first snapshot. The remaining followers get no heartbeat and
       start elections.`,
     source: 'WRaft#118.8',
     edits: change.replication(

@@ -99,13 +99,13 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     ),
   },
   'installs-old-snapshots': {
-    story: 'A follower installs every snapshot. A late snapshot sets the state machine back.',
+    story: 'A follower installs every snapshot. A late snapshot rolls the state machine back.',
     source: 'etcd-raft f3e61d4; NuRaft#407',
     edits: change.snapshot(IS_NEW, 'lastIncludedIndex > 0'),
   },
   'compares-with-its-own-snapshot': {
     story: `A follower compares a new snapshot with its last snapshot instead of the entries that it has applied since.
-      A late snapshot sets the state machine back.`,
+      A late snapshot rolls the state machine back.`,
     source: 'NuRaft#407; 6.5840 CondInstallSnapshot',
     edits: change.snapshot(IS_NEW, 'lastIncludedIndex > baseIndex(follower)'),
   },
@@ -116,8 +116,8 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     edits: change.snapshot(INSTALL, 'lastIncludedTerm < 0'),
   },
   'keeps-a-conflicting-suffix': {
-    story: `A follower keeps the entries after a snapshot, even if its own entry at the last included index has another
-      term. These entries come from an old leader and never followed the snapshot.`,
+    story: `A follower keeps the entries after a snapshot, even if its own entry at the last included index has a
+      different term. These entries come from an old leader and never followed the snapshot.`,
     source: 'hashicorp/raft#697; openraft 674e78aa',
     edits: change.snapshot(INSTALL, 'termAt(s, lastIncludedIndex) !== undefined'),
   },
@@ -137,8 +137,8 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     ),
   },
   'last-applied-stays-behind-the-snapshot': {
-    story: `Installing a snapshot does not raise lastApplied. The server must apply entries that are no longer in its
-      log.`,
+    story: `Installing a snapshot does not raise lastApplied. The server then tries to apply entries that are no longer
+      in its log.`,
     source: 'openraft eed681d5',
     edits: change.snapshot('log, commitIndex, lastApplied: commitIndex', 'log, commitIndex'),
   },

@@ -8,8 +8,8 @@ const STEPS_DOWN = 'if (!belongs(committed.state, env)) return stepDown(committe
 export const mutants2EChanges = mutantsOf('2E', {
   // Which changes a leader accepts.
   'changes-before-its-own-entry': {
-    story: `A new leader accepts a configuration change before it has committed an entry of its term. A change of the
-      last leader can still come back, with a majority that does not overlap.`,
+    story: `A new leader accepts a configuration change before it has committed an entry of its term. An uncommitted
+      change from the previous leader can still take effect, and the two majorities need not overlap.`,
     source: 'Ongaro, raft-dev 2015; copycat#23; braft#182; openraft#2051',
     edits: change.membership(
       'return termAt(s, s.commitIndex) === s.currentTerm;',
@@ -23,8 +23,8 @@ export const mutants2EChanges = mutantsOf('2E', {
     edits: change.membership('return termAt(s, s.commitIndex) ===', 'return lastTerm(s) ==='),
   },
   'second-change-under-way': {
-    story: `A leader accepts a configuration change while the last change is uncommitted. Two such changes of one server
-      are one change of two servers, and majorities need not overlap.`,
+    story: `A leader accepts a configuration change while the last change is uncommitted. Two concurrent single-server
+      changes amount to a two-server change, and majorities need not overlap.`,
     source: 'dissertation §4.1; etcd-raft 7975987',
     edits: change.membership(MAY_CHANGE, MAY_CHANGE.replace(' && !isUnderWay(s)', '')),
   },
@@ -50,8 +50,8 @@ export const mutants2EChanges = mutantsOf('2E', {
     edits: change.membership(ONE_STEP, ONE_STEP.replace('eachOnce && ', '')),
   },
   'members-as-text': {
-    story: `A leader searches the names of the new configuration in one string. It finds 0 in 10 and rejects the removal
-      of server 0.`,
+    story: `A leader joins the names in the new configuration into one string and searches it for substrings. It finds 0
+      in 10 and rejects the removal of server 0.`,
     source: 'JavaScript',
     edits: change.membership('!next.includes(server)', "!next.join(',').includes(server)"),
   },
@@ -128,8 +128,8 @@ export const mutants2EChanges = mutantsOf('2E', {
     ),
   },
   'everybody-stands': {
-    story: `A server starts elections even if it does not belong to the cluster. A server that waits to be added raises
-      its term again and again, and then deposes the leader with that term.`,
+    story: `A server starts elections even if it does not belong to the cluster. A server that is waiting to be added
+      raises its term again and again, and then deposes the leader with that term.`,
     source: 'hashicorp/raft 1979b11',
     edits: change.election(
       "const mayStart = state.role !== 'leader' && belongs(state, env);",
@@ -165,7 +165,7 @@ export const mutants2EChanges = mutantsOf('2E', {
   },
   'never-goes-back-behind-a-match': {
     story: `A leader ignores rejections of entries that a follower has acknowledged. If the follower was removed, lost
-      its log and was added again, one late acknowledgement is enough, and it never gets the first entries.`,
+      its log and was added again, one late acknowledgement keeps it from ever getting the first entries.`,
     source: 'the reference of this kit, until a reviewer played it',
     edits: believesItsMatchIndex,
   },

@@ -41,8 +41,8 @@ export const mutants2ECorners = mutantsOf('2E', {
     ),
   },
   'waiting-server-hears-its-leader-for-ever': {
-    story: `A server that waits to be added never forgets the leader that it heard and ignores all candidates. It
-      already counts in majorities, and the other servers need its vote when the leader fails.`,
+    story: `A server that is waiting to be added never forgets the last leader that it heard from, so it ignores all
+      candidates. It already counts in majorities, and the other servers need its vote when the leader fails.`,
     source: 'dissertation §4.2.3',
     edits: change.election('state: withoutLeader(state), effects: []', 'state, effects: []'),
   },
@@ -67,14 +67,14 @@ export const mutants2ECorners = mutantsOf('2E', {
     ),
   },
   'replaced-configuration-stays-in-the-cache': {
-    story: `A server remembers the place of the last configuration. If a command replaces that configuration, the server
-      keeps the place and finds no configuration there, nor the committed one before it. It counts the first servers,
+    story: `A server caches the position of its newest configuration entry. If a command overwrites that entry, the
+      server finds no configuration there and misses the committed one before it. It falls back to the initial servers,
       and the cluster can have two leaders.`,
     source: 'caches; dissertation §4.1',
     edits: change.log('else if (before < kept)', 'else if (before <= kept)'),
   },
   'remembers-servers-by-the-last-index': {
-    story: `A server remembers which servers count when its log ends at an index. If another leader replaces the
+    story: `A server caches its configuration, keyed by the last index of its log. If another leader replaces the
       configuration and the log has the same length again, the replaced configuration still counts.`,
     source: 'caches; dissertation §4.1',
     edits: change.configuration(
@@ -88,7 +88,8 @@ const known = new Map<number, readonly ServerId[]>();`,
   },
   'snapshot-hides-the-committed-configuration': {
     story: `A leader that removes itself looks for the last committed configuration only in its log. If that is in the
-      snapshot, the leader starts no election after a crash. Nobody else can win one, because its log is the longest.`,
+      snapshot, the leader starts no election after a crash. Nobody else can win one, because that server has the
+      longest log.`,
     source: 'dissertation §4.2.2',
     edits: change.configuration(
       'configurationAt(s, s.commitIndex, env).includes(env.id);',
@@ -96,8 +97,8 @@ const known = new Map<number, readonly ServerId[]>();`,
     ),
   },
   'snapshot-hides-the-later-configuration': {
-    story: `A server that replaces the start of its log by a snapshot forgets that the rest has a configuration. It
-      counts by the older one in the snapshot.`,
+    story: `A server that replaces the start of its log with a snapshot forgets that the remaining entries include a
+      configuration. It uses the older configuration in the snapshot.`,
     source: 'caches; dissertation §4.1',
     edits: change.log(
       'return entriesFrom(s, index + 1, s.log.length);',
@@ -106,7 +107,7 @@ const known = new Map<number, readonly ServerId[]>();`,
   },
   'proves-itself-once': {
     story: `A leader checks only before its first change that it has committed an entry of its term. When it leads again
-      in a later term, a change of another leader can still come back.`,
+      in a later term, an uncommitted change from another leader can still take effect.`,
     source: 'Ongaro, "bug in single-server membership changes", raft-dev 2015',
     edits: [
       change.membership('if (!hasCommitted(s))', 'if (s.isProven !== true && !hasCommitted(s))'),
@@ -142,8 +143,8 @@ const known = new Map<number, readonly ServerId[]>();`,
     ),
   },
   'alone-it-adds-without-asking': {
-    story: `A leader that is alone adds a second server, and commits this change at once, because it was a majority
-      before. The new server does not have the entry.`,
+    story: `The leader of a one-server cluster adds a second server and commits the change immediately, because it is a
+      majority of the old configuration. The new server does not have the entry.`,
     source: 'dissertation §4.1',
     edits: change.replication(
       'commitTo(leader, commitIndexOfLeader(leader, env));',
@@ -151,8 +152,8 @@ const known = new Map<number, readonly ServerId[]>();`,
     ),
   },
   'snapshot-of-itself-only': {
-    story: `A leader that was alone when it started writes only itself into its snapshots. A new server that gets one
-      believes in a cluster of one, and so does the leader after a restart.`,
+    story: `A leader that started as a one-server cluster lists only itself in its snapshots. A new server that installs
+      one believes that the cluster has a single member, and so does the leader after a restart.`,
     source: 'caches; dissertation §4.1',
     edits: change.snapshot(
       'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm, servers, data };',

@@ -18,8 +18,8 @@ export const mutants2EMajorities = mutantsOf('2E', {
     ],
   },
   'knows-the-first-servers-only': {
-    story: `A server stores a configuration change but does not use it. It sends entries only to the first servers and
-      counts only their majorities.`,
+    story: `A server stores a configuration change but does not use it. It sends entries only to the initial servers and
+      counts majorities only among them.`,
     source: 'dissertation §4.1; spec/weakenings, UsesTheFirstServers',
     edits: change.configuration(
       "if (payload?.kind === 'config') return payload.servers;\n  return s.snapshot?.servers ?? env.servers;",
@@ -27,14 +27,14 @@ export const mutants2EMajorities = mutantsOf('2E', {
     ),
   },
   'first-servers-elect': {
-    story: `Votes are counted among the first servers, and entries among the current servers. A server can become leader
-      without a majority of the current servers.`,
+    story: `Votes are counted among the initial servers, but copies of entries among the current servers. A server can
+      become leader without a majority of the current servers.`,
     source: 'dissertation §4.1',
     edits: change.election(ELECTED, ELECTED.replace('configuration(s, env)', 'env.servers')),
   },
   'first-servers-commit': {
-    story: `Entries are counted among the first servers, and votes among the current servers. A leader can commit an
-      entry without a majority of the current servers.`,
+    story: `Copies of entries are counted among the initial servers, but votes among the current servers. A leader can
+      commit an entry without a majority of the current servers.`,
     source: 'dissertation §4.1',
     edits: change.commit(REACHED, 'const reached = env.servers.map((server) =>'),
   },
@@ -57,8 +57,8 @@ export const mutants2EMajorities = mutantsOf('2E', {
     ],
   },
   'commits-by-the-committed-configuration': {
-    story: `Entries are counted in the last committed configuration. Two of the old three servers commit the change to
-      four servers.`,
+    story: `Copies of entries are counted in the last committed configuration. Two of the old three servers commit the
+      change to four servers.`,
     source: 'dissertation §4.1',
     edits: [
       change.commit(
@@ -69,8 +69,8 @@ export const mutants2EMajorities = mutantsOf('2E', {
     ],
   },
   'removed-server-counts': {
-    story: `A leader counts the copies of all servers, even if they are not in the configuration. An entry can be
-      committed with one current server and one removed server.`,
+    story: `A leader counts the copies on all servers, even those outside the configuration. An entry can be committed
+      with one current server and one removed server.`,
     source: 'hashicorp/raft ccea1b4',
     edits: change.commit(
       'const N = indexOfMajority(reached);',
@@ -78,8 +78,8 @@ export const mutants2EMajorities = mutantsOf('2E', {
     ),
   },
   'removed-leader-counts-itself': {
-    story: `A leader that removes itself counts its own copy. It commits the change with one of the two remaining
-      servers, and the other one can win an election without that entry.`,
+    story: `A leader that removes itself counts its own copy. It commits the change when only one of the two remaining
+      servers has it, which is not a majority of the new configuration.`,
     source: 'RedisLabs/raft#13',
     edits: change.commit(
       'const N = indexOfMajority(reached);',
@@ -88,7 +88,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
   },
   'any-vote-counts': {
     story: `A candidate that is not in its own configuration counts its own vote. It becomes leader with only one vote
-      of the three servers in the configuration.`,
+      from the three servers in the configuration.`,
     source: 'dissertation §4.2.2',
     edits: change.quorum(
       'const inFavour = servers.filter((server) => supporters.includes(server)).length;',
@@ -99,7 +99,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
   // Storing the configuration.
   'replaced-configuration-counts': {
     story: `A server copies a new configuration to a field when it stores the entry. If another leader replaces the
-      entry, the field keeps the old configuration.`,
+      entry, the field keeps the replaced configuration.`,
     source: 'rafter#34; scylladb#30936',
     edits: [
       change.configuration(NEWEST, `return s.newest ?? configurationAt(s, lastIndex(s), env);`),
@@ -128,7 +128,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
   },
   'first-servers-in-the-snapshot': {
     story: `A snapshot has the servers of the first configuration. After it has replaced the log, majorities are counted
-      among the first servers.`,
+      among the initial servers.`,
     source: 'openraft dba24036; dissertation §5.1',
     edits: change.snapshot('configurationAt(s, index, env)', 'env.servers'),
   },
@@ -154,7 +154,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     edits: change.configuration('s.snapshot?.servers ?? env.servers', 'env.servers'),
   },
 
-  // Messages of servers outside the configuration.
+  // Messages from servers outside the configuration.
   'removed-server-deposes-leaders': {
     story: `Servers handle every vote request. A removed server that does not know of its removal starts elections again
       and again, and each time the leader steps down.`,
@@ -186,8 +186,8 @@ export const mutants2EMajorities = mutantsOf('2E', {
     ),
   },
   'believes-in-its-leader-for-ever': {
-    story: `A server never forgets the leader that it heard last. It ignores the vote request of a server outside its
-      configuration, even if only that server can win.`,
+    story: `A server never forgets the last leader that it heard from. It ignores the vote request of a server outside
+      its configuration, even if only that server can win.`,
     source: 'dissertation §4.2.3',
     edits: [
       change.election("    role: 'candidate',\n    leaderId: null,", "    role: 'candidate',"),

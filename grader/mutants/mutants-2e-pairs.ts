@@ -60,8 +60,8 @@ export const mutants2EPairs = mutantsOf('2E', {
     ),
   },
   'snapshot-counts-as-own-commit': {
-    story: `A new leader accepts a change at once if its last committed entry is in its snapshot. It has not committed
-      an entry of its own term.`,
+    story: `A new leader accepts a change immediately if its last committed entry is in its snapshot. It has not
+      committed an entry of its own term.`,
     source: 'Ongaro, raft-dev 2015',
     edits: change.membership(
       'return termAt(s, s.commitIndex) === s.currentTerm;',
@@ -85,7 +85,7 @@ export const mutants2EPairs = mutantsOf('2E', {
   },
   'matching-snapshot-keeps-old-servers': {
     story: `A follower whose log matches a snapshot keeps the servers of its previous snapshot. It forgets the changes
-      in between, and counts wrong majorities.`,
+      in between, and counts majorities among the wrong servers.`,
     source: 'Figure 13, receiver 8',
     edits: change.snapshot(
       'return { ...s, snapshot, log, commitIndex',
@@ -129,8 +129,8 @@ export const mutants2EPairs = mutantsOf('2E', {
     ),
   },
   'unknown-leader-restarts-no-timer': {
-    story: `A member restarts its election timer only for a leader in its configuration. It deposes a new server that
-      leads and repairs its log.`,
+    story: `A member restarts its election timer only for a leader in its configuration. It deposes a leader that joined
+      recently and is still repairing the member’s log.`,
     source: 'dissertation §4.1',
     edits: change.replication(
       '{ restart: true }',
@@ -147,8 +147,8 @@ export const mutants2EPairs = mutantsOf('2E', {
     ),
   },
   'sends-snapshot-with-latest-servers': {
-    story: `A leader sends its snapshot with its latest configuration. The follower counts by this configuration, even
-      if a later leader replaces it.`,
+    story: `A leader sends its snapshot with its latest configuration. The follower uses this configuration, even if a
+      later leader replaces it.`,
     source: '§7',
     edits: [
       change.replication('import { belongs, ', 'import { belongs, configuration, '),

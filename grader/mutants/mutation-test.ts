@@ -1,8 +1,8 @@
 /**
  * Tests the labs with mutants and variants: with any seeds, they must kill every mutant and blame no variant.
  *
- * One worker thread plays all runs of a Raft. These Rafts belong to the kit, and the loop guard ends each endless
- * loop of them, so there is no watchdog.
+ * One worker thread plays all runs of a Raft. These Rafts belong to the kit, and the loop guard ends any endless loop
+ * in them, so there is no watchdog.
  */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
@@ -28,7 +28,7 @@ export interface MutationTestOptions {
   readonly seeds?: number;
   /** Stops a grading of a mutant at the first scenario that kills it. */
   readonly brief?: boolean;
-  /** The scenarios that are known to kill a mutant soon. They are played first when one is enough. */
+  /** The scenarios that are known to kill a mutant quickly. They are played first when one is enough. */
   firstFor?(raft: TestedRaft): readonly string[];
   /** The number of worker threads. Default: one per core. */
   readonly jobs?: number;
@@ -90,7 +90,7 @@ export function isMisjudged({ raft, gradings }: MutationResult): boolean {
   return failed.includes(raft.kind === 'variant');
 }
 
-/** True if some grading finds a mutant with one scenario only, and with few of its seeds. */
+/** True if some grading kills a mutant in only one scenario, and with too few seeds. */
 export function isFoundByLuck({ raft, gradings }: MutationResult): boolean {
   return raft.kind === 'mutant' && gradings.some((one) => one.seeds > 0 && !isFirmlyFound(one));
 }

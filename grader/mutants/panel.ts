@@ -8,7 +8,7 @@ import type { Panel, PanelRaft } from '../student-tests/panel.ts';
 import { codeOf } from './mutation-test.ts';
 import { testedRaft } from './tested-rafts.ts';
 
-/** Variants: behaviour that the paper leaves open and that hasty tests take for a bug. */
+/** Variants: behaviour that the paper leaves open and that hasty tests mistake for a bug. */
 const RIGHT = [
   'reference',
   'wide-timers',
@@ -22,7 +22,7 @@ const RIGHT = [
   'everything-twice',
 ];
 
-/** Mutants of labs 2A and 2B. Any election shows the first ones, and the last ones need the schedule of a figure. */
+/** Mutants of labs 2A and 2B. Some show up in a simple election; others need a schedule such as Figure 8. */
 const WRONG = [
   'votes-for-everybody',
   'counts-a-vote-twice',
@@ -46,7 +46,7 @@ const WRONG = [
   'one-lost-request-is-the-last',
 ];
 
-/** A source map without sources, because students may not see where the reference has something. */
+/** A source map without sources, because students must not see how the reference is organized. */
 const NO_MAP = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
 
 export async function makePanel(): Promise<Panel> {

@@ -77,7 +77,7 @@ export function page(results: readonly MutationResult[], labs: readonly Lab[]): 
     'For maintainers of the labs. `npx raft-lab mutants --bases 20 --out docs/mutants.md` writes this page.',
     '',
     'A mutant is the reference with one bug and without assertions. At least one scenario of its lab must fail, with any seeds.',
-    'Each table lists the rules that a mutant breaks and the scenarios that kill it with the default seeds from 1 on.',
+    'Each table lists the rules that a mutant breaks and the scenarios that kill it with the default seeds, starting at 1.',
     'The scenario that needs the fewest events comes first.',
     '',
     ...figures(results),
@@ -97,7 +97,7 @@ export function page(results: readonly MutationResult[], labs: readonly Lab[]): 
     '',
     '## Variants',
     '',
-    'A variant is a correct Raft that differs from the reference. No scenario may take a point from it.',
+    'A variant is a correct Raft that differs from the reference. No scenario may deduct points from it.',
     '`npx raft-lab mutants --variants --seeds 300` checks this.',
     '',
     ...variants.map(({ id, story }) => `- **${id}**: ${story}`),
@@ -161,7 +161,7 @@ function scenarioTable(rows: readonly Row[], labs: readonly Lab[]): readonly str
   ];
 }
 
-/** Scenarios that killed no mutant, in the labs of which all mutants were tested. */
+/** Scenarios that killed no mutant, in labs whose mutants were all tested. */
 function idleScenarios(
   results: readonly MutationResult[],
   labs: readonly Lab[],

@@ -11,7 +11,7 @@ import { load } from '../sandbox/load.ts';
 import { cheapestFirst, type ScenarioFailure } from './gradings.ts';
 import { codeOf, type MutationResult } from './mutation-test.ts';
 
-/** A mutant's run in the terms of the specification. */
+/** A mutant's run, explained in terms of the specification. */
 export interface SpecVerdict {
   readonly id: string;
   readonly failure: ScenarioFailure;

@@ -48,7 +48,7 @@ export const combined = variantsOf({
   },
   'slow-in-everything': {
     story: `Commands and retries wait for heartbeats, a rejection goes back by one entry, and entries are applied late.
-      This is the slowest Raft that is correct until lab 2C.`,
+      This is the slowest Raft that passes labs 2A and 2B.`,
     labs: ['2A', '2B'],
     edits: editsOf('only-with-heartbeats', 'one-back-at-a-time', 'patient-backup', 'applies-later'),
   },
@@ -81,8 +81,8 @@ export const combined = variantsOf({
     ],
   },
   'lazy-snapshots': {
-    story: `Few messages with snapshots, no restore if the log has the entries, one entry per message, the term on disk
-      before the log, and late application.`,
+    story: `A leader sends snapshots rarely, and one entry per message. A follower skips a snapshot whose entries it
+      already has. Servers persist the term before the log, and apply entries late.`,
     edits: editsOf(
       'snapshots-now-and-then',
       'keeps-its-log',

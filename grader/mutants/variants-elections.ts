@@ -1,4 +1,4 @@
-/** Variants that elect leaders differently: other timers, other phases, more caution. */
+/** Variants that elect leaders differently: different timers, extra phases, more caution. */
 import { change, variantsOf } from './mutant.ts';
 import { replication } from './variants-replication.ts';
 
@@ -129,8 +129,8 @@ export function unused(env: Environment): SetTimer {`,
     ),
   },
   'silent-refusals': {
-    story: `A server does not respond to a request from an older term and does not send denied votes. The network could
-      have lost these responses as well, and the sender learns the newer term from the next leader.`,
+    story: `A server does not respond to a request from an older term or to a vote request that it denies. The network
+      could have lost these responses as well, and the sender learns the newer term from the next leader.`,
     edits: [
       change.election(
         `      send({
@@ -233,7 +233,7 @@ export function unused(env: Environment): SetTimer {`,
     edits: [change.election('state.currentTerm + 1', 'state.currentTerm + 2')],
   },
   'sends-to-itself': {
-    story: `A server sends its requests to all servers, also to itself. It has voted for itself already, and a leader
+    story: `A server sends its requests to all servers, including itself. It has voted for itself already, and a leader
       ignores its own heartbeats.`,
     edits: [
       change.election(
@@ -266,8 +266,8 @@ export function unused(env: Environment): SetTimer {`,
     ],
   },
   'starts-after-a-pause': {
-    story: `After its election timeout, a follower waits for up to 20 ms more before it starts an election. It uses its
-      other timer for this pause, and a vote or a heartbeat ends it.`,
+    story: `After its election timeout, a follower waits for up to 20 ms more before it starts an election. It uses the
+      heartbeat timer for this pause. Granting a vote or receiving a heartbeat cancels the pending election.`,
     edits: [
       change.raft(
         '  restart,\n  electionTimeout,\n  heartbeatTimeout,',

@@ -52,7 +52,7 @@ export const membership = variantsOf({
   },
   'pre-vote-against-removed-servers': {
     story: `Servers handle the vote requests of removed servers, but elections start with a pre-vote. A server that
-      hears from a leader grants no pre-vote, so a removed server never gets that far.`,
+      hears from a leader grants no pre-vote, so a removed server never starts a real election.`,
     edits: [
       ...elections['pre-vote'].edits,
       change.configuration(

@@ -28,8 +28,8 @@ export const raft = Object.fromEntries(
 
 export const replication = variantsOf({
   'noop-at-start': {
-    story: `A leader starts its term with a no-op entry (§8). Older entries commit at once, and the first command has a
-      higher index.`,
+    story: `A leader starts its term with a no-op entry (§8). Older entries commit without waiting for a command, and
+      the first command has a higher index.`,
     edits: [
       change.election(
         "...candidate,\n    role: 'leader',",
@@ -62,7 +62,7 @@ export const replication = variantsOf({
     ],
   },
   'commits-with-heartbeats': {
-    story: `A leader only counts acknowledgements when it sends heartbeats, so it commits later.`,
+    story: `A leader counts acknowledgements only when it sends heartbeats, so it commits later.`,
     edits: [
       change.replication(
         'const committed = commitTo(informed, commitIndexOfLeader(informed, env));',
@@ -81,7 +81,7 @@ export const replication = variantsOf({
     ],
   },
   'only-with-heartbeats': {
-    story: `A leader sends commands with the next heartbeat. This takes more time and fewer messages.`,
+    story: `A leader sends commands with the next heartbeat. This takes more time but fewer messages.`,
     edits: change.replication(
       '      ...replicateToAll(leader, env),\n      accepted',
       '      accepted',
@@ -189,7 +189,8 @@ export const replication = variantsOf({
 }`),
   },
   'tells-commits': {
-    story: `When commitIndex advances, the leader informs all followers at once instead of with the next heartbeat.`,
+    story: `When commitIndex advances, the leader informs all followers immediately instead of with the next
+      heartbeat.`,
     edits: change.replication(
       'return { state: committed.state, effects: [...committed.effects, ...batch] };',
       `const moved = committed.state.commitIndex > s.commitIndex;
@@ -227,19 +228,20 @@ export const replication = variantsOf({
     ),
   },
   'patient-backup': {
-    story: 'After a rejection, the leader retries with the next heartbeat instead of at once.',
+    story: 'After a rejection, the leader retries with the next heartbeat instead of immediately.',
     edits: change.replication('effects: [replicate(leader, m.from, env)]', 'effects: []'),
   },
   'drops-on-refusal': {
-    story: `A follower that rejects a request deletes its conflicting entry at prevLogIndex at once. The leader of this
-      term does not have the entry, so it was never committed.`,
+    story: `A follower that rejects a request immediately deletes its conflicting entry at prevLogIndex. The leader of
+      this term does not have the entry, so it was never committed.`,
     edits: change.replication(
       ': { state: follower, effects: [] };',
       ': { state: m.prevLogIndex > lastIndex(follower) ? follower : { ...follower, log: replaceFrom(follower, m.prevLogIndex, []) }, effects: [] };',
     ),
   },
   'keeps-next-index': {
-    story: `A server keeps nextIndex when it becomes leader again. It is a guess, and a rejection corrects a wrong one.`,
+    story: `A server keeps nextIndex when it becomes leader again. The value is only a guess, which a rejection
+      corrects.`,
     edits: change.election(
       'nextIndex: forEach(others, lastIndex(candidate) + 1),',
       `nextIndex: Object.fromEntries(

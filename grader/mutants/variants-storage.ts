@@ -58,8 +58,8 @@ export const storage = variantsOf({
     ],
   },
   'keeps-its-log': {
-    story: `A follower that has the last included entry of a snapshot in its log responds and does nothing else, as in
-      step 6 of Figure 13. It applies its own entries.`,
+    story: `A follower whose log already contains a snapshot’s last entry responds and does nothing else, as in step 6
+      of Figure 13. It applies its own entries.`,
     edits: change.snapshot(
       'const isNew = lastIncludedIndex > follower.commitIndex;',
       `const isThere = termAt(follower, lastIncludedIndex) === m.snapshot.lastIncludedTerm;
@@ -75,8 +75,8 @@ export const storage = variantsOf({
     ),
   },
   'snapshots-now-and-then': {
-    story: `A leader sends a snapshot with one of three heartbeats, to save bandwidth, and an empty request with the
-      others.`,
+    story: `A leader sends a snapshot with about one heartbeat in three, to save bandwidth, and an empty request with
+      the others.`,
     edits: [
       change.replication(
         'if (snapshot !== null && isGone) {',

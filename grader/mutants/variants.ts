@@ -1,4 +1,4 @@
-/** All variants: correct Rafts that differ from the reference. No scenario may take a point from one of them. */
+/** All variants: correct Rafts that differ from the reference. No scenario may deduct points from them. */
 import { type Variant, variantsOf } from './mutant.ts';
 import { combined } from './variants-combined.ts';
 import { elections } from './variants-elections.ts';
@@ -8,7 +8,7 @@ import { storage } from './variants-storage.ts';
 
 const unchanged = variantsOf({ reference: { story: 'The unchanged reference.', edits: [] } });
 
-/** These share no code with the reference, so they also expose what the labs assume about all its edits. */
+/** These share no code with the reference, so they expose scenarios that rely on its habits. */
 const fromScratch = variantsOf({
   least: {
     story: `The smallest Raft that Figure 2 and §7 allow, written from scratch. A leader sends everything after

@@ -1,4 +1,4 @@
-/** The HTTP interface of a real server: keys with values, for `curl` and for programs. */
+/** The HTTP interface of a real server: a key-value store, for `curl` and for programs. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import { isFromHere } from './from-here.ts';
@@ -18,7 +18,7 @@ const VALUE_MAX = 1_000_000;
 
 const USAGE = 'Use GET, PUT, POST or DELETE /kv/<key>, or GET /status.';
 
-/** A request that makes no sense. The message says why. */
+/** An invalid request. The message says what is wrong. */
 class BadRequest extends Error {
   readonly status: number;
 
@@ -105,7 +105,7 @@ function sessionOf({ headers }: IncomingMessage): KeyRequest['session'] {
   if (client === undefined && number === undefined) return null;
   const request = Number(number);
   if (typeof client !== 'string' || !Number.isSafeInteger(request) || request < 1) {
-    throw new BadRequest(400, 'x-client needs a name, and x-request the number of the request.');
+    throw new BadRequest(400, 'x-client must be a name, and x-request a positive integer.');
   }
   return { client, request };
 }
@@ -116,7 +116,7 @@ async function readValue(request: IncomingMessage): Promise<string> {
   for await (const part of request as AsyncIterable<Buffer>) {
     parts.push(part);
     size += part.length;
-    if (size > VALUE_MAX) throw new BadRequest(413, `A value has at most ${VALUE_MAX} bytes.`);
+    if (size > VALUE_MAX) throw new BadRequest(413, `The value exceeds ${VALUE_MAX} bytes.`);
   }
   return Buffer.concat(parts).toString('utf8');
 }
@@ -125,6 +125,6 @@ function decoded(name: string): string {
   try {
     return decodeURIComponent(name);
   } catch {
-    throw new BadRequest(400, 'The key has a wrong escape sequence.');
+    throw new BadRequest(400, 'The key has an invalid escape sequence.');
   }
 }

@@ -1,4 +1,4 @@
-/** Numbers the events of real servers in one order. */
+/** Numbers the events of all real servers in a single sequence. */
 import type { EventHead, ReceiptHead } from '../trace/event.ts';
 import type { RecordedInput } from './recorder.ts';
 
@@ -11,8 +11,8 @@ export class EventOrder {
   readonly #steps = new Map<string, number>();
 
   /**
-   * @param slowness - See `HostOptions`. The times of the events are divided by it, so that they fit the timers.
-   * @param stepsMax - The number of steps whose messages can still arrive.
+   * @param slowness - See `HostOptions`. Event times are divided by this factor to match the timer durations.
+   * @param stepsMax - The number of recent steps to remember, for matching a message to the step that sent it.
    */
   constructor(slowness: number, stepsMax = Number.POSITIVE_INFINITY) {
     this.#slowness = slowness;
@@ -26,7 +26,7 @@ export class EventOrder {
     return { n: this.#n, at: Math.round((at - this.#start) / this.#slowness) / 1000 };
   }
 
-  /** The same for a step, with the number of the event that sent its message. */
+  /** Like `next`, but also returns the number of the event that sent the step's message. */
   nextStep({ at, server, input, sentAt }: RecordedInput): ReceiptHead {
     const head = this.next(at);
     const sender = input.type === 'deliver' ? input.message.from : server;

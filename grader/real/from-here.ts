@@ -1,9 +1,9 @@
-/** Protects a server on this machine from pages of other sites in its user's browser. */
+/** Protects a local server from requests by other websites that are open in the user's browser. */
 import type { IncomingMessage } from 'node:http';
 
 /**
- * False for a request of a foreign page. Any page can send a POST to 127.0.0.1, and with a host name for that address it
- * could also read the answers.
+ * Returns false for a request from another website. Any page can send a POST to 127.0.0.1, and with DNS rebinding it
+ * could also read the responses.
  */
 export function isFromHere({ headers: { host, origin }, socket }: IncomingMessage): boolean {
   const here = [`127.0.0.1:${socket.localPort}`, `localhost:${socket.localPort}`];

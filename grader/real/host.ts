@@ -1,7 +1,7 @@
 /**
- * One real server: the submission's handlers between timers, a disk and a network.
+ * One real server: connects the submission's handlers to timers, a disk and a network.
  *
- * The handlers and the checks of their results are those of the simulator.
+ * It calls the handlers and validates their results with the same code as the simulator.
  */
 import type {
   Effect,
@@ -23,22 +23,22 @@ import type { Recorder } from './recorder.ts';
 
 export interface HostOptions {
   readonly run: RunInfo;
-  /** The place of the server in `run.servers`. */
+  /** The index of the server in `run.servers`. */
   readonly place: number;
   readonly subject: Subject;
   readonly journal: Journal;
   readonly recorder: Recorder;
-  /** The real time for each millisecond of a timer, in milliseconds. */
+  /** The factor by which all timer durations are multiplied. */
   readonly slowness: number;
 }
 
-/** Everything that gets the effects of a server. None of these functions may give the server an input. */
+/** Callbacks that receive a server's effects. They must not call back into the server with a new input. */
 export interface HostSurroundings {
   /** @param sentAt - See `Packet`. */
   send(message: Message, sentAt: number): void;
   apply(index: number, entry: LogEntry): void;
   restore(snapshot: Snapshot): void;
-  /** Called after each step. The numbers of the event, `n` and `sentAt`, are times of the recording. */
+  /** Called after each step. The event's `n` and `sentAt` hold recording timestamps, not event numbers. */
   stepped(event: StepEvent): void;
 }
 
@@ -63,7 +63,7 @@ export class Host {
     this.#environment = environmentOf(run, id, stream);
   }
 
-  /** Starts the server with what is in its journal. */
+  /** Starts the server from the state in its journal. */
   start(): void {
     this.step({ type: 'restart' });
   }
@@ -137,7 +137,7 @@ export class Host {
   #setTimer(timer: TimerName, ms: number): void {
     this.#stopTimer(timer);
     const alarm = setTimeout(() => {
-      // If the process was paused, messages have arrived in the meantime. They come first.
+      // If the process was paused, handle the messages that arrived in the meantime before the timeout.
       setImmediate(() => setImmediate(() => this.#ring(timer, alarm)));
     }, ms);
     this.#timers.set(timer, alarm);

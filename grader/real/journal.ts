@@ -1,9 +1,9 @@
 /**
  * The disk of a real server: a file of records with checksums.
  *
- * A crash can cut off the last record. Nobody relies on it, because `persist` had not returned, so the next start
- * removes it. As in a trace file, a record has only what changed. A new snapshot starts a new file, so that the file does
- * not grow forever.
+ * A crash can truncate the last record, which the next start then removes. This is safe because `persist` had not
+ * returned. As in a trace file, a record contains only what changed. A new snapshot starts a new file, so that the file
+ * does not grow forever.
  */
 import fs from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ import { type StateText, stateOfText, textOfState } from '../trace/state-changes
 const HEAD_BYTES = 8;
 
 interface JournalRecord extends StateText<PersistentState> {
-  /** The number of the `persist`, from 1. */
+  /** The sequence number of the `persist`, starting at 1. */
   readonly n: number;
 }
 
@@ -28,7 +28,7 @@ export class Journal {
   readonly #path: string;
   #file: number;
 
-  /** Opens the journal in a folder, and removes a record that is not complete. */
+  /** Opens the journal in a folder, and removes the last record if it is incomplete. */
   constructor(folder: string) {
     this.#path = join(folder, 'journal');
     this.#file = fs.openSync(this.#path, 'a', 0o600);
@@ -36,7 +36,7 @@ export class Journal {
     syncFolder(folder);
   }
 
-  /** Returns when the state is on the disk. */
+  /** Blocks until the state is on disk. */
   persist(state: PersistentState): void {
     const isNewFile = snapshotIndex(state) !== snapshotIndex(this.state ?? emptyDisk);
     const changes = textOfState(isNewFile ? null : this.state, state);
@@ -60,7 +60,7 @@ export class Journal {
     }
   }
 
-  /** Replaces the file. After a crash, there is either the old one or the new one. */
+  /** Replaces the file atomically: a crash leaves either the old one or the new one. */
   #replaceBy(record: Buffer): void {
     const draft = `${this.#path}.new`;
     const file = fs.openSync(draft, 'w', 0o600);
@@ -80,13 +80,13 @@ function bytesOf(record: JournalRecord): Buffer {
   return Buffer.concat([head, text]);
 }
 
-/** The text of the record at this place, or `null` if there is no whole record. */
+/** The text of the record at this offset, or `null` if the record is incomplete or corrupt. */
 function textAt(content: Buffer, place: number): Buffer | null {
   const start = place + HEAD_BYTES;
   if (start > content.length) return null;
   const end = start + content.readUInt32LE(place);
   const text = content.subarray(start, end);
-  // The checksum of no bytes is 0, so zeros would be an empty record.
+  // Rejects empty records: their checksum is 0, so a run of zero bytes would look valid.
   const isWhole = end > start && end <= content.length;
   return isWhole && crc32(text) === content.readUInt32LE(place + 4) ? text : null;
 }
@@ -96,7 +96,7 @@ function writeSafely(file: number, bytes: Buffer): void {
   fs.fdatasyncSync(file);
 }
 
-/** Makes sure that a new name in a folder survives a power failure. */
+/** Makes sure that a new directory entry survives a power failure. */
 function syncFolder(folder: string): void {
   const file = fs.openSync(folder, 'r');
   fs.fsyncSync(file);

@@ -1,9 +1,9 @@
-/** A client of real servers. It repeats a request until it knows the answer, and the request is executed only once. */
+/** A client of real servers. It retries a request until it gets an answer. The request is executed only once. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Json } from '../../skeleton/contract/index.ts';
 import type { KeyOperation } from './key-service.ts';
 
-/** The time for one attempt in milliseconds. A paused server does not answer at all. */
+/** The timeout for one attempt, in milliseconds. A paused server does not answer at all. */
 const ATTEMPT_MS = 700;
 const PAUSE_MS = 20;
 
@@ -11,16 +11,16 @@ export class KeyClient {
   readonly #name: string;
   readonly #addresses: () => readonly string[];
   #requests = 0;
-  /** Counts the attempts that failed. Each next one asks another server. */
+  /** The number of failed attempts. After each failure, the client tries the next server. */
   #failures = 0;
 
-  /** @param addresses - Returns the present addresses of all servers. */
+  /** @param addresses - Returns the current addresses of all servers. */
   constructor(name: string, addresses: () => readonly string[]) {
     this.#name = name;
     this.#addresses = addresses;
   }
 
-  /** Returns the answer, or `undefined` if there is none until the signal. Then nobody knows whether the request is executed. */
+  /** Returns the answer, or `undefined` if `signal` aborts first. In that case the request's outcome is unknown. */
   async call(operation: KeyOperation, signal: AbortSignal): Promise<Json | undefined> {
     this.#requests += 1;
     const headers = { 'x-client': this.#name, 'x-request': `${this.#requests}` };

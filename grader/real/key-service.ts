@@ -1,5 +1,5 @@
 /**
- * The state machine of a real server: keys with values, and a session for each client.
+ * The state machine of a real server: a key-value store with a session for each client.
  *
  * A client numbers its requests. The service executes a repeated request only once, and gives the same answer again
  * (paper §8; dissertation §6.3).
@@ -19,10 +19,10 @@ export type KeyOperation =
       readonly value: string;
     };
 
-/** A request of a client. An entry of the log has a list of them. */
+/** A client request. Each command in the log is a list of requests. */
 export type KeyRequest = {
   readonly operation: KeyOperation | { readonly type: 'delete'; readonly key: string };
-  /** The client and the number of its request; `null` if a repetition must be executed again. */
+  /** The client and the number of its request; `null` if duplicates are not detected. */
   readonly session: { readonly client: string; readonly request: number } | null;
 };
 
@@ -60,7 +60,7 @@ type Copy = {
   readonly sessions: readonly (readonly [string, LastRequest])[];
 };
 
-/** The service forgets the clients that have been silent for the longest time. */
+/** The maximum number of sessions. Beyond it, the service drops the least recently used session. */
 const SESSIONS_MAX = 10_000;
 
 export class KeyService {
@@ -83,7 +83,7 @@ export class KeyService {
     return (payload.command as readonly KeyRequest[]).map((request) => this.#execute(request));
   }
 
-  /** Executes a request without an entry. Only for reads: other servers do not learn of it. */
+  /** Executes a request without a log entry. Only for reads: other servers do not learn of it. */
   read({ operation }: KeyRequest): Json {
     return this.#perform(operation);
   }
@@ -103,7 +103,7 @@ export class KeyService {
     if (session === null) return this.#perform(operation);
     const { client, request } = session;
     const last = this.#sessions.get(client);
-    // A client sends its next request after it has the answer, so nobody waits for an older one.
+    // A client sends its next request only after an answer, so nobody is waiting for an older request.
     if (last !== undefined && request <= last.request) {
       return request === last.request ? last.answer : null;
     }

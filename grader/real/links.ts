@@ -16,7 +16,7 @@ export interface Packet {
   readonly round: number;
 }
 
-/** The number of bytes that can wait for a slow receiver. */
+/** The maximum number of bytes to buffer for a slow receiver. */
 const WAITING_MAX = 16_000_000;
 
 export class Links {
@@ -48,7 +48,7 @@ export class Links {
     if (socket.writableLength < WAITING_MAX) socket.write(frameOf(this.#token, packet));
   }
 
-  /** The next message after an error connects again. */
+  /** Opens a connection. If it breaks, the next `send` reconnects. */
   #connect(to: ServerId, port: number): Socket {
     const socket = connect({ port, host: '127.0.0.1', noDelay: true });
     this.#sockets.set(to, socket);

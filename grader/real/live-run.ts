@@ -7,9 +7,9 @@ import { clock } from './recorder.ts';
 
 /** The number of events that a new watcher gets. */
 const RECENT = 300;
-/** The number of newest steps whose messages get an arrow. */
+/** The number of recent steps to remember, so that a message's arrow can start at the step that sent it. */
 const SENDERS = 10_000;
-/** The time in which the reports of all servers arrive, in milliseconds. */
+/** The time to wait for late reports from other servers, in milliseconds. */
 const DELAY_MS = 50;
 
 type Watcher = (lines: readonly TraceLine[]) => void;
@@ -18,7 +18,7 @@ export class LiveRun {
   readonly #order: EventOrder;
   readonly #recent: RecentRun;
   readonly #watchers = new Set<Watcher>();
-  /** Events that an earlier one can still precede. */
+  /** Events that are held back because an earlier event may still arrive. */
   #waiting: EventLine[] = [];
 
   constructor(run: RunInfo, slowness: number) {
@@ -32,7 +32,7 @@ export class LiveRun {
     this.#waiting.push(line);
   }
 
-  /** Calls a function with the newest events, and then with all that follow. Returns a function that ends this. */
+  /** Calls `watcher` with the recent events, and then with all new ones. Returns a function that unsubscribes. */
   watch(watcher: Watcher): () => void {
     watcher(this.#recent.lines);
     this.#watchers.add(watcher);

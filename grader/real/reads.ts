@@ -2,11 +2,11 @@
  * Reads without an entry in the log: ReadIndex (dissertation §6.4).
  *
  * A leader could answer from its memory, but another server may have replaced it without its knowledge. So it notes its
- * `commitIndex` and sends heartbeats. When a majority has replied in the same term, it was still the leader at the time of
- * the read, and that index has everything that was committed before. One round of heartbeats is enough for all reads that
- * wait.
+ * `commitIndex` and sends heartbeats. If a majority replies in the same term, the server was still the leader when the
+ * read arrived, so that index covers everything committed before the read. One round of heartbeats serves all pending
+ * reads.
  *
- * This works with every Raft: the rounds are numbered outside of its messages.
+ * This works with every Raft: the round numbers travel outside the Raft messages.
  */
 import type { Message, ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import { termAt } from '../trace/log.ts';
@@ -16,9 +16,9 @@ import { ANSWER_MAX_MS, type Reply } from './requests.ts';
 /**
  * The way in which a leader answers reads.
  *
- * - `log`: like writes, after an entry in the log.
+ * - `log`: like writes, through a log entry.
  * - `majority`: from its memory, after a majority has confirmed that it still leads.
- * - `memory`: from its memory at once. This is wrong, and shows why the others ask a majority.
+ * - `memory`: from its memory, immediately. This is wrong, and shows why the other modes ask a majority.
  */
 export type ReadMode = 'log' | 'majority' | 'memory';
 
@@ -53,7 +53,7 @@ export class Reads {
   #waiting: readonly WaitingRead[] = [];
   /** The last round to which each server has replied. */
   readonly #replied = new Map<ServerId, number>();
-  /** The message that the server handles now. */
+  /** The message that the server is currently handling. */
   #handled: { readonly from: ServerId; readonly round: number } | null = null;
 
   constructor(server: ReadingServer) {
@@ -74,14 +74,14 @@ export class Reads {
       const waiting = { request, term, index, round: this.#round + 1, answer };
       const timer = setTimeout(() => {
         this.#waiting = this.#waiting.filter((other) => other !== waiting);
-        resolve({ status: 503, body: 'Not done: the leader reaches no majority. Ask again.' });
+        resolve({ status: 503, body: 'Not done: the leader cannot reach a majority. Ask again.' });
       }, ANSWER_MAX_MS);
       this.#waiting = [...this.#waiting, waiting];
       this.#planRound();
     });
   }
 
-  /** The number that a message gets on its way: that of the round, and for a response that of its request. */
+  /** Returns the round number to send with a message: the current round or, for a response, its request's round. */
   roundOf(message: Message): number {
     if (!isResponse(message)) return this.#round;
     return this.#handled?.from === message.to ? this.#handled.round : 0;

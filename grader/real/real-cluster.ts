@@ -1,4 +1,4 @@
-/** A cluster of real servers: a process for each of them on this machine. */
+/** A cluster of real servers: one process per server, all on this machine. */
 import { type ChildProcess, fork } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
@@ -26,13 +26,13 @@ export interface RealClusterOptions {
   readonly size: number;
   /** An empty folder for their disks. */
   readonly folder: string;
-  /** The built program of a server. */
+  /** The path of the bundled server program. */
   readonly program: string;
   /** False for a Raft without snapshots. */
   readonly hasSnapshots: boolean;
   /** The number of entries between two snapshots. */
   readonly snapshotEvery?: number;
-  /** The HTTP port of the first server. The others have the next ones. By default, all are free ones. */
+  /** The HTTP port of the first server. The others use the following ports. By default, any free ports are used. */
   readonly port?: number;
   /** `log` by default. */
   readonly reads?: ReadMode;
@@ -40,20 +40,20 @@ export interface RealClusterOptions {
   readonly isWatched?: boolean;
   /** Shows the output of the submission. */
   readonly showsOutput?: boolean;
-  /** Called when a server ends that nobody has stopped. */
+  /** Called when a server exits unexpectedly. */
   onEnd?(server: ServerId, problem: string): void;
 }
 
-/** The time for the answer of a server about its status, in milliseconds. A paused server does not answer. */
+/** The timeout for a status request, in milliseconds. A paused server does not answer. */
 const STATUS_MS = 500;
 
-/** The real time for each millisecond of a timer. A slow disk must not look like a dead leader. */
+/** The factor by which timer durations are multiplied, so that a slow disk does not look like a dead leader. */
 const SLOWNESS = 2;
 const SNAPSHOT_EVERY = 2000;
 
 export class RealCluster {
   readonly run: RunInfo;
-  /** Everything that happens. It has the steps of the servers only with the option `isWatched`. */
+  /** The cluster's events. They include the servers' steps only if `isWatched` is set. */
   readonly live: LiveRun;
   readonly #options: RealClusterOptions;
   readonly #token = newToken();
@@ -84,7 +84,7 @@ export class RealCluster {
     return addressOf(this.#ports.get(server)) ?? '';
   }
 
-  /** Returns a server that says that it is the leader, `undefined` if there is none. */
+  /** Returns a server that claims to be the leader, or `undefined` if there is none. */
   async leader(): Promise<ServerId | undefined> {
     const roles = await Promise.all(
       this.run.servers.map(async (server) => {
@@ -101,7 +101,7 @@ export class RealCluster {
     return this.run.servers[roles.indexOf('leader')];
   }
 
-  /** The process of a server; `undefined` while the server is down. */
+  /** The server's process ID; `undefined` while the server is down. */
   pidOf(server: ServerId): number | undefined {
     return this.#processes.get(server)?.pid;
   }
@@ -130,7 +130,7 @@ export class RealCluster {
         }
         resolve();
       });
-      // All reports have arrived.
+      // Records the crash on `disconnect`, because all of the server's reports have arrived by then.
       child.on('disconnect', () => this.live.add({ kind: 'crash', n: 0, at: clock(), server }));
       child.on('exit', () => {
         const isKilled = this.#processes.get(server) !== child;
@@ -153,7 +153,7 @@ export class RealCluster {
     await ended;
   }
 
-  /** Stops the process of a server, as if its machine were busy with something else. */
+  /** Suspends a server's process, as if its machine were busy with something else. */
   pause(server: ServerId): void {
     if (this.#processes.get(server)?.kill('SIGSTOP')) {
       this.#record(`${server} is paused`, { type: 'pause', server });

@@ -1,8 +1,8 @@
 /**
  * Turns the recordings of real servers into a trace, and judges it like a simulated run.
  *
- * Each server gets its inputs again, and does the same again. All processes of a machine have the same clock, so the events
- * of all servers have one order, in which no message arrives before it is sent.
+ * Replaying a server's inputs reproduces its steps. All processes on a machine share a clock, so the events of all
+ * servers can be sorted into a single order in which no message arrives before it is sent.
  */
 import { join } from 'node:path';
 import type { Effect, ServerId } from '../../skeleton/contract/index.ts';
@@ -26,9 +26,9 @@ export interface RecordedChange extends Required<Pick<WorldEvent, 'text' | 'chan
 /** The recordings of a cluster that was stopped. */
 export interface RealRun {
   readonly run: RunInfo;
-  /** The folder with a folder for each server. */
+  /** The folder that contains one subfolder per server. */
   readonly folder: string;
-  /** See `HostOptions`. The times of the trace are divided by it, so that they fit the timers. */
+  /** See `HostOptions`. Times in the trace are divided by this factor to match the timer durations. */
   readonly slowness: number;
   /** The servers that were down at the end. */
   readonly down: readonly ServerId[];
@@ -61,13 +61,13 @@ function recordedResult(run: RunInfo, events: readonly TraceEvent[], ended: RunE
   };
 }
 
-/** An input, and the crash after it. */
+/** An input, and the crash that followed it, if any. */
 interface Moment extends RecordedInput {
-  /** The number of states that the server had persisted when it crashed. Absent if it took another input first. */
+  /** The number of states that the server had persisted when it crashed. Absent if no crash followed this input. */
   readonly crashedWith?: number;
 }
 
-/** The events of all servers in the order of their times. Throws a `RunEnded` if a handler fails. */
+/** The events of all servers in chronological order. Throws a `RunEnded` if a handler fails. */
 function* eventsOf(real: RealRun, subject: Subject): Generator<TraceEvent> {
   const { run, slowness } = real;
   const servers = new Map(run.servers.map((id, place) => [id, new RecordedServer(run, id, place)]));
@@ -92,7 +92,7 @@ function* eventsOf(real: RealRun, subject: Subject): Generator<TraceEvent> {
   }
 }
 
-/** All inputs and changes up to the end of the first recording that is full. */
+/** All inputs and changes up to the time when the first recording reached its size limit. */
 function momentsOf({ run, folder, down, changes }: RealRun): readonly (Moment | RecordedChange)[] {
   let end = Number.POSITIVE_INFINITY;
   const moments = run.servers.flatMap((server) => {
@@ -126,7 +126,7 @@ class RecordedServer {
     return { ...outcome, effects, crashed: effects.length < outcome.effects.length };
   }
 
-  /** A crash can prevent a `persist`, and all effects after it. */
+  /** Returns the effects that were carried out. A crash can prevent a `persist`, and all effects after it. */
   #carriedOut(
     effects: readonly Effect[],
     crashedWith = Number.POSITIVE_INFINITY,

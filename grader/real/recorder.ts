@@ -16,14 +16,14 @@ export interface RecordedInput {
   readonly input: Input;
   /** For a message: the time of the step that sent it. */
   readonly sentAt?: number | undefined;
-  /** For a restart: the number of states that the server has persisted before. */
+  /** For a restart: the number of states that the server had persisted by then. */
   readonly persists?: number;
 }
 
-/** A recording ends at this number of bytes. */
+/** The size limit of a recording. */
 const BYTES_MAX = 32_000_000;
 
-/** The present time, see {@link RecordedInput.at}. */
+/** The current time; see {@link RecordedInput.at}. */
 export function clock(): number {
   return Number(process.hrtime.bigint() / 1000n);
 }
@@ -41,7 +41,7 @@ export class Recorder {
     this.#file = openSync(pathIn(folder), 'a+', 0o600);
     const text = readFileSync(this.#file, 'utf8');
     this.#bytes = Buffer.byteLength(text);
-    // In a text, the quotation marks would have backslashes.
+    // This cannot match inside a JSON string, where the quotation marks would be escaped.
     this.restarts = text.split('"input":{"type":"restart"}').length - 1;
   }
 
@@ -62,7 +62,7 @@ export class Recorder {
 /** Reads the recording of a server. */
 export function readInputs(folder: string): {
   readonly inputs: readonly RecordedInput[];
-  /** True if the server did more after the last line. */
+  /** True if the recording reached its size limit, so that later inputs are missing. */
   readonly isFull: boolean;
 } {
   const text = readFileSync(pathIn(folder), 'utf8');
@@ -70,7 +70,7 @@ export function readInputs(folder: string): {
     try {
       return [JSON.parse(line) as RecordedInput];
     } catch {
-      return []; // The server crashed while it wrote this line, and never handled the input.
+      return []; // The server crashed while writing this line, and never handled the input.
     }
   });
   return { inputs, isFull: Buffer.byteLength(text) >= BYTES_MAX };

@@ -3,7 +3,7 @@ import { isIdle } from '../report/story.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { type EventLine, LineWriter } from '../trace/lines.ts';
 
-/** Sends a line, and calls `done` afterwards. Returns false if too many others wait. */
+/** Sends a line, and calls `done` afterwards. Returns false if too many lines are queued. */
 type SendLine = (line: EventLine, done: () => void) => boolean;
 
 export class Reporter {
@@ -23,7 +23,7 @@ export class Reporter {
       this.#isBehind = false;
     });
     if (hasRoom) return;
-    // Some steps are left out now. The next line has the whole state.
+    // Skips steps until the reader catches up. The next line then contains the whole state.
     this.#isBehind = true;
     this.#writer = new LineWriter();
   }

@@ -1,8 +1,8 @@
 /**
  * The requests of clients on their way through the log.
  *
- * One entry carries a list of requests. The next entry has all requests that arrive until the first one is applied. So
- * many clients share a write to the disk, and Raft need not know it.
+ * One entry carries a list of requests. Requests that arrive before this entry is applied are batched into the next
+ * one. This lets many clients share one disk write, without any support from Raft.
  */
 import type { Effect, Json, ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import type { KeyRequest } from './key-service.ts';
@@ -35,9 +35,9 @@ interface Proposed {
   readonly requests: readonly Waiting[];
 }
 
-/** The number of requests in an entry. */
+/** The maximum number of requests in an entry. */
 const LIST_MAX = 1000;
-/** The time for an answer in milliseconds. A cluster elects a new leader in a fraction of it. */
+/** The request timeout, in milliseconds. An election takes only a fraction of this time. */
 export const ANSWER_MAX_MS = 5000;
 
 export class Requests {
@@ -96,7 +96,7 @@ export class Requests {
     for (const at of this.#proposed.keys()) if (at <= index) this.#proposed.delete(at);
   }
 
-  /** A follower sends clients to the leader as soon as it knows one. */
+  /** A leader waits until its previous entry is applied. Other servers wait until they know a leader to redirect to. */
   #canPropose(): boolean {
     if (this.#coming.length === 0) return false;
     const { role, leaderId, currentTerm } = this.#server.state;
@@ -111,7 +111,7 @@ export class Requests {
     if (result?.type === 'accepted') {
       for (const waiting of requests) waiting.isProposed = true;
       this.#proposed.set(result.index, { term: result.term, requests });
-      // A server that is alone has applied the entry in the same step.
+      // In a single-server cluster, the entry was already applied in the same step.
       if (this.#last[0] === result.index) this.applied(...this.#last);
       return;
     }
@@ -126,7 +126,7 @@ export class Requests {
   #giveUp(waiting: Waiting): void {
     this.#coming = this.#coming.filter((other) => other !== waiting);
     if (waiting.isProposed) {
-      waiting.answer({ status: 504, body: 'Nobody knows yet whether it is done.' });
+      waiting.answer({ status: 504, body: 'The outcome of the request is unknown.' });
     } else {
       waiting.answer({
         status: 503,

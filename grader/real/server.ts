@@ -30,7 +30,7 @@ export interface Ports {
 /** The argument of the program, as JSON. */
 export interface ServerOptions {
   readonly run: RunInfo;
-  /** The place of the server in `run.servers`. */
+  /** The index of the server in `run.servers`. */
   readonly place: number;
   /** The folder with the journal and the recording. The bundled submission is the file `code.json` beside it. */
   readonly folder: string;
@@ -47,19 +47,19 @@ export interface ServerOptions {
   readonly ports: Ports;
 }
 
-/** Tells a server where the others are, and with which of them it cannot talk. */
+/** Tells a server where the others are, and which of them it cannot reach. */
 export interface Neighbours {
   readonly ports: Readonly<Record<ServerId, Ports>>;
   readonly cut: readonly ServerId[];
 }
 
-/** The messages of a server to the process that started it. */
+/** The messages that a server sends to its parent process. */
 export type ServerMessage =
   /** The server is up. */
   | { readonly ports: Ports }
   /** A step, see `Reporter`. */
   | { readonly line: EventLine }
-  /** A handler ended the server. The text says how. */
+  /** A handler failed, and the server is exiting. The text describes the error. */
   | { readonly problem: string };
 
 /** Runs a server until its process is killed. */
@@ -69,7 +69,7 @@ export async function serveKeys(model: ServiceModel<KeyOperation>): Promise<void
   const subject = load(JSON.parse(code));
   process.on('uncaughtException', (error) => endWith(error, subject));
   process.on('disconnect', () => process.exit());
-  process.on('SIGINT', () => {}); // Ctrl-C reaches all processes of a terminal. The first one decides.
+  process.on('SIGINT', () => {}); // Ctrl-C reaches all processes in a terminal. The parent handles it.
 
   const { links, api, meet } = startServer(options, subject, model);
   process.on('message', (neighbours: Neighbours) => meet(neighbours));
@@ -163,18 +163,18 @@ function statusOf(id: ServerId, state: ServerState, keys: number): Json {
   return { id, role, currentTerm, votedFor, leaderId, commitIndex, lastApplied, ...log, keys };
 }
 
-/** Reports an error of a handler. Other errors are bugs in the kit, and end the process with their stack. */
+/** Reports an error in a handler. Other errors are bugs in the kit, and end the process with a stack trace. */
 function endWith(error: unknown, subject: Subject): void {
   const { message } = verdictOfError(error, (thrown) => subject.explain(thrown));
   tell({ problem: message }, () => process.exit(1));
 }
 
-/** Returns false if too many messages wait. */
+/** Returns false if too many messages are queued. */
 function tell(message: ServerMessage, done?: () => void): boolean {
   return process.send?.(message, undefined, undefined, done) ?? true;
 }
 
-/** Returns the port. If another program has taken it, the server gets a free one. */
+/** Listens on `port`, or on a free port if that one is taken. Returns the actual port. */
 async function listen(server: Server, port: number): Promise<number> {
   server.listen(port, '127.0.0.1');
   try {

@@ -1,4 +1,4 @@
-/** Clients that use real servers, and faults that hit these servers meanwhile. */
+/** Runs clients against real servers while injecting faults. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import type { Operation } from '../checkers/history.ts';
@@ -10,9 +10,9 @@ import type { RealCluster } from './real-cluster.ts';
 /** A request of a client. Times are in milliseconds since the start. */
 export interface RealCall extends Operation<KeyOperation> {
   readonly client: string;
-  /** The number of the request among those of its client, from 1. */
+  /** The client's sequence number for this request, starting at 1. */
   readonly request: number;
-  /** `calledAt` and `answer.at` in whole milliseconds, for people. */
+  /** `calledAt` and `answer.at` in whole milliseconds, for display. */
   readonly sentMs: number;
   readonly answeredMs: number | null;
 }
@@ -20,14 +20,14 @@ export interface RealCall extends Operation<KeyOperation> {
 const CLIENTS = 8;
 /** The number of clients that only read. With `--reads memory`, they stay with a partitioned leader, which still answers. */
 const READERS = 2;
-/** Few keys, so that clients meet. */
+/** Few keys, so that clients contend for them. */
 const KEYS = 5;
 /** The longest time between the answer to a client and its next request, in milliseconds. */
 const REST_MS = 15;
 /** The range for the duration of a fault in milliseconds, and for the time until the next one. */
 const FAULT_MS = [300, 2500] as const;
 const CALM_MS = [300, 1500] as const;
-/** The time for the last answers in milliseconds. It is many times that of an election. */
+/** The time to wait for the last answers, in milliseconds. It is long enough for many elections. */
 const PATIENCE_MS = 10_000;
 
 interface Fault {
@@ -56,7 +56,7 @@ const FAULTS: readonly Fault[] = [
 ];
 
 /**
- * Tortures a cluster, and returns the requests of all clients.
+ * Runs clients and random faults against a cluster, and returns the requests of all clients.
  *
  * @param onFault - Gets a line about each fault.
  */

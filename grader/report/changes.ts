@@ -1,4 +1,4 @@
-/** The changes of a step in a server's state, as short texts. */
+/** Short descriptions of how a step changed a server's state. */
 import type { Json, ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { sameJson } from '../trace/json.ts';
@@ -45,7 +45,7 @@ export function changesOf(event: StepEvent): string[] {
 /** The maximum number of changes that are shown inside one field. */
 const INNER_MAX = 6;
 
-/** Names the changes inside an object, such as `progress.s2.next: 4 → 5`, because its text may end before them. */
+/** Lists nested changes, such as `progress.s2.next: 4 → 5`, because the object's truncated JSON could hide them. */
 function valueChanges(name: string, old: unknown, now: unknown): string[] {
   if (!isObject(old) || !isObject(now)) {
     return [`${name}: ${valueText(name, old)} → ${valueText(name, now)}`];
@@ -60,7 +60,7 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** A vote for the same candidate in another term is another vote. */
+/** A vote for the same candidate in a different term is a new vote. */
 function isNewVote(before: ServerState, after: ServerState): boolean {
   return after.votedFor !== null && before.currentTerm !== after.currentTerm;
 }
@@ -95,7 +95,7 @@ function logChange({ state, changedFrom }: StepEvent, before: ServerState): stri
   return [`log now ${spanText(state)}${parts.length === 0 ? '' : ` (${parts.join(', ')})`}`];
 }
 
-/** The entries of a log between two indexes, as far as the log has them. */
+/** Describes the entries that a log has between two indexes. */
 function partText(state: ServerState, from: number, to: number): string {
   return entriesText(Math.max(from, firstIndex(state)), entriesBetween(state, from, to));
 }

@@ -2,17 +2,17 @@
 import type { Message } from '../../skeleton/contract/index.ts';
 import type { TraceEvent } from '../trace/event.ts';
 
-/** The end of a run, in which the same steps come again and again. */
+/** The end of a run, in which the same steps keep repeating. */
 export interface Cycle {
-  /** The place of its first event in the run. */
+  /** The index of its first event in the run. */
   readonly start: number;
-  /** The last event of each repeated step, in their order. */
+  /** The last event of each repeated step, in order. */
   readonly steps: readonly TraceEvent[];
   /** Each step took place at least this many times. */
   readonly times: number;
 }
 
-/** The minimum number of repetitions. Fewer can be chance. */
+/** The minimum number of repetitions. Fewer could be a coincidence. */
 const TIMES_MIN = 5;
 /** The maximum number of events between two repetitions. An election among seven servers takes a hundred. */
 const EVENTS_MAX = 300;
@@ -39,7 +39,7 @@ export function cycleAtEnd(events: readonly TraceEvent[]): Cycle | null {
   return null;
 }
 
-/** The newest event of each kind, in their order. */
+/** The newest event of each kind, in order. */
 export function newestOf(
   events: readonly TraceEvent[],
   kindOf: (event: TraceEvent) => string,
@@ -47,13 +47,13 @@ export function newestOf(
   const newest = new Map<string, TraceEvent>();
   for (const event of events) {
     const kind = kindOf(event);
-    newest.delete(kind); // The map has the order of the newest events.
+    newest.delete(kind); // Moves this kind to the end of the map.
     newest.set(kind, event);
   }
   return [...newest.values()];
 }
 
-/** Returns everything about an event except its numbers. */
+/** Returns a key for an event that ignores numbers such as times, terms and indexes. */
 export function shapeOf(event: TraceEvent): string {
   const server = 'server' in event ? event.server : '';
   return `${server} ${shapeOfAny(event, ({ from, to }) => `${from} ${to}`)}`;

@@ -8,7 +8,7 @@ import { earnedBy, type LabGrade, type ScenarioGrade } from '../run/points.ts';
 import type { RunVerdict } from '../run/verdict.ts';
 import { nameOf } from '../trace/server-name.ts';
 
-/** A failed scenario, and everything that a report shows of one run of it. */
+/** A failed scenario, and everything that a report shows about one of its runs. */
 export interface FailureDetails {
   readonly scenario: ScenarioGrade;
   readonly run: RunVerdict;
@@ -46,7 +46,7 @@ export function failureText(failed: FailureDetails): string[] {
     ...(replay === null ? [] : [seedText(run)]),
     ...(scenario.seeds === 1 ? [] : [seedsText(scenario)]),
     ...steps,
-    ...section('In the terms of the specification:', specification),
+    ...section('In terms of the specification:', specification),
     ...(about === undefined ? [] : [`About this scenario: ${about}`]),
     ...section('Play it again:', replay === null ? [] : [replay]),
     ...(picture === undefined ? [] : [`See it in your browser: ${picture}`]),
@@ -87,7 +87,7 @@ export function seedsText({ seeds, passed, failedSeeds }: ScenarioGrade): string
 }
 
 /**
- * The reason why a lab has fewer points than its scenarios. Empty when it has all of them.
+ * Explains why a lab's points were capped. Empty if the cap cost no points.
  *
  * @returns `74 points, capped at 70: 2A.3 broke a safety rule.`
  */

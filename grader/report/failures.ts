@@ -8,7 +8,7 @@ export interface Failure {
   readonly result: RunVerdict;
 }
 
-/** These verdicts need no more than the line of the scenario. */
+/** These verdicts need only the scenario's summary line. */
 const SHORT: ReadonlySet<Verdict> = new Set(['passed', 'not written yet', 'not judged']);
 
 export function failuresOf(scenarios: readonly ScenarioGrade[]): readonly Failure[] {
@@ -25,8 +25,8 @@ export interface DistinctFailure extends Failure {
 }
 
 /**
- * Returns the shortest run for each broken rule, because one bug can make forty scenarios fail. Failures without
- * progress come last, because a broken rule is often their cause.
+ * Returns the shortest run for each broken rule, because one bug can make forty scenarios fail. "No progress" failures
+ * come last, because a broken rule is often their cause.
  */
 export function distinct(failures: readonly Failure[]): readonly DistinctFailure[] {
   const causes = new Map<string, Failure[]>();

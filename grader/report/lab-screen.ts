@@ -1,5 +1,5 @@
 /**
- * A lab that was played, on one screen: the most useful failure in full, the others briefly, and the points at the end.
+ * A lab's results on one screen: the most useful failure in full, the others briefly, and the points at the end.
  */
 import type { LabGrade, ScenarioGrade } from '../run/points.ts';
 import { capText, type FailureDetails, othersText } from './failure-text.ts';
@@ -8,7 +8,7 @@ import { shorterAndShorter } from './shorter-steps.ts';
 import { briefly, failureReport, type Painter, plainly } from './terminal.ts';
 import { counted } from './words.ts';
 
-/** The maximum number of lines for the failures that are shown briefly. A student repairs one failure at a time. */
+/** The maximum number of lines for the failures that are shown briefly. A student fixes one failure at a time. */
 const BRIEF_LINES = 8;
 const NAME_WIDTH = 42;
 
@@ -70,7 +70,7 @@ function stubLines(unwritten: readonly ScenarioGrade[]): string[] {
   });
 }
 
-/** The report with at most `most` lines, if possible: first without the story, then with less about early steps. */
+/** Fits the report into `most` lines, if possible: drops the story first, then shortens the early steps. */
 function fittingReport(failure: FailureDetails, most: number, paint: Painter): readonly string[] {
   const whole = failureReport(failure, paint);
   if (whole.length <= most) return whole;

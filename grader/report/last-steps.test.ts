@@ -91,7 +91,7 @@ describe('a report without progress', () => {
         #1 at 0 ms: n3 (follower, term 0) has an election timeout
             role: follower → leader; currentTerm: 0 → 1
         #2 at 0 ms: n4 crashes
-        The same 2 steps 87 times since #3, at last:
+        The same 2 steps 87 times since #3, most recently:
         #175 at 0 ms: n1 (candidate, term 175) has an election timeout
             currentTerm: 175 → 176
             sets the election timer to 150 ms
@@ -113,7 +113,7 @@ describe('a report without progress', () => {
     );
     expect(heads).toEqual([
       'Last steps:',
-      '  The same 20 steps 9 times since #1, at last:',
+      '  The same 20 steps 9 times since #1, most recently:',
       '  #180 at 0 ms: n19 (candidate, term 180) has an election timeout',
     ]);
   });

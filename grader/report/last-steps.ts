@@ -1,6 +1,6 @@
 /**
- * The last steps of a failed run. Without progress, servers repeat the same few steps for seconds, so a report shows
- * these once.
+ * The last steps of a failed run. In a stalled run, servers repeat the same few steps for seconds, so a report shows
+ * the cycle only once.
  */
 import type { Verdict } from '../run/verdict.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -10,7 +10,7 @@ import { describeEvent, lastSteps } from './story.ts';
 import { sleepers } from './timers.ts';
 
 const STEPS_SHOWN = 12;
-/** The maximum number of steps that a report shows of a cycle. The rest of the screen is for other steps. */
+/** The maximum number of cycle steps that a report shows. The rest of the screen is for other steps. */
 const CYCLE_SHOWN = 8;
 
 /** A heading and the last steps of a failed run. */
@@ -35,9 +35,9 @@ export function describeLastSteps(
 
 type Describe = (event: TraceEvent) => readonly string[];
 
-/** The steps that led to the cycle at the end of the run, its steps once, and the servers that have no timer. */
+/** Describes the steps that led to the final cycle, one round of that cycle, and the servers that have no timer. */
 function withoutRepetitions(all: readonly TraceEvent[], describe: Describe): readonly string[] {
-  // Messages get lost by chance, which would hide a cycle.
+  // Ignore lost messages, because random losses would hide a cycle.
   const events = all.filter(({ kind }) => kind !== 'lost');
   const cycle = cycleAtEnd(events);
   const repeated = new Set(cycle?.steps.map(shapeOf));
@@ -64,8 +64,8 @@ function shownOf({ steps }: Cycle): readonly TraceEvent[] {
   return shown.slice(-CYCLE_SHOWN);
 }
 
-/** `The same 12 steps 87 times since #62, at last:` */
+/** `The same 12 steps 87 times since #62, most recently:` */
 function cycleText({ start, steps, times }: Cycle, events: readonly TraceEvent[]): string {
   const what = steps.length === 1 ? 'step' : `${steps.length} steps`;
-  return `The same ${what} ${times} times since #${events[start]?.n}, at last:`;
+  return `The same ${what} ${times} times since #${events[start]?.n}, most recently:`;
 }

@@ -15,7 +15,7 @@ export function replayHint(
   return `npx raft-lab grade ${shellWord(folder)} ${run}${other} --trace trace.jsonl`;
 }
 
-/** Quotes a text as one word of a shell, where that is necessary. */
+/** Quotes a string as a single shell argument, if necessary. */
 export function shellWord(text: string): string {
   return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -1,10 +1,10 @@
-/** The results of a grading as a document for machines, described by results.schema.json. */
+/** The results of a grading as a machine-readable document, described by results.schema.json. */
 import type { Grade } from '../run/points.ts';
 
 /** The fields of a run that are about its events. They are left out, because only `--trace` writes the events. */
 const ABOUT_EVENTS = ['recording', 'since'];
 
-/** The document: JSON with a line end. */
+/** The document: JSON with a trailing newline. */
 export function resultsText(grade: Grade): string {
   const shown = (name: string, value: unknown): unknown =>
     ABOUT_EVENTS.includes(name) ? undefined : value;

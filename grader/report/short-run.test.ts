@@ -27,6 +27,6 @@ it('a report names no step twice', () => {
   expect(endOf('n2 forgot #2 and voted')).toEqual(['  wrong: n2 forgot #2 and voted']);
   expect(endOf('n2 forgot index 1', durability)).toEqual([
     '  wrong: n2 forgot index 1',
-    '  The entry at index 1 of n2 is from #2: `clientRequest` persisted nothing.',
+    '  The entry at index 1 on n2 is from #2: `clientRequest` persisted nothing.',
   ]);
 });

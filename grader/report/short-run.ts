@@ -58,7 +58,7 @@ function verdictLines(
   return [...wrap([`${verdict}: ${message}${see}`]), ...places];
 }
 
-/** Leaves out the effects on timers, unless the step has no others. In a schedule, timers fire only when a step says so. */
+/** Leaves out timer effects, unless the step has no others. In a schedule, timers fire only when a step says so. */
 function withoutTimers(event: TraceEvent): TraceEvent {
   if (event.kind !== 'step') return event;
   const effects = event.effects.filter(({ type }) => type !== 'setTimer' && type !== 'cancelTimer');
@@ -74,7 +74,7 @@ function startLines(starts: readonly TraceEvent[]): string[] {
     : [`#1–#${servers.length}: ${namesOf(servers)} start`];
 }
 
-/** True for the start of a server that only sets its election timer. */
+/** True for a server start whose only effect is to set the election timer. */
 function isPlainStart(event: TraceEvent): boolean {
   if (event.kind !== 'step' || event.input.type !== 'restart' || event.crashed) return false;
   const [first, ...others] = event.effects;

@@ -1,12 +1,12 @@
-/** Shortens the steps of a report, the earliest ones first. Remarks of the submission are never cut. */
+/** Shortens the steps of a report, the earliest ones first. The submission's notes and console output are never cut. */
 import { counted } from './words.ts';
 
 /** The lines of a step, or a line between steps. */
 type Part = readonly string[];
 
 /**
- * Yields the lines, and then shorter and shorter forms. First, more and more steps have only their first line. Then
- * more and more steps are left out. The first and the last step stay, and so does each step that the end of the report
+ * Yields the lines, and then shorter and shorter forms. First the steps are cut to their first line, one by one. Then
+ * they are left out, one by one. The first and the last step stay, and so does each step that the end of the report
  * refers to.
  */
 export function* shorterAndShorter(lines: readonly string[]): Generator<readonly string[]> {
@@ -52,7 +52,7 @@ function withoutSteps(
   for (const part of parts) {
     if (missing.has(part)) gap.push(part);
     if (missing.has(part) || isIdle(part)) continue;
-    // One missing step would save no line.
+    // Replacing a single step would not save a line.
     kept.push(...(gap.length > 1 ? [`  … ${counted(gap.length, 'step')}`] : gap.flatMap(briefly)));
     gap = [];
     kept.push(...(steps.includes(part) ? briefly(part) : part));
@@ -76,7 +76,7 @@ function remarksIn(step: Part): Part {
   });
 }
 
-/** Splits the lines before each one that is not indented more than a step. */
+/** Groups the lines into parts. A line that is indented more than a step continues the previous part. */
 function partsOf(lines: readonly string[]): readonly Part[] {
   const parts: string[][] = [];
   for (const line of lines) {

@@ -24,7 +24,7 @@ const STEPS_SHOWN = 12;
 
 /**
  * Describes an event. The first line has its number, its time and the input. Indented lines follow with the changes in
- * the state and the effects in their order.
+ * the state and the effects, in order.
  */
 export function describeEvent(event: TraceEvent | Skipped): string[] {
   if (event.kind === 'skipped') return [skippedText(event)];
@@ -64,8 +64,8 @@ function describeAfter(head: string, event: TraceEvent): string[] {
 }
 
 /**
- * Picks the last events that matter, always with the very last one. Lost messages, and heartbeats that change nothing,
- * are picked only if there are too few others. A {@link Skipped} stands for events that are left out.
+ * Picks the last events that matter, always including the very last one. Lost messages, and heartbeats that change
+ * nothing, are picked only if there are too few others. A {@link Skipped} stands for events that are left out.
  */
 export function lastSteps(
   events: readonly TraceEvent[],
@@ -91,7 +91,7 @@ export function lastSteps(
   return excerpt;
 }
 
-/** True for a heartbeat, or an answer to one, that changed nothing but timers, and for a lost message. */
+/** True for a lost message, and for a heartbeat or heartbeat reply that changed nothing but timers. */
 export function isIdle(event: TraceEvent): boolean {
   if (event.kind === 'lost') return true;
   if (event.kind === 'puppet') return isHeartbeat(event.message);
@@ -179,7 +179,7 @@ function titled(message: Message, other: string): string {
   return `${message.type} ${other} (${messageText(message)})`;
 }
 
-/** The effects in their order, one line for each run of effects of one kind. */
+/** Describes the effects in order. Consecutive sends of one message are merged, and so are consecutive applies. */
 function effectLines(effects: readonly Effect[]): string[] {
   const lines: string[] = [];
   let rest = effects;
@@ -191,7 +191,7 @@ function effectLines(effects: readonly Effect[]): string[] {
   return joinShort(lines);
 }
 
-/** Describes the first effect together with those after it that fit on its line, and returns their number. */
+/** Describes the first effect and any that can be merged with it. Also returns how many it described. */
 function firstLine(effects: readonly Effect[]): readonly [line: string, length: number] {
   const [first] = effects;
   if (first === undefined) throw new Error('there is no effect to describe');

@@ -38,7 +38,7 @@ interface Sleeper {
   readonly since: StepEvent;
 }
 
-/** The servers that never act again on their own, which is a common reason for missing progress. */
+/** The servers that never act again on their own, which is a common reason for a stalled run. */
 export function sleepers(events: readonly TraceEvent[]): readonly Sleeper[] {
   return [...timersAfter(events)].flatMap(([server, { last, asleepSince: since }]) => {
     if (since === null || wasRemoved(server, last)) return [];
@@ -51,7 +51,7 @@ export function sleepers(events: readonly TraceEvent[]): readonly Sleeper[] {
   });
 }
 
-/** True if the newest configuration in the server's log is without it. It must not start an election then. */
+/** True if the newest configuration in the server's log excludes the server, which then must not start an election. */
 function wasRemoved(server: ServerId, { state }: StepEvent): boolean {
   return !configurationAt(state, lastIndex(state), [server]).servers.includes(server);
 }

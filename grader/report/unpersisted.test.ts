@@ -25,8 +25,8 @@ it('names the earlier step that changed the term, the vote or the log without pe
     step({ n: 5, from: { currentTerm: 3, log }, input: heartbeat }),
   ];
   expect(unpersisted(events, '')).toEqual([
-    'Term 3 of n2 is from #2: `electionTimeout` persisted nothing.',
-    'The entry at index 1 of n2 is from #3: `clientRequest` persisted nothing.',
+    'Term 3 on n2 is from #2: `electionTimeout` persisted nothing.',
+    'The entry at index 1 on n2 is from #3: `clientRequest` persisted nothing.',
   ]);
   expect(unpersisted(events, 'It was appended at #3 by `clientRequest`.')).toHaveLength(1);
 });
@@ -39,7 +39,7 @@ it('says if the step persisted something else', () => {
     step({ n: 3, from: voted, input: heartbeat }),
   ];
   expect(unpersisted(events, '')).toEqual([
-    'The vote for n1 of n2 is from #2: `electionTimeout` did not persist it.',
+    'The vote for n1 on n2 is from #2: `electionTimeout` did not persist it.',
   ]);
 });
 

@@ -1,4 +1,4 @@
-/** Finds the place of a missing `persist`. A broken promise is often noticed many steps later. */
+/** Finds the step that lacks a `persist`. The violation often shows up many steps later. */
 import type { PersistentState } from '../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from '../trace/event.ts';
 import { handlerOf } from '../trace/handler.ts';
@@ -7,10 +7,10 @@ import { diskAfter, emptyDisk, entryAt, lastIndex, snapshotIndex } from '../trac
 import { nameOf } from '../trace/server-name.ts';
 
 /**
- * Finds the earlier steps in which the last server of a run changed something that is still not on its disk.
+ * Finds the earlier steps in which the server that acted last changed something that is still not on its disk.
  *
  * @param verdict - The text of the verdict. If it already names a step, that step is left out.
- * @returns Sentences such as ``Term 3 of s1 is from #22: `handleAppendEntriesResponse` persisted nothing.``
+ * @returns Sentences such as ``Term 3 on s1 is from #22: `handleAppendEntriesResponse` persisted nothing.``
  */
 export function unpersisted(events: readonly TraceEvent[], verdict: string): readonly string[] {
   const last = events.at(-1);
@@ -21,7 +21,7 @@ export function unpersisted(events: readonly TraceEvent[], verdict: string): rea
     if (verdict.includes(`#${step.n} `)) return [];
     const persisted = step.effects.some(({ type }) => type === 'persist');
     const fault = persisted ? 'did not persist it' : 'persisted nothing';
-    return `${what} of ${nameOf(last.server)} is from #${step.n}: \`${handlerOf(step.input)}\` ${fault}.`;
+    return `${what} on ${nameOf(last.server)} is from #${step.n}: \`${handlerOf(step.input)}\` ${fault}.`;
   });
 }
 

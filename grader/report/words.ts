@@ -53,7 +53,7 @@ export function snapshotText(snapshot: Snapshot): string {
   return `snapshot up to ${placeText(lastIncludedIndex, lastIncludedTerm)}`;
 }
 
-/** Entries by their terms, where `first` is the index of the first one: `entry 5 of term 2, entries 6–7 of term 3`. */
+/** Groups entries by term, starting at index `first`: `entry 5 of term 2, entries 6–7 of term 3`. */
 export function entriesText(first: number, entries: readonly LogEntry[]): string {
   if (entries.length === 0) return 'no entries';
   const parts: string[] = [];

@@ -9,8 +9,8 @@ export interface JsonDifference {
 }
 
 /**
- * Returns the innermost field that differs; `null` if the values are equal. If two messages have different terms, this
- * is the term. The order of an object's fields does not count, as in the hash of a run.
+ * Returns the innermost field that differs; `null` if the values are equal. For two messages that differ in their term,
+ * this is `term`. Field order is ignored, as it is in the hash of a run.
  */
 export function firstDifference(was: unknown, is: unknown): JsonDifference | null {
   if (was === is) return null;

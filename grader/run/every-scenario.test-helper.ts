@@ -1,6 +1,6 @@
 /**
- * Plays every scenario of every lab on the reference. Nothing in it or behind it needs Node, so a browser can do it
- * too.
+ * Plays every scenario of every lab on the reference. Neither this module nor its imports need Node, so it also runs in
+ * a browser.
  */
 import { labs } from '../../labs/index.ts';
 import { raft } from '../../reference/raft.ts';
@@ -18,7 +18,7 @@ const reference: Subject = {
 /**
  * Returns the hash of each run by its name, such as `2A.3 seed 1`, or the verdict if the run failed.
  *
- * @param every - Plays one of this number of scenarios: 1 means all.
+ * @param every - Plays every Nth scenario: 1 means all.
  */
 export function hashesOfRuns(every: number, seedsPerScenario: number): Record<string, string> {
   const hashes: Record<string, string> = {};

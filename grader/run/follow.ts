@@ -1,13 +1,13 @@
 /**
- * Plays a schedule on a Raft that may send its messages in other steps.
+ * Plays a schedule on a Raft that may send its messages in different steps than the schedule expects.
  *
- * For example, a Raft may send a new entry at once or with the next heartbeat.
+ * For example, a Raft may send a new entry immediately or with the next heartbeat.
  */
 import type { Cluster } from '../sim/cluster.ts';
 import type { NetworkStep, ScheduleStep } from './schedule.ts';
 import { ScheduledCluster } from './scheduled-cluster.ts';
 
-/** Plays the steps and returns the number of those that took place. `Custom` messages arrive at once. */
+/** Plays the steps and returns how many took place. `Custom` messages arrive immediately. */
 export function follow(cluster: Cluster, steps: readonly ScheduleStep[]): number {
   const scheduled = new ScheduledCluster(cluster, ({ type }) => type !== 'Custom');
   const { inFlight } = scheduled;

@@ -8,7 +8,7 @@ export interface SentMessage extends Letter {
   readonly origin: MessageOrigin;
 }
 
-/** Adds the origins to the messages that one step sent, in their order. */
+/** Adds the origins to the messages that one step sent, in order. */
 export function withOrigins<Sent extends { readonly message: Message }>(
   sentIn: number,
   all: readonly Sent[],
@@ -71,7 +71,7 @@ export class InFlight {
   }
 }
 
-/** A text that is the same for equal origins only. */
+/** A unique key for an origin. */
 export function keyOf({ sentIn, type, from, to, nth = 1 }: MessageOrigin): string {
   return `${sentIn} ${type} ${nth} ${from} ${to}`;
 }

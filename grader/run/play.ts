@@ -21,7 +21,7 @@ import { ClusterWorld } from './world.ts';
 
 export interface PlayOptions {
   readonly scenario: Scenario;
-  /** An integer from 1. */
+  /** An integer ≥ 1. */
   readonly seed: number;
   readonly subject: Subject;
   /** Checked at every event. */
@@ -32,9 +32,9 @@ export interface PlayOptions {
   calling?(server: number, handler: string): void;
 }
 
-/** The maximum number of tries for a run to reach everything that its scenario needs. Each try has other random numbers. */
+/** The maximum number of tries to reach everything that a scenario needs. Each try uses different random numbers. */
 export const TRIES = 10;
-/** The maximum number of events in a run. A run with more events would never end. */
+/** The maximum number of events in a run. A run with more events is assumed to be endless. */
 const EVENTS_PER_RUN = 2_000_000;
 
 /** Plays a scenario. The submission cannot make this function throw an error. */
@@ -76,7 +76,7 @@ class Run {
     this.#judge = watchAll(options.properties, this.#info);
   }
 
-  /** Returns `null` if the run has ended, or the condition that this try should have reached. */
+  /** Returns `null` if the run has ended, or the condition that this try failed to reach. */
   play(): string | null {
     try {
       this.#options.scenario.play(this.#world());

@@ -32,7 +32,7 @@ export interface ScenarioGrade {
 }
 
 /**
- * The maximum points of a lab in which a safety rule was broken.
+ * The maximum score for a lab in which a safety rule was broken.
  *
  * A Raft that loses data in one of forty scenarios is not safe in the other thirty-nine. Those scenarios just do not
  * test for this bug.
@@ -50,7 +50,7 @@ export interface LabGrade {
   readonly id: LabId;
   readonly title: string;
   readonly points: number;
-  /** The points of the scenarios, or the cap if they are more. */
+  /** The sum of the scenarios' earned points, limited by the cap. */
   readonly earned: number;
   /** `null` if no scenario broke a safety rule. */
   readonly cap: SafetyCap | null;
@@ -193,7 +193,7 @@ function share(points: number, passed: number, of: number): number {
   return Math.floor((points * passed * 10) / of) / 10;
 }
 
-/** Sums up in tenths, so that 0.1 + 0.2 is 0.3. */
+/** Adds in tenths, so that 0.1 + 0.2 is 0.3. */
 function sum<T>(items: readonly T[], of: (item: T) => number): number {
   return items.reduce((total, item) => total + Math.round(of(item) * 10), 0) / 10;
 }

@@ -25,7 +25,7 @@ export class PuppetServer implements ScriptedServer {
   readonly #boot: () => Booted;
   readonly #env: Environment;
   #answer: (message: Message) => void = () => {};
-  /** The highest term in the paper's messages that it has sent or received. */
+  /** The highest term that the puppet has sent, or has received in a message other than `Custom`. */
   #term = 0;
 
   constructor(cluster: Cluster, env: Environment, boot: () => Booted) {

@@ -18,7 +18,7 @@ import type { Recording, RunEnded } from './verdict.ts';
 import { verdictOfError } from './verdict-of-error.ts';
 
 export interface Replay {
-  /** The hash of the replayed events. Without a divergence it is the recording's own. */
+  /** The hash of the replayed events. Without a divergence it equals the recording's hash. */
   readonly hash: string;
   /** The replay ends at the first divergence, because later ones only follow from it. */
   readonly divergence: Divergence | null;

@@ -3,7 +3,7 @@
  *
  * A scenario is plain synchronous code. It reads states, changes the cluster or the network, lets time pass, and
  * expects results. It waits for conditions, with generous time limits, and does not depend on the order of messages or
- * on single timers. The only exception is a schedule (`schedule.ts`), which has a fixed order of all messages and
+ * on individual timers. The only exception is a schedule (`schedule.ts`), which fixes the order of all messages and
  * timers.
  */
 import type {
@@ -24,7 +24,7 @@ export type { ServicePlan, StateMachine } from '../sim/service.ts';
 export type { Weather } from '../trace/event.ts';
 
 /**
- * Random numbers for the scenario. The network and the servers have their own, so more draws here do not change those.
+ * Random numbers for the scenario. The network and the servers have separate streams, which draws here do not affect.
  */
 export interface Random {
   /** In [0, 1). */
@@ -68,7 +68,7 @@ export type Milestone =
   | 'refused' // a server denied a vote or rejected entries
   | 'lost' // the network lost a message
   | 'duplicated' // the network delivered a message twice
-  | 'snapshotted' // a server replaced the start of its log by a snapshot
+  | 'snapshotted' // a server replaced the start of its log with a snapshot
   | 'installed' // a running server restored a snapshot
   | 'crashed'
   | 'restarted';
@@ -81,11 +81,11 @@ export interface Scenario {
   readonly name: string;
   /** The expected behaviour in one sentence. */
   readonly title: string;
-  /** The test and its reason, for the handout and the failure report. */
+  /** A description of what is tested and why, for the handout and the failure report. */
   readonly story: string;
   readonly kind: 'safety' | 'liveness' | 'efficiency';
   readonly points: number;
-  /** The number of seeds, unless the command line sets another one. */
+  /** The number of seeds, unless the command line overrides it. */
   readonly seeds: number;
   /** The milestones that a passed run must have reached. */
   readonly sometimes: readonly Milestone[];
@@ -119,18 +119,18 @@ export interface ScriptedServer {
   readonly id: ServerId;
   /** All messages that it received, oldest first. */
   readonly heard: readonly Message[];
-  /** Sends a message. It arrives after one millisecond, unless its link is cut or a hold takes it. */
+  /** Sends a message. It arrives after one millisecond, unless its link is cut or the scenario holds it back. */
   send(message: Unsent): void;
   /** Calls a function for every message from now on. A later call replaces an earlier one. */
   listen(answer: (message: Message) => void): void;
 }
 
-/** Messages that wait outside the network. */
+/** Messages that the scenario is holding back. */
 export interface HeldMessages {
   readonly messages: readonly Message[];
-  /** Delivers one of the messages now. With `copy`, the message also keeps waiting. */
+  /** Delivers one of the messages now. With `copy`, the message also stays held. */
   deliver(message: Message, copy?: boolean): void;
-  /** Ends the hold. The messages arrive in their order, one millisecond apart. */
+  /** Ends the hold. The messages arrive in order, one millisecond apart. */
   release(): void;
   /** Ends the hold and drops the messages. */
   drop(): void;
@@ -140,7 +140,7 @@ export interface HeldMessages {
 export interface NetworkControl {
   /** Changes loss, duplicates and delays from now on. */
   weather(change: Partial<Weather>): void;
-  /** Changes loss, duplicates and delays in one direction of one link, also for the messages of a puppet. */
+  /** Changes loss, duplicates and delays in one direction of one link. This affects puppets' messages too. */
   linkWeather(from: ServerId, to: ServerId, change: Partial<Weather>): void;
   /** Cuts one direction of a link. */
   cut(from: ServerId, to: ServerId): void;
@@ -150,7 +150,7 @@ export interface NetworkControl {
   isolate(server: ServerId): void;
   /** Mends all links of a server in both directions. */
   rejoin(server: ServerId): void;
-  /** Only servers of the same group can communicate. A server in no group is alone. */
+  /** Only servers of the same group can communicate. A server in no group is isolated. */
   partition(...groups: readonly (readonly ServerId[])[]): void;
   /** Mends every link. It changes nothing else. */
   heal(): void;
@@ -165,7 +165,7 @@ export interface NetworkControl {
 export interface RunCounts {
   /** The number of messages that the submission's servers sent. */
   readonly messages: number;
-  /** The size of these messages as JSON. */
+  /** The size of these messages as JSON. Counting starts when this field is first read. */
   readonly bytes: number;
   /** The number of times that a server became leader. */
   readonly elections: number;
@@ -185,7 +185,7 @@ export interface World {
   run(ms: number, meanwhile?: () => void): void;
   /**
    * Lets time pass until a condition returns a value, and returns this value. Use it to set up a test: if it takes too
-   * long, the run is tried again with other random numbers. The default limit is 20 s.
+   * long, the run is retried with different random numbers. The default limit is 20 s.
    *
    * @param what - The condition as a clause, such as "s1 becomes leader".
    */
@@ -205,15 +205,15 @@ export interface World {
   wrong(rule: Rule, seen: string): never;
   /** Ends the run because a check takes too long. The run has not passed, but no rule was broken either. */
   inconclusive(what: string): never;
-  /** Ends this try because its set-up failed. The run is tried again with other random numbers. */
+  /** Ends this try because its set-up failed. The run is retried with different random numbers. */
   notReached(what: string): never;
 
   /** The state of a server after its last step, even if it has crashed since. */
   state(server: ServerId): ServerState;
   isUp(server: ServerId): boolean;
-  /** The leader of the highest term that can communicate with a majority. Crashed and paused servers do not count. */
+  /** The highest-term leader among those that can reach a majority. Crashed and paused servers do not count. */
   leader(): ServerId | undefined;
-  /** All entries that a server has applied, also before restarts. Index 1 is at place 0. */
+  /** All entries that a server has applied, including before restarts. Log index 1 is element 0. */
   applied(server: ServerId): readonly LogEntry[];
   /** The number of servers that have applied an entry at this index. */
   appliedBy(index: number): number;
@@ -226,8 +226,8 @@ export interface World {
   /** Proposes a command to a server. Returns `null` if the server rejects it. */
   propose(server: ServerId, command: Json): Proposal | null;
   /**
-   * Proposes a command to the current leader, again if necessary, until `count` servers have applied it. By default
-   * these are all servers that are up, without puppets. Otherwise the verdict is "no progress".
+   * Proposes a command to the current leader, and retries until `count` servers have applied it. The default is the
+   * number of running servers, excluding puppets. If time runs out, the verdict is "no progress".
    *
    * @returns The index of the command.
    */
@@ -239,7 +239,7 @@ export interface World {
    * Gives a server a snapshot of its state machine, by default at the last applied index. If the state machine was
    * never at that index, this try ends, see {@link notReached}.
    *
-   * @param data - Data for a wrong snapshot, at any index. The server must ignore it.
+   * @param data - Data for a deliberately invalid snapshot, which may have any index. The server must ignore it.
    */
   takeSnapshot(server: ServerId, index?: number, data?: Json): void;
   /** The state of a server's state machine. */
@@ -251,29 +251,29 @@ export interface World {
   /** Crashes a server. Labs 2A and 2B partition servers instead. */
   crash(server: ServerId): void;
   /**
-   * Crashes a server after it has carried out this number of effects of one step. Steps with fewer effects do not
+   * Crashes a server after it has carried out this many effects in one step. Steps with fewer effects do not
    * count.
    *
    * @param handler - If set, only steps of this handler count, such as `clientRequest`.
    */
   crashAfterEffects(server: ServerId, effects: number, handler?: string): void;
-  /** Starts a server with its disk. A running server crashes first. */
+  /** Starts a server from its disk. A running server crashes first. */
   restart(server: ServerId): void;
-  /** Stops the process of a server for a while: messages wait, and timers fire late. A crash ends the pause. */
+  /** Suspends a server: messages wait, and timers fire late. A crash ends the pause. */
   pause(server: ServerId): void;
   resume(server: ServerId): void;
   /** Fires a timer of a server now. Returns false if the timer is not set. */
   goesOff(server: ServerId, timer: TimerName): boolean;
   /**
-   * Plays the steps of a schedule, while no virtual time passes. The run must have just started, with a delay of 0 ms
-   * for messages.
+   * Plays the steps of a schedule without advancing virtual time. The run must have just started, and the message delay
+   * must be 0 ms.
    *
    * @returns The number of steps that took place.
    */
   follow(steps: readonly ScheduleStep[]): number;
   /** Changes the speed of a server's clock. With a rate of 2, its timers fire after half the time. */
   clockRate(server: ServerId, rate: number): void;
-  /** Delays every input of a server. */
+  /** Delays every input to a server. */
   slow(server: ServerId, ms: number): void;
 
   puppet(server: ServerId): ScriptedServer;

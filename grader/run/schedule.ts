@@ -12,7 +12,7 @@ export interface Schedule extends RunInfo {
   readonly steps: readonly ScheduleStep[];
 }
 
-/** The shortest way to a broken rule, found by the model checker in a weakening of the specification. */
+/** The shortest path to a broken rule, found by the model checker in a weakening of the specification. */
 export interface Counterexample {
   /** The name of the weakening. */
   readonly name: string;
@@ -42,20 +42,20 @@ export interface NetworkStep extends StepHead {
   readonly crashAfter?: number;
 }
 
-/** Names a message by its origin, so that it is found again in a run with other terms or entries. */
+/** Names a message by its origin, so that it can be found in a run with different terms or entries. */
 export interface MessageOrigin {
   /** The id of the step in which it was sent; 0 for the boot of the cluster. */
   readonly sentIn: number;
   readonly type: Message['type'];
   readonly from: ServerId;
   readonly to: ServerId;
-  /** Counts the messages of that step with this type and receiver, from 1, which is the default. */
+  /** Its position among that step's messages with the same type and receiver. Starts at 1, the default. */
   readonly nth?: number;
 }
 
 /**
- * Something other than a message happens to a server. A restart crashes a server that is up. `partition` moves a server to
- * the other side of the partition: each of its links is cut, or restored if it was cut.
+ * Something other than a message happens to a server. Restarting a running server crashes it first. `partition` moves a
+ * server to the other side of the partition: each of its links is cut, or restored if it was cut.
  */
 export type ServerStep = StepHead & {
   readonly server: ServerId;
@@ -66,7 +66,7 @@ export type ServerStep = StepHead & {
         readonly does: 'electionTimeout' | 'heartbeatTimeout' | 'crash' | 'restart' | 'partition';
       }
     | { readonly does: 'clientRequest'; readonly command: Json }
-    /** `behind` is the number of applied entries after the snapshot. Below 0, it covers entries that are not applied. */
+    /** `behind` is the last applied index minus the snapshot's index. A negative value covers unapplied entries. */
     | { readonly does: 'takeSnapshot'; readonly behind: number }
     | { readonly does: 'changeServers'; readonly servers: readonly ServerId[] }
   );
@@ -75,7 +75,7 @@ export type ServerStep = StepHead & {
 export interface PuppetStep extends StepHead {
   readonly does: 'say';
   readonly message: Message;
-  /** The last step in which it received a message. Without that step, it would have sent something else. */
+  /** The last step in which the puppet received a message. What it sends depends on that step. */
   readonly after?: number;
 }
 

@@ -16,7 +16,7 @@ import {
   serverOf,
 } from './schedule.ts';
 
-/** Holds messages back, so that only a step lets one of them through. */
+/** Holds messages back, so that they arrive only when a step delivers them. */
 export class ScheduledCluster {
   readonly inFlight = new InFlight();
   readonly #cluster: Cluster;
@@ -65,7 +65,7 @@ export class ScheduledCluster {
 
   #say({ message, after }: PuppetStep): void {
     const text = canonical(message);
-    // A message that was true once can arrive again at any time.
+    // A message that the puppet has already sent can arrive again at any time.
     if (after !== undefined && !this.#said.has(text) && !this.#couldAnswer(after, message)) return;
     this.#said.add(text);
     freezeJson(message);

@@ -7,7 +7,7 @@ export interface SeedChoice {
   /** The number of seeds; each scenario's own number by default. */
   readonly seeds?: number;
   /**
-   * A secret word of the instructor. It selects other seeds for each scenario. A failing seed can be shown to the
+   * The instructor's secret word. It selects different seeds for each scenario. A failing seed can be shown to the
    * student, who replays it with `--seed`. This seed does not reveal the others.
    */
   readonly salt?: string;
@@ -23,8 +23,8 @@ export function seedsOf(
   if (salt === undefined) return Array.from({ length: seeds }, (_, at) => firstSeed + at);
   const stream = new Stream(JSON.stringify([salt, scenario.id]), 'seeds');
   const chosen = new Set<number>();
-  // Some scenarios take their cases in turns: one for each seed, or 2, 3 or 5 sizes of a cluster. Hidden seeds have the same
-  // remainders as 1, 2, 3 and so on, so they leave out no case.
+  // Some scenarios cycle through their cases: one per seed, or 2, 3 or 5 cluster sizes. Hidden seeds are congruent to
+  // 1, 2, 3, … modulo `period`, so they cover the same cases.
   const period = scenario.seeds * 2 * 3 * 5;
   const turns = Math.floor(SEED_MAX / period);
   while (chosen.size < seeds) {

@@ -1,4 +1,4 @@
-/** Cuts texts that a submission can make as long as it likes, such as names and error messages. */
+/** Truncates strings that a submission can make as long as it likes, such as names and error messages. */
 
 /** The maximum length of a verdict's text and of a line in a report, in characters. */
 export const TEXT_MAX = 4_000;

@@ -12,7 +12,7 @@ export interface ErrorText {
   /** The error's name, for example `TypeError`. */
   readonly name: string;
   readonly message: string;
-  /** The innermost place in the submission's files, such as `election.ts:42`; `null` if unknown. */
+  /** The innermost stack location in the submission's files, such as `election.ts:42`; `null` if unknown. */
   readonly where: string | null;
 }
 
@@ -24,7 +24,7 @@ export type Explanation = ErrorText &
         readonly handler: string | null;
         readonly lab: string | null;
       }
-    /** The loop guard ended the handler, it changed its frozen arguments, or it did not return plain data. */
+    /** The handler was stopped by the loop guard, modified its frozen arguments, or did not return plain data. */
     | { readonly kind: 'endless-loop' | 'mutation' | 'bad-return' }
     /** Any other exception. */
     | { readonly kind: 'exception' }

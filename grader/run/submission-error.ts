@@ -1,5 +1,5 @@
 /**
- * The error of a submission that cannot run at all: no `raft.ts`, a syntax error, a forbidden import, a missing
+ * Thrown for a submission that cannot run at all: no `raft.ts`, a syntax error, a forbidden import, a missing
  * handler.
  */
 import { shortened } from './shortened.ts';
@@ -7,9 +7,9 @@ import { shortened } from './shortened.ts';
 /** The message tells the student what is wrong and what to do. It starts with `where` if that is known. */
 export class SubmissionError extends Error {
   override readonly name = 'SubmissionError';
-  /** The message without the place. */
+  /** The message without the location. */
   readonly text: string;
-  /** The place in the submission, such as `election.ts:42`. */
+  /** The location in the submission, such as `election.ts:42`. */
   readonly where: string | null;
   /** The verdict for every run. */
   readonly verdict: 'crashed' | 'forbidden';

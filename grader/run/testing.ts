@@ -15,12 +15,12 @@ export { idle };
 
 /** The state of a {@link chatter}. Its `currentTerm` is the number of messages that it has sent. */
 export interface ChatterState extends ServerState {
-  /** `s2:5` for the fifth message of s2, in the order of their arrival. */
+  /** `s2:5` for the fifth message from s2, in order of arrival. */
   readonly heard: readonly string[];
 }
 
 /**
- * Sends a message to all others every 100 ms, persists their number, and remembers received messages until it crashes.
+ * Sends a message to all others every 100 ms, persists a counter, and remembers received messages until it crashes.
  */
 export const chatter: Raft = idle<ChatterState>({
   restart: (disk) => ({
@@ -55,7 +55,7 @@ export function heardBy(world: World, server: ServerId): readonly string[] {
   return (world.state(server) as ChatterState).heard;
 }
 
-/** Makes a Raft of this process playable. */
+/** Wraps an in-process Raft as a {@link Subject}. */
 export function subjectOf(raft: Raft): Subject {
   return {
     boot: () => ({ raft, beginCall: () => 0, endCall() {} }),

@@ -20,7 +20,7 @@ export function verdictOfViolation({ property, event, text, since }: Violation):
 /**
  * Turns an error inside a run into its verdict.
  *
- * @param explain - Explains an exception of a handler.
+ * @param explain - Explains an exception thrown by a handler.
  * @throws `error` itself for a bug in the kit, which must not look like a verdict.
  */
 export function verdictOfError(
@@ -29,7 +29,7 @@ export function verdictOfError(
 ): RunEnded {
   if (error instanceof RunEnded) return error;
   if (error instanceof OutOfBudget) return new RunEnded('out of budget', error.message);
-  // The submission loaded once, but not every time.
+  // The submission loaded at first, but failed to load for a later server start.
   if (error instanceof SubmissionError) return new RunEnded(error.verdict, error.message);
   if (error instanceof BadStep) {
     const { message, server, handler } = error;

@@ -64,7 +64,7 @@ export interface Blame {
   readonly since?: number;
 }
 
-/** Ends a run. It never leaves `play`. */
+/** Thrown to end a run. `play` always catches it. */
 export class RunEnded extends Error {
   readonly verdict: Verdict;
   readonly blame: Blame;
@@ -85,7 +85,7 @@ export function endingOf({ verdict, message: text, blame }: RunEnded): RunEnding
 /** Ends a try that did not reach what its scenario needs. */
 export class NotReached extends Error {}
 
-/** Returns the result of a run, without its virtual time and its numbers of events, messages and elections. */
+/** Returns the result of a run, with its virtual time and its event, message and election counts set to 0. */
 export function resultOf(
   run: Pick<RunResult, 'scenario' | 'seed'>,
   { verdict, message, blame }: RunEnded,

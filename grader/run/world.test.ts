@@ -209,7 +209,7 @@ describe('machines', () => {
 
   it('an unknown server name is an error of the scenario', () => {
     expect(() => chat((world) => world.crash('s9'))).toThrow('the cluster has no server s9');
-    expect(() => chat((world) => world.puppet('s1'))).toThrow('s1 is no puppet');
+    expect(() => chat((world) => world.puppet('s1'))).toThrow('s1 is not a puppet');
   });
 });
 

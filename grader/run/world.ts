@@ -89,7 +89,7 @@ export class ClusterWorld implements World {
 
   #wait<T>(condition: () => T | null | undefined | false, withinMs: number): T | undefined {
     const until = this.#cluster.now + Math.round(withinMs * 1000);
-    // Checks the condition once more when the time is over, because time can pass without any event.
+    // Checks the condition once more when the time is up, because time can pass without any event.
     for (let isOver = false; ; isOver = !this.#cluster.advance(until)) {
       const found = condition();
       if (found !== null && found !== undefined && found !== false) return found;
@@ -137,7 +137,7 @@ export class ClusterWorld implements World {
     return best?.id;
   }
 
-  /** True if a server can communicate with at least half of the others. With itself, this is a majority. */
+  /** True if a server can communicate with at least half of the others. Together they form a majority. */
   #hearsHalf(machine: Machine): boolean {
     const { network, machines } = this.#cluster;
     let linked = 0;
@@ -289,7 +289,7 @@ export class ClusterWorld implements World {
 
   puppet(server: ServerId): ScriptedServer {
     const puppet = this.#puppets.get(server);
-    if (puppet === undefined) throw new Error(`${server} is no puppet in this scenario`);
+    if (puppet === undefined) throw new Error(`${server} is not a puppet in this scenario`);
     return puppet;
   }
 
@@ -313,7 +313,7 @@ function missingText(what: string, limitMs: number): string {
     : `expected within ${limitMs / 1000} s that ${what}, but it never happened`;
 }
 
-/** Bytes are counted only after a scenario has read `bytes` once, because this takes more time than everything else. */
+/** Counting bytes is slower than everything else, so it starts only when a scenario first reads `bytes`. */
 function countsOf(cluster: Cluster, milestones: Milestones): RunCounts {
   let bytes = 0;
   return {

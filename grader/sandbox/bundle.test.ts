@@ -158,7 +158,7 @@ describe('a submission that cannot be bundled', () => {
     });
     expect(where).toBe('raft.ts:2');
     expect(message).toMatchInlineSnapshot(`
-      "raft.ts:2: "node:fs" is a module of Node.js, which a server must not use. Remove the import. A handler gets data only from its arguments, and acts only through effects.
+      "raft.ts:2: "node:fs" is a Node.js module, which a server must not use. Remove the import. A handler gets data only from its arguments, and acts only through effects.
           import { readFileSync } from 'node:fs';"
     `);
   });
@@ -190,7 +190,7 @@ describe('a submission that cannot be bundled', () => {
 
   it('uses require or import at run time', async () => {
     const required = await refusal({ 'raft.ts': raftText({ restart: `return require('fs');` }) });
-    expect(required.message).toContain('"fs" is a module of Node.js');
+    expect(required.message).toContain('"fs" is a Node.js module');
     const imported = await refusal({
       'raft.ts': raftText({ restart: `return import('./a.ts');` }),
     });

@@ -57,14 +57,14 @@ const MAIN_FILE = 'raft.ts';
 const EXPORTS_NAME = '$submission';
 /** The maximum number of errors in a message. */
 const ERRORS_MAX = 5;
-/** The maximum size of the bundled code, and of its source map, in bytes. The reference has 30,000. */
+/** The maximum size of the bundled code, and of its source map, in bytes. The reference needs 30,000. */
 export const OUTPUT_MAX = 2_000_000;
 /** The maximum number of characters that are quoted from a line. */
 const LINE_MAX = 200;
 
 /**
  * @throws {@link SubmissionError} for a missing `raft.ts`, a syntax error, and forbidden imports or names.
- * @throws Error if an edit does not fit.
+ * @throws Error if an edit cannot be applied.
  */
 export async function bundle(folder: string, options: BundleOptions = {}): Promise<Bundle> {
   const { script, sourceMap } = await scriptOf(folder, options);
@@ -72,9 +72,9 @@ export async function bundle(folder: string, options: BundleOptions = {}): Promi
 }
 
 /**
- * Bundles a folder without the loop guard, to compare its code. The source map is in JSON.
+ * Bundles a folder without the loop guard, for code comparison. The source map is in JSON.
  *
- * @throws as `bundle`, except for forbidden names.
+ * @throws The same errors as `bundle`, except that forbidden names are not checked.
  */
 export async function scriptOf(
   folder: string,
@@ -99,7 +99,7 @@ function checked(script: string, sourceMap: string): Instrumented {
     forbidden = forbiddenUses(script);
     instrumented = instrument(script, EXPORTS_NAME);
   } catch (error) {
-    // esbuild writes correct code, so it can only be nested too deeply.
+    // esbuild's output is valid, so parsing fails only if the code is nested too deeply.
     if (!(error instanceof SyntaxError || error instanceof RangeError)) throw error;
     throw new SubmissionError('the code has too deeply nested expressions.');
   }
@@ -127,7 +127,7 @@ interface EditedText {
   readonly text: string;
 }
 
-/** Follows the links of the folder, and checks that it has a `raft.ts`. */
+/** Resolves symbolic links in the path, and checks that the folder has a `raft.ts`. */
 async function submissionRoot(folder: string): Promise<string> {
   const advice =
     'A submission is a folder with a file raft.ts that has `export const raft: Raft = { ... }`.';
@@ -154,7 +154,7 @@ async function isMissing(folder: string): Promise<boolean> {
   );
 }
 
-/** Reads the files with edits and applies the edits in their order. */
+/** Reads the files that the edits name, and applies the edits in order. */
 async function editedTexts(root: string, edits: readonly Edit[]): Promise<readonly EditedText[]> {
   const texts = new Map<string, EditedText>();
   for (const edit of edits) {
@@ -190,7 +190,7 @@ function submissionFiles(files: {
   readonly root: string;
   readonly contract: string;
   readonly texts: readonly EditedText[];
-  /** Gets the paths of the loaded files. */
+  /** Collects the paths of the loaded files. */
   readonly loaded: Set<string>;
 }): Plugin {
   const { root, contract, texts, loaded } = files;
@@ -227,15 +227,15 @@ async function loadSource(path: string): Promise<OnLoadResult> {
 
 /**
  * Disables the comment that names a file's source map. esbuild would open that file anywhere on the machine and quote
- * it in errors. The text keeps its length, so that places in it stay correct.
+ * it in errors. The text keeps its length, so that positions in it stay correct.
  */
 function withoutSourceMap(text: string): string {
   return text.replace(/([#@]) sourceMappingURL=/g, '$1 sourceMappingUrl=');
 }
 
 /**
- * Runs esbuild, which is a separate process. Malicious code can make it crash. Then all builds that ran at the same time
- * are repeated. The build that fails again is to blame.
+ * Runs esbuild, which is a separate process. Malicious code can make it crash. Then all builds that ran at the same
+ * time are repeated. The build that fails again is to blame.
  */
 async function runEsbuild(root: string, plugin: Plugin, minify: boolean): Promise<BuildResult> {
   for (let attempt = 1; ; attempt++) {
@@ -275,7 +275,7 @@ function isBuildFailure(error: unknown): error is BuildFailure {
   return error instanceof Error && 'errors' in error && Array.isArray(error.errors);
 }
 
-/** One error for everything that esbuild found. Its place is that of the first one. */
+/** Combines esbuild's errors into one, with the location of the first. */
 function buildError(messages: readonly Message[]): SubmissionError {
   const [first, ...others] = messages.slice(0, ERRORS_MAX).map((message) => ({
     text: message.text,
@@ -291,7 +291,7 @@ function buildError(messages: readonly Message[]): SubmissionError {
   return new SubmissionError(text.join('\n'), first.where);
 }
 
-/** The line with the error. Nobody may see lines of files outside the submission. */
+/** The line with the error. Files outside the submission are never quoted. */
 function quotedLine({ location }: Message): string {
   if (location === null || isAbsolute(location.file) || location.file.startsWith('..')) return '';
   return location.lineText.trim().slice(0, LINE_MAX);

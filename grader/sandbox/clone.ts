@@ -1,10 +1,10 @@
 /**
  * `structuredClone` for servers in a compartment, where students use it to copy frozen states.
  *
- * Node's own function would throw errors from outside the compartment, and they lead out of it.
+ * Node's own function would throw errors created outside the compartment, which code could use to escape.
  */
 
-/** Copies arrays, maps, sets and the fields of other objects, also with cycles. */
+/** Copies arrays, maps, sets and the fields of other objects. Supports cycles. */
 export function clone(value: unknown): unknown {
   return copyOf(value, new Map());
 }

@@ -2,7 +2,8 @@
  * Recognizes copied code after it was renamed, reformatted, bundled or minified.
  *
  * The code is minified, so that two copies have the same syntax tree. The tree becomes a list of its nodes. The list
- * contains operators, names of fields and texts, but not names of variables and numbers, because copyists change them.
+ * contains operators, field names and strings. It omits variable names and numbers, because people who copy code change
+ * them.
  */
 import { hash } from 'node:crypto';
 import { SourceMap } from 'node:module';
@@ -10,13 +11,13 @@ import { type Node, parse } from 'acorn';
 import { full } from 'acorn-walk';
 import { type TransformResult, transform } from 'esbuild';
 
-/** The number of nodes in a sequence. With 24, the kit's own engine shares some with the mutation tests by chance. */
+/** The number of nodes in a run. With 24, the kit's engine and its mutation tests have runs in common by chance. */
 const RUN_LENGTH = 26;
 
 /** A run of 26 consecutive syntax nodes. */
 export interface SyntaxRun {
   readonly hash: string;
-  /** The line of each node in the text, from 1. */
+  /** The 1-based source line of each node. */
   readonly lines: readonly number[];
 }
 
@@ -35,7 +36,7 @@ export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[]> {
   const options = { ecmaVersion: 'latest', sourceType: 'module', locations: true } as const;
   full(parse(result.code, options), (node: Node & Partial<Details>) => {
     nodes.push(labelOf(node));
-    // Nodes are visited in the order of their ends.
+    // Nodes are visited in post-order, so each is located by its end.
     const { line = 1, column = 1 } = node.loc?.end ?? {};
     const place = map.findEntry(line - 1, column - 1);
     lines.push('originalLine' in place ? place.originalLine + 1 : 1);
@@ -48,7 +49,7 @@ export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[]> {
 
 /** Returns the hash of each run of `length` consecutive parts, in their order. */
 export function hashedRuns(parts: readonly string[], length: number): readonly string[] {
-  // A number for each part makes the runs short. Most parts are in many runs, and occur many times.
+  // Maps each part to a number, so that there is less to hash. Most parts are in many runs, and occur many times.
   const known = new Map<string, number>();
   const numbers = Uint32Array.from(parts, (part) => {
     const number = known.get(part) ?? Number.parseInt(hash('sha256', part).slice(0, 8), 16);

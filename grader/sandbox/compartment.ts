@@ -5,16 +5,16 @@
  * example. The compartment has its own global names. None of them gives access to a clock, to random numbers, to other
  * servers or to the machine.
  *
- * Hardened JavaScript (SES) does not stop endless loops, memory bombs and stack overflows. For these there are the
- * counter of `instrument.ts` and the limits of the process. Also, no host code with its own state runs on a
- * submission's stack.
+ * Hardened JavaScript (SES) does not stop endless loops, memory bombs or stack overflows. The counter in
+ * `instrument.ts` and the process limits handle those. Also, no host code with its own state runs on a submission's
+ * stack.
  */
 import type { Bundle } from './bundle.ts';
 import { clone } from './clone.ts';
 import { SCRIPT_NAME } from './explain.ts';
 import type { Guarded } from './instrument.ts';
 
-/** The global names of a submission, beside `undefined`. All others of SES are removed. */
+/** The globals that a submission can use, besides `undefined`. All other SES globals are removed. */
 const NAMES: readonly string[] = [
   'NaN',
   'Infinity',
@@ -54,7 +54,7 @@ const NAMES: readonly string[] = [
   'structuredClone',
 ];
 
-/** A grading prints nothing from handlers. Only `raft-lab lab` does. */
+/** A console that discards the output of handlers. Only `raft-lab lab` prints that output. */
 const quietConsole = Object.fromEntries(
   [
     ...['log', 'info', 'warn', 'error', 'debug', 'table', 'assert', 'trace', 'dir', 'dirxml'],
@@ -64,7 +64,7 @@ const quietConsole = Object.fromEntries(
 
 let locked = false;
 
-/** Freezes all built-in objects of this process. Code that changes them must run before. */
+/** Freezes all built-in objects of this process. Code that changes them must run first. */
 export async function lockDown(): Promise<void> {
   if (locked) return;
   locked = true;
@@ -87,7 +87,7 @@ export async function lockDown(): Promise<void> {
   RealError.prepareStackTrace = ownStack;
 }
 
-/** The complete stacks of errors, for faults of the kit. */
+/** The complete stacks of errors, for reporting bugs in the kit. */
 const stacks = new WeakMap<object, string>();
 
 /** Returns all frames of an error, as `error.stack` had them before `lockDown`. */
@@ -97,7 +97,7 @@ export function completeStack(error: Error): string | undefined {
 }
 
 /**
- * The stack of an error with the frames of the submission only. The others contain the random name of a temporary
+ * Formats an error's stack with only the submission's frames. The other frames contain the random name of a temporary
  * folder, and show what the engine is doing. Code that reads them could behave differently in each grading.
  */
 function ownStack(error: Error, frames: readonly NodeJS.CallSite[]): string {
@@ -111,7 +111,7 @@ function ownStack(error: Error, frames: readonly NodeJS.CallSite[]): string {
 export interface Confined {
   /** Runs the submission's modules afresh. */
   readonly factory: () => Guarded;
-  /** The bundle with the columns of the code that runs. */
+  /** The bundle, with `insertions` adjusted to match the code that runs. */
   readonly bundle: Bundle;
 }
 

@@ -20,7 +20,7 @@ export function checksumOf(text: string): string {
   return createHash('sha256').update(code).digest('hex');
 }
 
-/** A sentence for each file of the contract that the submission changed. */
+/** A note for each contract file that the submission changed. */
 export async function contractNotes(folder: string): Promise<readonly string[]> {
   const notes: string[] = [];
   const root = realFolder(folder);

@@ -5,9 +5,9 @@
  * differently the second time. A copy is read once and belongs to the engine.
  *
  * Checking each property for a getter would take longer than the handlers. So the copier just reads the values, and
- * compares the counter of `instrument.ts` before and after. If the counter has changed, code of the submission ran.
- * Only then, a slow search looks for the getter or proxy. Copies are frozen and known, and are not copied again when
- * they come back. In a log of 10,000 entries, only one is new.
+ * compares the tick counter (`instrument.ts`) before and after. If the counter has changed, submission code has run.
+ * Only then does a slow search look for the getter or proxy. The copier freezes and remembers its copies, and reuses
+ * them when a handler returns them again. So an append to a log of 10,000 entries copies only the new entry.
  */
 import { DEEPEST, refusalOf, TEXT_MAX, VALUES_MAX } from './refused.ts';
 import { hasStateFields, stateOf } from './state.ts';
@@ -25,7 +25,7 @@ const STOP: unique symbol = Symbol('stop');
 export class Copier {
   /** All parts of copied states and messages, frozen. */
   readonly #known = new WeakSet<object>();
-  /** The copies of this step. A log in both the state and the disk stays one log. */
+  /** The copies made in this step. A log that is in both the state and a `persist` effect is copied only once. */
   readonly #copies = new Map<object, object>();
   #values = 0;
   #text = 0;
@@ -35,7 +35,7 @@ export class Copier {
    *
    * @param before - The state before the step, as the engine has it. Unchanged parts are taken from it.
    * @param given - The same state as the handler got it.
-   * @param ticks - The submission's counter.
+   * @param ticks - Reads the submission's tick counter.
    * @throws Refused, which names the field.
    */
   copyOut(
@@ -111,7 +111,7 @@ export class Copier {
     return this.#object(effect, 2);
   }
 
-  /** Copies a message or a disk. It is rarely returned again as a whole, so it is not remembered. */
+  /** Copies a message or a persisted state. It is rarely returned again as a whole, so it is not remembered. */
   #record(value: unknown): unknown {
     return isFields(value) ? freeze(this.#object(value, 3)) : this.#value(value, 3);
   }
@@ -206,7 +206,7 @@ function countOf(fields: Fields): number {
   return count;
 }
 
-/** Freezes an argument of a handler with all its parts. */
+/** Deep-freezes a handler's argument. */
 export function frozen<T>(value: T): T {
   if (typeof value === 'object' && value !== null && !isFrozen(value)) {
     freeze(value);

@@ -1,8 +1,8 @@
 /**
- * Explains the exceptions of a submission, with the place in its files.
+ * Explains an exception that a submission throws, with its source location.
  *
- * A submission can throw any value, also one with getters that throw again. So only `name`, `message` and `stack` are
- * read, each with care.
+ * A submission can throw any value, even one with getters that throw again. So only `name`, `message` and `stack` are
+ * read, each inside a `try`.
  */
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import type { ErrorText, Explanation } from '../run/subject.ts';
@@ -45,7 +45,7 @@ export function explainError(error: unknown, bundle: Bundle): Explanation {
 /** The maximum lengths of the texts, in characters. Longer texts are cut. */
 const LENGTH_MAX = { name: 100, message: 2_000, stack: 20_000 } as const;
 
-/** A field of a thrown value if it is a text. */
+/** A field of a thrown value if it is a string. */
 function textOf(error: unknown, field: 'name' | 'message' | 'stack'): string | null {
   if (typeof error !== 'object' || error === null) return null;
   try {
@@ -65,8 +65,8 @@ function display(value: unknown): string {
 }
 
 /**
- * The innermost place of a stack in a file of the submission, without its contract. If that is a helper in another file, such
- * as an assertion, its caller follows: `assert.ts:4, called in log.ts:57`.
+ * The innermost stack location in the submission's own files, excluding the contract. The nearest caller in a different
+ * file follows, if there is one: `assert.ts:4, called in log.ts:57`.
  */
 function placeOf(stack: string, bundle: Bundle): string | null {
   const positions = stack.matchAll(/submission\.bundle\.js:(\d+):(\d+)/g);

@@ -22,7 +22,7 @@ import { full } from 'acorn-walk';
 export interface ForbiddenUse {
   /** `Math.random`, `Date` */
   readonly name: string;
-  /** The alternative, in one sentence. */
+  /** Advice on what to use instead. */
   readonly instead: string;
   /** 1-based line and 0-based column in the script. */
   readonly line: number;
@@ -87,7 +87,7 @@ const GLOBALS: Readonly<Record<string, string>> = {
   Function: CODE,
 };
 
-/** Fields of global objects and syntax, and their alternatives. */
+/** Forbidden syntax and fields of global objects, with their alternatives. */
 const FIELDS: Readonly<Record<string, string>> = {
   'Math.random': RANDOM,
   async: 'A handler cannot wait. Return `{ state, effects }`; answers arrive as later inputs.',
@@ -96,7 +96,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Finds the uses of forbidden names in their order. A name that the script declares anywhere is allowed.
+ * Finds the uses of forbidden names, in source order. A name that the script declares anywhere is allowed.
  *
  * @param script - Plain JavaScript in which everything has been bundled.
  */

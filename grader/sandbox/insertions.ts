@@ -3,7 +3,7 @@
 /** An inserted text: 1-based line, 0-based column in the original code, length. */
 export type Insertion = readonly [line: number, column: number, length: number];
 
-/** The original column for a column in the code with the guard. */
+/** Maps a column in the instrumented code back to the original column. */
 export function columnBefore(
   position: { readonly line: number; readonly column: number },
   insertions: readonly Insertion[],

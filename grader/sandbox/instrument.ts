@@ -1,12 +1,12 @@
 /**
  * Ends endless loops, at the same place on every machine.
  *
- * A time limit would only end slow runs on slow machines. So the bundled code counts a tick for each turn of a loop and
- * each call of a function. After `TICKS_PER_CALL_MAX` ticks in one call of a handler, it throws an error named
- * `EndlessLoop`. If the code catches it, the next tick throws it again, because only `beginCall` resets the counter.
+ * A time limit would depend on the speed of the machine. So the bundled code counts a tick for each loop iteration and
+ * each function call. After `TICKS_PER_CALL_MAX` ticks in one handler call, it throws an error named `EndlessLoop`. If
+ * the code catches it, the next tick throws it again, because only `beginCall` resets the counter.
  *
- * The same holds for a full stack. How many calls fit on it depends on what V8 has compiled, so code that caught that
- * error could behave differently each time. `endCall` throws it again.
+ * The code cannot suppress a stack overflow either. The maximum call depth depends on what V8 has compiled, so code
+ * that caught that error could behave differently each time. `endCall` throws it again.
  *
  * The inserted text has no line breaks, so line numbers stay the same. {@link Insertion}s record the changed columns,
  * so that the source map still works.
@@ -23,7 +23,9 @@ import {
 import { simple } from 'acorn-walk';
 import type { Insertion } from './insertions.ts';
 
-/** The maximum number of ticks in one call of a handler. Long logs take thousands. Ten million take well under a second. */
+/**
+ * The maximum number of ticks in one call of a handler. Long logs take thousands. Ten million take well under a second.
+ */
 const TICKS_PER_CALL_MAX = 10_000_000;
 
 export interface Instrumented {
@@ -31,7 +33,7 @@ export interface Instrumented {
    * An expression for a function that runs the script afresh, with its own variables, and returns a {@link Guarded}.
    */
   readonly code: string;
-  /** In the order of the text. */
+  /** In source order. */
   readonly insertions: readonly Insertion[];
 }
 
@@ -40,9 +42,9 @@ export interface Guarded {
   readonly exports: unknown;
   /** Resets the counter, and returns its old value. Must be called before each call of a handler. */
   beginCall(): number;
-  /** Throws the error of an endless loop or a full stack if the handler caught it and returned. */
+  /** Rethrows an endless-loop or stack-overflow error if the handler caught it and returned. */
   endCall(): void;
-  /** The counter. It grows with every call of a function of the script. */
+  /** The counter. It grows with every function call and loop iteration in the script. */
   ticks(): number;
 }
 
@@ -61,10 +63,10 @@ interface Patch {
 export function instrument(script: string, exportsName: string): Instrumented {
   const own = unusedStart(script);
   const [ticks, stop, thrown] = [`${own}ticks`, `${own}stop`, `${own}thrown`];
-  /** The error of a full stack, and a function that recognizes it. */
+  /** The stack-overflow error, and a function that recognizes it. */
   const [full, isFull] = [`${own}full`, `${own}isFull`];
   const tick = `++${ticks}>${TICKS_PER_CALL_MAX}&&${stop}()`;
-  // A call can fail for lack of stack. Then the error counts as that of a full stack.
+  // The call to `isFull` can itself overflow the stack. The original error then counts as a stack overflow.
   const note = `const before=${full};${full}=${thrown};if(!${isFull}(${thrown}))${full}=before`;
   const head: Patch = {
     at: 0,
@@ -82,7 +84,7 @@ export function instrument(script: string, exportsName: string): Instrumented {
     ...catchPatches(program, `catch(${thrown}){${note};throw ${thrown}}`),
     ...quotingPatches(script, program),
   ];
-  // The sort is stable. At one place inner nodes come first, which is right for the brackets that close.
+  // The sort is stable. At equal offsets, inner nodes come first, so closing brackets nest correctly.
   patches.sort((a, b) => a.at - b.at);
   const foot =
     `\nreturn{exports:${exportsName},` +
@@ -97,11 +99,11 @@ function endlessLoopText(): string {
   return `a handler took more than ${ticks} loop turns and function calls`;
 }
 
-/** V8's message for a stack on which no further call fits. */
+/** V8's message for a stack overflow. */
 const FULL_STACK_TEXT = 'Maximum call stack size exceeded';
 
 /**
- * Looks at every exception before the script can catch it.
+ * Inspects every exception before the script can catch it.
  *
  * @param look - A `catch` clause that throws the exception again.
  */
@@ -175,7 +177,7 @@ function quotingPatches(script: string, program: Program): Patch[] {
   return patches;
 }
 
-/** Refused texts. A backslash can precede the last character of each. */
+/** The patterns that Hardened JavaScript refuses. A backslash can precede the last character of each. */
 const SUSPECT = /\b(?:import|eval)\s*\(|\bimport\s*\/(?=[/*])|<!(?=--)|-->/g;
 
 function around(node: Node, open: string, close: string): Patch[] {
@@ -211,7 +213,7 @@ function locate(script: string, patches: readonly Patch[]): Insertion[] {
   });
 }
 
-/** Returns a start for names that no name in the script has, so that the script cannot access the counter. */
+/** Returns a prefix that no name in the script uses, so that the script cannot access the counter. */
 function unusedStart(script: string): string {
   if (!script.includes('$$')) return '$$';
   // No text can contain its own hash.

@@ -1,4 +1,4 @@
-/** The commands that start the processes of the grader at a level of the sandbox. */
+/** The commands that start the grader's processes at each sandbox level. */
 import { execFileSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { atLeast, type SandboxLevel } from './level.ts';
@@ -13,17 +13,17 @@ export interface Launch {
 export interface LaunchOptions {
   /** The built program. */
   readonly engine: string;
-  /** The heap of the process, in megabytes. */
+  /** The heap limit of the process, in megabytes. */
   readonly memoryMb: number;
   /** Other files and folders that the process may read. */
   readonly reads?: readonly string[];
-  /** A program that the process may start, and the variable that tells it the path. */
+  /** A program that the process may start, and the environment variable that holds its path. */
   readonly starts?: { readonly program: string; readonly variable: string };
 }
 
 /**
- * Almost all data of a run is short-lived. With more room for it and without threads for its collection, a grading takes
- * a quarter less processor time.
+ * Almost all data of a run is short-lived. With a larger young generation and single-threaded garbage collection, a
+ * grading takes a quarter less processor time.
  */
 const FOR_SHORT_LIVED_DATA = ['--max-semi-space-size=64', '--single-threaded-gc'];
 
@@ -50,7 +50,7 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   return level === 'os' ? confined(node, { files, memoryMb }) : node;
 }
 
-/** Older versions of Node have another name for the flag. */
+/** Older versions of Node use a different name for the flag. */
 function permissionFlag(): string {
   return process.allowedNodeEnvironmentFlags.has('--permission')
     ? '--permission'
@@ -60,7 +60,10 @@ function permissionFlag(): string {
 /** The address space that V8 reserves without using it, in megabytes. */
 const RESERVED_MB = 8_192;
 
-/** Adds bubblewrap, which hides the network, other processes, and all files but the system's libraries, Node and `files`. */
+/**
+ * Adds bubblewrap, which hides the network, other processes, and all files but the system's libraries, Node and
+ * `files`.
+ */
 function confined(
   { command, args, env }: Launch,
   { files, memoryMb }: { readonly files: readonly string[]; readonly memoryMb: number },
@@ -87,7 +90,7 @@ function confined(
 }
 
 /**
- * Tries a level on this machine. An installed program may still lack permissions.
+ * Checks whether a sandbox level works on this machine. An installed program may still lack permissions.
  *
  * @returns `null` if the level works, otherwise the problem and its solution.
  */

@@ -18,9 +18,9 @@ export const BUYS: Readonly<Record<SandboxLevel, string>> = {
     'Hardened JavaScript: the code has no access to clocks, random numbers, files, the network or other servers. ' +
     'It cannot change built-in objects, and only copies of plain data leave it.',
   process:
-    'If code escapes from that, the process has an empty environment, and Node lets it read only the engine, write no files ' +
+    'If code escapes Hardened JavaScript, the process has an empty environment, and Node lets it read only the engine, write no files ' +
     'and start no processes. The grader also verifies a sample of the passed runs.',
-  os: 'If code escapes from that too, the system hides your files, the network and all other processes from it.',
+  os: 'If code also escapes those restrictions, the system hides your files, the network and all other processes from it.',
 };
 
 export function atLeast(level: SandboxLevel, wanted: SandboxLevel): boolean {

@@ -1,8 +1,8 @@
 /**
  * The boundary between the engine and a submission. Only copies of data cross it.
  *
- * Each handler gets its own copy of the state and frozen data. The engine reads the result after the handler has
- * returned, when no code of the submission is on the stack.
+ * Each handler gets a shallow copy of the state, or the state itself if it is frozen. All other data is frozen. The
+ * engine reads the result after the handler has returned, when no submission code is on the stack.
  */
 import type { Raft } from '../../skeleton/contract/index.ts';
 import { Copier, frozen } from './copy-out.ts';
@@ -16,7 +16,7 @@ const { apply } = Reflect;
 
 type Handler = (first: unknown, second: unknown, third?: unknown, fourth?: unknown) => unknown;
 
-/** The number of arguments of each handler, with `env`. */
+/** The number of arguments of each handler, including `env`. */
 const ARGUMENTS: Readonly<Record<keyof Raft, 2 | 3 | 4>> = {
   restart: 2,
   electionTimeout: 2,
@@ -69,7 +69,7 @@ function callerOf(handler: Handler, raft: Raft, count: 2 | 3 | 4): Handler {
   }
 }
 
-/** Repeats a handler's changes to its copy on the engine's state, so that the engine detects and reports them. */
+/** If a handler modified its copy, modifies the engine's state too, so that the engine reports the mutation. */
 function repeatChanges(given: AnyState, before: AnyState): void {
   let fields = 0;
   for (const _ in given) fields++;

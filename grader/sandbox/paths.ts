@@ -3,10 +3,11 @@ import { realpathSync } from 'node:fs';
 import { isAbsolute, relative, resolve } from 'node:path';
 
 /**
- * Returns the path of a folder without links.
+ * Returns the path of a folder, with symbolic links resolved.
  *
- * A confined process sometimes may read the files in its folder, but not the folder itself: Node forgets the permission
- * for `/raft` if the process may also read `/raft/contract` or `/raft-labs`. Such a process gets a path without links.
+ * A confined process can sometimes read the files in its folder, but not the folder itself: Node forgets the permission
+ * for `/raft` if the process may also read `/raft/contract` or `/raft-labs`. The fallback is safe, because such a
+ * process is given a path that is already resolved.
  */
 export function realFolder(folder: string): string {
   try {
@@ -16,14 +17,14 @@ export function realFolder(folder: string): string {
   }
 }
 
-/** True if a path is a folder or in it. Neither path may have links. */
+/** True if `path` is `folder` or lies inside it. Neither may contain symbolic links. */
 export function isInside(folder: string, path: string): boolean {
   const way = relative(folder, path);
   return way === '' || (!/^\.\.([\\/]|$)/.test(way) && !isAbsolute(way));
 }
 
 /**
- * True for the files and folders that systems and tools add to a submission. `._raft.ts` has the Finder's notes about
+ * True for the files and folders that systems and tools add to a submission. `._raft.ts` holds macOS metadata for
  * `raft.ts`.
  */
 export function isIgnored(name: string): boolean {

@@ -1,15 +1,15 @@
 /**
  * Finds the field that makes a returned value invalid.
  *
- * This search is slow, and runs only after the fast copy in `copy-out.ts` has failed. It reads descriptors of
- * properties and never looks into a proxy, so no code of the submission runs.
+ * This search is slow, and runs only after the fast copy in `copy-out.ts` has failed. It reads property descriptors and
+ * never looks into a proxy, so no submission code runs.
  */
 import { types } from 'node:util';
 import { Refused } from './refused-error.ts';
 
 /** The maximum depth of data. Deeper data counts as a cycle. */
 export const DEEPEST = 200;
-/** The maximum number of values in one step. The longest log of any scenario has a tenth of them. */
+/** The maximum number of values in one step. The longest log of any scenario needs a tenth of this. */
 export const VALUES_MAX = 1_000_000;
 /** The maximum number of characters in one step. */
 export const TEXT_MAX = 16_000_000;
@@ -71,7 +71,7 @@ function tooLarge(name: string): string {
   return `${name} is too large: a step may have ${VALUES_MAX.toLocaleString('en-US')} values`;
 }
 
-/** The name of an object that is neither plain nor an array, otherwise `null`. */
+/** The kind of an object, such as "a Map"; `null` for plain objects and arrays. */
 function kindOf(value: object): string | null {
   const prototype: unknown = Object.getPrototypeOf(value);
   if (Array.isArray(value)) return null;

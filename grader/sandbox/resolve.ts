@@ -18,7 +18,7 @@ export function contractFolder(): string {
 const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs', '.json'];
 
 export interface ImportRequest {
-  /** The submission's folder, without links. */
+  /** The submission's folder, with symbolic links resolved. */
   readonly folder: string;
   /** The folder of the importing file. */
   readonly from: string;
@@ -55,11 +55,11 @@ export function resolveImport(request: ImportRequest): Resolution {
   if (original !== null) return { path: original };
   if (found !== null || !isAllowed) return { problem: outside(specifier) };
   return {
-    problem: `there is no file "${specifier}". Check the spelling, upper and lower case included.`,
+    problem: `there is no file "${specifier}". Check the spelling and capitalization.`,
   };
 }
 
-/** Finds the file of a path with or without its extension, with `.js` for `.ts`, or with `index.ts` left out. */
+/** Finds the file for an import path, which may omit the extension or `index.ts`, or use `.js` for `.ts`. */
 function findFile(wanted: string): string | null {
   const candidates = [
     wanted,
@@ -83,7 +83,7 @@ function contractFile(wanted: string, contract: string): string | null {
 function notRelative(specifier: string): string {
   if (isBuiltin(specifier)) {
     return (
-      `"${specifier}" is a module of Node.js, which a server must not use. ` +
+      `"${specifier}" is a Node.js module, which a server must not use. ` +
       'Remove the import. A handler gets data only from its arguments, and acts only through effects.'
     );
   }
@@ -101,7 +101,7 @@ function outside(specifier: string): string {
   );
 }
 
-/** The grader leaves out the folders of tools, because they can contain thousands of files. */
+/** The grader leaves out folders that tools create, because they can contain thousands of files. */
 function notHandedIn(specifier: string): string {
   return (
     `"${specifier}" is in a folder that is not part of a submission, such as node_modules or .git. ` +

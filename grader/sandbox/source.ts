@@ -2,7 +2,7 @@
  * Reads the files of a submission, and refuses those that could crash the compiler or the grader.
  *
  * Some commands, such as `raft-lab lab`, read a submission outside the sandbox. A file of gigabytes, an endless pipe or
- * a thousand nested brackets must not stop them.
+ * a thousand nested brackets must not hang or crash them.
  */
 import { open, stat } from 'node:fs/promises';
 
@@ -27,7 +27,7 @@ export async function readSource(path: string): Promise<SourceFile> {
     : { text };
 }
 
-/** Reads at most `FILE_MAX` bytes, because some files of a system have no size and no end. */
+/** Reads at most `FILE_MAX` bytes, because some special files report no size and never end. */
 async function startOf(path: string): Promise<Buffer> {
   const file = await open(path);
   try {
@@ -42,7 +42,7 @@ function tooLarge(size: number): string {
   const [is, may] = [size, FILE_MAX].map((bytes) =>
     Math.ceil(bytes / 1024).toLocaleString('en-US'),
   );
-  return `the file has ${is} KB, but only ${may} KB are allowed. Split it, or remove everything that is not code of your Raft.`;
+  return `the file has ${is} KB, but only ${may} KB are allowed. Split it, or remove everything that your Raft does not need.`;
 }
 
 function decoded(bytes: Buffer): string | null {

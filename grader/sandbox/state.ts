@@ -1,5 +1,5 @@
 /**
- * The contract's fields of a state. The compiler complains if one is missing here.
+ * The state fields that the contract defines. The compiler complains if one is missing here.
  *
  * Most submissions have no other fields. V8 copies such a state ten times faster with an object literal than with a
  * loop over the names, so there are two literals here.

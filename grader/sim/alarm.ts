@@ -1,10 +1,9 @@
 /**
  * One timer of one machine.
  *
- * A follower arms its election timer again with every heartbeat, but items cannot be removed from the event queue. So
- * each alarm has at most one valid wake-up in the queue. If the timer has been armed for a later time since, that
- * wake-up comes too early, and only then the next one is queued. A timer that is armed a hundred times costs one
- * wake-up per timeout.
+ * A follower resets its election timer with every heartbeat, but items cannot be removed from the event queue. So
+ * each alarm has at most one valid wake-up in the queue. If the timer has since been postponed, that wake-up comes too
+ * early and just queues the next one. A timer that is armed a hundred times costs one wake-up per timeout.
  *
  * All times are virtual microseconds; `Infinity` means never.
  */
@@ -54,7 +53,7 @@ export class Alarm {
 
   /**
    * Fires the timer just before the handler is called. Returns false if the server has armed or cancelled it in the
-   * meantime: a slow or paused server first takes the inputs that came before the timeout.
+   * meantime: a slow or paused server first handles the inputs that came before the timeout.
    */
   fire(now: number): boolean {
     if (this.#due > now) return false;

@@ -6,7 +6,7 @@ import { freezeJson } from './json.ts';
 
 /** Logs up to this length are compared entry by entry. */
 const COMPARE_WHOLE = 64;
-/** In longer logs, the last entries of the common part are compared, and the same number in a moving window. */
+/** In longer logs, this many entries are compared at the end of the overlap, and this many in a moving window. */
 const COMPARE_SOME = 32;
 
 /**
@@ -14,8 +14,8 @@ const COMPARE_SOME = 32;
  * replaced do not count.
  *
  * If the common part of two logs has more than 64 entries and ends with equal ones, only a window of the rest is
- * compared. The window moves with every append. So an append to a log of 10,000 entries is as fast as to a short one,
- * but a changed entry in the middle of such a log is found only within the next few hundred appends.
+ * compared. The window moves with every append. So appending to a log of 10,000 entries is as fast as appending to a
+ * short one, but a change in the middle of such a log can go unnoticed for a few hundred appends.
  */
 export function changedFrom(before: Log | null, after: Log): number | null {
   const old = before ?? emptyDisk;
@@ -32,7 +32,7 @@ export function changedFrom(before: Log | null, after: Log): number | null {
   return Math.max(base, base + common) + 1;
 }
 
-/** The number of equal entries from the two places on, at most `count`. */
+/** The number of consecutive equal entries starting at the two offsets, at most `count`. */
 function firstDifference(
   left: readonly LogEntry[],
   leftFrom: number,
@@ -75,7 +75,7 @@ function same(
 }
 
 /**
- * A copy of an entry is no change. It replaces the object that was checked and frozen earlier, so it is frozen as well.
+ * Compares two entries by value. Freezes an equal copy, because it replaces an entry that was checked and frozen.
  */
 function sameEntry(left: LogEntry | undefined, right: LogEntry | undefined): boolean {
   if (typeof left !== 'object' || typeof right !== 'object' || right === null) return false;

@@ -1,7 +1,7 @@
 /**
  * A cluster in virtual time: one event after another, on one thread, from one seed.
  *
- * Time jumps from event to event, in whole microseconds. Events of the same time happen in the order in which they were
+ * Time jumps from event to event, in whole microseconds. Simultaneous events happen in the order in which they were
  * queued. Nothing here waits, uses a global random source, or reads a clock.
  */
 import type {
@@ -33,8 +33,8 @@ import { Service, type ServicePlan } from './service.ts';
 import { Traffic } from './traffic.ts';
 
 /**
- * The maximum number of messages per virtual second. No correct Raft needs as many, but servers that reply to replies
- * soon exceed it.
+ * The maximum number of messages per server and virtual second. No correct Raft needs this many, but servers that reply
+ * to replies soon exceed it.
  */
 const MESSAGES_PER_SECOND = 10_000;
 const SECOND = 1_000_000;
@@ -48,7 +48,7 @@ export interface ClusterOptions {
   boot(server: number): Booted;
   /** Gets every event as it happens. An error that it throws ends the run. */
   observe(event: TraceEvent): void;
-  /** Called before every handler call, so that a watchdog knows in which one a process hangs. */
+  /** Called before every handler call, so that a watchdog knows which handler hangs. */
   calling?(server: number, handler: string): void;
 }
 
@@ -105,7 +105,7 @@ export class Cluster {
     for (const machine of this.machines) if (!this.#puppets[machine.index]) this.restart(machine);
   }
 
-  /** The place of a server in the cluster. Throws an error if there is no such server. */
+  /** The index of a server in the cluster. Throws an error if there is no such server. */
   place(id: ServerId): number {
     const place = this.#places.get(id);
     if (place === undefined) throw new Error(`the cluster has no server ${nameOf(id)}`);
@@ -116,7 +116,7 @@ export class Cluster {
     return this.#puppets[place] === true;
   }
 
-  /** Runs the next event if it is due by `until`. Otherwise moves the clock there and returns false. */
+  /** Runs the next event if it is due by `until`. Otherwise advances the clock to `until` and returns false. */
   advance(until: number): boolean {
     if (this.#queue.nextAt > until) {
       this.now = Math.max(this.now, until);
@@ -141,7 +141,7 @@ export class Cluster {
     return true;
   }
 
-  /** Gives a running server an input at once, even if its machine is slow. */
+  /** Gives a running server an input immediately, even if its machine is slow. */
   input(machine: Machine, input: Input): readonly Effect[] {
     freezeJson(input);
     return this.#step(machine, input);
@@ -177,7 +177,7 @@ export class Cluster {
     }
   }
 
-  /** Sends a message of a puppet. Partitions and filters apply to it, but not the weather. */
+  /** Sends a puppet's message. Partitions, filters and per-link weather apply, but the default weather does not. */
   puppetSays(message: Message): void {
     const n = ++this.#events;
     const { from: server } = message;
@@ -186,7 +186,7 @@ export class Cluster {
     this.traffic.sendSteadily({ kind: 'message', from, to, message, sentAt: n });
   }
 
-  /** Fires a timer now, before its time. Returns false if it is not armed. */
+  /** Fires a timer now, before it is due. Returns false if it is not armed. */
   fireTimer(machine: Machine, timer: TimerName): boolean {
     if (machine.booted === null || !machine.alarms[timer].stop()) return false;
     this.#step(machine, timer === 'election' ? ELECTION_TIMEOUT : HEARTBEAT_TIMEOUT);
@@ -211,7 +211,7 @@ export class Cluster {
     this.#emit({ kind: 'lost', n: ++this.#events, at: this.now / 1000, message, sentAt, why });
   }
 
-  /** Ends a hold. If released, its messages arrive in their order, one millisecond apart. Otherwise they are lost. */
+  /** Ends a hold. If released, its messages arrive in order, one millisecond apart. Otherwise they are lost. */
   endHold(hold: Hold, released: boolean): void {
     this.network.endHold(hold);
     const waiting = hold.letters.splice(0);
@@ -219,7 +219,7 @@ export class Cluster {
     else for (const letter of waiting) this.lose(letter, 'scenario');
   }
 
-  /** Adds a change of the world to the trace, or a remark. */
+  /** Records a remark, or a change to links, weather, clocks or pauses, in the trace. */
   record(text: string, change?: WorldChange): void {
     const [n, at] = [++this.#events, this.now / 1000];
     this.#emit({ kind: 'world', n, at, text, ...(change === undefined ? {} : { change }) });
@@ -250,7 +250,7 @@ export class Cluster {
     if (at !== null) this.#queue.push(at, { kind: 'alarm', server: machine.index, timer });
   }
 
-  /** An input reaches a machine. A slow machine takes it later. */
+  /** An input reaches a machine. A slow machine handles it later. */
   #offer(machine: Machine, input: Input, sentAt?: number): void {
     const { index: server, boots: boot, slowness } = machine;
     if (slowness === 0) this.#take(machine, input, sentAt);
@@ -270,7 +270,7 @@ export class Cluster {
     else if (this.#stillCounts(machine, input)) this.#step(machine, input, sentAt);
   }
 
-  /** A server that is down, or has restarted since, does not get an input. */
+  /** Records the loss of a message whose receiver is down or has restarted since it arrived. */
   #loseArrival({ input, sentAt }: Arrival): void {
     if (input.type !== 'deliver' || sentAt === undefined) return;
     this.lose({ message: input.message, sentAt }, 'down');

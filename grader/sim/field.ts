@@ -1,4 +1,4 @@
-/** Checks of single fields. An error names the field by its path. */
+/** Validators for individual fields. An error names the field by its path. */
 import { describeValue, findNotJson, freezeJson } from './json.ts';
 
 /** A field has a wrong value: `log[3].term is "4"; it must be an integer ≥ 0`. */
@@ -12,7 +12,7 @@ export class WrongShape extends Error {
     this.#problem = problem;
   }
 
-  /** Puts an outer path in front: `effects[2]` before `message.term`. */
+  /** Prepends an outer path: `effects[2]` before `message.term`. */
   within(outer: string): WrongShape {
     return new WrongShape(this.#path === '' ? outer : `${outer}.${this.#path}`, this.#problem);
   }
@@ -47,7 +47,7 @@ export function ids(path: string, value: unknown): void {
   }
 }
 
-/** Refuses `undefined`, which {@link json} cannot find in a field that it does not know. */
+/** Rejects a missing field, which {@link json} does not notice when it checks the enclosing object. */
 export function given(path: string, value: unknown): void {
   if (value === undefined) wrong(path, value, 'a JSON value');
 }
@@ -62,7 +62,7 @@ export function json(path: string, value: unknown): void {
   throw new WrongShape(inner, problem);
 }
 
-/** Checks and freezes the fields of a value that its type does not have. The value must have all fields of its type. */
+/** Checks and freezes any fields that are not in `fields`. Assumes that the value has all of `fields`. */
 export function otherFields(path: string, value: object, fields: ReadonlySet<string>): void {
   let count = 0;
   for (const _ in value) count++;
@@ -72,7 +72,7 @@ export function otherFields(path: string, value: object, fields: ReadonlySet<str
   }
 }
 
-/** @param right - The correct values, such as `an array`. */
+/** @param right - A description of the valid values, such as `an array`. */
 export function wrong(path: string, value: unknown, right: string): never {
   throw new WrongShape(path, `is ${describeValue(value)}; it must be ${right}`);
 }

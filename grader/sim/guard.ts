@@ -1,9 +1,9 @@
 /**
- * Protects a state from changes by the handlers that get it.
+ * Protects a state from being modified by handlers.
  *
  * Everything inside a state is frozen, and so is a state with extra fields. But every handler copies its state with `{
- * ...state }`, which takes six times as long for a frozen object in Node 20. So handlers get a state without extra
- * fields as a plain copy, and when the handler returns, the copy is compared with the original field by field.
+ * ...state }`, which takes six times as long for a frozen object in Node 20. So if a state has no extra fields, the
+ * handler gets an unfrozen shallow copy, which is compared with the original after the call.
  */
 import type { ServerState } from '../../skeleton/contract/index.ts';
 import { hasOwnFields } from './shape.ts';
@@ -54,7 +54,7 @@ function firstDifference(state: ServerState, kept: ServerState): string {
   return changed?.[0] ?? 'a deleted field';
 }
 
-/** A literal with all fields takes a tenth of the time of any other copy. */
+/** Copies a state with an object literal, which is ten times as fast as any other method. */
 function copy(state: ServerState): ServerState {
   return {
     currentTerm: state.currentTerm,

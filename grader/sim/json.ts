@@ -1,4 +1,4 @@
-/** Deep-freezes JSON and refuses all other data. */
+/** Deep-freezes JSON and rejects all other data. */
 
 /** The maximum depth of data. Deeper data counts as a cycle. */
 const DEEPEST = 200;

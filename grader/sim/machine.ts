@@ -20,15 +20,15 @@ import type { Stream } from './random.ts';
 import type { Service } from './service.ts';
 import { checkEffect, checkState } from './shape.ts';
 
-/** The maximum number of loop turns and function calls of a server in one run. The reference needs a hundred thousand. */
+/** The limit on loop iterations and function calls per server and run. The reference needs about 100,000. */
 const TURNS_PER_RUN = 100_000_000;
 
 /** A freshly evaluated submission: each start of each server has its own variables. */
 export interface Booted {
   readonly raft: Raft;
-  /** Called before each handler call. Resets the budget of loop turns, and returns the turns since the last reset. */
+  /** Called before each handler call. Resets the iteration budget, and returns the amount used since the last reset. */
   beginCall(): number;
-  /** Called after each handler call. Throws if the handler ran out of turns and caught that error. */
+  /** Called after each handler call. Throws if the handler exceeded its budget but caught the resulting error. */
   endCall(): void;
 }
 
@@ -43,20 +43,20 @@ export interface StepResult {
 /** An input on its way into a server. */
 export interface Arrival {
   readonly input: Input;
-  /** The number of the event that sent the message, if the input is one. */
+  /** The number of the event that sent the message, if the input is a message. */
   readonly sentAt?: number | undefined;
 }
 
 export class Machine {
   readonly id: ServerId;
-  /** The place of the machine in the cluster. */
+  /** The position of the machine in the cluster. */
   readonly index: number;
   /** The running server, `null` while the machine is down. */
   booted: Booted | null = null;
   #guard: Guard | null = null;
   #turns = 0;
   disk: PersistentState | null = null;
-  /** The entries that the state machine has applied since the start of the run; index 1 is at place 0. */
+  /** The entries that the state machine has applied since the start of the run; log index 1 is element 0. */
   readonly applied: LogEntry[] = [];
   /** The highest `lastIncludedIndex` from which the state machine was restored. */
   restoredTo = 0;
@@ -89,7 +89,7 @@ export class Machine {
     return this.#guard === null ? null : this.#guard.state;
   }
 
-  /** True if the state machine ever had this index, as an entry or in a snapshot. */
+  /** True if the state machine ever applied this index or restored a snapshot that covers it. */
   hasApplied(index: number): boolean {
     return index <= this.restoredTo || this.applied[index - 1] !== undefined;
   }
@@ -133,8 +133,8 @@ export class Machine {
   }
 
   /**
-   * Calls a handler that changed its state once more with a frozen one, so that it throws an error at the line of the
-   * change.
+   * Throws if the handler modified its state. Repeats the call with a frozen state, so that the error points to the
+   * offending line.
    */
   #requireUnchanged(raft: Raft, input: Input, env: Environment): void {
     const field = this.#guard?.changedField() ?? null;
@@ -235,7 +235,9 @@ function unreachable(value: never): never {
   throw new Error(`no handler for ${JSON.stringify(value)}`);
 }
 
-/** The environment of a server. It has no servers if the server is not in the initial configuration (lab 2E). */
+/**
+ * The environment of a server. Its `servers` list is empty if the server is not in the initial configuration (lab 2E).
+ */
 export function environmentOf(run: RunInfo, id: ServerId, stream: Stream): Environment {
   const servers = Object.freeze(run.initial.includes(id) ? [...run.initial] : []);
   return Object.freeze({ id, servers, random: Object.freeze(() => stream.next()) });

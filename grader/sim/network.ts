@@ -1,7 +1,7 @@
 /**
  * The network between the servers: partitions, filters and weather.
  *
- * `traffic.ts` sends a message through these checks, in this order. Each of them can lose it:
+ * `traffic.ts` sends a message through these checks, in this order. Any of them can drop it:
  *
  * 1. Is the link cut? (`isCut`)
  * 2. Does a filter of the scenario drop or hold the message? (`takenOut`)
@@ -12,7 +12,7 @@ import type { Message, ServerId } from '../../skeleton/contract/index.ts';
 import type { Link, Weather } from '../trace/event.ts';
 import type { Stream } from './random.ts';
 
-/** A message on its way, with the places of its sender and receiver in the cluster. */
+/** A message in flight, with the indexes of its sender and receiver in the cluster. */
 export interface Letter {
   readonly kind: 'message';
   readonly from: number;
@@ -40,7 +40,7 @@ export class Hold {
     this.which = which;
   }
 
-  /** Finds a message and takes it out, unless only a copy is needed. */
+  /** Returns a held message. Removes it from the hold unless `copy` is set. */
   take(message: Message, copy: boolean): Letter {
     const place = this.letters.findIndex((letter) => letter.message === message);
     const letter = this.letters[place];
@@ -85,7 +85,7 @@ export class Network {
     );
   }
 
-  /** Changes the weather of one link, and returns the new one. */
+  /** Changes the weather of one link, and returns the new weather. */
   setLinkWeather(from: number, to: number, change: Partial<Weather>): Weather {
     const weather = { ...this.#weatherOf(from, to), ...change };
     this.#links.set(from * this.#servers.length + to, weather);
@@ -111,7 +111,7 @@ export class Network {
     this.#holds.delete(hold);
   }
 
-  /** Applies the filters of the scenario. Returns `null` if no filter loses or holds the message. */
+  /** Applies the filters of the scenario. Returns `null` if no filter drops or holds the message. */
   takenOut(letter: Letter): 'lost' | 'held' | null {
     if (this.#holds.size === 0 && this.#losers.size === 0) return null;
     for (const which of this.#losers) if (which(letter.message)) return 'lost';

@@ -17,7 +17,7 @@ export class Queue<T> {
     return this.#at[0] ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Adds an item. Items of the same time come out in the order in which they were added. */
+  /** Adds an item. Items with the same time come out in the order in which they were added. */
   push(at: number, item: T): void {
     const turn = this.#turns++;
     let hole = this.#items.length;

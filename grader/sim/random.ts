@@ -1,9 +1,9 @@
 /**
  * Random numbers, with a separate stream for each purpose.
  *
- * The generator is xoroshiro128+ (Blackman and Vigna) from `pure-rand`. A stream starts at the SHA-256 of the run's
- * seed and the name of the purpose. So one more draw in a server changes neither the network nor another server. A
- * failing seed keeps its schedule as long as the submission behaves the same.
+ * The generator is xoroshiro128+ (Blackman and Vigna) from `pure-rand`. A stream is seeded with the SHA-256 of the
+ * run's seed and the name of the purpose. So an extra draw by one server affects neither the network nor another
+ * server. A failing seed keeps its schedule as long as the submission behaves the same.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
@@ -20,7 +20,7 @@ export function seedOf({
   return `${scenario}/${seed}/${attempt}`;
 }
 
-/** The purpose of the stream of a server. Each start has a new one. */
+/** The name of a server's stream. Each restart gets a new stream. */
 export function purposeOf(server: ServerId, boot: number): string {
   return `server ${server} boot ${boot}`;
 }

@@ -11,10 +11,10 @@ export interface StateMachine {
   apply(state: Json, command: Json): { readonly state: Json; readonly result: Json };
 }
 
-/** The state machine of a run, and the times of its snapshots. */
+/** The state machine of a run, and when it takes snapshots. */
 export interface ServicePlan {
   readonly machine: StateMachine;
-  /** The number of entries between two snapshots. By default there are none. */
+  /** The number of entries between two snapshots. By default, no snapshots are taken. */
   readonly snapshotEvery?: number;
   /** The delay of a snapshot in milliseconds, during which more entries can be applied. By default none. */
   readonly snapshotDelay?: readonly [least: number, most: number];

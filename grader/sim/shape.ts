@@ -268,7 +268,7 @@ export function checkMessage(message: Message, state: ServerState | null): void 
   Object.freeze(message);
 }
 
-/** Refuses unknown fields of an effect or a message. They look right, and would change nothing. */
+/** Rejects unknown fields in an effect or a message, because they would be silently ignored. */
 function onlyFields(
   path: string,
   value: { readonly type: string },
@@ -282,7 +282,7 @@ function onlyFields(
   }
 }
 
-/** Names the part of an effect that can have the field, or else the right fields. */
+/** Suggests where a misplaced field belongs, or else lists the valid fields. */
 function adviceFor(name: string, fields: ReadonlySet<string>): string {
   if (fields.has('message') && ANY_MESSAGE.has(name)) return `Did you mean \`message.${name}\`?`;
   if (fields.has('state') && DISK_FIELDS.has(name)) return `Did you mean \`state.${name}\`?`;
@@ -294,7 +294,7 @@ function entriesOf(message: AppendEntriesRequest, state: ServerState | null): vo
   list('message.entries', entries);
   const offset = message.prevLogIndex - (state === null ? 0 : snapshotIndex(state));
   for (let at = 0; at < entries.length; at++) {
-    // After the end of both lists, `undefined` equals `undefined`, so that needs a check.
+    // Past the end of the log, an `undefined` entry would equal `own`, so it must still be checked.
     const own = state?.log[offset + at];
     if (own === undefined || entries[at] !== own) entry('message.entries', at, entries[at]);
   }

@@ -47,7 +47,7 @@ export function obedient(does: Partial<Raft> = {}): Raft {
   });
 }
 
-/** A Raft of the test as a started submission. */
+/** Wraps a test's Raft as a booted submission. */
 export function lifeOf(raft: Raft): Booted {
   return { raft, beginCall: () => 0, endCall() {} };
 }
@@ -106,7 +106,7 @@ export function lossesOf(events: readonly TraceEvent[]): readonly LostEvent['why
   return events.flatMap((event) => (event.kind === 'lost' ? [event.why] : []));
 }
 
-/** A message without a meaning. */
+/** A dummy message. */
 export function word(from: ServerId, to: ServerId, name = 'word'): Custom {
   return { type: 'Custom', from, to, term: 0, name, body: null };
 }
@@ -131,7 +131,7 @@ export function running(does: Partial<Raft>): Machine {
   return machine;
 }
 
-/** The error of a server that takes an input. */
+/** Gives a server an input, and returns the error that it throws. */
 export function fault(machine: Machine, input: Input = { type: 'electionTimeout' }): Error {
   try {
     machine.call(input, quietWorld);

@@ -6,7 +6,7 @@ import type { Letter, Network } from './network.ts';
 /** The delay of a message without weather, in microseconds. */
 const STEADY = 1000;
 
-/** The end of a message's way through the network. */
+/** The two outcomes for a message: delivery or loss. */
 interface Fate {
   /** Delivers one copy after a delay. */
   carry(letter: Letter, microseconds: number): void;
@@ -17,7 +17,7 @@ export class Traffic {
   /** The number of messages that servers sent. */
   messages = 0;
   duplicated = 0;
-  /** All messages since the last measurement of their size, or `null` before the first one. */
+  /** The messages sent since bytes were last counted; `null` until the first count. */
   sentMessages: Message[] | null = null;
   readonly #network: Network;
   readonly #fate: Fate;
@@ -27,28 +27,28 @@ export class Traffic {
     this.#fate = fate;
   }
 
-  /** Sends a message of a server: first through partitions and filters, then through the weather. */
+  /** Sends a server's message: first through partitions and filters, then through the weather. */
   send(letter: Letter): void {
     this.messages++;
     this.sentMessages?.push(letter.message);
     if (this.#leaves(letter)) this.#throughWeather(letter);
   }
 
-  /** Sends a message of a puppet. Only the weather of its own link applies, and not that of the network. */
+  /** Sends a puppet's message. Per-link weather applies, but the default weather does not. */
   sendSteadily(letter: Letter): void {
     if (!this.#leaves(letter)) return;
     if (this.#network.hasLinkWeather(letter.from, letter.to)) this.#throughWeather(letter);
     else this.#fate.carry(letter, STEADY);
   }
 
-  /** Releases held messages in their order, one millisecond apart. */
+  /** Releases held messages in order, one millisecond apart. */
   sendOn(letters: readonly Letter[]): void {
     letters.forEach((letter, at) => {
       if (this.passes(letter)) this.#fate.carry(letter, STEADY * (at + 1));
     });
   }
 
-  /** Loses the message if its link is cut, and returns false then. Checked when it is sent and when it arrives. */
+  /** Drops the message and returns false if its link is cut. Called both on sending and on arrival. */
   passes(letter: Letter): boolean {
     const cut = this.#network.isCut(letter.from, letter.to);
     if (cut) this.#fate.lose(letter, 'partition');

@@ -25,7 +25,7 @@ export function panelText(panel: Panel): string {
   return `${JSON.stringify(panel)}\n`;
 }
 
-/** Reads a panel file; `null` if it is no panel of this version. */
+/** Reads a panel file; `null` if it is not a panel of this version. */
 export function readPanel(text: string): Panel | null {
   try {
     const panel: unknown = JSON.parse(text);

@@ -148,12 +148,12 @@ describe('a file is refused', () => {
     [
       'when a scenario has no id',
       "export const scenarios = [{ name: 'x' }];",
-      'the scenario at place 1 has no id',
+      'the scenario at position 1 has no id',
     ],
     [
       'when it asks for no seeds',
       "export const scenarios = [{ id: 'T.1', seeds: 0 }];",
-      'T.1 must have a number of seeds between 1 and 20',
+      'T.1 must have seeds set to an integer from 1 to 20',
     ],
     [
       'when play waits',

@@ -1,8 +1,8 @@
 /**
  * Runs a student's scenarios on every Raft of a panel.
  *
- * A scenario that throws or does not end is set aside and counts for nothing. This does not depend on the number of
- * threads, and neither does the Raft that is named for it.
+ * A scenario that throws or does not end is set aside and counts for nothing. The number of threads affects neither
+ * which scenarios are set aside nor which Raft the report names.
  */
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
@@ -31,13 +31,13 @@ export interface TestRunOptions {
   readonly isDetailed?: boolean;
   /** The number of threads. Default: one per core. */
   readonly jobs?: number;
-  /** The time without a call of any server after which a scenario counts as endless, in milliseconds. */
+  /** A scenario counts as endless if it calls no handler for this many milliseconds. */
   readonly patienceMs?: number;
 }
 
 /** A scenario with a bug of its own. */
 export interface SetAside extends ScenarioName {
-  /** The error or the endless loop. */
+  /** Describes the error or the endless loop. */
   readonly text: string;
   /** The id of the first Raft, in the order of the panel, on which this happened. */
   readonly raft: string;
@@ -56,15 +56,15 @@ export interface TestRun {
   readonly rafts: readonly TestedPanelRaft[];
 }
 
-/** A Raft of the panel and the scenarios that reject it, without those that were set aside. */
+/** A Raft of the panel and the scenarios that reject it, excluding scenarios that were set aside. */
 export interface TestedPanelRaft {
   readonly raft: PanelRaft;
   readonly rejections: readonly Rejection[];
 }
 
-/** The default of `patienceMs`. It is a hundred times longer than any handler of a panel's Raft takes. */
+/** The default `patienceMs`: a hundred times longer than any handler in the panel takes. */
 const PATIENCE_MS = 20_000;
-/** The number of times that the watchdog checks the thread in this time. */
+/** The number of times that the watchdog checks the thread within `patienceMs`. */
 const LOOKS = 20;
 
 /** @throws {@link UnusableFile} if the file has no scenarios that can be played. */
@@ -110,7 +110,7 @@ async function playAll(
   return (await Promise.all(workers.map(tasks, play))).flat();
 }
 
-/** A correct Raft does not use up the budget of events and messages. If it is used up, the scenario is endless. */
+/** Treats a scenario as endless if it exhausts the event or message budget on a right Raft. */
 function endlessIsBroken(result: ScenarioResult, { kind }: PanelRaft): ScenarioResult {
   const endless = result.kind === 'rejects' && result.verdict === 'out of budget';
   if (!endless || kind === 'wrong') return result;
@@ -166,7 +166,7 @@ class ScenarioWorker {
     if (typeof answer === 'string') throw new UnusableFile(`it ${answer} while it loads`);
     if (answer.kind === 'unusable') throw new UnusableFile(answer.text);
     if (answer.kind !== 'ready')
-      throw new Error('the first answer of a worker names the scenarios');
+      throw new Error('the first answer of a worker must list the scenarios');
     return answer.scenarios;
   }
 
@@ -180,7 +180,7 @@ class ScenarioWorker {
       this.close();
       return { kind: 'broken', text: answer };
     }
-    if (answer.kind !== 'done') throw new Error('the answer to a task is its result');
+    if (answer.kind !== 'done') throw new Error('the answer to a task must be its result');
     return answer.result;
   }
 
@@ -189,7 +189,7 @@ class ScenarioWorker {
     this.#worker = null;
   }
 
-  /** Returns the next answer of the thread, or a text about what the thread did instead. */
+  /** Returns the next answer of the thread, or a description of what the thread did instead. */
   #answer(worker: Worker): Promise<WorkerAnswer | string> {
     const { patienceMs = PATIENCE_MS } = this.#options;
     const beacon = this.#beacon;

@@ -1,7 +1,7 @@
 /** Checks a student's file of scenarios before anything is played. */
 import type { Scenario } from '../run/scenario.ts';
 
-/** The maximum number of seeds of a scenario. More seeds take long and show nothing new. */
+/** The maximum number of seeds per scenario. More seeds take longer and show nothing new. */
 const SEEDS_MAX = 20;
 
 /** A file without usable scenarios. The message is for the student. */
@@ -20,9 +20,9 @@ export function scenariosIn(exported: object): readonly Scenario[] {
   }
   const seen = new Set<string>();
   return found.map((scenario: unknown, place) => {
-    const problem = isObject(scenario) ? problemOf(scenario) : 'is no object';
+    const problem = isObject(scenario) ? problemOf(scenario) : 'is not an object';
     const named = isObject(scenario) ? nameOf(scenario) : null;
-    const who = named ?? `the scenario at place ${place + 1}`;
+    const who = named ?? `the scenario at position ${place + 1}`;
     if (problem !== null) throw new UnusableFile(`${who} ${problem}`);
     if (seen.has(who)) throw new UnusableFile(`two scenarios have the id ${who}`);
     seen.add(who);
@@ -40,7 +40,7 @@ function problemOf(scenario: object): string | null {
   if (nameOf(scenario) === null) return 'has no id';
   const seeds: unknown = Reflect.get(scenario, 'seeds');
   if (!Number.isInteger(seeds) || Number(seeds) < 1 || Number(seeds) > SEEDS_MAX) {
-    return `must have a number of seeds between 1 and ${SEEDS_MAX}`;
+    return `must have seeds set to an integer from 1 to ${SEEDS_MAX}`;
   }
   if (!Array.isArray(Reflect.get(scenario, 'sometimes'))) return 'has no list `sometimes`';
   for (const part of ['setup', 'play']) {

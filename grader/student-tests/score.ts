@@ -14,7 +14,7 @@ export interface Score {
   readonly points: number;
 }
 
-/** The share of exposed wrong Rafts, minus the costs of rejected right ones. It is never below 0. */
+/** The percentage of wrong Rafts exposed, minus a penalty for each right Raft rejected. Never below 0. */
 export function scoreOf({ rafts }: Pick<TestRun, 'rafts'>): Score {
   const wrong = rafts.filter(({ raft }) => raft.kind === 'wrong');
   const right = rafts.filter(({ raft }) => raft.kind === 'right');

@@ -6,17 +6,17 @@ import type { Bundle } from '../sandbox/bundle.ts';
 export interface WorkerData {
   /** The built file with the student's scenarios. */
   readonly tests: string;
-  /** The file from which it was built. Errors name its lines. */
+  /** The file from which `tests` was built. Errors name its lines. */
   readonly source: string;
   /** The code of every Raft of the panel. */
   readonly bundles: readonly Bundle[];
-  /** One 32-bit number that grows with every call of a handler. */
+  /** A 32-bit count of handler calls, which the watchdog reads. */
   readonly beacon: SharedArrayBuffer;
   /** Describes the run in which a scenario fails. */
   readonly isDetailed: boolean;
 }
 
-/** One scenario on one Raft, both by position. The worker plays its seeds until one fails. */
+/** One scenario on one Raft, both given by index. The worker plays the scenario's seeds until one fails. */
 export interface ScenarioTask {
   readonly scenario: number;
   readonly raft: number;
@@ -45,7 +45,7 @@ export interface ScenarioName {
   readonly name: string;
 }
 
-/** A message of a worker thread: first the scenarios in the file, then the result of each task. */
+/** A message from a worker thread: first the scenarios in the file, then the result of each task. */
 export type WorkerAnswer =
   | { readonly kind: 'ready'; readonly scenarios: readonly ScenarioName[] }
   | { readonly kind: 'unusable'; readonly text: string }

@@ -1,7 +1,7 @@
 /**
  * A worker thread that plays a student's scenarios on the Rafts of a panel.
  *
- * It checks no properties. A scenario finds only the faults that it tests for itself.
+ * It checks no properties. A scenario finds only the faults that it explicitly tests for.
  */
 import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -41,7 +41,7 @@ function answer(message: WorkerAnswer): void {
 
 function resultOf(scenarios: readonly Scenario[], task: ScenarioTask): ScenarioResult {
   const scenario = scenarios[task.scenario];
-  if (scenario === undefined) throw new Error(`there is no scenario at place ${task.scenario}`);
+  if (scenario === undefined) throw new Error(`there is no scenario at index ${task.scenario}`);
   try {
     return playAll(scenario, subjectAt(task.raft));
   } catch (error) {
@@ -49,7 +49,7 @@ function resultOf(scenarios: readonly Scenario[], task: ScenarioTask): ScenarioR
   }
 }
 
-/** Plays all seeds until one fails. An undecided run is no failure. */
+/** Plays all seeds until one fails. An inconclusive run is not a failure. */
 function playAll(scenario: Scenario, subject: Subject): ScenarioResult {
   const calling = (): void => {
     signsOfLife[0] = ((signsOfLife[0] ?? 0) + 1) | 0;
@@ -69,7 +69,7 @@ function subjectAt(place: number): Subject {
   const known = subjects.get(place);
   if (known !== undefined) return known;
   const bundle = bundles[place];
-  if (bundle === undefined) throw new Error(`there is no Raft at place ${place}`);
+  if (bundle === undefined) throw new Error(`there is no Raft at index ${place}`);
   const made = load(bundle);
   subjects.set(place, made);
   return made;

@@ -1,6 +1,6 @@
 /** The errors of a specification, each with its place. */
 
-/** A place in a file of TLA+; lines and columns count from 1. */
+/** A place in a TLA+ file; lines and columns count from 1. */
 export interface Place {
   readonly file: string;
   readonly line: number;
@@ -20,8 +20,8 @@ export interface Complaint {
 }
 
 /**
- * A specification cannot be compiled: a syntax error, an unknown name, or an unsupported expression. All such errors are
- * found before the first state is generated.
+ * A specification cannot be compiled: a syntax error, an unknown name, or an unsupported expression. All such errors
+ * are found before the first state is generated.
  */
 export class SpecError extends Error {
   readonly complaints: readonly Complaint[];
@@ -39,8 +39,8 @@ export function specError(at: Place, message: string): SpecError {
 }
 
 /**
- * An expression without a value, such as `<<1, 2>>[3]`. TLA+ does not define what it equals, so the specification must be
- * corrected.
+ * An expression without a value, such as `<<1, 2>>[3]`. TLA+ does not define what it equals, so the specification must
+ * be corrected.
  */
 export class ValueError extends Error {
   readonly at: Place;

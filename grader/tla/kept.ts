@@ -7,7 +7,7 @@ import type { Module } from './syntax/ast.ts';
 import type { Parse } from './syntax/parse.ts';
 
 /**
- * Adds a cache to a parser. An entry is valid if it holds the same text.
+ * Adds a cache to a parser. An entry is valid if its source text is unchanged.
  *
  * @param folder - An existing folder that only this version of the parser uses.
  */
@@ -32,8 +32,8 @@ function kept(path: string): Module | null {
 }
 
 /**
- * Writes a module to the cache. Renaming a finished file is atomic, so other processes never read half of it. A failure is
- * ignored: the module is parsed again the next time.
+ * Writes a module to the cache. Renaming a finished file is atomic, so other processes never read half of it. A failure
+ * is ignored: the module is parsed again the next time.
  */
 function keep(path: string, module: Module): void {
   const draft = `${path}.${process.pid}`;

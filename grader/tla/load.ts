@@ -47,7 +47,7 @@ export function loadModel(files: ModelFiles): Promise<Model> {
 }
 
 /**
- * Does some work with a parser. If the cache has all modules, the parser itself is not loaded.
+ * Calls `work` with a parser. If the cache has all modules, the parser itself is not loaded.
  *
  * @param kept - See {@link ModelFiles.kept}.
  */
@@ -67,7 +67,9 @@ export async function withParser<Result>(
 /** The cache has no valid entry for a module. */
 class ParserNeeded extends Error {}
 
-/** Replaces the parser on the first attempt, because loading the parser takes longer than checking a small model. */
+/**
+ * Stands in for the parser on the first attempt, because loading the parser takes longer than checking a small model.
+ */
 function notReady(): never {
   throw new ParserNeeded();
 }

@@ -108,12 +108,12 @@ export function traceLines(trace: readonly TraceState[], variables: readonly str
     return [
       `State ${number + 1}: ${action ?? 'initial'}`,
       ...changed.map(([name, value]) => `  ${name} = ${show(value)}`),
-      ...(alias instanceof ValueError ? [`  There is no ALIAS here: ${alias.reason}`] : []),
+      ...(alias instanceof ValueError ? [`  Cannot evaluate ALIAS: ${alias.reason}`] : []),
     ];
   });
 }
 
-/** Returns the fields of ALIAS. Without ALIAS, and if it has no value, these are the variables. */
+/** Returns the fields of ALIAS, or the variables if ALIAS is absent or cannot be evaluated. */
 function shownOf(
   { values, alias }: TraceState,
   variables: readonly string[],

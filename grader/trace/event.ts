@@ -71,7 +71,7 @@ export interface CrashEvent extends EventHead {
   readonly server: ServerId;
 }
 
-/** A message from or to a puppet, that is a server that the scenario plays. */
+/** A message from or to a puppet: a server that the scenario plays. */
 export interface PuppetEvent extends ReceiptHead {
   readonly kind: 'puppet';
   readonly server: ServerId;
@@ -86,8 +86,8 @@ export interface LostEvent extends EventHead {
   /** The number of the event that sent the message. */
   readonly sentAt: number;
   /**
-   * The reason: a cut link, the loss of the weather, a receiver that is down or has restarted since, or the scenario,
-   * which drops messages.
+   * The reason: a cut link, random loss, a receiver that is down or has restarted since, or a deliberate drop by the
+   * scenario.
    */
   readonly why: 'partition' | 'weather' | 'down' | 'scenario';
 }
@@ -103,9 +103,9 @@ export interface WorldEvent extends EventHead {
 
 /** The situation after a change of links, weather, clocks or pauses. */
 export type WorldChange =
-  /** All links that are cut now, in the direction of their messages. */
+  /** All links that are now cut. Each direction is listed separately. */
   | { readonly type: 'links'; readonly cut: readonly Link[] }
-  /** Without a `link`, it is the weather of all links that have no weather of their own. */
+  /** Without a `link`, the weather applies to all links that have none of their own. */
   | { readonly type: 'weather'; readonly link?: Link; readonly weather: Weather }
   /** At a rate of 2, the timers that the server sets from now on fire after half the time. */
   | { readonly type: 'clock'; readonly server: ServerId; readonly rate: number }
@@ -136,7 +136,7 @@ export interface RunInfo {
   /** For example `2A.1`. */
   readonly scenario: string;
   readonly seed: number;
-  /** The number of the attempt, from 1. A run that does not reach the situation of its scenario is repeated. */
+  /** The number of the attempt, from 1. A run is retried if it misses the situation that its scenario tests. */
   readonly attempt: number;
   /** All servers, puppets included. */
   readonly servers: readonly ServerId[];
@@ -148,7 +148,7 @@ export interface RunInfo {
 
 /** The end of a run: the last line of a trace. */
 export interface RunEnding {
-  /** `passed`, or another verdict of `run/verdict.ts`. */
+  /** `passed`, or another verdict from `run/verdict.ts`. */
   readonly verdict: string;
   /** The broken rule, if the verdict is "wrong". */
   readonly rule: Rule | null;

@@ -1,7 +1,7 @@
 /**
  * Trace files: JSON Lines with the schema trace.schema.json.
  *
- * The first line is a header, the last line is an end with the hash of the run, and each line between them is an event.
+ * The first line is a header, the last line holds the hash of the run, and each line between them is an event.
  *
  * @module
  */
@@ -27,7 +27,7 @@ export interface Trace extends Recorded {
   readonly hash: string;
 }
 
-/** The error of a file that is not a valid trace. The message names the line and the field. */
+/** Thrown for a file that is not a valid trace. The message names the line and the field. */
 export class TraceError extends Error {
   override readonly name = 'TraceError';
   /** The number of the line, from 1. */
@@ -40,7 +40,7 @@ export class TraceError extends Error {
 }
 
 /**
- * Returns the lines of a trace file, without line ends.
+ * Returns the lines of a trace file, without newlines.
  *
  * @param ended - The result of the run, if it is known.
  */
@@ -68,7 +68,7 @@ export function* toLines(
   }
 }
 
-/** Returns the text of a trace file, without the last line end. */
+/** Returns the text of a trace file, without a trailing newline. */
 export function traceText({ run, events, ended }: Recorded): string {
   return [...toLines(run, events, ended)].join('\n');
 }

@@ -20,7 +20,7 @@ import { entriesBetween, snapshotIndex } from './log.ts';
 /** The hash is updated after this many characters, because small updates are slow. */
 const BATCH_LENGTH = 65_536;
 
-/** The hash of a run, event by event. */
+/** Computes the hash of a run incrementally. */
 export class RunHash {
   readonly #hash = sha256.create();
   readonly #snapshots = new WeakMap<object, string>();
@@ -61,7 +61,7 @@ function logChange({ state, changedFrom }: StepEvent): object | null {
   return { from: changedFrom, entries: entriesBetween(state, changedFrom) };
 }
 
-/** The log of a `persist` as its difference to the log of the state, because the two are mostly equal. */
+/** Encodes the log in a `persist` as its difference from the state's log, because the two are usually equal. */
 function effectChange(effect: Effect, state: ServerState): object {
   if (effect.type !== 'persist') return effect;
   const { state: disk } = effect;
@@ -70,7 +70,7 @@ function effectChange(effect: Effect, state: ServerState): object {
   return { ...effect, state: { ...disk, log: { keep, append: disk.log.slice(keep) } } };
 }
 
-/** The number of entries that two logs have in common from their start. */
+/** The length of the longest common prefix of two logs. */
 function commonLength(one: readonly LogEntry[], other: readonly LogEntry[]): number {
   if (one === other) return one.length;
   const different = one.findIndex((entry, place) => !sameJson(entry, other[place]));

@@ -1,4 +1,4 @@
-/** Equality of JSON values. The order of an object's fields never counts. */
+/** Equality of JSON values. The order of an object's fields does not matter. */
 
 /** True if two values are equal as JSON. */
 export function sameJson(one: unknown, other: unknown): boolean {
@@ -18,7 +18,7 @@ export function sameJson(one: unknown, other: unknown): boolean {
  * The JSON text of a value, without spaces and with the fields of each object sorted by name. Two values have the same
  * text exactly when they are equal.
  *
- * @param snapshots - Remembers the texts of snapshots, which can be large and are part of every later state.
+ * @param snapshots - Caches the JSON of snapshots, which can be large and are part of every later state.
  */
 export function canonical(value: unknown, snapshots?: WeakMap<object, string>): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';

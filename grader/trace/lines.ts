@@ -1,8 +1,8 @@
 /**
- * The lines of a trace file, and the events that they describe. `file.ts` also checks them.
+ * The lines of a trace file, and the events that they describe. `file.ts` adds validation.
  *
- * The line of a step contains only changes: those of the state and the disk, and the armed timers if they are different
- * now. In version 1 of the format, each step had its whole state.
+ * A step's line contains only the changes to the state and the disk, plus the armed timers if they changed. In version
+ * 1 of the format, each step had its whole state.
  */
 import type {
   Effect,
@@ -95,7 +95,7 @@ export class LineWriter {
   }
 }
 
-/** Collects the lines of a file, in their order. */
+/** Collects the lines of a file, in order. */
 export class LineReader {
   header: Header | null = null;
   readonly events: TraceEvent[] = [];
@@ -148,7 +148,7 @@ function startOfChange({ changes }: StateText<ServerState>): number | null {
   return changes?.log?.from ?? null;
 }
 
-/** Reads a trace file without any check, for a page that has the data of a run from the kit. */
+/** Reads a trace without validating it, for web pages that get their data from the kit itself. */
 export function readRecording(text: string): Recorded {
   const lines = text.trimEnd().split('\n');
   return recordedIn(lines.map((line): TraceLine => JSON.parse(line)));

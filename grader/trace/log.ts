@@ -2,7 +2,8 @@
  * Log arithmetic: reads a log by index, as in the paper.
  *
  * Indexes count from 1; index 0 is the place before the first entry. A snapshot replaces all entries up to its
- * `lastIncludedIndex`, so `log[0]` is the entry after that. Only this file converts between indexes and array places.
+ * `lastIncludedIndex`, so `log[0]` is the entry after that. Only this file converts between indexes and array
+ * positions.
  */
 import type { Effect, LogEntry, PersistentState } from '../../skeleton/contract/index.ts';
 
@@ -45,7 +46,7 @@ export function entryAt(log: Log, index: number): LogEntry | undefined {
   return log.log[index - snapshotIndex(log) - 1];
 }
 
-/** The entries from one index to another, both included, as far as the log has them. Copies nothing if these are all. */
+/** The entries that the log has in an inclusive index range. Returns the same array if the range covers it all. */
 export function entriesBetween(log: Log, from: number, to = lastIndex(log)): readonly LogEntry[] {
   const first = firstIndex(log);
   if (from <= first && to >= lastIndex(log)) return log.log;

@@ -1,7 +1,8 @@
 /**
- * The newest events of a cluster that runs on, as the lines of a trace.
+ * The newest events of a long-running cluster, as the lines of a trace.
  *
- * It can run for days. So older events are summed up: each server begins with a restart, after which it is as it was then.
+ * The cluster can run for days, so older events are summarized: each server begins with a synthetic restart that puts
+ * it in the state it had after those events.
  */
 import type {
   Effect,
@@ -34,7 +35,7 @@ export class RecentRun {
     if (oldest !== undefined) this.#sumUp(oldest);
   }
 
-  /** A trace without an end. */
+  /** The trace so far, without an end line. */
   get lines(): readonly TraceLine[] {
     const writer = new LineWriter();
     const past = this.#past.summary().map((event) => writer.lineOf(event));
@@ -54,7 +55,7 @@ interface PastServer {
   readonly isDown: boolean;
 }
 
-/** The result of events that nobody needs any more. */
+/** The combined effect of the discarded events. */
 class Past {
   readonly #servers = new Map<ServerId, PastServer>();
   readonly #timers = new Timers();
@@ -70,7 +71,7 @@ class Past {
     else if (event.kind === 'world') this.#addChange(event);
   }
 
-  /** Events with the same result. Their numbers are less than 1. */
+  /** Synthetic events with the same effect as the discarded ones. Their numbers are less than 1. */
   summary(): readonly TraceEvent[] {
     const servers = [...this.#servers];
     const crashes = servers.flatMap(([server, { isDown }]) => {

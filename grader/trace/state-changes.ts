@@ -3,19 +3,19 @@ import type { LogEntry } from '../../skeleton/contract/index.ts';
 import { sameJson } from './json.ts';
 import { entriesBetween, firstIndex, type Log, snapshotIndex } from './log.ts';
 
-/** A state in a trace file. With neither field, it is equal to the state before. */
+/** A state in a trace file. With neither field, it equals the previous state. */
 export interface StateText<State extends Log> {
-  /** The whole state, if there is none before. */
+  /** The whole state, if there is no previous one or a field was removed. */
   readonly state?: State;
   readonly changes?: Changes<State>;
 }
 
-/** The fields that differ from the state before. */
+/** The fields that differ from the previous state. */
 export type Changes<State extends Log> = Partial<Omit<State, 'log'>> & {
   readonly log?: LogChange;
 };
 
-/** The new end of a log. A snapshot removes its entries from the log without a change here. */
+/** The new end of a log. Entries that a snapshot replaces do not count as a change. */
 export interface LogChange {
   /** The first index that is new, changed or deleted. */
   readonly from: number;
@@ -25,7 +25,7 @@ export interface LogChange {
 
 /** Stores equal logs as one array. Otherwise each step of a long run would have its own copy of the same entries. */
 export class SharedLogs {
-  /** The newest continuation of each log. */
+  /** The most recent extension of each log. */
   readonly #longer = new WeakMap<
     readonly LogEntry[],
     { readonly entries: readonly LogEntry[]; readonly log: readonly LogEntry[] }
@@ -43,7 +43,7 @@ export class SharedLogs {
   }
 }
 
-/** Describes a state by its difference to the one before. */
+/** Describes a state by its difference from the previous one. */
 export function textOfState<State extends Log>(
   before: State | null,
   after: State,

@@ -11,7 +11,7 @@ import type { StepEvent } from './event.ts';
 import { sameJson } from './json.ts';
 import { emptyDisk, entryAt, firstIndex, type Log, lastIndex } from './log.ts';
 
-/** Three servers, as most tests have them. */
+/** The three servers that most tests use. */
 export const servers: readonly ServerId[] = ['n1', 'n2', 'n3'];
 
 /** The state of a server that has just booted for the first time. */
@@ -38,7 +38,7 @@ export function snapshotAt(
   return { lastIncludedIndex, lastIncludedTerm, servers, data };
 }
 
-/** An AppendEntriesRequest; by default a heartbeat of n1 in term 3 after an empty log. */
+/** An AppendEntriesRequest; by default a heartbeat from n1 in term 3 with prevLogIndex 0. */
 export function appendEntries(
   fields: Partial<Omit<AppendEntriesRequest, 'type'>> = {},
 ): AppendEntriesRequest {

@@ -5,7 +5,7 @@ import type { StepEvent, TraceEvent } from './event.ts';
 /** The armed timers of a server, with the virtual time in milliseconds at which each of them fires. */
 export type TimerTimes = { readonly [Timer in TimerName]?: number };
 
-/** True if the server acts again on its own: a leader with any timer, another server only with its election timer. */
+/** True if the server will act on its own again. A leader needs either timer; others need the election timer. */
 export function willAct({ role }: ServerState, armed: TimerTimes): boolean {
   return armed.election !== undefined || (role === 'leader' && armed.heartbeat !== undefined);
 }
@@ -27,7 +27,7 @@ export class Timers {
     return this.#armed.get(server) ?? NONE;
   }
 
-  /** Must get every event. */
+  /** Must be called for every event. */
   add(event: TraceEvent): void {
     if (event.kind === 'crash') this.#armed.delete(event.server);
     else if (event.kind === 'step') this.#armed.set(event.server, this.#after(event));

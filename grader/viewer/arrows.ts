@@ -1,4 +1,4 @@
-/** The places of the arrows of messages, and their texts. */
+/** Positions the message arrows and their labels. */
 import type { Message, ServerState } from '../../skeleton/contract/index.ts';
 import { arrowLabel } from './labels.ts';
 import {
@@ -26,7 +26,7 @@ export interface Arrow {
   readonly to: Point;
   readonly isLost: boolean;
   readonly text: string;
-  /** The middle of the text's base line. */
+  /** The middle of the text's baseline. */
   readonly textAt: Point;
 }
 
@@ -40,20 +40,20 @@ interface Box extends Point {
   readonly height: number;
 }
 
-/** The places on an arrow where its text can be, the best first: 0 is the sender, 1 the receiver. */
+/** Candidate label positions along an arrow, best first: 0 is the sender, 1 the receiver. */
 const TEXT_PLACES = [0.5, 0.62, 0.38, 0.68, 0.32, 0.74, 0.26, 0.8, 0.14, 0.88] as const;
-/** The cost of a text on a band, compared with a text on another text. */
+/** The cost of a label that overlaps a band, relative to one that overlaps another label. */
 const BAND_COST = 0.02;
-/** A lost message gets this far. */
+/** The fraction of the way to the receiver at which a lost message's arrow ends. */
 const LOST_AT = 0.7;
-/** The number of events before a part with which its arrows could collide. */
+/** The number of preceding events to check for label collisions when a part of the picture is drawn. */
 const NEIGHBOURS = 24;
 /** The width of an arrow that leaves the picture. */
 const LEAVING = 100;
 /** The maximum length of an arrow. If the sender is further away, the arrow does not start at it. */
 const LENGTH_MAX = 2400;
 
-/** The arrows that end in a part of the picture. Their texts also avoid those of the events before. */
+/** The arrows that end in a part of the picture. Their labels also avoid the labels of preceding events. */
 export function arrowsOf(part: number, layout: Layout): readonly Arrow[] {
   const own = columnsOf(layout, part);
   const arrows = arrowsAt(columnsOf(layout, part, NEIGHBOURS), layout);
@@ -61,8 +61,8 @@ export function arrowsOf(part: number, layout: Layout): readonly Arrow[] {
 }
 
 /**
- * The arrows that end in these columns, and those that leave the last column of the picture. Their texts avoid each other and
- * the words of the events. If there is room, they also avoid the bands of the servers and the names above them.
+ * The arrows that end in these columns, and those that leave the last column of the picture. Their labels avoid each
+ * other and the event labels. If there is room, they also avoid the bands of the servers and the names above them.
  */
 export function arrowsAt(columns: readonly Column[], layout: Layout): readonly Arrow[] {
   const taken = columns.flatMap((column) => wordsOf(column, layout));
@@ -84,7 +84,7 @@ export function arrowsAt(columns: readonly Column[], layout: Layout): readonly A
   });
 }
 
-/** An arrow, and the places where its text can be, the best first. */
+/** An arrow with its candidate label positions, best first. */
 type OpenArrow = Omit<Arrow, 'textAt'> & { readonly textPlaces: readonly [Point, ...Point[]] };
 
 function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
@@ -107,7 +107,7 @@ function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
   return [{ id: `${moment.event.n}`, column, message, from, to, isLost, text, textPlaces }];
 }
 
-/** The messages that an event sends. Nothing in the picture receives them, and one of them may be the mistake. */
+/** Arrows for the messages that the last event sends. They never arrive, but one of them may be the mistake. */
 function arrowsFrom(column: Column, layout: Layout): readonly OpenArrow[] {
   const { moment, x } = column;
   const { event, server } = moment;
@@ -145,7 +145,7 @@ function boxAround({ x, y }: Point, text: string): Box {
   return { x: x - width / 2, y: y - 11, width, height: 13 };
 }
 
-/** The box of the words under an event. */
+/** The bounding box of the label under an event. */
 function wordsOf({ moment, label, x }: Column, layout: Layout): readonly Box[] {
   const row = rowOf(layout, moment.server);
   const lines = [...(label.cause === null ? [] : [label.cause]), ...label.did];

@@ -24,7 +24,7 @@ export interface DrawnPart {
   readonly screen: number;
 }
 
-/** The bands that are at least partly visible, with their places. */
+/** The bands that are at least partly visible, with their positions. */
 function visibleBands({ row: { lane }, layout, part: { from, to } }: BandsProps) {
   return lane.bands.flatMap((band, at) => {
     const x = at === 0 ? 0 : xOf(layout, band.from);
@@ -56,7 +56,7 @@ export function Bands(props: BandsProps) {
   );
 }
 
-/** The names of the bands. They come after the arrows, so that no arrow crosses them. */
+/** The band labels. They are drawn after the arrows, so that no arrow covers them. */
 export function BandTexts(props: BandsProps) {
   const { row, part } = props;
   if (!row.isBusy) return null;

@@ -1,6 +1,6 @@
 /** The script of the book's pages. All of them can be read without it. */
 
-/** Loads the index with the first search: it is the largest file of the site. */
+/** Loads the search index on first use, because it is the largest file on the site. */
 const search = document.getElementById('tsd-search');
 search?.addEventListener(
   'focusin',
@@ -11,12 +11,12 @@ search?.addEventListener(
   { once: true },
 );
 
-/** Code and tables that scroll need the focus, so that keys can scroll them. */
+/** Makes scrollable code blocks and tables focusable, so that they can be scrolled with the keyboard. */
 for (const box of document.querySelectorAll<HTMLElement>('main :is(pre, table)')) {
   if (box.scrollWidth > box.clientWidth) box.tabIndex = 0;
 }
 
-/** Shows a run in a window over the page. Without this script, its link opens the viewer as a page. */
+/** Shows a run in a dialog. Without this script, the link opens the viewer as a page. */
 document.addEventListener('click', (event) => {
   const link = event.target instanceof Element ? event.target.closest('a.run') : null;
   if (!(link instanceof HTMLAnchorElement) || event.ctrlKey || event.metaKey) return;

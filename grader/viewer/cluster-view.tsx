@@ -10,7 +10,7 @@ import { leaderOf } from './picture.ts';
 import { Servers } from './servers.tsx';
 import { Step } from './step.tsx';
 
-/** A reader who scrolls back by more pixels wants to look at the past. */
+/** The picture stops following the cluster when the reader scrolls back by more than this many pixels. */
 const END = 200;
 
 export function ClusterView({
@@ -20,7 +20,7 @@ export function ClusterView({
 }: {
   readonly live: Live;
   readonly store: KeyStore;
-  /** Carries out a command of the terminal, such as `kill s1`. */
+  /** Runs a terminal command, such as `kill s1`. */
   onCommand(text: string): void;
 }) {
   const { runView } = live;

@@ -11,7 +11,7 @@ events.onerror = () => {
   live.isConnected.value = false;
 };
 
-/** Carries out a command of the terminal, such as `kill s1`. */
+/** Runs a terminal command, such as `kill s1`. */
 async function command(text: string): Promise<void> {
   await fetch('/commands', { method: 'POST', body: text });
 }

@@ -1,6 +1,6 @@
 /** Gives a page of the viewer the colours that the reader chose for the site. */
 
-/** The script of TypeDoc stores the choice here. */
+/** The `localStorage` key under which TypeDoc stores the choice. */
 const CHOICE = 'tsd-theme';
 
 function choose(): void {
@@ -9,5 +9,5 @@ function choose(): void {
 }
 
 choose();
-// The page is in a frame, and the reader chooses in the page around it.
+// This page is in an iframe, and the reader chooses the colours in the parent page.
 addEventListener('storage', choose);

@@ -1,4 +1,4 @@
-/** An event in the picture: a dot, its words, and the end of a changed log. */
+/** An event in the picture: a dot, its label, and the end of a changed log. */
 import { lastIndex } from '../trace/log.ts';
 import { partitionText } from './labels.ts';
 import {
@@ -82,7 +82,7 @@ export function EventMark({
   );
 }
 
-/** A partition or another change of the network, above all servers. */
+/** A partition or another network change, drawn above all servers. */
 function NetworkChange({
   column: { moment, label, x },
   layout,

@@ -1,4 +1,4 @@
-/** The data of a flight recorder page. It has no code of the submission. */
+/** The data of a flight recorder page. It contains none of the submission's code. */
 import type { FailureDetails } from '../report/failure-text.ts';
 import type { TraceLine } from '../trace/lines.ts';
 import type { StepRule } from './spec/rules.ts';
@@ -13,9 +13,9 @@ export interface Flight {
   readonly story: string;
   /** The failure in the terms of the specification. */
   readonly specification: readonly string[];
-  /** The rules of `Raft.tla` that each event used, by its number. Only counterexamples of the specification have them. */
+  /** The rules of `Raft.tla` that each event used, by event number. Present only for a model's counterexamples. */
   readonly rules?: Readonly<Record<number, readonly StepRule[]>>;
-  /** The command that plays the run again. */
+  /** The command that replays the run. */
   readonly replay: string | null;
   readonly traces: FlightTraces;
 }

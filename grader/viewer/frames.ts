@@ -1,6 +1,6 @@
 /** The clock of a page. */
 
-/** Calls a function before each frame, with the milliseconds since the last one. Returns a function that ends this. */
+/** Calls `act` before each frame, with the milliseconds since the last one. Returns a function that stops the loop. */
 export function everyFrame(act: (ms: number) => void): () => void {
   let last = performance.now();
   let id = requestAnimationFrame(function frame(now) {

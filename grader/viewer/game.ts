@@ -1,8 +1,8 @@
 /**
- * The state of the playground: a schedule that grows by the reader's clicks, and the run that it gives.
+ * The state of the playground: a schedule that grows as the reader clicks, and the resulting run.
  *
  * The schedule determines the run. To undo a step, the playground removes it from the schedule and replays the others.
- * After a change of the code, it replays the whole schedule.
+ * When the code changes, it replays the whole schedule.
  */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ServerId } from '../../skeleton/contract/index.ts';
@@ -24,10 +24,10 @@ import type {
 import { RunView } from './run-view.ts';
 import { withoutStarts } from './views.ts';
 
-/** Runs the servers: a Web Worker, which can be ended. */
+/** Runs the servers: a Web Worker, which can be terminated. */
 export interface ServerRunner {
   send(request: PlayRequest): void;
-  /** Ends it and starts another one. */
+  /** Terminates the worker and starts a new one. */
   restart(): void;
 }
 
@@ -39,9 +39,9 @@ interface Situation {
 
 /** An action of the reader that is not a step of the schedule, such as adding a server. */
 interface Change {
-  /** The situation before it. */
+  /** The situation before the change. */
   readonly before: Situation;
-  /** The length of the schedule after it. At this length, the next undo takes back the change and not a step. */
+  /** The schedule's length after the change. At this length, undo reverts the change instead of a step. */
   readonly steps: number;
 }
 
@@ -50,7 +50,7 @@ type Undone = TimedStep | (Change & { readonly after: Situation });
 
 export const SERVERS: readonly ServerId[] = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];
 
-/** The longest time that counts between two frames, in milliseconds. A page in the background gets none for hours. */
+/** Caps the time between two frames, in milliseconds. A background tab may get no frames for hours. */
 const FRAME_MAX = 250;
 
 export class Game {
@@ -60,7 +60,7 @@ export class Game {
   readonly waiting = signal<readonly SentMessage[]>([]);
   /** Messages that have arrived, and can arrive again. */
   readonly arrived = signal<readonly SentMessage[]>([]);
-  /** The keys of the messages that do not arrive on their own. */
+  /** The keys of the messages that the reader is holding back. */
   readonly held = signal<ReadonlySet<string>>(new Set());
   readonly failure = signal<PlayFailure | null>(null);
   readonly runView = new RunView(
@@ -81,7 +81,7 @@ export class Game {
   });
   /** The reason why the code cannot run. */
   readonly problem = signal<string | null>(null);
-  /** The numbers of the events that differ since the code changed. */
+  /** The numbers of the events that the last code change affected. */
   readonly changed = signal<ReadonlySet<number>>(new Set());
   /** The servers on one side of the partition. */
   readonly isolated = computed((): ReadonlySet<ServerId> => {
@@ -96,9 +96,9 @@ export class Game {
   readonly message = signal('');
   /** True while timers fire and messages arrive on their own. */
   readonly isRunning = signal(false);
-  /** Virtual milliseconds per real one. At 0.05, an election timeout of 200 ms takes 4 s. */
+  /** Virtual milliseconds per real millisecond. At 0.05, an election timeout of 200 ms takes 4 s. */
   readonly speed = signal(0.05);
-  /** The virtual time of the selected event, in milliseconds. At the last event, it is the present time. */
+  /** The virtual time of the selected event, in milliseconds. At the last event, it is the current time. */
   readonly now: ReadonlySignal<number> = computed(() => {
     const { event } = this.runView.current.value ?? {};
     return event === undefined || event === this.events.value.at(-1) ? this.#now.value : event.at;
@@ -111,7 +111,7 @@ export class Game {
   readonly #now = signal(0);
   readonly #changes = signal<readonly Change[]>([]);
   readonly #undone = signal<readonly Undone[]>([]);
-  /** For each step, the number of events after it. */
+  /** For each step, the total number of events once it has been taken. */
   #ends: readonly number[] = [];
   /** The events before the code changed, to be compared with the new ones. */
   #old: readonly TraceEvent[] | null = null;
@@ -167,7 +167,7 @@ export class Game {
     this.#send({ does: 'take', steps: [step] });
   }
 
-  /** Gives a new command to a server. The schedule does not have the steps of pending requests yet, so they count too. */
+  /** Gives a new command to a server. Its number also counts pending steps, which are not in the schedule yet. */
   propose(server: ServerId): void {
     const pending = this.#pending.filter((request) => request === 'take').length;
     const command = `v${this.schedule.value.steps.length + pending + 1}`;
@@ -203,14 +203,14 @@ export class Game {
     }
   }
 
-  /** Looks for a way to break the Raft, each time for another one. */
+  /** Looks for a way to break the Raft, with a new seed each time. */
   search(): void {
     this.isSearching.value = true;
     this.#searches += 1;
     this.#runner.send({ does: 'search', seed: this.#searches });
   }
 
-  /** Lets time run, or stops it. After a failure, nothing happens any more. */
+  /** Starts or stops time. After a failure, time stays stopped. */
   toggleTime(): void {
     this.isRunning.value = !this.isRunning.value && this.failure.value === null;
   }
@@ -332,8 +332,8 @@ export function scheduleFor(count: number): Schedule {
 }
 
 function changesText(count: number): string {
-  if (count === 0) return 'The new code does the same.';
-  return `The new code does something else at ${count === 1 ? 'one event' : `${count} events`}.`;
+  if (count === 0) return 'The new code behaves the same.';
+  return `The new code behaves differently at ${count === 1 ? 'one event' : `${count} events`}.`;
 }
 
 /** The events of the new run that differ from those of the old one. */

@@ -1,7 +1,7 @@
 /** The keys that move through a run. */
 import type { RunView } from './run-view.ts';
 
-/** The effect of each key, in the order of the help. */
+/** The effect of each key, in the order in which the help lists them. */
 export const RUN_KEYS: readonly (readonly [keys: string, meaning: string])[] = [
   ['← →', 'previous or next event'],
   ['Shift + ← →', 'previous or next event of the same server'],

@@ -1,4 +1,4 @@
-/** The few words that fit into the picture. The whole story of an event is in `report/story.ts`. */
+/** Short labels for the picture. `report/story.ts` has the full descriptions of events. */
 import type { Effect, Message, ServerState } from '../../skeleton/contract/index.ts';
 import type { Input, StepEvent } from '../trace/event.ts';
 import { lastIndex, snapshotIndex } from '../trace/log.ts';
@@ -20,14 +20,14 @@ export function labelOf({ event, previous }: RunMoment): Label {
     case 'world':
       return {
         cause:
-          event.change?.type === 'weather' ? 'other delays or losses' : shortened(event.text, 34),
+          event.change?.type === 'weather' ? 'delays or losses change' : shortened(event.text, 34),
         did: [],
       };
     case 'lost':
     case 'puppet':
       return { cause: null, did: [] };
     case 'crash':
-      // A crash during a step has its label there.
+      // A crash during a step is labelled on that step.
       return { cause: null, did: ['crashes'] };
     case 'fault':
       return { cause: causeText(event.input), did: ['fails here'] };
@@ -106,8 +106,8 @@ function logDeeds({ before, state, changedFrom }: StepEvent): readonly string[] 
 }
 
 /**
- * The words on the arrow of a message. A term that differs from the receiver's is always named, and so is the place that a
- * heartbeat compares if the receiver's log does not end there.
+ * The label of a message's arrow. It includes the term if that differs from the receiver's, and `prevLogIndex` if the
+ * receiver's log extends past the end of an AppendEntries request.
  */
 export function arrowLabel(message: Message, receiver: ServerState | null = null): string {
   const term = receiver === null || receiver.currentTerm === message.term;

@@ -1,7 +1,7 @@
 /**
  * The lanes of the servers: their roles and terms, and the messages between them.
  *
- * Only the visible part is drawn. Screen readers get the same from the step and the table of servers.
+ * Only the visible part is drawn. Screen readers get the same information from the step text and the server table.
  */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { nameOf } from '../trace/server-name.ts';
@@ -16,19 +16,19 @@ import type { RunView } from './run-view.ts';
 interface LanesProps {
   readonly runView: RunView;
   readonly failure: FailedMoment | null;
-  /** The numbers of events that differ since the code changed. */
+  /** The numbers of events that the last code change affected. */
   readonly changed?: ReadonlySet<number>;
 }
 
 const NONE: ReadonlySet<number> = new Set();
-/** Events this many pixels outside the screen are drawn, because their words may reach into it. */
+/** Events up to this many pixels off screen are drawn, because their labels may be partly visible. */
 const MARGIN = 120;
-/** Arrows that end this many pixels right of the screen are drawn, because they may cross it. */
+/** Arrows that end up to this many pixels to the right of the screen are drawn, because they may cross it. */
 const ARROW_LENGTH = 800;
 
 export function Lanes({ runView, failure, changed = NONE }: LanesProps) {
   const scroller = useRef<HTMLDivElement>(null);
-  /** The place to which the element is scrolled. Reading `scrollLeft` would force a layout. */
+  /** The cached scroll position. Reading `scrollLeft` would force a layout. */
   const scrolled = useRef(0);
   const layout = runView.layout.value;
   useLayoutEffect(() => {
@@ -44,12 +44,12 @@ export function Lanes({ runView, failure, changed = NONE }: LanesProps) {
   useLayoutEffect(() => {
     if (scroller.current === null || scrolled.current === screen) return;
     scrolled.current = screen;
-    // Scrolling computes the layout of the page, so it waits until the other parts of the page have changed.
+    // Scrolling forces a layout, so it is deferred until the rest of the page has been updated.
     queueMicrotask(() => scroller.current?.scrollTo(screen, 0));
   }, [screen]);
   const room = runView.room.value;
   const [from, to] = [screen - MARGIN, screen + room + MARGIN];
-  // A step of the cursor draws nothing of this again.
+  // Memoized, so that moving the cursor does not redraw the bands.
   const [bands, bandTexts] = useMemo(
     () =>
       [Bands, BandTexts].map((Part) =>
@@ -75,7 +75,7 @@ export function Lanes({ runView, failure, changed = NONE }: LanesProps) {
         class="scroller"
         ref={scroller}
         role="img"
-        aria-label="The run as a picture. The steps are in words below."
+        aria-label="The run as a picture. The steps are described below."
         // biome-ignore lint/a11y/noNoninteractiveTabindex: it can be scrolled by keys
         tabIndex={0}
         onScroll={() => {

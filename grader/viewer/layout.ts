@@ -1,7 +1,7 @@
 /**
- * The places in the picture: a column for each event, a lane for each server.
+ * The layout of the picture: a column for each event, a lane for each server.
  *
- * Columns are as wide as their words, so that labels never overlap. Distances say nothing about time.
+ * Columns are as wide as their labels, so that these never overlap. Distances say nothing about time.
  */
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from '../trace/event.ts';
@@ -34,7 +34,7 @@ export interface Layout {
   readonly height: number;
 }
 
-/** The height of the row above the servers, in which the network changes. */
+/** The height of the row above the servers, which shows network changes. */
 export const NETWORK_HEIGHT = 30;
 export const LINE_HEIGHT = 14;
 /** From the middle of a band to the first line of a label. */
@@ -88,7 +88,7 @@ function halfOf({ cause, did }: Label): number {
   return Math.max(...[cause ?? '', ...did].map(widthOf)) / 2;
 }
 
-/** Moves few columns apart, so that they fill the width of the screen. */
+/** Spreads the columns out if they do not fill the width of the screen. */
 export function filling(layout: Layout, room: number): Layout {
   const { columns, width } = layout;
   const gaps = columns.length - 1;
@@ -137,7 +137,7 @@ export function changesLog(event: TraceEvent): event is StepEvent {
   return event.kind === 'step' && event.changedFrom !== null && event.before !== null;
 }
 
-/** The place of event `n`. An event without a column is between its neighbours. */
+/** The x position of event `n`. An event without a column is between its neighbours. */
 export function xOf({ columns, width }: Layout, n: number): number {
   if (n === Number.POSITIVE_INFINITY) return width;
   const at = countWhile(columns, ({ moment }) => moment.event.n <= n);
@@ -149,7 +149,7 @@ export function xOf({ columns, width }: Layout, n: number): number {
 }
 
 /**
- * The right end of the last space between the labels of a server in which a text fits; `null` if there is none.
+ * Finds the last gap between a server's labels that fits `text`. Returns its right edge, or `null` if there is none.
  *
  * @param stretch - The numbers of the events between which the text may be.
  */
@@ -174,7 +174,7 @@ export function spaceFor(
   return right - width > xOf(layout, stretch.from) ? right : null;
 }
 
-/** The numbers of the parts that have columns between two places. */
+/** The numbers of the parts that have columns between two x positions. */
 export function partsBetween({ columns }: Layout, from: number, to: number): readonly number[] {
   const first = Math.floor(countWhile(columns, ({ x }) => x < from) / PART_LENGTH);
   const end = Math.ceil(countWhile(columns, ({ x }) => x <= to) / PART_LENGTH);

@@ -1,7 +1,7 @@
 /**
  * The newest events of a running cluster, and the picture of them.
  *
- * The picture follows the cluster until the reader looks at an earlier event. Then it holds still.
+ * The picture follows the cluster until the reader looks at an earlier event. Then it freezes.
  */
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { ServerId, ServerState } from '../../skeleton/contract/index.ts';
@@ -34,7 +34,7 @@ export class Live {
   /** False after the cluster has stopped. */
   readonly isConnected = signal(true);
   readonly #newest = signal<ShownRun>(shown(new RecentRun(NO_RUN, EVENTS_MAX)));
-  /** The picture that holds still; `null` while it follows the cluster. */
+  /** The frozen picture; `null` while the view follows the cluster. */
   readonly #held = signal<ShownRun | null>(null);
   readonly runView = new RunView(computed(() => this.#held.value ?? this.#newest.value));
   readonly isFollowing = computed(() => this.#held.value === null);
@@ -48,7 +48,7 @@ export class Live {
     });
   }
 
-  /** Adds the lines of a trace. A header begins a new one. */
+  /** Adds the lines of a trace. A header begins a new trace. */
   receive(text: string): void {
     for (const part of text.split('\n')) {
       const line: TraceLine = JSON.parse(part);

@@ -1,13 +1,13 @@
 /**
- * The place where two logs part.
+ * Finds where two logs diverge.
  *
- * A page compares all logs at each step of the reader, and a log can have thousands of entries. Terms seldom change within
- * it, so it is enough to look at the places where they do.
+ * The page compares all logs whenever the reader moves, and a log can have thousands of entries. To save time, this
+ * module checks only the few indexes at which the term changes or a log ends.
  */
 import type { LogEntry } from '../../skeleton/contract/index.ts';
 import { firstIndex, type Log, lastIndex, snapshotIndex, termAt } from '../trace/log.ts';
 
-/** The places in the array at which an entry has another term than the one before. */
+/** The array positions at which an entry's term differs from the previous entry's. */
 const termChanges = new WeakMap<readonly LogEntry[], number[]>();
 
 /**

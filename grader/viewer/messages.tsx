@@ -5,7 +5,7 @@ import { nameOf } from '../trace/server-name.ts';
 import type { Game } from './game.ts';
 import { arrowClass, arrowLabel } from './labels.ts';
 
-/** The number of messages that are always visible. The newest ones bring a cluster forward. */
+/** The number of messages that are always visible. The newest come first, because they matter most for progress. */
 const SHOWN = 12;
 
 export function Messages({ game }: { readonly game: Game }) {

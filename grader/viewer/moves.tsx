@@ -1,4 +1,4 @@
-/** The keys as buttons, for mice and phones, and a search. */
+/** A search field, and buttons that replace the navigation keys for mouse and touch. */
 import { useSignal } from '@preact/signals';
 import type { RunView } from './run-view.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The whole run in a strip: one line for each server, with its terms as colours and leaders as thick bars. It is
- * underlined in red while the server has no timer.
+ * The whole run in a strip: one line for each server, with its terms as colours and leaders as thick bars. A line is
+ * underlined in red while its server has no timer.
  */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Band, Picture } from './picture.ts';

@@ -21,7 +21,7 @@ export interface RunMoment {
   readonly sender: RunMoment | null;
   /** The previous event of the same server. */
   readonly previous: RunMoment | null;
-  /** The timers of the server after it. */
+  /** The server's timers after the event. */
   readonly armed: TimerTimes;
 }
 
@@ -36,7 +36,7 @@ export interface Band {
 /** A stretch of a run in which a running member of the cluster lacks its timer, so that it never acts on its own. */
 export interface TimerGap {
   readonly from: number;
-  /** The number of the event that ends it; infinite at the end of the run. */
+  /** The number of the event that ends it; infinite if the gap lasts to the end of the run. */
   readonly to: number;
 }
 
@@ -55,7 +55,7 @@ export interface FailedMoment {
   readonly moment: RunMoment;
   /** The earlier event that it contradicts. */
   readonly since: RunMoment | null;
-  /** The observation. */
+  /** The description of the failure. */
   readonly text: string;
 }
 
@@ -74,7 +74,7 @@ export interface ServerThen {
   readonly state: ServerState | null;
   readonly disk: PersistentState;
   readonly armed: TimerTimes;
-  /** The number of the event since which the server lacks its timer; `null` if it has it. */
+  /** The number of the event that left the server without its timer; `null` if the timer is set. */
   readonly asleepSince: number | null;
 }
 
@@ -125,7 +125,7 @@ export function messageOf({ event }: RunMoment): Message | null {
   return event.input.type === 'deliver' ? event.input.message : null;
 }
 
-/** A server after its last event up to the given one. */
+/** Returns a server's state, disk and timers as of event `n`. */
 export function serverAt({ moments, gaps }: Lane, n: number): ServerThen {
   const last = moments[countWhile(moments, (one) => one.event.n <= n) - 1] ?? null;
   const gap = gaps[countWhile(gaps, ({ from }) => from <= n) - 1];
@@ -145,7 +145,7 @@ export function serverAt({ moments, gaps }: Lane, n: number): ServerThen {
   return { state: state ?? null, disk: emptyDisk, ...timers };
 }
 
-/** The number of items at the start that fulfil a condition, by binary search. */
+/** The number of leading items that satisfy a condition, found by binary search. */
 export function countWhile<T>(items: readonly T[], isBefore: (item: T) => boolean): number {
   let low = 0;
   let high = items.length;

@@ -1,4 +1,4 @@
-/** The playground: a cluster that the reader drives by hand, and stories to continue. */
+/** The playground: a cluster that the reader drives by hand, and stories that the reader can take over. */
 import { type Signal, signal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { Game } from './game.ts';

@@ -1,4 +1,4 @@
-/** Runs a cluster of the submission for the playground. It is a worker, so that the page can end it. */
+/** Runs a cluster of the submission for the playground. It is a worker, so that the page can terminate it. */
 import { durability, safetyProperties } from '../checkers/index.ts';
 import { RandomSearch } from '../explore/search.ts';
 import type { FailedSchedule } from '../explore/shrink.ts';
@@ -47,7 +47,7 @@ function responseTo(request: PlayRequest): PlayResponse | null {
   }
 }
 
-/** Plays random schedules until one fails, or for some seconds. */
+/** Plays random schedules until one fails or time runs out. */
 function searched(seed: number): PlayResponse {
   const search = new RandomSearch({
     subject: loaded(),

@@ -8,7 +8,7 @@ import type { TimedSchedule } from './protocol.ts';
 import type { ToldStory } from './stories/tell.ts';
 import { newGame } from './worker-runner.ts';
 
-/** The server has bundled the submission, or says why it cannot. */
+/** The bundled submission, or the reason why bundling failed. */
 type Code = { readonly bundle: Bundle } | { readonly problem: string };
 
 const WORKER = '/worker.js';

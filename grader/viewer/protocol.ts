@@ -47,11 +47,11 @@ export type PlayResponse =
 
 export interface PlayedSteps {
   readonly does: 'played';
-  /** True if `events` begin with the first one of the run. Otherwise they follow those sent before. */
+  /** True if `events` starts at the beginning of the run. Otherwise it continues the previous response. */
   readonly fromStart: boolean;
   readonly steps: readonly TimedStep[];
   readonly events: readonly TraceEvent[];
-  /** For each of these steps, the number of events after it. */
+  /** For each of these steps, the total number of events once it has been taken. */
   readonly ends: readonly number[];
   /** Virtual time in milliseconds. */
   readonly now: number;

@@ -127,7 +127,7 @@ withBrowser('the flight recorder', () => {
     });
 
     it('says which run the specification explains', async () => {
-      const explained = page.getByText(/^In the terms of the specification/);
+      const explained = page.getByText(/^In terms of the specification/);
       await page.keyboard.press('4');
       expect(await explained.textContent()).toMatch(/, for the shortest run$/);
       await page.keyboard.press('1');

@@ -25,7 +25,7 @@ interface Film {
   readonly picture: Picture;
 }
 
-/** A choice of the reader: a run, and how much of it. */
+/** A view that the reader can select: a run, and how much of it to show. */
 interface Choice {
   readonly name: string;
   readonly film: Film;
@@ -152,16 +152,14 @@ function About({
   isOfShortest,
 }: {
   readonly about: AboutRun;
-  /** True if the specification explains the shortest run, and another one is on the screen. */
+  /** True if the specification explains the shortest run, but the whole run is on the screen. */
   readonly isOfShortest: boolean;
 }) {
   return (
     <footer>
       {specification.length > 0 && (
         <details open>
-          <summary>
-            In the terms of the specification{isOfShortest && ', for the shortest run'}
-          </summary>
+          <summary>In terms of the specification{isOfShortest && ', for the shortest run'}</summary>
           <pre>{specification.join('\n')}</pre>
         </details>
       )}

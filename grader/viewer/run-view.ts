@@ -30,7 +30,7 @@ export class RunView {
     this.selection = selection;
     const narrowest = computed(() => layoutOf(selection.value.picture, selection.value.moments));
     this.layout = computed(() => filling(narrowest.value, this.room.value));
-    // The last event is the broken rule.
+    // Defaults to the last event, which is where a failed run breaks its rule.
     this.current = computed(() => {
       const { moments } = selection.value;
       const chosen = this.#chosen.value;
@@ -42,7 +42,7 @@ export class RunView {
     });
   }
 
-  /** Moves the visible part to a place, if that is not in it. */
+  /** Scrolls position `x` into view. */
   #follow(x: number): void {
     const room = this.room.value;
     const most = Math.max(0, this.layout.value.width - room);
@@ -53,7 +53,7 @@ export class RunView {
     this.left.value = Math.max(0, Math.min(wanted, most));
   }
 
-  /** The place of the current event among those on the screen, from 0. */
+  /** The index of the current event among those shown. */
   get place(): number {
     const { value } = this.current;
     return value === null ? -1 : placeOf(value, this.selection.value.moments);
@@ -69,7 +69,7 @@ export class RunView {
     this.show(moments[countWhile(moments, ({ event }) => event.n <= n) - 1] ?? moments[0]);
   }
 
-  /** Moves by a number of events, as far as there are any. */
+  /** Moves by a number of events, stopping at the first or last one. */
   move(by: number): void {
     const { moments } = this.selection.value;
     this.show(moments[Math.min(Math.max(this.place + by, 0), moments.length - 1)]);
@@ -95,7 +95,7 @@ export class RunView {
     this.show(cause);
   }
 
-  /** Moves to the next event whose description has this text. After the last one, it starts again. */
+  /** Moves to the next event whose description contains `text`. The search wraps around at the end. */
   find(text: string): boolean {
     const { moments } = this.selection.value;
     const { place } = this;
@@ -108,7 +108,7 @@ export class RunView {
   }
 }
 
-/** The place of a moment in a list, which has the order of the run; -1 if it is not there. */
+/** The index of a moment in a list sorted by event number; -1 if it is not there. */
 function placeOf(moment: RunMoment, moments: readonly RunMoment[]): number {
   const place = countWhile(moments, ({ event }) => event.n < moment.event.n);
   return moments[place] === moment ? place : -1;

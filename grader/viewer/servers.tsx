@@ -30,11 +30,11 @@ export function Servers({
   readonly runView: RunView;
   /** The virtual time in milliseconds, if the run has times. */
   readonly now?: ReadonlySignal<number> | undefined;
-  /** True if the page always shows the newest event. Then the server of the event is not marked. */
+  /** True if the page always shows the newest event. That event's server is then not highlighted. */
   readonly isFollowing?: boolean;
-  /** The number of entries of each log. */
+  /** The maximum number of entries to show per log. */
   readonly entriesMax?: number;
-  /** A column with buttons. It is in front of the logs, so that it stays where it is. */
+  /** A column with buttons. It comes before the logs, so that it does not move as they grow. */
   actions?(server: ServerId): ComponentChildren;
 }) {
   const { picture } = runView.selection.value;
@@ -102,7 +102,7 @@ export function Servers({
         </tbody>
       </table>
       <Legend servers={servers} hasMarks={leader !== null && !hasPuppets} />
-      {/* The marks of matchIndex are in the logs of other servers, and the test plays some of these. */}
+      {/* Puppets have no row in which to mark matchIndex, so it is shown as text. */}
       {hasPuppets && leader !== null && (
         <p class="legend">{indexLine(leader.server, leader.state)}</p>
       )}
@@ -110,7 +110,7 @@ export function Servers({
   );
 }
 
-/** A field that must survive a crash. If the disk has another value, both are shown. */
+/** A field that must survive a crash. If the disk has a different value, both are shown. */
 function Persistent({
   now: { state, disk },
   field,
@@ -234,7 +234,7 @@ function isUnstored({ state, disk }: ServerThen): boolean {
 /** The part of the logs to show: the end, or the place where they start to differ. */
 function indexesOf(logs: readonly Log[], entriesMax: number): readonly number[] {
   const last = Math.max(0, ...logs.map(lastIndex));
-  // No snapshot replaces an entry of the whole log with which the others are compared.
+  // Compares each log with the least compacted one, whose snapshot hides none of the others' entries.
   const [whole = emptyDisk] = logs.toSorted(
     (one, other) => snapshotIndex(one) - snapshotIndex(other),
   );

@@ -21,10 +21,10 @@ if (code !== null) game?.load(code);
 
 /** The story that comes before the reader takes over, so that the cluster has a leader and a log. */
 const BEGINNING = 'log-replication';
-/** The length of a run at which time stops if the reader has done nothing. The page would compute for hours. */
+/** Time stops after this many events, so that an unattended page does not compute for hours. */
 const EVENTS_ALONE = 400;
 
-/** The story in the address. Without one, the cluster runs. */
+/** Shows the story that the URL names. Otherwise runs the cluster, or lists the stories if there is no Raft. */
 function firstView(): PlaygroundView {
   const story = stories.find(({ id }) => id === location.hash.slice(1));
   if (story !== undefined) return { does: 'tell', tour: new Tour(story) };

@@ -1,7 +1,7 @@
 /** The speed of the playground's time. */
 import type { Game } from './game.ts';
 
-/** Virtual milliseconds per real one. */
+/** Virtual milliseconds per real millisecond. */
 const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50] as const;
 
 export function Speed({ game }: { readonly game: Game }) {

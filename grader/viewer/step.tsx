@@ -41,7 +41,7 @@ export function Step({
   );
 }
 
-/** Joins the lines that the report breaks: they are indented twice. */
+/** Rejoins lines that the report has wrapped. Continuation lines are indented by two levels. */
 function unwrapped(lines: readonly string[]): readonly string[] {
   return lines.reduce<string[]>((texts, line) => {
     const last = texts.at(-1);

@@ -1,4 +1,4 @@
-/** The choice of a guided tour. */
+/** The menu of guided tours. */
 import type { ToldStory } from './stories/tell.ts';
 
 export function StoryList({

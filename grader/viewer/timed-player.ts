@@ -1,7 +1,7 @@
 /**
  * The cluster of the playground. It takes the reader's steps, and while time runs, timers fire and messages arrive.
  *
- * A schedule has no times. This cluster gives one to each step, so that a replay has the same times.
+ * A schedule has no times. This cluster assigns a time to each step, so that a replay has the same times.
  */
 import { type Judged, Player } from '../explore/player.ts';
 import { keyOf, type SentMessage } from '../run/in-flight.ts';
@@ -31,7 +31,7 @@ export class TimedPlayer {
   /** The messages that have not arrived, by their keys and in the order in which they were sent. */
   readonly #arrivals = new Map<string, Arrival>();
   readonly #random = new Stream('playground', 'delays');
-  /** The steps since the last report, and the number of events after each. */
+  /** The steps since the last report, and the total event count after each. */
   #taken: { readonly step: TimedStep; readonly end: number }[] = [];
   #reported = 0;
 
@@ -40,7 +40,7 @@ export class TimedPlayer {
     this.#expect();
   }
 
-  /** Takes a step, which happens now if it has no time. */
+  /** Takes a step at its own time or, if it has none, 1 ms from now. */
   take(step: NewStep | TimedStep): void {
     const { at = this.#now + 1, id = this.#lastId + 1 } = step as Partial<TimedStep>;
     const timed = { ...step, id, at } as TimedStep;
@@ -98,7 +98,7 @@ export class TimedPlayer {
     };
   }
 
-  /** Gives a time of arrival to the messages of the last step. */
+  /** Assigns an arrival time to each message that the last step sent. */
   #expect(): void {
     const [least, most] = DELAY;
     for (const sent of this.#player.sent) {

@@ -1,4 +1,4 @@
-/** The timers of a server as bars. The shortest one fires first. */
+/** The timers of a server as bars that show the remaining time. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { TimerName } from '../../skeleton/contract/index.ts';
 import type { TimerTimes } from '../trace/timers.ts';
@@ -7,9 +7,9 @@ import type { ServerThen } from './picture.ts';
 const TIMERS: readonly TimerName[] = ['election', 'heartbeat'];
 
 interface TimerScale {
-  /** The times of full bars, in milliseconds. */
+  /** The duration that a full bar represents for each timer, in milliseconds. */
   readonly longest: TimerTimes;
-  /** The present virtual time in milliseconds. Without it, all bars are full: the steps of a schedule have no times. */
+  /** The current virtual time in milliseconds. Without it, all bars are full: the steps of a schedule have no times. */
   readonly now?: ReadonlySignal<number> | undefined;
 }
 

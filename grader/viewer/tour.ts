@@ -8,7 +8,7 @@ import type { ToldScene, ToldStory } from './stories/tell.ts';
 
 /** The shortest time between two events, in milliseconds. */
 const PACE = 900;
-/** The time to find a new text and to read a character of it, in milliseconds. That is 200 words per minute. */
+/** The time to notice a new text, and the reading time per character (200 words per minute), in milliseconds. */
 const FINDING = 1_000;
 const READING = 50;
 
@@ -26,7 +26,7 @@ export class Tour {
   readonly scene = computed(() => this.story.scenes[this.place.value] as ToldScene);
   /** True at the end of the last scene. */
   readonly isOver = computed(() => this.#shown.value >= this.#length);
-  /** The time between two events of this scene. Together they leave time to read its text. */
+  /** The time between two events of this scene, chosen so that the reader has time to read the scene's text. */
   #pace = PACE;
   #waited = 0;
 
@@ -34,7 +34,7 @@ export class Tour {
     this.story = story;
     const { run, events } = readRecording(story.trace);
     this.#length = events.length;
-    // The preparation is over when the first scene plays slowly.
+    // Hides the events of quick scenes, which only set up the story.
     const start = story.scenes.findLast(({ isQuick }) => isQuick === true)?.events;
     const first = start ?? run.servers.length;
     this.runView = new RunView(
@@ -56,20 +56,20 @@ export class Tour {
     else this.#begin(this.place.value + 1);
   }
 
-  /** Pauses, or goes on after the newest event. */
+  /** Pauses, or resumes from the newest event. */
   toggle(): void {
     this.isPlaying.value = !this.isPlaying.value;
     if (this.isPlaying.value) this.#show(this.#shown.value);
   }
 
-  /** Shows the rest of the scene at once, or begins the next one. */
+  /** Shows the rest of the scene immediately, or begins the next one. */
   next(): void {
     const { events } = this.scene.value;
     if (this.#shown.value < events) this.#show(events);
     else this.#begin(this.place.value + 1, !this.isPlaying.value);
   }
 
-  /** Goes back to the end of the scene before. */
+  /** Goes back to the end of the previous scene. */
   back(): void {
     this.#begin(this.place.value - 1, true);
   }

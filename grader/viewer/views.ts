@@ -2,10 +2,10 @@
 import { isIdle } from '../report/story.ts';
 import type { Picture, RunMoment } from './picture.ts';
 
-/** `causes`: the events that led to the last one. `busy`: all without idle heartbeats. */
+/** `causes`: the events that led to the last one. `busy`: all except idle heartbeats. */
 export type ViewName = 'causes' | 'busy' | 'all';
 
-/** The events of a view, in order. The last one is always there. */
+/** The events of a view, in order. The run's last event is always included. */
 export function momentsOf({ moments }: Picture, view: ViewName): readonly RunMoment[] {
   const last = moments.at(-1);
   if (last === undefined || view === 'all') return moments;
@@ -14,7 +14,9 @@ export function momentsOf({ moments }: Picture, view: ViewName): readonly RunMom
   return moments.filter((one) => one === last || (causes.has(one) && !isIdle(one.event)));
 }
 
-/** Everything that can have led to a moment: earlier events of its server, the senders of their messages, and so on. */
+/**
+ * Everything that could have led to a moment: earlier events of its server, the senders of their messages, and so on.
+ */
 function causesOf(moment: RunMoment): ReadonlySet<RunMoment> {
   const causes = new Set<RunMoment>();
   const left: (RunMoment | null)[] = [moment];
@@ -27,7 +29,7 @@ function causesOf(moment: RunMoment): ReadonlySet<RunMoment> {
   return causes;
 }
 
-/** Leaves out the first start of each server, which says nothing. */
+/** Leaves out the first start of each server, which tells the reader nothing. */
 export function withoutStarts(moments: readonly RunMoment[]): readonly RunMoment[] {
   const first = moments.findIndex(({ event, previous }) => {
     return event.kind !== 'step' || event.input.type !== 'restart' || previous !== null;

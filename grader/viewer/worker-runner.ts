@@ -2,10 +2,10 @@
 import { Game, type ServerRunner } from './game.ts';
 import type { PlayRequest, PlayResponse } from './protocol.ts';
 
-/** A request that takes longer never ends, or fills the memory. In milliseconds. */
+/** The request timeout, in milliseconds. A slower worker is assumed to be stuck or running out of memory. */
 const RESPONSE_MAX = 10_000;
 
-/** A cluster whose servers run in a worker, which is the script at this address. */
+/** Creates a game whose servers run in a worker. `address` is the URL of the worker's script. */
 export function newGame(address: string): Game {
   const runner = new WorkerRunner(address);
   const game = new Game(runner);
@@ -37,7 +37,7 @@ class WorkerRunner implements ServerRunner {
     this.#worker?.postMessage(request);
     clearTimeout(this.#watchdog);
     this.#watchdog = setTimeout(() => {
-      this.#refuse('A handler does not return. Repair it and save the file.');
+      this.#refuse('A handler does not return. Fix it and save the file.');
     }, RESPONSE_MAX);
   }
 

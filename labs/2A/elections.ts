@@ -32,8 +32,8 @@ export const elections = scenarios(usual, {
     title: 'Three servers elect a leader, and an idle cluster keeps it',
     story: `Three servers start. One of them must become leader, and the others must be in its term. As long as nothing
       fails, the leader and the term must stay the same. MIT’s test only warns when the term of an idle cluster changes,
-      but here the run fails. This finds election timers that heartbeats do not restart, heartbeats that are too rare,
-      and terms that grow without a reason.`,
+      but here the run fails. This finds election timers that heartbeats do not restart, heartbeats that are too
+      infrequent, and terms that increase for no reason.`,
     points: 4,
     seeds: 8,
     sometimes: ['elected'],
@@ -46,12 +46,11 @@ export const elections = scenarios(usual, {
   },
   '2A.2': {
     name: 're-election',
-    title:
-      'The servers elect a new leader when the old one is partitioned, if they have a majority',
+    title: 'When the leader is partitioned, a majority elects a new one, but a minority cannot',
     story: `The leader is partitioned, and the other two elect a new one. The old leader comes back, and all three must
       agree on a leader. Then two of three servers are partitioned, and the third must not become leader. Finally, they
-      come back, one after the other. This finds terms that do not grow, votes that a new term does not clear, deposed
-      leaders that behave like leaders, and servers that are elected by their own vote alone.`,
+      come back, one after the other. This finds terms that do not increase, votes that a new term does not clear,
+      deposed leaders that keep acting as leaders, and servers that are elected by their own vote alone.`,
     seeds: 8,
     setup: cluster(3),
     play(world) {
@@ -105,10 +104,10 @@ export const elections = scenarios(usual, {
   },
   '2A.4': {
     name: 'split-votes-are-rare',
-    title: 'Twenty elections among five servers need few terms',
+    title: 'Twenty elections among five servers take at most 80 terms',
     story: `The leader is partitioned twenty times. If election timeouts differ by more than a round trip, the next
-      leader is elected in one or two terms. If all servers have the same timeout, or timeouts within a few
-      milliseconds, the votes are split in term after term (§9.3). The limit is 80 terms.`,
+      leader is elected in one or two terms. If all servers have the same timeout, or timeouts within a few milliseconds
+      of each other, the vote is split term after term (§9.3). The limit is 80 terms.`,
     kind: 'efficiency',
     seeds: 3,
     play(world) {

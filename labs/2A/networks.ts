@@ -8,7 +8,7 @@ import { scenarios, type Usual } from '../scenarios.ts';
 import { messageBudget } from './rules.ts';
 import { agreement, mustKeepLeader, settled } from './stage.ts';
 
-/** The time after which every message in this file has arrived, in milliseconds. */
+/** An upper bound on message delays in this file, in milliseconds. */
 const ALL_ARRIVED = 1_600;
 
 /** Goal: when the network works again, the cluster agrees on a leader. Rule: it keeps this leader. */
@@ -55,10 +55,10 @@ export const networks = scenarios(usual, {
     name: 'one-way-links',
     title:
       'The cluster recovers from a server that can only receive, and from one that can only send',
-    story: `First all messages of the leader are lost, but it still receives. The others elect a new leader, and the old
-      one steps down when their requests arrive. Then a follower can only send, so it starts one election after another.
-      When all links work again, there must be one leader, whatever the terms are now. MIT’s tests always cut both
-      directions of a link.`,
+    story: `First the leader can receive messages, but everything that it sends is lost. The others elect a new leader,
+      and the old one steps down when their requests arrive. Then a follower can only send, so it starts one election
+      after another. When all links work again, there must be one leader, whatever the terms are now. MIT’s tests always
+      cut both directions of a link.`,
     setup: cluster(5),
     play(world) {
       const { leader: mute, term } = settled(world);
@@ -88,7 +88,7 @@ export const networks = scenarios(usual, {
     seeds: 4,
     sometimes: ['elected', 'lost'],
     play(world) {
-      // The missing link is one of the leader. With the leader in the middle, nothing would change.
+      // Cut one of the leader's links. With the leader in the middle, nothing would change.
       const left = aLeader(world);
       const right = world.random.pick(without(world, left));
       world.network.cut(left, right);
@@ -126,10 +126,10 @@ export const networks = scenarios(usual, {
   '2A.33': {
     name: 'swarm',
     title:
-      'There is one leader in the end, although messages are lost, late or duplicated and links fail',
+      'The cluster settles on one leader after link failures and lost, late or duplicated messages',
     story: `The seed chooses the size of the cluster and the faults of the network. Links are cut twelve times, often
-      those of the leader. Every rule is checked after every step. In the end the network works again, and the cluster
-      must agree on a leader and keep it.`,
+      the leader’s. Every rule is checked after every step. In the end the network works again, and the cluster must
+      agree on a leader and keep it.`,
     kind: 'safety',
     points: 3,
     seeds: 10,

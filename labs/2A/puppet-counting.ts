@@ -15,13 +15,13 @@ function mustNotLead(server: RealServer, ms: number, because: string): void {
   );
 }
 
-/** A puppet repeats its vote for the real server, if it has voted for it in its term. */
+/** A puppet repeats its vote for the real server, if it cast that vote in its current term. */
 function repeatVote(server: RealServer, voter: Puppet): void {
   if (voter.votedFor !== server.id) return;
   voter.send({ type: 'RequestVoteResponse', term: voter.currentTerm, voteGranted: true });
 }
 
-/** Rule: without replies the real server starts elections again and again, after different times in the allowed interval. */
+/** Rule: without replies the real server keeps starting elections, with varying timeouts in the allowed range. */
 function mustWaitAtRandom(server: RealServer): void {
   const { world } = server;
   const waits: number[] = [];
@@ -51,11 +51,11 @@ export const puppetCounting = scenarios(usual, {
   '2A.16': {
     name: 'a-majority-and-not-one-less',
     title:
-      'A candidate wins with the votes of more than half of all servers, and not with one less',
-    story: `In a cluster of 2, 4, 5, 6 or 7 servers the candidate first gets one vote less than a majority. The others
-      do not reply, or deny their vote. It must not lead. Then one more server votes, the rest is silent, and it must
-      lead. This finds majorities that are rounded down, denials that count as votes, and candidates that forget their
-      own vote or wait for all replies.`,
+      'A candidate wins with votes from a majority of all servers, but not with one vote fewer',
+    story: `In a cluster of 2, 4, 5, 6 or 7 servers the candidate is at first one vote short of a majority, so it must
+      not become leader. The other servers deny their votes or stay silent. Then one more server votes for it, and it
+      must win. This finds majorities that are rounded down, denials that count as votes, and candidates that forget
+      their own vote or wait for all replies.`,
     seeds: 6,
     setup: oneAmongPuppets(2, 4, 4, 5, 6, 7),
     play: amongPuppets((world, server) => {
@@ -78,8 +78,8 @@ export const puppetCounting = scenarios(usual, {
     name: 'one-voter-one-vote',
     title: 'A vote that arrives three times counts once',
     story: `One of four peers votes, and its reply arrives again and again. A candidate must count voters, not replies:
-      it has two of five votes. Then another peer votes, and it must win. MIT’s network never duplicates a reply, so a
-      server that counts replies passes there.`,
+      it has two of five votes. Then another peer votes, and the candidate must win. MIT’s network never duplicates a
+      reply, so a server that counts replies passes there.`,
     points: 3,
     play: amongPuppets((_world, server, voter, second) => {
       voter.replyTo({ votes: true, acks: true });
@@ -92,10 +92,10 @@ export const puppetCounting = scenarios(usual, {
   },
   '2A.18': {
     name: 'votes-of-an-older-term',
-    title: 'Votes of an older term do not count in a newer one',
+    title: 'Votes from an older term do not count in a newer one',
     story: `Two peers vote for the server, but their replies are late. When they arrive, the server is a candidate or a
-      follower in a newer term. If it counts these votes, it becomes leader with a single vote of that term, and the
-      term can have two leaders. Model checking found this bug in Xraft. Random tests almost never do.`,
+      follower in a newer term. If it counts these votes, it becomes leader with only its own vote in the newer term,
+      and the term can have two leaders. Model checking found this bug in Xraft. Random tests almost never do.`,
     points: 3,
     seeds: 4,
     sometimes: [],
@@ -123,10 +123,10 @@ export const puppetCounting = scenarios(usual, {
     name: 'candidate-tries-again',
     title: 'A candidate that does not win starts another election, each time in a new term',
     story: `The leader stops sending, and no server replies. The server must ask every peer for its vote in a new term,
-      and again in the next term whenever its timer fires. It must wait between 150 and 1,000 ms each time, with a new
-      random time. Two servers with the same fixed timeout would split the vote forever. This finds timers that do not
-      start again after an election or double each time, terms that do not grow, and requests that go to one server
-      after the other.`,
+      and again in the next term whenever its timer fires. Each timeout must be a new random value between 150 and 1,000
+      ms. Two servers with the same fixed timeout would split the vote forever. This finds timers that an election does
+      not restart, timeouts that double each time, terms that do not increase, and candidates that ask one server at a
+      time.`,
     kind: 'liveness',
     points: 1,
     sometimes: [],
@@ -152,11 +152,13 @@ export const puppetCounting = scenarios(usual, {
   },
   '2A.39': {
     name: 'alone-for-a-minute',
-    title: 'A server that has won no election for a minute still starts the next one soon',
-    story: `For a minute, nobody replies to the candidate, so it loses one election after another. Then its peers are
-      back. Some servers wait longer after each lost election. Without a limit, the next one starts minutes later, and
-      if only this server can win, there is no leader until then. A timeout can also grow slowly, so the timer fires 300
-      more times before the peers are back. The next election must then start within 2.4 seconds.`,
+    title:
+      'A server that has been losing elections for a minute still starts the next one promptly',
+    story: `For a minute, nobody replies to the candidate, so it loses one election after another. Some servers wait
+      longer after each lost election. Without a limit, the next one starts minutes later, and if only this server can
+      win, there is no leader until then. A timeout can also grow slowly, so the scenario fires the timer 300 more
+      times. The next election must then start within 2.4 seconds. Finally, the peers reply again, and the server must
+      win.`,
     kind: 'liveness',
     points: 1,
     seeds: 3,
@@ -185,8 +187,8 @@ export const puppetCounting = scenarios(usual, {
     title: 'A candidate with a rival in its term still wins with a majority',
     story: `Another server is a candidate of the same term. It denies its vote and asks for the server’s vote itself.
       Two others vote for the server, but get its requests late. A candidate continues until it wins, another server
-      wins, or its time is over (§5.2). If it gave up at the first denial, or for any rival, a single server could block
-      all elections.`,
+      wins, or its timer fires (§5.2). If it gave up at the first denial, or whenever it saw a rival, a single server
+      could block all elections.`,
     kind: 'liveness',
     play: amongPuppets((world, server, rival, ...others) => {
       const voters = others.slice(0, 2);

@@ -13,7 +13,7 @@ import {
 import { candidateRecognizesLeader, leaderHint, staleRequestIsRejected } from './rules.ts';
 import { follows, mustFollow, mustStayLeader, startsElection, votesFor } from './stage.ts';
 
-/** Rule: the real server has rejected all requests of this puppet's older term, and its replies have its own term. */
+/** Rule: the real server has rejected all stale requests from this puppet, and its replies carry its own term. */
 function mustHaveRejected(server: RealServer, old: Puppet): void {
   const { world, id, currentTerm } = server;
   const votes = old
@@ -75,9 +75,9 @@ export const puppetTerms = scenarios(usual, {
   '2A.20': {
     name: 'candidate-meets-leader',
     title: 'A candidate that hears the leader of its term follows it',
-    story: `The server starts an election, but another candidate of the same term has won. Its heartbeat makes the
-      server a follower of this term (§5.2), and it remains one while heartbeats arrive. It has voted for itself in this
-      term, so it must deny its vote to a third candidate.`,
+    story: `The server starts an election, but another candidate of the same term has won. The winner’s heartbeat makes
+      the server a follower in this term (§5.2), and it remains one while heartbeats arrive. The server has voted for
+      itself in this term, so it must deny its vote to a third candidate.`,
     kind: 'liveness',
     seeds: 4,
     sometimes: [],
@@ -104,7 +104,7 @@ export const puppetTerms = scenarios(usual, {
     title: 'A leader of an older term deposes no leader and gets no followers',
     story: `Peer A led term 2, was partitioned, and does not know that its term is over. Its heartbeats reach the leader
       of a newer term, which must remain leader, and later a follower, which must stay with its own leader. A reply, if
-      there is one, rejects the heartbeat and has the newer term. A server that obeys such a heartbeat passes MIT’s
+      there is one, rejects the heartbeat and carries the newer term. A server that obeys such a heartbeat passes MIT’s
       tests.`,
     play: amongPuppets((world, server, old, leader) => {
       old.lead({ term: 2 });
@@ -129,10 +129,10 @@ export const puppetTerms = scenarios(usual, {
   },
   '2A.22': {
     name: 'older-requests-are-refused',
-    title: 'A server rejects requests of an older term, and its replies have the newer term',
+    title: 'A server rejects requests from an older term, and its replies carry the newer term',
     story: `A candidate of term 1 and the leader of term 2 return when the cluster is in a much newer term. A server
-      must never go back to an older term: it would forget its votes. Its replies must have its own term, so that the
-      two learn how much they have missed. It may also send no reply.`,
+      must never go back to an older term: it would forget its votes. It need not reply, but any reply must carry its
+      own term, so that the sender learns that it is out of date.`,
     points: 2,
     sometimes: [],
     setup: oneAmongPuppets(7),
@@ -151,10 +151,10 @@ export const puppetTerms = scenarios(usual, {
   },
   '2A.23': {
     name: 'newer-term-in-a-request',
-    title: 'A leader that gets a request of a newer term steps down and sends no more heartbeats',
+    title: 'A leader that gets a request from a newer term steps down and sends no more heartbeats',
     story: `The server is leader. First it gets a heartbeat from the leader of a newer term. Later it is leader again,
       and a candidate of a newer term asks for its vote. Both times it must become a follower of that term and send no
-      heartbeat in it. If its heartbeat timer continues, and the heartbeats have the current term, one term has two
+      heartbeat in it. If its heartbeat timer keeps running, and the heartbeats carry the current term, one term has two
       leaders (eliben/raft had this bug).`,
     sometimes: ['elected', 'reelected'],
     play: amongPuppets((world, server, leader, candidate, next) => {
@@ -181,11 +181,11 @@ export const puppetTerms = scenarios(usual, {
   '2A.24': {
     name: 'newer-term-in-a-reply',
     title: 'A leader or a candidate adopts a newer term that it sees in a reply',
-    story: `A server was partitioned and has reached a newer term. It sends no requests. It only replies, first to a
-      heartbeat and later to a request for its vote. The reply has its term, and the receiver must become a follower of
-      that term. Often a deposed leader can learn this only from a reply. A server that ignores it passes MIT’s tests.
-      In the end, the server has been leader for seconds when a late reply to its vote request deposes it. A leader has
-      no election timer, so the server must start one when it steps down.`,
+    story: `A peer was partitioned and has reached a newer term. It sends no requests. It only replies, first to a
+      heartbeat and later to a request for its vote. Each reply carries the newer term, and the server must become a
+      follower in that term. Often a deposed leader can learn this only from a reply. A server that ignores it passes
+      MIT’s tests. Finally, after the server has led for a few seconds, a late reply to its vote request deposes it. A
+      leader has no election timer, so the server must start one when it steps down.`,
     kind: 'liveness',
     play: amongPuppets((world, server, away) => {
       const others = server.peers.slice(1);
@@ -209,9 +209,9 @@ export const puppetTerms = scenarios(usual, {
   '2A.37': {
     name: 'knows-who-leads',
     title: 'The leaderId of a server is the leader of its term, or null',
-    story: `Clients use \`leaderId\` to find the leader. A server knows no leader after it has voted for a candidate,
-      after it was deposed, and after it has learned of a newer term. If its \`leaderId\` then names the candidate, the
-      leader of the last term, or the server itself, clients do not find the leader.`,
+    story: `Clients use \`leaderId\` to find the leader. A server knows no leader right after it votes for a candidate,
+      is deposed, or learns of a newer term. If its \`leaderId\` then names the candidate, the leader of the previous
+      term, or the server itself, clients do not find the leader.`,
     kind: 'liveness',
     points: 2,
     play: amongPuppets((_world, server, away, leader, next, candidate) => {
@@ -232,7 +232,7 @@ export const puppetTerms = scenarios(usual, {
   },
   '2A.38': {
     name: 'deposed-leader-starts-an-election',
-    title: 'A deposed leader starts an election if the next leader falls silent at once',
+    title: 'A deposed leader starts an election if the next leader immediately falls silent',
     story: `A leader has no election timer. A single heartbeat or vote request of a newer term deposes it, and then all
       servers are silent. If it starts its timer only at the next heartbeat, it waits forever. If it is also the only
       server with the whole log, no leader can be elected.`,

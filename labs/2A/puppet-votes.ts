@@ -18,9 +18,10 @@ export const puppetVotes = scenarios(usual, {
     name: 'one-vote-per-term',
     title: 'A server votes for one candidate per term, even if requests are late or repeated',
     story: `Peer A gets the server’s vote and becomes leader of the term. Peer B is a candidate of the same term. Its
-      requests arrive again and again: at once, after a repeated request of A, and after heartbeats of A. The server
-      must deny all of them, because only a newer term clears its vote. eliben/raft and etcd cleared it whenever they
-      became followers, and so could elect two leaders in one term. Such a server passes MIT’s tests.`,
+      requests arrive again and again: right after the vote, after a repeated request from A, and after heartbeats from
+      A. The server must deny all of them, because only a newer term clears its vote. eliben/raft and etcd cleared the
+      vote whenever a server became a follower, and so could elect two leaders in one term. Such a server passes MIT’s
+      tests.`,
     seeds: 4,
     play: amongPuppets((world, server, one, other) => {
       const pairs = [
@@ -51,7 +52,8 @@ export const puppetVotes = scenarios(usual, {
     name: 'candidate-keeps-its-vote',
     title: 'A candidate has voted for itself, and denies its vote to others',
     story: `The server starts an election. Before any reply arrives, other candidates of the same term ask for its vote.
-      The server must deny its vote, because it has voted for itself. The Raft of nebula voted a second time.`,
+      The server must deny its vote, because it has voted for itself. In nebula’s Raft, a candidate voted a second
+      time.`,
     play: amongPuppets((world, server) => {
       let term = 0;
       for (let round = 0; round < 4; round += 1) {
@@ -89,8 +91,8 @@ export const puppetVotes = scenarios(usual, {
     title: 'A candidate that asks again in the same term gets the vote again',
     story: `A reply was lost, or the network duplicated the request: the candidate that has the server’s vote asks once
       more. The reply must grant the vote again ("votedFor is null or candidateId"). A server that denies it the second
-      time can make a candidate lose an election that it won. MIT’s network never duplicates a message, so its tests do
-      not see this.`,
+      time can make a candidate lose an election that it should win. MIT’s network never duplicates a message, so its
+      tests do not see this.`,
     kind: 'liveness',
     play: amongPuppets((world, server, candidate) => {
       const term = votesFor(server, candidate);
@@ -113,8 +115,8 @@ export const puppetVotes = scenarios(usual, {
   '2A.15': {
     name: 'new-term-new-vote',
     title: 'In a new term a server votes for the first candidate that asks',
-    story: `The server has voted, for itself or for another. A candidate of a newer term asks once. The server must
-      first adopt the term, which clears votedFor, and only then check votedFor. So it grants its vote at the first
+    story: `The server has voted, for itself or for another server. A candidate of a newer term asks once. The server
+      must first adopt the term, which clears votedFor, and only then check votedFor. So it grants its vote at the first
       request, and in the term of that request. If it checks votedFor first, it wastes one request per term. If it
       increments its own term on each request, the candidate never catches up.`,
     kind: 'liveness',

@@ -1,4 +1,4 @@
-/** Clusters of other sizes than three and five, servers with awkward names, and terms with more than one digit. */
+/** Clusters of sizes other than three and five, servers with awkward names, and terms with more than one digit. */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { awkwardCluster, cluster, take, without } from '../clusters.ts';
@@ -60,7 +60,7 @@ export const sizes = scenarios(usual, {
     name: 'cluster-of-two',
     title: 'Two servers elect a leader together, and neither becomes leader alone',
     story: `The majority of two servers is two. While they cannot communicate, neither may win an election, however
-      often it tries. When they can, one of them must.`,
+      often it tries. Once they can communicate, one of them must win.`,
     setup: cluster(2),
     play(world) {
       for (let round = 0; round < 2; round += 1) {
@@ -82,7 +82,8 @@ export const sizes = scenarios(usual, {
   '2A.35': {
     name: 'cluster-of-six',
     title: 'Three of six servers cannot elect a leader, but five can',
-    story: `The same as 2A.8, with six servers. A quorum from a table may be right for four servers and wrong for six.`,
+    story: `The same as 2A.8, with six servers. A hard-coded quorum size may be right for four servers and wrong for
+      six.`,
     points: 1,
     setup: cluster(6),
     play: evenCluster,
@@ -91,9 +92,9 @@ export const sizes = scenarios(usual, {
     name: 'awkward-names',
     title: 'A server may be called "0", "10" or "null"',
     story: `The name of a server is a string and nothing else. Code that converts names to numbers treats a vote for "0"
-      as no vote (willemt/raft had this bug). Code that searches a text for names finds "0" in "10". At first, only "10"
-      can communicate with two others and become leader. Then the leader is partitioned four times, and "0" and "2"
-      start an election in the same term.`,
+      as no vote (willemt/raft had this bug). Code that looks up names by substring search finds "0" in "10". At first,
+      only "10" can communicate with two others and become leader. Then the leader is partitioned four times, and "0"
+      and "2" start an election in the same term.`,
     kind: 'liveness',
     seeds: 8,
     sometimes: ['elected', 'reelected', 'lost'],
@@ -120,10 +121,11 @@ export const sizes = scenarios(usual, {
   },
   '2A.10': {
     name: 'terms-of-ten-and-more',
-    title: 'Elections work the same in the terms 10, 100 and 1,000, and in very large ones',
+    title: 'Elections work the same in terms 10, 100 and 1,000, and in very large ones',
     story: `A fifth server, played by the scenario, was partitioned and comes back with the terms 9, 99, 999 and
       2,999,999,999. The others must continue from there. A server that compares terms as text ignores term 10 after
-      term 9, because "10" > "9" is false. JavaScript’s bit operations make the last term negative.`,
+      term 9, because "10" > "9" is false. JavaScript’s bitwise operators turn the last of these terms into a negative
+      number.`,
     kind: 'liveness',
     seeds: 3,
     sometimes: ['elected', 'reelected'],

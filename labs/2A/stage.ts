@@ -1,8 +1,8 @@
 /**
  * Steps that the scenarios of lab 2A share.
  *
- * Every step waits for an effect and for nothing else. So it also works with a Raft that has a pre-vote, that ignores
- * candidates while it hears a leader, or that does not reply when it denies its vote.
+ * Every step waits for an outcome, and assumes nothing about how the server gets there. So it also works with a Raft
+ * that has a pre-vote, that ignores candidates while it hears a leader, or that does not reply when it denies its vote.
  */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
@@ -72,7 +72,10 @@ export function startsElection(server: RealServer, aboveTerm = 0): number {
   });
 }
 
-/** After a silence, a puppet becomes candidate of a new term and gets the real server's vote. Set-up. Returns the term. */
+/**
+ * After a silence, a puppet becomes a candidate in a new term and gets the real server's vote. Set-up. Returns the
+ * term.
+ */
 export function votesFor(server: RealServer, candidate: Puppet): number {
   server.world.run(QUIET);
   const term = server.newTerm(3);
@@ -96,7 +99,7 @@ export function follows(server: RealServer, leader: Puppet): number {
   return term;
 }
 
-/** Rule: the real server remains a follower of a puppet that sends heartbeats for some time. */
+/** Rule: for `ms` milliseconds, the real server keeps following a puppet that sends heartbeats. */
 export function mustFollow(server: RealServer, leader: Puppet, ms: number): void {
   for (let spent = 0; spent < ms; spent += OFTEN) {
     leader.sendAppendEntries();
@@ -108,7 +111,7 @@ export function mustFollow(server: RealServer, leader: Puppet, ms: number): void
   }
 }
 
-/** Rule: the real server remains leader of a term for some time, `although` something has happened. */
+/** Rule: the real server remains leader of a term for `ms` milliseconds. `although` completes the failure message. */
 export function mustStayLeader(
   server: RealServer,
   term: number,

@@ -24,7 +24,7 @@ export const timers = scenarios(usual, {
     name: 'heartbeats-keep-the-peace',
     title: 'A follower that hears its leader never starts an election',
     story: `A leader sends an empty AppendEntries request every 40 milliseconds for 2.6 seconds. Each one must restart
-      the follower’s election timer, so that it remains a follower in the leader’s term.`,
+      the follower’s election timer, so that the server remains a follower in the leader’s term.`,
     points: 3,
     play: amongPuppets((_world, server, leader) => {
       follows(server, leader);
@@ -34,9 +34,9 @@ export const timers = scenarios(usual, {
   '2A.26': {
     name: 'a-vote-given-resets-the-timer',
     title: 'A server that has just granted its vote waits before it starts an election',
-    story: `Several candidates ask, each in a newer term, and each gets the server’s vote. As long as it grants votes it
-      must start no election, so that the candidate that it voted for can win. Without this, elections in a large
-      cluster disturb each other. MIT’s tests do not find this bug.`,
+    story: `Several candidates ask, each in a newer term, and each gets the server’s vote. Each granted vote must
+      restart the election timer, to give the candidate time to win. Otherwise elections in a large cluster disrupt each
+      other. MIT’s tests do not find this bug.`,
     setup: oneAmongPuppets(3),
     play: amongPuppets((world, server, one, other) => {
       let term = votesFor(server, one);
@@ -61,8 +61,8 @@ export const timers = scenarios(usual, {
     title: 'A candidate that gets no vote cannot keep others from starting elections',
     story: `There is no leader. A candidate of an old term asks for the server’s vote every 40 milliseconds. Later, a
       candidate of the current term does the same, but the server has already voted for its rival. The server denies its
-      vote each time, and its timer must continue. If every request restarted the timer, the server would never start an
-      election, and the cluster would have no leader.`,
+      vote each time, and its timer must keep running. If every request restarted the timer, the server would never
+      start an election, and the cluster would have no leader.`,
     points: 3,
     play: amongPuppets((world, server, old, leader, winner, loser) => {
       old.becomeCandidate(1);
@@ -85,9 +85,9 @@ export const timers = scenarios(usual, {
   },
   '2A.28': {
     name: 'an-older-leader-does-not-reset-the-timer',
-    title: 'Heartbeats of an older term do not keep a server from starting an election',
+    title: 'Heartbeats from an older term do not keep a server from starting an election',
     story: `The leader of the current term is silent. The leader of an older term receives nothing, but its heartbeats
-      arrive every 40 milliseconds. Only AppendEntries requests of the current leader may restart the election timer;
+      arrive every 40 milliseconds. Only AppendEntries requests from the current leader may restart the election timer;
       otherwise one server that receives nothing blocks all elections.`,
     play: amongPuppets((world, server, old, leader) => {
       old.lead({ term: 2 });
@@ -106,7 +106,7 @@ export const timers = scenarios(usual, {
       'A leader sends messages at least every 100 milliseconds, even to servers that never reply',
     story: `Two of four peers reply, and two do not. The leader must send heartbeats to all four, without waiting for
       replies. The broadcast time must be much shorter than the election timeout (§5.6). This continues for fifteen
-      seconds: a server that does not reply may still receive, and starts an election when the heartbeats stop.`,
+      seconds: a server that does not reply may still receive heartbeats, and starts an election when they stop.`,
     sometimes: ['elected'],
     play: amongPuppets((world, server) => {
       const term = server.becomesLeader(server.peers.slice(0, 2));

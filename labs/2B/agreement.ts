@@ -152,7 +152,7 @@ export const agreement = scenarios(usual, {
   },
   '2B.6': {
     name: 'concurrent-starts',
-    title: 'Five commands that are proposed at the same time are all applied',
+    title: 'Five commands proposed at the same time are all applied',
     story: `A leader accepts five commands before it gets a reply to any request. Each command must get its own index,
       and if no other leader is elected, every server must apply all five.`,
     points: 1,
@@ -207,9 +207,9 @@ export const agreement = scenarios(usual, {
     name: 'backup',
     title: 'Followers replace forty uncommitted entries with the entries of a new leader',
     story: `A leader with one follower accepts forty commands that cannot be committed, while the other three servers
-      commit forty. Then one of the three joins the first two, and the leader that remains with one follower accepts
-      another forty that cannot be committed. In the end all logs must be equal. There is time enough to go back one
-      index per heartbeat.`,
+      commit forty. Then one of the three joins the first two, and the new leader, now left with one follower, accepts
+      another forty that cannot be committed. In the end all logs must be equal. The time limit allows a leader to back
+      up by only one index per heartbeat.`,
     points: 1,
     seeds: 4,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'lost', 'truncated'],
@@ -234,8 +234,8 @@ export const agreement = scenarios(usual, {
   },
   '2B.9': {
     name: 'bursts-at-lonely-leaders',
-    title: 'Logs become equal again after several leaders were partitioned with new commands',
-    story: `Each leader is partitioned and accepts some commands. At the same time the leader before it comes back. So
+    title: 'Logs become equal again after several partitioned leaders have accepted commands',
+    story: `Each leader is partitioned and accepts some commands. At the same time the previous leader comes back. So
       the logs end in different terms and have different lengths. An election must compare the terms of the last
       entries, and their indexes only if the terms are equal. A server that compares only one of the two loses committed
       entries here.`,

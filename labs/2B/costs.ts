@@ -20,10 +20,10 @@ const usual: Usual = {
 export const costs = scenarios(usual, {
   '2B.48': {
     name: 'message-count',
-    title: 'Twelve commands at once take few messages per follower and command',
+    title: 'A burst of twelve commands takes few messages per command and follower',
     story: `MIT allows (12 + 2) × 3 RPCs for twelve commands that are proposed together. Here the limit is about thirty
-      requests and thirty replies per command and follower. Only a leader that keeps sending all entries that are not
-      yet acknowledged needs more.`,
+      requests and thirty replies per command and follower. Only a leader that constantly resends all unacknowledged
+      entries exceeds it.`,
     points: 2,
     seeds: 4,
     setup: fastCluster,
@@ -43,9 +43,9 @@ export const costs = scenarios(usual, {
   '2B.49': {
     name: 'byte-count',
     title: 'A leader sends each of ten long commands only a few times to each follower',
-    story: `MIT allows the leader to send each command to each follower once, and some bytes more. Here the limit is so
-      high that a leader may always send its whole log, and every message twice. Only a leader that sends copies all the
-      time needs more.`,
+    story: `MIT allows the leader to send each command to each follower once, plus some overhead. Here the limit is so
+      high that a leader may always send its whole log, and every message twice. Only a leader that constantly resends
+      entries exceeds it.`,
     play(world) {
       world.agree('first');
       const before = world.counts.bytes;
@@ -62,10 +62,10 @@ export const costs = scenarios(usual, {
   },
   '2B.59': {
     name: 'messages-come-twice',
-    title: 'A command takes at most sixty messages if the network duplicates every message',
+    title: 'A command takes at most sixty messages, even if the network duplicates every message',
     story: `For one second a command arrives every ten milliseconds, so the followers always lack some entries, and the
-      network duplicates everything. Some leaders send entries again after every acknowledgement, even after a duplicate
-      of one that they know. Then each request causes two more, and soon the network is full of them.`,
+      network duplicates everything. Some leaders send entries again after every acknowledgement, even a duplicate one.
+      Then each request causes two more, and soon the network is full of them.`,
     seeds: 3,
     sometimes: ['elected', 'committed', 'applied', 'duplicated'],
     setup: (random) => ({ ...cluster(3)(random), weather: { duplicate: 1, delay: [10, 25] } }),

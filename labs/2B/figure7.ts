@@ -82,9 +82,9 @@ function followerOf(name: keyof typeof LOGS, differs: string) {
   return {
     name: `figure-7-${name}`,
     title: `The leader of term 8 repairs follower (${name}) of Figure 7, which ${differs}`,
-    story: `The entries of follower (${name}) in Figure 7 have the terms ${termsOf(log)}. Those of the leader of term 8
-      have the terms ${termsOf(LEADER)}. The leader goes back one entry at a time until the logs match, and then sends
-      all later entries and one of term 8. The follower must delete the entries that conflict, and no others.`,
+    story: `The entries of follower (${name}) in Figure 7 have the terms ${termsOf(log)}. The leader of term 8 has
+      entries with the terms ${termsOf(LEADER)}. The leader goes back one entry at a time until the logs match, and then
+      sends all later entries and one of term 8. The follower must delete the entries that conflict, and no others.`,
     play: amongPuppets((_world, server, first) => {
       mustGetLog(server, log);
       mustBeRepaired(server, first);

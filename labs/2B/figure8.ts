@@ -1,5 +1,5 @@
 /**
- * One real server that was leader before or has entries of earlier leaders: Figure 8 of the paper, and other logs that
+ * One real server that has led before or has entries from earlier leaders: Figure 8 of the paper, and other logs that
  * a new leader may have.
  */
 import { accepts, hasApplied, oneAmongPuppets, take } from '../clusters.ts';
@@ -60,7 +60,7 @@ export const newLeaders = scenarios(usual, {
     name: 'figure-8',
     title: 'A leader does not commit entries of older terms by counting replicas',
     story: `Figure 8, steps (a) to (c): S1 leads, and its entry reaches only S2. S5 wins the next term with the votes of
-      S3 and S4, and adds another entry at the same index. S1 wins again and sends its old entry to S3. Now three of
+      S3 and S4, and adds a different entry at the same index. S1 wins again and sends its old entry to S3. Now three of
       five servers have it, but it is not committed: the last entry of S5 has a later term, so S5 could win and replace
       it, as in step (d). Then S1 replicates an entry of its own term to a majority, step (e), and both entries are
       committed. A leader that counts old entries passes all of MIT’s tests.`,
@@ -90,8 +90,8 @@ export const newLeaders = scenarios(usual, {
     name: 'figure-8-d',
     title: 'An entry that three of five servers have can be replaced if it is not committed',
     story: `Figure 8 up to step (d): S1 has sent its old entry to S3, so three of five servers have it. Then S5 wins
-      with the votes of S3 and S4, and replaces the entry on all servers. S1 must accept that. It can, because it has
-      not applied the entry.`,
+      with the votes of S3 and S4, and replaces the entry on all servers. S1 must accept the replacement, which is safe
+      because it has not applied the entry.`,
     kind: 'safety',
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'truncated', 'lost'],
     setup: oneAmongPuppets(5),
@@ -112,11 +112,12 @@ export const newLeaders = scenarios(usual, {
   },
   '2B.39': {
     name: 'inherited-entries-commit',
-    title: 'A new leader commits entries of older terms together with its first own entry',
+    title:
+      'A new leader commits entries of older terms together with the first entry of its own term',
     story: `A server has three hundred uncommitted entries of three older terms, and its followers lack the last
-      seventy. It wins an election and gets one command. Then it must replicate and commit all of them. Some leaders
-      look for the next commitIndex from the lowest index on and stop at the first entry of an older term (RaftOS, found
-      by model checking). Others assume that their followers have the same log, or accept no command while hundreds of
+      seventy. It wins an election and gets one command. Then it must replicate and commit all these entries. Some
+      leaders search upward for the next commitIndex and stop at the first entry of an older term (RaftOS, found by
+      model checking). Others assume that their followers have the same log, or accept no command while hundreds of
       entries are uncommitted.`,
     points: 1,
     play: amongPuppets((world, server, old) => {
@@ -148,11 +149,11 @@ export const newLeaders = scenarios(usual, {
   },
   '2B.65': {
     name: 'a-thousand-entries-behind',
-    title: 'A leader sends a follower its whole log, even if that has more than a thousand entries',
+    title: 'A leader sends a follower its whole log, even one with more than a thousand entries',
     story: `The server has 1,100 entries and wins an election. One of its followers has not received any of them. The
-      leader must send it everything from the first entry on. A leader that keeps only its latest entries at hand, such
-      as the last 512 or 1,000, sends the same request again and again, and the follower must reject it each time. A
-      leader may go back by one entry with each heartbeat, so the scenario waits 150 seconds.`,
+      leader must send that follower the whole log. A leader that can send only its latest entries, such as the last 512
+      or 1,000, sends the same request again and again, and the follower must reject it each time. A leader may go back
+      by one entry with each heartbeat, so the scenario waits 150 seconds.`,
     points: 1,
     seeds: 3,
     setup: oneAmongPuppets(3),
@@ -172,9 +173,10 @@ export const newLeaders = scenarios(usual, {
   '2B.66': {
     name: 'silent-for-a-minute',
     title: 'A follower that does not reply for a minute still gets all entries afterwards',
-    story: `One of three servers is down or cannot be heard for a minute. The leader commits entries with the other one,
-      and must still send them to both. Some leaders limit the number of requests without a reply, or wait twice as long
-      after each of them. If lost requests count forever, the server gets only heartbeats when it is back.`,
+    story: `One of three servers is down or cannot be heard for a minute. The leader commits entries with the other
+      follower, but must keep sending them to both. Some leaders limit the number of unanswered requests, or wait twice
+      as long after each of them. If lost requests count toward that limit forever, the follower gets only heartbeats
+      when it comes back.`,
     points: 1,
     seeds: 3,
     setup: oneAmongPuppets(3),
@@ -190,9 +192,9 @@ export const newLeaders = scenarios(usual, {
   },
   '2B.41': {
     name: 'leader-and-the-past',
-    title: 'A leader that gets requests of an older term remains leader and keeps its log',
-    story: `A server has won an election. Then late requests of the leader before it arrive. Some of their entries match
-      its log, and others conflict with it. The server must reject them all: it remains leader, and a leader only
+    title: 'A leader that gets requests from an older term remains leader and keeps its log',
+    story: `A server has won an election. Then late requests from the previous leader arrive. Some of their entries
+      match its log, and others conflict with it. The server must reject them all: it remains leader, and a leader only
       appends to its log.`,
     kind: 'safety',
     points: 1,

@@ -9,7 +9,7 @@ import { scenarios, type Usual } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, expectWhileSending, type RealServer } from '../stage.ts';
 import { matchIndexAsShown, onlyCommittedIsApplied } from './rules.ts';
 
-/** Rule: a successful reply to this request acknowledges the last entry of the request, and neither more nor less. */
+/** Rule: a successful reply to this request acknowledges the log exactly up to the request's last entry. */
 function mustAcknowledge(server: RealServer, leader: Puppet, what: Required<Stretch>): void {
   const { world, id } = server;
   const before = leader.heard('AppendEntriesResponse').length;
@@ -52,7 +52,7 @@ export const followerCommits = scenarios(usual, {
   '2B.17': {
     name: 'old-tail-is-not-committed',
     title: 'A follower commits only entries that a request has shown to match the leader’s log',
-    story: `The seed varies this example. A follower has the entries a, x, y, and the last two are from an old leader.
+    story: `The details vary with the seed. A follower has the entries a, x, y, and the last two are from an old leader.
       The new leader has committed a, B, C. It sends a heartbeat with prevLogIndex 1 and leaderCommit 3. The follower
       may commit only a, and its matchIndex must be 1. If it uses the end of its own log instead of the "index of last
       new entry", it applies x and y, or the leader counts B and C as replicated. Copycat, Scylla and RabbitMQ had this
@@ -135,10 +135,10 @@ export const followerCommits = scenarios(usual, {
   '2B.63': {
     name: 'requests-of-any-size',
     title: 'A reply acknowledges exactly the entries of its request, whether they are new or not',
-    story: `A leader begins far back and sends entries that the follower has already. Each reply must acknowledge them:
-      a leader that hears nothing new sends them forever (in YugabyteDB this lasted for hours). Finally, one request has
-      more than three hundred entries, and one of them is long. The follower must store and acknowledge all of them. If
-      the replies are lost, the leader begins with the first entries again, and the follower must reply again.`,
+    story: `A leader starts with a low nextIndex and sends entries that the follower already has. Each reply must
+      acknowledge them, or the leader resends them forever (in YugabyteDB this lasted for hours). Finally, one request
+      has more than three hundred entries, and one of them is long. The follower must store and acknowledge all of them.
+      If the replies are lost, the leader starts over with the first entries, and the follower must reply again.`,
     kind: 'liveness',
     play: amongPuppets((world, server, old, next) => {
       old.lead({ term: 2, log: logOf(1, 1, 1, 1), entries: 2 });

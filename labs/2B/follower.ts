@@ -10,7 +10,7 @@ import { scenarios, type Usual } from '../scenarios.ts';
 import { amongPuppets, type RealServer } from '../stage.ts';
 import { leaderIsHeard, matchIndexAsShown, onlyLeadersAccept } from './rules.ts';
 
-/** Rule: the real server, which is no leader, rejects a command. */
+/** Rule: the real server, which is not the leader, rejects a command. */
 function mustReject(server: RealServer): void {
   const { id, world, role, currentTerm, lastIndex } = server;
   if (world.propose(id, 'command') === null && server.lastIndex === lastIndex) return;
@@ -32,7 +32,7 @@ export const follower = scenarios(usual, {
     story: `A follower has acknowledged entries 1 to 4, and some of them are committed. Then old requests arrive in any
       order: a heartbeat, the first request with entry 1 alone, and others with entries in the middle. Only a conflict
       may delete entries. A server that deletes everything after the entries of a request loses entries that the leader
-      has counted. MIT’s network has no such delays, so its tests do not find this.`,
+      has counted. MIT’s replication tests have no such delays, so they do not find this bug.`,
     seeds: 5,
     sometimes: ['applied'],
     setup: oneAmongPuppets(3, 5),
@@ -58,11 +58,11 @@ export const follower = scenarios(usual, {
   '2B.11': {
     name: 'conflict-in-the-middle',
     title: 'A conflicting entry is deleted together with all entries after it',
-    story: `The seed varies this example. A follower has the entries a, b, c and d of an old leader. A new leader sends
-      B for index 2. Now b, c and d must be deleted. If only b were replaced, c and d would stay after an entry that
-      they never followed. Then two logs could have the same entry at index 4 and different ones before it (Log
-      Matching). Another leader sends an entry that the follower has, and after it one that conflicts: each entry must
-      be compared.`,
+    story: `The details vary with the seed. A follower has the entries a, b, c and d from an old leader. A new leader
+      sends B for index 2. Now b, c and d must be deleted. If only b were replaced, c and d would stay after an entry
+      that they never followed. Then two logs could have the same entry at index 4 and different ones before it (Log
+      Matching). Later, a third leader sends an entry that the follower has, followed by one that conflicts. So the
+      follower must compare every entry in a request.`,
     play: amongPuppets((world, server, old, next, last) => {
       old.lead({ term: 1, entries: 5 });
       old.appendEntries({ prevLogIndex: 0, count: 5, leaderCommit: 1 });
@@ -79,10 +79,10 @@ export const follower = scenarios(usual, {
   },
   '2B.12': {
     name: 'consistency-check',
-    title: 'A server rejects requests, also heartbeats, if its log does not match at prevLogIndex',
-    story: `A follower has two entries of term 1, and the leader of term 2 has other entries after the first. The
-      follower must reject all requests with prevLogIndex 2, 3 or 4. A heartbeat that is not checked commits whatever is
-      in the log. Entries that are stored after the end of the log leave a gap, and a JavaScript array allows that
+    title: 'A server rejects requests, even heartbeats, if its log does not match at prevLogIndex',
+    story: `A follower has two entries of term 1, and the leader of term 2 shares only the first of them. The follower
+      must reject all requests with prevLogIndex 2, 3 or 4. A follower that skips this check for heartbeats commits
+      whatever is in its log. Entries stored beyond the end of the log leave a gap, and a JavaScript array allows that
       without an error.`,
     seeds: 5,
     sometimes: ['applied', 'truncated', 'refused'],
@@ -111,8 +111,8 @@ export const follower = scenarios(usual, {
     title: 'Entries keep the terms in which they were created',
     story: `A leader sends entries of its own term and of earlier terms to a follower with an empty log. The term of an
       entry is that of the leader that created it, and never changes. If a server stores the term of the request
-      instead, the next consistency check fails, or the wrong server wins an election. Some terms are above 9, where
-      numbers and text have different orders.`,
+      instead, the next consistency check fails, or the wrong server wins an election. Some terms are above 9, to catch
+      code that compares them as text.`,
     points: 1,
     sometimes: ['applied'],
     play: amongPuppets((_world, server, first, second) => {
@@ -126,10 +126,10 @@ export const follower = scenarios(usual, {
   '2B.14': {
     name: 'new-term-deletes-nothing',
     title: 'A new term alone deletes no entry',
-    story: `A follower has acknowledged entries, and does not know that they are committed. The old leader may have
-      committed them because of that. Then the follower hears of new terms: from a candidate with an empty log, from one
-      that gets its vote, and from the heartbeat of a new leader. A server that deletes its uncommitted entries in a new
-      term (a bug of CCF, 2023) loses entries that the leader has counted.`,
+    story: `A follower has acknowledged entries, and does not know that they are committed. The old leader may have used
+      its reply to commit them. Then the follower hears of new terms: from a candidate with an empty log, from one that
+      gets its vote, and from the heartbeat of a new leader. A server that deletes its uncommitted entries in a new term
+      (a bug of CCF, 2023) loses entries that the leader has counted.`,
     sometimes: ['applied'],
     play: amongPuppets((world, server, old, empty, equal, next) => {
       old.lead({ term: 1, entries: 3 });
@@ -151,8 +151,9 @@ export const follower = scenarios(usual, {
   '2B.15': {
     name: 'old-leader-writes-nothing',
     title: 'A server rejects entries from a leader of an older term, even if they match its log',
-    story: `A follower has heard from the leader of a newer term. Then late requests of the old leader arrive. Their
-      prevLogIndex and prevLogTerm match the log, but they must change nothing. Otherwise two leaders write to one log.`,
+    story: `A follower has heard from the leader of a newer term. Then late requests from the old leader arrive. Their
+      prevLogIndex and prevLogTerm match the log, but they must change nothing. Otherwise two leaders write to one
+      log.`,
     play: amongPuppets((world, server, old, next) => {
       old.lead({ term: world.random.pick([1, 9]), entries: 3 });
       const late = [
@@ -164,7 +165,7 @@ export const follower = scenarios(usual, {
       next.lead({ term: old.currentTerm + 1, log: old.log.slice(0, 1), entries: 2 });
       const count = world.random.chance(0.5) ? 0 : 1;
       next.appendEntries({ prevLogIndex: 1, count, leaderCommit: 1 });
-      next.appendEntries({ prevLogIndex: 3 }); // It is rejected. That is no reason to accept others.
+      next.appendEntries({ prevLogIndex: 3 }); // Rejected. Stale requests must still fail.
       for (const request of world.random.shuffle(late)) old.deliver(request);
       next.appendEntries({ prevLogIndex: 1, count: 2, leaderCommit: 3 });
       for (const request of world.random.shuffle(late)) old.deliver(request);
@@ -191,11 +192,11 @@ export const follower = scenarios(usual, {
   },
   '2B.56': {
     name: 'refused-leader-is-heard',
-    title: 'A follower that rejects the requests of its leader starts no election',
-    story: `The leader’s requests have a prevLogIndex that the follower’s log does not reach, and later one at which it
-      has an entry of another term. The replies are lost, so a request arrives every 40 milliseconds. The follower
-      rejects it each time, but must also restart its election timer each time. Otherwise a follower that needs many
-      entries deposes the leader that sends them. Finally, the entries arrive again and again, and each copy must
+    title: 'A follower that rejects its leader’s requests starts no election',
+    story: `The leader’s requests have a prevLogIndex beyond the end of the follower’s log, and later one at which the
+      follower’s entry has a different term. The replies are lost, so a request arrives every 40 milliseconds. The
+      follower rejects it each time, but must also restart its election timer each time. Otherwise a follower that needs
+      many entries deposes the leader that sends them. Finally, the entries arrive again and again, and each copy must
       restart the timer, too. The reply to the next heartbeat must acknowledge all of them.`,
     kind: 'liveness',
     points: 1,

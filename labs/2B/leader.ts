@@ -1,7 +1,7 @@
 /**
  * One real leader, and puppets that follow it. It must commit an entry as soon as a majority has it, and not before.
  *
- * A puppet acknowledges only entries that it has. Limits keep later entries from reaching it.
+ * A puppet acknowledges only entries that it has. `Limits` keeps later entries from reaching it.
  */
 import { nameOf, type World } from '../../grader/index.ts';
 import { accepts, awkwardCluster, firstIsReal, oneAmongPuppets } from '../clusters.ts';
@@ -24,7 +24,7 @@ function mustNotCommit(server: RealServer, index: number, because: string): void
  * on the old leader. The old leader wins again, and one other server acknowledges its new entry at one of these
  * indexes.
  *
- * @param isLate - True if the follower's acknowledgement of the old entries arrives only now.
+ * @param isLate - True if the follower's acknowledgement of the old entries arrives only after all this.
  */
 function leadsTwice(isLate: boolean): (world: World) => void {
   return amongPuppets((world, server, first, second, third, fourth) => {
@@ -74,8 +74,8 @@ const usual: Usual = {
 export const leader = scenarios(usual, {
   '2B.31': {
     name: 'exactly-a-majority',
-    title: 'A leader commits an entry when a majority has it, itself included, and not before',
-    story: `In a cluster of 3 to 7 servers, also of even size, an entry is one copy short of a majority, and all
+    title: 'A leader commits an entry once a majority, counting the leader, has it, and not before',
+    story: `In a cluster of 3 to 7 servers (even sizes included), an entry is one copy short of a majority, and all
       acknowledgements arrive twice. The leader must not commit it. Then one more server gets it, and the leader must
       commit it without waiting for the others. This finds counts that are off by one, that leave out the leader or that
       count replies instead of servers, and majorities of n/2.`,
@@ -102,8 +102,8 @@ export const leader = scenarios(usual, {
     name: 'awkward-names',
     title: 'A leader keeps a matchIndex for each server, whatever the servers are called',
     story: `Server "10" leads "0", "2", "n2" and "null". Each follower in turn is the only one that gets an entry. The
-      leader must not commit it. Code that reads a number from a name uses one matchIndex for "2" and "n2", so an
-      acknowledgement of one server counts for two.`,
+      leader must not commit it. Code that extracts a number from each name uses one matchIndex for "2" and "n2", so an
+      acknowledgement from one server counts for two.`,
     points: 1,
     seeds: 3,
     setup: () => firstIsReal(awkwardCluster()),
@@ -153,7 +153,7 @@ export const leader = scenarios(usual, {
   },
   '2B.33': {
     name: 'acknowledgement-of-an-older-term',
-    title: 'An acknowledgement of an older term does not count in a newer one',
+    title: 'An acknowledgement from an older term does not count in a newer one',
     story: `The leader sends four entries to one follower, whose acknowledgement is delayed. Another leader replaces
       these entries, on the follower and on the old leader. The old leader wins again, and has one new entry at these
       indexes. One server acknowledges it, and then the old acknowledgement arrives. Only two of five servers have the
@@ -223,7 +223,7 @@ export const leader = scenarios(usual, {
     name: 'acknowledgements-in-any-order',
     title: 'Late, repeated and reordered acknowledgements do not confuse a leader',
     story: `The followers acknowledge correctly, but the network duplicates and delays their replies. An old
-      acknowledgement may arrive after a newer one, and an old rejection after the follower has all entries. The leader
+      acknowledgement may arrive after a newer one, and an old rejection after the follower has caught up. The leader
       must commit only what a majority has, and in the end all logs must be equal.`,
     points: 1,
     seeds: 6,
@@ -247,10 +247,10 @@ export const leader = scenarios(usual, {
   '2B.64': {
     name: 'positions-are-no-acknowledgements',
     title: 'Only an acknowledgement tells a leader which entries a server has',
-    story: `A leader has a new entry that nobody else has. Then late requests arrive: one of a leader of an older term,
-      and one of a candidate that lost the election. Both contain the length of their sender’s log, but its entries
-      differ from the leader’s. A leader that takes this length for an acknowledgement commits an entry that only it has
-      (a bug of Aeron).`,
+    story: `A leader has a new entry that nobody else has. Then late requests arrive: one from the leader of an older
+      term, and one from a candidate that lost the election. Each reveals the length of its sender’s log, but the
+      entries in that log differ from the leader’s. A leader that mistakes this length for an acknowledgement commits an
+      entry that only it has (a bug of Aeron).`,
     points: 2,
     sometimes: ['elected'],
     setup: oneAmongPuppets(3),

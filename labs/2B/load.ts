@@ -57,8 +57,9 @@ export const load = scenarios(usual, {
     title: 'A leader remains leader while a command arrives every ten milliseconds',
     story: `For two and a half seconds the next command arrives before the followers have acknowledged the last one, so
       they always lack some entries. Some leaders treat each command as a heartbeat, but send it only to followers that
-      have all earlier entries. Then the other followers hear nothing, and depose the leader. The commands are any JSON:
-      some look like the content of a log entry, some are equal, and some are long. Raft never looks inside.`,
+      have all earlier entries. Then the other followers hear nothing, and depose the leader. The commands are arbitrary
+      JSON: some look like the content of a log entry, some are equal, and some are long. Raft must treat them all as
+      opaque data.`,
     sometimes: ['elected', 'committed', 'applied'],
     setup: cluster(3),
     play(world) {
@@ -85,8 +86,8 @@ export const load = scenarios(usual, {
     name: 'clients-keep-asking',
     title: 'A server without a leader starts an election, even if clients keep sending it commands',
     story: `There is no leader, and a client sends a command every 40 milliseconds. The server rejects each one, and its
-      election timer must continue. Otherwise the clients that wait for a leader keep all servers from electing one.
-      This also holds for a candidate whose election has failed.`,
+      election timer must keep running. Otherwise clients that are waiting for a leader prevent the servers from
+      electing one. This also holds for a candidate whose election has failed.`,
     play: amongPuppets((world, server, leader) => {
       const asks = (): unknown => world.propose(server.id, 'is anybody there?');
       const what = `${server.id} starts an election, although a client asks it every ${OFTEN} ms`;
@@ -101,10 +102,11 @@ export const load = scenarios(usual, {
   },
   '2B.68': {
     name: 'heartbeats-during-a-repair',
-    title: 'A leader sends heartbeats to all followers while it repairs the log of one',
-    story: `One follower lacks six hundred entries, and messages to it take 30 milliseconds. It rejects requests without
-      hints at first, and then with hints. The other follower has all entries, and still needs heartbeats. A leader that
-      restarts its heartbeat timer with each retry or each batch sends it none, and is deposed.`,
+    title: 'A leader sends heartbeats to all followers while it repairs one follower’s log',
+    story: `One follower lacks six hundred entries, and messages to it take 30 milliseconds. Its first rejections carry
+      no conflict hints, but the later ones do. The other follower has all entries, and still needs heartbeats. A leader
+      that restarts its heartbeat timer with each retry or each batch sends that follower no heartbeats, and is
+      deposed.`,
     sometimes: ['elected'],
     setup: oneAmongPuppets(3),
     play: amongPuppets((world, server, other, behind) => {

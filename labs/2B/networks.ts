@@ -13,7 +13,7 @@ import {
 } from '../clusters.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
 
-/** The time after which every message in this file has arrived, in milliseconds. */
+/** An upper bound on message delays in this file, in milliseconds. */
 const ALL_ARRIVED = 2_500;
 
 /** Proposes some commands to every server that is leader, partitioned or not. */
@@ -85,7 +85,7 @@ export const networks = scenarios(usual, {
     name: 'deaf-leader',
     title: 'A leader that receives no replies commits nothing',
     story: `The followers get the entries of their leader and store them, but their replies are lost. The leader must
-      commit nothing. It may step down or not. When replies arrive again, all servers must agree.`,
+      commit nothing. It may step down, but does not have to. When replies arrive again, all servers must agree.`,
     setup: cluster(3),
     play(world) {
       world.agree('all');
@@ -101,8 +101,8 @@ export const networks = scenarios(usual, {
     name: 'deaf-follower',
     title: 'No committed entry is lost when a server that receives nothing starts many elections',
     story: `One of five servers receives nothing, but its own messages arrive. It starts elections in higher and higher
-      terms and deposes the leader each time, but with its old log it must not win. The commands in between may be
-      committed or not. When the server receives messages again, all servers must agree.`,
+      terms and deposes the leader each time, but with its old log it must not win. Commands proposed during this time
+      may or may not be committed. When the server receives messages again, all servers must agree.`,
     play(world) {
       world.agree('all');
       const follower = world.random.pick(without(world, aLeader(world)));
@@ -117,11 +117,10 @@ export const networks = scenarios(usual, {
   },
   '2B.54': {
     name: 'swarm',
-    title:
-      'All logs are equal in the end, although messages are lost, late or duplicated and links fail',
+    title: 'All logs end up equal despite link failures and lost, late or duplicated messages',
     story: `The seed chooses the size of the cluster and the faults of the network. Links are cut twelve times, often
-      those of a leader that gets commands at that moment. Messages can be up to two seconds late. Every rule is checked
-      after every step. In the end the network works again, and all servers must have applied the same log.`,
+      around a leader that is accepting commands. Messages can be up to two seconds late. Every rule is checked after
+      every step. In the end the network works again, and all servers must have applied the same log.`,
     points: 2,
     seeds: 10,
     setup: (random) => {
@@ -156,8 +155,8 @@ export const networks = scenarios(usual, {
     title: 'Three servers elect a leader if one has the newest log and the others a newer term',
     story: `The old leader of five servers sends an entry to one follower, and then both are partitioned. The others
       elect a leader of a newer term, which is partitioned too. Three servers remain: one has the newest log, and the
-      other two have the newer term. They must learn the newer term from each other, also from denied votes and
-      pre-votes. In etcd they did not, and there was no leader anymore.`,
+      other two have the newer term. They must learn the newer term from each other, even through denied votes and
+      pre-votes. In etcd they did not, and the cluster could no longer elect a leader.`,
     kind: 'liveness',
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'lost'],
     play(world) {

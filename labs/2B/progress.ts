@@ -1,5 +1,5 @@
 /**
- * Progress in clusters of all sizes: idle clusters, clusters that are split in halves, and clusters that lose messages.
+ * Progress in clusters of all sizes: idle clusters, clusters that are split in half, and clusters that lose messages.
  */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
@@ -83,7 +83,7 @@ const usual: Usual = {
 export const progress = scenarios(usual, {
   '2B.42': {
     name: 'one-server-and-two',
-    title: 'A server commits alone in a cluster of one, and not in a cluster of two',
+    title: 'A server commits alone in a cluster of one, but not in a cluster of two',
     story: `In a cluster of one, a leader that commits only after an acknowledgement waits forever, because nobody
       replies. In a cluster of two, both servers must have an entry. While one of them is partitioned, nothing is
       committed.`,
@@ -106,8 +106,8 @@ export const progress = scenarios(usual, {
   '2B.43': {
     name: 'even-split',
     title: 'In a cluster of even size, one half of the servers cannot commit a command',
-    story: `A cluster of four or six servers is split in halves. No command that is proposed now may be applied. Then
-      one server joins the other half, and this larger side must commit. A majority that is computed as n/2, or from the
+    story: `A cluster of four or six servers is split in half. No command that is proposed now may be applied. Then one
+      server joins the other half, and this larger side must commit. A majority that is computed as n/2, or from the
       number of other servers, is right for odd sizes and wrong here.`,
     kind: 'safety',
     points: 1,
@@ -153,9 +153,9 @@ export const progress = scenarios(usual, {
     title: 'A leader sends lost entries again, even if no new command follows',
     story: `The network loses a request with entries, or a reply, and no other command follows. The follower must still
       get the entries. Some leaders raise nextIndex when they send entries, and then send only heartbeats (etcd, 2015).
-      Others wait for the reply to a lost request before they send more. In the end the other follower is partitioned,
-      and eighty replies are lost. A leader that limits the number of open requests must give up lost ones at some time.
-      Otherwise it stops sending.`,
+      Others wait for the reply to a lost request before they send more. Finally, the other follower is partitioned, and
+      eighty replies are lost. A leader that limits the number of requests in flight must eventually give up on lost
+      ones. Otherwise it stops sending.`,
     points: 2,
     seeds: 5,
     sometimes: ['elected', 'committed', 'applied', 'lost'],

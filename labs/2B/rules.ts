@@ -53,7 +53,7 @@ export const leaderStays: Rule = {
 export const leaderIsHeard: Rule = {
   id: 'refused-leader-is-heard',
   sentence:
-    'Every AppendEntries request of the current leader restarts a follower’s election timer, even if the follower rejects it.',
+    'Every AppendEntries request from the current leader restarts a follower’s election timer, even if the follower rejects it.',
   paper: '§5.2, Figure 2, Rules for Servers, Followers',
 };
 
@@ -67,7 +67,7 @@ export const matchIndexAsShown: Rule = {
 export const loadDeposesNobody: Rule = {
   id: 'load-deposes-nobody',
   sentence:
-    'A leader sends every server a message at least every 100 milliseconds, also while many commands arrive.',
+    'A leader sends every server a message at least every 100 milliseconds, even while many commands arrive.',
   paper: '§5.2 and the handout of lab 2A',
 };
 

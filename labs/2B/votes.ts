@@ -1,4 +1,7 @@
-/** The election restriction (§5.4.1): for whom a server with a log votes, and how a candidate describes its own log. */
+/**
+ * The election restriction (§5.4.1): which candidates a server with a log votes for, and how a candidate describes its
+ * own log.
+ */
 import type { LogEntry } from '../../skeleton/contract/index.ts';
 import { oneAmongPuppets, QUIET, take } from '../clusters.ts';
 import { logOf, type Puppet } from '../puppets.ts';
@@ -36,12 +39,12 @@ export const votes = scenarios(usual, {
   '2B.28': {
     name: 'refuses-older-logs',
     title: 'A server denies its vote to candidates whose logs are less up-to-date than its own',
-    story: `The entries of the server have the terms 1 1 3, and the first is committed. It must deny its vote to a
-      candidate with a shorter log, with a longer log that ends in term 1 or 2, with only the committed entry, and with
-      an empty log. Otherwise a server that lacks committed entries can become leader. This finds servers that compare
-      only the lengths, only the terms or the commit indexes. Later the server has ten entries and the candidate nine:
-      compared as text, "9" is more than "10". Finally, a candidate has a billion entries of an older term.
-      This finds servers that combine term and index in one number.`,
+    story: `The server’s entries have the terms 1 1 3, and the first is committed. It must deny its vote to a candidate
+      with a shorter log, with a longer log that ends in term 1 or 2, with only the committed entry, or with an empty
+      log. Otherwise a server that lacks committed entries can become leader. This finds servers that compare only the
+      lengths, only the terms or the commit indexes. Later the server has ten entries and the candidate nine: compared
+      as text, "9" is greater than "10". Finally, a candidate has a billion entries of an older term. This finds servers
+      that combine term and index in one number.`,
     play: amongPuppets((world, server, leader, ...candidates) => {
       getsThreeEntries(server, leader);
       const logs = [
@@ -73,11 +76,11 @@ export const votes = scenarios(usual, {
   '2B.29': {
     name: 'grants-logs-as-good',
     title: 'A server votes for candidates whose logs are at least as up-to-date as its own',
-    story: `The entries of the server have the terms 1 1 3. It must vote for a candidate with an equal log, with a
-      longer one, and with a shorter one that ends in term 4: the later last term wins, and the length counts only if
-      these terms are equal. If servers vote only for logs that are better than their own, a cluster with equal logs
-      gets no leader. If they also require logs that are at least as long as their own, there may be no leader either (a
-      bug of hashicorp/raft).`,
+    story: `The server’s entries have the terms 1 1 3. It must vote for a candidate with an equal log, with a longer
+      one, and with a shorter one that ends in term 4: the log that ends in the later term wins, and length only breaks
+      ties. If servers vote only for logs that are better than their own, a cluster with equal logs gets no leader. If
+      they also require logs that are at least as long as their own, there may be no leader either (a bug of
+      hashicorp/raft).`,
     kind: 'liveness',
     play: amongPuppets((world, server, leader, ...candidates) => {
       getsThreeEntries(server, leader);
@@ -114,10 +117,10 @@ export const votes = scenarios(usual, {
     name: 'deposed-without-a-vote',
     title: 'A leader that steps down without granting a vote starts an election later',
     story: `A server that was partitioned has a newer term and an old log. It asks for the leader’s vote. The leader
-      steps down and denies it. Now there is no leader, the candidate cannot win, and the other servers are silent, so
-      only the old leader can win. A leader has no election timer, and denying a vote starts none, so the server must
-      start it when it steps down. Later a new leader deposes it with a request that does not match its log, and falls
-      silent.`,
+      steps down and denies its vote. Now there is no leader, the candidate cannot win, and the other servers are
+      silent, so only the old leader can win. A leader has no election timer, and denying a vote does not start one, so
+      the server must start the timer when it steps down. Later a new leader deposes it with a request that does not
+      match its log, and falls silent.`,
     kind: 'liveness',
     points: 1,
     sometimes: ['elected', 'committed', 'applied'],

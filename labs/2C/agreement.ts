@@ -2,8 +2,8 @@
  * Clusters that agree on commands while their servers crash and restart. 2C.1 to 2C.3 and 2C.6 correspond to tests of
  * lab 3C in MIT 6.5840.
  *
- * The grader remembers what each server has applied, also over restarts. So it notices an entry that is lost and replaced
- * even if all servers were down in between.
+ * The grader remembers what each server has applied, even across restarts. So it notices an entry that is lost and
+ * replaced even if all servers were down in between.
  */
 import { aLeader, allAgree, anyCluster, cluster, hasApplied, take, without } from '../clusters.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
@@ -42,8 +42,8 @@ export const agreement = scenarios(usual, {
     name: 'persist-1',
     title: 'No command is lost when all servers, the leader, or a follower crash and restart',
     story: `Three servers restart at the same time, then the leader alone. Then the leader misses a command while it is
-      down, and then a follower. Each time, all applied commands must still be there, and the cluster must agree on
-      another one.`,
+      down, and later a follower does, too. Each time, all applied commands must still be there, and the cluster must
+      agree on another one.`,
     kind: 'liveness',
     play(world) {
       world.agree('a');
@@ -67,7 +67,7 @@ export const agreement = scenarios(usual, {
   },
   '2C.2': {
     name: 'persist-2',
-    title: 'No command is lost when two majorities with only one common server take turns',
+    title: 'No command is lost when two majorities that share only one server take turns',
     story: `Two of five servers crash, and the other three commit commands. Then these three crash, and the first two
       restart, together with one of the three. Only that one knows the committed commands, and only from its disk.`,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'crashed', 'restarted'],
@@ -95,8 +95,9 @@ export const agreement = scenarios(usual, {
   '2C.3': {
     name: 'persist-3',
     title: 'A restarted server replicates committed commands to a follower that missed them',
-    story: `A follower is partitioned while the other two servers commit commands. Then both of them crash. One
-      restarts, and the follower hears it again. The committed commands are on only one of these two disks.`,
+    story: `A follower is partitioned while the other two servers commit commands. Then those two crash. One of them
+      restarts, and the partition heals. The follower can get the committed commands only from the restarted server’s
+      disk.`,
     sometimes: ['elected', 'committed', 'applied', 'crashed', 'restarted', 'lost'],
     play(world) {
       world.agree('all');
@@ -133,7 +134,7 @@ export const agreement = scenarios(usual, {
   },
   '2C.5': {
     name: 'nothing-but-the-disk',
-    title: 'All servers crash as soon as one has applied a command, and the command is not lost',
+    title: 'A command survives even if all servers crash as soon as one of them has applied it',
     story: `Clusters have one to seven servers. As soon as one server has applied a command, the command is committed,
       although hardly any server knows that. Then all servers crash. If a server acknowledges entries before it stores
       them, or a leader never stores its own entries, the command is lost after a client got its reply.`,
@@ -179,9 +180,9 @@ export const agreement = scenarios(usual, {
   },
   '2C.7': {
     name: 'odd-commands',
-    title: 'After a restart, commands are the same as before, whatever JSON they are',
+    title: 'Commands survive a restart unchanged, whatever JSON they contain',
     story: `A command can be any JSON: nested, empty, or with unusual keys. A server that stores its log in a text
-      format of its own may read back other commands than it wrote, and its state machine differs from the others.`,
+      format of its own may not read back exactly what it wrote. Its state machine then diverges from the others.`,
     points: 2,
     seeds: 3,
     setup: anyCluster(1, 3),

@@ -33,7 +33,7 @@ interface Conflict {
 
 /**
  * A partitioned leader has entries that are never committed, and the others commit 120 entries at the same indexes. Rule:
- * when it comes back, it gets these after few rejected requests.
+ * when it comes back, it gets the committed entries after only a few rejected requests.
  */
 function mustNeedFewRejections(world: World, { count, ownTerm }: Conflict): void {
   world.agree('all');
@@ -79,7 +79,7 @@ export const backup = scenarios(usual, {
     name: 'fast-backup',
     title: 'A leader replaces 120 conflicting entries of one term after a few rejected requests',
     story: `A partitioned leader has accepted 120 commands, and the others have committed 120 at the same indexes. When
-      it comes back, it rejects requests that do not fit its log, and replies with the conflicting term and the first
+      it comes back, it rejects requests that do not match its log, and replies with the conflicting term and the first
       index of that term. A leader that decrements nextIndex by one needs 120 rejected requests. With the hints of §5.3
       it needs two or three, and 40 are allowed. MIT’s lab also requires this.`,
     play(world) {
@@ -118,14 +118,14 @@ export const backup = scenarios(usual, {
     name: 'fast-backup-of-a-short-log',
     title: 'A leader replicates 120 missing entries after a few rejected requests',
     story: `As in 2C.34, but the partitioned server has accepted only one command, and lacks 120. The next leader starts
-      at the end of its own log, where the other server has no entry. If the server then replies without a
+      at the end of its own log, where the partitioned server has no entry. If that server replies without a
       conflictIndex, because there is no conflicting entry, the leader needs 120 rejected requests.`,
     points: 1,
     play: (world) => mustNeedFewRejections(world, { count: 1, ownTerm: false }),
   },
   '2C.39': {
     name: 'long-log-comes-back',
-    title: 'After a crash of all servers, one new command is enough to apply 150 old ones again',
+    title: 'After all servers crash, one new command is enough to apply 150 old ones again',
     story: `All servers crash and restart. The next command commits all entries on the disks at once, and every server
       must apply all of them. If a server applies only some entries at a time, and the rest with the next commit, the
       last client gets no reply until another command comes.`,

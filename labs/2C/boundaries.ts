@@ -23,9 +23,9 @@ import {
 const EFFECTS_MAX = 500;
 
 /**
- * Repeats a play for each place between two effects of a handler. The play calls `crashIn` with the step in which the
- * handler runs. There the real server crashes, and then it restarts. If the step has too few effects for that, `crashIn`
- * returns false, and the play is not repeated.
+ * Repeats `play` once for each crash point in a handler: after 0 effects, after 1, and so on. `play` passes `crashIn` a
+ * step that triggers the handler. The real server crashes during that step, and then restarts. Once the handler has too
+ * few effects to reach the crash point, `crashIn` returns false, and the repetition ends.
  */
 function crashEverywhere(
   server: RealServer,
@@ -75,8 +75,8 @@ function leads(server: RealServer): void {
 }
 
 /**
- * Requests from the leader of a new term. It `lacks` some of the follower's last entries, and `adds` some of its own. Both
- * logs are equal up to index `shared`. The request has all entries after `prevLogIndex`.
+ * Requests from the leader of a new term. The leader `lacks` some of the follower's last entries, and `adds` some of
+ * its own. Both logs are equal up to index `shared`. The request has all entries after `prevLogIndex`.
  */
 const REQUESTS = [
   { lacks: 0, adds: 2, prevLogIndex: (shared: number) => shared }, // new entries
@@ -97,10 +97,10 @@ const usual: Usual = {
 export const boundaries = scenarios(usual, {
   '2C.15': {
     name: 'crash-in-an-election',
-    title: 'A candidate that crashes at any moment of its election does not vote for another one',
-    story: `A candidate crashes before, between and after the effects of electionTimeout. If it sent a single request in
-      the new term, it has voted for itself there. After the restart, another candidate of the same term asks for its
-      vote, and the server must deny it.`,
+    title: 'A candidate that crashes at any point in its election does not vote for a rival',
+    story: `A candidate crashes before, between and after the effects of electionTimeout. If it has sent even one
+      request in the new term, it has voted for itself in that term. After the restart, another candidate of the same
+      term asks for its vote, and the server must deny it.`,
     play: amongPuppets((_world, server, rival, voter) => {
       crashEverywhere(server, 'electionTimeout', (crashIn) => {
         server.peersReplyTo({ votes: false, acks: false });
@@ -118,8 +118,8 @@ export const boundaries = scenarios(usual, {
     title: 'A server that crashes at any moment while it votes keeps its vote and its term',
     story: `The server votes in a new term, and then in a term that it already knew, where only votedFor changes. After
       each crash, another candidate of the same term asks for its vote, and a late request of an older term arrives. If
-      a server stores its term and its vote one after the other, its disk has, for a moment, the vote of one term and
-      the number of another.`,
+      a server stores its term and its vote in two separate writes, its disk briefly pairs one term with the vote from
+      another.`,
     points: 4,
     setup: oneAmongPuppets(5),
     play: amongPuppets((world, server, candidate, rival, loser) => {
@@ -182,7 +182,7 @@ export const boundaries = scenarios(usual, {
     title:
       'A follower that crashes at any moment while it stores entries keeps all acknowledged ones',
     story: `The leader of a new term sends new entries, entries that conflict, a heartbeat, entries after a gap, or its
-      whole log. Acknowledged entries are on disk before the reply, and no later write may remove them. If a server
+      whole log. Acknowledged entries must be on disk before the reply, and no later write may remove them. If a server
       first stores its shortened log, and then the new entries, its disk has neither the old nor the new entries in
       between.`,
     points: 4,
@@ -242,9 +242,9 @@ export const boundaries = scenarios(usual, {
   },
   '2C.20': {
     name: 'crash-when-accepting',
-    title: 'When a leader crashes at any moment while it accepts a command, all logs agree again',
-    story: `A leader crashes before it has stored a new command, after that, after each message, and after the reply to
-      the client. It restarts, and is elected again.`,
+    title: 'All logs agree again after a leader crashes at any moment while it accepts a command',
+    story: `A leader crashes before it stores a new command, after it stores it, after each message, and after the reply
+      to the client. It restarts, and is elected again.`,
     play: amongPuppets((world, server) => {
       crashEverywhere(server, 'clientRequest', (crashIn) => {
         leads(server);
@@ -255,7 +255,7 @@ export const boundaries = scenarios(usual, {
   },
   '2C.21': {
     name: 'crash-between-heartbeats',
-    title: 'A leader that crashes at any moment of a heartbeat restarts as a follower',
+    title: 'A leader that crashes at any moment while it sends heartbeats restarts as a follower',
     story: `A leader has sent its heartbeat to one follower but not to the next. It restarts as a follower, and sends no
       heartbeats until it is elected again.`,
     kind: 'liveness',
@@ -275,8 +275,8 @@ export const boundaries = scenarios(usual, {
   '2C.22': {
     name: 'crash-when-restarting',
     title: 'A server that crashes again while it restarts loses nothing from its disk',
-    story: `The server crashes in the middle of its restart handler, and restarts again. The disk must be as before. If
-      a server empties the disk and then writes everything again, its disk is empty in between.`,
+    story: `The server crashes in the middle of its restart handler, and restarts again. The contents of its disk must
+      be unchanged. If a server empties the disk and then writes everything again, its disk is empty in between.`,
     points: 1,
     seeds: 3,
     play: amongPuppets((world, server) => {

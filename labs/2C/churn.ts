@@ -71,7 +71,7 @@ function oneFails(world: World): void {
   random.pick(failures)();
 }
 
-/** Some servers restart or continue, and the network may be whole again. */
+/** Some servers restart or resume, and the network may heal. */
 function someRecover(world: World): void {
   const { network, random, servers } = world;
   for (const server of servers) {
@@ -115,7 +115,8 @@ export const churns = scenarios(usual, {
   },
   '2C.13': {
     name: 'unreliable-churn',
-    title: 'No applied command is lost if the network also loses, duplicates and delays messages',
+    title:
+      'No applied command is lost even if the network also loses, duplicates and delays messages',
     story: `As in 2C.12, servers crash and restart. Messages are lost, duplicated or late. So a server that forgot a
       promise in its crash may get an old message that makes it break the promise.`,
     sometimes: [...usual.sometimes, 'lost', 'duplicated'],
@@ -128,10 +129,10 @@ export const churns = scenarios(usual, {
   '2C.14': {
     name: 'swarm',
     title:
-      'After any mix of crashes, partitions, lost messages and wrong clocks, all logs are equal',
+      'After any mix of crashes, partitions, lost messages and clock drift, all logs are equal',
     story: `The seed chooses the size of the cluster and the state of the network. In the first phase, anything can
-      fail: servers crash in the middle of a handler or all together, pause, are slow, have wrong clocks or are
-      partitioned. No rule of safety may be broken. Then all failures end, and the cluster must make progress.`,
+      fail: servers crash in the middle of a handler or all together, pause, slow down or are partitioned, and their
+      clocks drift. No safety rule may be broken. Then all failures end, and the cluster must make progress.`,
     points: 3,
     seeds: 10,
     sometimes: ['elected', 'applied', 'crashed', 'restarted'],

@@ -1,5 +1,5 @@
 /**
- * Figure 8 of the paper with crashes and restarts: its exact steps, and the random ones of MIT 6.5840.
+ * Figure 8 of the paper with crashes and restarts: the exact steps, and the randomized versions from MIT 6.5840.
  *
  * Lab 2B plays Figure 8 with one real server and without crashes. Here all five servers are real, and know the earlier
  * terms only from their disks.
@@ -13,21 +13,23 @@ import { comes, endOf, isAppend } from '../stage.ts';
 import { ownTermCommits } from './rules.ts';
 import { allHaveApplied, restart, restartAll, upServers } from './stage.ts';
 
-/** The network loses all entries of terms above this one. Returns a function that ends this. */
+/** The network loses all entries of terms above this one. Returns a function that stops the loss. */
 function loseEntriesAbove(world: World, term: number): () => void {
   return world.network.lose(
     (message) => isAppend(message) && message.entries.some((entry) => entry.term > term),
   );
 }
 
-/** The network loses all requests that reach this index at these servers. Returns a function that ends this. */
+/**
+ * The network loses all requests to these servers that extend to this index. Returns a function that stops the loss.
+ */
 function keepFrom(world: World, index: number, servers: readonly ServerId[]): () => void {
   return world.network.lose(
     (message) => isAppend(message) && endOf(message) >= index && servers.includes(message.to),
   );
 }
 
-/** Steps (a) to (c) of the figure. Returns the server that now has the part of S1, and S5. */
+/** Steps (a) to (c) of the figure. Returns the server that now plays the part of S1, and S5. */
 function playUntilC(world: World): { readonly s1: ServerId; readonly s5: ServerId } {
   // (a) S1 is leader. When only S2 has its last entry, both crash.
   world.agree('all');
@@ -63,7 +65,7 @@ function playUntilC(world: World): { readonly s1: ServerId; readonly s5: ServerI
       ? null
       : `${early} commits the entry at index ${index}, which is of an older term, although no other server has an entry of the leader’s term`;
   });
-  // A leader that sends a no-op with every message is not heard here, so the other one may be leader by now.
+  // If all requests of a leader carry its no-op, they are all lost here. So either S1 or S2 may lead by now.
   const leader = world.leader() === s2 ? s2 : s1;
   for (const end of endsOfC) end();
   return { s1: leader, s5 };
@@ -108,7 +110,7 @@ export const figure8 = scenarios(usual, {
   '2C.9': {
     name: 'figure-8-e',
     title:
-      'An entry of the leader’s own term on a majority also commits the older entries before it',
+      'Replicating an entry of the leader’s own term to a majority also commits all earlier entries',
     story: `These are steps (a) to (c) of Figure 8, and then (e). Before S1 crashes, it replicates an entry of its own
       term to a majority, and both entries are committed. S5 still has its entry on its disk, but it can no longer
       become leader, and must replace that entry.`,
@@ -129,8 +131,9 @@ export const figure8 = scenarios(usual, {
     name: 'figure-8-random',
     title:
       'All logs agree in the end, although each leader crashes soon after it accepts a command',
-    story: `This is MIT’s random search for Figure 8. Every server gets a command, and the leader crashes at once or a
-      little later. When fewer than three servers are up, one restarts. So the logs on the disks differ in many terms.`,
+    story: `This is MIT’s random search for Figure 8. Every server gets a command, and the leader crashes immediately or
+      a little later. When fewer than three servers are up, one restarts. So the logs on the disks differ in many
+      terms.`,
     seeds: 4,
     sometimes: ['elected', 'reelected', 'applied', 'crashed', 'restarted'],
     play(world) {

@@ -1,4 +1,4 @@
-/** One real server among puppets makes a promise, crashes, and is asked again: votes, terms and entries. */
+/** One real server among puppets must keep its promises across a crash: its vote, its term and its entries. */
 import { awkwardCluster, firstIsReal, oneAmongPuppets, take } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
@@ -101,7 +101,7 @@ export const promises = scenarios(usual, {
     name: 'awkward-names',
     title: 'A vote for a server called "0", "10" or "null" survives a restart',
     story: `The server votes for each of the others in turn, and crashes after each vote. A vote is a name, and a name
-      is a string. Code that reads it from the disk as a number or as JSON takes "0" or "null" for no vote, and votes
+      is a string. Code that reads it from the disk as a number or as JSON treats "0" or "null" as no vote, and votes
       again in the same term.`,
     points: 1,
     seeds: 3,
@@ -117,7 +117,7 @@ export const promises = scenarios(usual, {
   },
   '2C.24': {
     name: 'vote-in-a-known-term-survives',
-    title: 'A server also stores a vote in a term that is already on its disk',
+    title: 'A server stores its vote even if the term is already on its disk',
     story: `The server denies its vote to a candidate whose log is too short, and stores the new term. Then it votes for
       another candidate of that term, and crashes. After the restart, a third candidate asks for its vote. A server that
       writes to its disk only when its term changes has forgotten the vote.`,
@@ -154,7 +154,7 @@ export const promises = scenarios(usual, {
   },
   '2C.26': {
     name: 'vote-ends-with-its-term',
-    title: 'A vote of an older term does not count in a newer one, also after a restart',
+    title: 'A vote from an older term does not count in a newer one, even after a restart',
     story: `The server votes for A, learns a newer term, and crashes. In the newer term it has voted for nobody, so B
       must get its vote. A server that stores the new term with the old vote cannot vote in the new term. If enough
       servers do that, nobody can win that election.`,
@@ -184,8 +184,9 @@ export const promises = scenarios(usual, {
     title: 'After a restart, a server is still in the last term in which it sent a message',
     story: `The server learns a new term from a candidate, from a leader, from a leader whose entries it rejects, from a
       denied vote, or from a follower that rejects the server’s entries. It sends this term in its reply to an older
-      candidate, and crashes. After the restart, it gets late requests of an older leader and an older candidate, and
-      must reject them. No entry in its log has the new term, so only a stored currentTerm can show it.`,
+      candidate, and crashes. After the restart, it gets late requests from an older leader and an older candidate, and
+      must reject them. No entry in its log has the new term, so the server knows that term only if it has stored
+      currentTerm.`,
     points: 4,
     seeds: 5,
     play: amongPuppets((world, server) => {
@@ -219,9 +220,9 @@ export const promises = scenarios(usual, {
   '2C.28': {
     name: 'acknowledged-entries-survive',
     title: 'After a restart, a server has all entries that it acknowledged, and no replaced ones',
-    story: `The server acknowledges entries of a leader, and crashes. It must still have them, because the leader may
-      have counted them. Then a new leader, elected without this server, replaces the last ones. The server acknowledges
-      that, crashes, and must not have the old entries again.`,
+    story: `The server acknowledges entries from a leader, and crashes. It must still have them, because the leader may
+      have counted them. Then a new leader, elected without this server, replaces the last of them. The server
+      acknowledges the replacement and crashes. The old entries must not reappear.`,
     sometimes: ['applied', 'crashed', 'restarted', 'truncated'],
     play: amongPuppets((world, server, old, next) => {
       old.lead({ term: world.random.int(1, 12), entries: 6 });
@@ -258,7 +259,7 @@ export const promises = scenarios(usual, {
     title: 'After a restart, a leader still has the entries that it committed',
     story: `The server leads a cluster of three, commits a command with one follower, and crashes. After the restart,
       the other follower, which never got the command, asks for its vote. Only this server can prevent the election of
-      that follower. A server that stores the entries of other leaders, but not those that it gets from clients, grants
+      that follower. A server that stores entries from other leaders, but not those that it gets from clients, grants
       its vote.`,
     sometimes: ['elected', 'committed', 'applied', 'crashed', 'restarted', 'lost'],
     setup: oneAmongPuppets(3),

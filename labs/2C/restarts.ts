@@ -15,7 +15,7 @@ import { ALL_HEARD, amongPuppets, comes, isAppend, type RealServer } from '../st
 import { startsAsFollower } from './rules.ts';
 import { crashAll, followsWithEqualLogs, powerCycle, restartAll } from './stage.ts';
 
-/** The number of commands that the state machine of the real server has got since its last restart. */
+/** The number of commands that the real server's state machine has received since its last restart. */
 function commandsApplied({ world, id }: RealServer): number {
   const commands = world.service(id);
   return Array.isArray(commands) ? commands.length : 0;
@@ -43,8 +43,8 @@ const HANDLERS = [
 ] as const;
 
 /**
- * The first server whose step of this handler has enough effects crashes in it. The cluster gets commands and elects
- * leaders meanwhile. Returns false if no server has had such a step after four rounds.
+ * Crashes the first server that gets through `effects` effects of this handler. Meanwhile, the cluster gets commands
+ * and elects leaders. Returns false if no server has crashed after four rounds.
  */
 function oneCrashesIn(world: World, handler: string, effects: number): boolean {
   const { servers } = world;
@@ -106,7 +106,7 @@ export const restarts = scenarios(usual, {
   },
   '2C.31': {
     name: 'leader-comes-back-as-follower',
-    title: 'A leader that restarts at once is a follower, and no longer leads its term',
+    title: 'A leader that restarts immediately is a follower, and no longer leads its term',
     story: `A leader crashes only for a moment. Its disk has its term and its vote for itself, but it has lost nextIndex
       and matchIndex, and the others may already follow another leader. So it must send no AppendEntries until it is
       elected again.`,
@@ -134,8 +134,8 @@ export const restarts = scenarios(usual, {
   '2C.32': {
     name: 'restarted-server-starts-an-election',
     title: 'A restarted server that hears no leader starts an election',
-    story: `After a crash of all servers, each one waits for the others, unless the restart handler starts the election
-      timer. It must do so with and without a stored state, and whatever role the server had.`,
+    story: `The restart handler must start the election timer, with or without a stored state, and whatever role the
+      server had. Otherwise, after all servers crash, each one waits for the others forever.`,
     kind: 'liveness',
     points: 1,
     sometimes: ['crashed', 'restarted'],
@@ -156,9 +156,9 @@ export const restarts = scenarios(usual, {
   '2C.33': {
     name: 'crash-everywhere-in-a-cluster',
     title: 'A cluster loses nothing when servers crash between any two effects of any handler',
-    story: `A cluster gets commands and elects leaders. For each handler and each number of effects, the first server
-      whose step has that many effects crashes after them. It is down for a moment or longer, and restarts. The number
-      grows until no step has enough effects. Sometimes all other servers crash as well.`,
+    story: `A cluster gets commands and elects leaders. For each handler and each N, the first server to get through N
+      effects of that handler crashes there. It restarts after a random delay. N grows until no step has that many
+      effects. Sometimes all other servers crash as well.`,
     setup: anyCluster(2, 3, 3, 4, 5),
     play(world) {
       const { random } = world;

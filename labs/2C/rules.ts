@@ -1,5 +1,5 @@
 /**
- * The rules that lab 2C's scenarios check themselves, because these need to know what the scenario has just done. The
+ * The rules that lab 2C's scenarios check themselves, because they need to know what the scenario has just done. The
  * grader checks at every step that a server stores its state before it sends a message (`durability`).
  */
 import type { Rule } from '../../grader/index.ts';

@@ -68,8 +68,9 @@ export function startsElection(server: RealServer, voter: Puppet): number {
 }
 
 /**
- * A puppet becomes leader, and all servers get its log. Set-up. It is the best log among the puppets, so entries that only
- * the real server has are replaced. The server has then applied everything, so its next step has few effects.
+ * A puppet becomes leader, and all servers get its log. Set-up. The puppet with the most up-to-date log is chosen, and
+ * entries that only the real server has are replaced. The server has then applied everything, so its next step has few
+ * effects.
  */
 export function followsWithEqualLogs(server: RealServer): Puppet {
   const { world, peers } = server;

@@ -65,7 +65,8 @@ export const agreement = scenarios(usual, {
     name: 'snapshot-install',
     title: 'A partitioned server that needs discarded entries gets a snapshot when it comes back',
     story: `One server is partitioned while the others agree on 12 to 16 commands and discard them from their logs. No
-      log still has the next entry that it needs. This happens six times, and at least twice the server is the leader.`,
+      log still has the next entry that it needs. This happens six times, and at least twice the partitioned server is
+      the leader.`,
     points: 3,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'snapshotted', 'lost'],
     play: oneNeedsSnapshot('partitioned'),
@@ -100,9 +101,9 @@ export const agreement = scenarios(usual, {
   '2D.6': {
     name: 'snapshot-all-crash',
     title: 'No command is lost when all servers restart from their snapshots and logs',
-    story: `Five times, all three servers crash after some commands. Their snapshot and the log after it come from the
-      same disk. A server that stored only one of them, or that starts to count its log at index 1 again, applies
-      entries twice or never.`,
+    story: `Five times, all three servers crash after some commands. Each must recover both its snapshot and the log
+      after it from its disk. A server that stored only one of the two, or that numbers its log from index 1 again,
+      applies entries twice or never.`,
     kind: 'safety',
     points: 3,
     seeds: 4,
@@ -121,7 +122,8 @@ export const agreement = scenarios(usual, {
     name: 'snapshot-init',
     title: 'A server that restarted from a snapshot still has it after the next restart',
     story: `All servers take a snapshot, crash, agree on one command, and crash again. A server that forgets its
-      snapshot when it restarts stores its next state without it. After the second restart, its log has no beginning.`,
+      snapshot when it restarts stores its next state without it. After the second restart, the start of its log is
+      missing.`,
     kind: 'safety',
     points: 2,
     seeds: 4,
@@ -141,7 +143,7 @@ export const agreement = scenarios(usual, {
     title: 'A server that is far behind catches up while messages are lost, duplicated and late',
     story: `One of five servers misses a hundred commands, and the others have discarded them. When it comes back, one
       message in five is lost, and others arrive twice or up to a second late. New commands arrive, and the leader takes
-      more snapshots. When the server acknowledges a snapshot, the leader already has a newer one.`,
+      more snapshots. By the time the server acknowledges a snapshot, the leader may have a newer one.`,
     seeds: 4,
     sometimes: [
       'elected',

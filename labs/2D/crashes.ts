@@ -80,9 +80,9 @@ export const crashes = scenarios(usual, {
   '2D.29': {
     name: 'crash-while-taking',
     title: 'A server that crashes while it takes a snapshot loses no acknowledged entry',
-    story: `The server gets the state of its service and crashes before the first effect, after it, and so on. Its disk
-      then has either the new snapshot with the short log, or the old snapshot with the long log, but never a mix of
-      both.`,
+    story: `The service hands the server a snapshot, and the server crashes before the first effect, after it, and so
+      on. Its disk then has either the new snapshot with the short log, or the old snapshot with the long log, but never
+      a mix of both.`,
     points: 2,
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12) });
@@ -103,8 +103,8 @@ export const crashes = scenarios(usual, {
     name: 'crash-while-restarting',
     title: 'A server that crashes again while it restarts loses nothing from its disk',
     story: `The server restarts from its snapshot and its log, crashes in the middle of that, and restarts again. Each
-      time the state machine must start from the snapshot, never from the empty state. A late heartbeat, in which only
-      entry 1 is committed, must not lower commitIndex.`,
+      time the state machine must start from the snapshot, never from the empty state. A late heartbeat with
+      leaderCommit 1 must not lower commitIndex.`,
     points: 1,
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 6 });
@@ -124,8 +124,8 @@ export const crashes = scenarios(usual, {
   '2D.45': {
     name: 'restart-with-only-a-snapshot',
     title: 'A server that restarts with a snapshot and an empty log starts an election',
-    story: `The snapshot has all entries, so the log on the disk is empty. The server is not new: it must not wait until
-      a leader sends it entries. If all servers restart like this and wait, there is no leader.`,
+    story: `The snapshot covers all entries, so the log on the disk is empty. The server is not new: it must not wait
+      until a leader sends it entries. If all servers restart like this and wait, there is no leader.`,
     kind: 'liveness',
     points: 1,
     sometimes: ['applied', 'snapshotted', 'crashed', 'restarted'],

@@ -25,10 +25,11 @@ export const edges = scenarios(usual, {
   '2D.32': {
     name: 'reply-ends-with-the-snapshot',
     title: 'The reply to a snapshot acknowledges no entry after the snapshot',
-    story: `The follower has seven entries of an old leader. The next leader has the first four of them, and sends a
+    story: `The follower has seven entries from an old leader. The next leader has the first four of them, and sends a
       snapshot of these. The follower may keep the others for now, but must not acknowledge them: the new leader does
-      not have them. If matchIndex were the end of that log, the leader would count entries that the follower lacks.
-      A request whose entries end with the snapshot proves nothing about them either, and must not commit them.`,
+      not have them. If matchIndex were the end of the follower’s log, the leader would count entries that the follower
+      lacks. An AppendEntries request that ends at index 4 proves nothing about the last three entries either, and must
+      not commit them.`,
     kind: 'safety',
     sometimes: ['applied'],
     setup: oneWithService(5),
@@ -102,10 +103,10 @@ export const edges = scenarios(usual, {
     name: 'needs-no-snapshot',
     title:
       'A leader sends no snapshot while its log still has the next entry that a follower needs',
-    story: `The leader has a snapshot of its whole log, and the followers have all its entries. While nothing happens,
-      they must get heartbeats and not the snapshot, which may be a gigabyte. Then one of them misses twenty commands,
-      all of which are still in the log. A leader that sends its snapshot to every follower that is far behind sends the
-      same one forever.`,
+    story: `The leader has a snapshot of its whole log, and the followers have all its entries. While the cluster is
+      idle, they must get heartbeats and not the snapshot, which may be a gigabyte. Then one of them misses twenty
+      commands, all of which are still in the log. A leader that sends its snapshot to every follower that is far behind
+      resends the same snapshot forever.`,
     kind: 'efficiency',
     play: amongPuppets((world, server, behind) => {
       server.leadsWithEqualLogs();

@@ -46,7 +46,7 @@ function mustKeepSuffix(server: RealServer, leader: Puppet, snapshot: Snapshot):
   mustHaveJournalOf(server, leader);
 }
 
-/** Rule: the real server, with a snapshot up to index 6, rejects this heartbeat without asking for an entry in it. */
+/** Rule: the real server, with a snapshot up to index 6, rejects this heartbeat with no hint into the snapshot. */
 function mustHintBehindSnapshot(server: RealServer, leader: Puppet, prevLogIndex: number): void {
   const { world, id } = server;
   world.run(ALL_HEARD);
@@ -90,8 +90,9 @@ export const follower = scenarios(usual, {
   '2D.10': {
     name: 'snapshot-of-an-old-leader',
     title: 'A server rejects a snapshot from a leader of an older term, and replies with its term',
-    story: `The old leader sent its snapshot before it was deposed. When it arrives, the follower is already in the next
-      term. The snapshot contains only committed entries, but the old leader must learn that its term is over.`,
+    story: `The old leader sent its snapshot before it was deposed. When the snapshot arrives, the follower is already
+      in a newer term. The snapshot contains only committed entries, but the old leader must learn that its term is
+      over.`,
     sometimes: ['applied'],
     setup: oneWithService(5),
     play: amongPuppets((world, server, old, next) => {
@@ -118,8 +119,8 @@ export const follower = scenarios(usual, {
     name: 'old-snapshot-changes-nothing',
     title: 'A late snapshot of entries that are already applied does not reset the state machine',
     story: `The follower has applied five or six entries. Then a snapshot of the first three or four arrives, which its
-      own leader sent long ago. If the follower installed it, its state machine would go back, and it would lose the log
-      after it. The delays in MIT’s suite are too short for this.`,
+      own leader sent long ago. If the follower installed it, its state machine would roll back, and it would lose the
+      entries after the snapshot. The delays in MIT’s suite are too short for this.`,
     seeds: 4,
     sometimes: ['applied'],
     play: amongPuppets((world, server, leader) => {
@@ -154,7 +155,8 @@ export const follower = scenarios(usual, {
   },
   '2D.13': {
     name: 'entries-overtake-the-snapshot',
-    title: 'Entries that arrive before their snapshot are stored when they arrive again after it',
+    title:
+      'A follower rejects entries that overtake a snapshot, and stores them when they are resent',
     story: `A snapshot is large and slow. The entries after it arrive first and are rejected. Then the snapshot arrives,
       then old requests whose entries are partly in the snapshot, and then the entries once more. With a snapshot, the
       position of an entry in the array is no longer its index.`,
@@ -176,9 +178,9 @@ export const follower = scenarios(usual, {
     title: 'A follower that rejects entries never asks for entries in its own snapshot',
     story: `The follower has a snapshot up to index 6 and one entry after it. It rejects a request with prevLogIndex 10,
       and may return a conflictIndex: 8, the first index after its log. If it forgets to count the snapshot, it returns
-      2, and the leader sends a whole snapshot to a follower that lacks three entries. The next leader has other entries
-      after the snapshot. The follower searches its log for the first entry of the conflicting term, and must stop at
-      its snapshot.`,
+      2, and the leader sends a whole snapshot to a follower that lacks three entries. Later, a new leader’s log
+      conflicts with the follower’s from index 8 on. The follower searches its log for the first entry of the
+      conflicting term, and must stop at its snapshot.`,
     kind: 'efficiency',
     points: 1,
     seeds: 3,
@@ -200,8 +202,7 @@ export const follower = scenarios(usual, {
     name: 'hint-of-an-empty-log',
     title: 'A follower that has only a snapshot asks for the first entry after it',
     story: `The follower has a snapshot up to index 6 and no entry after it. It rejects a request with a higher
-      prevLogIndex, and may return a conflictIndex: 7. With an index that is one lower, the leader sends the same
-      snapshot again.`,
+      prevLogIndex, and may return a conflictIndex: 7. If it returns 6, the leader sends the same snapshot again.`,
     kind: 'efficiency',
     points: 1,
     sometimes: ['applied', 'installed', 'refused'],
@@ -215,7 +216,7 @@ export const follower = scenarios(usual, {
   },
   '2D.14': {
     name: 'matching-suffix-stays',
-    title: 'If the log matches a snapshot, the entries after it stay',
+    title: 'A follower whose log matches a snapshot keeps the entries after the snapshot',
     story: `The follower has acknowledged six entries and has committed at most two. A snapshot up to index 3, 4 or 5
       arrives, and the log matches it. The later entries must stay: the leader counts on them, and a majority that
       includes this server may have committed them. A server that discards its whole log breaks its promise.`,
@@ -230,11 +231,11 @@ export const follower = scenarios(usual, {
   },
   '2D.43': {
     name: 'matching-suffix-of-later-terms-stays',
-    title: 'If the log matches a snapshot, entries of later terms after it stay, too',
-    story: `The follower has acknowledged entries of two terms, and the snapshot of the next leader has only entries of
-      the first one. Only the entry at the last included index decides whether the log matches. A server that compares
-      the term of the snapshot with its last entry, or with the term of the leader, discards entries that a majority may
-      have committed.`,
+    title: 'A follower keeps the entries after a matching snapshot, even if they have later terms',
+    story: `The follower has acknowledged entries of two terms, and the next leader’s snapshot covers only entries of
+      the first term. Only the entry at the last included index decides whether the log matches. A server that compares
+      the snapshot’s term with the term of its own last entry, or with the leader’s term, discards entries that a
+      majority may have committed.`,
     points: 1,
     seeds: 4,
     sometimes: ['applied'],
@@ -250,9 +251,9 @@ export const follower = scenarios(usual, {
   '2D.15': {
     name: 'conflicting-suffix-goes',
     title:
-      'If the log has another entry at the snapshot’s last index, the snapshot replaces the log',
-    story: `The follower has uncommitted entries of a deposed leader. The snapshot of the next leader ends in the middle
-      of these. If the old entries after it stayed, the log would combine two histories.`,
+      'A snapshot replaces the log if the log has a conflicting entry at the snapshot’s last index',
+    story: `The follower has uncommitted entries from a deposed leader. The next leader’s snapshot ends in the middle of
+      them. If the follower kept the old entries after that point, its log would combine two histories.`,
     points: 2,
     seeds: 4,
     setup: oneWithService(5),
@@ -284,9 +285,9 @@ export const follower = scenarios(usual, {
   '2D.16': {
     name: 'snapshot-at-a-candidate',
     title: 'A candidate that gets a snapshot from the leader of its term becomes its follower',
-    story: `A candidate has lost the election, and the first message of the new leader is a snapshot. It counts like an
-      AppendEntries request: the candidate becomes a follower and installs the snapshot. Then this happens again in a
-      later term. The candidate already has the snapshot, and must still become a follower.`,
+    story: `A candidate has lost the election, and the first message from the new leader is a snapshot. It has the same
+      effect as an AppendEntries request: the candidate becomes a follower and installs the snapshot. Then this happens
+      again in a later term. The candidate already has the snapshot, and must still become a follower.`,
     play: amongPuppets((world, server, leader) => {
       for (const entries of [6, 0]) {
         const term = world.reach(`${server.id} becomes a candidate`, () => {
@@ -311,9 +312,9 @@ export const follower = scenarios(usual, {
   '2D.17': {
     name: 'snapshots-keep-a-follower-quiet',
     title: 'A follower that receives only snapshots from its leader starts no election',
-    story: `The follower’s replies are lost, so the leader sends the same snapshot every 50 ms and no heartbeat. A
-      snapshot is also a message of the leader. If it does not reset the election timer, the follower deposes a leader
-      that works. The same holds for AppendEntries requests whose entries are all in the follower’s snapshot.`,
+    story: `The follower’s replies are lost, so the leader sends the same snapshot every 50 ms and no heartbeat. Each
+      snapshot must restart the election timer, as a heartbeat does. Otherwise the follower deposes a healthy leader.
+      The same holds for AppendEntries requests whose entries are all in the follower’s snapshot.`,
     kind: 'liveness',
     sometimes: ['installed'],
     play: amongPuppets((world, server, leader) => {

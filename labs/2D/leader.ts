@@ -12,7 +12,7 @@ import { amongPuppets, comes, DEADLINE, type RealServer } from '../stage.ts';
 import { oldLeaderInstallsNothing, snapshotIsWhole } from './rules.ts';
 import { mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
 
-/** The maximum number of commands until the server has taken a snapshot. */
+/** The maximum number of commands to propose while waiting for the server to take a snapshot. */
 const COMMANDS_MAX = 60;
 
 /** The real server becomes leader and takes a snapshot of some commands. The first puppet has none of them. Set-up. */
@@ -72,7 +72,7 @@ export const leader = scenarios(usual, {
     name: 'leader-sends-its-snapshot',
     title:
       'A follower that needs discarded entries gets the whole snapshot, then the entries after it',
-    story: `The leader has discarded log entries, and a follower comes back that has none of them. The leader must send
+    story: `The leader has discarded log entries, and a follower that has none of them comes back. The leader must send
       exactly the state that its service handed over, with the index and term of the last included entry and the servers
       at that index. Then it continues with the first entry after the snapshot.`,
     play: amongPuppets((world, server, behind) => {
@@ -112,7 +112,7 @@ export const leader = scenarios(usual, {
     name: 'silent-for-a-minute',
     title: 'A follower that does not reply for a minute still gets the snapshot afterwards',
     story: `A follower needs the snapshot and is down for a minute. The leader cannot know when it comes back, and must
-      not stop sending the snapshot after some attempts.`,
+      not stop sending the snapshot after a fixed number of attempts.`,
     kind: 'liveness',
     points: 1,
     seeds: 3,
@@ -129,9 +129,9 @@ export const leader = scenarios(usual, {
   '2D.25': {
     name: 'newer-snapshot-in-between',
     title: 'The reply to an older snapshot acknowledges no entries of a newer one',
-    story: `While the follower installs a snapshot, the leader takes the next one. The reply is about the first. If the
-      leader applies it to the newer snapshot, it believes that the follower has entries that it never received, and
-      commits entries that too few servers have.`,
+    story: `While the follower installs a snapshot, the leader takes the next one. The reply refers to the first
+      snapshot. If the leader attributes it to the newer snapshot, it believes that the follower has entries that never
+      arrived, and commits entries that too few servers have.`,
     play: amongPuppets((world, server, behind) => {
       leadsWithSnapshot(server, behind, 5);
       const request = mustSendSnapshot(server, behind);
@@ -190,10 +190,10 @@ export const leader = scenarios(usual, {
   },
   '2D.27': {
     name: 'snapshot-at-a-leader',
-    title: 'A leader ignores a snapshot of an older term, and steps down for one of a newer term',
-    story: `A snapshot of an older term reaches the current leader: it remains leader, and keeps its log and its state
-      machine. Then a snapshot arrives from the leader of a newer term, elected while this one was partitioned. Now the
-      old leader becomes a follower, installs the snapshot and loses its uncommitted entries.`,
+    title: 'A leader ignores a snapshot from an older term, but one from a newer term deposes it',
+    story: `A snapshot from an older term reaches the current leader, which remains leader, and keeps its log and its
+      state machine. Then a snapshot arrives from the leader of a newer term, elected while this one was partitioned.
+      Now the old leader becomes a follower, installs the snapshot and loses its uncommitted entries.`,
     sometimes: ['elected', 'committed', 'applied', 'installed'],
     setup: oneWithService(5),
     play: amongPuppets((world, server, old, next) => {

@@ -29,10 +29,10 @@ const usual: Usual = {
 export const longLogs = scenarios(usual, {
   '2D.49': {
     name: 'long-suffix-stays',
-    title: 'All entries after a snapshot stay, even if there are hundreds',
+    title: 'A server keeps all entries after a snapshot, even if there are hundreds',
     story: `The follower has acknowledged three hundred entries. It takes a snapshot of the first two, and then gets a
-      snapshot of the first four. A server that copies the rest of its log with the function that fills a request keeps
-      only one batch, and loses entries that may be committed.`,
+      snapshot of the first four. Some servers copy the rest of the log with the same function that batches entries for
+      a request. They keep only one batch, and lose entries that may be committed.`,
     play: amongPuppets((world, server, leader) => {
       const { lastIndex } = leader.lead({ term: world.random.int(1, 12), entries: 300 });
       applies(server, leader, { prevLogIndex: 0, count: lastIndex, leaderCommit: 2 });
@@ -50,9 +50,9 @@ export const longLogs = scenarios(usual, {
     title:
       'A new leader repairs a follower after a few rejected requests, even if both have snapshots',
     story: `A partitioned leader has a snapshot and 120 uncommitted entries after it. The others commit 120 entries at
-      the same indexes. Their next leader takes a snapshot that ends a little later, which tells it nothing about the
-      partitioned server. That server comes back and may reject 40 requests, as in lab 2C. Its hints must be indexes,
-      and not positions in the array.`,
+      the same indexes. Their next leader takes a snapshot that ends five entries after the old one, but knows nothing
+      about the partitioned server’s log. That server comes back and may reject at most 40 requests, as in lab 2C. Its
+      hints must be log indexes, not array positions.`,
     kind: 'liveness',
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'snapshotted'],
     setup: (random) => ({ ...cluster(3)(random), service: { machine: journal } }),

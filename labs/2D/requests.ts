@@ -1,4 +1,4 @@
-/** One real server with a snapshot: requests with entries that it covers, a silent leader, and a long history. */
+/** One real server with a snapshot: requests that overlap the snapshot, a silent leader, and a long history. */
 import { snapshotIndex } from '../../grader/index.ts';
 import type { LogEntry, Snapshot } from '../../skeleton/contract/index.ts';
 import { QUIET } from '../clusters.ts';
@@ -13,7 +13,7 @@ import {
 } from './leader.ts';
 import { applies, mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
 
-/** More entries than an integer of 32 bits can count. */
+/** More entries than a 32-bit integer can count. */
 const LONG_AGO = 5_000_000_000;
 
 const usual: Usual = {
@@ -28,9 +28,9 @@ export const requests = scenarios(usual, {
   '2D.39': {
     name: 'silence-after-a-snapshot',
     title: 'A server whose leader falls silent after a snapshot starts an election',
-    story: `The last message of the leader is a snapshot. From then on, only the snapshots of a leader of an older term
-      arrive, every 40 milliseconds. They must not restart the election timer, and the new snapshot must not have
-      stopped it. If this server has the longest log, no other one can be elected.`,
+    story: `The leader’s last message is a snapshot. From then on, the server receives only snapshots from a deposed
+      leader, one every 40 milliseconds. They must not restart the election timer, and the new snapshot must not have
+      stopped it. If this server has the longest log, no other server can be elected.`,
     sometimes: ['installed'],
     setup: oneWithService(5),
     play: amongPuppets((world, server, old, leader) => {
@@ -54,7 +54,7 @@ export const requests = scenarios(usual, {
     title: 'A server accepts a request whose first entries are in its snapshot',
     story: `The server has applied five entries and taken a snapshot of them, but its replies are lost. The leader knows
       nothing of the snapshot, and sends the entries from the third one on. If the server rejects them, the leader can
-      only try the same again, and the server gets no more entries (a bug of ScyllaDB).`,
+      only resend the same request, and the server gets no more entries (a bug of ScyllaDB).`,
     sometimes: ['applied', 'snapshotted'],
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 8 });
@@ -80,11 +80,10 @@ export const requests = scenarios(usual, {
   },
   '2D.41': {
     name: 'hint-from-before-the-snapshot',
-    title:
-      'A leader whose log is in its snapshot repairs a follower that has entries of an older term',
-    story: `A follower has forty entries of a leader that is gone. It rejects the new leader’s request, and its hint
-      names their term. The new leader has no entry of that term. Its search for one must stop at its snapshot, because
-      the earlier entries are gone.`,
+    title: 'A leader whose log is in its snapshot repairs a follower with entries of an older term',
+    story: `A follower has forty entries from an earlier leader. It rejects the new leader’s request, and its hint names
+      their term. The new leader has no entry of that term. Its search for one must stop at its snapshot, because the
+      earlier entries are gone.`,
     sometimes: ['elected', 'committed', 'applied', 'snapshotted'],
     play: amongPuppets((world, server, behind, other) => {
       behind.adoptLog(logOf(...Array<number>(40).fill(1)));
@@ -98,7 +97,7 @@ export const requests = scenarios(usual, {
       mustSendSnapshot(server, behind, sent);
       behind.adoptLog([]);
       world.run(ALL_HEARD);
-      // A leader that does not guess sends its snapshot to everybody.
+      // A leader that assumes nothing about its followers' logs sends its snapshot to all of them.
       for (const peer of server.peers) {
         const request = peer.heard('InstallSnapshotRequest').at(-1);
         if (request !== undefined) acceptSnapshot(peer, request);
@@ -110,8 +109,8 @@ export const requests = scenarios(usual, {
     name: 'long-history',
     title: 'A server can start from a snapshot of five billion entries',
     story: `The cluster has been running for years. A new server gets the snapshot and two entries after it, crashes,
-      restarts, and starts an election. Nothing may take longer because the history is long, and indexes must not be cut
-      to 32 bits.`,
+      restarts, and starts an election. Nothing may take longer because the history is long, and indexes must not be
+      truncated to 32 bits.`,
     sometimes: ['applied', 'installed', 'crashed', 'restarted'],
     play: amongPuppets((world, server, leader) => {
       const { currentTerm: term } = leader.lead({ term: 7 });

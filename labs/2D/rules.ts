@@ -1,13 +1,13 @@
 /**
  * The rules that lab 2D's scenarios check themselves. The grader checks at every step that a snapshot contains no entry
- * that is not applied yet (`snapshots`), and that no state machine goes back (`apply-order`).
+ * that is not applied yet (`snapshots`), and that no state machine rolls back (`apply-order`).
  */
 import type { Rule } from '../../grader/index.ts';
 
 export const sameState: Rule = {
   id: 'same-state',
   sentence:
-    'State machines that have got the same entries are equal, also if one was restored from a snapshot.',
+    'State machines that have received the same entries are equal, even if one was restored from a snapshot.',
   paper: '§7, Figure 13, receiver 8',
 };
 

@@ -1,11 +1,11 @@
-/** Whatever a server has handled last: if it then hears nothing, it starts an election. */
+/** A server that hears from no leader starts an election, whatever its last input was. */
 import { inTurns, QUIET } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, OFTEN, type RealServer } from '../stage.ts';
 import { oneWithService } from './stage.ts';
 
-/** The role of the real server, and how it gets it. At first it is the leader. */
+/** Steps that put the real server into each role. It starts as the leader. */
 const ROLES: readonly ((server: RealServer, leader: Puppet) => void)[] = [
   () => {},
   follows,
@@ -23,7 +23,7 @@ function follows(server: RealServer, leader: Puppet): void {
   server.world.reach(what, () => server.currentTerm === leader.currentTerm, 1_000);
 }
 
-/** The last thing that the real server handles. A peer does it, and another one has an empty log. */
+/** The last input that the real server handles. Messages come from `peer`, or from `empty`, which has an empty log. */
 const LAST: Readonly<Record<string, (server: RealServer, peer: Puppet, empty: Puppet) => void>> = {
   'a request for a vote': (server, peer) => {
     peer.becomeCandidate(server.newTerm());
@@ -82,10 +82,10 @@ const usual: Usual = {
 export const silence = scenarios(usual, {
   '2D.48': {
     name: 'silence-after-anything',
-    title: 'Whatever a server has handled last, it starts an election if it then hears no leader',
+    title: 'A server that hears from no leader starts an election, whatever its last input was',
     story: `The server is a leader, a follower or a candidate. The seed chooses its role and the last thing that it
-      handles: a request, a reply, a snapshot or a command. From then on, only requests of a leader of an older term
-      arrive: a heartbeat, a snapshot and a vote request every 40 milliseconds. If the server does not lead, it must
+      handles: a request, a reply, a snapshot or a command. From then on, the server hears only from a deposed leader,
+      which sends a heartbeat, a snapshot and a vote request every 40 milliseconds. If the server does not lead, it must
       start an election. This finds handlers that stop the election timer, and handlers that do not start one when a
       leader or candidate becomes a follower.`,
     play: amongPuppets((world, server, old, empty, leader, peer) => {

@@ -18,8 +18,8 @@ export function oneWithService(...sizes: readonly number[]): (random: Random) =>
 }
 
 /**
- * A leader sends this request until the real server has applied the committed entries. Set-up. A server may apply them only
- * when it gets the next message.
+ * A leader sends this request until the real server has applied the committed entries. Set-up. Some servers apply them
+ * only when the next message arrives.
  */
 export function applies(
   server: RealServer,
@@ -105,7 +105,7 @@ export function mustHaveInstalled(server: RealServer, snapshot: Snapshot): void 
   world.wrong(sameState, `the state machine of ${id} is ${found} right after the snapshot`);
 }
 
-/** MIT allows 2000 bytes with snapshots at each tenth entry; our entries are longer. */
+/** MIT allows 2000 bytes with a snapshot every ten entries; our entries are longer. */
 const LOG_BYTES_MAX = 4_000;
 
 /** Rule: besides the snapshot there is only a short log on each disk. */

@@ -1,5 +1,5 @@
 /**
- * A cluster with a key-value store and all failures at the same time. In the end, the replies to clients are checked.
+ * A cluster with a key-value store under all kinds of failures. In the end, the replies to clients are checked.
  */
 import type { Random, Setup, World } from '../../grader/index.ts';
 import { Clients } from '../clients.ts';
@@ -9,7 +9,7 @@ import { linearizable } from '../linearizable.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
 import { allServicesAgree } from './stage.ts';
 
-/** The time after which every message in this file has arrived, in milliseconds. */
+/** An upper bound on message delays in this file, in milliseconds. */
 const ALL_ARRIVED = 1_600;
 
 const HANDLERS = [
@@ -52,7 +52,7 @@ function oneFails(world: World): void {
   random.pick(failures)();
 }
 
-/** Some servers restart, at least until a majority is up, and the network may be whole again. */
+/** Some servers restart, at least until a majority is up, and the network may heal. */
 function someRecover(world: World): void {
   const { network, random, servers } = world;
   if (random.chance(0.6)) network.heal();
@@ -85,11 +85,11 @@ export const swarms = scenarios(usual, {
     title:
       'Clients get correct replies although servers crash, messages are lost and logs are discarded',
     story: `Four clients read, write and swap values. They send a request to the server that they believe to be the
-    leader, and send it again if no reply comes. Servers crash, also between two effects, links fail, messages are late
-    or duplicated, and servers take a snapshot every 1 to 12 entries. Then all failures end. Every client must get its
-    reply, all state machines must be equal, and one order of all requests must explain every reply (linearizability). A
-    snapshot without the clients’ sessions lets a request happen twice. A state machine that goes back replies with old
-    values.`,
+      leader, and send it again if no reply comes. Servers crash (even between two effects), links fail, messages are
+      late or duplicated, and servers take a snapshot every 1 to 12 entries. Then all failures end. Every client must
+      get its reply, all state machines must be equal, and one order of all requests must explain every reply
+      (linearizability). A snapshot without the clients’ sessions lets a request execute twice. A state machine that
+      rolls back returns stale values.`,
     play(world) {
       const plan = { clients: 4, keys: ['x', 'y'], pause: [0, 60], patience: 300 } as const;
       const clients = new Clients(world, plan);

@@ -1,4 +1,6 @@
-/** A server gets the state of its service. It must discard the right log entries, and ignore some snapshots. */
+/**
+ * The service hands snapshots to its server. The server must discard the right log entries, and ignore some snapshots.
+ */
 import { snapshotIndex } from '../../grader/index.ts';
 import { aLeader, without } from '../clusters.ts';
 import { EVERY_SINGLE, EVERY_TENTH } from '../journal.ts';
@@ -38,7 +40,7 @@ export const taking = scenarios(usual, {
     name: 'not-applied-is-not-taken',
     title: 'A server ignores a snapshot of entries that it has not applied',
     story: `The follower has six entries and has applied three. Its takeSnapshot is called with index 5, and with index
-      9, which is after the end of its log. Entries 4 and 5 may still be replaced, so it must keep them. Then
+      9, which is beyond the end of its log. Entries 4 and 5 may still be replaced, so it must keep them. Then
       takeSnapshot is called with index 3.`,
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 6 });
@@ -59,8 +61,8 @@ export const taking = scenarios(usual, {
     name: 'older-than-the-last',
     title: 'A server ignores a snapshot that is not newer than its last one',
     story: `A service that writes its snapshots in the background may finish the second before the first. By then the
-      log no longer has the entries of the first. A server that computes a negative position from it keeps the wrong
-      entries.`,
+      log no longer has the entries that the first snapshot covers. A server that turns its index into a negative array
+      position keeps the wrong entries.`,
     points: 2,
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 8 });
@@ -77,7 +79,7 @@ export const taking = scenarios(usual, {
   },
   '2D.20': {
     name: 'nothing-left-but-the-snapshot',
-    title: 'Servers whose whole log is in their snapshot elect, agree and restart as before',
+    title: 'Elections, commits and restarts still work when snapshots cover the whole log',
     story: `Every server takes a snapshot after each entry. Its last log index and term are now those of the snapshot:
       in elections, for the next request, and after a restart. A server that uses 0 instead votes for candidates that
       lack committed entries.`,
@@ -101,10 +103,11 @@ export const taking = scenarios(usual, {
   },
   '2D.21': {
     name: 'snapshot-counts-in-votes',
-    title: 'A server whose whole log is in its snapshot denies its vote to an older log',
+    title:
+      'A server whose whole log is in its snapshot denies its vote to a less up-to-date candidate',
     story: `Four of five servers have agreed on twenty commands and keep them as snapshots. The fifth was partitioned.
-      It returns with a short log just as the leader is partitioned, and asks for votes. Voters that compare only their
-      own empty log would elect it, and the committed commands would be lost.`,
+      It returns with a short log just as the leader is partitioned, and asks for votes. Voters that look only at their
+      empty logs, and not at their snapshots, would elect it, and the committed commands would be lost.`,
     seeds: 4,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'snapshotted'],
     setup: (random) => ({ ...compacting(5)(random), service: EVERY_SINGLE }),
@@ -150,7 +153,7 @@ export const taking = scenarios(usual, {
   },
   '2D.51': {
     name: 'snapshots-in-every-role',
-    title: 'A server takes snapshots in every role, and they do not delay its heartbeats',
+    title: 'A server takes snapshots in every role, without delaying its heartbeats',
     story: `The service does not know the role of its server. It delivers a snapshot to a follower, then to a candidate,
       and then one every 10 milliseconds to a leader. The server must shorten its log in each role. A leader that
       restarts its heartbeat timer with each snapshot sends no heartbeats, and is deposed.`,

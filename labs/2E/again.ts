@@ -39,8 +39,8 @@ export const again = scenarios(usual, {
     name: 'changes-again',
     title: 'A leader whose change was replaced accepts a change when it leads again',
     story: `A leader appends a change, and no other server gets it. The next leader replaces that entry. When the first
-      leader leads again, its log has no uncommitted configuration, so it must accept a change. If it keeps a note
-      outside its log that a change is under way, it rejects all changes forever.`,
+      leader leads again, its log has no uncommitted configuration, so it must accept a change. If it tracks the pending
+      change in a flag outside its log, it rejects all changes forever.`,
     sometimes: ['elected', 'committed', 'truncated'],
     setup: oneInClusterOf(3, 1),
     play: amongPuppets((world, server, b, c, added) => {
@@ -64,7 +64,7 @@ export const again = scenarios(usual, {
     title: 'A server that is removed, loses its log and is added again gets the whole log',
     story: `A server is removed from the cluster, loses its log, and is added again under its old name. The entries that
       it once acknowledged are gone. A leader that still uses its old nextIndex sends only later entries, which are
-      rejected forever. A leader that remembers which servers it removed sends nothing. Then a copy of an old
+      rejected forever. A leader that remembers which servers it removed sends this one nothing. Then a copy of an old
       acknowledgement arrives, and the leader must believe the rejections that follow. The log has more than a hundred
       entries, so the first new acknowledgement can be lower than the old one.`,
     points: 3,
@@ -96,10 +96,10 @@ export const again = scenarios(usual, {
   '2E.29': {
     name: 'snapshot-before-a-change',
     title: 'A snapshot has the configuration at its last index, even if the log has a newer one',
-    story: `The follower has two applied commands and after them an uncommitted configuration of four servers. It takes
-      a snapshot of the two commands. Then the next leader replaces the configuration by a command. The cluster has
-      three servers again, and only the snapshot says so. If it names four servers, the follower counts by a
-      configuration that was never committed.`,
+    story: `The follower has two applied commands, followed by an uncommitted configuration of four servers. It takes a
+      snapshot of the two commands. Then the next leader replaces the configuration with a command. The cluster has
+      three servers again, and only the snapshot says so. If the snapshot names four servers, the follower computes
+      majorities from a configuration that was never committed.`,
     sometimes: ['elected', 'truncated'],
     setup: withService(oneInClusterOf(3, 1)),
     play: amongPuppets((world, server, first, second) => {
@@ -113,10 +113,10 @@ export const again = scenarios(usual, {
   '2E.30': {
     name: 'servers-in-a-snapshot',
     title: 'A server uses the configuration of an installed snapshot until its log has a newer one',
-    story: `A new server gets the snapshot that includes the configuration with it, and then no more messages. It is a
-      member of the cluster now, so it must start an election and become leader with the vote of one of the two others.
-      A server that installs only the data of the snapshot waits forever. Its first election timeout is long past, so
-      the snapshot must start the timer. After a restart it needs the timer again, although env.servers is still empty.`,
+    story: `A new server gets a snapshot whose configuration includes it, and then no more messages. It is a member of
+      the cluster now, so it must start an election and become leader with the vote of one of the two others. A server
+      that installs only the data of the snapshot waits forever. Its first election timeout is long past, so the
+      snapshot must start the timer. After a restart it needs the timer again, although env.servers is still empty.`,
     sometimes: ['elected', 'installed'],
     play: amongPuppets((world, server, leader, voter) => {
       world.run(QUIET);
@@ -143,9 +143,9 @@ export const again = scenarios(usual, {
     name: 'waiting-server-votes',
     title: 'A server grants its vote even if it knows no configuration, or was removed',
     story: `The leader has added the server, sent the new configuration to one follower, and fallen silent. The server
-      is a member now, but all that it got is a heartbeat that did not match its log. The follower needs its vote. A
+      is a member now, but it has received only a heartbeat that did not match its log. The follower needs its vote. A
       server that ignores candidates while it hears a leader must vote again once the leader is silent. Then the new
-      leader sends it the log, removes it, and adds it again. The server knows only of its removal, and the next
+      leader sends the server the log, removes it, and adds it again. The server knows only of its removal, and the next
       candidate needs its vote, too.`,
     sometimes: ['applied'],
     play: amongPuppets((world, server, candidate, gone) => {
@@ -184,7 +184,7 @@ export const again = scenarios(usual, {
   },
   '2E.40': {
     name: 'newcomer-comes-and-goes',
-    title: 'A new server starts elections from when it is added until its removal is committed',
+    title: 'Once added, a new server can start elections until its removal is committed',
     story: `A server has waited for longer than an election timeout. One request adds it, and then the leader falls
       silent. The server must start an election, and becomes leader. It appends its own removal, but a newer term deposes
       it before anybody has that entry. It must start an election again, because the cluster may need its longer log
@@ -214,8 +214,8 @@ export const again = scenarios(usual, {
     name: 'alone-for-a-while',
     title: 'A leader that was alone sends heartbeats and needs votes again when the cluster grows',
     story: `A leader removes its only follower, is alone for a while, and adds another server. If it has stopped its
-      heartbeat timer, it must start it again. Then it takes a snapshot from the time when it was alone, and restarts.
-      The configuration in its log has two servers, so its own vote must not elect it.`,
+      heartbeat timer, it must restart that timer. Then it takes a snapshot at an index where it was still alone, and
+      restarts. The configuration in its log has two servers, so its own vote must not elect it.`,
     points: 1,
     sometimes: ['elected', 'committed', 'snapshotted', 'restarted'],
     setup: withService(oneInClusterOf(2, 1)),

@@ -25,8 +25,8 @@ export const follower = scenarios(usual, {
     name: 'uncommitted-configuration-counts',
     title: 'A candidate needs a majority of the latest configuration in its log, committed or not',
     story: `The leader of three servers sends a follower a configuration of four, and falls silent. The follower starts
-      an election and gets one vote. Two of four votes are no majority, even after a snapshot of the entries before the
-      configuration. The follower must also ask the fourth server, and with that vote it becomes leader.`,
+      an election and gets one vote. Two of four votes are not a majority, even after a snapshot of the entries before
+      the configuration. The follower must also ask the fourth server, and with that vote it becomes leader.`,
     kind: 'safety',
     setup: withService(oneInClusterOf(3, 1)),
     play: amongPuppets((world, server, leader, voter, added) => {
@@ -50,9 +50,9 @@ export const follower = scenarios(usual, {
   '2E.16': {
     name: 'replaced-configuration-does-not-count',
     title: 'A configuration that is replaced in the log no longer counts',
-    story: `The follower has an uncommitted configuration of four servers. The next leader replaces it by a command, so
-      the cluster has three servers again. The follower starts an election, gets one vote, and must become leader with
-      two of three votes. A server that keeps the configuration outside its log still waits for a third vote.`,
+    story: `The follower has an uncommitted configuration of four servers. The next leader replaces it with a command,
+      so the cluster has three servers again. The follower starts an election, gets one vote, and must become leader
+      with two of three votes. A server that keeps the configuration outside its log still waits for a third vote.`,
     points: 2,
     sometimes: ['elected', 'truncated'],
     play: amongPuppets((_world, server, first, second) => {
@@ -64,8 +64,8 @@ export const follower = scenarios(usual, {
     name: 'used-configuration-is-replaced',
     title: 'A configuration that is replaced no longer counts, even if the server has used it',
     story: `As in 2E.16, but the follower first starts elections with the configuration of four servers, and nobody
-      votes for it. Then the next leader replaces the configuration by a command. The log has as many entries as before,
-      so a server that caches its configuration by the length of its log still waits for a third vote.`,
+      votes for it. Then the next leader replaces the configuration with a command. The log has as many entries as
+      before, so a server that caches its configuration by the length of its log still waits for a third vote.`,
     points: 1,
     seeds: 3,
     sometimes: ['elected', 'truncated'],
@@ -79,9 +79,9 @@ export const follower = scenarios(usual, {
     name: 'the-one-before-counts-again',
     title: 'When a configuration is replaced, the previous one counts again, not the first one',
     story: `The cluster has grown from three servers to four, and then the follower gets a configuration of five. The
-      next leader replaces it by a command, so the cluster has four servers. The follower must not win with two votes,
-      its own included, and must win with three. A server that goes back to the first configuration counts two of three,
-      and the cluster has two leaders.`,
+      next leader replaces it with a command, so the cluster has four servers. The follower must not win with two votes,
+      its own included, and must win with three. A server that goes back to the first configuration wins with two of
+      three votes, so the cluster can have two leaders.`,
     kind: 'safety',
     points: 2,
     sometimes: ['elected', 'truncated'],
@@ -156,9 +156,10 @@ export const follower = scenarios(usual, {
   '2E.18': {
     name: 'new-server-waits',
     title: 'A server that knows no configuration starts no election until it is added',
-    story: `A client and an administrator ask the server, and it must reject both. Then it only waits for a minute. It
-      knows no other server, so it cannot ask for votes, and its own vote is no majority. If it elected itself, it would
-      have a log of its own when the real leader finds it. Then it is added, and must apply the leader’s log.`,
+    story: `The server gets a command and a configuration change, and must reject both. Then it is left alone for a
+      minute. It knows no other server, so it cannot ask for votes, and its own vote is not a majority. If it elected
+      itself, it would have a log of its own when the real leader finds it. Then it is added, and must apply the
+      leader’s log.`,
     kind: 'safety',
     points: 2,
     seeds: 3,

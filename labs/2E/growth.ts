@@ -18,7 +18,7 @@ import {
   waitForLeader,
 } from './stage.ts';
 
-/** Goal: a leader accepts a configuration, although a new command arrives directly before each request. */
+/** Goal: a leader accepts a configuration, although a new command arrives just before each request. */
 function mustAcceptUnderLoad(world: World, leader: ServerId, servers: readonly ServerId[]): void {
   const { currentTerm } = world.state(leader);
   let accepted = false;
@@ -100,8 +100,8 @@ export const growth = scenarios(usual, {
     name: 'remove-leader',
     title:
       'A leader that removes itself commits the change and steps down, and another server leads',
-    story: `The leader must lead until the configuration without it is committed, since no other server may have that
-      entry. After that it must step down, and one of the others becomes leader.`,
+    story: `The leader must keep leading until the configuration that excludes it is committed, since it might be the
+      only server with that entry. After that it must step down, and one of the others becomes leader.`,
     seeds: 6,
     sometimes: ['elected', 'reelected', 'committed', 'applied'],
     setup: (random) => clusterOf(random.pick([3, 4, 5]))(random),
@@ -214,8 +214,9 @@ export const growth = scenarios(usual, {
     name: 'two-and-one',
     title: 'Either server of a cluster of two can be removed, and the other one continues alone',
     story: `Two servers are the smallest cluster that can shrink. A leader that removes itself needs the acknowledgement
-      of the other server to commit that, and its own copy does not count. The remaining server must then become leader
-      by its own vote. Finally, it is asked for an empty configuration. It must reject that and continue.`,
+      of the other server to commit the change, and its own copy does not count. The remaining server must then become
+      leader by its own vote. Finally, it is asked to switch to an empty configuration. It must reject the request and
+      keep working.`,
     points: 2,
     seeds: 6,
     setup: clusterOf(2),
@@ -233,8 +234,8 @@ export const growth = scenarios(usual, {
     name: 'awkward-names',
     title: 'Any server can be removed and added again, whatever the servers are called',
     story: `The servers are called "10", "0", "2", "n2" and "null". Each of them is removed, shut down, started and
-      added again. Code that searches the configuration as a text finds "0" in "10", and code that sorts names puts "10"
-      before "2".`,
+      added again. Code that searches the configuration as a string finds "0" in "10", and code that sorts names puts
+      "10" before "2".`,
     points: 1,
     seeds: 3,
     setup: awkwardCluster,
@@ -243,7 +244,7 @@ export const growth = scenarios(usual, {
       for (const server of servers) {
         const rest = without(world, server);
         mustChange(world, servers, rest);
-        // A removed server that runs starts elections. Its newer terms can depose every leader that sends it the log.
+        // If left running, a removed server starts elections. Its terms can depose every leader that sends it the log.
         world.crash(server);
         mustApply(world, rest, `without ${server}`);
         world.restart(server);
@@ -255,10 +256,10 @@ export const growth = scenarios(usual, {
   '2E.33': {
     name: 'change-under-load',
     title: 'A leader accepts a configuration change while commands arrive all the time',
-    story: `Directly before each request for the change, the leader gets a command, which cannot be committed yet. Only
-      an uncommitted configuration may delay the next one. If a leader waits until all commands are committed, its
-      cluster cannot be repaired when that is needed most. Finally, the leader removes itself. It must step down when that
-      change is committed, although later commands are not.`,
+    story: `Just before each request for the change, the leader gets a command, which cannot be committed yet. Only an
+      uncommitted configuration may delay the next change. If a leader waits until all commands are committed, its
+      cluster cannot be reconfigured under load. Finally, the leader removes itself. It must step down when that change
+      is committed, although later commands are not.`,
     points: 2,
     seeds: 3,
     setup: clusterOf(4),
@@ -279,8 +280,9 @@ export const growth = scenarios(usual, {
     name: 'removed-leader-comes-back',
     title: 'A leader that removed itself can be added again without a restart',
     story: `The removed leader has stepped down and starts no election, but it still receives messages. When the next
-      leader adds it again, it must follow. Then one of the other two servers is partitioned, so it is needed. A server
-      that shuts itself down when its removal is committed never learns that it is a member again.`,
+      leader adds it again, it must follow. Then one of the other two servers is partitioned, so a majority needs the
+      former leader. A server that shuts itself down when its removal is committed never learns that it is a member
+      again.`,
     points: 2,
     seeds: 3,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'lost'],

@@ -81,11 +81,11 @@ const usual: Usual = {
 export const leader = scenarios(usual, {
   '2E.8': {
     name: 'added-server-counts-at-once',
-    title: 'A leader counts by the new configuration as soon as it is in its log',
-    story: `A leader of three servers adds a fourth. One follower acknowledges the change: two of four servers are no
-      majority, so nothing is committed. With one more acknowledgement, of the new server or of an old one, the change
-      is committed. A leader that uses the old configuration until the new one is committed commits too early. With
-      every second seed, a command follows the change. The same acknowledgements must commit both.`,
+    title: 'A leader uses a new configuration for majorities as soon as the entry is in its log',
+    story: `A leader of three servers adds a fourth. One follower acknowledges the change: two of four servers are not a
+      majority, so nothing is committed. With one more acknowledgement, from the new server or an old one, the change is
+      committed. A leader that uses the old configuration until the new one is committed commits too early. With every
+      other seed, a command follows the change. The same acknowledgements must commit both.`,
     play: amongPuppets((world, server, b, c, added) => {
       const members = leadsCluster(server, b, c);
       const [one, other] = take(2, world.random.shuffle([b, c]));
@@ -101,9 +101,9 @@ export const leader = scenarios(usual, {
     name: 'removed-server-counts-no-more',
     title: 'A server that is being removed no longer counts, and the leader does not wait for it',
     story: `A leader of four removes the only follower that has the last command. From then on the acknowledgements of
-      that follower must not count. The leader must also not assign them to another server that now has its position in
-      an array. The leader and one of the two other followers are two of three: enough to commit the change and the next
-      command.`,
+      that follower must not count. Nor may the leader credit them to a server that has taken that follower’s position
+      in an array. The leader and one of the two other followers are two of three: enough to commit the change and the
+      next command.`,
     setup: oneInClusterOf(4),
     play: amongPuppets((world, server, b, c, d) => {
       const members = leadsCluster(server, b, c, d);
@@ -153,10 +153,10 @@ export const leader = scenarios(usual, {
   '2E.11': {
     name: 'one-server-at-a-time',
     title: 'A leader rejects a configuration that does not add or remove exactly one server',
-    story: `An administrator asks to add two servers, to remove two, to exchange one, and to change nothing. After a
-      change of two servers, a majority of the old configuration and a majority of the new one may have no server in
-      common, so two leaders can be elected in one term. One of the configurations names a server twice, which would
-      then count twice.`,
+    story: `An administrator asks to add two servers, to remove two, to swap one for another, and to change nothing.
+      After a change of two servers, a majority of the old configuration and a majority of the new one may have no
+      server in common, so two leaders can be elected in one term. One of the configurations names a server twice, which
+      would then count twice.`,
     seeds: 4,
     setup: oneInClusterOf(3, 2),
     play: amongPuppets((world, server, b, c, fourth, fifth) => {
@@ -181,9 +181,9 @@ export const leader = scenarios(usual, {
   '2E.12': {
     name: 'one-change-under-way',
     title: 'A leader rejects a second change until the first one is committed',
-    story: `The leader has appended the first change and got no reply to it when it is asked for the second. Two
-      uncommitted changes of one server are as dangerous as one change of two servers. Once the first change is
-      committed, the leader must accept the second.`,
+    story: `The leader appends one change, and is asked for a second before any follower replies. Two uncommitted
+      single-server changes are as dangerous as one two-server change. Once the first change is committed, the leader
+      must accept the second.`,
     seeds: 4,
     setup: oneInClusterOf(3, 2),
     play: amongPuppets((world, server, b, c, fourth, fifth) => {
@@ -206,12 +206,13 @@ export const leader = scenarios(usual, {
   '2E.13': {
     name: 'own-entry-first',
     title: 'A new leader accepts no change before it has committed an entry of its own term',
-    story: `The dissertation had this bug until 2015. A new leader is asked for a change before any follower has
-      acknowledged an entry, so it cannot know whether a change of an earlier leader will still be committed. Once an
-      entry of its own term is committed, it must accept the change. No client sends a command: the leader must append
-      such an entry itself. Then another server leads, and this one is elected again. It must again commit an entry of
-      its new term first. After a restart, it does not know that the last change is committed, and must still accept the
-      next one without a client. Finally, it restarts from a snapshot, which is no entry of its term either.`,
+    story: `The dissertation’s algorithm lacked this rule until 2015. A new leader is asked for a change before any
+      follower has acknowledged an entry, so it cannot know whether an earlier leader’s change will still be committed.
+      Once an entry of its own term is committed, it must accept the change. No client sends a command: the leader must
+      append such an entry itself. Then another server leads, and this one is elected again. It must again commit an
+      entry of its new term first. After a restart, it does not know that the last change is committed, and must still
+      accept the next one without waiting for a client’s command. Finally, it restarts from a snapshot, which does not
+      count as an entry of its term.`,
     setup: withService((random) => oneInClusterOf(random.pick([3, 4, 5]), 1)(random)),
     play: amongPuppets((world, server, next) => {
       const { servers } = world;
@@ -239,8 +240,8 @@ export const leader = scenarios(usual, {
     name: 'only-leaders-change',
     title: 'Followers and candidates reject a change and append nothing',
     story: `An administrator asks the wrong server and must get a rejection. A follower that appended the change to its
-      own log would count by a configuration that no leader has accepted. The administrator asks again and again, which
-      must not restart the election timer.`,
+      own log would use a configuration that no leader has accepted. The administrator asks again and again, which must
+      not restart the election timer.`,
     points: 2,
     seeds: 4,
     sometimes: [],

@@ -64,7 +64,7 @@ export const removedLeaderStepsDown: Rule = {
 export const unknownLeaderIsHeard: Rule = {
   id: 'unknown-leader-is-heard',
   sentence:
-    'A request of the current leader restarts the election timer, even if the leader is not in the server’s configuration.',
+    'A request from the current leader restarts the election timer, even if the leader is not in the server’s configuration.',
   paper: '§5.2, dissertation §4.1',
 };
 

@@ -32,11 +32,11 @@ const usual: Usual = {
 export const snapshots = scenarios(usual, {
   '2E.43': {
     name: 'snapshots-of-a-new-server',
-    title: 'A new server takes and sends snapshots only with the configuration at their last index',
-    story: `A new server applies a command, a configuration without itself, and the one that adds it. It does not know
-      the configuration at index 1, so it must ignore a snapshot there. It must take the snapshot at index 2, although it
-      is not one of those servers. Then it leads, and sends this snapshot to a follower. With the leader’s latest
-      configuration in it, the follower would count by an entry that it does not have.`,
+    title: 'Each snapshot that a new server takes or sends has the configuration at its last index',
+    story: `A new server applies a command, a configuration that excludes it, and the one that adds it. It does not know
+      the configuration at index 1, so it must ignore a snapshot there. It must take the snapshot at index 2, although
+      it is not in that configuration. Then it leads, and sends this snapshot to a follower. If the snapshot carried the
+      leader’s latest configuration, the follower would use a configuration whose entry it does not have.`,
     play: amongPuppets((world, server, leader, voter, behind) => {
       const { id } = server;
       const first = [leader.id, voter.id];

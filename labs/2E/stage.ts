@@ -17,12 +17,12 @@ import { journal } from '../journal.ts';
 import type { Puppet } from '../puppets.ts';
 import { comes, type RealServer } from '../stage.ts';
 
-/** The time for which the administrator and the client of this file keep trying, in milliseconds. */
+/** How long the steps in this file keep retrying a change or a command, in milliseconds. */
 const PATIENCE_MS = 30_000;
 /** The time between two checks for a result, in milliseconds. */
 const PAUSE_MS = 20;
 
-/** A cluster of the first servers. The last ones start without a configuration and wait to be added. */
+/** A cluster of `members` servers. Another `waiting` servers start without a configuration and wait to be added. */
 export function clusterOf(members: number, waiting = 0): (random: Random) => Setup {
   return (random) => {
     const { servers } = cluster(members + waiting)(random);
@@ -30,12 +30,12 @@ export function clusterOf(members: number, waiting = 0): (random: Random) => Set
   };
 }
 
-/** The same with puppets: only the first server is real. */
+/** Like `clusterOf`, but only the first server is real. The others are puppets. */
 export function oneInClusterOf(members: number, waiting = 0): (random: Random) => Setup {
   return (random) => firstIsReal(clusterOf(members, waiting)(random));
 }
 
-/** The same cluster with a service, so that it can have snapshots. */
+/** Adds a service to a cluster, so that its servers can take snapshots. */
 export function withService(setup: (random: Random) => Setup): (random: Random) => Setup {
   return (random) => ({ ...setup(random), service: { machine: journal } });
 }
@@ -106,7 +106,7 @@ export function haveApplied(
   });
 }
 
-/** The index of a configuration; `null` if it is not the latest one of the server. */
+/** The index of a configuration; `null` if it is not the server's latest one. */
 function indexOfLatest(world: World, server: ServerId, config: readonly ServerId[]): number | null {
   const latest = latestConfig(world, server);
   return latest?.servers.toSorted().join() === config.toSorted().join() ? latest.index : null;
@@ -164,7 +164,7 @@ function isApplied(world: World, servers: readonly ServerId[], { index, term }: 
   return servers.every((server) => (world.applied(server)[index - 1]?.term ?? term) === term);
 }
 
-/** A set of servers: `{s1, s2, s3}` */
+/** Formats a set of servers: `{s1, s2, s3}` */
 export function show(servers: readonly ServerId[]): string {
   return `{${servers.map(nameOf).join(', ')}}`;
 }
@@ -194,7 +194,8 @@ export function leadsCluster(
 
 /**
  * Goal: the real server accepts a configuration with one more puppet. A leader may wait for a new server to catch up,
- * and may step down without a majority. So all of these puppets acknowledge entries until then, and none afterwards.
+ * and may step down without a majority. So all of these puppets acknowledge entries until it accepts the change, and
+ * none afterwards.
  */
 export function mustAdd(
   { world, id, peers }: RealServer,
@@ -229,7 +230,7 @@ export function getsConfig(server: RealServer, leader: Puppet): void {
 }
 
 /**
- * Goal, after `getsConfig`: the next leader replaces the configuration by a command, and then the real server becomes
+ * Goal, after `getsConfig`: the next leader replaces the configuration with a command, and then the real server becomes
  * leader with two of three votes.
  */
 export function mustLeadWithoutConfig(server: RealServer, first: Puppet, second: Puppet): void {

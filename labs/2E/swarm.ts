@@ -1,4 +1,4 @@
-/** Everything at once, in a cluster that changes all the time. */
+/** All kinds of failures together, in a cluster whose membership keeps changing. */
 import type { Random, Setup, World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { Clients } from '../clients.ts';
@@ -80,8 +80,8 @@ export const swarms = scenarios(usual, {
     name: 'swarm',
     title:
       'After any mix of changes, crashes, partitions and snapshots, the cluster serves clients',
-    story: `Clients read and write while an administrator adds and removes servers. Servers crash, also in the middle of
-      a handler, links fail, and messages get lost. At the end all servers run and all links are up. Then every client
+    story: `Clients read and write while an administrator adds and removes servers. Servers crash (even in the middle of
+      a handler), links fail, and messages get lost. At the end all servers run and all links are up. Then every client
       must get its reply, and there must be one order of all operations that explains all replies.`,
     play(world) {
       const { random } = world;

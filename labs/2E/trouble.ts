@@ -1,6 +1,6 @@
 /**
- * Changes during failures: the schedule of 2015, partitions, new servers that never reply, servers that do not know of
- * their removal, restarts, and snapshots in between.
+ * Changes during failures: the bug that Ongaro reported in 2015, partitions, new servers that never reply, servers that
+ * do not know of their removal, restarts, and snapshots in between.
  */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
@@ -37,7 +37,7 @@ function mustChangeAmong(
   });
 }
 
-/** The leader of two crashes before it has sent the change that removes it. Goal: the change is completed. */
+/** The leader of two servers crashes before it has sent the change that removes it. Goal: the change is completed. */
 function goesTooEarly(takesSnapshot: boolean): (world: World) => void {
   return (world) => {
     const { servers, network } = world;
@@ -95,12 +95,12 @@ const usual: Usual = {
 export const trouble = scenarios(usual, {
   '2E.19': {
     name: 'the-bug-of-2015',
-    title:
-      'An uncommitted change of an old leader cannot elect a leader that lacks committed entries',
-    story: `Server a leads {a, b, c, d} and adds e, but only a and e get that entry. The next leader, b, does not have
-      it, and is asked to remove d, which is partitioned. If b accepts this at once, two of {a, b, c} commit it, and
-      more commands. Then a gets the votes of d and e, three of five, and leads without these entries. One rule prevents
-      this: a leader first commits an entry of its own term, which needs three of {a, b, c, d}.`,
+    title: 'An old leader’s uncommitted change cannot elect a leader that lacks committed entries',
+    story: `Server A leads {A, B, C, D} and adds E, but only A and E get that entry. The next leader, B, does not have
+      it, and is asked to remove D, which is partitioned. If B accepts immediately, B and C are a majority of {A, B, C},
+      and commit the change and further commands. Then A gets the votes of D and E, three of five, and leads without
+      these entries. One rule prevents this: a leader first commits an entry of its own term, which needs three of {A,
+      B, C, D}.`,
     kind: 'safety',
     points: 4,
     seeds: 8,
@@ -143,10 +143,10 @@ export const trouble = scenarios(usual, {
   },
   '2E.20': {
     name: 'while-partitioned',
-    title: 'A change in the minority of a partition is replaced, and that of the majority stays',
-    story: `The leader of five and one follower are partitioned from the others. The leader is asked to remove a third
-      server, but two of the remaining four servers are no majority. The other three elect a leader, and remove the old
-      one. After the partition heals, only their change may remain.`,
+    title: 'After a partition heals, the majority’s change stays and the minority’s is replaced',
+    story: `In a cluster of five, the leader and one follower are partitioned from the others. The leader is asked to
+      remove a third server, but two of the remaining four servers are not a majority. The other three elect a leader,
+      and remove the old one. After the partition heals, only their change may remain.`,
     kind: 'safety',
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'truncated', 'lost'],
     setup: clusterOf(5),
@@ -169,7 +169,7 @@ export const trouble = scenarios(usual, {
   '2E.21': {
     name: 'new-server-never-replies',
     title: 'A new server that never replies does not stop the cluster, and can be removed again',
-    story: `The fourth server crashes as soon as it is added. The other three of four must commit the change and another
+    story: `The fourth server crashes as soon as it is added. The other three must commit the change and another
       command. Then the fourth server is removed again. A leader that waits for the new server, or that cannot undo the
       change, makes no progress.`,
     points: 2,
@@ -226,8 +226,8 @@ export const trouble = scenarios(usual, {
     title:
       'Servers know the latest configuration after a restart, even if only their snapshot has it',
     story: `A cluster of three has grown to five, and every log is empty because a snapshot has replaced it. All five
-      crash, and two of the first three restart. Two of five are no majority, so they must elect no leader. If a server
-      uses the configuration of its first start again, two of three votes elect it. Finally, the others restart as
+      crash, and two of the first three restart. Two of five are not a majority, so they must elect no leader. If a
+      server falls back to its initial configuration, two of three votes elect it. Finally, the others restart as
       well.`,
     kind: 'safety',
     sometimes: ['elected', 'committed', 'applied', 'crashed', 'restarted'],
@@ -256,9 +256,9 @@ export const trouble = scenarios(usual, {
   '2E.24': {
     name: 'newcomer-gets-a-snapshot',
     title: 'A server that got the configuration only in a snapshot takes part in elections',
-    story: `No server has the first entries in its log any more. Two new servers are added, and get a snapshot with the
-      configuration and the entries after it. One of the two old servers crashes and is removed, and then the leader
-      crashes as well. At least one of the two remaining servers is a new one, and both are needed.`,
+    story: `No server has the first entries in its log any more. Two new servers are added, and get a snapshot that
+      contains the configuration, and then the later entries. One of the two old servers crashes and is removed, and
+      then the leader crashes as well. At least one of the two remaining servers is a new one, and both are needed.`,
     points: 2,
     seeds: 4,
     setup: (random) => ({ ...clusterOf(2, 2)(random), service: EVERY_SINGLE }),
@@ -284,9 +284,9 @@ export const trouble = scenarios(usual, {
     name: 'leader-goes-too-early',
     title:
       'A leader that crashes while it removes itself is elected again and completes the change',
-    story: `The leader of two appends the change that removes it, and crashes before it sends anything. Its log is
-      longer than that of the other server, so it must deny its vote, and the other server cannot win. The removed
-      server must start an election itself, win with the vote of the other one alone, and send it the change
+    story: `In a cluster of two, the leader appends the change that removes it, and crashes before it sends anything.
+      Its log is longer than that of the other server, so it must deny its vote, and the other server cannot win. The
+      removed server must start an election itself, win without counting its own vote, and replicate the change
       (dissertation §4.2.2, Figure 4.6).`,
     points: 2,
     sometimes: LEADS_AGAIN,

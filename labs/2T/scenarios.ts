@@ -3,7 +3,7 @@ import type { Rule, Scenario, World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { cluster } from '../clusters.ts';
 
-/** The rule that the example checks: a name, a sentence, and the place of that sentence in the paper. */
+/** The rule that the example checks: a name, a sentence, and where the paper states it. */
 const oneLeaderATerm: Rule = {
   id: 'one-leader-a-term',
   sentence: 'At most one leader can be elected in a given term.',
@@ -53,5 +53,5 @@ const twoSides: Scenario = {
   },
 };
 
-/** The scenarios that are played. */
+/** The grader runs the scenarios in this list. */
 export const scenarios: readonly Scenario[] = [twoSides];

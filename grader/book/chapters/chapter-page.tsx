@@ -11,14 +11,14 @@ import { definitionsFor } from './specification.ts';
 import type { Change } from './without.ts';
 
 export interface PublishedRun extends MutantRun {
-  /** The address below the site's root. */
+  /** The URL, relative to the site's root. */
   readonly address: string;
 }
 
 /** A mutant, and the run in which it fails. */
 export interface Without {
   readonly mutant: Mutant;
-  /** The first one gives it its place on the page. */
+  /** The first change determines where the mutant appears on the page. */
   readonly changes: readonly Change[];
   readonly run: PublishedRun;
   /** A run in which the mutant loses data; `null` if none is known. */
@@ -116,7 +116,7 @@ function RuleSection({ rule, definitions, all, tools }: RuleProps) {
   );
 }
 
-/** A comment as HTML. The reasons, which begin with `Why`, are bold, and names of files lead to their chapters. */
+/** Renders a comment as HTML. Lead-ins such as `Why …:` are bold, and file names link to their chapters. */
 function Prose({ text, tools }: { readonly text: string; readonly tools: PageTools }) {
   const markdown = text
     .replaceAll(/^(Why [^:]+:)/gm, '**$1**')
@@ -126,7 +126,7 @@ function Prose({ text, tools }: { readonly text: string; readonly tools: PageToo
   return <div class="prose" dangerouslySetInnerHTML={{ __html: html }} />;
 }
 
-/** The mutants of each line. */
+/** Returns a note for each line that a mutant changes. */
 function notesOf(
   { start, code }: ChapterRule,
   all: readonly Without[],

@@ -18,7 +18,7 @@ const ENGINE = [
   ...['grader/explore', 'grader/trace', 'grader/book/chapters/runs.ts', 'docs/mutants.md'],
 ];
 
-/** The texts of the reference, by file name. */
+/** The source code of the reference, by file name. */
 export async function readReference(): Promise<ReadonlyMap<string, string>> {
   const folder = join(KIT, 'reference');
   const files = (await readdir(folder)).filter((name) => !/\.test(-helper)?\.ts$/.test(name));
@@ -26,7 +26,7 @@ export async function readReference(): Promise<ReadonlyMap<string, string>> {
   return new Map((await Promise.all(texts)) as [string, string][]);
 }
 
-/** Makes the pages of all mutants or of the first ones, and writes the recordings into the site. */
+/** Builds the chapter pages with all mutants, or the first `limit`, and writes their recorded runs into the site. */
 export async function reference(
   out: string,
   onProgress: (text: string) => void,
@@ -36,7 +36,7 @@ export async function reference(
   const specification = definitionsIn(await kitText('spec/Raft.tla'));
   const hash = await hashOf(ENGINE);
   const all: Without[] = [];
-  // A mutant with another host has a twin with the same bug.
+  // Skips mutants that patch a variant of the reference: each has a twin with the same bug.
   for (const mutant of mutants.filter(({ host }) => host === undefined).slice(0, limit)) {
     onProgress(`The run of the mutant ${mutant.id}`);
     const run = await kept(mutant.id, hash, () => runOf(mutant));
@@ -60,7 +60,7 @@ export async function reference(
   };
 }
 
-/** `raft.ts` is the introduction. The helpers have no place in the order, and come last. */
+/** `raft.ts` is the introduction. Helper files have no chapter number and come last. */
 function inOrder(one: Chapter, other: Chapter): number {
   const keyOf = ({ file, place }: Chapter): string => (file === 'raft.ts' ? '' : place || file);
   return keyOf(one) < keyOf(other) ? -1 : 1;

@@ -1,15 +1,15 @@
-/** Code in which each line with a mutant opens and shows what goes wrong without it. */
+/** A code listing. Each line that a mutant changes can be expanded to show what goes wrong. */
 import type { ComponentChildren } from 'preact';
 
 interface CodeProps {
-  /** HTML, one text for each line. */
+  /** HTML, one string per line. */
   readonly lines: readonly string[];
-  /** The notes that lines open, by the place of the line in the list. */
+  /** The expandable notes, by index in `lines`. */
   readonly notes: ReadonlyMap<number, Note>;
 }
 
 export interface Note {
-  /** Says that the line can be opened: `without this`. */
+  /** The label on the expandable line, such as `without this`. */
   readonly label: string;
   readonly content: ComponentChildren;
 }
@@ -38,7 +38,7 @@ export function Code({ lines, notes }: CodeProps) {
   );
 }
 
-/** The lines of a code block that TypeDoc has made. */
+/** The lines of a code block that TypeDoc has highlighted. */
 export function highlightedLines(html: string): readonly string[] {
   const [, code = ''] = /<code[^>]*>([\s\S]*)<\/code>/.exec(html) ?? [];
   return code.replace(/(?:<br\/?>|\n)$/, '').split(/<br\/?>|\n/);

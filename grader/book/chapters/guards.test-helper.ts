@@ -2,7 +2,7 @@
 import ts from 'typescript';
 import type { Stretch } from './without.ts';
 
-/** A condition without `&&`, `||` and `!`. */
+/** A condition without `&&`, `||` or `!`. */
 export interface Condition extends Stretch {
   readonly text: string;
   /** The value of the constant, if the condition is a constant such as `voteFree`. */
@@ -11,7 +11,7 @@ export interface Condition extends Stretch {
   readonly decision: Stretch;
 }
 
-/** Returns the guards in the order of the file. Assertions are not guards: they are always true. */
+/** Returns the guards in source order. Assertions are not guards: they are always true. */
 export function guardsIn(name: string, text: string): readonly Condition[] {
   const file = ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true);
   const guards = new Map<number, Condition>();
@@ -37,7 +37,7 @@ export function guardsIn(name: string, text: string): readonly Condition[] {
   return [...guards.values()].sort((a, b) => a.start - b.start);
 }
 
-/** The conditions that this node tests. Those of nodes inside it are not included. */
+/** The conditions that this node tests directly, excluding those in nested nodes. */
 function conditionsIn(node: ts.Node): readonly ts.Expression[] {
   if (ts.isIfStatement(node)) return partsOf(node.expression);
   if (ts.isConditionalExpression(node)) return partsOf(node.condition);

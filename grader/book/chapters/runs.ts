@@ -20,7 +20,7 @@ export interface MutantRun {
   readonly ended: RunEnding;
 }
 
-/** The limit of the search for a loss, in steps. Nine in ten losses are found in the first third. */
+/** The step limit when searching for data loss. Nine in ten losses are found in the first third. */
 const STEPS_MAX = 100_000;
 
 /** @throws Error if the labs do not find the mutant. */

@@ -22,12 +22,12 @@ export interface ChapterRule {
   readonly name: string;
   /** Markdown. */
   readonly text: string;
-  /** The sentences of the paper, mostly of Figure 2; empty if the comment quotes none. */
+  /** The quotation from the paper, usually from Figure 2; empty if the comment has none. */
   readonly paper: string;
   /** The operators of the specification; empty if the comment names none. */
   readonly spec: string;
   readonly code: string;
-  /** The position of the code in the file, in characters from 0. */
+  /** The character offset of the code in the file. */
   readonly start: number;
 }
 
@@ -79,7 +79,7 @@ function nameOf(statement: ts.Statement, file: ts.SourceFile): string {
   return name?.getText(file) ?? '';
 }
 
-/** The paragraphs of a comment, without its stars. */
+/** The paragraphs of a comment, without its asterisks. */
 function paragraphsOf(comment: string): readonly string[] {
   return comment
     .replace(/^\/\*\*\s?/, '')

@@ -1,21 +1,21 @@
-/** Finds the places in the reference at which mutants change it. */
+/** Finds where mutants change the reference. */
 import type { Mutant } from '../../mutants/mutant.ts';
 import type { Edit } from '../../sandbox/bundle.ts';
 
-/** A part of a file, in characters from 0. The end is not included. */
+/** A range of character offsets in a file. The end is exclusive. */
 export interface Stretch {
   readonly start: number;
   readonly end: number;
 }
 
-/** An edit of a mutant, as lines. */
+/** A mutant's edit, expanded to whole lines. */
 export interface Change {
   readonly file: string;
   /** The text that differs. */
   readonly at: Stretch;
   /** The lines of the reference. */
   readonly before: string;
-  /** The lines of the mutant instead. */
+  /** The lines that replace them in the mutant. */
   readonly after: string;
 }
 
@@ -25,7 +25,7 @@ const IMPORTS = /^[\s\S]*\bfrom '.*';\n/;
 /**
  * Returns the changes that a mutant makes in the reference. Changed imports are left out.
  *
- * @param files - The texts of the reference, by file name.
+ * @param files - The source code of the reference, by file name.
  */
 export function changesOf(
   { edits }: Mutant,

@@ -1,6 +1,6 @@
 /**
- * A minimal simulator: a queue, delays, timers and calls of handlers. It checks, freezes and records nothing. The
- * engine is measured against it.
+ * A minimal simulator: a queue, delays, timers and handler calls. It checks, freezes and records nothing. The engine is
+ * measured against it.
  */
 import type {
   Effect,

@@ -1,4 +1,4 @@
-/** Compares the kit's own checker with TLC, which gets one worker. It measures whole processes, in turn. */
+/** Compares the kit's own checker with TLC, which gets one worker. Runs the two alternately, as separate processes. */
 import { resolve } from 'node:path';
 import { countsOf, endingOf } from '../../tla/tlc/messages.ts';
 import { modelJob } from '../../tla/tlc/models.ts';
@@ -6,7 +6,7 @@ import { javaArguments, layOut } from '../../tla/tlc/run.ts';
 import { type Cost, costOf } from './cost.ts';
 import { median } from './median.ts';
 
-/** The places of the specification and of TLC. */
+/** The locations of the specification and of TLC. */
 interface Places {
   /** The folder with the specification. */
   readonly spec: string;

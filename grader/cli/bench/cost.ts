@@ -14,7 +14,7 @@ export interface Cost {
   readonly output: string;
 }
 
-/** The time between two measurements. Costs after the last one are not counted. */
+/** The sampling interval. Costs after the last sample are not counted. */
 const LOOK_MS = 5;
 const TICKS_A_SECOND = 100;
 const KB_A_MB = 1_024;

@@ -1,5 +1,6 @@
 /**
- * Compares the writes of real servers with those of etcd: three members each, on the same disk, with the same client.
+ * Compares the write throughput of real servers with etcd's: three members each, on the same disk, with the same
+ * client.
  */
 import { once } from 'node:events';
 import { mkdir } from 'node:fs/promises';
@@ -15,7 +16,7 @@ import { counted } from '../terminal.ts';
 import { median } from './median.ts';
 
 const CLIENTS = [1, 16, 64];
-/** Rounds of one turn for each store. */
+/** The number of rounds. Each store gets one turn per round. */
 const ROUNDS = 5;
 /** The duration of a turn. */
 const SECONDS = 3;
@@ -26,7 +27,7 @@ const VALUE = 'v'.repeat(256);
 interface Store {
   /** The address of the leader, `undefined` if there is none now. */
   leader(): Promise<string | undefined>;
-  /** Returns the status of the answer. */
+  /** Returns the HTTP status code. */
   write(leader: string, key: string): Promise<number>;
 }
 
@@ -64,7 +65,7 @@ export async function* compareWithEtcd(
   }
 }
 
-/** The writes per second of a number of clients. */
+/** Measures the writes per second with this many concurrent clients. */
 async function rateOf(store: Store, clients: number): Promise<number> {
   let leader = await leaderOf(store);
   let count = 0;
@@ -152,7 +153,7 @@ interface EtcdStatus {
   readonly leader: string;
 }
 
-/** The first address that fulfils a condition. A server that does not answer yet does not. */
+/** The first address that meets a condition. Skips servers that do not respond yet. */
 async function firstOf(
   addresses: readonly string[],
   isWanted: (address: string) => Promise<boolean>,

@@ -1,5 +1,5 @@
 /**
- * Measures the simulator. Every figure is a ratio of two measurements in one run, so the speed of the machine cancels
+ * Measures the simulator. Every cost is a ratio of two measurements in one run, so the speed of the machine cancels
  * out.
  *
  * `raft-lab bench` bundles this file first, because a loader for TypeScript would slow the hot path down.
@@ -91,7 +91,7 @@ function print(what: string, value: number): void {
   console.log(`${value.toFixed(value < 100 ? 2 : 0).padStart(8)}  ${what}`);
 }
 
-/** Runs all measurements in several rounds, and prints the median of each. */
+/** Runs all measurements in several rounds, and returns the median of each. */
 function medians<K extends string>(measurements: Record<K, () => Figure>): Record<K, Figure> {
   const names = Object.keys(measurements) as K[];
   const rounds = names.map((): Figure[] => []);

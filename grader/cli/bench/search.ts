@@ -15,7 +15,7 @@ import { longestLine, type Measured, SPREAD_HEADING, spreadLine, timed } from '.
 
 /** The processor time for each wrong Raft, in seconds. */
 const LIMIT = 5;
-/** The walks between two looks at the clock. */
+/** The number of random walks between checks of the time limit. */
 const WALKS = 5;
 const FIGURE_8 = 'commits-older-terms-by-counting';
 const SEEDS = 8;
@@ -34,7 +34,7 @@ async function optionsFor(raft: TestedRaft, lab: LabId): Promise<BugSearchOption
   return { subject: load(await codeOf(raft)), properties, lab, harmOnly: false };
 }
 
-/** Searches with a limit of processor time in seconds. */
+/** Searches for up to `limit` seconds of processor time. */
 function searchFor(
   limit: number,
   search: RandomSearch,

@@ -2,13 +2,13 @@
 
 const LONGEST = 10;
 
-/** A measured thing with its name. */
+/** A named measurement. */
 export interface Measured {
   readonly name: string;
   readonly value: number;
 }
 
-/** `   12  median, 20 for nine in ten, 54 at most   steps of the shortest run` */
+/** Returns a row with the median, the 90th percentile and the maximum, followed by `what`. */
 export function spreadLine(what: string, measured: readonly Measured[], digits = 0): string {
   const values = measured.map(({ value }) => value).sort((one, other) => one - other);
   const at = (part: number) => values[Math.ceil(values.length * part) - 1]?.toFixed(digits) ?? '–';

@@ -1,4 +1,4 @@
-/** Measures the pages of the viewer in Chromium: how large they are, and how fast they open and answer. */
+/** Measures the pages of the viewer in Chromium: how large they are, and how fast they open and respond. */
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -29,7 +29,7 @@ const LENGTHS = [5_000, 50_000];
 const PAUSE = 20_000;
 /** The number of times that the cursor moves, for each run. */
 const MOVES = 100;
-/** The number of times that a bug is saved and mended. */
+/** The number of times that a bug is introduced and fixed. */
 const SAVES = 10;
 
 export async function* measureViewer(): AsyncGenerator<string> {
@@ -129,7 +129,7 @@ async function longRun(length: number): Promise<string> {
   return traceText({ run, events, ended: null });
 }
 
-/** The times until the playground shows a bug that was just saved, and until it shows the mended file. */
+/** The times until the playground shows a bug that was just saved, and until it shows the fix. */
 async function savesOf(browser: Browser, folder: string): Promise<readonly Measured[]> {
   for (const part of ['reference', 'skeleton/contract']) {
     await cp(inKit(part), join(folder, part), { recursive: true });

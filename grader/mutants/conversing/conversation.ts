@@ -28,7 +28,7 @@ export interface Turn {
   readonly effects: readonly Effect[];
 }
 
-/** Sends the next request, unless one is open or the server has everything. */
+/** Sends the next request, unless one is outstanding or the server has everything. */
 export function takeTurn(s: Server, to: ServerId, env: Environment): Turn {
   const peer = peerOf(s, to);
   const isWaiting = peer.request !== null && s.beats < peer.request.until;
@@ -72,7 +72,7 @@ function nextRequest(
   };
 }
 
-/** The server after its response to entries; `null` if the response is not for the open request. */
+/** Updates a peer after its response to entries; `null` if the response is not for the outstanding request. */
 export function answered(peer: Peer, m: AppendEntriesResponse): Peer | null {
   const { request, match, next } = peer;
   if (request?.kind !== 'entries') return null;
@@ -83,7 +83,7 @@ export function answered(peer: Peer, m: AppendEntriesResponse): Peer | null {
   return m.matchIndex === request.end ? agreed(peer, request, m.matchIndex) : null;
 }
 
-/** The server after its response to a snapshot; `null` if the response is not for the open request. */
+/** Updates a peer after its response to a snapshot; `null` if the response is not for the outstanding request. */
 export function installed(peer: Peer, m: InstallSnapshotResponse): Peer | null {
   const { request } = peer;
   if (request?.kind !== 'snapshot' || m.matchIndex < request.end) return null;

@@ -40,7 +40,7 @@ export function electionTimeout(s: Server, env: Environment): Step<Server> {
   return { state, effects: [...stored, armElectionTimer(env), ...requests] };
 }
 
-/** Votes, unless this server knows a leader. A leader knows itself. */
+/** Votes, unless this server knows a leader. A leader therefore never votes. */
 export function handleRequestVoteRequest(
   s: Server,
   m: RequestVoteRequest,

@@ -40,7 +40,7 @@ export function handleAppendEntriesRequest(
   };
 }
 
-/** Replaces the log by a snapshot. Later entries stay if they belong to the same log. */
+/** Replaces the log with a snapshot. Later entries stay if the log contains the snapshot's last entry. */
 export function handleInstallSnapshotRequest(
   s: Server,
   m: InstallSnapshotRequest,

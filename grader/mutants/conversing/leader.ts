@@ -27,7 +27,7 @@ export function lead(s: Server, env: Environment): Step<Server> {
   };
 }
 
-/** Sends heartbeats and repeats open requests. Every log matches at index 0, so no follower can refuse a heartbeat. */
+/** Sends heartbeats and retries timed-out requests. Heartbeats use `prevLogIndex` 0, so they match every log. */
 export function heartbeatTimeout(s: Server, env: Environment): Step<Server> {
   if (s.role !== 'leader') return { state: s, effects: [] };
   const { servers } = configuration(s, env);
@@ -51,7 +51,7 @@ export function clientRequest(s: Server, command: Json, env: Environment): Step<
   return s.role === 'leader' ? accept(s, { kind: 'command', command }, env) : reject(s);
 }
 
-/** Accepts a configuration that differs by one server if the last one and an entry of this term are committed. */
+/** Accepts a single-server change once the previous change and an entry from this term are committed. */
 export function changeServers(
   s: Server,
   servers: readonly ServerId[],
@@ -138,7 +138,9 @@ function committed(s: Server, servers: readonly ServerId[], env: Environment): n
   return s.commitIndex;
 }
 
-/** Tells the other servers that the leader leaves. The one with the longest log is told last and starts an election. */
+/**
+ * Tells the other servers that the leader is leaving. The one with the longest log is told last and starts an election.
+ */
 function leave(s: Server, servers: readonly ServerId[], env: Environment): Step<Server> {
   const heirs = [...servers].sort((a, b) => peerOf(s, b).match - peerOf(s, a).match);
   const messages = [...heirs].reverse().map((to): Effect => {

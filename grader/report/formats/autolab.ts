@@ -1,7 +1,7 @@
 /**
  * Autolab: two lines of JSON on standard output, feedback and scores.
  *
- * The problems of the assessment in Autolab must have the names of the labs, such as `2A`.
+ * The problems in the Autolab assessment must be named after the labs, such as `2A`.
  */
 import type { Results } from './results.ts';
 import { type Surroundings, testResultsOfLab, titleOf } from './test-result.ts';

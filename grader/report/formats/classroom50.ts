@@ -22,7 +22,7 @@ export function classroom50(results: Results, surroundings: Surroundings): strin
   const missing = NEEDED.filter((name) => (surroundings.environment[name] ?? '') === '');
   if (missing.length > 0) {
     throw new ResultsError(
-      `environment variables are missing: ${missing.join(', ')}; run it in a workflow of classroom50`,
+      `environment variables are missing: ${missing.join(', ')}; run it in a classroom50 workflow`,
     );
   }
   const value = (name: (typeof NEEDED)[number]): string => surroundings.environment[name] ?? '';

@@ -64,7 +64,7 @@ describe('moodle', () => {
 
 describe('a class', () => {
   it('must have each submission once', () => {
-    expect(() => canvas([sample(), sample()])).toThrow('there are two results of ada');
+    expect(() => canvas([sample(), sample()])).toThrow('there are two results for ada');
   });
 
   it('must be graded with one kit', () => {

@@ -1,7 +1,7 @@
 /**
  * Gradebooks of a class as CSV, with a row for each submission and columns for each lab.
  *
- * If the people behind a submission are not known, its name must be the student's login name.
+ * If a submission's authors are unknown, its name must be the student's login name.
  */
 import type { LabGrade } from '../../run/points.ts';
 import { capText } from '../failure-text.ts';
@@ -10,7 +10,7 @@ import { labOf, type Results, ResultsError } from './results.ts';
 import { type Surroundings, testResultsOfLab } from './test-result.ts';
 
 /**
- * Returns a file for "Import Grades" of Canvas: five columns about the student, then the labs. The second row has the
+ * Returns a file for Canvas's "Import Grades": five columns about the student, then the labs. The second row has the
  * possible points.
  */
 export function canvas(
@@ -33,7 +33,7 @@ export function canvas(
 }
 
 /**
- * Returns a file for "Import from CSV" of Moodle: the user, then a grade and feedback for each lab. The import asks for
+ * Returns a file for Moodle's "Import from CSV": the user, then a grade and feedback for each lab. The import asks for
  * each column's meaning.
  */
 export function moodle(all: readonly Results[], surroundings: Surroundings): string {
@@ -62,7 +62,7 @@ function peopleOf(submission: string, people: Surroundings['people']): readonly 
   return known.length === 0 ? [{ login: submission }] : known;
 }
 
-/** CSV by RFC 4180. A text that a spreadsheet would read as a formula gets an apostrophe in front. */
+/** Formats rows as CSV (RFC 4180). Prefixes an apostrophe to any cell that a spreadsheet would read as a formula. */
 export function csv(rows: ReadonlyArray<ReadonlyArray<string | number>>): string {
   return rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('');
 }
@@ -76,12 +76,12 @@ function cell(value: string | number): string {
 /** Spreadsheets skip spaces before a sign, and some accept full-width signs. */
 const FORMULA = /^[\s\0]*[=+\-@|%\uFF1D\uFF0B\uFF0D\uFF20]|^[\t\r\n]/;
 
-/** Returns every lab in which anybody was graded, in the order of the ids. */
+/** Returns every lab in which anybody was graded, sorted by id. */
 function labsOf(all: readonly Results[]): readonly LabGrade[] {
   const labs = new Map<string, LabGrade>();
   const seen = new Set<string>();
   for (const { submission, labs: graded } of all) {
-    if (seen.has(submission)) throw new ResultsError(`there are two results of ${submission}`);
+    if (seen.has(submission)) throw new ResultsError(`there are two results for ${submission}`);
     seen.add(submission);
     for (const lab of graded) {
       const known = labs.get(lab.id);

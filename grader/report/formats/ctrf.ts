@@ -1,8 +1,8 @@
 /**
  * CTRF, the Common Test Report Format. Points, seeds and rules are in `extra`.
  *
- * Durations are in virtual time, because the results hold no other. The whole run starts and stops at the time of the
- * conversion.
+ * Durations are in virtual time, because the results contain no wall-clock times. `start` and `stop` are both the time
+ * of the conversion.
  */
 import type { Results } from './results.ts';
 import { dataOf, type Surroundings, type TestResult, testResults, titleOf } from './test-result.ts';

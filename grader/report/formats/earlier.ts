@@ -5,7 +5,7 @@ import type { EarlierSubmission } from './test-result.ts';
 interface Metadata {
   readonly previous_submissions: readonly {
     readonly submission_time: string;
-    /** A number or a text with digits; missing if the grading failed. */
+    /** A number or a numeric string; missing if the grading failed. */
     readonly score?: unknown;
   }[];
 }

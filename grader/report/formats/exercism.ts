@@ -31,7 +31,7 @@ export function exercism(results: Results, surroundings: Surroundings): string {
   });
 }
 
-/** The task's number is the place of the lab among the graded ones. */
+/** The task's number is the position of the lab among the graded ones. */
 function testOf(test: TestResult, { labs }: Results): object {
   const passed = test.status === 'passed';
   return {

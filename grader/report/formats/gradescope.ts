@@ -1,11 +1,11 @@
 /**
  * Gradescope: `/autograder/results/results.json`.
  *
- * A leaderboard shows students' points to all others, so it needs the variable `LEADERBOARD=1`.
+ * A leaderboard shows students' points to all others, so it appears only with `LEADERBOARD=1`.
  *
  * Students and staff get the same document, and each test has a visibility. Hidden tests become visible after the due
- * date, or never. The output is always visible. It has the points of each lab, and the error of a submission that cannot
- * be graded.
+ * date, or never. The top-level output is always visible. It shows each lab's points, and the error if the submission
+ * cannot be graded.
  */
 import { capText } from '../failure-text.ts';
 import { type Audience, isHidden } from './audience.ts';
@@ -60,7 +60,7 @@ function sums({ earned, points, labs }: Results): string[] {
   ];
 }
 
-/** An error that prevented every run. It reveals nothing about hidden tests, and students can repair it at once. */
+/** An error that prevented every run. It reveals nothing about hidden tests, and students can fix it right away. */
 function problemOf(results: Results): string[] {
   const problem = unplayable(results);
   return problem === null ? [] : [`This submission cannot be graded: ${problem}`];
@@ -76,7 +76,7 @@ function before({ earlier = [] }: Surroundings): string[] {
   return [`${count}. The best one had ${best.score} points, on ${best.when}.`];
 }
 
-/** Points, and for submissions with all points the number of messages. A Raft that does nothing sends the fewest. */
+/** Ranks by points and by message count. Only full scores get a count, because an idle Raft sends the fewest. */
 function leaderboard({ earned, points, labs }: Results): object[] {
   const messages = labs.flatMap(({ scenarios }) => scenarios.map((scenario) => scenario.messages));
   const sum = Math.round(messages.reduce((all, each) => all + each, 0));

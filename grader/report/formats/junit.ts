@@ -1,7 +1,7 @@
 /**
- * JUnit XML, which most services for continuous integration read. A suite is a lab.
+ * JUnit XML, which most CI services read. Each lab is a suite.
  *
- * Points are in `properties`. Times are virtual, because the results hold no other.
+ * Points are in `properties`. Times are virtual, because the results contain no wall-clock times.
  */
 import type { LabGrade } from '../../run/points.ts';
 import { capText } from '../failure-text.ts';

@@ -7,13 +7,13 @@ export const PERSON_FIELDS = [
   /** The username; on GitHub Classroom the GitHub login. */
   'login',
   'email',
-  /** The student number of the university; Canvas calls it "SIS User ID". */
+  /** The university's student ID; Canvas calls it "SIS User ID". */
   'student',
   /** The user's number in Canvas. */
   'canvas',
-  /** The participant's number in one assignment of Moodle. */
+  /** The participant's number in one Moodle assignment. */
   'moodle',
-  /** The name of the group that hands in together. */
+  /** The name of the group that submits together. */
   'group',
 ] as const;
 

@@ -8,7 +8,7 @@ import type { Results } from './results.ts';
 import { type Surroundings, testResults, titleOf, unplayable } from './test-result.ts';
 import { atMost, jsonDocument } from './text.ts';
 
-/** PrairieLearn rejects documents over 1 MB. These limits keep ours far below. */
+/** PrairieLearn rejects documents over 1 MB. These limits keep ours well below that. */
 const OUTPUT_LENGTH_MAX = 2_000;
 const ERROR_LENGTH_MAX = 10_000;
 

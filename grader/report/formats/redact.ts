@@ -1,8 +1,8 @@
 /**
- * Removes everything from the results that an audience may not see, so that no format can reveal it.
+ * Strips the results of everything that an audience must not see, so that no format can reveal it.
  *
- * The tests of a grading with a salt are hidden. Before the due date a student sees, for each lab, the points and the
- * number of passed runs. After it, a student sees each failure with one seed that replays it. The staff sees
+ * Tests are hidden when a salt is used. Before the due date a student sees, for each lab, the points and the
+ * number of passed runs. After the due date, a student sees each failure with one seed that replays it. The staff sees
  * everything. Without a salt nothing is hidden, because students can run the same tests.
  */
 import { earnedBy, type LabGrade, type ScenarioGrade } from '../../run/points.ts';
@@ -32,7 +32,7 @@ function withOneSeed(lab: LabGrade): LabGrade {
 }
 
 /**
- * Sums up a lab as one scenario.
+ * Summarizes a lab as one scenario.
  *
  * @param unloaded - The error that kept the submission from loading, if any. It reveals nothing about the tests.
  */

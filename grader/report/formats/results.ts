@@ -1,9 +1,9 @@
-/** Reads a file of results. All formats are made from such files. */
+/** Reads a results file. All formats are made from such files. */
 import { Ajv2020, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js';
 import type { Grade, LabGrade } from '../../run/points.ts';
 import schema from '../results.schema.json' with { type: 'json' };
 
-/** The content of a file of results, version 1. */
+/** The content of a results file, version 1. */
 export type Results = Grade;
 
 export function labOf({ labs }: Results, wanted: string): LabGrade | undefined {
@@ -47,5 +47,5 @@ function complaint(document: unknown, error: ErrorObject | undefined): string {
     }
   }
   const field = error === undefined || error.instancePath === '' ? 'it' : error.instancePath;
-  return `it is not a file of results: ${field} ${error?.message ?? 'is invalid'}`;
+  return `it is not a results file: ${field} ${error?.message ?? 'is invalid'}`;
 }

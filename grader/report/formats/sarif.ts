@@ -1,8 +1,8 @@
 /**
  * SARIF 2.1.0: errors found before the submission runs, such as forbidden names and imports.
  *
- * SARIF is about lines of files, so it has no failed runs. Each error is a line in the text of the loader: `raft.ts:12:
- * message`.
+ * SARIF describes source locations, so failed runs are left out. Each error is one line of the loader's output:
+ * `raft.ts:12: message`.
  */
 import type { Results } from './results.ts';
 import { type Surroundings, unplayable } from './test-result.ts';
@@ -53,7 +53,7 @@ interface Finding {
 }
 
 /**
- * Parses the loader's text. A line without a file belongs to the finding before it, and the first line to `raft.ts`.
+ * Parses the loader's text. A line without a file belongs to the finding before it, or to `raft.ts` if there is none.
  */
 function found(text: string): readonly Finding[] {
   const findings: Finding[] = [];

@@ -60,14 +60,14 @@ function details(test: TestResult): string {
   return `\n<details><summary>${html(summary)}</summary><pre>${html(text)}</pre></details>\n`;
 }
 
-/** A text on one line without Markdown, HTML or the edge of a cell. */
+/** Puts text on one line, and escapes Markdown, HTML and table cell separators. */
 function inline(text: string): string {
   return html(text.replace(/\s+/g, ' '));
 }
 
 /**
- * Writes all but letters, digits and harmless characters as references, which Markdown never reads as markup. This
- * includes line ends, which would end an HTML block.
+ * Writes all but letters, digits and harmless characters as character references, which Markdown never reads as markup.
+ * This includes newlines, which would end an HTML block.
  */
 function html(text: string): string {
   return wellFormed(text).replace(

@@ -35,7 +35,7 @@ function testLines(test: TestResult, number: number): string[] {
   ];
 }
 
-/** A description has one line, and `#` starts a directive. */
+/** Escapes a description: it must be one line, and a bare `#` would start a directive. */
 function escaped(text: string): string {
   return wellFormed(text)
     .replace(/\s+/g, ' ')

@@ -1,6 +1,6 @@
 /**
- * Scenarios as tests of a course platform: status, score and report. All formats contain the same facts, each in its
- * own places.
+ * Scenarios as tests of a course platform: status, score and report. All formats contain the same facts, in different
+ * fields.
  */
 import type { LabGrade, ScenarioGrade } from '../../run/points.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
@@ -10,9 +10,9 @@ import type { Audience } from './audience.ts';
 import type { Person } from './person.ts';
 import type { Results } from './results.ts';
 
-/** The input of a format beside the results. Formats read no clock and no environment. */
+/** Everything that a format needs besides the results. Formats read no clock and no environment. */
 export interface Surroundings {
-  /** The folder with the submission in the replay commands. */
+  /** The submission's folder, as replay commands show it. */
   readonly folder: string;
   /** The time of writing, in ISO 8601 and UTC. */
   readonly now: string;
@@ -45,13 +45,13 @@ export interface TestResult {
   readonly run: RunVerdict | null;
   /** See `replayHint`; `null` when the run has no events to look at. */
   readonly replay: string | null;
-  /** The cause of missing points in one sentence; empty when none are missing. */
+  /** One sentence that explains why points were lost; empty if none were. */
   readonly reason: string;
-  /** The full report; empty when no points are missing. */
+  /** The full report; empty if no points were lost. */
   readonly text: string;
 }
 
-/** All scenarios of all labs, in their order. */
+/** All scenarios of all labs, in order. */
 export function testResults(results: Results, surroundings: Surroundings): TestResult[] {
   return results.labs.flatMap((lab) => testResultsOfLab(lab, surroundings));
 }
@@ -79,7 +79,7 @@ export function titleOf({ scenario }: TestResult): string {
   return `${scenario.id} ${scenario.name}`;
 }
 
-/** Returns more facts about a test, for formats that accept any data. */
+/** Returns more facts about a test, for formats that accept arbitrary data. */
 export function dataOf({ scenario, run, replay }: TestResult) {
   return {
     points: scenario.points,

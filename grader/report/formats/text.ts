@@ -1,11 +1,11 @@
 /** Escapes texts for the formats. A submission may have put anything into them. */
 
-/** Replaces half surrogate pairs by U+FFFD, because UTF-8 cannot encode them. */
+/** Replaces lone surrogates with U+FFFD, because UTF-8 cannot encode them. */
 export function wellFormed(text: string): string {
   return text.replace(/\p{Surrogate}/gu, '\uFFFD');
 }
 
-/** Cuts a text to a length. */
+/** Truncates text to a maximum length. */
 export function atMost(length: number, text: string): string {
   return text.length <= length ? text : `${wellFormed(text.slice(0, length - 1))}…`;
 }
@@ -17,8 +17,8 @@ export function jsonDocument(document: object): string {
 /**
  * Escapes a text for XML 1.0, in attributes and between tags.
  *
- * Line ends and tabs become references, because XML readers turn them into spaces in attributes. Characters that XML
- * 1.0 does not allow become U+FFFD.
+ * Newlines and tabs become character references, because XML readers turn them into spaces in attributes. Characters
+ * that XML 1.0 does not allow become U+FFFD.
  */
 export function xmlText(text: string): string {
   return text

@@ -32,7 +32,7 @@ it('a state without a value of ALIAS shows its variables', async () => {
   expect(await traced('ALIAS Quotients')).toBe(`State 1: initial
   x = 0
   y = 5
-  There is no ALIAS here: the divisor is 0; it must be greater than 0
+  Cannot evaluate ALIAS: the divisor is 0; it must be greater than 0
 State 2: Next
   quotient = 6
 State 3: Next

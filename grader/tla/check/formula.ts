@@ -1,4 +1,4 @@
-/** Temporal formulas, as far as a search through states can check them: `Init /\ [][Next]_v`, `[]P` and `[][A]_v`. */
+/** The temporal formulas that a state search can check: `Init /\ [][Next]_v`, `[]P` and `[][A]_v`. */
 import type { Compiler, Env } from '../semantics/code.ts';
 import { resolve } from '../semantics/resolve.ts';
 import type { Scope } from '../semantics/scope.ts';
@@ -10,7 +10,7 @@ export interface Formula {
   readonly scope: Scope;
 }
 
-/** One conjunct of a temporal formula, and what it is about. */
+/** One conjunct of a temporal formula, and its kind. */
 export interface FormulaPart extends Formula {
   readonly kind: 'initial' | 'invariant' | 'step' | 'fairness' | 'temporal';
 }

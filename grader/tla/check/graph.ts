@@ -7,8 +7,8 @@ import type { TraceState } from './outcome.ts';
 import { search } from './search.ts';
 
 /**
- * Returns the graph in the DOT language; `null` if there are more states than the limit. It has all states that satisfy the
- * constraints, also those that SYMMETRY and VIEW merge and those after a violation. Initial states are grey.
+ * Returns the graph in the DOT language; `null` if there are more states than the limit. It has all states that satisfy
+ * the constraints, including those that SYMMETRY and VIEW merge and those after a violation. Initial states are grey.
  */
 export function stateGraph(model: Model, stateLimit: number): string | null {
   const states = new Map<string, readonly Value[]>();
@@ -57,7 +57,7 @@ function initialStates({ machine, initial, search: hook }: Model): ReadonlySet<s
   return keys;
 }
 
-/** Returns a string of DOT with one line for each text. */
+/** Returns a DOT string literal with one line for each text. */
 function quoted(lines: readonly string[]): string {
   return `"${lines.map((line) => line.replace(/[\\"]/g, '\\$&')).join('\\n')}"`;
 }

@@ -1,4 +1,4 @@
-/** Checks each generated state: the next state of the machine. */
+/** Checks each generated state, which is in `machine.next`. */
 import { ValueError } from '../error.ts';
 import { NOWHERE } from '../values/sets.ts';
 import { textOf } from '../values/table.ts';
@@ -24,12 +24,15 @@ export class Judge {
     this.#taken = model.actions.map(() => ({ generated: 0, distinct: 0 }));
   }
 
-  /** Sets the value of `TLCGet("level")`: the number of states up to the current one, and 0 for initial states. */
+  /**
+   * Sets the value of `TLCGet("level")`: the number of states up to the current one, or 0 while initial states are
+   * generated.
+   */
   begin(level: number): void {
     this.#model.machine.kept.set(LEVEL, level);
   }
 
-  /** Throws if there is no initial state, because every property would hold. */
+  /** Throws if there is no initial state, because every property would hold vacuously. */
   checkInitial(generated: number): void {
     const { machine, modules } = this.#model;
     if (generated > 0 || machine.variables.length === 0) return;

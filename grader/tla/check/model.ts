@@ -18,7 +18,7 @@ import { type FormulaPart, itemsOf, mentionsLiveness, partsOf } from './formula.
 import { reasonFor, reasonText } from './reason.ts';
 import { generated, type Permutation } from './symmetry.ts';
 
-/** A formula of the configuration that must hold. */
+/** A formula that the configuration requires to hold. */
 export interface CheckedFormula {
   readonly name: string;
   readonly at: Place;
@@ -59,7 +59,7 @@ export interface Model {
   readonly print: Fingerprint;
   readonly symmetry: readonly Permutation[];
   readonly checkDeadlock: boolean;
-  /** Properties of the configuration that contain liveness. A search checks only their other parts. */
+  /** Configured properties that contain liveness. A search checks only their other parts. */
   readonly unchecked: readonly string[];
   /** All modules read from files; the root module is the first. */
   readonly modules: readonly Module[];
@@ -166,7 +166,7 @@ class Builder {
     }
   }
 
-  /** Returns the value of a constant. If the configuration has `Name <- Definition`, `#override` sets it later. */
+  /** Returns the value of a constant. If the configuration says `Name <- Definition`, `#override` sets it later. */
   #constant({ name, at }: Named, assignment: Assignment | undefined): Binding {
     const why = `the constant ${name} has no value in the configuration`;
     if (assignment === undefined) this.#complain(at, why);
@@ -265,7 +265,10 @@ class Builder {
     };
   }
 
-  /** Refuses other parts of SPECIFICATION, such as `[]P`. Liveness is allowed: it does not change the reachable states. */
+  /**
+   * Rejects unsupported parts of SPECIFICATION, such as `[]P`. Liveness is allowed: it does not change the reachable
+   * states.
+   */
   #refuseMore(parts: readonly FormulaPart[]): void {
     for (const part of parts) {
       if (part.kind === 'initial' || part.kind === 'step') continue;

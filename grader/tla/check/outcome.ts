@@ -41,7 +41,7 @@ export type CheckResult =
       readonly trace: readonly TraceState[];
     };
 
-/** The common part of the reports of a search and of random walks. */
+/** The fields that search reports and random-walk reports share. */
 export interface CheckSummary {
   readonly outcome: CheckResult;
   readonly coverage: readonly ActionCounts[];
@@ -52,7 +52,7 @@ export interface CheckSummary {
   readonly unchecked: readonly string[];
 }
 
-/** Returns an error of the specification, and throws every other error again. */
+/** Returns a `ValueError` for an evaluation error or a stack overflow. Rethrows any other error. */
 export function evaluationError(error: unknown): ValueError {
   if (error instanceof ValueError) return error;
   if (error instanceof RangeError && /call stack/.test(error.message)) {

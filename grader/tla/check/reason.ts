@@ -88,7 +88,7 @@ class ReasonSearch implements Reason {
     return this.#compiler.run(this.#compiler.test(expr, env))() === true;
   }
 
-  /** Runs the loops of a quantifier until its body has the value. The registers then hold the elements. */
+  /** Runs the loops of a quantifier until its body equals `value`. The registers then hold the deciding elements. */
   #quantified({ bounds, body }: ExprOf<'exists' | 'forall'>, env: Env, value: boolean): void {
     const { program } = this.#compiler;
     const { loops, inner } = loopsOf(this.#compiler, bounds, env);
@@ -117,7 +117,7 @@ class ReasonSearch implements Reason {
     }
   }
 
-  /** Remembers the values of names. An argument without a value does no harm if the operator does not use it. */
+  /** Remembers the values of names. Skips arguments that cannot be evaluated, since the operator may never use them. */
   #note(names: readonly string[], env: Env): void {
     for (const name of names) {
       const expr: Expr = { type: 'apply', prefix: [], name, args: [], at: this.at };

@@ -19,7 +19,7 @@ export interface StateCounts {
   /** All generated states, including duplicates. */
   readonly generated: number;
   readonly distinct: number;
-  /** States whose successors were not generated yet. */
+  /** States whose successors have not been generated yet. */
   readonly queued: number;
   /** The number of states on the longest of all shortest paths from an initial state. */
   readonly depth: number;
@@ -37,7 +37,7 @@ export interface SearchOptions {
   readonly visit?: (state: readonly Value[], successors: readonly TraceState[]) => void;
 }
 
-/** The default limit of distinct states. For a model of 15 variables, they take about 1 GB. */
+/** The default limit of distinct states. With 15 variables, that many states take about 1 GB. */
 const STATE_LIMIT = 10_000_000;
 const STATES_BETWEEN_PROGRESS = 5_000;
 

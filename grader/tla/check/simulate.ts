@@ -1,6 +1,6 @@
 /**
- * Random walks through the states of a model that is too large for a search. Only the path of the current walk is stored, so
- * a counterexample is usually not a shortest one.
+ * Random walks through the states of a model that is too large for a search. Only the path of the current walk is
+ * stored, so a counterexample is usually not a shortest one.
  */
 import { Judge } from './judge.ts';
 import type { CheckedFormula, Model } from './model.ts';
@@ -114,7 +114,10 @@ class Simulation {
     return make() ? null : this.#chosen;
   }
 
-  /** Handles a generated state. The n-th candidate replaces the chosen one with probability 1/n, so all are equally likely. */
+  /**
+   * Handles a generated state. The n-th candidate replaces the chosen one with probability 1/n, so all are equally
+   * likely.
+   */
   #found(): boolean {
     const { invariants, steps, initials } = this.#model;
     const judge = this.#judge;

@@ -1,5 +1,6 @@
 /**
- * All distinct states of a search in the order of their discovery, each with its predecessor and the action between them.
+ * All distinct states of a search in the order of their discovery, each with its predecessor and the action between
+ * them.
  *
  * A state is a row of value ids: a state of ten variables takes 48 bytes.
  */

@@ -2,8 +2,8 @@
  * SYMMETRY: states that are equal up to a permutation of model values count as one. The least of them represents the
  * others.
  *
- * Only the representative is created. The other states are compared without creating them, because the table keeps every
- * value forever, and five servers have 120 permutations.
+ * Only the representative is created. The other states are compared without creating them, because the table keeps
+ * every value forever, and five servers have 120 permutations.
  */
 import { functionOf } from '../values/functions.ts';
 import { compare, kindOf } from '../values/order.ts';
@@ -14,7 +14,7 @@ import { FiniteSet, Func, ModelValue, Text, type Value } from '../values/value.t
 /** Replaces model values everywhere inside a value. */
 export class Permutation {
   readonly #images: Map<Value, Value>;
-  /** Sets of names, which are the domains of most functions. */
+  /** Caches the sort order for sets of names, which are the domains of most functions. */
   readonly #named = new Map<FiniteSet, Sorted>();
 
   /** @param images - The model values that change. */

@@ -1,6 +1,6 @@
 /**
- * Finds the parts of a model that a check did not exercise: expressions that were never evaluated, and conditions with the
- * same result every time.
+ * Finds the parts of a model that a check did not exercise: expressions that were never evaluated, and conditions with
+ * the same result every time.
  */
 import type { Place } from '../error.ts';
 import type { Reach, Tally } from '../semantics/reach.ts';
@@ -17,7 +17,9 @@ export interface Unreached {
   readonly text: string;
 }
 
-/** Returns all unexercised parts, in the order of the modules. Parts of an unevaluated expression are not listed again. */
+/**
+ * Returns all unexercised parts, in the order of the modules. Parts of an unevaluated expression are not listed again.
+ */
 export function unreached(modules: readonly Module[], reach: Reach): Unreached[] {
   return modules.flatMap(({ units, text }) => inUnits(units, text.split('\n'), reach));
 }

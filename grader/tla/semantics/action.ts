@@ -1,6 +1,6 @@
 /**
- * Actions. An action is run, not evaluated. Its conjuncts assign values to the primed variables, one after the other. For each
- * combination of choices, the action calls its continuation, and then takes the values back.
+ * Actions. An action is run, not evaluated. Its conjuncts assign values to the primed variables, one after the other.
+ * For each combination of choices, the action calls its continuation, and then undoes the assignments.
  *
  * As in TLC, each disjunct and each element of a set is a separate choice, even if two of them lead to the same state.
  */
@@ -86,8 +86,8 @@ function guard(compiler: Compiler, expr: Expr, env: Env, then: Step): Step {
 }
 
 /**
- * Compiles `\A x \in S : P` as a test. It may compare variables that earlier conjuncts have assigned. It cannot assign any
- * itself, because each element would assign the variable again.
+ * Compiles `\A x \in S : P` as a test. It may compare variables that earlier conjuncts have assigned. It cannot assign
+ * any itself, because each element would assign the variable again.
  */
 function universalStep(
   compiler: Compiler,
@@ -208,8 +208,8 @@ export interface Split {
 }
 
 /**
- * Splits a next-state relation into its disjuncts, through `\E` and through definitions. Each is named after the definition
- * that contains it.
+ * Splits a next-state relation into its disjuncts, through `\E` and through definitions. Each is named after the
+ * definition that contains it.
  */
 export function splitAction(
   compiler: Compiler,

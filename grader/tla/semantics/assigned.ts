@@ -4,7 +4,10 @@ import type { Compiler, Env } from './code.ts';
 import { loopsOf } from './loops.ts';
 import { enter, letIn, resolve } from './resolve.ts';
 
-/** The index of the variable if an expression can be assigned: `x'`, `x` in the initial predicate, or a name for one of them. */
+/**
+ * Returns the index of the variable that an assignable expression denotes, or `null`. Assignable expressions are `x'`,
+ * `x` in the initial predicate, and names defined as either.
+ */
 export function variableOf(compiler: Compiler, expr: Expr, env: Env): number | null {
   if (expr.type === 'prime') {
     return env.primed ? null : variableOf(compiler, expr.of, { ...env, primed: true });

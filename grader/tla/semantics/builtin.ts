@@ -12,7 +12,7 @@ export type Apply = (...values: readonly Value[]) => Result;
 /** A kind of value that the compiler can know in advance. */
 export type Sort = 'integer' | 'truth';
 
-/** An operator of a standard module, or one that every module knows. */
+/** An operator of a standard module, or one that is available in every module. */
 export interface Builtin {
   readonly name: string;
   /** The number of arguments. */
@@ -27,7 +27,9 @@ export interface Builtin {
   readonly everyTime?: boolean;
   /** The kind of its value, if it is always the same. */
   readonly sort?: Sort;
-  /** Returns JavaScript for the operator. The arguments are JavaScript that evaluates to integers; `at` is for errors. */
+  /**
+   * Returns JavaScript for the operator. The arguments are JavaScript that evaluates to integers; `at` is for errors.
+   */
   readonly text?: (args: readonly string[], at: string) => string;
   /** Applies the operator to its arguments. The last argument is the place for errors. */
   readonly apply?: (...args: never[]) => Result;

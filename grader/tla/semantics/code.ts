@@ -1,5 +1,6 @@
 /**
- * The compiled form of an expression: JavaScript text that evaluates it, and properties that are known without running it.
+ * The compiled form of an expression: JavaScript text that evaluates it, and properties that are known without running
+ * it.
  */
 import type { Complaint } from '../error.ts';
 import type { Expr } from '../syntax/ast.ts';
@@ -27,14 +28,14 @@ export interface Code {
   readonly lazy: boolean;
   /** A bit mask of the variables that it reads: first those of the current state, then those of the next state. */
   readonly reads: bigint;
-  /** The kind of the value, if it is known. No check is needed at run time then. */
+  /** The kind of the value, if it is known. A known kind needs no run-time check. */
   readonly sort?: Sort | undefined;
 }
 
 /** The value of `reads` for an expression that may read anything or has effects. */
 export const UNKNOWN = -1n;
 
-/** JavaScript that runs the rest of an action. Its value `true` ends the whole search. */
+/** JavaScript that runs the rest of an action. If it evaluates to `true`, the whole search ends. */
 export type Step = string;
 
 /** The context in which an expression is compiled. */
@@ -51,7 +52,7 @@ export function contextKey({ primed, settled }: Env): string {
   return `${primed}, ${settled}`;
 }
 
-/** The interface of the compiler for its own parts. */
+/** The interface through which the parts of the compiler call each other. */
 export interface Compiler {
   readonly machine: Memory;
   readonly program: Program;
@@ -69,11 +70,11 @@ export interface Compiler {
   enabled(action: Expr, env: Env): Code;
   /** Returns a closure that evaluates compiled code. */
   run(code: Code): Run;
-  /** Records an error. The returned code fills the gap, and throws the error if it runs. */
+  /** Records an error. The returned code is a placeholder that throws the error if it runs. */
   refuse(complaint: Complaint): Code;
 }
 
-/** Combines codes into one, which depends on everything that its parts depend on. */
+/** Combines compiled expressions into one, which depends on everything that its parts depend on. */
 export function combine(
   compiler: Pick<Compiler, 'program'>,
   parts: readonly Code[],

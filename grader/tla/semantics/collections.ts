@@ -38,7 +38,7 @@ export function choice(
   return combine(compiler, [...loops.sets, closed(test, loops.first)], text);
 }
 
-/** `{x \in S : P}`. If `S` is infinite, the set stays lazy. It cannot then depend on anything that changes. */
+/** `{x \in S : P}`. If `S` is infinite, the result stays lazy, and both `S` and `P` must be constant. */
 export function filter(
   compiler: Compiler,
   { bound, body, at }: ExprOf<'choose' | 'filter'>,

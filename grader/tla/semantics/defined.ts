@@ -1,5 +1,5 @@
 /**
- * Checks the names of a module as TLC does: each must be defined before its first use, and none may get a second meaning.
+ * Checks the names of a module as TLC does: each must be defined before its first use, and none may be redefined.
  * This also covers definitions that the model does not use, which are never compiled.
  */
 import type { Complaint, Place } from '../error.ts';
@@ -9,7 +9,7 @@ import type { Binding, Scope } from './scope.ts';
 
 type Refuse = (complaint: Complaint) => void;
 
-/** The complaint about a name without a meaning. */
+/** The complaint about an undefined name. */
 export function notDefined({ prefix, name, at }: Applied): Complaint {
   const whole = [...prefix.map((part) => part.name), name].join('!');
   return { at, message: `${whole} is not defined here` };
@@ -21,7 +21,7 @@ export function wrongCount({ name, args, at }: Applied, count: number): Complain
   return { at, message };
 }
 
-/** Checks that a name has no meaning yet. */
+/** Checks that a name is not already defined. */
 export function checkNew(name: string, at: Place, scope: Scope, refuse: Refuse): void {
   if (scope.find(name) === undefined) return;
   refuse({ at, message: `${name} already has a meaning here; choose another name` });
@@ -121,7 +121,7 @@ class NameCheck {
     const binding = lookUp(expr, scope);
     if (binding === null) this.#refuse(notDefined(expr));
     const count = binding === null ? null : countOf(binding);
-    // An operator without arguments can itself be the argument of another one.
+    // An operator appears without arguments when it is passed to another operator.
     if (count !== null && expr.args.length > 0 && expr.args.length !== count) {
       this.#refuse(wrongCount(expr, count));
     }

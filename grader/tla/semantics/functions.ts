@@ -97,7 +97,7 @@ export function record(
   );
   if (domain.size !== fields.length)
     return compiler.refuse({ at, message: 'a record cannot have two fields with the same name' });
-  // The values are evaluated in the order of the domain, which is that of the record.
+  // The values are evaluated in domain order, the order in which the record stores them.
   const codes = domain.elements.map((key) => {
     const field = fields.find(({ name }) => textOf(name) === key);
     return field === undefined

@@ -26,7 +26,7 @@ function applied(of: Result, key: Value, at: Place): Value {
   throw new ValueError(at, `${brief(key)} is not in the domain of ${brief(of)}`);
 }
 
-/** A field name in an expression `r.name`, with the position of the field in the last record. */
+/** A field name in an expression `r.name`, with the position of the field in the last record accessed. */
 export interface FieldAccess {
   readonly key: Text;
   seen: FiniteSet | null;
@@ -56,7 +56,7 @@ function alike(one: Result, other: Result, at: Place): boolean {
   return one === other || equal(listed(one, at), listed(other, at), at);
 }
 
-/** The largest integer, which is the same in TLC. */
+/** The largest integer, as in TLC. */
 const LARGEST = 2 ** 31 - 1;
 
 function inRange(value: number, at: Place): number {
@@ -96,7 +96,7 @@ function placeOf({ domain }: Func, key: Value): number {
   return domain.indexOf(key);
 }
 
-/** Returns the index of a field that EXCEPT changes. A record without this field is a mistake, so it is an error. */
+/** Returns the index of a field that EXCEPT changes. Throws if the record has no such field. */
 function placeOfField(record: Func, key: Value, at: Place): number {
   const place = record.domain.indexOf(key);
   if (place >= 0) return place;

@@ -9,7 +9,7 @@ import type { Code, Compiler, Env } from './code.ts';
 export interface Loop {
   /** JavaScript for the set. */
   readonly set: string;
-  /** True if the text denotes a `FiniteSet` for sure. */
+  /** True if `set` is known to evaluate to a `FiniteSet`. */
   readonly isSet?: boolean;
   readonly at: Place;
   /** Returns statements that assign a value, given as JavaScript, to the variable or the pattern. */

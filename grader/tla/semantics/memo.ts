@@ -1,6 +1,6 @@
 /**
- * Caches the values of an expression by the variables that it reads. Most steps change few variables, so a property that
- * reads three of them is often evaluated for the same values.
+ * Caches the values of an expression, keyed by the variables that it reads. Most steps change few variables, so a
+ * property that reads three of them is often evaluated for the same values.
  *
  * The keys are fingerprints, which can collide with a tiny probability; see `values/fingerprints.ts`.
  */
@@ -9,7 +9,7 @@ import { idOf, valueWith } from '../values/table.ts';
 import type { Value } from '../values/value.ts';
 import { type Code, type Compiler, UNKNOWN } from './code.ts';
 
-/** After this many lookups the cache is used only if half of them were hits. */
+/** After this many lookups the cache is used only if at least half of them were hits. */
 const TRIAL = 2_000;
 /** The maximum number of cached values. */
 const ANSWERS_MAX = 1 << 18;

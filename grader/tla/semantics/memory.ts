@@ -1,8 +1,8 @@
 /**
  * The memory of compiled expressions: the current state, the next state, and registers for bound names.
  *
- * Each bound variable, parameter and LET definition gets its own register when it is compiled. A search therefore looks up no
- * names. Compiled code holds references to the arrays, so they are never replaced.
+ * Each bound variable, parameter and LET definition gets its own register when it is compiled. A search therefore looks
+ * up no names. Compiled code holds references to the arrays, so they are never replaced.
  */
 import type { Result, Value } from '../values/value.ts';
 
@@ -12,7 +12,7 @@ export class Memory {
   /** The values of the primed variables; `undefined` until a conjunct assigns one. */
   readonly next: (Value | undefined)[] = [];
   readonly registers: (Result | undefined)[] = [];
-  /** The numbers of states that `now` and `next` have held so far. Cached values are valid for one version. */
+  /** Version counters for `now` and `next`. Cached values are valid for one version. */
   readonly versions: [number, number] = [0, 0];
   /** The values of TLCGet, by their keys. A search keeps `"level"` there. */
   readonly kept = new Map<Value, Value>();

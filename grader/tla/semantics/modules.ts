@@ -25,7 +25,7 @@ export interface Assumption {
 
 type Names = Map<string, Binding>;
 
-/** Modules inside other modules, whose names they can use. */
+/** Nested modules, each with the scope of its enclosing module. */
 type InnerModules = Map<string, { readonly module: Module; readonly around: Scope }>;
 
 export interface ElaborationContext {
@@ -34,14 +34,16 @@ export interface ElaborationContext {
   readonly base: Scope;
 }
 
-/** Returns the outermost scope, with the operators that every module knows. */
+/** Returns the outermost scope, with the operators that are available in every module. */
 export function baseScope(): Scope {
   const scope = new Scope(null);
   for (const builtin of core) scope.bind(builtin.name, { kind: 'builtin', builtin });
   return scope;
 }
 
-/** Binds the names of a module and of all modules that it extends. They share their declared constants and variables. */
+/**
+ * Binds the names of a module and of all modules that it extends. They share their declared constants and variables.
+ */
 export class Elaboration {
   readonly assumptions: Assumption[] = [];
   readonly #shared: ElaborationContext;
@@ -157,7 +159,7 @@ export class Elaboration {
       return opened;
     };
     bind(unit.name, { kind: 'instance', params, open }, unit.local);
-    // Errors in an instance are reported here, and not where it is used first.
+    // Opens the instance now, so that its errors are reported here rather than at its first use.
     open([]);
   }
 

@@ -88,7 +88,7 @@ function variable(
   return { text, level: ACTION, low, lazy: false, reads };
 }
 
-/** The codes of thunks and of operators without parameters, by `contextKey`. */
+/** Compiled thunks and compiled operators without parameters, by `contextKey`. */
 const codes = new WeakMap<Thunk | Operator, Map<string, Code>>();
 
 function shared(key: Thunk | Operator, env: Env, make: () => Code): Code {
@@ -106,7 +106,7 @@ function thunk(compiler: Compiler, binding: Thunk, env: Env): Code {
     const isConstant = code.level === CONSTANT && code.low === Number.POSITIVE_INFINITY;
     const changes = code.level === ACTION && !env.settled;
     const { program } = compiler;
-    // The text must be short, because it may be copied to many places, again and again.
+    // The text must be short, because it may be copied many times.
     if (!binding.kept || isConstant || changes) return { ...code, text: program.short(code.text) };
     const register = compiler.machine.register();
     binding.registers.push(register);
@@ -153,7 +153,7 @@ function oncePerState(compiler: Compiler, code: Code, env: Env): Code {
   return { ...code, text: `(${kept}.version === ${version} ? ${kept}.value : ${make})` };
 }
 
-/** Returns the same text after statements that clear the registers of thunks. */
+/** Returns JavaScript that clears the thunks' registers and then evaluates `text`. */
 export function emptied({ program }: Compiler, thunks: readonly Thunk[], text: string): string {
   const own = thunks.flatMap((each) => each.registers);
   if (own.length === 0) return text;

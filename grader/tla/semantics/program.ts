@@ -1,10 +1,10 @@
 /**
- * The JavaScript of compiled expressions. It is collected as text, and turned into functions when the first of them runs. V8
- * then optimizes an operator of the specification as one function, and not as thousands of closures.
+ * The JavaScript of compiled expressions. It is collected as text, and turned into functions when an expression first
+ * runs. V8 then optimizes an operator of the specification as one function, and not as thousands of closures.
  *
- * In the text, `k7` is a constant, `f7` a function, `v7` a local variable, and `r[7]` a register. `now[7]` and `next[7]` are
- * variables of the specification. All other names are from `library.ts`. The text never contains names or strings of a
- * module: they are constants, so a module cannot inject code.
+ * In the text, `k7` is a constant, `f7` a function, `v7` a local variable, and `r[7]` a register. `now[7]` and
+ * `next[7]` are variables of the specification. All other names are from `library.ts`. The text never contains names or
+ * strings from a module. They are passed as constants, so a module cannot inject code.
  */
 import type { Run } from './builtin.ts';
 import { library } from './library.ts';
@@ -57,7 +57,7 @@ export class Program {
     return name;
   }
 
-  /** Returns the same text, or a call to a function if it is too long to be copied. */
+  /** Returns `text` if it is short enough to copy, and otherwise a call to a function that evaluates it. */
   short(text: string): string {
     return text.length > 40 ? this.define(`return ${text};`) : text;
   }

@@ -30,12 +30,12 @@ export class Reach {
     return tally;
   }
 
-  /** Returns the same text with a counter for its evaluations. */
+  /** Wraps `text` so that its evaluations are counted. */
   counted(program: Program, expr: Expr, text: string): string {
     return `(${program.constant(this.of(expr))}.evaluated += 1, ${text})`;
   }
 
-  /** Returns the same test with counters for its results. */
+  /** Wraps a condition so that its TRUE and FALSE results are counted. */
   weighed(program: Program, expr: Expr, text: string): string {
     const tally = this.of(expr);
     const weigh = (holds: boolean): boolean => {

@@ -1,6 +1,6 @@
 /**
- * Recursive operators and functions. They cannot be inlined, so each becomes a routine. A recursive call saves the registers
- * of the routine and restores them afterwards.
+ * Recursive operators and functions. They cannot be inlined, so each becomes a routine. A recursive call saves the
+ * registers of the routine and restores them afterwards.
  */
 import { type Place, ValueError } from '../error.ts';
 import type { Expr } from '../syntax/ast.ts';

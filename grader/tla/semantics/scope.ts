@@ -18,8 +18,8 @@ export interface Operator {
 }
 
 /**
- * An argument or a LET definition. It is evaluated on first use and then cached in registers, which are cleared when the
- * name is bound again. The substitutions of an INSTANCE are thunks as well, but are never cached.
+ * An argument or a LET definition. It is evaluated on first use and then cached in registers, which are cleared when
+ * the name is bound again. The substitutions of an INSTANCE are thunks as well, but are never cached.
  */
 export interface Thunk {
   readonly kind: 'thunk';

@@ -1,6 +1,6 @@
 /**
- * Compiles an operator to one shared function instead of inlining it in each use. V8 then compiles and optimizes it only
- * once.
+ * Compiles an operator to one shared function instead of inlining it in each use. V8 then compiles and optimizes it
+ * only once.
  */
 import type { Expr } from '../syntax/ast.ts';
 import {
@@ -34,9 +34,9 @@ const functions = new WeakMap<Operator, Map<string, SharedFunction>>();
 /**
  * Compiles a call of a shared function; `null` if the operator must be inlined.
  *
- * JavaScript evaluates arguments before the call, and TLA+ only when they are used: in `IF n = 0 THEN 0 ELSE x`, an invalid
- * argument for `x` does no harm while `n` is 0. An operator is therefore shared only if it always uses each argument, or if
- * the argument is already a value.
+ * JavaScript evaluates arguments before the call, and TLA+ only when they are used: in `IF n = 0 THEN 0 ELSE x`, an
+ * invalid argument for `x` does no harm while `n` is 0. An operator is therefore shared only if each argument is either
+ * always used or already a value.
  */
 export function sharedCall(compiler: Compiler, operator: Operator, use: Call): Code | null {
   if (compiler.reach !== null || !isShared(operator)) return null;
@@ -112,9 +112,9 @@ const steps = new WeakMap<Operator, string>();
 /**
  * Compiles a call of a shared action; `null` if the action must be inlined.
  *
- * The arguments and the continuation are passed as functions. The continuation may call the same action again and overwrite
- * its registers. That is safe because a shared action makes no choices: after the continuation returns, it evaluates
- * nothing more. The arguments must not contain ENABLED, because that could call the action as well.
+ * The arguments and the continuation are passed as functions. The continuation may call the same action again and
+ * overwrite its registers. That is safe because a shared action makes no choices: after the continuation returns, it
+ * evaluates nothing more. The arguments must not contain ENABLED, because that could call the action as well.
  */
 export function sharedStep(
   compiler: Compiler,

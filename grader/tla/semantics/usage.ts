@@ -19,8 +19,8 @@ export function bodyScope({ params, scope }: Operator): Scope {
 }
 
 /**
- * True if an operator can get its arguments as values. Two things prevent it, in the body or in an operator that it
- * uses:
+ * True if an operator can get its arguments as values. It cannot if a parameter is an operator, or if its body uses one
+ * of these, directly or indirectly:
  *
  * - a prime on anything but a variable, since a primed parameter denotes a value in the next state;
  * - recursion, since the operator could then be called while it is being evaluated.
@@ -60,7 +60,7 @@ function isVariables(expr: Expr, scope: Scope): boolean {
 
 type Test = (expr: Expr, scope: Scope) => boolean;
 
-/** The definitions in which a test holds nowhere. Most expressions use the same ones, so each one is searched once. */
+/** For each test, the definitions known to contain no match. This avoids searching common definitions repeatedly. */
 const without = new Map<Test, WeakSet<object>>();
 
 /** True if a test holds for an expression, for a part of it, or for a part of a definition that it uses. */
@@ -93,7 +93,7 @@ function reaches(expr: Expr, scope: Scope, test: Test): boolean {
 }
 
 /**
- * True if an expression always evaluates a name, unless it fails before.
+ * True if an expression always evaluates a name, unless it fails first.
  *
  * @param scope - The scope of the expression, which binds the name; see {@link bodyScope}.
  */
@@ -167,7 +167,7 @@ function needsInApplied(expr: ExprOf<'apply'>, name: string, scope: Scope): bool
     const arg = expr.args[index];
     return arg !== undefined && needs(arg, name, scope);
   };
-  // A builtin with `make` decides itself which arguments it evaluates: Assert needs its message only if it fails.
+  // A builtin with `make` decides for itself which arguments it evaluates: Assert needs its message only if it fails.
   if (binding?.kind === 'builtin') {
     return binding.builtin.make === undefined && expr.args.some((_, index) => given(index));
   }

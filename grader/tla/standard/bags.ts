@@ -1,6 +1,6 @@
 /**
- * The module Bags. A bag is a function from its elements to their numbers of copies. Operators accept the same invalid bags as
- * in TLC, such as a function with a count of 0.
+ * The module Bags. A bag is a function from its elements to their numbers of copies. Operators accept the same invalid
+ * bags as in TLC, such as a function with a count of 0.
  */
 import { type Place, ValueError } from '../error.ts';
 import type { Builtin } from '../semantics/builtin.ts';

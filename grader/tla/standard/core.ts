@@ -1,4 +1,4 @@
-/** The operators that every module knows without EXTENDS. */
+/** The operators that every module can use without EXTENDS. */
 import type { Builtin } from '../semantics/builtin.ts';
 import { func } from '../values/kinds.ts';
 import { powerset, strings } from '../values/lazy-sets.ts';

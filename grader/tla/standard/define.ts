@@ -43,7 +43,7 @@ export function arithmetic(
   };
 }
 
-/** Returns the argument with an index, counted from 0. */
+/** Returns the argument at a zero-based index. */
 export function argument(args: readonly Run[], index: number): Run {
   const run = args[index];
   if (run === undefined) throw new RangeError(`there is no argument ${index}`);

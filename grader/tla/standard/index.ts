@@ -15,7 +15,10 @@ export const standardModules: ReadonlyMap<string, readonly Builtin[]> = new Map(
   ['Bags', bagOperators],
 ]);
 
-/** Operators of standard modules that this checker does not have. A definition may mention them if the model does not use it. */
+/**
+ * Operators of standard modules that this checker does not have. A definition may mention them if the model does not
+ * use it.
+ */
 export const unsupportedNames: ReadonlyMap<string, readonly string[]> = new Map([
   ['TLC', ['JavaTime', 'RandomElement', 'TLCFP']],
 ]);

@@ -1,8 +1,8 @@
 /**
  * The syntax tree of a module. Names are not resolved.
  *
- * Infix, prefix and postfix operators are ordinary applications: `a + b` is `+` applied to `a` and `b`. The unary minus is
- * called `-.`, as in "Specifying Systems".
+ * Infix, prefix and postfix operators are ordinary applications: `a + b` is `+` applied to `a` and `b`. The unary minus
+ * is called `-.`, as in "Specifying Systems".
  */
 import type { Place } from '../error.ts';
 
@@ -116,7 +116,7 @@ export interface Instance extends Placed {
   readonly local: boolean;
 }
 
-/** A top-level unit of a module. Proofs and theorems without a name are left out. */
+/** A top-level unit of a module. Proofs and unnamed theorems are left out. */
 export type Unit =
   | Definition
   | Instance

@@ -18,7 +18,7 @@ export function boundsOf(trees: readonly Tree[], letUnits: LetUnits): Bound[] {
   return trees.map((tree) => reader.bound(tree));
 }
 
-/** Returns the name of an operator, whether it is a word or a sign. */
+/** Returns the name of an operator, whether it is a word or a symbol. */
 export function operatorName(tree: Tree, arity: number): string {
   if (!/_op_symbol$/.test(tree.type)) return tree.text;
   const sign = tree.part(0).type;
@@ -258,7 +258,7 @@ class ExpressionReader {
     return { type: 'apply', prefix, name: op.text, args: [], at };
   }
 
-  /** An application of an operator that is a sign. `text` is its spelling. */
+  /** An application of a symbolic operator, such as `+`. `text` is its spelling. */
   #sign(sign: string, operands: readonly Tree[], { text, at }: { text: string; at: Place }): Expr {
     const temporal = temporalSigns[sign];
     if (temporal !== undefined) {

@@ -1,6 +1,8 @@
-/** The names of operators that are written as signs. */
+/** The names of operators that are written as symbols ("signs" in this code). */
 
-/** Maps the grammar's name of a sign to the name of its operator. For the grammar, `=<`, `<=` and `\leq` are all `leq`. */
+/**
+ * Maps the grammar's name of a sign to the name of its operator. For the grammar, `=<`, `<=` and `\leq` are all `leq`.
+ */
 export const signs: Readonly<Record<string, string>> = {
   plus: '+',
   minus: '-',

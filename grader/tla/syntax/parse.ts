@@ -1,6 +1,6 @@
 /**
- * Parses the text of a module. The grammar is the TLA+ community's grammar for tree-sitter. It runs as WebAssembly, in Node and
- * in browsers.
+ * Parses the text of a module. The grammar is the TLA+ community's grammar for tree-sitter. It runs as WebAssembly, in
+ * Node and in browsers.
  */
 import type { Node } from 'web-tree-sitter';
 import { type Place, SpecError, specError } from '../error.ts';
@@ -13,8 +13,8 @@ import { Tree } from './tree.ts';
 export type Parse = (text: string, file: string) => Module;
 
 /**
- * The number of characters that the parser gets at once. It asks for text again whenever it backtracks, which happens thousands
- * of times with this grammar. Larger pieces would only be copied more often.
+ * The number of characters that the parser gets per read. It asks for text again whenever it backtracks, which happens
+ * thousands of times with this grammar. Larger pieces would only be copied more often.
  */
 const PIECE = 128;
 
@@ -41,7 +41,7 @@ export async function openParser(grammar: string | Uint8Array): Promise<Parse> {
       if (conflicts.length > 0) throw new SpecError(conflicts);
       return firstModule(root, text);
     } finally {
-      cursor.delete(); // Before its tree: otherwise the garbage collector deletes it later and accesses freed memory.
+      cursor.delete(); // Must precede tree.delete(), or the cursor's finalizer accesses freed memory.
       tree.delete();
     }
   };

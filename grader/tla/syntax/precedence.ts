@@ -1,9 +1,9 @@
 /**
  * Finds expressions that need parentheses.
  *
- * In TLA+ an operator has a range of precedences. If an operand is between two operators, it belongs to the one with the higher
- * range. If the ranges overlap, the expression is invalid, unless both are the same left-associative operator. So
- * `a \/ b /\ c` is invalid. The grammar accepts it: it uses the highest precedence of each operator.
+ * In TLA+ an operator has a range of precedences. If an operand is between two operators, it belongs to the one with
+ * the higher range. If the ranges overlap, the expression is invalid, unless both are the same left-associative
+ * operator. So `a \/ b /\ c` is invalid. The grammar accepts it: it uses the highest precedence of each operator.
  */
 import type { Complaint } from '../error.ts';
 import type { Tree } from './tree.ts';
@@ -17,8 +17,9 @@ interface Precedence {
 }
 
 /**
- * The precedences of SANY, which differ from Table 6 of "Specifying Systems" for a few operators. Each row has a range, its
- * left-associative operators, and its other operators, by their names in the grammar.
+ * The precedences in SANY, the official TLA+ parser. They differ from Table 6 of "Specifying Systems" for a few
+ * operators. Each row has a range, its left-associative operators, and its other operators, by their names in the
+ * grammar.
  */
 const TABLE: readonly (readonly [low: number, high: number, left: string, none: string])[] = [
   [1, 1, '', 'implies'],
@@ -57,7 +58,7 @@ const precedences = new Map<string, Precedence>(
 
 const APPLICATIONS = new Set(['bound_prefix_op', 'bound_infix_op', 'bound_postfix_op']);
 
-/** An application of an operator that is a sign. */
+/** An application of a symbolic operator, such as `+`. */
 interface SignApplication {
   readonly sign: Tree;
   readonly left: Tree | null;

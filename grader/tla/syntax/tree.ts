@@ -1,5 +1,6 @@
 /**
- * A copy of the parser's tree, made in one pass. Reading the original is slower: each access is a call into WebAssembly.
+ * A copy of the parser's tree, made in one pass. Reading the original is slower: each access is a call into
+ * WebAssembly.
  */
 import type { TreeCursor } from 'web-tree-sitter';
 import { type Place, type SpecError, specError } from '../error.ts';
@@ -56,14 +57,14 @@ export class Tree {
     return part;
   }
 
-  /** Returns the part with an index. A negative index counts from the end. */
+  /** Returns the part at an index. A negative index counts from the end. */
   part(index: number): Tree {
     const part = this.parts.at(index);
     if (part === undefined) throw this.odd(`it has no part ${index}`);
     return part;
   }
 
-  /** Returns an error for a node that the grammar allows and this code does not expect. */
+  /** Returns an error for a node that the grammar allows but this code does not expect. */
   odd(why: string): SpecError {
     return specError(this.at, `cannot read this ${this.type}: ${why}`);
   }

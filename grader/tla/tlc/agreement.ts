@@ -19,7 +19,7 @@ export interface TlcVerdict {
   readonly fell: string | null;
   /** The number of steps in the counterexample, which is a shortest one; `null` if everything holds. */
   readonly steps: number | null;
-  /** `null` if they depend on the order of the search: after a violation, and with VIEW or SYMMETRY. */
+  /** `null` if the counts depend on the search order: after a violation, and with VIEW or SYMMETRY. */
   readonly counts: Figures | null;
 }
 

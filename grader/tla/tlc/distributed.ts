@@ -1,6 +1,6 @@
 /**
- * Runs TLC on several machines. A server stores the known states, and workers generate successors. TLC's distributed mode
- * checks less than TLC on one machine: see {@link runDistributed}.
+ * Runs TLC on several machines. A server stores the known states, and workers generate successors. TLC's distributed
+ * mode checks less than TLC on one machine: see {@link runDistributed}.
  */
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -20,7 +20,7 @@ import { JAVA_OPTIONS, layOut, type RunOptions, runTlc, type TlcRun } from './ru
 
 /** The address at which workers find the server. */
 export interface ServerAddress {
-  /** The name or IP address of this machine for the other machines. */
+  /** The host name or IP address at which other machines reach this one. */
   readonly address: string;
   /** The port for the first contact. After that, Java chooses other ports. */
   readonly port: number;
@@ -39,9 +39,10 @@ const LOOPBACK = '127.0.0.1';
 /**
  * Checks a job like `runTlc`, together with all workers that connect. The differences are:
  *
- * - Liveness is not checked, and TLC does not report that. Do not use it for such jobs.
- * - A property of steps is checked only for the first step that leads to a state.
- * - A counterexample has only its last step, and TLC does not name the violated property. TLC on one machine then finds it.
+ * - Liveness is not checked, and TLC gives no warning. Do not use this function for liveness jobs.
+ * - An action property is checked only for the first step that leads to a state.
+ * - A counterexample has only its last step, and TLC does not name the violated property. A second, local run of TLC
+ *   identifies the property.
  * - The number of generated states depends on the workers. The number of distinct states does not.
  */
 export async function runDistributed(

@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { EnvHttpProxyAgent, request } from 'undici';
 
-/** A file to download, the path to save it, and its checksum. */
+/** A file to download, its destination path, and its checksum. */
 export interface Download {
   readonly url: string;
   readonly file: string;

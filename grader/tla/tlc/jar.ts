@@ -8,15 +8,18 @@ import { DownloadError, download } from './download.ts';
 /** Java or TLC is missing. The message says how to get it. */
 export class NoTlc extends Error {}
 
-/** The official release of the TLA+ tools. `TLA2TOOLS_URL` can name a mirror. The file there must have the same checksum. */
+/**
+ * The official release of the TLA+ tools. `TLA2TOOLS_URL` can name a mirror. The file there must have the same
+ * checksum.
+ */
 const RELEASE = {
   url: 'https://github.com/tlaplus/tlaplus/releases/download/v1.7.4/tla2tools.jar',
   sha256: '936a262061c914694dfd669a543be24573c45d5aa0ff20a8b96b23d01e050e88',
 } as const;
 
 /**
- * Returns the path of the jar: `TLA2TOOLS_JAR` if it is set, and a cached copy of the release otherwise. Downloads the release
- * if necessary.
+ * Returns the path of the jar: `TLA2TOOLS_JAR` if it is set, and a cached copy of the release otherwise. Downloads the
+ * release if necessary.
  *
  * @throws NoTlc if there is no jar, or no Java to run it.
  */

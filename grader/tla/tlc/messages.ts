@@ -1,4 +1,4 @@
-/** Reads the output of TLC in its tool mode, which consists of numbered messages between marks. */
+/** Reads the output of TLC in its tool mode, which consists of numbered messages between markers. */
 import type { StateCounts } from '../check/search.ts';
 
 export type Ending =
@@ -48,7 +48,7 @@ export const CODE = {
   workerWent: 7002,
 } as const;
 
-/** Splits the output into messages. Drops all text outside the marks. */
+/** Splits the output into messages. Drops all text outside the markers. */
 export function messagesOf(output: string): readonly Message[] {
   const marked = /@!@!@STARTMSG (\d+)(?::(\d+))? @!@!@\n([\s\S]*?)\n?@!@!@ENDMSG \d+ @!@!@/g;
   return [...output.matchAll(marked)].map(([, code = '', kind = '', text = '']) => ({

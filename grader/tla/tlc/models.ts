@@ -1,5 +1,6 @@
 /**
- * The jobs for TLC and for the kit's own checker: the models of `spec/models/` and the weakenings of `spec/weakenings/`.
+ * The jobs for TLC and for the kit's own checker: the models of `spec/models/` and the weakenings of
+ * `spec/weakenings/`.
  */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -20,11 +21,14 @@ export interface Weakening {
   readonly steps: number;
   readonly story: string;
   readonly source: string;
-  /** The only properties to check, if TLC cannot name the violated one; by default all properties of the model. */
+  /**
+   * The properties to check; by default, all properties of the model. Set it to isolate one property, for example
+   * when TLC does not report which property is violated.
+   */
   readonly checks?: readonly string[];
 }
 
-/** The parts of a weakening that determine its configuration. Without `breaks` it is the same model with other constants. */
+/** The parts of a weakening that determine its configuration. Leave `breaks` empty to vary a correct model. */
 export type ModelChange = Pick<
   Weakening,
   'name' | 'breaks' | 'guide' | 'model' | 'constants' | 'checks'
@@ -66,8 +70,8 @@ export async function modelJob(spec: string, model: string): Promise<Job> {
 }
 
 /**
- * Returns a job that must find a violation. The witness claims that the model never reaches an interesting situation, so the
- * violation proves that it does.
+ * Returns a job that must find a violation. The witness claims that the model never reaches an interesting situation,
+ * so the violation proves that the situation is reachable.
  *
  * @param kind - `INVARIANT` for a witness about states, and `PROPERTY` for one about steps.
  */
@@ -90,7 +94,7 @@ export async function weakeningJob(spec: string, weakening: ModelChange): Promis
   return { name, root, config, modules: { [`${root}.tla`]: text } };
 }
 
-/** Returns a weakening in another model than its own, where it may violate any property. */
+/** Applies a weakening to a different model. All properties of that model are checked. */
 export function weakenedIn(model: string, { name, breaks }: Weakening): ModelChange {
   return { name, breaks, model, constants: {} };
 }
@@ -119,7 +123,7 @@ export function weaken(config: string, weakening: ModelChange): string {
   return checks === undefined ? text : onlyChecks(text, checks);
 }
 
-/** Replaces a definition, also if the model already replaces it. */
+/** Overrides a definition, even if the model already overrides it. */
 function override(config: string, of: string, by: string): string {
   const line = new RegExp(`^    ${of} <- .*\n`, 'm');
   return config
@@ -127,7 +131,10 @@ function override(config: string, of: string, by: string): string {
     .replace('    FirstEntries <-', `    ${of} <- ${by}\n    FirstEntries <-`);
 }
 
-/** Adds a guide. It names servers, so SYMMETRY is removed. It limits the events itself, so the budgets are raised. */
+/**
+ * Adds a guide. Removes SYMMETRY, because a guide names specific servers. Raises the event budgets, because the guide
+ * already limits the events.
+ */
 function guided(config: string, guide: string): string {
   const servers = /^ {4}Server = (.*)$/m.exec(config)?.[1] ?? '';
   return override(config, 'Guide', guide)

@@ -66,10 +66,10 @@ export async function runTlc(
 }
 
 /**
- * The options of every Java process of TLC.
+ * The Java options for every TLC process.
  *
- * TLC unpacks its standard modules into the folder for temporary files and deletes them at its end. In a common folder, it
- * would delete those of another TLC that still reads them.
+ * Each run gets its own temporary folder. TLC unpacks its standard modules there and deletes them on exit, so in a
+ * shared folder it would delete files that another run is still reading.
  */
 export const JAVA_OPTIONS: readonly string[] = ['-XX:+UseParallelGC', '-Djava.io.tmpdir=.'];
 

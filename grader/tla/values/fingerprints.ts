@@ -1,8 +1,8 @@
 /**
  * The set of known states: an open-addressed hash table of 64-bit fingerprints.
  *
- * Two states with the same fingerprint count as one. For a million states, the probability of such a collision is 1 in 36
- * million.
+ * Two states with the same fingerprint count as one. For a million states, the probability of such a collision is 1 in
+ * 36 million.
  */
 
 /** A set of fingerprints, each a pair of 32-bit integers. */
@@ -17,7 +17,7 @@ export class Fingerprints {
 
   /** Adds a fingerprint. Returns `false` if it was already there. */
   add(high: number, low: number): boolean {
-    // Two zeros mark an empty slot, so this fingerprint is replaced with another one.
+    // Two zeros mark an empty slot, so the fingerprint (0, 0) is stored as (1, 0).
     const first = high === 0 && low === 0 ? 1 : high;
     if (this.#size * 2 > this.#high.length) this.#grow();
     if (!put(this.#high, this.#low, first, low)) return false;

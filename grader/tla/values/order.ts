@@ -1,7 +1,8 @@
 /**
- * A total order of all values. CHOOSE and the search visit elements in this order, so that every run gives the same result.
+ * A total order of all values. CHOOSE and the search visit elements in this order, so that every run gives the same
+ * result.
  *
- * Sets and functions are compared by size first, and functions then by their domains.
+ * Sets are compared by size, then by elements. Functions are compared by domain, then by values.
  */
 import { FiniteSet, Func, ModelValue, Text, type Value } from './value.ts';
 

@@ -5,7 +5,7 @@ import { brief } from './print.ts';
 import { funcOf, idOf, placeFor, setOfSorted, setWith, setWithout } from './table.ts';
 import { FiniteSet, Func, LazySet, type Result, type Value } from './value.ts';
 
-/** The maximum size of a listed set, which is the same in TLC. */
+/** The maximum size of a listed set, as in TLC. */
 const LISTED_MAX = 1_000_000;
 
 export const emptySet = setOfSorted([]);

@@ -1,6 +1,6 @@
 /**
- * The table of all values. Creating a value looks it up here first, so equal values are the same object. There are far fewer
- * different values than states, because most steps only combine known values in a new way.
+ * The table of all values. Creating a value looks it up here first, so equal values are the same object. There are far
+ * fewer different values than states, because most steps only combine known values in a new way.
  */
 import { FiniteSet, Func, ModelValue, type Obj, Text, type Value } from './value.ts';
 
@@ -59,11 +59,11 @@ function scatter(hash: number): number {
   return x ^ (x >>> 16);
 }
 
-/** The id of an integer up to this limit is its double. Ids of objects are odd. */
+/** An integer n with |n| up to this limit has the id 2n. All other ids are odd. */
 const SMALL = 0x3fffffff;
 const bigIds = new Map<number, number>();
 
-/** Returns the id of a value, which no other value has. */
+/** Returns the unique id of a value. */
 export function idOf(value: Value): number {
   if (typeof value === 'number') return Math.abs(value) <= SMALL ? value * 2 : bigIdOf(value);
   if (typeof value === 'boolean') return idOf(value ? TRUE : FALSE);
@@ -78,7 +78,7 @@ function bigIdOf(value: number): number {
   return id;
 }
 
-/** Returns the value with an id. */
+/** Returns the value with this id. */
 export function valueWith(id: number): Value {
   if ((id & 1) === 0) return id / 2;
   const object = table.at(id);

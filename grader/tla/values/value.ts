@@ -1,9 +1,9 @@
 /**
- * The values of TLA+. Integers and booleans are JavaScript's. All other values are created by `table.ts`, which returns the same
- * object for equal values. So `===` compares values of any size at once.
+ * The values of TLA+. Integers and booleans are JavaScript primitives. All other values are created by `table.ts`,
+ * which returns the same object for equal values. So `===` compares values of any size in constant time.
  *
- * A function has a domain and a list of values. As in TLA+, a tuple or sequence is a function with domain `1..n`, and a record
- * is a function whose domain is the set of its field names.
+ * A function has a domain and a list of values. As in TLA+, a tuple or sequence is a function with domain `1..n`, and a
+ * record is a function whose domain is the set of its field names.
  */
 import type { Place } from '../error.ts';
 
@@ -13,7 +13,7 @@ export class Text {
   readonly kind = 3;
   readonly id: number;
   readonly hash: number;
-  /** The next object with the same slot of the table. */
+  /** The next object in the same hash table slot. */
   chain: Obj | null = null;
   readonly text: string;
 
@@ -30,7 +30,7 @@ export class ModelValue {
   readonly kind = 0;
   readonly id: number;
   readonly hash: number;
-  /** The next object with the same slot of the table. */
+  /** The next object in the same hash table slot. */
   chain: Obj | null = null;
   readonly name: string;
 
@@ -50,13 +50,13 @@ export class FiniteSet {
   readonly kind = 4;
   readonly id: number;
   readonly hash: number;
-  /** The next object with the same slot of the table. */
+  /** The next object in the same hash table slot. */
   chain: Obj | null = null;
   /** Sorted by id, which makes it fast to search and merge. */
   readonly elements: readonly Value[];
   /** The kind of functions with this domain. */
   readonly form: Form;
-  /** The indexes of the elements, and the elements, in the order of `order.ts`. Computed on first use. */
+  /** The elements' indexes (`order`) and values (`ordered`), sorted as in `order.ts`. Computed on first use. */
   order: readonly number[] | null = null;
   ordered: readonly Value[] | null = null;
   #places: Map<Value, number> | null = null;
@@ -105,10 +105,10 @@ export class Func {
   readonly kind = 5;
   readonly id: number;
   readonly hash: number;
-  /** The next object with the same slot of the table. */
+  /** The next object in the same hash table slot. */
   chain: Obj | null = null;
   readonly domain: FiniteSet;
-  /** In the order of the domain's elements. For a tuple, this is its own order. */
+  /** In the order of the domain's elements. For a tuple, this is index order. */
   readonly values: readonly Value[];
 
   constructor(id: number, hash: number, parts: { domain: FiniteSet; values: readonly Value[] }) {
@@ -123,8 +123,8 @@ type Has = (value: Value, at: Place) => boolean;
 type List = (at: Place) => FiniteSet;
 
 /**
- * A set whose elements are listed only when necessary: `SUBSET S`, `[S -> T]`, `Nat`. Membership needs no list. The set is
- * listed if it becomes part of another value or is compared.
+ * A set whose elements are listed only when necessary: `SUBSET S`, `[S -> T]`, `Nat`. Membership needs no list. The set
+ * is listed if it becomes part of another value or is compared.
  */
 export class LazySet {
   /** Returns the set in TLA+ syntax, for messages. */

@@ -1,4 +1,4 @@
-/** Checks a model of the specification. It is a worker, so that the page can end it. */
+/** Checks a model of the specification. It is a worker, so that the page can terminate it. */
 import { traceOf } from '../../conformance/counterexample.ts';
 import { specStates } from '../../conformance/spec-state.ts';
 import { compileModel, type Model } from '../../tla/check/model.ts';
@@ -69,7 +69,7 @@ function checked(model: Model, modules: Modules): CheckedSpec {
   };
 }
 
-/** A changed specification can have messages and states that no server of the kit has. Then there is no picture. */
+/** Returns `null` if there is no counterexample, or if it has messages or states that the viewer cannot draw. */
 function runOf(outcome: CheckResult, variables: readonly string[]): ModelRun | null {
   if (!('trace' in outcome)) return null;
   try {

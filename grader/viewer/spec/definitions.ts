@@ -1,7 +1,7 @@
 /** The definitions in the text of a module. */
 
 export interface DefinitionText {
-  /** The comment before it, as one paragraph without its signs. */
+  /** The preceding comment, as one paragraph without comment markers. */
   readonly comment: string;
   readonly text: string;
   /** The line of its name, from 1. */
@@ -10,7 +10,7 @@ export interface DefinitionText {
 
 export type Definitions = ReadonlyMap<string, DefinitionText>;
 
-/** A definition begins at the left edge. All its further lines are indented. */
+/** A definition begins in the first column. Its continuation lines are indented. */
 const DEFINITION = /^((?:\\\*.*\n)*)((\w+)(?:\(.*?\))? *==.*(?:\n .*)*)/gm;
 
 export function definitionsIn(module: string): Definitions {
@@ -26,7 +26,7 @@ export function definitionsIn(module: string): Definitions {
   );
 }
 
-/** Returns the text of a module with other texts for some of its definitions. */
+/** Returns the text of a module with some of its definitions replaced. */
 export function changedText(module: string, texts: Readonly<Record<string, string>>): string {
   const definitions = definitionsIn(module);
   return Object.entries(texts).reduce(
@@ -36,7 +36,7 @@ export function changedText(module: string, texts: Readonly<Record<string, strin
 }
 
 /**
- * Returns the texts that replace definitions, under the names of the replaced ones.
+ * Returns a weakening's definitions, each renamed to the definition that it replaces and keyed by that name.
  *
  * @param breaks - See `Weakening`.
  * @param mistakes - The definitions of `Weakenings.tla`.
@@ -63,7 +63,7 @@ export function neededBy(name: string, definitions: Definitions): ReadonlySet<st
   return needed;
 }
 
-/** Returns the names of the definitions that differ from those of another text. */
+/** Returns the names of the definitions that differ from those in `original`. */
 export function changedIn(definitions: Definitions, original: Definitions): readonly string[] {
   return [...definitions.keys()].filter(
     (name) => definitions.get(name)?.text !== original.get(name)?.text,

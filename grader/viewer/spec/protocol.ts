@@ -53,13 +53,13 @@ export interface CheckedSpec {
   readonly text: string;
   /** The meaning of the violated property; `null` if there is none. */
   readonly property: string | null;
-  /** The counterexample; `null` if there is none, or if its states are not those of the kit's servers. */
+  /** The counterexample; `null` if there is none, or if its states cannot be converted to server states. */
   readonly run: ModelRun | null;
   /** The counterexample in TLA+. */
   readonly states: readonly string[];
 }
 
-/** A counterexample with the events of a simulated run. */
+/** A counterexample, expressed as the events of a simulated run. */
 export interface ModelRun {
   readonly run: RunInfo;
   readonly events: readonly TraceEvent[];

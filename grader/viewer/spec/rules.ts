@@ -7,7 +7,7 @@ export interface TextsOfRaft {
   readonly original: string;
   /** The text that was checked. */
   readonly checked: string;
-  /** The text that the reader has, for the numbers of the lines. */
+  /** The text that the reader sees. Line numbers refer to this text. */
   readonly read: string;
 }
 
@@ -17,7 +17,7 @@ export interface StepRule {
   readonly text: string;
 }
 
-/** Returns no rules for events that are no actions, such as a crash. */
+/** Returns no rules for events that are not actions, such as a crash. */
 export function rulesOf(
   event: TraceEvent,
   { original, checked, read }: TextsOfRaft,

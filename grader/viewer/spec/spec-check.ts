@@ -5,7 +5,7 @@ import type { CheckRequest, CheckResponse } from './protocol.ts';
 export class SpecCheck {
   /** The last message of the worker; `null` before the first check, and after a stopped one. */
   readonly response = signal<CheckResponse | null>(null);
-  /** The text of the last check. */
+  /** The text of `Raft.tla` that was last checked. */
   readonly raft = signal('');
   /** True while a check runs. */
   readonly isRunning = signal(false);

@@ -71,7 +71,7 @@ export class SpecEditor {
     this.view.dispatch({ selection: { anchor: from }, effects });
   }
 
-  /** Marks errors in the text, instead of those before. */
+  /** Marks errors in the text, replacing any previous marks. */
   mark(complaints: readonly Complaint[]): void {
     const { state } = this.view;
     const diagnostics = complaints.map(({ at, message }) => {

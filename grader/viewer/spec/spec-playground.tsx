@@ -98,7 +98,7 @@ function Playground({ examples }: { readonly examples: SpecExamples }) {
   );
 }
 
-/** Marks the errors of `Raft.tla`, and shows the first one. */
+/** Marks the errors in `Raft.tla`, and shows the first one. */
 function markErrors(editor: SpecEditor, response: CheckResponse | null): void {
   const complaints = response?.does === 'refuse' ? response.complaints : [];
   const own = complaints.filter(({ at }) => at.file === 'Raft.tla');
@@ -140,7 +140,7 @@ function textOf(response: CheckResponse | null): string {
   }
 }
 
-/** Calls a function on Ctrl or Cmd + Enter, also in the editor, which has another use for these keys. */
+/** Calls a function on Ctrl or Cmd + Enter, even in the editor, which has its own binding for these keys. */
 function onCheckKey(act: () => void): () => void {
   const listener = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;

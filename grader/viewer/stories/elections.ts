@@ -24,7 +24,7 @@ export const leaderElection: Story = {
       steps: [arrives('RequestVoteResponse', 's2', 's1')],
     },
     {
-      text: 'The leader sends heartbeats. s3 learns of the leader from one of them, although it never voted. Each heartbeat restarts the election timer of a follower.',
+      text: 'The leader sends heartbeats. s3 learns of the leader from one of them, although it never voted. Each heartbeat restarts the follower’s election timer.',
       steps: [
         arrives('AppendEntriesRequest', 's1', 's3'),
         arrives('AppendEntriesRequest', 's1', 's2'),
@@ -44,7 +44,7 @@ export const splitVote: Story = {
   servers: ['s1', 's2', 's3', 's4'],
   scenes: [
     {
-      text: 'The timers of s1 and s2 fire almost at the same time. Both start an election in term 1.',
+      text: 'The timers of s1 and s2 fire at almost the same time. Both start an election in term 1.',
       steps: [timesOut('s1'), timesOut('s2')],
     },
     {
@@ -52,11 +52,11 @@ export const splitVote: Story = {
       steps: [...votes('s1', 's3'), ...votes('s2', 's4')],
     },
     {
-      text: 'The candidates cannot take votes from each other, because each has voted for itself.',
+      text: 'The candidates cannot vote for each other, because each has voted for itself.',
       steps: [...votes('s1', 's2'), ...votes('s2', 's1')],
     },
     {
-      text: 'Election timeouts are random, so one candidate gives up waiting first. s1 starts a new election in term 2, in which everybody can vote again.',
+      text: 'Election timeouts are random, so one candidate times out first. s1 starts a new election in term 2, in which everybody can vote again.',
       steps: [timesOut('s1')],
     },
     { text: 's1 gets the votes of s2 and s3, and leads term 2.', steps: votes('s1', 's2', 's3') },
@@ -83,7 +83,7 @@ export const crashBeforeReply: Story = {
       steps: [timesOut('s3'), ...votes('s3', 's2')],
     },
     {
-      text: 'The request of s1 arrives a second time. Networks duplicate messages. s2 repeats its vote, and s1 leads term 1. Without the disk, s2 could have voted for both, and term 1 would have two leaders.',
+      text: 'The network duplicates the request from s1, so it arrives again. s2 repeats its vote, and s1 leads term 1. Without the disk, s2 could have voted for both, and term 1 would have two leaders.',
       steps: [
         { does: 'again', type: 'RequestVoteRequest', from: 's1', to: 's2' },
         arrives('RequestVoteResponse', 's2', 's1'),

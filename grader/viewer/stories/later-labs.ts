@@ -24,7 +24,7 @@ export const snapshotOvertakes: Story = {
       isQuick: true,
     },
     {
-      text: 'The entries b and c are committed with s2. s1 takes a snapshot of its state machine and discards the log up to there.',
+      text: 's2 gets the entries b and c, so they are committed. s1 takes a snapshot of its state machine and discards the entries that the snapshot covers.',
       steps: [
         proposes('s1', 'b'),
         proposes('s1', 'c'),
@@ -42,7 +42,7 @@ export const snapshotOvertakes: Story = {
       ],
     },
     {
-      text: 'Now an older message with the entries a and b arrives. s3 has them in its snapshot already. It keeps everything, and its log does not go back.',
+      text: 'Now an older message with the entries a and b arrives. s3 has them in its snapshot already. It keeps the snapshot and loses nothing.',
       steps: [arrives('AppendEntriesRequest', 's1', 's3')],
     },
   ],
@@ -61,11 +61,11 @@ export const oneServerAtATime: Story = {
       isQuick: true,
     },
     {
-      text: 'An administrator adds s4. The new configuration is an entry in the log, and a server uses it as soon as it has it. From now on, s1 needs three of four servers.',
+      text: 'An administrator adds s4. The new configuration is an entry in the log, and takes effect on each server as soon as it is appended. From now on, s1 needs three of four servers.',
       steps: [{ does: 'changeServers', server: 's1', servers: ['s1', 's2', 's3', 's4'] }],
     },
     {
-      text: 'Any majority of three servers and any majority of four have a server in common. So the old and the new configuration cannot elect two leaders.',
+      text: 'Any majority of the old three servers and any majority of the new four have a server in common. So the old and the new configuration cannot elect two leaders.',
       steps: replicates('s1', 's2', 's4', 's4'),
     },
     {
@@ -100,18 +100,18 @@ export const bugOf2015: Story = {
       ],
     },
     {
-      text: 's2 wins term 2 with the votes of s3 and s4. It does not know the change of s1. An administrator asks it to remove s1, and s2 rejects this.',
+      text: 's2 wins term 2 with the votes of s3 and s4. It does not know that s1 added s5. An administrator asks s2 to remove s1, and s2 rejects the request.',
       steps: [
         ...elects('s2', 's3', 's4'),
         { does: 'changeServers', server: 's2', servers: ['s2', 's3', 's4'] },
       ],
     },
     {
-      text: 'Until 2015, Raft allowed it. s2 and s3 could commit the removal, while s1, s4 and s5 elect s1 with the other configuration. These two majorities have no server in common, so s1 would replace committed entries.',
+      text: 'Until 2015, Raft allowed this change. s2 and s3 could commit the removal, while s1, s4 and s5 could elect s1 under the other configuration. These two majorities have no server in common, so s1 would replace committed entries.',
       steps: [],
     },
     {
-      text: 'The repair is one rule: a leader first commits an entry of its own term. s2 has appended an empty one for this purpose. When s3 and s4 have it, their logs are newer than that of s1, and the change can begin.',
+      text: 'The fix is one rule: a leader must commit an entry from its own term before it changes the configuration. s2 has appended a no-op entry for this purpose. When s3 and s4 have it, their logs are newer than that of s1, and the change can begin.',
       steps: [
         ...replicates('s2', 's3', 's4'),
         { does: 'changeServers', server: 's2', servers: ['s2', 's3', 's4'] },

@@ -22,11 +22,11 @@ export const logReplication: Story = {
   scenes: [
     { text: 's1 leads term 1.', steps: elects('s1', 's2'), isQuick: true },
     {
-      text: 'A client sends the command x = 1. The leader appends it to its log and sends it to the others. It does not execute it yet.',
+      text: 'A client sends the command x = 1. The leader appends it to its log and sends it to the others. The command is not executed yet.',
       steps: [proposes('s1', 'x = 1')],
     },
     {
-      text: 's2 appends the entry, too, and confirms it. Two of three servers have it now, so it is committed: it can never get lost. The leader executes it and replies to the client.',
+      text: 's2 appends the entry, too, and confirms it. Two of three servers have it now, so it is committed: it can never be lost. The leader executes it and replies to the client.',
       steps: replicates('s1', 's2'),
     },
     {
@@ -34,7 +34,7 @@ export const logReplication: Story = {
       steps: [beats('s1'), arrives('AppendEntriesRequest', 's1', 's2')],
     },
     {
-      text: 's3 was slow. The leader sends the entry until s3 has it. In the end, all logs are equal.',
+      text: 's3 was slow. The leader resends the entry until s3 has it. In the end, all logs are equal.',
       steps: replicates('s1', 's3'),
     },
   ],
@@ -52,7 +52,7 @@ export const partitionHeals: Story = {
       isQuick: true,
     },
     {
-      text: 'The network separates s1 from the others. s1 still believes that it leads. It accepts the command b, but nobody gets it, so it is never committed.',
+      text: 'The network separates s1 from the others. s1 still believes that it leads. It accepts the command b, but cannot replicate it, so b is never committed.',
       steps: [
         proposes('s1', 'b'),
         { does: 'getsLost', type: 'AppendEntriesRequest', from: 's1', to: 's2' },
@@ -68,7 +68,7 @@ export const partitionHeals: Story = {
       steps: [proposes('s2', 'c'), ...replicates('s2', 's3')],
     },
     {
-      text: 'The partition heals. s1 gets a message of term 2, which is newer than its own term. It becomes a follower at once, and replaces its entry b by c. The client of b must try again.',
+      text: 'The partition heals. s1 gets a message from term 2, which is newer than its own term. It steps down immediately and replaces its entry b with c. The client that sent b must try again.',
       steps: replicates('s2', 's1'),
     },
   ],
@@ -123,7 +123,7 @@ export const figure7: Story = {
   servers: ['s1', 's2', 's3', 's4', 's5', 's6', 's7'],
   scenes: [
     {
-      text: 'After seven terms with crashes, the logs look as in Figure 7. s2 and s3 lack entries. s4 and s5 have entries that s1 lacks. s6 and s7 have both problems.',
+      text: 'After seven terms with crashes, the logs match Figure 7. s2 and s3 lack entries. s4 and s5 have entries that s1 lacks. s6 and s7 have both problems.',
       steps: differentLogs,
       isQuick: true,
     },
@@ -132,11 +132,11 @@ export const figure7: Story = {
       steps: elects('s1', 's2', 's3', 's6', 's7'),
     },
     {
-      text: 'A leader never changes its own log. It makes the others equal to it. s3 rejects the first request, because it lacks the entry before the new ones. It says where its log ends.',
+      text: 'A leader never overwrites its own entries. It makes the followers’ logs match its own. s3 rejects the first request, because it lacks the entry before the new ones. Its reply says where its log ends.',
       steps: [proposes('s1', 'new'), ...replicates('s1', 's3')],
     },
     {
-      text: 'The leader goes back to that place, and s3 gets everything that it lacks.',
+      text: 'The leader retries from that index, and s3 gets everything that it lacks.',
       steps: replicates('s1', 's3'),
     },
     {
@@ -144,7 +144,7 @@ export const figure7: Story = {
       steps: replicates('s1', 's4', 's5'),
     },
     {
-      text: 's2, s6 and s7 are repaired in the same way. In the end, all logs are equal to that of the leader.',
+      text: 's2, s6 and s7 are repaired in the same way. In the end, all logs match the leader’s.',
       steps: ['s2', 's6', 's7'].flatMap((server) => [
         ...replicates('s1', server),
         ...replicates('s1', server),
@@ -157,7 +157,7 @@ export const figure7: Story = {
 /** Figure 8 up to (c): an entry of term 2 is on a majority in term 4. */
 const upToC: readonly Scene[] = [
   {
-    text: 'All five servers have the entry of term 1. s1 leads term 2.',
+    text: 'All five servers have the entry from term 1. s1 leads term 2.',
     steps: [
       ...elects('s3', 's1', 's2', 's4', 's5'),
       proposes('s3', 'a'),
@@ -171,7 +171,7 @@ const upToC: readonly Scene[] = [
     steps: [proposes('s1', 'b'), ...replicates('s1', 's2'), crashes('s1')],
   },
   {
-    text: '(b) s5 wins term 3 with the votes of s3 and s4, which lack that entry. s5 appends another entry at index 2, and crashes.',
+    text: '(b) s5 wins term 3 with the votes of s3 and s4, which lack that entry. s5 appends a different entry at index 2, and crashes.',
     steps: [...elects('s5', 's3', 's4'), proposes('s5', 'c'), crashes('s5')],
   },
   {
@@ -179,7 +179,7 @@ const upToC: readonly Scene[] = [
     steps: [restarts('s1'), timesOut('s1'), ...votes('s1', 's3'), ...elects('s1', 's2', 's3')],
   },
   {
-    text: 's1 sends the old entry to s3. It is on three of five servers now. Is it committed? No: a leader counts copies only for entries of its own term.',
+    text: 's1 sends the old entry to s3. It is on three of five servers now. Is it committed? No: a leader counts replicas only for entries from its own term.',
     steps: [...replicates('s1', 's3'), ...replicates('s1', 's3')],
   },
 ];
@@ -192,7 +192,7 @@ export const figure8: Story = {
   scenes: [
     ...upToC,
     {
-      text: '(d) This is why: s1 crashes again, and s5 restarts. Its last entry is of term 3, which is newer than term 2, so s2, s3 and s4 vote for it.',
+      text: '(d) Here is why: s1 crashes again, and s5 restarts. The last entry of s5 is from term 3, which is newer than term 2, so s2, s3 and s4 vote for it.',
       steps: [
         crashes('s1'),
         restarts('s5'),
@@ -202,7 +202,7 @@ export const figure8: Story = {
       ],
     },
     {
-      text: 's5 replaces the entry on all servers that are up. If s1 had told its client that the entry is committed, the client would have lost it.',
+      text: 's5 replaces the entry on all servers that are up. If s1 had told its client that the entry was committed, an acknowledged command would now be lost.',
       steps: ['s2', 's3', 's4'].flatMap((server) => [
         ...replicates('s5', server),
         ...replicates('s5', server),
@@ -219,11 +219,11 @@ export const figure8Safe: Story = {
   scenes: [
     ...upToC,
     {
-      text: '(e) s1 does not crash this time. It appends an entry of its own term, and s2 and s3 get it. This entry is committed, and all entries before it with it.',
+      text: '(e) s1 does not crash this time. It appends an entry in its own term, and s2 and s3 get it. This entry is committed, and so are all entries before it.',
       steps: [proposes('s1', 'd'), ...replicates('s1', 's2', 's3')],
     },
     {
-      text: 's5 restarts and starts an election. s2 and s3 have an entry of term 4, which is newer. They deny their votes, so s5 cannot win and replace anything.',
+      text: 's5 restarts and starts an election. s2 and s3 have an entry from term 4, so their logs are newer. They deny their votes, so s5 cannot win and replace anything.',
       steps: [
         restarts('s5'),
         timesOut('s5'),

@@ -30,7 +30,7 @@ export interface Scene {
 export type Gesture = NewStep | Passage;
 
 interface Passage {
-  /** `again`: a message that has arrived before. */
+  /** `again` redelivers a message that has already arrived. */
   readonly does: 'arrives' | 'getsLost' | 'again';
   readonly type: Message['type'];
   readonly from: ServerId;
@@ -38,7 +38,7 @@ interface Passage {
   readonly crashAfter?: number;
 }
 
-/** The step that a gesture means, or `null` if there is no such message. */
+/** Returns the step for a gesture, or `null` if the message that it names does not exist. */
 export function stepFor(gesture: Gesture, inFlight: InFlight): NewStep | null {
   if (!('type' in gesture)) return gesture;
   const { does, crashAfter } = gesture;

@@ -4,7 +4,7 @@ import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
 import { traceText } from '../../trace/file.ts';
 import { type Gesture, type Scene, type Story, stepFor } from './story.ts';
 
-/** A story as data, without any code of a Raft. */
+/** A story as data, without any Raft code. */
 export interface ToldStory extends Pick<Story, 'id' | 'title' | 'paper'> {
   /** The run, as a trace file. */
   readonly trace: string;
@@ -20,7 +20,7 @@ export interface ToldScene extends Pick<Scene, 'text' | 'isQuick'> {
   readonly events: number;
 }
 
-/** @throws Error if the Raft does not do what the story tells. */
+/** @throws Error if the Raft does not do what the story describes. */
 export function tell(story: Story, judged: Judged): ToldStory {
   const { id, title, paper, servers, initial = servers } = story;
   const run = { scenario: id, seed: 1, attempt: 1, servers, puppets: [], initial };
