@@ -46,6 +46,27 @@ describe('as in TLC', () => {
     expect(numbers(report)).toEqual(expected);
   });
 
+  it.each([
+    ['CHECK_DEADLOCK true', 'expected TRUE or FALSE, got true'],
+    ['NEXT Next', 'NEXT appears twice'],
+    ['SPECIFICATION Spec', 'use either SPECIFICATION, or INIT and NEXT'],
+    ['SYMMETRY Numbers', 'SYMMETRY needs a set of permutations'],
+    ['toString Init', 'toString is not a keyword'],
+  ])('%s after INIT and NEXT is an error', async (line, message) => {
+    const text = `${PREFIX}${FLIP}\nSpec == Init /\\ [][Next]_x\nNumbers == {1}`;
+    await expect(check(text, CONFIG + line)).rejects.toThrow(message);
+  });
+
+  it.each([
+    ["CASE x = 0 -> x' = 1", 'no condition of this CASE is TRUE'],
+    ["x' = 1 /\\ ENABLED (CASE x = 5 -> x' = 1)", 'no condition of this CASE is TRUE'],
+    ["x' = x^x", '0^0 is undefined'],
+  ])('the action %s has no value', async (action, reason) => {
+    const text = `${PREFIX}VARIABLE x\nInit == x = 0\nNext == ${action}`;
+    const { outcome } = await check(text, `${CONFIG}CHECK_DEADLOCK FALSE`);
+    expect(outcome).toMatchObject({ error: { reason: expect.stringContaining(reason) } });
+  });
+
   it('a module inside another one can be instantiated, and uses the names around it', async () => {
     const text = `Step == 2\nVARIABLE x\n---- MODULE Inner ----\nVARIABLE z\nUp == z' = z + Step\n====
 I == INSTANCE Inner WITH z <- x\nInit == x = 0\nNext == x < 4 /\\ I!Up`;

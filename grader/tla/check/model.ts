@@ -337,7 +337,9 @@ class Builder {
     const code = this.#compiler.code(this.#reference(named), { scope: this.#scope, ...STEP });
     if (this.#given.complaints.length > 0) return [];
     const functions = finiteSet(this.#compiler.run(code)(), named.at).elements;
-    return generated(functions.filter((each) => each instanceof Func));
+    if (functions.every((each) => each instanceof Func)) return generated(functions);
+    this.#complain(named.at, 'SYMMETRY needs a set of permutations, such as Permutations(Server)');
+    return [];
   }
 }
 

@@ -13,6 +13,7 @@ Fall == at = 5 /\\ at' = 99
 Next == Left \\/ Right \\/ Fall
 Stands == at < 10
 Near == at # 8
+Divides == at = 8 => at % 0 = 0
 Steps == [][at' # 99]_at
 FromTheLeft == at < 2`;
 
@@ -47,6 +48,11 @@ describe('random walks', () => {
     expect(places(one).length).toBeGreaterThan(2);
     expect(again).toEqual(one);
     expect(places(other)).not.toEqual(places(one));
+  });
+
+  it('show the state in which an invariant has no value', async () => {
+    const report = await walk('INVARIANT Divides');
+    expect([report.outcome.kind, places(report).at(-1)]).toEqual(['error', 8]);
   });
 
   it('find a state that breaks an invariant, with all steps that lead to it', async () => {

@@ -53,6 +53,8 @@ class Simulation {
   /** The number of successors that satisfy the constraints. */
   #choices = 0;
   #chosen: TraceState | null = null;
+  /** True while the properties of a generated state are evaluated. */
+  #isJudging = false;
   #ended: CheckResult | null = null;
 
   constructor(model: Model, options: WalkOptions) {
@@ -62,11 +64,16 @@ class Simulation {
   }
 
   run(): WalkReport {
-    this.#model.search.found = () => this.#found();
+    this.#model.search.found = () => {
+      const isOver = this.#found();
+      this.#isJudging = false;
+      return isOver;
+    };
     try {
       while (this.#ended === null && this.#behaviours < this.#options.behaviours) this.#behave();
     } catch (error) {
-      this.#ended = { kind: 'error', error: evaluationError(error), trace: this.#walk };
+      const trace = [...this.#walk, ...(this.#isJudging ? [this.#judge.last()] : [])];
+      this.#ended = { kind: 'error', error: evaluationError(error), trace };
     }
     return {
       outcome: this.#judge.shown(this.#ended ?? { kind: 'holds' }),
@@ -123,6 +130,7 @@ class Simulation {
     const judge = this.#judge;
     const initial = this.#walk.length === 0;
     judge.made();
+    this.#isJudging = true;
     this.#generated += 1;
     this.#successors += 1;
     if (this.#broken(invariants, 'invariant')) return true;

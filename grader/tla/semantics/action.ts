@@ -108,7 +108,10 @@ function universalStep(
 function caseStep(compiler: Compiler, expr: ExprOf<'case'>, env: Env, then: Step): Step {
   const tests = expr.arms.map(({ test }) => compiler.test(test, env));
   const steps = expr.arms.map(({ value }) => compileAction(compiler, value, env, then));
-  const other = expr.other === null ? 'false' : compileAction(compiler, expr.other, env, then);
+  const other =
+    expr.other === null
+      ? `noArm(${compiler.program.constant(expr.at)})`
+      : compileAction(compiler, expr.other, env, then);
   const text = tests.reduceRight(
     (rest, test, index) => `${test.text} ? ${steps[index]} : ${rest}`,
     other,

@@ -76,6 +76,7 @@ function remainder(one: number, other: number, at: Place): number {
 function power(base: number, exponent: number, at: Place): number {
   if (exponent < 0)
     throw new ValueError(at, `the exponent is ${exponent}; it must not be negative`);
+  if (base === 0 && exponent === 0) throw new ValueError(at, '0^0 is undefined');
   return inRange(base ** exponent, at);
 }
 

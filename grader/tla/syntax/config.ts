@@ -61,6 +61,11 @@ const singles: Readonly<Record<string, Singles>> = {
 
 const unsupported = ['POSTCONDITION', 'TYPE', 'TYPE_CONSTRAINT'];
 
+function isKeyword(text: string): boolean {
+  const others = ['CONSTANT', 'CONSTANTS', 'CHECK_DEADLOCK', ...unsupported];
+  return Object.hasOwn(singles, text) || Object.hasOwn(lists, text) || others.includes(text);
+}
+
 interface Token {
   readonly text: string;
   readonly at: Place;
@@ -113,15 +118,27 @@ class ConfigReader {
     let checkDeadlock = true;
     while (this.#peek() !== null) {
       const { text, at } = this.#take();
-      const [single, list] = [singles[text], lists[text]];
+      const [single, list] = isKeyword(text) ? [singles[text], lists[text]] : [];
+      if (single !== undefined && one[single] !== null)
+        throw specError(at, `${text} appears twice`);
       if (single !== undefined) one[single] = this.#name();
       else if (list !== undefined) while (this.#isName()) many[list].push(this.#name());
       else if (/^CONSTANTS?$/.test(text)) while (this.#isName()) constants.push(this.#assignment());
-      else if (text === 'CHECK_DEADLOCK') checkDeadlock = this.#take().text === 'TRUE';
+      else if (text === 'CHECK_DEADLOCK') checkDeadlock = this.#boolean();
       else if (unsupported.includes(text)) throw specError(at, `${text} is not supported`);
       else throw specError(at, `${text} is not a keyword of a configuration file`);
     }
+    if (one.specification !== null && (one.init ?? one.next) !== null) {
+      throw specError(one.specification.at, 'use either SPECIFICATION, or INIT and NEXT');
+    }
     return { ...one, ...many, constants, checkDeadlock };
+  }
+
+  #boolean(): boolean {
+    const { text, at } = this.#take();
+    if (text !== 'TRUE' && text !== 'FALSE')
+      throw specError(at, `expected TRUE or FALSE, got ${text}`);
+    return text === 'TRUE';
   }
 
   #peek(): Token | null {
@@ -142,8 +159,7 @@ class ConfigReader {
   /** True if the next token is a name, and not a keyword. */
   #isName(): boolean {
     const text = this.#peek()?.text ?? '';
-    const keyword = text in singles || text in lists || unsupported.includes(text);
-    return /^\w+$/.test(text) && !keyword && !/^(CONSTANTS?|CHECK_DEADLOCK)$/.test(text);
+    return /^\w+$/.test(text) && !isKeyword(text);
   }
 
   #name(): Named {
