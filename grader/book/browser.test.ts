@@ -90,7 +90,7 @@ withBrowser('the site', () => {
     it('opens a line of the reference, and shows the run without it', async () => {
       await open('reference/election.html');
       await page.getByText('without this', { exact: true }).click();
-      await page.getByText('A server grants every vote request').waitFor();
+      await page.getByText('A server grants its vote even if').waitFor();
       const [rule, loss] = await page.getByRole('link', { name: /^See it happen/ }).all();
       const run = page.frameLocator('dialog iframe');
       await rule?.click();

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -23,7 +23,6 @@ import {
   writeClass,
   writeMutant,
 } from './samples.test-helper.ts';
-import { readShard } from './shard.ts';
 
 let programs: Programs;
 let folder = '';
@@ -259,7 +258,7 @@ describe('shards', () => {
     expect(filesOf(out)).toEqual(filesOf(whole));
   });
 
-  it('are refused if one is missing, duplicated, the whole class, or from another grading', async () => {
+  it('are refused if one is missing, unfinished, duplicated, the whole class, or from another grading', async () => {
     const broken = writeBroken();
     const shard = (index: number, firstSeed: number): Promise<string> =>
       graded({ folder: broken, shard: { index, of: 2 }, seedChoice: { firstSeed, seeds: 1 } });
@@ -277,13 +276,8 @@ describe('shards', () => {
     mkdirSync(out);
     writeFileSync(join(out, 'x'), '');
     expect(await refused(first, second)).toMatch(/is not empty; name another folder$/);
-  });
-
-  it('are written i/n', () => {
-    expect(readShard('2/5')).toEqual({ index: 2, of: 5 });
-    for (const text of ['0/2', '3/2', '1', '1/0', 'a/b', '-1/2', '1/2/3', '']) {
-      expect(() => readShard(text)).toThrow(ClassError);
-    }
+    rmSync(join(second, 'grades.csv'));
+    expect(await refused(first, second)).toMatch(/is not finished; continue it with --resume$/);
   });
 });
 

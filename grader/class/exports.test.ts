@@ -254,6 +254,12 @@ describe('an export of', () => {
     }
   });
 
+  it('the name of a repository can begin with a hyphen', async () => {
+    const files = { ...raft('a'), ...fileOf('.git/HEAD', 'ref: refs/heads/main') };
+    const { all } = await read(onDisk({ ...under('-ada', files), ...under('bob', files) }));
+    expect(all).toHaveLength(2);
+  });
+
   it('GitHub Classroom has a repository for each login', async () => {
     const repository = (login: string): Files => ({
       ...under(`lab-raft-${login}/skeleton`, raft(login)),

@@ -18,6 +18,11 @@ export async function merge(
 ): Promise<number> {
   const shards = await Promise.all(paths.map((path) => ResultsDirectory.open(path)));
   const manifest = mergedManifest(shards);
+  for (const path of paths) {
+    // A grading writes this file after its last submission.
+    if ((await namesIn(path)).includes('grades.csv')) continue;
+    throw new ClassError(`the grading in ${path} is not finished; continue it with --resume`);
+  }
   if ((await namesIn(out)).length > 0) {
     throw new ClassError(`${out} is not empty; name another folder`);
   }

@@ -32,6 +32,13 @@ const all = [
   stored('eve', unloaded()),
 ];
 
+it('499 of 500 points are not all points', () => {
+  const two = [499, 500].map((earned) =>
+    stored(`${earned}`, { ...perfect(), points: 500, earned }),
+  );
+  expect(reportHtml(manifest, two)).toContain('<b>1</b>with all points');
+});
+
 describe('failure groups', () => {
   const groupsIn = (submissions: readonly StoredSubmission[]): readonly unknown[] =>
     failureGroups(submissions).map(({ lab, reasons, members }) => ({

@@ -57,7 +57,7 @@ function tiles(all: readonly StoredSubmission[]): string[] {
     '<ul class="tiles">',
     tile(all.length, all.length === 1 ? 'submission' : 'submissions'),
     tile(`${median(percents)} %`, 'median score'),
-    tile(percents.filter((one) => one === 100).length, 'with all points'),
+    tile(all.filter(({ results }) => results.earned === results.points).length, 'with all points'),
     tile(all.filter((one) => problemOf(one) !== null).length, 'need attention'),
     '</ul>',
   ];

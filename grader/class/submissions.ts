@@ -87,7 +87,7 @@ async function loginsOf(entries: readonly ClassEntry[]): Promise<ReadonlyMap<str
   const [first = '', ...others] = names;
   let start = first.lastIndexOf('-') + 1;
   while (start > 0 && !others.every((name) => name.startsWith(first.slice(0, start)))) {
-    start = first.lastIndexOf('-', start - 2) + 1;
+    start = first.slice(0, start - 1).lastIndexOf('-') + 1;
   }
   if (start === 0 || others.length === 0) return new Map();
   return new Map(names.map((name) => [name, name.slice(start)]));

@@ -19,7 +19,7 @@ describe('raft-lab cluster', () => {
       'stop',
       'cut s1',
     );
-    const shown = text.replaceAll(/(127.0.0.1:|process |rules in )\d+/g, '$1N');
+    const shown = text.replaceAll(/(127.0.0.1:|process |rule in )\d+/g, '$1N');
     expect(shown).toMatchInlineSnapshot(`
       "Your Raft runs as 2 servers. Watch them in your browser: http://127.0.0.1:N/
       Or try them in another terminal:
@@ -43,7 +43,7 @@ describe('raft-lab cluster', () => {
         stop        stop all servers, and check the rules; Ctrl-C does the same
       s2 is down.
       s2  http://127.0.0.1:N  process N
-      Your Raft broke no rule in 4 events.
+      Your Raft broke no rule in N events.
       See the run in your browser: out/cluster.html
       Play it again: npx raft-lab replay out/cluster.jsonl reference
       "

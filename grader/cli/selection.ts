@@ -11,7 +11,8 @@ export interface Selection {
 }
 
 /** The selected labs with their selected scenarios. An unknown id is an error. */
-export function selectLabs({ lab = [], scenario = [] }: Selection): readonly Lab[] {
+export function selectLabs({ lab = [], scenario: typed = [] }: Selection): readonly Lab[] {
+  const scenario = typed.map((id) => id.toUpperCase());
   const ids = lab.map((id) => id.toUpperCase());
   const unknown = ids.find((id) => labs.every((one) => one.id !== id));
   if (unknown !== undefined) {
@@ -36,7 +37,8 @@ export function selectLabs({ lab = [], scenario = [] }: Selection): readonly Lab
  */
 export function selectByName(id: string | undefined, text = ''): readonly Lab[] {
   const lab = id === undefined ? {} : { lab: [id] };
-  if (scenarioOf(labs, text) !== undefined) return selectLabs({ ...lab, scenario: [text] });
+  if (scenarioOf(labs, text.toUpperCase()) !== undefined)
+    return selectLabs({ ...lab, scenario: [text] });
   const chosen = withScenarios(selectLabs(lab), (one) =>
     `${one.id} ${one.name}: ${one.title}`.includes(text),
   );

@@ -54,6 +54,12 @@ describe('a passed run', () => {
     });
   });
 
+  it('names the limit that ended the second play', async () => {
+    const again: RunResult = { ...result, verdict: 'out of budget', text: 'no time is left' };
+    const { text } = await rechecked({ again });
+    expect(text).toBe('it passed, but ran out of budget the second time: no time is left');
+  });
+
   it('fails if its trace breaks a rule', async () => {
     const rule = propertyOf(({ n }) => (n === 3 ? 'the third event' : null));
     const { id, sentence, paper } = rule;

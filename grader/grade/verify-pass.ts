@@ -62,6 +62,9 @@ export function compared(
   },
 ): RunResult {
   const { again, facts, properties } = seen;
+  if (again.verdict === 'out of budget') {
+    return failed(passed, `it passed, but ran out of budget the second time: ${again.text}`);
+  }
   const isSame =
     JSON.stringify(again) === JSON.stringify(passed) &&
     facts?.scenario === passed.scenario &&

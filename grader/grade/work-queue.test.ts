@@ -79,3 +79,10 @@ it('goes on after the error of a single task', async () => {
   await expect(failing).rejects.toThrow('thrown at once');
   expect(await queue.run(async (worker) => worker)).toBe(1);
 });
+
+it('reuses an idle worker that is null', async () => {
+  const queue = new WorkQueue({ size: 1, open: () => null });
+  await queue.run(async () => 1);
+  await new Promise(setImmediate);
+  expect(await queue.run(async () => 2)).toBe(2);
+});

@@ -62,7 +62,7 @@ export class WorkQueue<Worker> {
 
   /** Runs tasks on one free worker until the queue is empty. */
   async #work(): Promise<void> {
-    const worker = this.#idle.pop() ?? this.#open();
+    const worker = this.#idle.length > 0 ? this.#idle.pop() : this.#open();
     if (worker === undefined) return;
     for (let task = this.#waiting.shift(); task !== undefined; task = this.#waiting.shift()) {
       await task(worker);

@@ -95,6 +95,7 @@ describe('the grade of a scenario has', () => {
       earned: 0,
       passed: 0,
       failedSeeds: [1, 2, 3],
+      failure: { seed: 2 },
       violation: null,
     });
   });

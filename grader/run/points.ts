@@ -93,7 +93,7 @@ export function gradeScenario(
     virtualMs: mean((result) => result.virtualMs),
     messages: mean((result) => result.messages),
     elections: mean((result) => result.elections),
-    failure: failed[0] ?? null,
+    failure: nondeterministic ?? failed[0] ?? null,
     violation: failed.find(({ verdict }) => verdict === 'wrong') ?? null,
     failedSeeds: failed.map(({ seed }) => seed),
   };

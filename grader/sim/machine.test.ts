@@ -116,6 +116,15 @@ describe('a handler that throws', () => {
   });
 });
 
+it('the loop turns of a search do not add up', () => {
+  const machine = running({});
+  machine.booted = { ...lifeOf(serverThat()), beginCall: () => 9_000_000 };
+  for (let call = 1; call <= 20; call += 1) {
+    machine.putBack(machine.state, machine.disk);
+    expect(() => machine.call(TIMEOUT, quietWorld)).not.toThrow();
+  }
+});
+
 it('a server has a limit of loop turns for the whole run', () => {
   const machine = running({});
   machine.booted = { ...lifeOf(serverThat()), beginCall: () => 9_000_000 };

@@ -105,6 +105,8 @@ export class Machine {
   putBack(state: ServerState | null, disk: PersistentState | null): void {
     this.#guard = state === null ? null : new Guard(state);
     this.disk = disk;
+    // The budget is for one run, and a search tries millions.
+    this.#turns = 0;
   }
 
   /** Calls the handler for an input and checks the result. */

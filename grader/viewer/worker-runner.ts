@@ -13,10 +13,11 @@ export function newGame(address: string): Game {
   return game;
 }
 
-class WorkerRunner implements ServerRunner {
+export class WorkerRunner implements ServerRunner {
   onResponse: (response: PlayResponse) => void = () => {};
   readonly #address: string;
   #worker: Worker | null = null;
+  #unanswered = 0;
   #watchdog: ReturnType<typeof setTimeout> | undefined;
 
   constructor(address: string) {
@@ -27,7 +28,8 @@ class WorkerRunner implements ServerRunner {
     this.#end();
     this.#worker = new Worker(this.#address);
     this.#worker.onmessage = ({ data }: MessageEvent<PlayResponse>) => {
-      clearTimeout(this.#watchdog);
+      this.#unanswered = data.does === 'refused' ? 0 : Math.max(0, this.#unanswered - 1);
+      this.#watch();
       this.onResponse(data);
     };
     this.#worker.onerror = ({ message }) => this.#refuse(message);
@@ -35,7 +37,14 @@ class WorkerRunner implements ServerRunner {
 
   send(request: PlayRequest): void {
     this.#worker?.postMessage(request);
+    if (request.does !== 'load') this.#unanswered += 1;
+    this.#watch();
+  }
+
+  /** Restarts the timeout for the next response. */
+  #watch(): void {
     clearTimeout(this.#watchdog);
+    if (this.#unanswered === 0) return;
     this.#watchdog = setTimeout(() => {
       this.#refuse('A handler does not return. Fix it and save the file.');
     }, RESPONSE_MAX);
@@ -50,5 +59,6 @@ class WorkerRunner implements ServerRunner {
     clearTimeout(this.#watchdog);
     this.#worker?.terminate();
     this.#worker = null;
+    this.#unanswered = 0;
   }
 }
