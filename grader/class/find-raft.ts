@@ -155,7 +155,7 @@ async function mainFilesIn(
     const below = [...mains].filter(({ path }) => isBelow(folder, folderOf(path)));
     if (below.length === 0) continue;
     const code = await importedFiles(outer, MAIN_FILE, files);
-    const isRaft = canExportRaft(code) && !isUntouched(code, skeleton);
+    const isRaft = /\bexport\b/.test(`${code.get(MAIN_FILE)}`) && !isUntouched(code, skeleton);
     for (const inner of below) {
       const way = posix.relative(folder, inner.path);
       // Students work in `skeleton/`, so the outer file may be the backup.

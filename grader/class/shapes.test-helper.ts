@@ -164,6 +164,13 @@ const right: readonly (readonly [name: string, handIn: Shape['handIn']])[] = [
     'a folder in the untouched skeleton',
     (raft) => under('skeleton', { ...sourcesIn('skeleton'), ...under('mine', raft) }),
   ],
+  [
+    'a comment before the export, and a backup',
+    (raft) => ({
+      ...edited(raft, (code) => code.replace('export const raft', '/** Mine. */ $&')),
+      'old/raft.ts': stub,
+    }),
+  ],
 ];
 
 /** The code in a folder of the kit, without tests and subfolders. */

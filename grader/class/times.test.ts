@@ -9,6 +9,16 @@ it.each([
   '2026-11-30 17:15 EST',
   '2026-11-30T23:15:00',
   '11/30/26 23:15',
+  '23:15 2026-11-30',
+  '23:15 30-Nov-2026',
+  '2026-11-30 22:15:00 +0000 UTC',
+  '2026-12-01 00:15:00+02',
+  '2026-12-01 00:15 UTC +02:00',
+  '2026/11/30 5:15:00 PM GMT-5',
+  '2026/11/30 5:15 PM -05:00',
+  'Mon Nov 30 2026 17:15:00 GMT-0500 (Eastern Standard Time)',
+  'segunda-feira, 30 nov. 2026, 23:15',
+  'Mo., 30. Nov. 2026, 23:15',
   '30.11.2026 23:15',
   'Mon Nov 30 23:15:00 2026 +0100',
   'Mon Nov 30 2026 23:15:00 GMT+0100',
@@ -22,7 +32,7 @@ it.each([
   expect(readTime(text, '+01:00')).toBe(Date.UTC(2026, 10, 30, 22, 15));
 });
 
-it.each('en-GB ca cs da de el es fi fr hu id it ja ko nb nl pl pt ro ru sv tr uk zh'.split(' '))(
+it.each('en-GB ca cs da de el es fi fr hr hu id it ja ko nb nl pl pt ro ru sv tr uk zh'.split(' '))(
   'reads every day of a year in the language %s',
   (locale) => {
     const { format } = new Intl.DateTimeFormat(locale, { dateStyle: 'full', timeZone: 'UTC' });
@@ -43,7 +53,7 @@ it.each([
   ['2026-11-30 25:00', 'does not exist'],
   ['2026-11-30 10:00 IST', 'unknown notation or language'],
   ['2026年11月30日 下午 11:15', 'unknown notation or language'],
-  ['petak, 30. listopada 2026., 10:00', 'unknown notation or language'],
+  ['30. listopada 2026., 10:00', 'unknown notation or language'],
   ['yesterday Z', 'unknown notation or language'],
 ])('does not guess what %s means', (text, says) => {
   expect(() => readTime(text, '+01:00')).toThrow(says);

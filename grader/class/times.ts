@@ -1,7 +1,9 @@
 /** Reads the times of submissions. Platforms write them in the notation and language of the instructor. */
 import { ClassError } from './class-error.ts';
 
-const ZONE = /((?<![A-Z])Z|UTC|GMT|\b[ECMP][SD]T|(UTC|GMT)?[+-]\d\d:?\d\d)$/;
+/** A zone follows a clock time or a whole date, so `30-11-2026` has none. An offset can have a name before or after it. */
+const ZONE =
+  /(?<=:\d\d[^-]*|\d{4}-\d\d-\d\d ?)((?<![A-Z])Z|UTC|GMT|\b[ECMP][SD]T|(?<![A-Za-z])(?:UTC|GMT)? ?[+-]\d\d?(?::?\d\d)?)(?: UTC| \(.*\))?$/;
 const CLOCK = /T?(\d\d?:\d\d(?::[\d.]+)?)\s*(?:([ap])\.?\s?m\b)?/i;
 
 /**
@@ -23,16 +25,19 @@ export function readTime(text: string, zone?: string): number {
 }
 
 export function zoneOf(time: string): string | undefined {
-  return ZONE.exec(time)?.[0];
+  return ZONE.exec(time)?.[1];
 }
 
 /** Returns a date such as `2026/11/30`. `Date.parse` would guess: it reads 01.12.2026 as January 12. */
 function readDate(text: string, refuse: (problem: string) => never): string {
   const unknown = 'is in an unknown notation or language';
   const words = wordsOf(text);
-  const language =
-    languages().find((one) => words.every((word) => one.has(word))) ?? refuse(unknown);
-  const months = words.flatMap((word) => language.get(word) ?? []);
+  const fitting = languages().filter((one) => words.every((word) => one.has(word)));
+  // Languages can disagree: `listopada` is October in Croatian, and November in Polish.
+  const months = [
+    ...new Set(fitting.flatMap((one) => words.flatMap((word) => one.get(word) ?? []))),
+  ];
+  if (fitting.length === 0 || months.length > 1) refuse(unknown);
   const numbers = (text.match(/\d+/g) ?? []).map(Number);
   if (months.length + numbers.length === 2) refuse('has no year');
   if (months.length + numbers.length !== 3) refuse(unknown);
@@ -49,10 +54,8 @@ function readDate(text: string, refuse: (problem: string) => never): string {
   return exists ? `${year}/${month}/${day}` : refuse('does not exist');
 }
 
-/** Croatian is left out, because its word for October means November in Polish. */
-const LOCALES = 'en ca cs da de el es fi fr hu id it ja ko nb nl pl pt ro ru sv tr uk zh'.split(
-  ' ',
-);
+const LOCALES =
+  'en en-GB ca cs da de el es fi fr hr hu id it ja ko nb nl pl pt ro ru sv tr uk zh'.split(' ');
 
 /** The words of dates in one language: the number of each month, from 1, and `null` for weekdays and other words. */
 type Language = ReadonlyMap<string, number | null>;
@@ -69,16 +72,15 @@ function languageOf(locale: string): Language {
   const styles: Intl.DateTimeFormatOptions[] = [
     { dateStyle: 'full', timeStyle: 'short', hourCycle: 'h23' },
     { month: 'long' },
+    { weekday: 'short', month: 'short', day: 'numeric' },
   ];
-  // In other languages, abbreviations are ambiguous: `mar` can mean Tuesday or March.
-  if (locale === 'en') styles.push({ weekday: 'short', month: 'short', day: 'numeric' });
   for (const style of styles) {
     const format = new Intl.DateTimeFormat(locale, { ...style, timeZone: 'UTC' });
     // The first days of the twelve months include all weekdays.
     for (let month = 1; month <= 12; month++) {
       for (const { type, value } of format.formatToParts(Date.UTC(2026, month - 1))) {
         for (const word of wordsOf(value)) {
-          // Words such as `de` can occur in several month names.
+          // `de` is a part of several months, and `mar` can also be a Tuesday.
           const isName = type === 'month' && (!words.has(word) || words.get(word) === month);
           words.set(word, isName ? month : null);
         }

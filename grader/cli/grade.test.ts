@@ -55,8 +55,7 @@ describe('grade explains a failure', () => {
 
   /** The shortest run and the table of servers; the whole text if they are missing. */
   function shortestRunIn(text: string): string {
-    const [run = text] =
-      /The shortest run .*?(?=\n {2}(In the terms|About this))/s.exec(text) ?? [];
+    const [run = text] = /The shortest run .*?(?=\n {2}(In terms of|About this))/s.exec(text) ?? [];
     return run;
   }
 

@@ -26,7 +26,7 @@ import { mutants2ECorners } from './mutants-2e-corners.ts';
 import { mutants2EMajorities } from './mutants-2e-majorities.ts';
 import { mutants2EPairs } from './mutants-2e-pairs.ts';
 
-/** In the order in which they are examined and shown. */
+/** All mutants, in the order in which the kit examines and shows them. */
 export const mutants: readonly Mutant[] = [
   ...mutants2AVotes,
   ...mutants2ATerms,

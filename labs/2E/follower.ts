@@ -77,7 +77,8 @@ export const follower = scenarios(usual, {
   },
   '2E.36': {
     name: 'the-one-before-counts-again',
-    title: 'When a configuration is replaced, the previous one counts again, not the first one',
+    title:
+      'If a configuration entry is replaced, a server uses the previous one, not the initial one',
     story: `The cluster has grown from three servers to four, and then the follower gets a configuration of five. The
       next leader replaces it with a command, so the cluster has four servers. The follower must not win with two votes,
       its own included, and must win with three. A server that goes back to the first configuration wins with two of

@@ -95,7 +95,8 @@ const usual: Usual = {
 export const trouble = scenarios(usual, {
   '2E.19': {
     name: 'the-bug-of-2015',
-    title: 'An old leader’s uncommitted change cannot elect a leader that lacks committed entries',
+    title:
+      'An old leader that lacks committed entries cannot use its uncommitted change to win again',
     story: `Server A leads {A, B, C, D} and adds E, but only A and E get that entry. The next leader, B, does not have
       it, and is asked to remove D, which is partitioned. If B accepts immediately, B and C are a majority of {A, B, C},
       and commit the change and further commands. Then A gets the votes of D and E, three of five, and leads without

@@ -2,8 +2,8 @@
  * SYMMETRY: states that are equal up to a permutation of model values count as one. The least of them represents the
  * others.
  *
- * Only the representative is created. The other states are compared without creating them, because the table keeps
- * every value forever, and five servers have 120 permutations.
+ * Only the representative is created. The checker compares the other states without creating them. This saves memory:
+ * the value table (values/table.ts) never frees a value, and five servers have 120 permutations.
  */
 import { functionOf } from '../values/functions.ts';
 import { compare, kindOf } from '../values/order.ts';
@@ -17,7 +17,7 @@ export class Permutation {
   /** Caches the sort order for sets of names, which are the domains of most functions. */
   readonly #named = new Map<FiniteSet, Sorted>();
 
-  /** @param images - The model values that change. */
+  /** @param images - Maps each model value that changes to its image (its replacement). */
   constructor(images: ReadonlyMap<Value, Value>) {
     this.#images = new Map(images);
   }

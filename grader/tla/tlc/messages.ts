@@ -19,7 +19,7 @@ interface Message {
   readonly text: string;
 }
 
-/** The name of a violated property if TLC does not print one, which happens for temporal properties. */
+/** The fallback name for a violated property. TLC does not print the names of temporal properties. */
 export const UNNAMED = 'a temporal property';
 
 /** The name of the violated property after a deadlock. */
