@@ -31,6 +31,8 @@ export function Frame({ title, main, aside, isWide, path, toRoot, parts }: Frame
         <meta name="viewport" content="width=device-width, initial-scale=1" />
         <title>{isHome ? title : `${title} · ${SITE_NAME}`}</title>
         <link rel="icon" href={ICON} />
+        {/* Delays the first paint until the text is parsed. Otherwise, the parts of the header move as they arrive. */}
+        <link rel="expect" href="#main" {...{ blocking: 'render' }} />
         <link rel="stylesheet" href={`${toRoot}assets/style.css`} />
         <link rel="stylesheet" href={`${toRoot}assets/highlight.css`} />
         <link rel="stylesheet" href={`${toRoot}assets/book.css`} />
