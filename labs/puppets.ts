@@ -212,9 +212,10 @@ export class Puppet {
 
   /** As leader, adds entries of its term to its own log. Their commands are `index@term`. */
   addEntries(count: number): void {
-    for (let added = 0; added < count; added += 1) {
-      this.add(entryOf(this.#currentTerm, this.lastIndex + 1).payload);
-    }
+    if (count > 0) this.#mustLead();
+    const first = this.lastIndex + 1;
+    const added = Array.from({ length: count }, (_, at) => entryOf(this.#currentTerm, first + at));
+    this.#log = [...this.#log, ...added];
   }
 
   /** As leader, adds one entry of its term to its own log. */

@@ -6,7 +6,7 @@ import type { Lab } from '../run/lab.ts';
 import { Milestones } from '../run/milestones.ts';
 import type { Milestone } from '../run/scenario.ts';
 import type { RunResult } from '../run/verdict.ts';
-import { readTrace, type Trace, TraceError } from '../trace/file.ts';
+import { parseTrace, type Trace, TraceError } from '../trace/file.ts';
 import { type Skill, skill } from './reader-program.ts';
 import { isRecord, isText, type Task } from './reading.ts';
 
@@ -40,7 +40,7 @@ function factsOf(text: string, { scenario, properties }: JudgedScenario): TraceF
 
 function traceIn(text: string): Trace | null {
   try {
-    return readTrace(text);
+    return parseTrace(text);
   } catch (error) {
     if (error instanceof TraceError) return null;
     throw error;

@@ -103,7 +103,7 @@ export class Copier {
       return { type: 'setTimer', timer: this.#value(timer, 3), ms: this.#value(ms, 3) };
     }
     if (effect['type'] === 'send' && countOf(effect) === 2) {
-      return { type: 'send', message: this.#record(effect['message']) };
+      return { type: 'send', message: this.#message(effect['message']) };
     }
     if (effect['type'] === 'persist' && countOf(effect) === 2) {
       return { type: 'persist', state: this.#record(effect['state']) };
@@ -111,7 +111,23 @@ export class Copier {
     return this.#object(effect, 2);
   }
 
-  /** Copies a message or a persisted state. It is rarely returned again as a whole, so it is not remembered. */
+  /** Copies a message. Its list of entries is not remembered, because the receiver keeps only the entries. */
+  #message(message: unknown): unknown {
+    if (!isFields(message)) return this.#value(message, 3);
+    const copy: Fields = {};
+    for (const key in message) {
+      if (++this.#values > VALUES_MAX || key === '__proto__') throw STOP;
+      const value = message[key];
+      const part =
+        key === 'entries' && isArray(value)
+          ? freeze(this.#list(value, 4, NO_ELEMENTS))
+          : this.#value(value, 4);
+      copy[key] = part;
+    }
+    return freeze(copy);
+  }
+
+  /** Copies a persisted state. It is rarely returned again as a whole, so it is not remembered. */
   #record(value: unknown): unknown {
     return isFields(value) ? freeze(this.#object(value, 3)) : this.#value(value, 3);
   }
@@ -163,6 +179,10 @@ export class Copier {
     const copied = this.#copies.get(source);
     if (copied !== undefined) return copied;
     if (this.#known.has(source)) return source;
+    return this.#keep(source, this.#list(source, depth, old));
+  }
+
+  #list(source: readonly unknown[], depth: number, old: readonly unknown[]): unknown[] {
     if (depth > DEEPEST) throw STOP;
     const copy = this.#elements(source);
     for (let at = 0; at < copy.length; at++) {
@@ -171,7 +191,7 @@ export class Copier {
         copy[at] = this.#value(element, depth + 1);
       }
     }
-    return this.#keep(source, copy);
+    return copy;
   }
 
   /** Copies an array. The submission cannot influence the type of the copy. */

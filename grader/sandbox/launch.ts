@@ -27,6 +27,12 @@ export interface LaunchOptions {
  */
 const FOR_SHORT_LIVED_DATA = ['--max-semi-space-size=64', '--single-threaded-gc'];
 
+/**
+ * Each new scenario makes V8 compile the hot functions again. Without inlining it compiles much less code, and a
+ * grading takes a tenth less processor time.
+ */
+const FOR_VARIED_RUNS = '--no-turbo-inlining';
+
 export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   const { memoryMb, reads = [], starts } = options;
   const engine = realpathSync(options.engine);
@@ -39,6 +45,7 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   const flags = [
     '--enable-source-maps',
     ...FOR_SHORT_LIVED_DATA,
+    FOR_VARIED_RUNS,
     `--max-old-space-size=${memoryMb}`,
     ...(atLeast(level, 'process') ? permissions : []),
   ];

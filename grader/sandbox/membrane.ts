@@ -7,7 +7,7 @@
 import type { Raft } from '../../skeleton/contract/index.ts';
 import { Copier, frozen } from './copy-out.ts';
 import type { Guarded } from './instrument.ts';
-import { type AnyState, copyOf, FIELDS } from './state.ts';
+import { type AnyState, copyOf, FIELDS, sameFields } from './state.ts';
 
 /** Shared by all servers of this process, because a message from one is an argument of the next. */
 const copier = new Copier();
@@ -73,7 +73,9 @@ function callerOf(handler: Handler, raft: Raft, count: 2 | 3 | 4): Handler {
 function repeatChanges(given: AnyState, before: AnyState): void {
   let fields = 0;
   for (const _ in given) fields++;
-  const changed = FIELDS.find((field) => given[field] !== before[field]);
+  const changed = sameFields(given, before)
+    ? undefined
+    : FIELDS.find((field) => given[field] !== before[field]);
   if (changed !== undefined) before[changed] = null;
   else if (fields !== FIELDS.length) Object.assign(before, { added: null });
 }

@@ -1,8 +1,8 @@
 /**
- * The state fields that the contract defines. The compiler complains if one is missing here.
+ * The state fields that the contract defines.
  *
  * Most submissions have no other fields. V8 copies such a state ten times faster with an object literal than with a
- * loop over the names, so there are two literals here.
+ * loop over the names, so these functions name every field.
  */
 import type { ServerState } from '../../skeleton/contract/index.ts';
 
@@ -46,6 +46,23 @@ export function stateOf(
   };
 }
 
+/** True if each field of the contract is identical in both states. */
+export function sameFields(one: AnyState, other: AnyState): boolean {
+  return (
+    one.currentTerm === other.currentTerm &&
+    one.votedFor === other.votedFor &&
+    one.log === other.log &&
+    one.snapshot === other.snapshot &&
+    one.role === other.role &&
+    one.leaderId === other.leaderId &&
+    one.commitIndex === other.commitIndex &&
+    one.lastApplied === other.lastApplied &&
+    one.votesGranted === other.votesGranted &&
+    one.nextIndex === other.nextIndex &&
+    one.matchIndex === other.matchIndex
+  );
+}
+
 const blank = {} as AnyState;
 
 export const FIELDS = Object.keys(copyOf(blank)) as readonly (keyof ServerState)[];
@@ -56,7 +73,7 @@ const names: ReadonlySet<string> = new Set(FIELDS);
 export function hasStateFields(fields: object): fields is AnyState {
   let count = 0;
   for (const name in fields) {
-    if (!names.has(name)) return false;
+    if (name !== FIELDS[count] && !names.has(name)) return false;
     count++;
   }
   return count === FIELDS.length;

@@ -23,7 +23,7 @@ export type { Recorded };
 
 /** A run from a file. */
 export interface Trace extends Recorded {
-  /** The hash in the end line, which `readTrace` has compared with the events. */
+  /** The hash in the end line. */
   readonly hash: string;
 }
 
@@ -79,6 +79,19 @@ export function traceText({ run, events, ended }: Recorded): string {
  * @throws {@link TraceError}
  */
 export function readTrace(text: string): Trace {
+  const trace = parseTrace(text);
+  const hash = new RunHash();
+  for (const event of trace.events) hash.add(event);
+  if (hash.digest() === trace.hash) return trace;
+  const lastLine = trace.events.length + 2;
+  throw new TraceError(lastLine, '`hash` does not match the events: the file was changed');
+}
+
+/**
+ * Like {@link readTrace}, but does not compare the hash, which takes most of the time. The hash only detects damaged
+ * files, because a forger can compute it too.
+ */
+export function parseTrace(text: string): Trace {
   const texts = text.split('\n');
   while (texts.at(-1)?.trim() === '') texts.pop();
   if (texts.length === 0) throw new TraceError(1, 'the file is empty');
@@ -100,23 +113,11 @@ export function readTrace(text: string): Trace {
   const { end, events } = reader;
   if (end === null)
     throw new TraceError(texts.length, 'the file is incomplete; its last line is missing');
-  checkEnd(end, { events, line: texts.length });
+  if (end.events !== events.length) {
+    const problem = `\`events\` is ${end.events}, but the file has ${events.length} events`;
+    throw new TraceError(texts.length, problem);
+  }
   return { ...reader.recorded(), hash: end.hash };
-}
-
-function checkEnd(
-  end: EndLine,
-  found: { readonly events: readonly TraceEvent[]; readonly line: number },
-): void {
-  if (end.events !== found.events.length) {
-    const text = `\`events\` is ${end.events}, but the file has ${found.events.length} events`;
-    throw new TraceError(found.line, text);
-  }
-  const hash = new RunHash();
-  for (const event of found.events) hash.add(event);
-  if (hash.digest() !== end.hash) {
-    throw new TraceError(found.line, '`hash` does not match the events: the file was changed');
-  }
 }
 
 function parseLine(text: string, number: number): TraceLine {

@@ -21,6 +21,7 @@ export function sameJson(one: unknown, other: unknown): boolean {
  * @param snapshots - Caches the JSON of snapshots, which can be large and are part of every later state.
  */
 export function canonical(value: unknown, snapshots?: WeakMap<object, string>): string {
+  if (Number.isFinite(value)) return `${value}`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';
   if (Array.isArray(value)) return `[${value.map((item) => canonical(item, snapshots)).join(',')}]`;
   let fields = '';
