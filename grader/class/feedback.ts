@@ -1,7 +1,7 @@
 /** The files that explain a grade: a text for each audience, and traces of failed runs. */
 import { finished } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import type { RunDescription } from '../grade/jobs.ts';
+import { asDescribed, type RunDescription } from '../grade/jobs.ts';
 import { recorderPage } from '../grade/page.ts';
 import type { Session } from '../grade/session.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
@@ -84,7 +84,7 @@ function told(
 ): Pick<FailureDetails, 'run'> & Required<Pick<FailureDetails, 'steps'>> {
   const described = descriptions.get(keyOf(run));
   if (described === undefined) return { run, steps: [] };
-  return { run: { ...run, text: described.result.text }, steps: described.steps };
+  return { run: asDescribed(run, described), steps: described.steps };
 }
 
 /** The maximum size of a stored trace, in bytes. The reference's largest trace is a third of this size. */

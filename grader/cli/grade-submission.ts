@@ -4,6 +4,7 @@ import { open, rm } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { buildPrograms, type Programs } from '../grade/build.ts';
 import { bundleIn, readerOf } from '../grade/bundle-task.ts';
+import { asDescribed } from '../grade/jobs.ts';
 import { kitLine, thisKit } from '../grade/kit.ts';
 import { partialGrade } from '../grade/partial.ts';
 import { Session } from '../grade/session.ts';
@@ -140,7 +141,7 @@ async function explainFailures(graded: Graded, grade: Grade): Promise<void> {
     const { story: about = '' } = scenarioOf(labs, scenario.id) ?? {};
     const told: FailureDetails = {
       scenario,
-      run: { ...result, text: described.result.text },
+      run: asDescribed(result, described),
       steps,
       specification: explanation,
       about,

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -22,6 +22,19 @@ function grade(raft: string, ...scenarios: readonly string[]): Promise<Printed> 
   return raftLab('grade', raft, ...options);
 }
 
+/** Writes the reference with a different body for `electionTimeout`, and returns its folder. */
+function wrapped(name: string, body: string): string {
+  const raft = join(folder, name);
+  cpSync(join(ROOT, 'reference'), raft, { recursive: true });
+  cpSync(join(raft, 'raft.ts'), join(raft, 'right.ts'));
+  writeFileSync(
+    join(raft, 'raft.ts'),
+    `import { raft as right } from './right.ts';
+    export const raft = { ...right, electionTimeout(state, env) { ${body} } };`,
+  );
+  return raft;
+}
+
 describe('grade explains a failure', () => {
   it('with the rule, the shortest run, the specification, and a command for the shell', async () => {
     writeMutant(folder, { id: "ada's raft", mutant: 'votes-for-everybody' });
@@ -36,6 +49,45 @@ describe('grade explains a failure', () => {
     expect(report).not.toContain('more failed');
     expect(code).toBe(1);
   });
+
+  it('of a nondeterministic Raft with the value that differs', async () => {
+    const raft = wrapped(
+      'counter',
+      `
+      const step = right.electionTimeout(state, env);
+      Math.calls = (Math.calls ?? 0) + 1;
+      return { ...step, state: { ...step.state, calls: Math.calls } };`,
+    );
+    expect((await grade(raft, '2A.1')).text).toMatch(
+      /Verdict: nondeterministic: electionTimeout .* same input twice/,
+    );
+  });
+
+  it.each(sample(['ses', 'none', 'process'], 1))(
+    'of a handler that modifies its state, at level %s',
+    async (level) => {
+      const raft = wrapped(
+        `modifier-${level}`,
+        `
+      state.votedFor ??= env.id;
+      return right.electionTimeout(state, env);`,
+      );
+      const trace = join(raft, 'trace.jsonl');
+      const { text } = await raftLab(
+        'grade',
+        raft,
+        '--scenario=2A.1',
+        '--seeds=1',
+        `--sandbox=${level}`,
+        `--trace=${trace}`,
+      );
+      expect(text).toContain('Verdict: crashed: electionTimeout on s1 changes read-only data');
+      const steps = readTrace(readFileSync(trace, 'utf8')).events.filter(
+        (one) => one.kind === 'step',
+      );
+      expect(steps.map(({ state }) => state.votedFor)).toEqual([null, null, null]);
+    },
+  );
 
   it.runIf(TEST_ALL)('as the vitest suite of the lab does', async () => {
     writeMutant(folder, { id: 'grace', mutant: 'votes-for-everybody' });

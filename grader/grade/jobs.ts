@@ -1,7 +1,7 @@
 /** The messages between the grader and its worker processes. */
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { SpecSource } from '../conformance/spec-query.ts';
-import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import { type RunResult, type RunVerdict, resultWithoutRun } from '../run/verdict.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
 import type { SandboxLevel } from '../sandbox/level.ts';
 import { type ExplainedRun, NOTHING_EXPLAINED } from './explain-run.ts';
@@ -176,6 +176,14 @@ export function reportOfLostWorker(
 ): JobReport {
   const report = reportOf(job, { ...resultWithoutRun(job, verdict, text), handler });
   return report.kind === 'played' ? { ...report, killed: true } : report;
+}
+
+/**
+ * Gives a failure the text of its description, which refers to the shortened run. The failure keeps its own text if the
+ * run ended differently this time, as a nondeterministic run can.
+ */
+export function asDescribed(graded: RunVerdict, { result }: RunDescription): RunVerdict {
+  return result.verdict === graded.verdict ? { ...graded, text: result.text } : graded;
 }
 
 /** Returns a report with only this result: no steps and no trace. */

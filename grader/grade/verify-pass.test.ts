@@ -56,7 +56,8 @@ describe('a passed run', () => {
 
   it('names the limit that ended the second play', async () => {
     const again: RunResult = { ...result, verdict: 'out of budget', text: 'no time is left' };
-    const { text } = await rechecked({ again });
+    const { verdict, text } = await rechecked({ again });
+    expect(verdict).toBe('out of budget');
     expect(text).toBe('it passed, but ran out of budget the second time: no time is left');
   });
 

@@ -63,7 +63,8 @@ export function compared(
 ): RunResult {
   const { again, facts, properties } = seen;
   if (again.verdict === 'out of budget') {
-    return failed(passed, `it passed, but ran out of budget the second time: ${again.text}`);
+    const text = `it passed, but ran out of budget the second time: ${again.text}`;
+    return { ...passed, verdict: 'out of budget', text };
   }
   const isSame =
     JSON.stringify(again) === JSON.stringify(passed) &&

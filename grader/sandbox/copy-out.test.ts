@@ -60,6 +60,20 @@ describe('a copy', () => {
     expect(second.state.log).toBe(first.state.log);
   });
 
+  it('freezes the entries of a message, and shares them with the log', () => {
+    const entries = [{ term: 1 }];
+    const step = {
+      state: { log: [...entries] },
+      effects: [{ type: 'send', message: { entries } }],
+    };
+    const copy = new Copier().copyOut(step, { before: null, given: null }, () => 0) as typeof step;
+    const sent = copy.effects[0]?.message.entries;
+    expect(copy).toEqual(step);
+    expect([Object.isFrozen(entries), Object.isFrozen(sent)]).toEqual([false, true]);
+    expect(sent?.[0]).toBe(copy.state.log[0]);
+    expect(sent?.[0]).not.toBe(entries[0]);
+  });
+
   it('leaves out fields with symbols as names and non-enumerable fields', () => {
     const value = Object.defineProperty({ a: 1, [Symbol('s')]: 2 }, 'hidden', { value: 3 });
     expect(copied(value)).toEqual({ state: { x: { a: 1 } }, effects: [] });
@@ -108,6 +122,15 @@ describe('an error names the field of', () => {
   ];
   it.each(cases)('%s', (_, value, text) => {
     expect(() => copied(value)).toThrow(text);
+  });
+
+  it.each([
+    [{ entries: [() => 1] }, 'message.entries[0] is a function'],
+    [{ entries: new Array(VALUES_MAX + 1) }, 'message.entries is too large'],
+    [JSON.parse('{"__proto__": {}}'), 'message.__proto__ has a name'],
+  ])('invalid message %#', (message, text) => {
+    const step = { state: {}, effects: [{ type: 'send', message }] };
+    expect(() => new Copier().copyOut(step, { before: null, given: null }, () => 0)).toThrow(text);
   });
 
   it('a cycle', () => {

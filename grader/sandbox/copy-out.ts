@@ -116,13 +116,13 @@ export class Copier {
     if (!isFields(message)) return this.#value(message, 3);
     const copy: Fields = {};
     for (const key in message) {
-      if (++this.#values > VALUES_MAX || key === '__proto__') throw STOP;
+      if (++this.#values > VALUES_MAX) throw STOP;
       const value = message[key];
       const part =
         key === 'entries' && isArray(value)
           ? freeze(this.#list(value, 4, NO_ELEMENTS))
           : this.#value(value, 4);
-      copy[key] = part;
+      define(copy, key, part);
     }
     return freeze(copy);
   }

@@ -178,7 +178,9 @@ it('a step with code in it is refused', () => {
 });
 
 it.each<readonly [string, (state: Record<string, unknown>) => void]>([
-  ['sets', (state) => Object.assign(state, { currentTerm: 7 })],
+  ...Object.keys(freshState).map(
+    (field) => [`sets ${field},`, (state: object) => Object.assign(state, { [field]: 7 })] as const,
+  ),
   ['adds', (state) => Object.assign(state, { own: 7 })],
   ['deletes', (state) => Reflect.deleteProperty(state, 'log')],
 ])('the sandbox detects a handler that %s a field of its argument', (_, change) => {

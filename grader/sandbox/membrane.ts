@@ -76,6 +76,6 @@ function repeatChanges(given: AnyState, before: AnyState): void {
   const changed = sameFields(given, before)
     ? undefined
     : FIELDS.find((field) => given[field] !== before[field]);
-  if (changed !== undefined) before[changed] = null;
+  if (changed !== undefined) before[changed] = undefined;
   else if (fields !== FIELDS.length) Object.assign(before, { added: null });
 }

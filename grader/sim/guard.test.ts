@@ -61,6 +61,30 @@ describe('a handler that changes the state in place', () => {
     expect(String(error.cause)).toContain(`'${Object.keys(changed)[0]}'`);
   });
 
+  it.each<readonly [string, (state: ServerState) => void]>([
+    ['sets a field', (state) => change(state, { votedFor: 'n2' })],
+    ['adds a field', (state) => change(state, { own: 1 })],
+    ['deletes a field', (state) => Reflect.deleteProperty(state, 'log')],
+    [
+      'then throws',
+      (state) => {
+        change(state, { currentTerm: 5 });
+        throw new Error('later');
+      },
+    ],
+  ])('and %s: the state of earlier events stays as it was', (_, modify) => {
+    const machine = running({
+      restart,
+      electionTimeout(state) {
+        modify(state);
+        return { state, effects: [] };
+      },
+    });
+    const recorded = machine.state;
+    fault(machine);
+    expect(recorded).toStrictEqual({ ...freshState, log });
+  });
+
   it('only at the first call: the error names the field', () => {
     let calls = 0;
     const machine = running({

@@ -126,6 +126,7 @@ export class Machine {
       step = dispatch(booted.raft, input, before, this.disk, env);
       booted.endCall();
     } catch (thrown) {
+      this.#undoChanges();
       throw new HandlerThrew(this.id, handlerOf(input), thrown);
     }
     if (before !== null) this.#requireUnchanged(booted.raft, input, env);
@@ -139,7 +140,7 @@ export class Machine {
    * offending line.
    */
   #requireUnchanged(raft: Raft, input: Input, env: Environment): void {
-    const field = this.#guard?.changedField() ?? null;
+    const field = this.#undoChanges();
     if (field === null || this.#guard === null) return;
     try {
       dispatch(raft, input, this.#guard.frozen(), this.disk, env);
@@ -147,6 +148,21 @@ export class Machine {
       throw new HandlerThrew(this.id, handlerOf(input), thrown);
     }
     throw new BadStep(this.id, handlerOf(input), `changed state.${field} in place`);
+  }
+
+  /**
+   * Repairs the state if the handler modified it, because earlier events of the run refer to the same object.
+   *
+   * @returns The first modified field, or `null`.
+   */
+  #undoChanges(): string | null {
+    const field = this.#guard?.changedField() ?? null;
+    if (field === null || this.#guard === null) return null;
+    const { state } = this.#guard;
+    for (const name of Object.keys(state)) Reflect.deleteProperty(state, name);
+    for (const [name, value] of Object.entries(this.#guard.frozen()))
+      Reflect.set(state, name, value);
+    return field;
   }
 
   #check(before: ServerState | null, step: Step, input: Input): number | null {
