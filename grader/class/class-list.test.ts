@@ -110,6 +110,15 @@ Gus,7,gus,
     expect(remarks).toEqual(['Handed in nothing, and get the points of their group: eve_5.']);
   });
 
+  it.each(['team 11', 'Team11', 'Team\u00a011', 'Team 11.'])(
+    'a partner whose group is spelled %s',
+    async (group) => {
+      const csv = `login,group\nada,Team 11\nbo,${group}\ncleo,Team 1.1\ndan,Team 1 1\n`;
+      const { logins } = await loginsIn(under('ada', raft('a')), csv);
+      expect(logins).toEqual({ ada: ['ada', 'bo', 1], cleo: ['cleo', 0], dan: ['dan', 0] });
+    },
+  );
+
   it.each(['ada', 'monday-adda'])('nobody else in the tutorial of %s', async (name) => {
     const rows = ['ada', 'bo', 'cleo', 'dan', 'eve', 'fay'].map((login) => `${login},Monday\n`);
     const { logins, remarks } = await loginsIn(

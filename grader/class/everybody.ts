@@ -28,7 +28,7 @@ export interface Everybody {
 /** @throws ClassError if there are no submissions. */
 export async function findEverybody(source: ClassSource): Promise<Everybody> {
   const { folder, attempt } = source;
-  const list = source.list === null ? null : distinct(source.list);
+  const list = source.list === null ? null : withSameGroupNames(distinct(source.list));
   const { submissions: found, ignored, close } = await findSubmissions(folder);
   const { submissions, strangers, partners } =
     list === null ? { submissions: found, strangers: [], partners: [] } : compared(found, list);
@@ -61,6 +61,21 @@ function distinct(list: readonly Person[]): readonly Person[] {
     (person, at) =>
       !list.slice(0, at).some((one) => one.name === person.name && isSamePerson(one, person)),
   );
+}
+
+/** Gives each group its first spelling in the list, so that `Team 1` and `team1` are one group. */
+function withSameGroupNames(list: readonly Person[]): readonly Person[] {
+  const spellings = new Map<string, string>();
+  return list.map((person) => {
+    if (person.group === undefined) return person;
+    const key = person.group
+      .normalize('NFKC')
+      .toLowerCase()
+      .replace(/(?<!\d)\s|\s(?!\d)|\.$/g, '');
+    const group = spellings.get(key) ?? person.group;
+    spellings.set(key, group);
+    return { ...person, group };
+  });
 }
 
 const NAMES_SHOWN = 50;
