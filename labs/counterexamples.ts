@@ -8,12 +8,16 @@
  */
 import type { Counterexample, Random, Scenario, Setup } from '../grader/index.ts';
 import { aLeader, inTurns } from './clusters.ts';
+import remarks from './counterexample-remarks.json' with { type: 'json' };
 import found from './counterexamples.json' with { type: 'json' };
 import { journal } from './journal.ts';
 import { scenarios, type Usual } from './scenarios.ts';
 
 /** The counterexamples for all labs, in the order of the weakenings. */
 export const allCounterexamples = found as readonly Counterexample[];
+
+/** The original wording of stories that were edited later. A remark is part of the run's hash, so it must not change. */
+export const REMARKS: Readonly<Record<string, string>> = remarks;
 
 /**
  * Returns a lab's `counterexamples` scenario. Each seed plays one schedule of this lab; then the network works again,
@@ -36,7 +40,7 @@ export function counterexamples({
         the network works again, and the cluster must make progress.`,
       play(world) {
         const { name, story, lab, schedule } = inTurns(own, world.seed);
-        world.record(`${name}: ${story}`);
+        world.record(`${name}: ${REMARKS[name] ?? story}`);
         const taken = world.follow(schedule.steps);
         world.record(`${taken} of ${schedule.steps.length} steps took place`);
         world.network.weather({ delay: [1, 10] });

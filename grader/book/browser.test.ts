@@ -82,7 +82,7 @@ withBrowser('the site', () => {
       const link = page.getByRole('link', { name: 'See it happen' });
       await link.click();
       const run = page.frameLocator('dialog iframe');
-      await run.getByRole('heading', { name: /has forgotten its vote/ }).waitFor();
+      await run.getByRole('heading', { name: /forgets its vote/ }).waitFor();
       await page.getByRole('button', { name: 'Back to the text' }).click();
       expect(await link.evaluate((element) => element === document.activeElement)).toBe(true);
     });

@@ -30,11 +30,11 @@ export async function counterexampleFor(weakening: Weakening): Promise<ToldCount
 }
 
 async function searchFor(
-  { name, falls, story }: Weakening,
+  { name, violates, story }: Weakening,
   job: Job,
 ): Promise<ToldCounterexample | null> {
   const model = await loadJob(SPEC, job);
-  if (model.unchecked.includes(falls)) return null;
+  if (model.unchecked.includes(violates)) return null;
   const { outcome, variables } = search(model, { stateLimit: STATES_MAX });
   if (!('trace' in outcome)) throw new Error(`${name} breaks nothing in ${STATES_MAX} states`);
   const states = specStates(outcome.trace, variables);

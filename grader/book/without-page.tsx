@@ -37,7 +37,7 @@ export function withoutPage(cards: readonly WeakeningCard[]): MadePage {
 
 function Card({ card, toRoot }: { readonly card: WeakeningCard; readonly toRoot: string }) {
   const { weakening, told, run, rules } = card;
-  const { name, story, source, falls } = weakening;
+  const { name, story, source, violates } = weakening;
   return (
     <section class="card" aria-labelledby={name}>
       <h2 id={name}>{inWords(name)}</h2>
@@ -58,7 +58,7 @@ function Card({ card, toRoot }: { readonly card: WeakeningCard; readonly toRoot:
       ))}
       {told === null || run === null ? (
         <p>
-          Then <code>{falls}</code> fails: something never happens. No finite run can show that.
+          Then <code>{violates}</code> fails: something never happens. No finite run can show that.
         </p>
       ) : (
         <>

@@ -13,14 +13,17 @@ export function addBench(program: CommandUnknownOpts): void {
   program
     .command('bench', { hidden: true }) // See docs/sandbox.md.
     .description('Measure the speed of the simulator.')
-    .option('--checker [models...]', 'compare spec with TLC instead; needs Java and Linux')
+    .option(
+      '--checker [models...]',
+      'compare the built-in model checker with TLC instead; needs Java and Linux',
+    )
     .option('--shrink', 'measure the shortening of failed runs instead, on all mutants')
-    .option('--viewer', 'measure the pages with failures in Chromium instead')
-    .option('--etcd', 'compare the writes of real servers with etcd instead')
+    .option('--viewer', 'instead, measure the speed of the pictures in Chromium')
+    .option('--etcd', 'instead, compare the write throughput of real servers with that of etcd')
     .addOption(
       new Option(
         '--search [seconds]',
-        'measure search instead, spending this much processor time on right Rafts',
+        'instead, measure the search command; spend this much processor time checking that it reports no bugs in right Rafts',
       )
         .argParser(upTo(86_400))
         .preset(60),

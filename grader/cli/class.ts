@@ -272,7 +272,9 @@ Exit code: 0 if all grades are the same, otherwise 1.`,
 function addReport(group: CommandUnknownOpts): void {
   group
     .command('report')
-    .description('Rewrite the report in the last folder to show progress across all folders.')
+    .description(
+      'Show progress across several results folders. Updates the report in the last one.',
+    )
     .argument('<results...>', 'folders of results, the oldest first')
     .addOption(earlierOption())
     .addHelpText(

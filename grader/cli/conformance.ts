@@ -11,7 +11,9 @@ const MODELS: readonly ConformanceModel[] = ['Conflicts', 'Compacting', 'Joining
 export function addConformance(program: CommandUnknownOpts): void {
   program
     .command('conformance')
-    .description('Compare the steps of a Raft with Raft.tla, in the states of three models.')
+    .description(
+      'Start a Raft in states from three TLA+ models, and compare its next steps with Raft.tla.',
+    )
     .argument('[folder]', 'folder that contains raft.ts', inKit('reference'))
     .addOption(new Option('--model <name...>', 'only these models').choices(MODELS).default(MODELS))
     .option('--states <count>', 'states per model', upTo(10_000_000), 48_000)

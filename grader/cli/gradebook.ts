@@ -14,7 +14,7 @@ A policy for late submissions is a file such as
 
   graceMinutes   minutes after the due date that are still on time
   freeDays       late days without penalty, per lab
-  percentPerDay  deducted for each started day
+  percentPerDay  deducted for each full or partial day
   daysMax        a submission that is later than this earns 0
 
 It can also contain
@@ -31,7 +31,7 @@ Examples:
 export function addGradebook(group: CommandUnknownOpts): void {
   group
     .command('gradebook')
-    .description('Subtract late days, and write the gradebook. Stored grades do not change.')
+    .description('Apply late penalties, and write the gradebook. Stored grades do not change.')
     .argument('<results...>', 'folders of results, each for different labs')
     .addOption(
       new Option('--to <format>', 'format of a course platform').choices([

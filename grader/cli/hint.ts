@@ -10,7 +10,7 @@ const PUPPETS = 'Your code runs on one server only, "the server". The scenario p
 export function addHint(program: CommandUnknownOpts): void {
   program
     .command('hint')
-    .description('Explain a scenario, and name its part of the handout.')
+    .description('Explain a scenario, and say where to read more.')
     .argument('<scenario>', 'such as 2A.3')
     .action(async (id) => {
       const { selectLabs } = await import('./selection.ts');

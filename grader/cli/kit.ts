@@ -85,7 +85,7 @@ function addGradescope(group: CommandUnknownOpts): void {
 function addPanel(group: CommandUnknownOpts): void {
   group
     .command('panel')
-    .description('Write the Rafts of lab 2T to a file, for kits without the reference.')
+    .description('Write the Rafts of lab 2T to a file, so that the lab can run without reference/.')
     .argument('[file]', 'JSON file to write', inKit('out/panel.json'))
     .addHelpText('after', '\nExample:\n  npx raft-lab kit panel panel.json')
     .action(async (file) => {

@@ -82,7 +82,7 @@ describe('a lab', () => {
         1 more scenario fails with up-to-date-votes: 2B.28.
 
       Next step, 2 of 5 in labs/2B/README.md:
-        2B.10 to 2B.26: your server is a follower. A leader relies on what its followers tell it.
+        2B.10 to 2B.26: your server is a follower.
         To read about 2B.14: npx raft-lab hint 2B.14
 
       3 of 5 scenarios passed. This is worth 6 of 10 points.

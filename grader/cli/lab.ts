@@ -26,7 +26,7 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .optionsGroup('Lab 2T, which runs your own scenarios on right and wrong Rafts:')
     .option('--file <file>', 'file with your scenarios', inKit('labs/2T/scenarios.ts'))
     .option('--panel <file>', 'file with other Rafts')
-    .option('--raft <id...>', 'only these Rafts, with the steps of each failed run')
+    .option('--raft <id...>', 'test only these Rafts, and show the steps of each failed run')
     .addOption(jobsOption())
     .addHelpText(
       'after',

@@ -22,7 +22,7 @@ export function addMutants(program: CommandUnknownOpts): void {
     .option('--bases <count>', 'gradings per Raft, each with new seeds', upTo(1_000), 1)
     .addOption(seedsOption())
     .addOption(jobsOption())
-    .option('--explained', 'name the step of each mutant that the specification forbids')
+    .option('--explained', 'for each mutant, show which step the specification forbids')
     .option('--out <file>', 'write a page about all mutants')
     .addHelpText(
       'after',

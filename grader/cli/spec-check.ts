@@ -54,17 +54,17 @@ export async function checkSpec(names: readonly string[], options: SpecOptions):
 }
 
 async function check(model: NamedModel, options: SpecOptions): Promise<boolean> {
-  const { name, job, weakening, falls } = model;
+  const { name, job, weakening, violates } = model;
   const report = await run(model, options);
   const { outcome, unchecked } = report;
-  if (falls !== null && unchecked.includes(falls)) {
-    print([`Skipped. ${falls} contains liveness, which only TLC checks. ${TLC} ${name}`]);
+  if (violates !== null && unchecked.includes(violates)) {
+    print([`Skipped. ${violates} contains liveness, which only TLC checks. ${TLC} ${name}`]);
     return options.weakenings === true;
   }
   const broken = 'property' in outcome ? outcome.property : null;
-  const isExpected = broken !== null && broken === (falls ?? broken);
+  const isExpected = broken !== null && broken === (violates ?? broken);
   if (weakening !== null) {
-    const expected = isExpected || falls === null ? '' : ` Expected: ${falls}.`;
+    const expected = isExpected || violates === null ? '' : ` Expected: ${violates}.`;
     const steps = 'trace' in outcome ? ` after ${counted(outcome.trace.length - 1, 'step')}` : '';
     const found = broken === null ? 'No property is violated' : `${broken} does not hold${steps}`;
     print([`${found}.${expected}`]);

@@ -26,7 +26,7 @@ export interface NamedModel {
    * The property that a weakening must violate first; `null` for a plain model, or with `--model`, where any violation
    * counts.
    */
-  readonly falls: string | null;
+  readonly violates: string | null;
 }
 
 export interface ModelSelection {
@@ -62,11 +62,11 @@ export async function findByName(
       const weakening = weakenings.find((one) => one.name === name) ?? null;
       if (weakening !== null) {
         const change = other === undefined ? weakening : weakenedIn(other, weakening);
-        const falls = other === undefined ? weakening.falls : null;
-        return { name, folder: spec, job: await weakeningJob(spec, change), weakening, falls };
+        const violates = other === undefined ? weakening.violates : null;
+        return { name, folder: spec, job: await weakeningJob(spec, change), weakening, violates };
       }
       if (models.includes(name)) {
-        return { name, folder: spec, job: await modelJob(spec, name), weakening, falls: null };
+        return { name, folder: spec, job: await modelJob(spec, name), weakening, violates: null };
       }
       throw new UsageError(
         `There is no model or weakening ${name}. ${inModels} To check a module of your own, name its file: path/${name}.tla`,
@@ -98,5 +98,5 @@ async function ofFile(file: string): Promise<NamedModel> {
     root,
     config: existsSync(config) ? await readFile(config, 'utf8') : '',
   };
-  return { name: file, folder: dirname(file), job, weakening: null, falls: null };
+  return { name: file, folder: dirname(file), job, weakening: null, violates: null };
 }

@@ -30,7 +30,7 @@ export async function writeSchedules(
     if (weakening === null) throw new UsageError(`${name} is a model. Name a weakening.`);
     const schedule = await scheduleFor(weakening, options);
     if (schedule !== null) schedules.push(schedule);
-    else without.push(`${name} has no schedule: ${weakening.falls} is a liveness property.`);
+    else without.push(`${name} has no schedule: ${weakening.violates} is a liveness property.`);
   }
   const text = counterexamplesText(schedules);
   if (out === undefined) print([text.trimEnd()]);
@@ -51,7 +51,7 @@ export async function scheduleFor(
   { folder, states }: Pick<SpecOptions, 'folder' | 'states'>,
 ): Promise<Counterexample | null> {
   const model = await loadJob(folder, await weakeningJob(folder, weakening));
-  if (model.unchecked.includes(weakening.falls)) return null;
+  if (model.unchecked.includes(weakening.violates)) return null;
   const { outcome, variables } = search(model, { stateLimit: states });
   if (outcome.kind === 'error') throw outcome.error;
   if ('trace' in outcome) return counterexampleOf(weakening, specStates(outcome.trace, variables));

@@ -26,7 +26,7 @@ describe('spec --as-scenario', () => {
       {
         name: 'KeepsItsVoteFree',
         lab: '2A',
-        falls: 'VotesForItself',
+        violates: 'VotesForItself',
         schedule: { steps: [{ id: 1, does: 'electionTimeout', server: 's1' }] },
       },
     ]);

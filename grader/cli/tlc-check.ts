@@ -68,7 +68,7 @@ export async function checkTrace(file: string, options: TlcOptions): Promise<boo
     `${verdict(ending.kind === 'holds')}  ${counted(events.length, 'step')}: ${figures(outcome)}`,
   ]);
   if (ending.kind === 'failed') print([ending.text]);
-  if (ending.kind === 'falls') {
+  if (ending.kind === 'violated') {
     print([`No action allows event ${events[ending.trace.length - 1]}.`]);
   }
   return ending.kind === 'holds';
@@ -99,15 +99,15 @@ async function checkOne(
   check: Check,
   { workers }: TlcOptions,
 ): Promise<boolean> {
-  const { name, job, weakening, falls } = model;
+  const { name, job, weakening, violates } = model;
   const outcome = await check(model);
   const { ending } = outcome;
   // TLC does not name a property that is checked alone.
-  const alone = weakening?.checks === undefined ? undefined : falls;
-  const broken = ending.kind === 'falls' ? (alone ?? ending.property) : null;
-  const isExpected = broken !== null && broken === (falls ?? broken);
+  const alone = weakening?.checks === undefined ? undefined : violates;
+  const broken = ending.kind === 'violated' ? (alone ?? ending.property) : null;
+  const isExpected = broken !== null && broken === (violates ?? broken);
   const passed = weakening === null ? ending.kind === 'holds' : isExpected;
-  const expected = falls === null || passed ? '' : `, expected: ${falls}`;
+  const expected = violates === null || passed ? '' : `, expected: ${violates}`;
   const result = broken === null ? '' : `${broken} does not hold${expected}; `;
   print([`${verdict(passed)}  ${name}: ${result}${figures(outcome)}`]);
   if (!passed || (weakening !== null && workers === 1)) await printCounterexample(job, outcome);
@@ -116,7 +116,7 @@ async function checkOne(
 
 async function printCounterexample(job: Job, { ending, output }: TlcRun): Promise<void> {
   if (ending.kind === 'failed') print([output.slice(-2_000)]);
-  if (ending.kind !== 'falls') return;
+  if (ending.kind !== 'violated') return;
   if (!isOfRaft(Object.keys(ending.trace[0]?.variables ?? {}))) {
     return print(ending.trace.flatMap(({ variables }, at) => stateLines(at, variables)));
   }
@@ -139,7 +139,7 @@ function verdict(good: boolean): string {
 
 function figures({ counts, seconds, ending, distributed }: TlcRun): string {
   const time = `${seconds.toFixed(1)} s`;
-  const trace = ending.kind === 'falls' ? ending.trace : [];
+  const trace = ending.kind === 'violated' ? ending.trace : [];
   const length = distributed
     ? ', with this last step'
     : `, after ${counted(trace.length - 1, 'step')}`;

@@ -67,7 +67,7 @@ if (hasJava && jar !== '') {
         },
       };
       const { end, events } = await ending(recorded('2A.12', generous));
-      if (end.kind !== 'falls') expect.fail(`TLC says ${end.kind}`);
+      if (end.kind !== 'violated') expect.fail(`TLC says ${end.kind}`);
       expect(events[end.trace.length - 1]).toBe(6);
     });
   });

@@ -14,7 +14,7 @@ import type { SpecState } from './spec-state.ts';
  * @param states - The states of the counterexample, starting with the initial state.
  */
 export function counterexampleOf(
-  { name, story, source, falls }: Weakening,
+  { name, story, source, violates }: Weakening,
   states: readonly SpecState[],
 ): Counterexample {
   const whole = scheduleOf(traceOf(name, states));
@@ -23,7 +23,7 @@ export function counterexampleOf(
   const named = JSON.stringify([whole.initial, steps]);
   const servers = whole.servers.filter((server) => named.includes(JSON.stringify(server)));
   const schedule = renumbered({ ...whole, servers, steps });
-  return { name, lab: labOf(steps), story, source, falls, schedule };
+  return { name, lab: labOf(steps), story, source, violates, schedule };
 }
 
 /** The first lab in which a submission handles all these steps. */

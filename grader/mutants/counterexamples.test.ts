@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { allCounterexamples } from '../../labs/counterexamples.ts';
+import { allCounterexamples, REMARKS } from '../../labs/counterexamples.ts';
 import { labs } from '../../labs/index.ts';
 import { scheduleFor } from '../cli/spec-schedules.ts';
 import { readSchedule } from '../explore/file.ts';
@@ -107,7 +107,12 @@ function played(one: Counterexample, subject: Subject, round = 0): RunResult {
 
 describe('the schedules', () => {
   it('exist for every weakening but those of liveness, with its story', () => {
-    const head = (row: Weakening | Counterexample) => [row.name, row.story, row.source, row.falls];
+    const head = (row: Weakening | Counterexample) => [
+      row.name,
+      row.story,
+      row.source,
+      row.violates,
+    ];
     expect(allCounterexamples.map(head)).toEqual(weakenings.map(head));
     expect(allCounterexamples.map(({ schedule }) => schedule.steps.length)).toEqual(
       weakenings.map((row) => row.steps),
@@ -139,7 +144,7 @@ describe('the reference', () => {
     const total = one.schedule.steps.length;
     const taken = total - (impossible[one.name] ?? 0);
     expect(remarks?.slice(0, 2)).toEqual([
-      `${one.name}: ${one.story}`,
+      `${one.name}: ${REMARKS[one.name] ?? one.story}`,
       `${taken} of ${total} steps took place`,
     ]);
   });

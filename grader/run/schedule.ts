@@ -21,7 +21,7 @@ export interface Counterexample {
   readonly story: string;
   readonly source: string;
   /** The property of the specification that is false after the last step. */
-  readonly falls: string;
+  readonly violates: string;
   readonly schedule: Schedule;
 }
 

@@ -30,7 +30,7 @@ export interface RunResult {
   readonly verdict: Verdict;
   /** The rule that was broken, when the verdict is "wrong". */
   readonly rule: Rule | null;
-  /** The observation in one sentence; empty if the run passed. */
+  /** The failure in one sentence; empty if the run passed. */
   readonly text: string;
   /** The server and the handler to look at, if known. */
   readonly server: ServerId | null;

@@ -152,7 +152,7 @@ export interface RunEnding {
   readonly verdict: string;
   /** The broken rule, if the verdict is "wrong". */
   readonly rule: Rule | null;
-  /** The observation in one sentence; empty if the run passed. */
+  /** The failure in one sentence; empty if the run passed. */
   readonly text: string;
   /** The number of the earlier event that the last one contradicts, such as the first of two votes, if known. */
   readonly since: number | null;

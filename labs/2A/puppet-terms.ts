@@ -101,7 +101,7 @@ export const puppetTerms = scenarios(usual, {
   },
   '2A.21': {
     name: 'older-leader-is-refused',
-    title: 'A leader of an older term deposes no leader and gets no followers',
+    title: 'No server follows a leader of an older term',
     story: `Peer A led term 2, was partitioned, and does not know that its term is over. Its heartbeats reach the leader
       of a newer term, which must remain leader, and later a follower, which must stay with its own leader. A reply, if
       there is one, rejects the heartbeat and carries the newer term. A server that obeys such a heartbeat passes MIT’s

@@ -68,7 +68,7 @@ export const agreement = scenarios(usual, {
   '2C.2': {
     name: 'persist-2',
     title:
-      'No command is lost when a majority crashes and only one of its servers rejoins the others',
+      'A committed command survives when all servers that have it crash, and only one restarts',
     story: `Two of five servers crash, and the other three commit commands. Then these three crash, and the first two
       restart, together with one of the three. Only that one knows the committed commands, and only from its disk.`,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'crashed', 'restarted'],

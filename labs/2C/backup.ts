@@ -125,7 +125,8 @@ export const backup = scenarios(usual, {
   },
   '2C.39': {
     name: 'long-log-comes-back',
-    title: 'After all servers crash, one new command is enough to apply 150 old ones again',
+    title:
+      'After all servers restart and commit one new command, they reapply all 150 old commands',
     story: `All servers crash and restart. The next command commits all entries on the disks at once, and every server
       must apply all of them. If a server applies only some entries at a time, and the rest with the next commit, the
       last client gets no reply until another command comes.`,

@@ -181,7 +181,7 @@ export const promises = scenarios(usual, {
   },
   '2C.27': {
     name: 'term-survives',
-    title: 'After a restart, a server is still in the last term in which it sent a message',
+    title: 'A restarted server remembers the term of the last message that it sent',
     story: `The server learns a new term from a candidate, from a leader, from a leader whose entries it rejects, from a
       denied vote, or from a follower that rejects the server’s entries. It sends this term in its reply to an older
       candidate, and crashes. After the restart, it gets late requests from an older leader and an older candidate, and

@@ -80,7 +80,7 @@ export const requests = scenarios(usual, {
   },
   '2D.41': {
     name: 'hint-from-before-the-snapshot',
-    title: 'A leader whose log is in its snapshot repairs a follower with entries of an older term',
+    title: 'After taking a snapshot, a leader can still replace a follower’s conflicting entries',
     story: `A follower has forty entries from an earlier leader. It rejects the new leader’s request, and its hint names
       their term. The new leader has no entry of that term. Its search for one must stop at its snapshot, because the
       earlier entries are gone.`,

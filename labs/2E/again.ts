@@ -184,7 +184,8 @@ export const again = scenarios(usual, {
   },
   '2E.40': {
     name: 'newcomer-comes-and-goes',
-    title: 'Once added, a new server starts elections until its removal is committed',
+    title:
+      'A server is added and later removed. It can start elections until the removal is committed',
     story: `A server has waited for longer than an election timeout. One request adds it, and then the leader falls
       silent. The server must start an election, and becomes leader. It appends its own removal, but a newer term deposes
       it before anybody has that entry. It must start an election again, because the cluster may need its longer log
@@ -213,7 +214,7 @@ export const again = scenarios(usual, {
   '2E.41': {
     name: 'alone-for-a-while',
     title:
-      'After a cluster of one grows, its leader sends heartbeats and can no longer elect itself',
+      'A lone leader that adds a server sends it heartbeats, and needs its vote to be re-elected',
     story: `A leader removes its only follower, is alone for a while, and adds another server. If it has stopped its
       heartbeat timer, it must restart that timer. Then it takes a snapshot at an index where it was still alone, and
       restarts. The configuration in its log has two servers, so its own vote must not elect it.`,
@@ -248,7 +249,7 @@ export const again = scenarios(usual, {
   },
   '2E.42': {
     name: 'snapshot-replaces-a-change',
-    title: 'A follower keeps a configuration after it installs a snapshot that covers that entry',
+    title: 'A follower keeps its configuration when a snapshot replaces the config entry',
     story: `The follower has a snapshot with three servers, and a configuration of four in its log. The leader’s snapshot
       ends with that entry, so the log matches it. A server that only shortens its log, and keeps the servers of its old
       snapshot, forgets the change. Then two of four votes elect it.`,

@@ -95,8 +95,7 @@ const usual: Usual = {
 export const trouble = scenarios(usual, {
   '2E.19': {
     name: 'the-bug-of-2015',
-    title:
-      'An old leader that lacks committed entries cannot use its uncommitted change to win again',
+    title: 'No committed entry is lost when two successive leaders are asked for different changes',
     story: `Server A leads {A, B, C, D} and adds E, but only A and E get that entry. The next leader, B, does not have
       it, and is asked to remove D, which is partitioned. If B accepts immediately, B and C are a majority of {A, B, C},
       and commit the change and further commands. Then A gets the votes of D and E, three of five, and leads without
@@ -297,7 +296,7 @@ export const trouble = scenarios(usual, {
   '2E.38': {
     name: 'leader-goes-too-early-with-a-snapshot',
     title:
-      'A leader that has not completed its removal starts elections, even if it has a snapshot',
+      'A former leader whose removal is uncommitted starts elections, even if it has a snapshot',
     story: `As in 2E.25, but the leader has a snapshot of all entries before the change. The last committed
       configuration is now in the snapshot. A server that looks for it only in its log believes that its removal is
       complete. It starts no election, and nobody else can win one.`,

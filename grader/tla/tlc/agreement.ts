@@ -16,7 +16,7 @@ type Figures = Omit<StateCounts, 'queued'>;
 export interface TlcVerdict {
   readonly name: string;
   /** The property that does not hold; `null` if everything holds. */
-  readonly fell: string | null;
+  readonly violated: string | null;
   /** The number of steps in the counterexample, which is a shortest one; `null` if everything holds. */
   readonly steps: number | null;
   /** `null` if the counts depend on the search order: after a violation, and with VIEW or SYMMETRY. */
@@ -84,9 +84,9 @@ export async function embeddedVerdict({ folder, job }: Case): Promise<TlcVerdict
   const { outcome, counts } = search(await loadJob(folder, job));
   if (outcome.kind === 'error') throw outcome.error;
   const property = 'property' in outcome ? outcome.property : null;
-  const fell = outcome.kind === 'deadlock' ? DEADLOCK : property;
+  const violated = outcome.kind === 'deadlock' ? DEADLOCK : property;
   const steps = 'trace' in outcome ? outcome.trace.length - 1 : null;
-  return verdictOf(job, { fell, steps, counts });
+  return verdictOf(job, { violated, steps, counts });
 }
 
 /**
@@ -102,17 +102,17 @@ export async function tlcVerdict(
   if (ending.kind === 'failed' || counts === undefined) {
     throw new Error(`TLC cannot run ${job.name}:\n${output}`);
   }
-  const falls = ending.kind === 'falls';
-  const fell = falls ? ending.property : null;
-  const steps = falls ? ending.trace.length - 1 : null;
-  return { tlc: versionOf(output), verdict: verdictOf(job, { fell, steps, counts }) };
+  const isViolated = ending.kind === 'violated';
+  const violated = isViolated ? ending.property : null;
+  const steps = isViolated ? ending.trace.length - 1 : null;
+  return { tlc: versionOf(output), verdict: verdictOf(job, { violated, steps, counts }) };
 }
 
 function verdictOf(
   { name, config }: Job,
-  { fell, steps, counts }: { fell: string | null; steps: number | null; counts: Figures },
+  { violated, steps, counts }: { violated: string | null; steps: number | null; counts: Figures },
 ): TlcVerdict {
   const { generated, distinct, depth } = counts;
-  const comparable = fell === null && withAllStates(config) === config;
-  return { name, fell, steps, counts: comparable ? { generated, distinct, depth } : null };
+  const comparable = violated === null && withAllStates(config) === config;
+  return { name, violated, steps, counts: comparable ? { generated, distinct, depth } : null };
 }

@@ -62,7 +62,7 @@ if (hasJava && jar !== '') {
       const weakening = weakenings.find(({ name }) => name === 'ForgetsItsVote');
       if (weakening === undefined) expect.fail('there is no such weakening');
       const { ending } = await shared(await weakeningJob('spec', weakening));
-      expect(ending).toMatchObject({ kind: 'falls', property: weakening.falls });
+      expect(ending).toMatchObject({ kind: 'violated', property: weakening.violates });
     });
   });
 } else {

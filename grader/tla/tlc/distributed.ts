@@ -157,5 +157,9 @@ async function distributedEnding(spec: string, { out, job, jar, output }: Ended)
   if (before === undefined) return endingOf(output);
   const { ending } = await runTlc(spec, out, lastStepJob(job, before), { jar, workers: 1 });
   if (ending.kind === 'failed') return ending;
-  return { kind: 'falls', property: ending.kind === 'falls' ? ending.property : UNNAMED, trace };
+  return {
+    kind: 'violated',
+    property: ending.kind === 'violated' ? ending.property : UNNAMED,
+    trace,
+  };
 }

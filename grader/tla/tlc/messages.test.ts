@@ -30,8 +30,8 @@ describe('the output of TLC', () => {
       step(1, 'follower', 'Init') +
       step(2, 'leader', 'ElectionTimeout');
     const ending = endingOf(output);
-    expect(ending).toMatchObject({ kind: 'falls', property: 'ElectionSafety' });
-    if (ending.kind !== 'falls') return;
+    expect(ending).toMatchObject({ kind: 'violated', property: 'ElectionSafety' });
+    if (ending.kind !== 'violated') return;
     expect(ending.trace.map(({ variables }) => variables['role'])).toEqual([
       '(a :> "follower")',
       '(a :> "leader")',

@@ -3,7 +3,7 @@ import type { StateCounts } from '../check/search.ts';
 
 export type Ending =
   | { readonly kind: 'holds' }
-  | { readonly kind: 'falls'; readonly property: string; readonly trace: readonly State[] }
+  | { readonly kind: 'violated'; readonly property: string; readonly trace: readonly State[] }
   | { readonly kind: 'failed'; readonly text: string };
 
 /** A state of a counterexample: the printed values of all variables. */
@@ -61,18 +61,18 @@ export function messagesOf(output: string): readonly Message[] {
 /** Returns the result of a run, with the counterexample if a property was violated. */
 export function endingOf(output: string): Ending {
   const messages = messagesOf(output);
-  const falls: readonly number[] = [
+  const violationCodes: readonly number[] = [
     CODE.invariant,
     CODE.invariantInitially,
     CODE.actionProperty,
     CODE.deadlock,
     CODE.temporal,
   ];
-  const fallen = messages.find(({ code }) => falls.includes(code));
-  if (fallen !== undefined) {
-    const named = /(?:Invariant|property) (?!line )(\w+)/.exec(fallen.text)?.[1] ?? UNNAMED;
-    const property = fallen.code === CODE.deadlock ? DEADLOCK : named;
-    return { kind: 'falls', property, trace: statesOf(output) };
+  const violation = messages.find(({ code }) => violationCodes.includes(code));
+  if (violation !== undefined) {
+    const named = /(?:Invariant|property) (?!line )(\w+)/.exec(violation.text)?.[1] ?? UNNAMED;
+    const property = violation.code === CODE.deadlock ? DEADLOCK : named;
+    return { kind: 'violated', property, trace: statesOf(output) };
   }
   const said = (code: number) => messages.some((message) => message.code === code);
   const walked =

@@ -41,7 +41,7 @@ describe('the table of weakenings', () => {
         expect(broken).toMatch(new RegExp(`^${by}(\\([^)]*\\))? ==`, 'm'));
       }
       const { config } = await weakeningJob('spec', weakening);
-      expect(config).toMatch(new RegExp(`^(    |INVARIANT |PROPERTY )${weakening.falls}$`, 'm'));
+      expect(config).toMatch(new RegExp(`^(    |INVARIANT |PROPERTY )${weakening.violates}$`, 'm'));
     });
   }
 
@@ -91,9 +91,10 @@ if (hasJava && jar !== '') {
         const job = await weakeningJob('spec', weakening);
         const { ending, output } = await runTlc('spec', out, job, { jar, workers: 1 });
         await rm(out, { recursive: true });
-        if (ending.kind !== 'falls') expect.fail(`${weakening.falls} should fall:\n${output}`);
+        if (ending.kind !== 'violated')
+          expect.fail(`${weakening.violates} should be violated:\n${output}`);
         if (weakening.checks !== undefined) return;
-        expect(ending.property).toBe(weakening.falls);
+        expect(ending.property).toBe(weakening.violates);
         expect(ending.trace.length).toBe(weakening.steps + 1);
       });
     }

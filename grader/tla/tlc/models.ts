@@ -16,7 +16,7 @@ export interface Weakening {
   /** Constants that differ from the model, to get the smallest model in which a property is violated. */
   readonly constants: Readonly<Record<string, string>>;
   /** The property that must be violated first. */
-  readonly falls: string;
+  readonly violates: string;
   /** The number of steps in a shortest counterexample. */
   readonly steps: number;
   readonly story: string;

@@ -24,9 +24,9 @@ it('a leader that never sets nextIndex below matchIndex can be stuck', async () 
 const small = weakenings.filter(({ constants }) => !constants['Server']?.includes('s5'));
 
 describe('the specification with one mistake', () => {
-  it.each(sample(small, 3))('$name: breaks $falls after $steps steps', async (weakening) => {
+  it.each(sample(small, 3))('$name: breaks $violates after $steps steps', async (weakening) => {
     const { outcome } = search(await loadJob('spec', await weakeningJob('spec', weakening)));
-    expect(outcome).toMatchObject({ property: weakening.falls });
+    expect(outcome).toMatchObject({ property: weakening.violates });
     expect('trace' in outcome && outcome.trace.length).toBe(weakening.steps + 1);
   });
 });
