@@ -35,6 +35,21 @@ function wrapped(name: string, body: string): string {
   return raft;
 }
 
+it.runIf(TEST_ALL)('grade accepts harmless habits, and writes a valid trace', async () => {
+  const raft = wrapped(
+    'habits',
+    `
+    console.time();
+    const step = right.electionTimeout(structuredClone(state), env);
+    const never = { type: 'setTimer', timer: 'heartbeat', ms: Number.MAX_VALUE };
+    const votesGranted = [...step.state.votesGranted, ''];
+    return { state: { ...step.state, votesGranted }, effects: [never, ...step.effects] };`,
+  );
+  const trace = join(raft, 'trace.jsonl');
+  await raftLab('grade', raft, '--scenario=2A.1', '--seeds=1', `--trace=${trace}`);
+  expect(readTrace(readFileSync(trace, 'utf8')).ended?.verdict).toBe('passed');
+});
+
 describe('grade explains a failure', () => {
   it('with the rule, the shortest run, the specification, and a command for the shell', async () => {
     writeMutant(folder, { id: "ada's raft", mutant: 'votes-for-everybody' });
@@ -86,8 +101,25 @@ describe('grade explains a failure', () => {
         (one) => one.kind === 'step',
       );
       expect(steps.map(({ state }) => state.votedFor)).toEqual([null, null, null]);
+      expect((await raftLab('explain', trace)).text).toContain(
+        'Then a handler failed. electionTimeout on s1',
+      );
     },
   );
+
+  it.runIf(TEST_ALL).each([
+    ['effects: [step.effects]', 'To insert a list'],
+    ['state: { ...step.state, get last() { return 1; } }', 'is a getter'],
+    ['env', 'is a function'],
+  ])('as lab does, for a step with %s', async (field, problem) => {
+    const raft = wrapped(
+      problem,
+      `const step = right.electionTimeout(state, env); return { ...step, ${field} };`,
+    );
+    const graded = await raftLab('grade', raft, '--scenario=2A.1', '--seeds=1');
+    const played = await raftLab('lab', '2A', '--folder', raft, '--test', '2A.1');
+    for (const { text } of [graded, played]) expect(text.replace(/\s+/g, ' ')).toContain(problem);
+  });
 
   it.runIf(TEST_ALL)('as the vitest suite of the lab does', async () => {
     writeMutant(folder, { id: 'grace', mutant: 'votes-for-everybody' });

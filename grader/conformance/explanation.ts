@@ -25,7 +25,9 @@ export function explanation(
   if (forbidden !== null) return forbiddenLines(forbidden, describe(forbidden.event));
   const why = broken === null ? null : unspecified(broken);
   return [
-    `The specification forbids none of the ${findings.steps} steps.`,
+    findings.steps === 1
+      ? 'The specification does not forbid the only step.'
+      : `The specification forbids none of the ${findings.steps} steps.`,
     ...(why === null ? [] : [why]),
     ...beyondLines(beyond),
     ...(last === null ? [] : lastLines(last)),

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { variants } from '../mutants/variants.ts';
 import { bundle, type Edit } from '../sandbox/bundle.ts';
 import { TEST_ALL } from '../testing.ts';
 import { buildPrograms, type Programs } from './build.ts';
@@ -11,7 +12,7 @@ import { verifyPass } from './verify-pass.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 
-/** Adds a text of 400,000 characters to each state. It is never the same, so each event of a trace contains it. */
+/** Adds a note of two million characters to each step. */
 const HUGE: readonly Edit[] = [
   { file: 'raft.ts', find: 'export const raft: Raft', replace: 'const handlers: Raft' },
   {
@@ -19,13 +20,13 @@ const HUGE: readonly Edit[] = [
     find: '  changeServers,\n};',
     replace: `  changeServers,
 };
+const text = 'x'.repeat(2_000_000);
 export const raft = Object.fromEntries(
   Object.entries(handlers).map(([name, handle]) => [
     name,
     (...given) => {
       const { state, effects } = handle(...given);
-      const turn = (given[0]?.turn ?? 0) + 1;
-      return { state: { ...state, turn, text: turn + 'x'.repeat(400_000) }, effects };
+      return { state, effects: [...effects, { type: 'note', text }] };
     },
   ]),
 );`,
@@ -45,8 +46,8 @@ afterAll(() => {
 });
 
 /** Plays a passed run, verifies it, and returns the verdict before and after. */
-async function verified(edits: readonly Edit[]): Promise<readonly string[]> {
-  const [lab] = labs;
+async function verified(edits: readonly Edit[], wanted = '2A.4'): Promise<readonly string[]> {
+  const lab = labs.find(({ id }) => wanted.startsWith(id));
   if (lab === undefined) throw new Error('there is no lab');
   const rafts = { bundle: await bundle(REFERENCE, { edits }), beside: null };
   const pool = new Pool({
@@ -57,13 +58,13 @@ async function verified(edits: readonly Edit[]): Promise<readonly string[]> {
   pools.push(pool);
   const report = await pool.do({
     kind: 'play',
-    scenario: '2A.4',
+    scenario: wanted,
     seed: 1,
     checkDeterminism: false,
   });
   if (report.kind !== 'played') throw new Error(report.kind);
-  const [scenario] = lab.scenarios.filter(({ id }) => id === '2A.4');
-  if (scenario === undefined) throw new Error('there is no scenario 2A.4');
+  const [scenario] = lab.scenarios.filter(({ id }) => id === wanted);
+  if (scenario === undefined) throw new Error(`there is no scenario ${wanted}`);
   const { properties } = lab;
   const run = { scenario, properties, specification: null };
   const { verdict, text } = await verifyPass(report.result, { ...run, pool, reader });
@@ -71,14 +72,35 @@ async function verified(edits: readonly Edit[]): Promise<readonly string[]> {
 }
 
 it.runIf(TEST_ALL)(
-  'a passed run with a trace of more than 30 MB counts as out of budget',
+  'a passed run with a trace of more than 300 MB counts as out of budget',
   async () => {
     expect(await verified(HUGE)).toEqual([
       'passed',
       'out of budget',
-      'it passed, but its trace cannot be verified: it is larger than 30 MB.',
+      'it passed, but its trace cannot be verified: it is larger than 300 MB.',
     ]);
     // The reader works for the next run.
+    expect(await verified([])).toEqual(['passed', 'passed', '']);
+  },
+);
+
+it.runIf(TEST_ALL)(
+  'a right Raft that always sends its whole log stays passed, with a trace of 80 MB',
+  async () => {
+    const { edits } =
+      variants.find(({ id }) => id === 'whole-log') ?? expect.fail('no such variant');
+    expect(await verified(edits, '2B.61')).toEqual(['passed', 'passed', '']);
+  },
+);
+
+it.runIf(TEST_ALL)(
+  'a run stays passed if the reader is ended in the middle of its trace',
+  async () => {
+    vi.spyOn(reader, 'do').mockImplementationOnce(async (task, input) => {
+      const output = await reader.do(task, input);
+      reader.close();
+      return output;
+    });
     expect(await verified([])).toEqual(['passed', 'passed', '']);
   },
 );

@@ -36,7 +36,11 @@ export async function loadSubmission(
   const bundled = await bundle(folder);
   const specification = compiledOnce(await readableSpec());
   if (confined) await lockDown();
-  return { folder, subject: quietly(() => load(bundled, { confined })), specification };
+  return {
+    folder,
+    subject: quietly(() => load(bundled, { confined, copied: true })),
+    specification,
+  };
 }
 
 /** Plays a scenario and discards the submission's output. By default, it plays all seeds of the scenario. */

@@ -1,12 +1,12 @@
 /** Checks the trace of a passed run in a process in which no submission runs. */
-import { judge } from '../checkers/judge.ts';
+import { type Violation, watchAll } from '../checkers/judge.ts';
 import { type JudgedScenario, judged } from '../conformance/judged-scenario.ts';
 import { compiledOnce, type SpecSource } from '../conformance/spec-query.ts';
 import type { Lab } from '../run/lab.ts';
 import { Milestones } from '../run/milestones.ts';
 import type { Milestone } from '../run/scenario.ts';
 import type { RunResult } from '../run/verdict.ts';
-import { parseTrace, type Trace, TraceError } from '../trace/file.ts';
+import { TraceError, TraceParser } from '../trace/file.ts';
 import { type Skill, skill } from './reader-program.ts';
 import { isRecord, isText, type Task } from './reading.ts';
 
@@ -23,27 +23,47 @@ export type TraceFacts = Pick<RunResult, 'scenario' | 'seed' | 'events' | 'since
   readonly isWhole: boolean;
 };
 
-/** Returns `null` if the text is not a trace. */
-function factsOf(text: string, { scenario, properties }: JudgedScenario): TraceFacts | null {
-  const trace = traceIn(text);
-  if (trace === null) return null;
-  const { run, events } = trace;
-  const { property, text: violation = '', since = null } = judge(run, events, properties) ?? {};
-  const milestones = new Milestones();
-  for (const event of events) milestones.observe(event);
-  return {
-    ...{ scenario: run.scenario, seed: run.seed, events: events.at(-1)?.n ?? 0 },
-    ...{ broken: property?.id ?? null, text: violation, since },
-    isWhole: scenario.sometimes.every((one) => one === UNSEEN || milestones.reached.has(one)),
-  };
-}
+/**
+ * Judges a trace while its pieces arrive, because the whole trace may not fit into memory. The trace's hash is ignored:
+ * a forger could compute it too.
+ */
+class TraceJudge {
+  readonly #judged: JudgedScenario;
+  readonly #parser = new TraceParser();
+  readonly #milestones = new Milestones();
+  #watch: ReturnType<typeof watchAll> | null = null;
+  #violation: Violation | null = null;
+  #events = 0;
+  /** The start of a line that continues in the next piece. */
+  #rest = '';
 
-function traceIn(text: string): Trace | null {
-  try {
-    return parseTrace(text);
-  } catch (error) {
-    if (error instanceof TraceError) return null;
-    throw error;
+  constructor(judgedScenario: JudgedScenario) {
+    this.#judged = judgedScenario;
+  }
+
+  add(piece: string): void {
+    const [first, ...others] = piece.split('\n');
+    const lines = [this.#rest + first, ...others];
+    this.#rest = lines.pop() ?? '';
+    for (const line of lines) {
+      const event = this.#parser.add(line);
+      if (event === null) continue;
+      this.#watch ??= watchAll(this.#judged.properties, this.#parser.run);
+      this.#violation ??= this.#watch(event);
+      this.#milestones.observe(event);
+      this.#events = event.n;
+    }
+  }
+
+  finish(): TraceFacts {
+    if (this.#rest !== '') this.add('\n');
+    const { scenario, seed } = this.#parser.finish().run;
+    const { property, text = '', since = null } = this.#violation ?? {};
+    const { reached } = this.#milestones;
+    return {
+      ...{ scenario, seed, events: this.#events, broken: property?.id ?? null, text, since },
+      isWhole: this.#judged.scenario.sometimes.every((one) => one === UNSEEN || reached.has(one)),
+    };
   }
 }
 
@@ -52,7 +72,7 @@ interface PieceToCheck {
   readonly scenario: string;
   /** The next piece of the trace; an empty piece marks the end. */
   readonly piece: string;
-  /** Sent only with the empty piece. */
+  /** Needed only if the specification judges the scenario. */
   readonly specification?: SpecSource | null;
 }
 
@@ -79,17 +99,30 @@ export const CHECK_TRACE: Task<PieceToCheck, { readonly facts: TraceFacts | null
 
 /** @param labs - All labs. */
 export function traceChecking(labs: readonly Lab[]): Skill {
-  let text = '';
-  return skill(CHECK_TRACE, async ({ scenario: id, piece, specification = null }) => {
-    text += piece;
-    if (piece !== '') return { facts: null };
-    const whole = text;
-    text = '';
-    for (const lab of labs) {
-      const scenario = lab.scenarios.find((one) => one.id === id);
-      if (scenario === undefined) continue;
-      return { facts: factsOf(whole, judged(lab, scenario, compiledOnce(specification))) };
+  let current: TraceJudge | 'invalid' | null = null;
+  return skill(CHECK_TRACE, async (input) => {
+    const isEnd = input.piece === '';
+    const judge = current ?? new TraceJudge(judgedIn(labs, input));
+    current = isEnd ? null : judge;
+    if (judge === 'invalid') return { facts: null };
+    try {
+      judge.add(input.piece);
+      return { facts: isEnd ? judge.finish() : null };
+    } catch (error) {
+      if (!(error instanceof TraceError)) throw error;
+      if (!isEnd) current = 'invalid';
+      return { facts: null };
     }
-    throw new Error(`no scenario ${id}`);
   });
+}
+
+function judgedIn(
+  labs: readonly Lab[],
+  { scenario: id, specification = null }: PieceToCheck,
+): JudgedScenario {
+  for (const lab of labs) {
+    const scenario = lab.scenarios.find((one) => one.id === id);
+    if (scenario !== undefined) return judged(lab, scenario, compiledOnce(specification));
+  }
+  throw new Error(`no scenario ${id}`);
 }

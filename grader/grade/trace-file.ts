@@ -42,10 +42,16 @@ export const traceFileSkills: readonly Skill[] = [
     return true;
   }),
   skill(EXPLAIN_TRACE, async ({ text, specification }) => {
-    const findings = checkTrace(new Specification(specification), validTrace(text));
+    const trace = validTrace(text);
+    const findings = checkTrace(new Specification(specification), trace);
     const isAllowed = findings.forbidden === null;
     const actions = isAllowed ? actionLines(Object.fromEntries(findings.actions)) : [];
-    return { isAllowed, lines: shortLines([...actions, ...explanation(findings, describeEvent)]) };
+    const isFault = isAllowed && trace.events.at(-1)?.kind === 'fault';
+    const fault = isFault ? [`Then a handler failed. ${trace.ended?.text ?? ''}`] : [];
+    return {
+      isAllowed,
+      lines: shortLines([...actions, ...explanation(findings, describeEvent), ...fault]),
+    };
   }),
 ];
 

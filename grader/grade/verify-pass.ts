@@ -14,8 +14,8 @@ import type { Pool } from './pool.ts';
 import type { Reader } from './reader.ts';
 import { CHECK_TRACE, type TraceFacts } from './trace-check.ts';
 
-/** The maximum length of a trace to verify, in characters: four times the reference's longest trace. */
-const TRACE_MAX = 30_000_000;
+/** The maximum length of a trace to verify, in characters: twice the longest trace of any right variant. */
+const TRACE_MAX = 300_000_000;
 
 interface Verification extends JudgedScenario {
   readonly specification: SpecSource | null;
@@ -26,23 +26,15 @@ interface Verification extends JudgedScenario {
 /** Returns the result of a passed run, or a failure if the run's trace does not confirm the pass. */
 export async function verifyPass(
   passed: RunResult,
-  { scenario, properties, specification, pool, reader }: Verification,
+  verification: Verification,
 ): Promise<RunResult> {
-  let length = 0;
+  const { properties, reader } = verification;
   try {
-    const { result } = await pool.record(passed, async (piece) => {
-      length += piece.length;
-      if (length > TRACE_MAX) throw new SubmissionError(`it is larger than ${TRACE_MAX / 1e6} MB.`);
-      await reader.do(CHECK_TRACE, { scenario: scenario.id, piece });
-      return true;
-    });
-    const end = {
-      scenario: scenario.id,
-      piece: '',
-      ...(scenario.isSpecified && { specification }),
-    };
-    const { facts } = await reader.do(CHECK_TRACE, end);
-    return compared(passed, { again: result, facts, properties });
+    const first = await checkedReplay(passed, verification);
+    // If the system ends the worker or the reader, a part of the trace is lost.
+    const isLost = first.facts === null && first.again.verdict === 'passed';
+    const seen = isLost ? await checkedReplay(passed, verification) : first;
+    return compared(passed, { ...seen, properties });
   } catch (error) {
     if (!(error instanceof SubmissionError)) throw error;
     // Closes the reader, so that pieces of this trace do not end up in the next one.
@@ -50,6 +42,23 @@ export async function verifyPass(
     const text = `it passed, but its trace cannot be verified: ${error.message}`;
     return { ...passed, verdict: 'out of budget', text };
   }
+}
+
+/** Plays a run again, and lets the reader check its trace. */
+async function checkedReplay(
+  passed: RunResult,
+  { scenario, specification, pool, reader }: Verification,
+): Promise<{ readonly again: RunResult; readonly facts: TraceFacts | null }> {
+  const input = { scenario: scenario.id, ...(scenario.isSpecified && { specification }) };
+  let length = 0;
+  const { result } = await pool.record(passed, async (piece) => {
+    length += piece.length;
+    if (length > TRACE_MAX) throw new SubmissionError(`it is larger than ${TRACE_MAX / 1e6} MB.`);
+    await reader.do(CHECK_TRACE, { ...input, piece });
+    return true;
+  });
+  const { facts } = await reader.do(CHECK_TRACE, { ...input, piece: '' });
+  return { again: result, facts };
 }
 
 /** @param seen - The result and the trace of the same run when it was played again. */

@@ -59,7 +59,9 @@ function section(heading: string, lines: readonly string[]): string[] {
 }
 
 /** `Seed 3 failed after 1.235 s of virtual time, in clientRequest on s1.` Other verdicts name the handler themselves. */
-function seedText({ seed, virtualMs, rule, server, handler }: RunVerdict): string {
+function seedText({ seed, verdict, virtualMs, rule, server, handler }: RunVerdict): string {
+  // The virtual time of a killed process is unknown.
+  if (verdict === 'out of budget' && virtualMs === 0) return `Seed ${seed} failed.`;
   const time = `Seed ${seed} failed after ${(virtualMs / 1000).toFixed(3)} s of virtual time`;
   if (rule === null || server === null) return `${time}.`;
   return `${time}, ${handler === null ? '' : `in ${handler} `}on ${nameOf(server)}.`;

@@ -141,7 +141,7 @@ describe('the verdict is "crashed"', () => {
     const subject = await submissionOf(untilElection(`throw 'a text';`));
     expect(playOn(subject, quiet)).toMatchObject({
       verdict: 'crashed',
-      text: 'electionTimeout on s1 throws thrown value: "a text"',
+      text: 'electionTimeout on s1 throws a value: "a text"',
     });
   });
 

@@ -31,12 +31,15 @@ function copyOfObject(value: object, copies: Map<object, object>): object {
     for (const part of value) copy.add(inside(part));
     return copy;
   }
-  const copy = Array.isArray(value) ? new Array(value.length) : {};
-  copies.set(value, copy);
-  // An assignment would fail for a name like `constructor`.
-  const field = { configurable: true, enumerable: true, writable: true };
-  for (const [name, of] of Object.entries(value)) {
-    Object.defineProperty(copy, name, { ...field, value: inside(of) });
+  if (Array.isArray(value)) {
+    const copy: unknown[] = [];
+    copies.set(value, copy);
+    for (let at = 0; at < value.length; at++) copy[at] = inside(value[at]);
+    return copy;
   }
+  // The spread also creates fields such as `__proto__`, which an assignment alone would not.
+  const copy: Record<string, unknown> = { ...value };
+  copies.set(value, copy);
+  for (const name in copy) copy[name] = inside(copy[name]);
   return copy;
 }

@@ -59,6 +59,7 @@ const quietConsole = Object.fromEntries(
   [
     ...['log', 'info', 'warn', 'error', 'debug', 'table', 'assert', 'trace', 'dir', 'dirxml'],
     ...['group', 'groupCollapsed', 'groupEnd', 'count', 'countReset'],
+    ...['time', 'timeEnd', 'timeLog', 'timeStamp', 'profile', 'profileEnd', 'clear'],
   ].map((name) => [name, (): void => {}]),
 );
 

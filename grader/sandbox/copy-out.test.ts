@@ -74,6 +74,42 @@ describe('a copy', () => {
     expect(sent?.[0]).not.toBe(entries[0]);
   });
 
+  it('reuses the old entries of a cloned log, in the state and on the disk', () => {
+    const before = frozen({ log: [{ term: 1, payload: [{}] }], snapshot: { data: [1] } });
+    const step = {
+      state: structuredClone(before),
+      effects: [{ type: 'persist', state: structuredClone(before) }],
+    };
+    const copy = new Copier().copyOut(step, { before, given: null }, () => 0) as typeof step;
+    for (const state of [copy.state, copy.effects[0]?.state]) {
+      expect(state?.log[0]).toBe(before.log[0]);
+      expect(state?.snapshot).toBe(before.snapshot);
+    }
+  });
+
+  it('never mistakes a changed value for the old one', () => {
+    const values = [
+      0,
+      null,
+      '0',
+      [],
+      {},
+      [0],
+      [0, 0],
+      { 0: 0 },
+      { a: 0 },
+      { a: 0, b: 0 },
+      { b: 0, a: 0 },
+      { length: 0 },
+    ];
+    for (const old of values) {
+      for (const value of values) {
+        const text = JSON.stringify(copied([{ value }], { x: [{ value: old }] }));
+        expect(text).toBe(JSON.stringify({ state: { x: [{ value }] }, effects: [] }));
+      }
+    }
+  });
+
   it('leaves out fields with symbols as names and non-enumerable fields', () => {
     const value = Object.defineProperty({ a: 1, [Symbol('s')]: 2 }, 'hidden', { value: 3 });
     expect(copied(value)).toEqual({ state: { x: { a: 1 } }, effects: [] });

@@ -60,9 +60,10 @@ export class Copier {
     if (!isFields(returned)) return this.#value(returned, 0);
     const { state, effects } = returned;
     const isSame = state === given && before !== null;
+    const after = isSame ? before : this.#state(state, before);
     const copy = {
-      state: isSame ? before : this.#state(state, before),
-      effects: this.#effects(effects),
+      state: after,
+      effects: this.#effects(effects, isFields(after) ? after : NOTHING),
     };
     for (const key in returned) {
       if (key !== 'state' && key !== 'effects') this.#value(returned[key], 1);
@@ -86,17 +87,22 @@ export class Copier {
   readonly #field = (value: unknown, old: unknown): unknown => {
     if (value === old && typeof value !== 'function' && typeof value !== 'symbol') return old;
     if (isArray(value) && isArray(old)) return this.#array(value, 2, old);
-    return this.#value(value, 2);
+    return this.#isCloneOf(value, old) ? old : this.#value(value, 2);
   };
 
-  #effects(effects: unknown): unknown {
+  /** Many students clone the whole state in each handler. Comparing a clone is much faster than copying it. */
+  #isCloneOf(value: unknown, old: unknown): boolean {
+    return isFields(old) && isFields(value) && !this.#known.has(value) && isEqual(value, old);
+  }
+
+  #effects(effects: unknown, state: Fields): unknown {
     if (!isArray(effects)) return this.#value(effects, 1);
     const copy = this.#elements(effects);
-    for (let at = 0; at < copy.length; at++) copy[at] = this.#effect(copy[at]);
+    for (let at = 0; at < copy.length; at++) copy[at] = this.#effect(copy[at], state);
     return copy;
   }
 
-  #effect(effect: unknown): unknown {
+  #effect(effect: unknown, state: Fields): unknown {
     if (!isFields(effect)) return this.#value(effect, 2);
     if (effect['type'] === 'setTimer' && countOf(effect) === 3) {
       const { timer, ms } = effect;
@@ -106,7 +112,7 @@ export class Copier {
       return { type: 'send', message: this.#message(effect['message']) };
     }
     if (effect['type'] === 'persist' && countOf(effect) === 2) {
-      return { type: 'persist', state: this.#record(effect['state']) };
+      return { type: 'persist', state: this.#disk(effect['state'], state) };
     }
     return this.#object(effect, 2);
   }
@@ -127,9 +133,12 @@ export class Copier {
     return freeze(copy);
   }
 
-  /** Copies a persisted state. It is rarely returned again as a whole, so it is not remembered. */
-  #record(value: unknown): unknown {
-    return isFields(value) ? freeze(this.#object(value, 3)) : this.#value(value, 3);
+  /** Copies a persisted state. It usually has the same log and snapshot as the state after the step. */
+  #disk(disk: unknown, state: Fields): unknown {
+    if (!isFields(disk)) return this.#value(disk, 3);
+    this.#values += countOf(disk);
+    if (this.#values > VALUES_MAX) throw STOP;
+    return freeze(this.#otherState(disk, state));
   }
 
   #value(value: unknown, depth: number): unknown {
@@ -188,7 +197,7 @@ export class Copier {
     for (let at = 0; at < copy.length; at++) {
       const element = copy[at];
       if (element !== old[at] || typeof element === 'function' || typeof element === 'symbol') {
-        copy[at] = this.#value(element, depth + 1);
+        copy[at] = this.#isCloneOf(element, old[at]) ? old[at] : this.#value(element, depth + 1);
       }
     }
     return copy;
@@ -212,6 +221,25 @@ function isFields(value: unknown): value is Fields {
   if (typeof value !== 'object' || value === null) return false;
   const prototype: unknown = getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
+}
+
+/** True if a value has the same plain data as one of the engine's copies, with the fields in the same order. */
+function isEqual(value: unknown, copy: unknown): boolean {
+  if (typeof copy !== 'object' || copy === null || value === copy) return Object.is(value, copy);
+  if (isArray(copy)) {
+    return (
+      isArray(value) &&
+      value.length === copy.length &&
+      copy.every((part, at) => isEqual(value[at], part))
+    );
+  }
+  if (!isFields(value)) return false;
+  const names = Object.keys(copy);
+  let count = 0;
+  for (const name in value) {
+    if (name !== names[count++] || !isEqual(value[name], (copy as Fields)[name])) return false;
+  }
+  return count === names.length;
 }
 
 /** Assigning a field named `__proto__` would change the prototype. */

@@ -24,7 +24,7 @@ export function explainError(error: unknown, bundle: Bundle): Explanation {
     return { kind: 'bad-return', name: 'Refused', message: error.message, where: null };
   }
   const text: ErrorText = {
-    name: textOf(error, 'name') ?? 'thrown value',
+    name: textOf(error, 'name') ?? 'a value',
     message: textOf(error, 'message') ?? display(error),
     where: placeOf(textOf(error, 'stack') ?? '', bundle),
   };

@@ -26,6 +26,8 @@ export interface LoadedRaft extends Subject {
 export interface LoadOptions {
   /** Runs the code in a compartment. Requires `lockDown`. */
   readonly confined?: boolean;
+  /** Copies the results of handlers even without a compartment, so that the code behaves as it does in a grading. */
+  readonly copied?: boolean;
 }
 
 /**
@@ -33,13 +35,16 @@ export interface LoadOptions {
  *
  * @throws {@link SubmissionError} if the code does not compile, throws an exception, or exports no valid `raft`.
  */
-export function load(bundle: Bundle, { confined = false }: LoadOptions = {}): LoadedRaft {
+export function load(
+  bundle: Bundle,
+  { confined = false, copied = false }: LoadOptions = {},
+): LoadedRaft {
   const code = compiled(bundle, confined);
   const boot: LoadedRaft['boot'] = () => {
     const guarded = run(code.factory, code.bundle);
     const raft = raftOf(guarded, code.bundle);
     const { beginCall, endCall } = guarded;
-    return { raft: confined ? membraneAround(raft, guarded) : raft, beginCall, endCall };
+    return { raft: confined || copied ? membraneAround(raft, guarded) : raft, beginCall, endCall };
   };
   boot();
   return { boot, explain: (thrown) => explainError(thrown, code.bundle) };
@@ -74,8 +79,12 @@ function whileLoading<T>(bundle: Bundle, action: () => T): T {
     return action();
   } catch (error) {
     if (error instanceof SubmissionError) throw error;
-    const { name, message, where } = explainError(error, bundle);
-    const text = `the submission cannot be loaded. ${name}: ${message}`;
+    const { kind, name, message, where } = explainError(error, bundle);
+    const hint =
+      kind === 'mutation'
+        ? '. Built-in objects such as Array.prototype are read-only in a grading'
+        : '';
+    const text = `the submission cannot be loaded. ${name}: ${message}${hint}`;
     throw new SubmissionError(text, where);
   }
 }

@@ -175,6 +175,8 @@ export class Machine {
       const { state, effects } = step;
       for (effectAt = 0; effectAt < effects.length; effectAt++) {
         const effect = effects[effectAt] as Effect;
+        if (Array.isArray(effect))
+          wrong('', effect, 'one effect. To insert a list, write `...list`');
         checkEffect(effect, state, this.disk);
         if (effect.type === 'send' && effect.message.from !== this.id) {
           wrong('message.from', effect.message.from, `${JSON.stringify(this.id)}, the sender`);

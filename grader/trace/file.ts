@@ -79,45 +79,58 @@ export function traceText({ run, events, ended }: Recorded): string {
  * @throws {@link TraceError}
  */
 export function readTrace(text: string): Trace {
-  const trace = parseTrace(text);
+  const lines = text.split('\n');
+  while (lines.at(-1)?.trim() === '') lines.pop();
+  const parser = new TraceParser();
+  const events = lines.flatMap((line) => parser.add(line) ?? []);
+  const trace = { ...parser.finish(), events };
   const hash = new RunHash();
-  for (const event of trace.events) hash.add(event);
+  for (const event of events) hash.add(event);
   if (hash.digest() === trace.hash) return trace;
-  const lastLine = trace.events.length + 2;
-  throw new TraceError(lastLine, '`hash` does not match the events: the file was changed');
+  throw new TraceError(lines.length, '`hash` does not match the events: the file was changed');
 }
 
 /**
- * Like {@link readTrace}, but does not compare the hash, which takes most of the time. The hash only detects damaged
- * files, because a forger can compute it too.
+ * Validates a trace line by line, without keeping its events. It does not compare the hash. Its methods throw a
+ * {@link TraceError} for an invalid trace.
  */
-export function parseTrace(text: string): Trace {
-  const texts = text.split('\n');
-  while (texts.at(-1)?.trim() === '') texts.pop();
-  if (texts.length === 0) throw new TraceError(1, 'the file is empty');
+export class TraceParser {
+  readonly #reader = new LineReader();
+  #lines = 0;
 
-  const reader = new LineReader();
-  for (const [place, lineText] of texts.entries()) {
-    const number = place + 1;
-    const line = parseLine(lineText, number);
+  /** Available after the first line. */
+  get run(): RunInfo {
+    return this.#reader.recorded().run;
+  }
+
+  /** Returns the event in the next line, or `null` for the header and the end. */
+  add(text: string): TraceEvent | null {
+    const number = ++this.#lines;
+    const line = parseLine(text, number);
     if ((line.kind === 'header') !== (number === 1)) {
       throw new TraceError(number, 'line 1 must be the header, and there must be only one header');
     }
-    if (reader.end !== null) throw new TraceError(number, 'there are lines after the end');
+    if (this.#reader.end !== null) throw new TraceError(number, 'there are lines after the end');
     try {
-      reader.add(line);
+      this.#reader.add(line);
     } catch (error) {
       throw new TraceError(number, error instanceof Error ? error.message : '');
     }
+    return this.#reader.events.pop() ?? null;
   }
-  const { end, events } = reader;
-  if (end === null)
-    throw new TraceError(texts.length, 'the file is incomplete; its last line is missing');
-  if (end.events !== events.length) {
-    const problem = `\`events\` is ${end.events}, but the file has ${events.length} events`;
-    throw new TraceError(texts.length, problem);
+
+  /** Checks that the trace is complete. */
+  finish(): Omit<Trace, 'events'> {
+    const [{ end }, lines] = [this.#reader, this.#lines];
+    if (lines === 0) throw new TraceError(1, 'the file is empty');
+    if (end === null)
+      throw new TraceError(lines, 'the file is incomplete; its last line is missing');
+    const events = lines - 2;
+    if (end.events !== events) {
+      throw new TraceError(lines, `\`events\` is ${end.events}, but the file has ${events} events`);
+    }
+    return { ...this.#reader.recorded(), hash: end.hash };
   }
-  return { ...reader.recorded(), hash: end.hash };
 }
 
 function parseLine(text: string, number: number): TraceLine {

@@ -12,7 +12,7 @@ export function willAct({ role }: ServerState, armed: TimerTimes): boolean {
 
 /** The delay of a timer in whole microseconds. At a clock rate of 2, a timer fires after half the time. */
 export function timerDelay(ms: number, clockRate: number): number {
-  return Math.round((Math.max(1, ms) * 1000) / clockRate);
+  return Math.round((Math.min(Math.max(1, ms), Number.MAX_SAFE_INTEGER) * 1000) / clockRate);
 }
 
 const NONE: TimerTimes = {};
