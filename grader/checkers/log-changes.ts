@@ -11,6 +11,7 @@ import type {
   ServerState,
 } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
+import { sameJson } from '../trace/json.ts';
 import { entryAt, lastIndex, matches, snapshotIndex, termAt, unknownTerm } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { sameEntry, showEntry, showLast, showTerm } from './entry.ts';
@@ -31,7 +32,7 @@ export const logChanges: Property = {
     const message = input.type === 'deliver' ? input.message : null;
     const installs = message?.type === 'InstallSnapshotRequest';
     if (before === null || (event.changedFrom === null && !installs)) return null;
-    if (installs && before.snapshot === event.state.snapshot && event.changedFrom === null) {
+    if (installs && event.changedFrom === null && sameJson(before.snapshot, event.state.snapshot)) {
       return null;
     }
     if (message?.type === 'AppendEntriesRequest') return byAppend(event, before, message);

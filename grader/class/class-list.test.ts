@@ -113,7 +113,7 @@ Gus,7,gus,
   it.each(['team 11', 'Team11', 'Team\u00a011', 'Team 11.'])(
     'a partner whose group is spelled %s',
     async (group) => {
-      const csv = `login,group\nada,Team 11\nbo,${group}\ncleo,Team 1.1\ndan,Team 1 1\n`;
+      const csv = `login,group\nada,Team 11\nbo,${group}\ncleo,Team 1.1\ndan,Team 1  1\n`;
       const { logins } = await loginsIn(under('ada', raft('a')), csv);
       expect(logins).toEqual({ ada: ['ada', 'bo', 1], cleo: ['cleo', 0], dan: ['dan', 0] });
     },

@@ -71,6 +71,7 @@ function withSameGroupNames(list: readonly Person[]): readonly Person[] {
     const key = person.group
       .normalize('NFKC')
       .toLowerCase()
+      .replace(/\s+/g, ' ')
       .replace(/(?<!\d)\s|\s(?!\d)|\.$/g, '');
     const group = spellings.get(key) ?? person.group;
     spellings.set(key, group);

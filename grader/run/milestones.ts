@@ -3,7 +3,7 @@
  * cluster without a leader, for example, breaks no rule.
  */
 import type { StepEvent, TraceEvent } from '../trace/event.ts';
-import { lastIndex } from '../trace/log.ts';
+import { lastIndex, snapshotIndex } from '../trace/log.ts';
 import type { Milestone } from './scenario.ts';
 
 export class Milestones {
@@ -38,7 +38,8 @@ export class Milestones {
     ) {
       this.reached.add('truncated');
     }
-    if (state.snapshot !== before.snapshot && !installs(event)) this.reached.add('snapshotted');
+    if (snapshotIndex(state) !== snapshotIndex(before) && !installs(event))
+      this.reached.add('snapshotted');
     this.#effects(event);
   }
 

@@ -22,6 +22,13 @@ it('copies cycles, and shares nothing', () => {
   expect(copy['inner']).toEqual(inner);
 });
 
+it('keeps the holes and names of an array, and a field named __proto__', () => {
+  const value = Object.assign([], { 2: JSON.parse('{"__proto__": [1]}'), s1: 3 });
+  expect(JSON.stringify(Object.entries(clone(value) as object))).toBe(
+    '[["2",{"__proto__":[1]}],["s1",3]]',
+  );
+});
+
 it('refuses functions', () => {
   expect(() => clone({ now: () => 1 })).toThrow('could not be cloned');
 });

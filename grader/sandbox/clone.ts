@@ -31,15 +31,14 @@ function copyOfObject(value: object, copies: Map<object, object>): object {
     for (const part of value) copy.add(inside(part));
     return copy;
   }
-  if (Array.isArray(value)) {
-    const copy: unknown[] = [];
-    copies.set(value, copy);
-    for (let at = 0; at < value.length; at++) copy[at] = inside(value[at]);
-    return copy;
-  }
-  // The spread also creates fields such as `__proto__`, which an assignment alone would not.
-  const copy: Record<string, unknown> = { ...value };
+  const copy = (Array.isArray(value) ? new Array(value.length) : {}) as Record<string, unknown>;
   copies.set(value, copy);
-  for (const name in copy) copy[name] = inside(copy[name]);
+  for (const name of Object.keys(value)) {
+    // An assignment alone would fail for an inherited name such as `__proto__`.
+    if (name in copy) Object.defineProperty(copy, name, FIELD);
+    copy[name] = inside(Reflect.get(value, name));
+  }
   return copy;
 }
+
+const FIELD = { configurable: true, enumerable: true, writable: true };

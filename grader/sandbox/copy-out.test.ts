@@ -17,6 +17,11 @@ function counted(value: unknown, tick: () => void): object {
   return { x: typeof value === 'function' ? value(tick) : value };
 }
 
+function copyOfState<State>(state: State, before: object): State {
+  const step = new Copier().copyOut({ state, effects: [] }, { before, given: null }, () => 0);
+  return (step as { state: State }).state;
+}
+
 function nested(depth: number): unknown {
   let value: unknown = 1;
   for (let level = 0; level < depth; level++) value = [value];
@@ -87,6 +92,16 @@ describe('a copy', () => {
     }
   });
 
+  it('keeps references into the log, even among equal entries', () => {
+    const [old, first, last] = [{ payload: {} }, { payload: {} }, { payload: {} }];
+    const state = copyOfState(
+      { last, log: [first, last], payload: first.payload },
+      { last: old, log: [old], payload: old.payload },
+    );
+    expect(state.log.indexOf(state.last)).toBe(1);
+    expect(state.payload).toBe(state.log[0]?.payload);
+  });
+
   it('never mistakes a changed value for the old one', () => {
     const values = [
       0,
@@ -104,8 +119,8 @@ describe('a copy', () => {
     ];
     for (const old of values) {
       for (const value of values) {
-        const text = JSON.stringify(copied([{ value }], { x: [{ value: old }] }));
-        expect(text).toBe(JSON.stringify({ state: { x: [{ value }] }, effects: [] }));
+        const text = JSON.stringify(copyOfState({ log: [{ value }] }, { log: [{ value: old }] }));
+        expect(text).toBe(JSON.stringify({ log: [{ value }] }));
       }
     }
   });

@@ -75,24 +75,52 @@ export class Copier {
   #state(state: unknown, before: Fields | null): unknown {
     if (!isFields(state)) return this.#value(state, 1);
     const old = before ?? NOTHING;
-    return hasStateFields(state) ? stateOf(state, old, this.#field) : this.#otherState(state, old);
+    return hasStateFields(state)
+      ? stateOf(state, old, this.#contractField)
+      : this.#otherState(state, old);
   }
 
+  /** Copies the log and the snapshot last, so that parts which other fields refer to are already in `#copies`. */
   #otherState(fields: Fields, old: Fields): Fields {
     const copy: Fields = {};
-    for (const key in fields) define(copy, key, this.#field(fields[key], old[key]));
+    for (const key in fields) {
+      define(copy, key, LARGE.includes(key) ? null : this.#field(fields[key], old[key]));
+    }
+    for (const key of LARGE)
+      if (key in copy) copy[key] = this.#contractField(fields[key], old[key]);
     return copy;
   }
 
-  readonly #field = (value: unknown, old: unknown): unknown => {
+  #field(value: unknown, old: unknown): unknown {
     if (value === old && typeof value !== 'function' && typeof value !== 'symbol') return old;
     if (isArray(value) && isArray(old)) return this.#array(value, 2, old);
+    return this.#value(value, 2);
+  }
+
+  /** Many students clone the whole state in each handler. Comparing a clone is much faster than copying it. */
+  readonly #contractField = (value: unknown, old: unknown): unknown => {
+    if (value === old) return old;
+    if (isArray(value) && isArray(old)) return this.#array(value, 2, old, true);
     return this.#isCloneOf(value, old) ? old : this.#value(value, 2);
   };
 
-  /** Many students clone the whole state in each handler. Comparing a clone is much faster than copying it. */
+  /** True if a new value equals an old copy, with the fields in the same order, and no part of it was copied yet. */
   #isCloneOf(value: unknown, old: unknown): boolean {
-    return isFields(old) && isFields(value) && !this.#known.has(value) && isEqual(value, old);
+    if (value === old || typeof value !== 'object' || value === null) return Object.is(value, old);
+    if (++this.#values > VALUES_MAX) throw STOP;
+    if (this.#known.has(value) || this.#copies.has(value)) return false;
+    if (isArray(value) && isArray(old)) {
+      return (
+        value.length === old.length && old.every((part, at) => this.#isCloneOf(value[at], part))
+      );
+    }
+    if (isArray(value) || !isFields(value) || !isFields(old)) return false;
+    const names = Object.keys(old);
+    let count = 0;
+    for (const name in value) {
+      if (name !== names[count++] || !this.#isCloneOf(value[name], old[name])) return false;
+    }
+    return count === names.length;
   }
 
   #effects(effects: unknown, state: Fields): unknown {
@@ -125,7 +153,7 @@ export class Copier {
       if (++this.#values > VALUES_MAX) throw STOP;
       const value = message[key];
       const part =
-        key === 'entries' && isArray(value)
+        key === 'entries' && isArray(value) && !this.#known.has(value)
           ? freeze(this.#list(value, 4, NO_ELEMENTS))
           : this.#value(value, 4);
       define(copy, key, part);
@@ -184,20 +212,33 @@ export class Copier {
     return copy;
   }
 
-  #array(source: readonly unknown[], depth: number, old: readonly unknown[]): object {
+  #array(
+    source: readonly unknown[],
+    depth: number,
+    old: readonly unknown[],
+    findsClones = false,
+  ): object {
     const copied = this.#copies.get(source);
     if (copied !== undefined) return copied;
     if (this.#known.has(source)) return source;
-    return this.#keep(source, this.#list(source, depth, old));
+    return this.#keep(source, this.#list(source, depth, old, findsClones));
   }
 
-  #list(source: readonly unknown[], depth: number, old: readonly unknown[]): unknown[] {
+  #list(
+    source: readonly unknown[],
+    depth: number,
+    old: readonly unknown[],
+    findsClones = false,
+  ): unknown[] {
     if (depth > DEEPEST) throw STOP;
     const copy = this.#elements(source);
     for (let at = 0; at < copy.length; at++) {
       const element = copy[at];
       if (element !== old[at] || typeof element === 'function' || typeof element === 'symbol') {
-        copy[at] = this.#isCloneOf(element, old[at]) ? old[at] : this.#value(element, depth + 1);
+        copy[at] =
+          findsClones && this.#isCloneOf(element, old[at])
+            ? old[at]
+            : this.#value(element, depth + 1);
       }
     }
     return copy;
@@ -214,6 +255,7 @@ export class Copier {
   }
 }
 
+const LARGE: readonly string[] = ['log', 'snapshot'];
 const NOTHING: Fields = freeze({ __proto__: null });
 const NO_ELEMENTS: readonly unknown[] = freeze([]);
 
@@ -221,25 +263,6 @@ function isFields(value: unknown): value is Fields {
   if (typeof value !== 'object' || value === null) return false;
   const prototype: unknown = getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
-}
-
-/** True if a value has the same plain data as one of the engine's copies, with the fields in the same order. */
-function isEqual(value: unknown, copy: unknown): boolean {
-  if (typeof copy !== 'object' || copy === null || value === copy) return Object.is(value, copy);
-  if (isArray(copy)) {
-    return (
-      isArray(value) &&
-      value.length === copy.length &&
-      copy.every((part, at) => isEqual(value[at], part))
-    );
-  }
-  if (!isFields(value)) return false;
-  const names = Object.keys(copy);
-  let count = 0;
-  for (const name in value) {
-    if (name !== names[count++] || !isEqual(value[name], (copy as Fields)[name])) return false;
-  }
-  return count === names.length;
 }
 
 /** Assigning a field named `__proto__` would change the prototype. */

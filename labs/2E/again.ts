@@ -214,7 +214,7 @@ export const again = scenarios(usual, {
   '2E.41': {
     name: 'alone-for-a-while',
     title:
-      'A lone leader that adds a server sends it heartbeats, and needs its vote to be re-elected',
+      'After adding a second server, a leader sends heartbeats and cannot win an election alone',
     story: `A leader removes its only follower, is alone for a while, and adds another server. If it has stopped its
       heartbeat timer, it must restart that timer. Then it takes a snapshot at an index where it was still alone, and
       restarts. The configuration in its log has two servers, so its own vote must not elect it.`,
