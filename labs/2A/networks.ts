@@ -102,7 +102,7 @@ export const networks = scenarios(usual, {
   },
   '2A.32': {
     name: 'message-budget',
-    title: 'An election takes few messages, and so does an idle second',
+    title: 'A cluster sends few messages, both during an election and while it is idle',
     story: `MIT allows 30 RPCs for the first election of three servers, and 60 for an idle second. Here each request and
       each reply counts as one message, and the limits are 240 and 360 messages. This finds servers that resend in a
       loop, and heartbeats every few milliseconds.`,
