@@ -8,6 +8,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
 import type { Readable, Writable } from 'node:stream';
+import { visible } from '../report/visible.ts';
 import type { Launch } from '../sandbox/launch.ts';
 import { kill, start } from './children.ts';
 import { FrameReader, frameOf, newToken } from './frames.ts';
@@ -232,12 +233,12 @@ function codeOf(signal: NodeJS.Signals | null): number | null {
 /** The first line of V8's report about a full heap. The report is dropped, because the verdict says the same. */
 const HEAP_REPORT = '<--- Last few GCs --->';
 
-/** Passes on what a process writes to its standard error, up to a limit. */
+/** Passes on what a process writes to its standard error, up to a limit and without control characters. */
 function passOn(stderr: Readable): void {
   let left = STDERR_MAX;
   stderr.setEncoding('utf8').on('data', (text: string) => {
     if (text.includes(HEAP_REPORT)) left = 0;
-    if (left > 0) process.stderr.write(text.slice(0, left));
+    if (left > 0) process.stderr.write(visible(text.slice(0, left)));
     left -= text.length;
   });
 }

@@ -108,6 +108,12 @@ describe('a submission', () => {
     expect(JSON.stringify(bundled)).not.toContain('password');
   });
 
+  it('may have its own function require, and the word in texts', async () => {
+    const top = "function require(ok, why) { if (!ok) throw new Error('import(' + why); }";
+    const raft = raftText({ top, restart: "require(env.id + 1 > 0, 'a' + env.id);" });
+    await expect(bundle(await writeSubmission({ 'raft.ts': raft }))).resolves.toBeDefined();
+  });
+
   it('is not changed by its own tsconfig.json', async () => {
     const folder = await writeSubmission({
       'raft.ts': raftText({ top: `import { Raft } from './types.ts';` }),
@@ -195,6 +201,33 @@ describe('a submission that cannot be bundled', () => {
       'raft.ts': raftText({ restart: `return import('./a.ts');` }),
     });
     expect(imported.message).toContain('a handler cannot wait');
+  });
+
+  it.each([
+    'import(`FOLDER/$NAME.ts`)',
+    "import /* */ ('FOLDER/' + name + '.ts')",
+    'require(`FOLDER/$NAME.ts`)',
+    '(requir\\u0065 as any)(name ? `FOLDER/$NAME.ts` : "./a.ts")',
+    'module.require(`FOLDER/$NAME.ts`)',
+    'module["requ" + "ire"](`FOLDER/$NAME.ts`)',
+    '[/(/, import(`FOLDER/$NAME.ts`)]',
+    '{ let a; let a; import(`FOLDER/$NAME.ts`); }',
+  ])('learns nothing about other folders from %s', async (code) => {
+    const secret = await writeSubmission({ 'package.json': 'password', 'a.ts': '' });
+    const messages: string[] = [];
+    for (const folder of [secret, `${secret}-missing`]) {
+      const path = `${'../'.repeat(30)}${folder}`;
+      const body = code.replace('FOLDER', path).replace('NAME', '{name}');
+      const { message } = await refusal({ 'raft.ts': `export const raft = (name) => ${body};` });
+      messages.push(
+        message
+          .split('\n')
+          .filter((line) => !line.includes('export const'))
+          .join(),
+      );
+    }
+    expect(messages[0]).toBe(messages[1]);
+    expect(messages[0]).not.toContain('password');
   });
 
   it('has a link to a file outside its folder', async () => {

@@ -4,7 +4,7 @@
  * The result is plain data, which can be sent to another process. `load` (load.ts) turns it into servers.
  */
 import { readFile, realpath, stat } from 'node:fs/promises';
-import { basename, dirname, extname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import {
   type BuildFailure,
@@ -15,8 +15,10 @@ import {
   type OnLoadResult,
   type Plugin,
   stop,
+  transform,
 } from 'esbuild';
 import { SubmissionError } from '../run/submission-error.ts';
+import { hasComputedImport } from './computed-import.ts';
 import { type ForbiddenUse, forbiddenUses } from './forbidden.ts';
 import type { Insertion } from './insertions.ts';
 import { type Instrumented, instrument } from './instrument.ts';
@@ -211,19 +213,38 @@ function submissionFiles(files: {
       building.onLoad({ filter: /.*/ }, ({ path }) => {
         loaded.add(path);
         const edited = texts.find((text) => text.path === path);
-        return edited === undefined ? loadSource(path) : { contents: edited.text, loader: 'ts' };
+        if (edited !== undefined) return { contents: edited.text, loader: 'ts' };
+        return loadSource(path, relative(root, path).replaceAll(sep, '/'));
       });
     },
   };
 }
 
-async function loadSource(path: string): Promise<OnLoadResult> {
+/** @param file - The name of the file in errors. */
+async function loadSource(path: string, file: string): Promise<OnLoadResult> {
+  const refusal = (text: string): OnLoadResult => ({
+    errors: [{ text, location: { file, line: 1 } }],
+  });
   const { text, problem } = await readSource(path);
-  if (text === undefined)
-    return { errors: [{ text: problem, location: { file: basename(path), line: 1 } }] };
+  if (text === undefined) return refusal(problem);
+  const contents = withoutSourceMap(text);
   const loader = extname(path).replace(/^\.m?/, '') as Loader;
-  return { contents: withoutSourceMap(text), loader };
+  if (loader === 'json') return { contents, loader };
+  try {
+    // Unlike `build`, `transform` opens no files.
+    const { code } = await transform(contents, { ...LANGUAGE, loader, sourcefile: file });
+    return hasComputedImport(code) ? refusal(COMPUTED) : { contents, loader };
+  } catch (error) {
+    if (isBuildFailure(error)) return { errors: error.errors };
+    throw error;
+  }
 }
+
+const COMPUTED =
+  'this file computes the path of an import. Use `import ... from` at the top of the file.';
+
+/** The options that decide how esbuild reads a file. The submission's tsconfig.json must not change them. */
+const LANGUAGE = { target: 'es2023', tsconfigRaw: '{}', logLevel: 'silent' } as const;
 
 /**
  * Disables the comment that names a file's source map. esbuild would open that file anywhere on the machine and quote
@@ -260,13 +281,10 @@ async function buildOnce(root: string, plugin: Plugin, minify: boolean): Promise
     format: 'iife',
     globalName: EXPORTS_NAME,
     platform: 'neutral',
-    target: 'es2023',
-    // The submission's tsconfig.json must not change the meaning of its code.
-    tsconfigRaw: '{}',
+    ...LANGUAGE,
     sourcemap: 'external',
     sourcesContent: false,
     legalComments: 'none',
-    logLevel: 'silent',
     plugins: [plugin],
   });
 }

@@ -22,6 +22,8 @@ describe('a forbidden name is found', () => {
     ["require('node:fs')", 'require'],
     ["const name = 'node:fs'; import(name)", 'import()'],
     ['new Uint8Array(8)', 'Uint8Array'],
+    ['const async = 1; (async () => {})()', 'async'],
+    ['function unlock(async) {} class A { async *later() {} }', 'async'],
   ])('%s', (script, name) => {
     expect(names(script)).toEqual([name]);
   });

@@ -96,7 +96,8 @@ const FIELDS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Finds the uses of forbidden names, in source order. A name that the script declares anywhere is allowed.
+ * Finds the uses of forbidden names, in source order. A global name is allowed if the script declares it anywhere. An
+ * async function never is, because it would run code after the handler has returned.
  *
  * @param script - Plain JavaScript in which everything has been bundled.
  */
@@ -109,7 +110,7 @@ export function forbiddenUses(script: string): readonly ForbiddenUse[] {
     if (name !== null) found.push({ name, node });
   });
   return found
-    .filter(({ name }) => !own.has(name.replace(/\..*/, '')))
+    .filter(({ name }) => name === 'async' || !own.has(name.replace(/\..*/, '')))
     .map(({ name, node }) => ({
       name,
       instead: GLOBALS[name] ?? FIELDS[name] ?? '',

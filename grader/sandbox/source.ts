@@ -7,7 +7,7 @@
 import { open, stat } from 'node:fs/promises';
 
 /** The maximum size of a source file, in bytes. The whole reference is smaller. */
-const FILE_MAX = 128 * 1024;
+export const FILE_MAX = 128 * 1024;
 /** The maximum depth of nested brackets. Nobody writes deeper ones by hand. */
 const NESTING_MAX = 200;
 
