@@ -14,6 +14,7 @@ import {
 } from 'yauzl';
 import { isIgnored } from '../sandbox/paths.ts';
 import { isCode, isMachineFault, originalName } from './code-files.ts';
+import { isExportName } from './export-names.ts';
 import { checkedFiles, FILES_MAX, type HandedInFile, refused } from './handed-in.ts';
 import { printable, UnreadableError } from './unreadable.ts';
 
@@ -99,7 +100,7 @@ const OPTIONS = { decodeStrings: false } as const;
  */
 async function filesOfClass(zip: ZipFile): Promise<readonly HandedInFile[]> {
   const files = new Map<string, HandedInFile>();
-  const counts = new Map<string, number>();
+  const limit = new FileLimit();
   const ignored = new Set<string>();
   for await (const entry of zip.eachEntry()) {
     const path = nameOf(entry);
@@ -110,15 +111,28 @@ async function filesOfClass(zip: ZipFile): Promise<readonly HandedInFile[]> {
     // Keeps one file of each ignored folder, to show that there is a folder such as .git.
     if (ignored.has(folder)) continue;
     if (place >= 0) ignored.add(folder);
-    // Exports have a folder for each submission. Some exports wrap these in a parent folder.
-    const submission = parts.slice(0, 2).join('/');
-    const count = (counts.get(submission) ?? 0) + 1;
-    counts.set(submission, count);
-    if (count > FILES_MAX + 1) continue;
+    if (!limit.admits(parts)) continue;
     const isTwice = files.has(path) && isCode(path);
     files.set(path, isTwice ? refused(path, 'occurs twice') : fileInZip(zip, entry, path));
   }
   return [...files.values()];
+}
+
+/** Counts the files of each submission in the archive of a class, and admits one more than a submission may have. */
+class FileLimit {
+  /** The number of files by top folder, and by the name below it. */
+  readonly #counts = new Map<string, Map<string, number>>();
+
+  admits([top = '', below = '']: readonly string[]): boolean {
+    // A top folder that no platform has named is either one submission or the whole class.
+    const name = isExportName(top) ? '' : below;
+    const counts = this.#counts.get(top) ?? new Map<string, number>();
+    this.#counts.set(top, counts);
+    const count = counts.get(name) ?? 0;
+    if (count > FILES_MAX || counts.size > FILES_MAX) return false;
+    counts.set(name, count + 1);
+    return true;
+  }
 }
 
 async function filesInZip(zip: ZipFile): Promise<readonly HandedInFile[]> {
@@ -161,19 +175,29 @@ function nameOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): str
 
 /** Lists the files of a tar. A tar has no table of contents, so all files that may be needed stay in memory. */
 async function filesInTar(bytes: Buffer): Promise<readonly HandedInFile[]> {
-  const files: HandedInFile[] = [];
+  const files = new Map<string, HandedInFile>();
   const entries = extract();
   Readable.from([bytes]).pipe(entries);
   for await (const entry of entries) {
-    const path = entry.header.name.replace(/^(\.\/)+/, '').normalize('NFC');
+    const path = pathInTar(entry.header.name);
     const isNeeded =
       (isCode(originalName(path)) || isArchive(path)) && !path.split('/').some(isIgnored);
     const content = isNeeded ? await buffer(entry) : Buffer.of();
     entry.resume();
     if (entry.header.type === 'directory') continue;
-    files.push(fileInTar(entry.header, path, content));
+    // tar stores a file that it has already packed as a hard link.
+    const { type, linkname } = entry.header;
+    const linked = type === 'link' ? files.get(pathInTar(linkname ?? '')) : undefined;
+    files.set(
+      path,
+      linked === undefined ? fileInTar(entry.header, path, content) : { ...linked, path },
+    );
   }
-  return files;
+  return [...files.values()];
+}
+
+function pathInTar(name: string): string {
+  return name.replace(/^(\.\/)+/, '').normalize('NFC');
 }
 
 function fileInTar({ type, size }: Header, path: string, content: Buffer): HandedInFile {

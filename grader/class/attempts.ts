@@ -1,7 +1,7 @@
 /** Separates the attempts of a student, if an export has more than one. */
 import { isArchive } from './archives.ts';
 import type { ClassEntry } from './class-entries.ts';
-import type { HandedInFile } from './handed-in.ts';
+import { checkedFiles, type HandedInFile } from './handed-in.ts';
 
 /** A file or folder that somebody handed in. */
 export interface Part {
@@ -13,11 +13,16 @@ export interface Part {
   readonly isLate: boolean | null;
 }
 
+/** The maximum number of attempts. Each can take a whole grading, so older ones are left out. */
+const ATTEMPTS_MAX = 100;
+
 /** Returns the parts of each attempt. The oldest comes first. */
 export function attemptsOf(parts: readonly Part[]): readonly (readonly Part[])[] {
   const times = [...new Set(parts.map(({ submitted }) => submitted ?? ''))].sort();
   if (times.length > 1) {
-    return times.map((time) => parts.filter(({ submitted }) => (submitted ?? '') === time));
+    return times
+      .slice(-ATTEMPTS_MAX)
+      .map((time) => parts.filter(({ submitted }) => (submitted ?? '') === time));
   }
   const versions = parts.map((part) => ({ part, ...versionOf(part.file) }));
   const mains = versions.filter(({ name }) => name === 'raft.ts' || isArchive(name));
@@ -25,7 +30,7 @@ export function attemptsOf(parts: readonly Part[]): readonly (readonly Part[])[]
   // that name, or that the export contains only the last attempt.
   if (new Set(mains.map(({ name }) => name)).size === mains.length) return [parts];
   const numbers = [...new Set(versions.map(({ version }) => version))].sort((a, b) => a - b);
-  return numbers.map((number) => {
+  return numbers.slice(-ATTEMPTS_MAX).map((number) => {
     const latest = new Map<string, (typeof versions)[number]>();
     for (const one of versions) {
       const known = latest.get(one.name)?.version ?? -1;
@@ -38,17 +43,16 @@ export function attemptsOf(parts: readonly Part[]): readonly (readonly Part[])[]
 /** Lists the files of an attempt. The files of a folder are listed as if they had been handed in one by one. */
 export async function filesOf(parts: readonly Part[]): Promise<readonly HandedInFile[]> {
   const names = new Set(parts.map(({ file }) => file));
-  const files: HandedInFile[] = [];
+  const files: (readonly HandedInFile[])[] = [];
   for (const { entry, file } of parts) {
     const inner = await entry.files();
-    if (entry.isFolder) files.push(...inner);
-    else files.push(...inner.map((one) => ({ ...one, path: file })));
+    files.push(entry.isFolder ? inner : inner.map((one) => ({ ...one, path: file })));
     // The other files import `log.ts`, even if Canvas has renamed it to `log-1.ts`.
     const { name } = versionOf(file);
     if (names.has(name) || isArchive(name)) continue;
-    files.push(...inner.map((one) => ({ ...one, path: name })));
+    files.push(inner.map((one) => ({ ...one, path: name })));
   }
-  return files;
+  return checkedFiles(files.flat());
 }
 
 /** After `log-7.ts`, Canvas adds a UUID instead of a number. */

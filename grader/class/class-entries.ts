@@ -4,7 +4,7 @@ import { basename, extname, join } from 'node:path';
 import { isIgnored } from '../sandbox/paths.ts';
 import { filesInArchive, isArchive, openZip } from './archives.ts';
 import { ClassError } from './class-error.ts';
-import { readExportName } from './export-names.ts';
+import { isExportName } from './export-names.ts';
 import { filesInFolder, type HandedInFile } from './handed-in.ts';
 import { UnreadableError } from './unreadable.ts';
 
@@ -71,7 +71,7 @@ async function unwrapped(opened: ClassEntries): Promise<ClassEntries> {
 /** True if the names come from a course platform, or if several entries look like submissions. */
 async function isClass(entries: readonly ClassEntry[]): Promise<boolean> {
   const shown = entries.filter(({ name }) => !isIgnored(name));
-  if (shown.some(({ name }) => name === GRADESCOPE_METADATA || readExportName(name) !== null)) {
+  if (shown.some(({ name }) => name === GRADESCOPE_METADATA || isExportName(name))) {
     return true;
   }
   // The folder of one student can contain several copies of a Raft.

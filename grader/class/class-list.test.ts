@@ -39,11 +39,69 @@ it('a student does not get the submission of somebody with the same name in Canv
   expect((await loginsIn(files, 'Student,ID\n"Li, Bo",9.0')).remarks).toEqual([]);
 });
 
+describe('a file that was named by hand', () => {
+  const list = 'name,login\nRobert Smith,rsmith\nBob Cole,bob\nKim Lou,kl\nAnn Ames,ann';
+  const handIn = (name: string) => loginsIn({ [`${name}.zip`]: zip(raft('a')) }, list);
+
+  it('does not count for a student if it also has the name of another', async () => {
+    const { logins, remarks } = await handIn('Bob Smith');
+    expect(logins['bob']).toEqual(['bob', 0]);
+    expect(remarks).toEqual(['Not on the class list: Bob Smith.']);
+  });
+
+  it('is named in a remark if it has a strange word', async () => {
+    expect((await handIn('Bob Jones')).remarks).toEqual([
+      'Matched to the class list by a part of the name; check these: Bob Jones → Bob Cole.',
+    ]);
+    expect((await handIn('bob_lab2a_final (1)')).remarks).toEqual([]);
+  });
+
+  it('can join two students with underscores', async () => {
+    expect((await handIn('bob_and_ann')).logins['bob_and_ann']).toEqual(['bob', 'ann', 1]);
+  });
+});
+
+it("a student on Moodle's worksheet does not vanish behind somebody with the same name", async () => {
+  const files = {
+    ...under('Wei Wang_104_assignsubmission_file_', raft('w')),
+    ...under('Ann Ames_106_assignsubmission_file_', raft('a')),
+  };
+  const csv = 'Identifier,Full name\nParticipant 105,Wei Wang\nParticipant 106,Ann Ames';
+  const { logins, remarks } = await loginsIn(files, csv);
+  expect(Object.keys(logins)).toEqual(['Ann Ames_106', 'Wei Wang_104', 'Wei Wang_105']);
+  expect(remarks).toEqual(['Not on the class list: Wei Wang_104.']);
+});
+
+it.each([
+  [
+    'Kennung,Vollständiger Name,E-Mail-Adresse,Status,Bewertung,Bestwertung,Änderbar,Abgabe,Bewertet',
+    'Teilnehmer/in',
+  ],
+  [
+    'Identifiant,Nom complet,Adresse de courriel,Statut,Note,Note maximale,Modifiable,Remis,Évalué',
+    'Participant ',
+  ],
+  ['标识符,全名,电子邮件地址,状态,成绩,最高分,可以更改,最后修改,最后评分', '参与者 '],
+])("Moodle's worksheet is read in any language: %s", (head, participant) => {
+  const csv = [
+    head,
+    `${participant}101,Ada Lovelace,ada@example.edu,x,,"12,50",x,"1. Dezember 2026, 15:00",-`,
+    `${participant}102,Bo Li,bo@example.edu,y,,"12,50",x,-,-`,
+  ].join('\n');
+  expect(readClassList(Buffer.from(csv), '')).toEqual([
+    {
+      person: { name: 'Ada Lovelace', email: 'ada@example.edu', moodle: '101' },
+      submitted: '1. Dezember 2026, 15:00',
+    },
+    { person: { name: 'Bo Li', email: 'bo@example.edu', moodle: '102' }, submitted: null },
+  ]);
+});
+
 it('two submissions of one student are named before the grading', async () => {
   const files = { 'bo.zip': zip(raft('a')), 'lab-bo-final.zip': zip(raft('b')) };
   const { remarks } = await loginsIn(files, 'login\nbo');
   expect(remarks).toEqual([
-    'Several submissions from the same student; keep only one: bo, lab-bo-final.',
+    'Several submissions from the same student; keep only one: bo + lab-bo-final.',
   ]);
 });
 
@@ -107,7 +165,7 @@ Gus,7,gus,
       fay: ['fay', 'eve', 1],
       gus_7: ['gus', 0],
     });
-    expect(remarks).toEqual(['Handed in nothing, and get the points of their group: eve_5.']);
+    expect(remarks).toEqual(["Group members who get the points of a partner's submission: eve_5."]);
   });
 
   it.each(['team 11', 'Team11', 'Team\u00a011', 'Team 11.'])(

@@ -8,6 +8,7 @@ import papa from 'papaparse';
 import type { Person, PersonField } from '../report/formats/person.ts';
 import { ClassError } from './class-error.ts';
 import { defined } from './people.ts';
+import { worksheetColumns } from './worksheet.ts';
 
 /** A row of a list. */
 export interface ListedPerson {
@@ -39,14 +40,18 @@ export function readClassList(bytes: Buffer, file: string): readonly ListedPerso
   const all = readTable(bytes, file);
   // Some exports have a title or settings above the headings.
   const width = Math.max(...all.map((row) => row.length));
-  const start = all
-    .slice(0, ABOVE_MAX)
-    .findIndex((row) => row.length > width / 2 && row.some(isHeading));
+  const worksheet = worksheetFields(all);
+  const start =
+    worksheet === null
+      ? all.slice(0, ABOVE_MAX).findIndex((row) => row.length > width / 2 && row.some(isHeading))
+      : 0;
   const rows = all.slice(start + 1);
   const fields = Array.from({ length: width }, (_, at) => {
     const cells = rows.map((row) => row[at]?.trim() ?? '').filter((cell) => cell !== '');
     const heading = all[start]?.[at];
-    return heading === undefined ? fieldByContent(cells) : fieldByHeading(heading, cells);
+    if (heading === undefined) return fieldByContent(cells);
+    const isEmail = fieldByContent(cells) === 'email';
+    return fieldByHeading(heading, cells) ?? (isEmail ? 'email' : worksheet?.get(at)) ?? null;
   });
   const people = rows
     .filter((row) => !STAFF.test(row[fields.indexOf('role')]?.trim() ?? ''))
@@ -62,6 +67,18 @@ export function readClassList(bytes: Buffer, file: string): readonly ListedPerso
 }
 
 const ABOVE_MAX = 10;
+
+/** Returns the fields of Moodle's grading worksheet by column, in any language; `null` for another table. */
+function worksheetFields(table: readonly (readonly string[])[]): ReadonlyMap<number, Field> | null {
+  const { identifier, submitted = null } = worksheetColumns(table) ?? {};
+  if (identifier !== 0 || submitted === null) return null;
+  const fields = new Map<number, Field>([
+    [0, 'moodle'],
+    [submitted, 'submitted'],
+  ]);
+  // An anonymous worksheet has only the status, the grade, the maximum and one more column in between.
+  return submitted > 5 ? fields.set(1, 'name') : fields;
+}
 
 /** The roles that get no grade. Every unknown role counts as a student. */
 const STAFF =

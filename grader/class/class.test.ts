@@ -142,8 +142,8 @@ it.runIf(TEST_ALL)(
     );
     expect(texts).toMatchObject({
       ada: 'passed',
-      nothing: 'crashed: no raft.ts found. There are no files.',
-      'main-is-a-folder': 'crashed: no raft.ts found. There are no files.',
+      nothing: 'crashed: no raft.ts found. There are no files, or only hidden ones.',
+      'main-is-a-folder': 'crashed: no raft.ts found. There are no files, or only hidden ones.',
       'two-folders': 'crashed: found 2 Rafts: one/raft.ts and other/raft.ts. Hand in only one.',
       'no-text': 'crashed: raft.ts: this is not text in UTF-8. Save the file as UTF-8.',
       'no-text-beside': 'crashed: other.ts: this is not text in UTF-8. Save the file as UTF-8.',

@@ -1,4 +1,5 @@
 /** Recognizes the files of a submission that are code, and errors that no submission can cause. */
+import { isUtf8 } from 'node:buffer';
 import { extname } from 'node:path';
 
 const TEXTS = new Set(['.ts', '.mts', '.js', '.mjs']);
@@ -19,6 +20,19 @@ export function originalName(path: string): string {
 /** True if the file must be text. */
 export function isText(name: string): boolean {
   return TEXTS.has(extname(name));
+}
+
+/**
+ * Converts a text from the encodings in which Windows saves files: UTF-16 with a byte order mark, and Windows-1252.
+ *
+ * @returns `null` if the content is not text.
+ */
+export function asUtf8(content: Buffer): Buffer | null {
+  if (isUtf8(content)) return content;
+  const mark = content.subarray(0, 2).toString('hex');
+  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[mark] ?? 'windows-1252';
+  const text = new TextDecoder(encoding).decode(content);
+  return text.includes('\0') ? null : Buffer.from(text);
 }
 
 const MACHINE = new Set(['ENOSPC', 'EDQUOT', 'EROFS', 'EMFILE', 'ENFILE', 'ENOMEM', 'EIO']);

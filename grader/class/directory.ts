@@ -21,6 +21,7 @@ import type { Person } from '../report/formats/person.ts';
 import { type Results, ResultsError, readResults } from '../report/formats/results.ts';
 import { ClassError } from './class-error.ts';
 import { differences, type Manifest, manifestText, readManifest } from './manifest.ts';
+import type { DoubtfulMatch } from './submissions.ts';
 import { readFingerprints } from './syntax-file.ts';
 
 /** The content of `submission.json`. */
@@ -36,6 +37,10 @@ export interface SubmissionRecord {
   readonly unreadable: string | null;
   /** The percentage of code shared with the reference, see `percentShared`. */
   readonly fromReference: number;
+  /** See `FoundRaft`. */
+  readonly hasUnusedFiles: boolean;
+  /** See `ClassSubmission`. */
+  readonly match?: DoubtfulMatch;
 }
 
 /** The facts about a submission that do not depend on the labs. */
@@ -59,6 +64,7 @@ const UNKNOWN = {
   isLate: null,
   unreadable: null,
   fromReference: 0,
+  hasUnusedFiles: false,
 } as const;
 
 const MANIFEST = 'manifest.json';

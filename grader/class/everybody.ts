@@ -2,7 +2,7 @@
 
 import type { Person } from '../report/formats/person.ts';
 import { ClassError } from './class-error.ts';
-import { contains, defined, findPerson, isSamePerson } from './people.ts';
+import { contains, defined, findPerson, isSamePerson, otherWordsIn } from './people.ts';
 import { type ClassSubmission, findSubmissions, idOf } from './submissions.ts';
 import { printable } from './unreadable.ts';
 
@@ -30,8 +30,8 @@ export async function findEverybody(source: ClassSource): Promise<Everybody> {
   const { folder, attempt } = source;
   const list = source.list === null ? null : withSameGroupNames(distinct(source.list));
   const { submissions: found, ignored, close } = await findSubmissions(folder);
-  const { submissions, strangers, partners } =
-    list === null ? { submissions: found, strangers: [], partners: [] } : compared(found, list);
+  const { submissions, partners } =
+    list === null ? { submissions: found, partners: [] } : compared(found, list);
   if (found.length === 0) {
     close();
     throw new ClassError(
@@ -42,10 +42,15 @@ export async function findEverybody(source: ClassSource): Promise<Everybody> {
     attempt === 'best'
       ? submissions
       : submissions.map((one) => ({ ...one, attempts: one.attempts.slice(-1) }));
+  const strangers = submissions.filter(({ match }) => match === 'none').map(({ id }) => id);
+  const guesses = submissions
+    .filter(({ match }) => match === 'partial')
+    .map(({ id, people }) => `${id} → ${people.map((one) => one.name ?? nameOf(one)).join(' + ')}`);
   const remarks = [
     ...remark('Ignored, because it is not a submission', ignored),
     ...remark('Not on the class list', strangers),
-    ...remark('Handed in nothing, and get the points of their group', partners),
+    ...remark('Matched to the class list by a part of the name; check these', guesses),
+    ...remark("Group members who get the points of a partner's submission", partners),
     ...remark(
       `Groups with more than ${GROUP_MAX} members share no points`,
       tutorialsIn(list ?? []),
@@ -89,11 +94,13 @@ function remark(text: string, names: readonly string[]): readonly string[] {
   return [`${text}: ${shown}${rest > 0 ? ` and ${rest} more` : ''}.`];
 }
 
-/** The ids of the submissions that share a person with another one. */
+/** Returns a text such as `bob + bob (1)` for each person with several submissions. */
 function doublesIn(all: readonly ClassSubmission[]): readonly string[] {
-  const isShared = (person: Person): boolean =>
-    all.filter(({ people }) => people.some((other) => isSamePerson(person, other))).length > 1;
-  return all.filter(({ people }) => people.some(isShared)).map(({ id }) => id);
+  const doubles = all
+    .flatMap(({ people }) => people)
+    .map((person) => all.filter(({ people }) => people.some((one) => isSamePerson(person, one))))
+    .filter((own) => own.length > 1);
+  return [...new Set(doubles.map((own) => own.map(({ id }) => id).join(' + ')))];
 }
 
 /** The maximum size of a group that shares a submission. Platforms also call tutorial sections "groups". */
@@ -113,30 +120,29 @@ function compared(
   list: readonly Person[],
 ): {
   readonly submissions: readonly ClassSubmission[];
-  readonly strangers: readonly string[];
   readonly partners: readonly string[];
 } {
   const tutorials = tutorialsIn(list);
   const inTeams = list.filter(({ group }) => group !== undefined && !tutorials.includes(group));
   const present = new Set<Person>();
-  const strangers: string[] = [];
-  const known = submissions.map((submission) => {
+  const listFor = possibleMatches(submissions, list);
+  const known = submissions.map((submission): ClassSubmission => {
     const { id, people } = submission;
     // Names that somebody typed, such as `ada+bob`.
-    const typed = id.split(/[+&]|\band\b/).map((name) => ({ name, person: defined({}) }));
+    const typed = id
+      .split(/[+&]|(?<![\p{L}\p{N}])and(?![\p{L}\p{N}])/u)
+      .map((name) => ({ name, person: defined({}) }));
     const named = people.length === 0 ? typed : people.map((person) => ({ name: id, person }));
     const matches = named.map(({ name, person }) => ({
       person,
-      listed: findPerson(name, person, list),
+      listed: findPerson(name, person, listFor(person)),
     }));
     const found = matches.flatMap(({ listed }) => listed ?? []);
     for (const person of found) present.add(person);
     if (found.length === 0) {
       const members = inTeams.filter(({ group = '' }) => isNamed(submission, group));
       for (const member of members) present.add(member);
-      if (members.length > 0) return { ...submission, people: members };
-      strangers.push(id);
-      return submission;
+      return { ...submission, ...(members.length > 0 ? { people: members } : { match: 'none' }) };
     }
     const all = matches.map(({ person, listed }) => ({
       ...person,
@@ -144,7 +150,13 @@ function compared(
       // The list may be the worksheet for another assignment, which has different participant numbers.
       ...defined({ moodle: person.moodle }),
     }));
-    return { ...submission, people: all.filter((person) => Object.keys(person).length > 0) };
+    const matched = {
+      ...submission,
+      people: all.filter((person) => Object.keys(person).length > 0),
+    };
+    return people.length === 0 && hasStrangeWord(matched, submissions)
+      ? { ...matched, match: 'partial' }
+      : matched;
   });
   const missing = list.filter(
     (person) => ![...present].some((one) => one === person || isSamePerson(one, person)),
@@ -164,7 +176,39 @@ function compared(
     absent.push({ id, people: [person], attempts: [] });
   }
   const all = [...shared, ...absent].sort((one, other) => (one.id < other.id ? -1 : 1));
-  return { submissions: all, strangers, partners: partners.map(nameOf) };
+  return { submissions: all, partners: partners.map(nameOf) };
+}
+
+/**
+ * Returns a function that lists the people who can be a given person. Moodle numbers the participants of each
+ * assignment anew. If the list has the numbers of this assignment, a different number means a different person.
+ */
+function possibleMatches(
+  submissions: readonly ClassSubmission[],
+  list: readonly Person[],
+): (person: Person) => readonly Person[] {
+  const numbers = new Set(list.flatMap(({ moodle }) => moodle ?? []));
+  const isSameAssignment = submissions.some(({ people }) =>
+    people.some(({ moodle = '' }) => numbers.has(moodle)),
+  );
+  return ({ moodle }) =>
+    isSameAssignment && moodle !== undefined
+      ? list.filter((one) => (one.moodle ?? moodle) === moodle)
+      : list;
+}
+
+/** Words that students add to their names in the name of a file. */
+const USUAL_WORD =
+  /\d|^(.|and|raft|labs?|final|main|master|skeleton|submission|solution|copy|late)$/u;
+
+/** True if the name of a submission has a word that may be another person's name, as `Jones` in `Bob Jones`. */
+function hasStrangeWord({ id, people }: ClassSubmission, all: readonly ClassSubmission[]): boolean {
+  const isCommon = (word: string): boolean =>
+    all.filter((one) => contains(one.id, word)).length > 2;
+  const isInName = (word: string): boolean => findPerson(word, {}, people) !== undefined;
+  return otherWordsIn(id, people).some(
+    (word) => !USUAL_WORD.test(word) && !isInName(word) && !isCommon(word),
+  );
 }
 
 /** True for the names `lab-raft-red`, `Red` and, from Canvas, `red`, if the group is called `Red`. */

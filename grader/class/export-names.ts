@@ -12,33 +12,67 @@ export interface ExportName {
   readonly submitted: string | null;
   /** The name that the student gave the file; empty for a folder. */
   readonly file: string;
+  /** The start of the name, which all files of a Blackboard attempt share; `null` on other platforms. */
+  readonly attempt: string | null;
 }
 
-const PATTERNS: readonly RegExp[] = [
+/**
+ * The patterns of each platform. The student chooses the end of a name, so each pattern ends the platform's part as
+ * early as it can.
+ */
+const PLATFORMS: readonly (readonly RegExp[])[] = [
   // Moodle: `Ada Lovelace_1234501_assignsubmission_file_`, a folder or the start of a file's name
-  /^(?<name>.+?)_(?<moodle>\d+)_assignsubmission_[a-z]+_?(?<file>.*)$/u,
-  // Blackboard: `gradebook_Raft_ada_attempt_2026-11-30-22-15-00_raft.zip`. Must come before the Canvas patterns,
-  // because a course name can contain numbers.
-  /^.+_(?<login>[^_]+)_attempt_(?<time>\d{4}(?:-\d\d){5})(?:_(?<file>.+)|\.txt)$/,
-  // Canvas: `lovelaceada_LATE_12345_67890_raft.zip`, or `lovelaceada_12345_text.html`
-  /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?:(?<late>LATE)_)?(?<canvas>\d+)_(?:\d+_)(?<file>.+)$/u,
-  /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?:(?<late>LATE)_)?(?<canvas>\d+)_(?<file>(?:text|link)\.html)$/u,
-  // Canvas, anonymous: `anon_Ab3dE_67890_raft.zip`
-  /^(?:(?<late>LATE)_)?(?<name>anon_\w{5})_(?:\d+_)?(?<file>.+)$/,
+  [/^(?<name>.+?)_(?<moodle>\d+)_assignsubmission_[a-z]+_?(?<file>.*)$/su],
+  // Blackboard: `gradebook_Raft_ada_attempt_2026-11-30-22-15-00_raft.zip`. Must come before Canvas, because a course
+  // name can contain numbers.
+  [/^(?<attempt>.+?_(?<login>[^_]+)_attempt_(?<time>\d{4}(?:-\d\d){5}))(?:_(?<file>.+)|\.txt)$/s],
+  // Canvas: `anon_Ab3dE_67890_raft.zip`, `lovelaceada_LATE_12345_67890_raft.zip`, or `lovelaceada_12345_text.html`
+  [
+    /^(?:(?<late>LATE|late)_)?(?<name>anon_(?!\d+_\d+_)\w{5})_(?:\d+_)?(?<file>.+)$/s,
+    /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?:(?<late>LATE|late)_)?(?<canvas>\d+)_(?:\d+_)(?<file>.+)$/su,
+    /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?:(?<late>LATE|late)_)?(?<canvas>\d+)_(?<file>(?:text|link)\.html)$/u,
+  ],
   // Brightspace: `39451-12345 - Ada Lovelace - Nov 30, 2026 1015 PM`, a folder or the start of a file's name. In some
   // countries, the time is `30 November, 2026 2215`.
-  /^\d+-(?<number>\d+) - (?<name>.+?) - (?<time>\w+ \w+, \d{4} \d{3,4}(?: [AP]M)?)(?: - (?<file>.+))?$/,
-  /^\d+-(?<number>\d+) - (?<name>.+?) - (?<file>.+\.\w+)$/,
+  [
+    /^\d+-(?<number>\d+) - (?<name>.+?) - (?<time>\w+ \w+, \d{4} \d{3,4}(?: [AP]M)?)(?: - (?<file>.+))?$/s,
+    /^\d+-(?<number>\d+) - (?<name>.+?) - (?<file>.+\.\w+)$/s,
+  ],
   // Sakai: `Lovelace, Ada(ada)`, a folder
-  /^(?<name>[^(]+, [^(]+)\((?<login>[^()]+)\)(?<file>)$/,
+  [/^(?<name>[^(]+, [^(]+)\((?<login>[^()]+)\)(?<file>)$/],
 ];
 
-/** Returns `null` for a name that no platform writes. */
-export function readExportName(text: string): ExportName | null {
-  for (const pattern of PATTERNS) {
+/** The maximum length of a name, in characters. No platform writes longer ones, and they would be slow to match. */
+const NAME_MAX = 1_000;
+
+/**
+ * Reads all names of one export. The result has no entry for a name that no platform writes.
+ *
+ * A student can name a file so that it also looks like another student's file on another platform. The real platform
+ * fits that name too, and all others. So the platform that fits the most names is tried first.
+ */
+export function readExportNames(texts: readonly string[]): ReadonlyMap<string, ExportName> {
+  const readings = PLATFORMS.map((patterns) =>
+    texts.flatMap((text) => {
+      const name = readExportName(text, patterns);
+      return name === null ? [] : [[text, name] as const];
+    }),
+  );
+  const likeliestFirst = readings.toSorted((one, other) => other.length - one.length);
+  return new Map(likeliestFirst.flat().reverse());
+}
+
+/** True if a platform writes such names. */
+export function isExportName(text: string): boolean {
+  return readExportName(text, PLATFORMS.flat()) !== null;
+}
+
+function readExportName(text: string, patterns: readonly RegExp[]): ExportName | null {
+  if (text.length > NAME_MAX) return null;
+  for (const pattern of patterns) {
     const found = pattern.exec(text)?.groups;
     if (found === undefined) continue;
-    const { name, login, canvas, moodle, number, late, time, file = '' } = found;
+    const { name, login, canvas, moodle, number, late, time, file = '', attempt = null } = found;
     // `ada_2026_11_30.zip` has a date where Canvas would put its ids.
     if (/^20\d\d$/.test(canvas ?? '') && /_20\d\d_\d\d?_\d/.test(text)) continue;
     const parts = [login ?? name, moodle ?? canvas ?? number].filter((part) => part !== undefined);
@@ -48,6 +82,7 @@ export function readExportName(text: string): ExportName | null {
       isLate: 'late' in found ? late !== undefined : null,
       submitted: time === undefined ? null : timeOf(time),
       file,
+      attempt,
     };
   }
   return null;

@@ -5,45 +5,12 @@ import { describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../testing.ts';
 import { ClassError } from './class-error.ts';
 import { readClassList } from './class-list.ts';
-import { type ClassSource, findEverybody } from './everybody.ts';
+import { findEverybody } from './everybody.ts';
+import { fileOf, read, zipped } from './exports.test-helper.ts';
 import { findRaft, skeletonFiles } from './find-raft.ts';
 import { filesInFolder } from './handed-in.ts';
-import { openFiles } from './open-files.ts';
 import { newFolder } from './samples.test-helper.ts';
 import { type Files, onDisk, raft, under, zip } from './shapes.test-helper.ts';
-
-function fileOf(name: string, text: string): Files {
-  return { [name]: strToU8(text) };
-}
-
-function zipped(name: string, files: Files): string {
-  const path = join(newFolder(), name);
-  writeFileSync(path, zip(files));
-  return path;
-}
-
-/** Describes each submission: who handed it in, when, and the Raft or the problem of each attempt. */
-async function read(folder: string, change: Partial<ClassSource> = {}) {
-  const { submissions, remarks, close } = await findEverybody({
-    ...{ folder, list: null, attempt: 'last' },
-    ...change,
-  });
-  const all: unknown[] = [];
-  for (const { attempts, ...one } of submissions) {
-    const { submitted = null, isLate = null } = attempts.at(-1) ?? {};
-    const rafts: string[] = [];
-    for (const attempt of attempts) {
-      const { code, problem } = await openFiles(attempt.files, new Set());
-      const [, found = ''] = /'(.*)'/.exec(`${code.get('raft.ts')}`) ?? [];
-      rafts.push(problem?.reason ?? found);
-    }
-    const when = submitted === null ? {} : { submitted };
-    const late = isLate === null ? {} : { isLate };
-    all.push({ ...one, ...when, ...late, rafts });
-  }
-  close();
-  return { all, remarks };
-}
 
 const MOODLE: Files = {
   ...under('Ada Lovelace_101_assignsubmission_file_', { 'raft (final).zip': zip(raft('a')) }),
@@ -205,6 +172,11 @@ describe('an export of', () => {
     ]);
   });
 
+  it('Canvas can mark late submissions in lower case', async () => {
+    const { all } = await read(onDisk({ 'eve_late_3_11_raft.zip': zip(raft('e')) }));
+    expect(all).toEqual([canvas('eve', '3', true, ['e'])]);
+  });
+
   it('Canvas has several attempts', async () => {
     const files = {
       'ada_1_10_raft.zip': zip(raft('first')),
@@ -238,7 +210,7 @@ describe('an export of', () => {
     const { all, remarks } = await read(onDisk(files), { list });
     const person = { name: 'Lovelace, Ada', canvas: '1', login: 'al' };
     expect(all).toEqual([
-      canvas('eve', '3', false, ['e']),
+      { ...canvas('eve', '3', false, ['e']), match: 'none' },
       { id: 'libo_2', people: [{ name: 'Li, Bo', canvas: '2', login: 'bl' }], rafts: [] },
       { id: 'lovelaceada_1', people: [person], isLate: false, rafts: ['a'] },
     ]);
@@ -279,7 +251,12 @@ describe('an export of', () => {
           people: [{ email: 'ada@example.edu', login: 'Ada-L' }],
           rafts: ['ada-l'],
         },
-        { id: 'lab-raft-octocat', people: [{ login: 'octocat' }], rafts: ['octocat'] },
+        {
+          id: 'lab-raft-octocat',
+          people: [{ login: 'octocat' }],
+          match: 'none',
+          rafts: ['octocat'],
+        },
       ]);
     }
   });

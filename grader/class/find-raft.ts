@@ -1,10 +1,12 @@
 /** Finds the Raft in the files that somebody handed in, including nested folders and archives. */
 import { posix } from 'node:path';
 import { checksumOf } from '../sandbox/contract.ts';
+import { FILE_MAX } from '../sandbox/source.ts';
 import { filesInArchive, isArchive } from './archives.ts';
 import { isCode } from './code-files.ts';
 import { checkedFiles, filesInFolder, type HandedInFile } from './handed-in.ts';
 import { importedFiles } from './imported-files.ts';
+import { otherVersions } from './other-versions.ts';
 import { printable, UnreadableError } from './unreadable.ts';
 
 /** A Raft with the files that it imports. */
@@ -15,7 +17,11 @@ export interface FoundRaft {
   readonly code: ReadonlyMap<string, Buffer>;
   /** Remarks for the student. */
   readonly notes: readonly string[];
+  /** True if another version of a graded file was handed in, too. A note names it. */
+  readonly hasUnusedFiles: boolean;
 }
+
+type Candidate = Omit<FoundRaft, 'hasUnusedFiles'>;
 
 const MAIN_FILE = 'raft.ts';
 
@@ -51,7 +57,7 @@ export async function findRaft(
   if (mains.length === 0) throw problem ?? missing(files);
   if (mains.length > RAFTS_MAX) throw severalRafts(mains.map(({ path }) => folderOf(path)));
   const notes = opener.problems.map(({ message }) => `An archive was ignored: ${message}`);
-  const found: FoundRaft[] = [];
+  const found: Candidate[] = [];
   for (const main of mains) {
     const name = posix.basename(main.path);
     const renamed = name === MAIN_FILE ? [] : [`${printable(name)} was graded as ${MAIN_FILE}.`];
@@ -59,9 +65,13 @@ export async function findRaft(
     found.push({ folder: folderOf(main.path), code, notes: [...notes, ...renamed] });
   }
   const raft = theOnlyOne(found, skeleton);
-  if (`${raft.code.get(MAIN_FILE)}`.trim() !== '') return raft;
-  const text = `${MAIN_FILE} is empty. Hand it in again.`;
-  throw new UnreadableError('an empty file', text);
+  if (`${raft.code.get(MAIN_FILE)}`.trim() === '') {
+    throw new UnreadableError('an empty file', `${MAIN_FILE} is empty. Hand it in again.`);
+  }
+  const unused = await otherVersions(raft.code, files, skeleton);
+  if (unused.length === 0) return { ...raft, hasUnusedFiles: false };
+  const note = `Another version of a graded file was ignored: ${unused.map(printable).join(', ')}.`;
+  return { ...raft, notes: [...raft.notes, note], hasUnusedFiles: true };
 }
 
 async function hasOwnCode(
@@ -158,13 +168,15 @@ async function mainFilesIn(
     const isRaft = /\bexport\b/.test(`${code.get(MAIN_FILE)}`) && !isUntouched(code, skeleton);
     for (const inner of below) {
       const way = posix.relative(folder, inner.path);
-      // Students work in `skeleton/`, so the outer file may be the backup.
-      const isBackup = isRaft && way !== `skeleton/${MAIN_FILE}`;
+      const isBackup = isRaft && !MAY_BE_NEWER.test(way);
       if (isBackup || code.has(way)) mains.delete(inner);
     }
   }
   return named.filter((file) => mains.has(file));
 }
+
+/** Matches the path of a Raft in a subfolder if the Raft above it may be the backup. Students work in `skeleton/`. */
+const MAY_BE_NEWER = /^skeleton\/raft\.ts$|final|solution|submi|latest|(^|[^a-z])new/i;
 
 /** True for `skeleton` and `skeleton/old`, but not for `skeleton` and `skeleton/old.zip`. */
 function isBelow(outer: string, inner: string): boolean {
@@ -173,9 +185,7 @@ function isBelow(outer: string, inner: string): boolean {
 }
 
 const SOURCE = /\.(ts|txt)$/i;
-const EXPORTS_RAFT = /^\s*export\s+(const|let|var)\s+raft\b|^\s*export\s*\{[^}]*\braft\b[^}]*\}/m;
-/** The maximum size of a source file in bytes, as in `readSource`. */
-const SOURCE_MAX = 128 * 1024;
+const EXPORTS_RAFT = /^[^\S\r\n]*export(\s+(const|let|var)\s+raft\b|\s*\{[^}]*\braft\b[^}]*\})/m;
 
 /**
  * Returns the files that export `raft` but are not named `raft.ts`, such as `Raft.ts`, `raft (1).ts` and `raft.txt`.
@@ -183,7 +193,7 @@ const SOURCE_MAX = 128 * 1024;
 async function exportersIn(files: readonly HandedInFile[]): Promise<readonly HandedInFile[]> {
   const found: HandedInFile[] = [];
   for (const file of files) {
-    if (!SOURCE.test(file.path) || file.size > SOURCE_MAX || file.size === 0) continue;
+    if (!SOURCE.test(file.path) || file.size > FILE_MAX || file.size === 0) continue;
     if (EXPORTS_RAFT.test((await file.read()).toString('utf8'))) found.push(file);
   }
   return found;
@@ -192,14 +202,14 @@ async function exportersIn(files: readonly HandedInFile[]): Promise<readonly Han
 /** True if the main file exports `raft`, or has an `export *` that might re-export it. */
 function canExportRaft(code: FoundRaft['code']): boolean {
   const text = `${code.get(MAIN_FILE)}`;
-  return EXPORTS_RAFT.test(text) || /^\s*export\s*\*/m.test(text);
+  return EXPORTS_RAFT.test(text) || /^[^\S\r\n]*export\s*\*/m.test(text);
 }
 
 /**
  * Returns the only Raft, ignoring untouched skeletons and any `raft.ts` that does not export `raft`. If several are
  * left, returns the one that contains all files of the others.
  */
-function theOnlyOne(all: readonly FoundRaft[], skeleton: ReadonlySet<string>): FoundRaft {
+function theOnlyOne(all: readonly Candidate[], skeleton: ReadonlySet<string>): Candidate {
   const exporting = all.filter(({ code }) => canExportRaft(code));
   const named = exporting.length === 0 ? all : exporting;
   const begun = named.filter(({ code }) => !isUntouched(code, skeleton));
@@ -220,7 +230,7 @@ function severalRafts(folders: readonly string[]): UnreadableError {
   return new UnreadableError('more than one Raft', text);
 }
 
-function includes(one: FoundRaft, other: FoundRaft): boolean {
+function includes(one: Candidate, other: Candidate): boolean {
   return [...other.code].every(([name, content]) => one.code.get(name)?.equals(content));
 }
 
@@ -229,7 +239,8 @@ function missing(files: readonly HandedInFile[]): UnreadableError {
   const names = files.map(({ path }) => printable(path));
   const code = names.filter(isCode);
   const shown = (code.length > 0 ? code : names).slice(0, 5).join(', ');
-  const found = shown === '' ? 'There are no files.' : `Found instead: ${shown}.`;
+  const found =
+    shown === '' ? 'There are no files, or only hidden ones.' : `Found instead: ${shown}.`;
   return new UnreadableError(`no ${MAIN_FILE}`, `no ${MAIN_FILE} found. ${found}`);
 }
 

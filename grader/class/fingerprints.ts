@@ -5,7 +5,8 @@
  * consecutive hashes is kept ("winnowing": Schleimer, Wilkerson, Aiken, 2003). This leaves few enough to store, and two
  * submissions that share 35 nodes in a row always share a fingerprint.
  */
-import { bundle, scriptOf } from '../sandbox/bundle.ts';
+import { SubmissionError } from '../run/submission-error.ts';
+import { type BundleOptions, bundle, scriptOf } from '../sandbox/bundle.ts';
 import { type SyntaxRun, syntaxRuns } from '../sandbox/code-fingerprint.ts';
 import type { CodeFingerprint } from './syntax-file.ts';
 import { type CodeText, textsIn } from './texts.ts';
@@ -20,15 +21,16 @@ const LINES_MAX = 500;
 
 /** Returns all runs of syntax nodes in the skeleton. Every submission has them, so they are no sign of copying. */
 export async function skeletonRuns(folder: string): Promise<ReadonlySet<string>> {
-  return new Set((await runsOf(await textsIn(folder))).flat().map(({ hash }) => hash));
+  return new Set((await runsIn(folder)).flat().map(({ hash }) => hash));
 }
 
 /** Returns a submission's fingerprints, sorted by hash. Ignores code from the skeleton. */
 export async function fingerprintsOf(
   folder: string,
   skeleton: ReadonlySet<string>,
+  options: BundleOptions = {},
 ): Promise<readonly CodeFingerprint[]> {
-  return chosenFrom(await runsOf(await textsIn(folder)), skeleton);
+  return chosenFrom(await runsIn(folder, options), skeleton);
 }
 
 /**
@@ -67,6 +69,26 @@ function chosenFrom(
   return [...chosen]
     .map(([hash, lines]) => ({ hash, lines: [...lines].sort((one, other) => one - other) }))
     .sort((one, other) => (one.hash < other.hash ? -1 : 1));
+}
+
+/**
+ * Returns the runs of each file, and those of the bundle. A file can be written so that only the bundler can parse it,
+ * but the bundle is the code that is graded. Its runs have no lines.
+ *
+ * @returns No runs if the bundle cannot be parsed. The report then names the submission.
+ */
+async function runsIn(
+  folder: string,
+  options: BundleOptions = {},
+): Promise<readonly (readonly SyntaxRun[])[]> {
+  const files = await runsOf(await textsIn(folder));
+  const built = await scriptOf(folder, options).catch((error: unknown) => {
+    if (error instanceof SubmissionError) return null;
+    throw error;
+  });
+  if (built === null) return files;
+  const runs = await syntaxRuns(built.script).catch(() => []);
+  return runs.length === 0 ? [] : [...files, runs.map(({ hash }) => ({ hash, lines: [] }))];
 }
 
 /** Returns the runs of each text. A text that cannot be parsed has none. */

@@ -5,6 +5,7 @@ import type { Kit } from '../grade/kit.ts';
 import { WorkQueue } from '../grade/work-queue.ts';
 import { csv } from '../report/formats/csv.ts';
 import { visible } from '../report/visible.ts';
+import { counted } from '../report/words.ts';
 import { ClassError } from './class-error.ts';
 import { isMachineFault } from './code-files.ts';
 import { ResultsDirectory, type SubmissionFiles } from './directory.ts';
@@ -15,6 +16,7 @@ import { fingerprintsOfKnown, skeletonRuns } from './fingerprints.ts';
 import { type GradingSettings, gradeOne, type KnownCode } from './grade-one.ts';
 import { manifestOf, type Only } from './manifest.ts';
 import { hashOf, type OpeningOptions } from './open-submission.ts';
+import { leftOutOf } from './regrade.ts';
 import { classHash, type Shard, shardOf } from './shard.ts';
 import type { ClassSubmission } from './submissions.ts';
 import { writeSummaries } from './summaries.ts';
@@ -76,7 +78,8 @@ export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
 
 async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<ClassOutcome> {
   const { out, print, shard, earlier } = grading;
-  const submissions = shard === null ? found.submissions : shardOf(found.submissions, shard);
+  const { kept, current } = await leftOutOf(found.submissions, earlier?.from ?? null);
+  const submissions = shard === null ? current : shardOf(current, shard);
   const manifest = manifestOf({
     ...grading,
     shard:
@@ -110,12 +113,21 @@ async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<
   if (reused > 0) {
     print(`Reused the unchanged grades of ${earlier?.from.path}: ${reused} of ${total}.`);
   }
+  for (const { id, ...known } of kept) {
+    if (earlier === null || done.has(id)) continue;
+    await directory.store(id, withPeople(await earlier.from.filesOf(id), known));
+  }
+  if (kept.length > 0) {
+    print(
+      `Kept the grades of ${counted(kept.length, 'submission')} that ${grading.folder} does not contain.`,
+    );
+  }
   const faults = await gradeAll(grading, directory, { waiting, total, known });
   await writeSummaries(directory, grading);
   const { unreadable, lines } = unreadableSummary(await directory.readAll());
   return {
     graded: waiting.length - faults.length,
-    before: before + reused,
+    before: before + reused + kept.length,
     ...{ faults, unreadable, remarks: [...lines, ...found.remarks] },
   };
 }
@@ -160,9 +172,12 @@ async function reuseGrades(
 }
 
 /** Replaces the people of a stored submission, because the class list may have changed. */
-function withPeople(files: SubmissionFiles, { people }: ClassSubmission): SubmissionFiles {
+function withPeople(
+  files: SubmissionFiles,
+  { people, match }: Pick<ClassSubmission, 'people' | 'match'>,
+): SubmissionFiles {
   if (people.length === 0) return files;
-  const record = { ...JSON.parse(`${files.get('submission.json')}`), people };
+  const record = { ...JSON.parse(`${files.get('submission.json')}`), people, match };
   return new Map([...files, ['submission.json', `${JSON.stringify(record, null, 2)}\n`]]);
 }
 
@@ -198,7 +213,7 @@ async function gradeAll(
     gradedNow += 1;
     const seconds = ((now() - started) / 1000).toFixed(1);
     const left = ((now() - begun) / gradedNow) * (work.total - done);
-    const line = `${counted(done, work.total)} ${id}  ${text}  ${seconds} s${leftText(left)}`;
+    const line = `${progressText(done, work.total)} ${id}  ${text}  ${seconds} s${leftText(left)}`;
     print(visible(line));
     await directory.addTimings(csv([[id, seconds]]));
   };
@@ -208,7 +223,7 @@ async function gradeAll(
 }
 
 /** Returns the progress, such as `[  7/200]`. */
-function counted(done: number, total: number): string {
+function progressText(done: number, total: number): string {
   return `[${`${done}`.padStart(`${total}`.length)}/${total}]`;
 }
 

@@ -9,6 +9,7 @@ import type { Grade } from '../run/points.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import type { SandboxLevel } from '../sandbox/level.ts';
+import { contractFolder } from '../sandbox/resolve.ts';
 import type { ResultsDirectory, SubmissionFiles, SubmissionRecord } from './directory.ts';
 import { feedbackFiles } from './feedback.ts';
 import { type OpeningOptions, type OpenSubmission, withOpen } from './open-submission.ts';
@@ -51,7 +52,7 @@ export async function gradeOne(
   },
 ): Promise<string> {
   const { submission, jobs, known } = one;
-  const { id, people, attempts } = submission;
+  const { id, people, match, attempts } = submission;
   const graded: GradedAttempt[] = [];
   for (const attempt of attempts.length === 0 ? [null] : attempts) {
     const { submitted = null, isLate = null } = attempt ?? {};
@@ -66,10 +67,11 @@ export async function gradeOne(
     other.grade.earned >= first.grade.earned ? other : first,
   );
   const hash = graded.map((attempt) => attempt.hash).join('-');
-  const { unreadable, submitted, isLate, fromReference } = best;
+  const { unreadable, submitted, isLate, fromReference, hasUnusedFiles } = best;
   const record: SubmissionRecord = {
     ...{ hash, people, submitted, isLate, unreadable },
-    fromReference,
+    ...{ fromReference, hasUnusedFiles },
+    ...(match === undefined ? {} : { match }),
   };
   const about = JSON.stringify({ version: 1, submission: id, ...record }, null, 2);
   await directory.store(id, new Map([['submission.json', `${about}\n`], ...best.files]));
@@ -92,7 +94,7 @@ async function gradeAttempt(
 ): Promise<Omit<GradedAttempt, 'submitted' | 'isLate'>> {
   const { labs, programs, seedChoice, sandbox, traces } = settings;
   const { id, open, jobs, known } = one;
-  const { path: folder, reader, hash, problem, code } = open;
+  const { path: folder, reader, hash, problem, code, hasUnusedFiles } = open;
   const session = await Session.open({
     ...{ folder, name: id, programs, reader, labs, seedChoice, sandbox, jobs },
     ...(problem === null ? {} : { unreadable: problem }),
@@ -111,7 +113,8 @@ async function gradeAttempt(
     ]);
     const prints = new Set(readFingerprints(syntax).map((print) => print.hash));
     const fromReference = percentShared(prints, known.reference);
-    return { hash, unreadable: problem?.reason ?? null, fromReference, grade, files };
+    const unreadable = problem?.reason ?? null;
+    return { hash, unreadable, fromReference, hasUnusedFiles, grade, files };
   } finally {
     await session.close();
   }
@@ -123,7 +126,8 @@ function fingerprintsIn(
   reader: Reader,
   { runs }: KnownCode,
 ): Promise<readonly string[]> {
-  return reader.do(TAKE_FINGERPRINTS, { folder, skeleton: [...runs] }).catch((error: unknown) => {
+  const input = { folder, contract: contractFolder(), skeleton: [...runs] };
+  return reader.do(TAKE_FINGERPRINTS, input).catch((error: unknown) => {
     if (error instanceof SubmissionError) return [];
     throw error;
   });

@@ -5,7 +5,7 @@ import type { Person } from '../report/formats/person.ts';
 import { sample } from '../report/formats/samples.test-helper.ts';
 import { readClassList, readTable } from './class-list.ts';
 import type { ResultsDirectory } from './directory.ts';
-import { gradebookCsv, gradingsOf, onlyLabs, readGradebook } from './gradebook.ts';
+import { gradebookCsv, gradingsOf, missingIds, onlyLabs, readGradebook } from './gradebook.ts';
 import type { KeptStudent } from './late.ts';
 import { feedbackZip, fillWorksheet } from './moodle.ts';
 import { stored } from './samples.test-helper.ts';
@@ -53,6 +53,39 @@ describe('a gradebook', () => {
     expect(() => kept([submission('ada', [ada]), submission('ada (1)', [ada])])).toThrow(
       '"ada" and "ada (1)" belong to the same student',
     );
+  });
+
+  /** Returns the late days of each student. */
+  async function daysLate(list: string): Promise<readonly (number | undefined)[]> {
+    const ames = { name: 'amesann', canvas: '11' };
+    const team = [{ login: 'cy' }, { login: 'di' }];
+    const grading: Partial<ResultsDirectory> = {
+      readAll: async () => [submission('amesann_11', [ames]), submission('team', team)],
+    };
+    const students = await readGradebook({
+      ...{ gradings: [grading as ResultsDirectory], audience: 'staff', safetyCap: 70 },
+      policy: { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, daysMax: 5 },
+      due: '2026-11-30T23:59:00Z',
+      times: [readClassList(Buffer.from(list), '')],
+    });
+    return students.map((student) => student.labs[0]?.days);
+  }
+
+  it.each(['11', 'amesann', 'amesann_11'])('finds a time by %s, and by a partner', async (key) => {
+    expect(await daysLate(`${key},2026-12-01T10:00Z\ndi,2026-12-02T10:00Z`)).toEqual([1, 2, 2]);
+  });
+
+  it('names the rows of a list of times that fit nobody', async () => {
+    await expect(daysLate('ann,2026-12-01T10:00Z\ndi,2026-12-02T10:00Z')).rejects.toThrow(
+      'no submission time found for amesann_11; these rows of --submitted fit nobody: ann.',
+    );
+  });
+
+  it('warns if an import will not recognize a student', () => {
+    const all = kept([submission('ada_101', [ada]), submission('cy', [{ login: 'cy' }])]);
+    for (const format of ['moodle', 'canvas']) {
+      expect(missingIds(format, all)).toEqual([expect.stringContaining('students: ada_101.')]);
+    }
   });
 
   it('takes the time of each grading from its own list, also by the name of the submission', async () => {

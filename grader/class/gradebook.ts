@@ -2,16 +2,18 @@
 import { capText } from '../report/failure-text.ts';
 import type { Audience } from '../report/formats/audience.ts';
 import { csv } from '../report/formats/csv.ts';
-import { PERSON_FIELDS } from '../report/formats/person.ts';
+import { PERSON_FIELDS, type PersonField } from '../report/formats/person.ts';
 import { redactFor } from '../report/formats/redact.ts';
 import { cappedAt, SAFETY_CAP } from '../run/points.ts';
 import { ClassError } from './class-error.ts';
 import type { ListedPerson } from './class-list.ts';
 import type { ResultsDirectory } from './directory.ts';
 import { afterPolicy, type KeptStudent, type LatePolicy } from './late.ts';
+import { listedTimes } from './listed-times.ts';
 import type { Manifest } from './manifest.ts';
-import { defined, findPerson } from './people.ts';
+import { defined } from './people.ts';
 import { resultsOf, studentsOf } from './students.ts';
+import { printable } from './unreadable.ts';
 
 export interface Gradebook {
   /** Results folders, each for different labs. */
@@ -45,21 +47,12 @@ export async function readGradebook(book: Gradebook): Promise<readonly KeptStude
       labs: labs.map((lab) => ({ ...lab, earned: lab.grade.earned, days: 0, percent: 100 })),
     }));
   }
+  const listed = all.map((stored, at) => listedTimes(times[at] ?? [], stored, students));
   return afterPolicy(students, {
     ...{ policy, due },
-    submittedBy: ({ id, person }, { submission, grade }) => {
-      const at = all.findIndex((stored) =>
-        stored.some(
-          (one) => one.id === submission && one.results.labs.some((lab) => lab.id === grade.id),
-        ),
-      );
-      const rows = times[at] ?? [];
-      const listed = rows.map((row) => row.person);
-      const found =
-        findPerson(id, person, listed) ??
-        listed.find(({ login, name }) => [id, submission].includes(login ?? name ?? ''));
-      return rows.find((row) => row.person === found)?.submitted ?? null;
-    },
+    unknownRows: listed.flatMap(({ unknown }) => unknown),
+    submittedBy: (student, lab) =>
+      listed.map((one) => one.timeOf(student, lab)).find(Boolean) ?? null,
   });
 }
 
@@ -82,6 +75,26 @@ export function onlyLabs(
     const person = defined({ ...student.person, moodle: labs[0]?.moodle });
     return labs.length === 0 ? [] : [{ ...student, person, labs }];
   });
+}
+
+/** The fields by which the CSV import of a platform recognizes a student. */
+const IMPORTED_BY: Readonly<Record<string, readonly PersonField[]>> = {
+  canvas: ['canvas', 'student', 'login'],
+  moodle: ['login'],
+};
+
+/** Returns a warning if the platform will not recognize some students, otherwise no line. */
+export function missingIds(format: string, all: readonly KeptStudent[]): readonly string[] {
+  const fields = IMPORTED_BY[format] ?? PERSON_FIELDS;
+  // If nothing is known about a student, the name of the submission counts as the login.
+  const unknown = all.filter(
+    ({ person }) => Object.keys(person).length > 0 && !fields.some((field) => field in person),
+  );
+  if (unknown.length === 0) return [];
+  const names = unknown.map(({ id }) => printable(id)).join(', ');
+  return [
+    `The import will not recognize these students: ${names}. Regrade with a --roster that has their logins.`,
+  ];
 }
 
 /** Returns a table with a row for each student, and the points before and after the deduction. */

@@ -2,7 +2,7 @@
  * The files that somebody handed in, in a folder or an archive. The content of a file is read only when it is needed.
  */
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { isIgnored, isInside } from '../sandbox/paths.ts';
 import { printable, UnreadableError } from './unreadable.ts';
 
@@ -46,32 +46,41 @@ export function checkedFiles(files: Iterable<HandedInFile>): readonly HandedInFi
     }
     kept.push(file);
     for (let at = 1; at < parts.length; at += 1) folders.add(parts.slice(0, at).join('/'));
-    if (kept.length + folders.size <= FILES_MAX) continue;
-    const text = `the submission has more than ${FILES_MAX} files and folders`;
-    throw new UnreadableError('too many files', `${text}. Hand in only your Raft.`);
+    if (kept.length + folders.size > FILES_MAX) throw tooManyFiles();
   }
   return kept;
 }
 
-/** Lists a folder, sorted by name. Links inside the folder are followed. */
+function tooManyFiles(): UnreadableError {
+  const text = `the submission has more than ${FILES_MAX} files and folders`;
+  return new UnreadableError('too many files', `${text}. Hand in only your Raft.`);
+}
+
+/**
+ * Lists a folder, sorted by name. Links are followed if they lead to files of the submission.
+ *
+ * @throws UnreadableError as {@link checkedFiles} does. A folder counts once for each link that leads to it.
+ */
 export async function filesInFolder(root: string): Promise<readonly HandedInFile[]> {
   const files: HandedInFile[] = [];
   const real = await realpath(root);
+  let visited = 0;
   /** @param above - The folders that contain this one. Following a link to one would loop forever. */
   const visit = async (folder: string, path: string, above: readonly string[]): Promise<void> => {
     const names = (await readdir(folder)).filter((name) => !isIgnored(name));
+    visited += names.length;
+    if (visited > FILES_MAX) throw tooManyFiles();
     for (const name of names.sort()) {
       const inner = `${path}${name}`;
       const place = await realpath(join(folder, name)).catch(() => null);
       if (place === null) files.push(refused(inner, 'is a broken link'));
-      else if (!isInside(real, place)) {
+      else if (!isInside(real, place) || relative(real, place).split(sep).some(isIgnored)) {
         files.push(refused(inner, 'is a link to a file outside its folder', 'forbidden'));
       } else {
         const found = await stat(place);
         if (found.isFile()) {
           files.push({ path: inner, size: found.size, place, read: () => readFile(place) });
         } else if (found.isDirectory() && !above.includes(place)) {
-          checkedFiles(files);
           await visit(place, `${inner}/`, [...above, place]);
         }
       }

@@ -15,6 +15,11 @@ it('reads the hours in the ways in which students write them', () => {
   expect(read('const x = 1; // 2A 6')).toEqual([]);
 });
 
+it('finds the hours after millions of empty lines', () => {
+  // A search that starts again at each line would take hours.
+  expect([...hoursIn(`${'\n'.repeat(3_900_000)};\n// Hours: 2A 6`)]).toEqual([['2A', 6]]);
+});
+
 it('shows the median and the middle half of the answers', () => {
   const class2A = [3, 20, 5, 6, 8].map((hours) => new Map([['2A', hours]]));
   const text = hoursTable([...class2A, new Map()])

@@ -11,7 +11,7 @@ export type Hours = ReadonlyMap<string, number>;
 
 /** Reads the comment in the text of `raft.ts`. */
 export function hoursIn(text: string): Hours {
-  const [, line = ''] = /^[\s/*]*Hours:(.*)$/m.exec(text) ?? [];
+  const [, line = ''] = /^[ \t\uFEFF/*]*Hours:(.*)$/m.exec(text) ?? [];
   const found = line.matchAll(/\b(2[A-Z])\b[\s:=]*(\d{1,3}(?:[.,]\d+)?)/g);
   return new Map(
     [...found].map(([, lab = '', hours = '']) => [lab, Number(hours.replace(',', '.'))]),

@@ -1,7 +1,6 @@
 /** Reads a Raft's files: the main file, and all files that it imports from its folder. */
-import { isUtf8 } from 'node:buffer';
 import { posix } from 'node:path';
-import { isText, originalName } from './code-files.ts';
+import { asUtf8, isText, originalName } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { UnreadableError } from './unreadable.ts';
 
@@ -43,13 +42,13 @@ export async function importedFiles(
       const text = `the Raft has more than ${CODE_MAX / 1_000_000} MB of code. Hand in only your Raft.`;
       throw new UnreadableError('too much code', text);
     }
-    const content = await file.read();
-    code.set(path, content);
-    if (!isText(path)) continue;
-    if (!isUtf8(content)) {
+    const content = isText(path) ? asUtf8(await file.read()) : await file.read();
+    if (content === null) {
       const text = 'this is not text in UTF-8. Save the file as UTF-8.';
       throw new UnreadableError('a file that is not UTF-8', text, path);
     }
+    code.set(path, content);
+    if (!isText(path)) continue;
     for (const [, , specifier = ''] of content.toString('utf8').matchAll(IMPORT)) {
       const wanted = namesFor(posix.join(posix.dirname(path), specifier));
       const found = wanted.filter((one) => exact.has(one));

@@ -3,6 +3,7 @@
  * again.
  */
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
+import { counted } from '../report/words.ts';
 import { ClassError } from './class-error.ts';
 import { findPerson } from './people.ts';
 import type { Student, StudentLab } from './students.ts';
@@ -117,6 +118,8 @@ export interface LateRules {
   readonly policy: LatePolicy;
   /** The due date of all labs for which the policy has none, with a time zone. */
   readonly due: string | null;
+  /** The rows of the lists that fit no student, for the error message. */
+  readonly unknownRows?: readonly string[];
   /** The time of a submission, if a list has it. */
   submittedBy(student: Student, lab: StudentLab): string | null;
 }
@@ -142,10 +145,17 @@ export function afterPolicy(all: readonly Student[], rules: LateRules): readonly
     return { ...student, labs: withBudget(labs, policy) };
   });
   if (missing.length === 0) return kept;
-  const names = [...new Set(missing)].join(', ');
-  throw new ClassError(
-    `no submission time found for ${names}; list their times in a file, and name it with --submitted`,
-  );
+  const { unknownRows = [] } = rules;
+  const advice =
+    unknownRows.length === 0
+      ? 'list their times in a file, and name it with --submitted'
+      : `these rows of --submitted fit nobody: ${quoted(unknownRows)}. Use the names from the first column of grades.csv`;
+  throw new ClassError(`no submission time found for ${quoted(missing)}; ${advice}`);
+}
+
+/** Lists names. A name such as `Lovelace, Ada` gets quotes. */
+function quoted(names: readonly string[]): string {
+  return [...new Set(names)].map((name) => (name.includes(',') ? `"${name}"` : name)).join(', ');
 }
 
 /** Returns the extensions of each student who has any. */
@@ -160,7 +170,7 @@ function extensionsOf(all: readonly Student[], { extensions = {} }: LatePolicy) 
     const student = all.find((one) => one.id === name || one.person === person);
     if (student === undefined) {
       throw new ClassError(
-        `the late policy has an extension for ${name}, who is not in the results`,
+        `the late policy has an extension for ${name}, but this name fits no student or several; use the name from the first column of grades.csv`,
       );
     }
     found.set(student, days);
@@ -208,7 +218,7 @@ export function lateNotes(all: readonly KeptStudent[]): ReadonlyMap<string, stri
   const notes = all.map(({ id, labs }) => {
     const late = labs.filter(({ days }) => days > 0);
     const texts = late.map(({ grade, earned, days, percent }) => {
-      const when = `Lab ${grade.id}: ${days} ${days === 1 ? 'day' : 'days'} late`;
+      const when = `Lab ${grade.id}: ${counted(days, 'day')} late`;
       return `${when}, so you keep ${percent} % of your points, ${grade.earned} of ${earned}.`;
     });
     const rest = 'The points for individual tests are shown without the deduction.';

@@ -2,10 +2,12 @@
  * The parts of a class report that a teacher shows in class: the hardest scenarios, and common mistakes. They name
  * nobody.
  */
+
+import { counted } from '../report/words.ts';
 import type { StoredSubmission } from './directory.ts';
 import { type FailureGroup, type FailureReason, failureGroups } from './failure-groups.ts';
 import { htmlText } from './html.ts';
-import { counted, labsOf } from './report-data.ts';
+import { labsOf } from './report-data.ts';
 
 const HARDEST = 10;
 

@@ -8,10 +8,12 @@ import { strToU8, zipSync } from 'fflate';
 import { capText } from '../report/failure-text.ts';
 import { csv } from '../report/formats/csv.ts';
 import { unplayable } from '../report/formats/test-result.ts';
+import { counted } from '../report/words.ts';
 import { ClassError } from './class-error.ts';
 import type { KeptStudent } from './late.ts';
 import { resultsOf } from './students.ts';
 import { printable } from './unreadable.ts';
+import { worksheetColumns } from './worksheet.ts';
 
 type Rows = readonly (readonly string[])[];
 
@@ -43,22 +45,14 @@ export function fillWorksheet(
   if (all.every(({ person }) => person.moodle === undefined)) throw new ClassError(NO_NUMBERS);
   const students = new Map(all.map((student) => [student.person.moodle, student]));
   const [head = [], ...rows] = worksheet ?? emptyWorksheet(all);
-  const columns = head.map((_, at) => rows.map((row) => row[at]?.trim() ?? ''));
-  const allMatch = (at: number, pattern: RegExp): boolean =>
-    columns[at]?.every((cell) => pattern.test(cell)) === true;
-  // The headings depend on the language of the site, but the cells do not.
-  const identifier = columns.findIndex((_, at) => allMatch(at, /^\D+\d+$/));
-  // The grade column, left of the maximum, may already be filled in. Spreadsheets save `100.00` as `100`.
-  const maximum = columns.findLastIndex(
-    (cells, at) =>
-      new Set(cells).size === 1 && allMatch(at, /^\d+([.,]\d+)?$/) && allMatch(at - 1, /^[\d.,]*$/),
-  );
-  const comments = head.findLastIndex((heading) => /feedback/i.test(heading));
-  if (rows.length === 0 || identifier === -1 || maximum < 1) {
+  const columns = worksheetColumns([head, ...rows]);
+  if (columns === null) {
     throw new ClassError(
       'this is not a grading worksheet, or its rows or columns were changed; download it from the assignment in Moodle',
     );
   }
+  const { identifier, maximum } = columns;
+  const comments = head.findLastIndex((heading) => /feedback/i.test(heading));
   const left = new Set(all);
   const result = rows.map((row) => {
     const student = students.get(row[identifier]?.trim().replace(/^\D+/, ''));
@@ -68,7 +62,6 @@ export function fillWorksheet(
     const most = Number(row[maximum]?.replace(',', '.'));
     const grade = `${Math.round((100 * most * earned) / points) / 100}`;
     return row.map((cell, at) => {
-      // Moodle always puts the grade directly left of the maximum.
       if (at === maximum - 1) return grade;
       return at === comments ? pointsText(student) : cell;
     });
@@ -96,7 +89,7 @@ function pointsText(student: KeptStudent): string {
   const problem = unplayable(resultsOf(student));
   const reason = problem === null ? [] : [`Your submission cannot be graded: ${problem}`];
   const texts = student.labs.map(({ grade, days }) => {
-    const late = days === 0 ? '' : `, ${days} ${days === 1 ? 'day' : 'days'} late`;
+    const late = days === 0 ? '' : `, ${counted(days, 'day')} late`;
     const text = `Lab ${grade.id}: ${grade.earned} of ${grade.points} points${late}.`;
     return `${text} ${capText(grade)}`.trimEnd();
   });

@@ -53,7 +53,19 @@ function findNamed(text: string, all: readonly Person[]): Person | undefined {
     ({ key }) => !found.some((other) => contains(other.key, key) && !contains(key, other.key)),
   );
   const people = new Set(longest.map(({ person }) => person));
-  return people.size === 1 ? longest[0]?.person : undefined;
+  const [person] = people;
+  if (person === undefined || people.size > 1) return undefined;
+  if (longest.some(({ key }) => wordsOf(key).length > 1)) return person;
+  // One word is not enough if the text also names somebody else: `Bob Smith` may be Robert Smith, not the login `bob`.
+  const others = new Set(otherWordsIn(text, [person]).filter((word) => /\p{L}{2}/u.test(word)));
+  const namesOther = all.some(({ name = '' }) => wordsOf(name).some((word) => others.has(word)));
+  return namesOther ? undefined : person;
+}
+
+/** Returns the words of a text that are in no field of these people. */
+export function otherWordsIn(text: string, people: readonly Person[]): readonly string[] {
+  const own = new Set(people.flatMap((person) => Object.values(person).flatMap(wordsOf)));
+  return wordsOf(text).filter((word) => !own.has(word));
 }
 
 /** True if the words of `part` occur consecutively in `text`. */

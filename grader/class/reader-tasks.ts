@@ -32,7 +32,7 @@ interface Problem extends ErrorData {
   readonly reason: string;
 }
 
-type OpenOutput = Pick<OpenedFiles, 'folder' | 'notes' | 'hash'> & {
+type OpenOutput = Pick<OpenedFiles, 'folder' | 'notes' | 'hasUnusedFiles' | 'hash'> & {
   /** Names and contents. The contents are in base64. */
   readonly code: readonly (readonly [name: string, content: string])[];
   readonly problem: Problem | null;
@@ -42,16 +42,17 @@ export const OPEN: Task<OpenInput, OpenOutput> = {
   name: 'open',
   check(output) {
     if (!isRecord(output)) return null;
-    const { folder, notes, hash, code } = output;
+    const { folder, notes, hasUnusedFiles, hash, code } = output;
     const problem = output['problem'] === null ? null : parseProblem(output['problem']);
     const isRight =
       isText(folder) &&
       isTexts(notes) &&
+      typeof hasUnusedFiles === 'boolean' &&
       isText(hash) &&
       Array.isArray(code) &&
       code.every(isCodeFile) &&
       (problem !== null || output['problem'] === null);
-    return isRight ? { folder, notes, hash, code, problem } : null;
+    return isRight ? { folder, notes, hasUnusedFiles, hash, code, problem } : null;
   },
 };
 
@@ -102,6 +103,8 @@ const opening: Skill = skill(OPEN, async ({ files, folder, skeleton }, want) => 
 
 interface FingerprintsInput {
   readonly folder: string;
+  /** See `contractFolder`. */
+  readonly contract: string;
   /** See `skeletonRuns`. */
   readonly skeleton: readonly string[];
 }
@@ -115,8 +118,8 @@ export const TAKE_FINGERPRINTS: Task<FingerprintsInput, readonly string[]> = {
   check: (output) => (isTexts(output, FINGERPRINTS_MAX) ? output : null),
 };
 
-const fingerprinting: Skill = skill(TAKE_FINGERPRINTS, async ({ folder, skeleton }) =>
-  (await fingerprintsOf(folder, new Set(skeleton))).map(fingerprintText),
+const fingerprinting: Skill = skill(TAKE_FINGERPRINTS, async ({ folder, contract, skeleton }) =>
+  (await fingerprintsOf(folder, new Set(skeleton), { contract })).map(fingerprintText),
 );
 
 export const classSkills: readonly Skill[] = [opening, fingerprinting];

@@ -9,6 +9,7 @@ import { failureGroups } from './failure-groups.ts';
 import { htmlText } from './html.ts';
 import type { Manifest } from './manifest.ts';
 import { reportHtml } from './report.ts';
+import { withDistinctNames } from './report-data.ts';
 import { stored } from './samples.test-helper.ts';
 import { similarCode } from './similar-code.ts';
 
@@ -37,6 +38,17 @@ it('499 of 500 points are not all points', () => {
     stored(`${earned}`, { ...perfect(), points: 500, earned }),
   );
   expect(reportHtml(manifest, two)).toContain('<b>1</b>with all points');
+});
+
+it('doubts about a submission need attention, and students with the same name are told apart', () => {
+  const wei = (login: string) => ({ ...stored(login, sample()), people: [{ name: 'Wei', login }] });
+  const two = withDistinctNames([
+    { ...wei('w1'), match: 'none' },
+    { ...wei('w2'), hasUnusedFiles: true },
+  ]);
+  const text = reportHtml(manifest, two).replace(/<[^>]*>/g, '');
+  expect(text).toContain('1 × not on the class list: Wei (w1)');
+  expect(text).toContain('1 × another version of a file was not graded: Wei (w2)');
 });
 
 describe('failure groups', () => {
@@ -98,7 +110,7 @@ describe('the report of a class', () => {
   it('shows the progress since earlier gradings', () => {
     const before = { name: 'first', all: [stored('ada', perfect())] };
     const html = reportHtml(manifest, all, { before: [before] });
-    expect(html).toContain('<th>student<th class="n">first<th class="n">all');
+    expect(html).toContain('<th>student<th class="n">first<th class="n">now');
     expect(html).toMatch(
       />ada<\/a><td class="n">100 %<td class="n bar" style="--part-of-all:38%">38 %/,
     );

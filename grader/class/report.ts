@@ -11,7 +11,7 @@ import { htmlText, page, submissionLink } from './html.ts';
 import { hardest, mistakes } from './lessons.ts';
 import type { Manifest } from './manifest.ts';
 import { findPerson } from './people.ts';
-import { labsOf, nameOf, percentOf, problemOf } from './report-data.ts';
+import { concernsOf, labsOf, nameOf, percentOf, problemOf } from './report-data.ts';
 import { type SimilarCode, similarCode } from './similar-code.ts';
 
 /** An earlier grading of the same class, used to show progress since then. */
@@ -58,7 +58,7 @@ function tiles(all: readonly StoredSubmission[]): string[] {
     tile(all.length, all.length === 1 ? 'submission' : 'submissions'),
     tile(`${median(percents)} %`, 'median score'),
     tile(all.filter(({ results }) => results.earned === results.points).length, 'with all points'),
-    tile(all.filter((one) => problemOf(one) !== null).length, 'need attention'),
+    tile(all.filter((one) => concernsOf(one).length > 0).length, 'need attention'),
     '</ul>',
   ];
 }
@@ -66,8 +66,8 @@ function tiles(all: readonly StoredSubmission[]): string[] {
 function attention(all: readonly StoredSubmission[]): string[] {
   const groups = new Map<string, StoredSubmission[]>();
   for (const one of all) {
-    const problem = problemOf(one);
-    if (problem !== null) groups.set(problem, [...(groups.get(problem) ?? []), one]);
+    for (const concern of concernsOf(one))
+      groups.set(concern, [...(groups.get(concern) ?? []), one]);
   }
   if (groups.size === 0) return [];
   const sorted = [...groups].sort(([, one], [, other]) => other.length - one.length);
@@ -100,14 +100,16 @@ function grades(all: readonly StoredSubmission[], earlier: readonly EarlierResul
     });
     const percent = percentOf(one);
     const bar = `<td class="n bar" style="--part-of-all:${percent}%">${percent} %`;
-    const remark = htmlText(problemOf(one) ?? capRemark(results.labs));
+    const remark = htmlText(
+      [...concernsOf(one), capRemark(results.labs)].filter(Boolean).join('; '),
+    );
     const texts = AUDIENCES.map((audience) => submissionLink(id, `${audience}.txt`, audience));
     const name = submissionLink(id, FAILURES_PAGE, nameOf(one));
     return `<tr><th scope="row">${name}${progress.join('')}${bar}${earned.join('')}<td class="texts">${texts.join(' ')}<td class="remark">${remark}`;
   });
   const heads = [
     ...earlier.map(({ name }) => name),
-    'all',
+    earlier.length === 0 ? 'total' : 'now',
     ...labs.map(({ id, points: most }) => `${id} of ${most}`),
   ];
   return [

@@ -66,9 +66,9 @@ export function addUnreadable(folder: string): void {
   writeFiles(folder, {
     'two-folders/one/raft.ts': 'export {};',
     'two-folders/other/raft.ts': 'export { };',
-    'no-text/raft.ts': Buffer.from([0x2f, 0x2f, 0xe9, 0x0a]),
+    'no-text/raft.ts': Buffer.from([0x2f, 0x2f, 0xe9, 0x00]),
     'no-text-beside/raft.ts': "import './other.ts';",
-    'no-text-beside/other.ts': Buffer.from([0xff]),
+    'no-text-beside/other.ts': Buffer.from([0xff, 0x00]),
     'too-large/raft.ts': Buffer.alloc(4_000_001, 0x20),
     'readme.txt': 'This is no submission.',
     '.DS_Store': '',
@@ -130,7 +130,7 @@ export function gradingOf(
 export function stored(id: string, results: Results): StoredSubmission {
   const record = {
     ...{ hash: '', people: [], submitted: null, isLate: null, unreadable: null },
-    fromReference: 0,
+    ...{ fromReference: 0, hasUnusedFiles: false },
   };
   return { ...record, id, fingerprints: [], results };
 }

@@ -27,9 +27,11 @@ export function zip(files: Files): Uint8Array {
   return zipSync(files, { level: 1 });
 }
 
-async function tar(files: Files): Promise<Uint8Array> {
+/** @param again - Files that are packed a second time. tar stores them as hard links. */
+async function tar(files: Files, again: Files = {}): Promise<Uint8Array> {
   const packed = pack();
   for (const [name, content] of Object.entries(files)) packed.entry({ name }, content);
+  for (const name of Object.keys(again)) packed.entry({ name, type: 'link', linkname: name });
   packed.finalize();
   return buffer(packed);
 }
@@ -39,9 +41,12 @@ function renamed(files: Files, rename: (path: string) => string): Files {
 }
 
 function edited(files: Files, edit: (text: string) => string): Files {
-  const decoded = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
+  return encoded(files, (code) => strToU8(edit(code)));
+}
+
+function encoded(files: Files, encode: (text: string) => Uint8Array): Files {
   return Object.fromEntries(
-    Object.entries(files).map(([path, text]) => [path, strToU8(edit(decoded(text)))]),
+    Object.entries(files).map(([path, bytes]) => [path, encode(new TextDecoder().decode(bytes))]),
   );
 }
 
@@ -100,6 +105,15 @@ const right: readonly (readonly [name: string, handIn: Shape['handIn']])[] = [
     'files from Windows',
     (raft) => edited(raft, (code) => `\uFEFF${code.replaceAll('\n', '\r\n')}`),
   ],
+  ['files in UTF-16', (raft) => encoded(raft, (code) => Buffer.from(`\uFEFF${code}`, 'utf16le'))],
+  [
+    'files in Windows-1252',
+    (raft) =>
+      encoded(raft, (code) =>
+        Buffer.from(`// Jürgen\n${code.replace(/[^\n -~]/g, '?')}`, 'latin1'),
+      ),
+  ],
+  ['a tar that has each file twice', async (raft) => ({ 'raft.tar': await tar(raft, raft) })],
   [
     'imports in the case of Windows',
     (raft) => edited(raft, (code) => code.replace("'./election.ts'", "'./Election.ts'")),
@@ -202,7 +216,11 @@ const wrong: readonly (readonly [name: string, deserves: RegExp, handIn: Shape['
     /^raft\.zip: this is a \.7z archive\./,
     () => ({ 'raft.zip': bytes('377abcaf271c') }),
   ],
-  ['an empty zip', /^no raft\.ts found\. There are no files\.$/, () => ({ 'raft.zip': zip({}) })],
+  [
+    'an empty zip',
+    /^no raft\.ts found\. There are no files, or only hidden ones\.$/,
+    () => ({ 'raft.zip': zip({}) }),
+  ],
   [
     'an empty raft.ts',
     /^raft\.ts is empty\. Hand it in again\.$/,
@@ -241,6 +259,11 @@ const wrong: readonly (readonly [name: string, deserves: RegExp, handIn: Shape['
     'another Raft beside the folder skeleton',
     /^found 2 Rafts: raft\.ts and skeleton\/raft\.ts\. Hand in only one\.$/,
     (raft) => ({ 'raft.ts': stub, ...under('skeleton', raft) }),
+  ],
+  [
+    'the final Raft below another',
+    /^found 2 Rafts: final\/raft\.ts and raft\.ts\. Hand in only one\.$/,
+    (raft) => ({ 'raft.ts': stub, ...under('final', raft) }),
   ],
   [
     'a package',

@@ -54,7 +54,7 @@ it('shows all code if an older kit stored no line numbers, and says so', async (
   const code = await codeIn('ada', folder);
   const old = code.fingerprints.map((one) => ({ ...one, lines: [] }));
   const page = sideBySide(code, { ...code, name: 'bob', fingerprints: old }, 100);
-  expect(page).toContain('It is not marked, because an older kit graded bob');
+  expect(page).toContain('It is not marked, because there are no line numbers for bob');
   expect(page).not.toContain('<mark');
   expect(page.match(/<h3>term\.ts<\/h3>/g)).toHaveLength(2);
 });

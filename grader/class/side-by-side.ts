@@ -30,14 +30,14 @@ export function sideBySide(one: ComparedCode, other: ComparedCode, percent: numb
 const MARKED =
   'It is marked. Each marked part begins with a link to the matching code in the other submission.';
 
-/** Results of older kits have no line numbers. */
+/** Results of older kits have no line numbers, and neither has code that was found only in the bundle. */
 function isWithoutLines({ lines }: CodeFingerprint): boolean {
   return lines.length === 0;
 }
 
 function unmarkedHtml(codes: readonly ComparedCode[]): string {
   const names = new Intl.ListFormat('en').format(codes.map(({ name }) => name));
-  return `It is not marked, because an older kit graded ${htmlText(names)} and stored no line numbers. To mark it, grade that class again.`;
+  return `It is not marked, because there are no line numbers for ${htmlText(names)}. If an older kit graded that class, grade it again. Otherwise the files are written in a way that hides their code from the comparison.`;
 }
 
 interface Side {

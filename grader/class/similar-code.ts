@@ -1,7 +1,9 @@
 /** The part of a class report about submissions with similar code. */
+
+import { counted } from '../report/words.ts';
 import type { StoredCode, StoredSubmission } from './directory.ts';
 import { htmlText, submissionLink } from './html.ts';
-import { counted, nameOf, problemOf } from './report-data.ts';
+import { nameOf, problemOf } from './report-data.ts';
 import {
   copiesOfEarlier,
   FINGERPRINTS_MIN,

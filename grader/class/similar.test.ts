@@ -7,7 +7,7 @@ import { makePanel } from '../mutants/panel.ts';
 import * as fingerprints from './fingerprints.ts';
 import { fingerprintsOfKnown, skeletonRuns } from './fingerprints.ts';
 import { newFolder } from './samples.test-helper.ts';
-import { percentShared, similarGroups } from './similar.ts';
+import { percentShared, SIMILAR_PERCENT, similarGroups } from './similar.ts';
 
 const SKELETON = fileURLToPath(new URL('../../skeleton/', import.meta.url));
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
@@ -72,6 +72,22 @@ describe('fingerprints', () => {
     const copy = new Set(await fingerprintsOf(folder, skeleton));
     const shared = reference.filter((print) => copy.has(print));
     expect(shared.length / reference.length).toBeGreaterThan(0.9);
+  });
+
+  it('are found if only the bundler can parse the files, and other code is added', async () => {
+    const added = 'export const unused = /(/;';
+    const folder = newFolder();
+    const filter = (path: string): boolean => !path.includes('.test');
+    const original = newFolder();
+    for (const to of [original, folder]) cpSync(REFERENCE, to, { recursive: true, filter });
+    for (const name of readdirSync(folder).filter((one) => one !== 'raft.ts')) {
+      const path = join(folder, name);
+      writeFileSync(path, `${readFileSync(path, 'utf8')}\n${added}\n`);
+    }
+    cpSync(SIM, join(folder, 'decoy'), { recursive: true });
+    const copy = new Set(await fingerprintsOf(folder, skeleton));
+    const known = new Set(await fingerprintsOf(original, skeleton));
+    expect(percentShared(copy, known)).toBeGreaterThan(SIMILAR_PERCENT);
   });
 
   it('find the reference in a Raft of lab 2T that was taken out of the panel', async () => {

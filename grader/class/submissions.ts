@@ -7,7 +7,7 @@ import { isArchive, withoutEnding } from './archives.ts';
 import { attemptsOf, filesOf, type Part } from './attempts.ts';
 import { type ClassEntry, GRADESCOPE_METADATA, openClass } from './class-entries.ts';
 import { isText } from './code-files.ts';
-import { readExportName } from './export-names.ts';
+import { type ExportName, readExportNames } from './export-names.ts';
 import { type GradescopeSubmission, readGradescope } from './gradescope.ts';
 import type { HandedInFile } from './handed-in.ts';
 
@@ -16,9 +16,14 @@ export interface ClassSubmission {
   readonly id: string;
   /** The people who handed it in together; empty if the submission was named by hand. */
   readonly people: readonly Person[];
+  /** Absent without a class list, and if the list clearly names the people. */
+  readonly match?: DoubtfulMatch;
   /** Oldest first; empty if nothing was handed in. */
   readonly attempts: readonly Attempt[];
 }
+
+/** `none`: nobody on the class list fits. `partial`: somebody fits only a part of a name that was typed by hand. */
+export type DoubtfulMatch = 'none' | 'partial';
 
 export interface Attempt {
   /** The time of the submission, if the export has it. Some platforms leave out the time zone. */
@@ -42,12 +47,13 @@ export interface HandedInClass {
 export async function findSubmissions(path: string): Promise<HandedInClass> {
   const { entries, close } = await openClass(path);
   const metadata = await metadataIn(entries);
-  const blackboard = await blackboardLogins(entries);
+  const names = readExportNames(entries.map(({ name }) => name));
+  const blackboard = await blackboardLogins(entries, names);
   const found = new Map<string, { readonly people: readonly Person[]; readonly parts: Part[] }>();
   const ignored: string[] = [];
   for (const entry of entries) {
     if (entry.name === GRADESCOPE_METADATA) continue;
-    const about = describe(entry, metadata, blackboard);
+    const about = describe(entry, { metadata, names, blackboard });
     if (about === null) {
       ignored.push(entry.name);
       continue;
@@ -93,27 +99,28 @@ async function loginsOf(entries: readonly ClassEntry[]): Promise<ReadonlyMap<str
   return new Map(names.map((name) => [name, name.slice(start)]));
 }
 
+/** The maximum size of the text file of a Blackboard attempt, in bytes. It contains the student's comments. */
+const RECEIPT_MAX = 1_000_000;
+
 /**
  * Returns the login for each Blackboard attempt. Reads it from the attempt's text file, which begins with `Name: Ada
  * Lovelace (ada)`. In a file name, a login such as `a_l` cannot be separated from the assignment name.
  */
 async function blackboardLogins(
   entries: readonly ClassEntry[],
+  names: ReadonlyMap<string, ExportName>,
 ): Promise<ReadonlyMap<string, string>> {
   const logins = new Map<string, string>();
   for (const { name, files } of entries) {
-    const attempt = attemptIn(name);
-    if (attempt === '' || name !== `${attempt}.txt`) continue;
-    const [text] = await files();
-    const [, login] = /^.*\((.+)\)/.exec(`${await text?.read()}`) ?? [];
-    if (login !== undefined) logins.set(attempt, login);
+    const attempt = names.get(name)?.attempt ?? null;
+    if (attempt === null || name !== `${attempt}.txt`) continue;
+    const [receipt] = await files().catch(() => []);
+    if (receipt === undefined || receipt.size > RECEIPT_MAX) continue;
+    const [first = ''] = `${await receipt.read().catch(() => '')}`.split('\n', 1);
+    const login = first.slice(first.lastIndexOf('(') + 1, first.lastIndexOf(')'));
+    if (attempt.includes(`_${login}_attempt_`)) logins.set(attempt, login);
   }
   return logins;
-}
-
-/** Returns the prefix shared by all files of a Blackboard attempt, or an empty string. */
-function attemptIn(name: string): string {
-  return /^.+_attempt_\d{4}(-\d\d){5}/.exec(name)?.[0] ?? '';
 }
 
 async function metadataIn(
@@ -123,19 +130,26 @@ async function metadataIn(
   return file === undefined ? new Map() : readGradescope((await file.read()).toString('utf8'));
 }
 
+/** The facts that an export has about its files and folders. */
+interface ExportFacts {
+  readonly metadata: ReadonlyMap<string, GradescopeSubmission>;
+  readonly names: ReadonlyMap<string, ExportName>;
+  /** See `blackboardLogins`. */
+  readonly blackboard: ReadonlyMap<string, string>;
+}
+
 /** Returns who handed in a file or folder; `null` if it is not a submission. */
 function describe(
   entry: ClassEntry,
-  metadata: ReadonlyMap<string, GradescopeSubmission>,
-  blackboard: ReadonlyMap<string, string>,
+  { metadata, names, blackboard }: ExportFacts,
 ): { readonly id: string; readonly people: readonly Person[]; readonly part: Part } | null {
   const { name, isFolder } = entry;
   if (isIgnored(name)) return null;
-  const exported = readExportName(name);
-  if (exported !== null) {
-    const { id, person, file, ...about } = exported;
+  const exported = names.get(name);
+  if (exported !== undefined) {
+    const { id, person, file, attempt, ...about } = exported;
     const part = { entry, ...about, file: isFolder ? '' : file || name };
-    const login = blackboard.get(attemptIn(name));
+    const login = blackboard.get(attempt ?? '');
     if (login !== undefined) return { id: idOf(login), people: [{ login }], part };
     return { id: idOf(id), people: [person], part };
   }

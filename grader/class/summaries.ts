@@ -6,8 +6,9 @@ import { PERSON_FIELDS } from '../report/formats/person.ts';
 import { unplayable } from '../report/formats/test-result.ts';
 import { type ResultsDirectory, type StoredSubmission, submissionFolder } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
-import { hoursIn } from './hours.ts';
+import { type Hours, hoursIn } from './hours.ts';
 import { reportHtml } from './report.ts';
+import { withDistinctNames } from './report-data.ts';
 import { type ComparedCode, sideBySide } from './side-by-side.ts';
 import type { SimilarPair } from './similar.ts';
 import { nameWithClass, type ReportedCode, similarCode } from './similar-code.ts';
@@ -36,14 +37,15 @@ export async function writeSummaries(
       earlier.push({ ...(await one.readCode(id)), earlierClass: one.path });
     }
   }
-  const similar = similarCode(all, earlier);
-  const codes = await Promise.all(all.map(({ id }) => directory.textOf(id, 'code/raft.ts')));
-  const hours = codes.map((text) => hoursIn(text ?? ''));
+  const shown = withDistinctNames(all);
+  const similar = similarCode(shown, earlier);
+  const hours: Hours[] = [];
+  for (const { id } of all) hours.push(hoursIn((await directory.textOf(id, 'code/raft.ts')) ?? ''));
   await rememberEarlierClasses(directory, earlierClasses);
   await directory.writeSummary('grades.csv', gradesCsv(all));
   await directory.writeSummary(
     'report.html',
-    reportHtml(directory.manifest, all, { before, similar, hours }),
+    reportHtml(directory.manifest, shown, { before, similar, hours }),
   );
   const pages = similar.pairs.map(
     (pair, at) => [`${at + 1}.html`, () => pairPage(directory, pair)] as const,

@@ -142,7 +142,7 @@ function addRegrade(group: CommandUnknownOpts): void {
     .command('regrade')
     .description('Grade a part of the class again, and explain each change.')
     .argument('<results>', 'folder of the earlier results, which stays as it is')
-    .argument('<submissions>', 'submissions as they are now')
+    .argument('<submissions>', 'the whole new export, or only the new submissions')
     .requiredOption('--out <folder>', 'new folder for the complete results')
     .addOption(
       new Option(

@@ -7,7 +7,7 @@ import { bundleIn, readerOf } from '../grade/bundle-task.ts';
 import { asDescribed } from '../grade/jobs.ts';
 import { kitLine, thisKit } from '../grade/kit.ts';
 import { partialGrade } from '../grade/partial.ts';
-import { Session } from '../grade/session.ts';
+import { Session, type SessionOptions } from '../grade/session.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import { distinct, failuresOf } from '../report/failures.ts';
 import type { Audience } from '../report/formats/audience.ts';
@@ -21,7 +21,7 @@ import { SubmissionError } from '../run/submission-error.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
 import type { SandboxLevel } from '../sandbox/level.ts';
 import { PICTURED_EVENTS } from '../viewer/flight.ts';
-import { refuseOn, UsageError } from './command-line.ts';
+import { inKit, refuseOn, UsageError } from './command-line.ts';
 import { checkLevel } from './doctor.ts';
 import { checkOutput, checkSubmission } from './files.ts';
 import { convert } from './formats.ts';
@@ -32,6 +32,8 @@ import { paint, print } from './terminal.ts';
 
 /** The options of `raft-lab grade`. */
 export interface GradeOptions extends Selection, SeedOptions {
+  /** Searches subfolders and archives for the Raft, as `class grade` does. */
+  readonly find?: true;
   readonly beside?: string;
   readonly jobs?: number;
   readonly sandbox: SandboxLevel;
@@ -46,10 +48,28 @@ export interface GradeOptions extends Selection, SeedOptions {
 }
 
 export async function gradeSubmission(folder: string, options: GradeOptions): Promise<Grade> {
+  if (options.find === undefined) {
+    checkSubmission(folder);
+    return gradeFolder(folder, options);
+  }
+  const { skeletonFiles } = await import('../class/find-raft.ts');
+  const { filesInFolder } = await import('../class/handed-in.ts');
+  const { withOpen } = await import('../class/open-submission.ts');
+  const skeleton = await skeletonFiles(inKit('skeleton'));
+  const opening = { programs: await buildPrograms(), sandbox: options.sandbox, skeleton };
+  return withOpen({ files: () => filesInFolder(folder) }, opening, ({ path, problem }) =>
+    gradeFolder(path, options, problem === null ? {} : { unreadable: problem }),
+  );
+}
+
+async function gradeFolder(
+  folder: string,
+  options: GradeOptions,
+  found: Pick<SessionOptions, 'unreadable'> = {},
+): Promise<Grade> {
   const { beside, sandbox, jobs, trace } = options;
   const labs = selectLabs(options);
   const seeds = seedChoice(options);
-  checkSubmission(folder);
   checkLevel(sandbox);
   if (trace !== undefined) checkTrace(trace, options, labs);
   const programs = await buildPrograms();
@@ -66,6 +86,7 @@ export async function gradeSubmission(folder: string, options: GradeOptions): Pr
     folder,
     labs,
     sandbox,
+    ...found,
     ...other,
     ...(jobs === undefined ? {} : { jobs }),
     programs,

@@ -1,5 +1,5 @@
 /** `raft-lab grade`: the points of one submission. */
-import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { DEFAULT_LEVEL } from '../sandbox/level.ts';
 import { UsageError } from './command-line.ts';
 import {
@@ -31,6 +31,8 @@ export function addGrade(program: CommandUnknownOpts): void {
     .option('--failures <count>', 'failures to explain', upTo(1_000), 3)
     .option('--trace <file>', 'record a single run in this file')
     .option('--open', 'open the picture of the first failure in your browser')
+    // For the autograder.
+    .addOption(new Option('--find').hideHelp())
     .optionsGroup('Results as a file:')
     .option('--json <file>', 'write the results to this file, again after each scenario')
     .addOption(formatOption('format of the --json file, for a course platform'))

@@ -54,7 +54,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
     )
     .addHelpText('after', HELP)
     .action(async (results, options) => {
-      const { to, out, worksheet, lab, audience, safetyCap, late, due, submitted } = options;
+      const { to, out, worksheet, lab, audience, safetyCap, late, due } = options;
       const { checkOutput, read } = await import('./files.ts');
       const { readClassList, readTable } = await import('../class/class-list.ts');
       const { ResultsDirectory } = await import('../class/directory.ts');
@@ -69,7 +69,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
         policy: late === undefined ? null : policies.readPolicy(`${await read(late)}`),
         due: due ?? null,
         times: await Promise.all(
-          (submitted ?? []).map(async (path) => readClassList(await read(path), path)),
+          listsOfTimes(options, results).map(async (path) => readClassList(await read(path), path)),
         ),
       };
       const whole = await gradebooks.readGradebook(book);
@@ -93,6 +93,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
         }
         const { resultsOf } = await import('../class/students.ts');
         const { convert } = await import('./formats.ts');
+        for (const line of gradebooks.missingIds(to, all)) console.error(line);
         const people = new Map(all.map(({ id, person }) => [id, [person]]));
         return convert(all.map(resultsOf), { to, audience, notes, people });
       };
@@ -100,6 +101,19 @@ export function addGradebook(group: CommandUnknownOpts): void {
       else if (to !== FEEDBACK) process.stdout.write(await document());
       else throw new UsageError(`--to ${FEEDBACK} makes a zip file. Name it: --out <file>`);
     });
+}
+
+/** The files with submission times. Moodle's worksheet has them, so it need not be named twice. */
+function listsOfTimes(
+  {
+    late,
+    submitted,
+    worksheet,
+  }: { late?: string; submitted?: readonly string[]; worksheet?: string },
+  results: readonly string[],
+): readonly string[] {
+  const isEnough = late !== undefined && worksheet !== undefined && results.length === 1;
+  return submitted ?? (isEnough ? [worksheet] : []);
 }
 
 function checkLateOptions(

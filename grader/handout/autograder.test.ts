@@ -163,20 +163,19 @@ describe('run_autograder', () => {
     },
   );
 
-  it.runIf(TEST_ALL).each([
-    ['skeleton', { score: 7 }],
-    ['mine', { score: 0, output: expect.stringContaining('Several folders contain a raft.ts') }],
-  ])('does not grade a backup beside the folder %s', async (folder, results) => {
-    handIn(folder);
-    mkdirSync(join(root, 'submission/backup'));
-    writeFileSync(join(root, 'submission/backup/raft.ts'), '');
-    expect(await graded()).toMatchObject(results);
-  });
+  it.runIf(TEST_ALL)(
+    'finds the Raft beside the untouched skeleton, as class grade does',
+    async () => {
+      handIn('solution', (election) => election.replace("'./term.ts'", "'./Term.ts'"));
+      cpSync(join(KIT, 'skeleton'), join(submission, 'skeleton'), { recursive: true });
+      expect((await graded()).score).toBe(7);
+    },
+  );
 
   it.runIf(TEST_ALL)('does not choose between raft.ts and skeleton/raft.ts', async () => {
     handIn('skeleton');
     writeFileSync(join(root, 'submission/raft.ts'), 'export const raft = {};');
-    expect((await graded()).output).toContain('Several folders contain a raft.ts');
+    expect((await graded()).output).toContain('found 2 Rafts: raft.ts and skeleton/raft.ts');
   });
 
   it.runIf(TEST_ALL)('shows a leaderboard and earlier submissions', async () => {
@@ -208,10 +207,9 @@ describe('run_autograder', () => {
 
   it('reports that nothing was handed in', async () => {
     writeFileSync(join(submission, 'essay.md'), 'Raft, I think, ...');
-    expect(await graded()).toEqual({
+    expect(await graded()).toMatchObject({
       score: 0,
-      output:
-        'No raft.ts found. Hand in the folder skeleton/ with raft.ts and all files that it imports.',
+      output: expect.stringContaining('no raft.ts found. Found instead: essay.md.'),
     });
   });
 

@@ -41,8 +41,11 @@ let engineFiles: ReturnType<typeof buildEngineFiles> | null = null;
 export async function autograderZip(options: AutograderOptions): Promise<Uint8Array> {
   const files = new Map<string, string | Uint8Array>([['settings.sh', settings(options)]]);
   for (const [path, source] of Object.entries(COPIED)) files.set(path, await kitText(source));
-  for (const path of await readdir(join(KIT, 'skeleton/contract'))) {
-    files.set(`skeleton/contract/${path}`, await kitText(`skeleton/contract/${path}`));
+  // The grader needs the contract, and recognizes the other files of the skeleton in a submission.
+  for (const folder of ['skeleton', 'skeleton/contract']) {
+    for (const name of (await readdir(join(KIT, folder))).filter((one) => one.endsWith('.ts'))) {
+      files.set(`${folder}/${name}`, await kitText(`${folder}/${name}`));
+    }
   }
   engineFiles ??= buildEngineFiles();
   for (const [name, bytes] of await engineFiles) files.set(`${ENGINE}/${name}`, bytes);

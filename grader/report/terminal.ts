@@ -29,6 +29,8 @@ export function scenarioLine(grade: ScenarioGrade, paint: Painter): string {
   const seeds = `${grade.passed}/${grade.seeds}`.padStart(10);
   const head = `${mark} ${name}${points}${seeds}`;
   if (!passed) return `${head}  ${paint('yellow', plainly(briefly(grade)))}`;
+  // The line for hidden tests has no means.
+  if (grade.virtualMs === 0 && grade.messages === 0) return head;
   const virtual = (grade.virtualMs / 1000).toFixed(1).padStart(11);
   const messages = grade.messages.toFixed(0).padStart(10);
   return `${head}${paint('dim', `${virtual}${messages}${grade.elections.toFixed(1).padStart(11)}`)}`;
