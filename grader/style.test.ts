@@ -74,11 +74,19 @@ describe('the files are tidy', () => {
     expect(silent).toEqual([]);
   });
 
-  it('each exported type has a name of its own', () => {
+  it('each type has a name of its own', () => {
     const owners = new Map<string, string[]>();
-    for (const path of files.filter((one) => /^(grader|labs)\/.*\.tsx?$/.test(one))) {
+    const sources = files.filter((path) =>
+      /^(grader|labs|skeleton\/contract)\/.*\.tsx?$/.test(path),
+    );
+    for (const path of sources) {
       const text = readFileSync(join(ROOT, path), 'utf8');
-      for (const [, name = ''] of text.matchAll(/^export (?:interface|type|class) (\w+)/gm)) {
+      // Tests, and the Rafts that were written from scratch, may give their private types any name.
+      const isFree = /\.test|testing\.ts$|mutants\/(least|conversing)\//.test(path);
+      const declared = isFree
+        ? /^export (?:interface|type|class) (\w+)/gm
+        : /^(?:export )?(?:interface|type|class) (\w+)/gm;
+      for (const [, name = ''] of text.matchAll(declared)) {
         owners.set(name, [...(owners.get(name) ?? []), path]);
       }
     }

@@ -42,12 +42,12 @@ export type KvRequest = {
 };
 
 /** The last request of a client, and its reply. */
-type Session = { readonly request: number; readonly answer: Json };
+type KvSession = { readonly request: number; readonly answer: Json };
 
 /** The state of the service. It has only keys that were written. */
 type KvState = {
   readonly data: Readonly<Record<string, string>>;
-  readonly sessions: Readonly<Record<string, Session>>;
+  readonly sessions: Readonly<Record<string, KvSession>>;
 };
 
 const EMPTY: KvState = { data: {}, sessions: {} };

@@ -44,10 +44,13 @@ import type { Scenario } from '../grader/index.ts';
 export type Usual = Pick<Scenario, 'kind' | 'points' | 'seeds' | 'sometimes' | 'setup'>;
 
 /** A scenario without its id. Line breaks in its story count as spaces. */
-type Row = Omit<Scenario, 'id' | keyof Usual> & Partial<Usual>;
+type ScenarioRow = Omit<Scenario, 'id' | keyof Usual> & Partial<Usual>;
 
 /** Builds scenarios from a table keyed by id. Omitted fields default to the values in `usual`. */
-export function scenarios(usual: Usual, table: Readonly<Record<string, Row>>): readonly Scenario[] {
+export function scenarios(
+  usual: Usual,
+  table: Readonly<Record<string, ScenarioRow>>,
+): readonly Scenario[] {
   return Object.entries(table).map(([id, row]) => {
     return { ...usual, ...row, id, story: row.story.replace(/\s+/g, ' ') };
   });

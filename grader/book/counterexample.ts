@@ -24,19 +24,19 @@ export interface SpecCounterexample {
   readonly story?: string;
 }
 
-export interface ToldCounterexample {
+export interface RecordedCounterexample {
   /** A trace file. */
   readonly trace: string;
   /** The steps in words, without the servers' initial starts. Times are omitted because a model has none. */
   readonly steps: readonly string[];
 }
 
-export function tellCounterexample({
+export function recordCounterexample({
   name,
   states,
   broken,
   story = '',
-}: SpecCounterexample): ToldCounterexample {
+}: SpecCounterexample): RecordedCounterexample {
   const { run, events } = traceOf(name, states);
   const rule = { id: name, sentence: broken, paper: 'Raft.tla' };
   const ended = { verdict: 'wrong', rule, text: story, since: null };
@@ -52,7 +52,7 @@ export function tellCounterexample({
 /** Returns the page data for a counterexample, with the rules that each step uses, including weakened rules. */
 export async function flightOfCounterexample(
   name: string,
-  { trace }: ToldCounterexample,
+  { trace }: RecordedCounterexample,
 ): Promise<Flight> {
   const texts = await textsFor(name);
   const { events } = readTrace(trace);

@@ -1,18 +1,18 @@
 /** The pages of the stories, and the playground that plays them. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { toldStories } from '../grade/told-stories.ts';
+import { recordedStories } from '../grade/recorded-stories.ts';
 import { KIT } from '../handout/packages.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import type { SitePlay } from '../viewer/site-player.tsx';
-import type { ToldStory } from '../viewer/stories/tell.ts';
+import type { RecordedStory } from '../viewer/stories/record.ts';
 import type { Readers } from './guides.ts';
 import type { BookPart, MadePage } from './page.ts';
 import { viewerPage } from './viewer-page.ts';
 
 /** Builds the pages and writes the playground into the site. The students' playground includes no Raft code. */
 export async function storiesFor(readers: Readers, out: string): Promise<BookPart> {
-  const stories: readonly ToldStory[] = JSON.parse(await toldStories());
+  const stories: readonly RecordedStory[] = JSON.parse(await recordedStories());
   const code = readers === 'students' ? null : await bundle(join(KIT, 'reference'));
   await mkdir(join(out, 'assets'), { recursive: true });
   await writeFile(
@@ -26,7 +26,7 @@ export async function storiesFor(readers: Readers, out: string): Promise<BookPar
   return { title: 'Stories', pages: stories.map(pageOf) };
 }
 
-function pageOf({ id, title, paper, scenes }: ToldStory): MadePage {
+function pageOf({ id, title, paper, scenes }: RecordedStory): MadePage {
   return {
     path: `stories/${id}`,
     title,

@@ -7,7 +7,7 @@ import { search } from '../tla/check/search.ts';
 import { outcomeLine } from '../tla/report.ts';
 import { loadJob } from '../tla/tlc/embedded.ts';
 import { type Job, type Weakening, weakeningJob } from '../tla/tlc/models.ts';
-import { SPEC, type ToldCounterexample, tellCounterexample } from './counterexample.ts';
+import { type RecordedCounterexample, recordCounterexample, SPEC } from './counterexample.ts';
 import { hashOf, kept } from './kept.ts';
 
 /** More states than any weakening needs. */
@@ -23,7 +23,9 @@ const DEPENDENCIES = [
  * Returns the shortest run in which a weakening violates a property. Returns `null` if the property is about liveness,
  * because no finite run can violate it.
  */
-export async function counterexampleFor(weakening: Weakening): Promise<ToldCounterexample | null> {
+export async function counterexampleFor(
+  weakening: Weakening,
+): Promise<RecordedCounterexample | null> {
   const job = await weakeningJob(SPEC, weakening);
   const hash = await hashOf(DEPENDENCIES);
   return kept(weakening.name, hash, () => searchFor(weakening, job));
@@ -32,11 +34,11 @@ export async function counterexampleFor(weakening: Weakening): Promise<ToldCount
 async function searchFor(
   { name, violates, story }: Weakening,
   job: Job,
-): Promise<ToldCounterexample | null> {
+): Promise<RecordedCounterexample | null> {
   const model = await loadJob(SPEC, job);
   if (model.unchecked.includes(violates)) return null;
   const { outcome, variables } = search(model, { stateLimit: STATES_MAX });
   if (!('trace' in outcome)) throw new Error(`${name} breaks nothing in ${STATES_MAX} states`);
   const states = specStates(outcome.trace, variables);
-  return tellCounterexample({ name, states, broken: outcomeLine(outcome, ''), story });
+  return recordCounterexample({ name, states, broken: outcomeLine(outcome, ''), story });
 }

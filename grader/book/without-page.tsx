@@ -1,7 +1,7 @@
 /** The page with the weakenings: each rule of the specification, and what goes wrong without it. */
 import { capitalized } from '../report/words.ts';
 import type { Weakening } from '../tla/tlc/models.ts';
-import type { ToldCounterexample } from './counterexample.ts';
+import type { RecordedCounterexample } from './counterexample.ts';
 import type { MadePage } from './page.ts';
 import { RunLink } from './run-link.tsx';
 
@@ -9,7 +9,7 @@ import { RunLink } from './run-link.tsx';
 export interface WeakeningCard {
   readonly weakening: Weakening;
   /** `null` if no finite run can show the violation. */
-  readonly told: ToldCounterexample | null;
+  readonly told: RecordedCounterexample | null;
   /** The address of the run. */
   readonly run: string | null;
   readonly rules: readonly { readonly rule: string; readonly replacement: string }[];

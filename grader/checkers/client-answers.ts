@@ -15,7 +15,7 @@ import { needs } from './event-mask.ts';
 import type { Property } from './property.ts';
 
 /** The two inputs that need an answer. */
-type Proposal = Extract<Input, { type: 'clientRequest' | 'changeServers' }>;
+type ProposalInput = Extract<Input, { type: 'clientRequest' | 'changeServers' }>;
 
 /** A leader may reject a proposal, but then it must not append it. */
 export const clientAnswers: Property = {
@@ -44,7 +44,7 @@ export const clientAnswers: Property = {
   },
 };
 
-function wrongAccept(event: StepEvent, input: Proposal, accepted: Accepted): string | null {
+function wrongAccept(event: StepEvent, input: ProposalInput, accepted: Accepted): string | null {
   const { server, state } = event;
   const { index, term } = accepted;
   const wrong = (why: string) =>
@@ -56,7 +56,7 @@ function wrongAccept(event: StepEvent, input: Proposal, accepted: Accepted): str
   return wrong(`its log has ${showEntry(entryAt(state, index))} there`);
 }
 
-function wrongReject(event: StepEvent, input: Proposal): string | null {
+function wrongReject(event: StepEvent, input: ProposalInput): string | null {
   const { server, state, changedFrom } = event;
   if (changedFrom === null || !holdsProposal(event, input)) return null;
   return (
@@ -65,7 +65,7 @@ function wrongReject(event: StepEvent, input: Proposal): string | null {
   );
 }
 
-function holdsProposal({ state }: StepEvent, input: Proposal): boolean {
+function holdsProposal({ state }: StepEvent, input: ProposalInput): boolean {
   const entry = entryAt(state, lastIndex(state));
   if (entry === undefined || entry.term !== state.currentTerm) return false;
   const { payload } = entry;

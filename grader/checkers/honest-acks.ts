@@ -80,7 +80,7 @@ function tooMuch(
 }
 
 /** The requests that reached one server. */
-interface Requests {
+interface DeliveredRequests {
   /** The lowest term of an AppendEntriesRequest, by sender. */
   readonly append: Map<ServerId, number>;
   /** The lowest term of an InstallSnapshotRequest, by sender. */
@@ -111,7 +111,7 @@ export const responseAnswersRequest: Property = {
     needs.sendInstalled |
     needs.sendVote,
   watch() {
-    const requestsOf = perServer<Requests>(() => ({
+    const requestsOf = perServer<DeliveredRequests>(() => ({
       append: new Map(),
       snapshot: new Map(),
       lastAppend: '',
@@ -159,7 +159,7 @@ function answersAny(response: Message, terms: ReadonlyMap<ServerId, number>): bo
 }
 
 function remember(
-  requestsOf: (server: ServerId) => Requests,
+  requestsOf: (server: ServerId) => DeliveredRequests,
   server: ServerId,
   request: Message,
 ): void {

@@ -30,7 +30,7 @@ type Found<O> =
   | { readonly verdict: 'unknown' };
 
 /** A call with a place in the order, and the state before it. */
-interface Placed<O> {
+interface PlacedCall<O> {
   readonly call: CallMoment<O>;
   readonly before: Json;
 }
@@ -42,8 +42,8 @@ export function findOrder<Input, O extends Operation<Input>>(
   stepsMax: number,
 ): Found<O> {
   const timeline = new Timeline(operations);
-  const memory = new Memory(operations.length);
-  const placed: Placed<O>[] = [];
+  const memory = new VisitedStates(operations.length);
+  const placed: PlacedCall<O>[] = [];
   const furthest = new Furthest<O>();
   let state = model.init;
   let steps = 0;
@@ -89,7 +89,7 @@ function tryNext<Input>(
 }
 
 /** The placed operations, and all earlier sets of placed operations with the state after them. */
-class Memory {
+class VisitedStates {
   readonly #placed: Uint32Array;
   /** Keyed by a hash of the operations and the state. */
   readonly #seen = new Map<number, { readonly placed: Uint32Array; readonly state: number }[]>();
@@ -146,11 +146,11 @@ function sameBits(one: Uint32Array, other: Uint32Array): boolean {
 /** The order that explained the most answers, and the first answer that it could not explain. */
 class Furthest<O extends Operation<unknown>> {
   #missing: AnswerMoment<O> | null = null;
-  #order: readonly Placed<O>[] = [];
+  #order: readonly PlacedCall<O>[] = [];
   #state: Json = null;
 
   /** Records that no operation fits before this answer. */
-  see(missing: AnswerMoment<O>, order: readonly Placed<O>[], state: Json): void {
+  see(missing: AnswerMoment<O>, order: readonly PlacedCall<O>[], state: Json): void {
     const at = this.#missing?.at ?? Number.NEGATIVE_INFINITY;
     if (missing.at < at || (missing.at === at && order.length <= this.#order.length)) return;
     this.#missing = missing;

@@ -25,7 +25,7 @@ interface Sighting {
 }
 
 /** One entry in a log or in a message. */
-interface Place {
+interface SeenEntry {
   /** The number of the event. */
   readonly n: number;
   readonly server: ServerId;
@@ -49,7 +49,7 @@ export const logMatching: Property = {
   watch() {
     const byIndex: (Sighting | undefined)[] = [];
 
-    function see(place: Place): Fault | null {
+    function see(place: SeenEntry): Fault | null {
       const { n, index, entry, server, previousTerm } = place;
       const first = byIndex[index];
       let known = first;
@@ -114,7 +114,7 @@ export const logMatching: Property = {
   },
 };
 
-function differs(known: Sighting, place: Place): Fault | null {
+function differs(known: Sighting, place: SeenEntry): Fault | null {
   const { server, index, entry, previousTerm, sent } = place;
   const seen = (text: string) =>
     `${nameOf(server)} ${sent ? `sent ${text} for` : `has ${text} at`} index ${index}`;

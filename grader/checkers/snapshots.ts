@@ -43,14 +43,14 @@ interface HandedOver {
 }
 
 /** Facts from before the step. */
-interface Known {
+interface KnownSnapshots {
   /** The snapshots that the state machine handed over, by index. */
   readonly handedOver: Map<number, HandedOver>;
   /** The first configuration. */
   readonly initial: readonly ServerId[];
 }
 
-function wrongSnapshot(event: StepEvent, before: ServerState, known: Known): Fault | null {
+function wrongSnapshot(event: StepEvent, before: ServerState, known: KnownSnapshots): Fault | null {
   const { server, input, state } = event;
   const old = snapshotIndex(before);
   const { snapshot } = state;
@@ -91,7 +91,7 @@ function wrongInstall(event: StepEvent, before: ServerState, sent: Snapshot): st
 function wrongOwn(
   event: StepEvent,
   before: ServerState,
-  { handedOver, initial }: Known,
+  { handedOver, initial }: KnownSnapshots,
 ): Fault | null {
   const { server, state } = event;
   if (state.snapshot === null) return null;

@@ -17,9 +17,9 @@ export interface ListedPerson {
   readonly submitted: string | null;
 }
 
-type Field = PersonField | 'first' | 'last' | 'role' | 'submitted';
+type ListField = PersonField | 'first' | 'last' | 'role' | 'submitted';
 
-const HEADINGS: readonly (readonly [field: Field, heading: RegExp])[] = [
+const HEADINGS: readonly (readonly [field: ListField, heading: RegExp])[] = [
   ['email', /e-?mail/],
   ['group', /^(group|team)([ _]name)?$/],
   ['role', /^roles?$/],
@@ -69,10 +69,12 @@ export function readClassList(bytes: Buffer, file: string): readonly ListedPerso
 const ABOVE_MAX = 10;
 
 /** Returns the fields of Moodle's grading worksheet by column, in any language; `null` for another table. */
-function worksheetFields(table: readonly (readonly string[])[]): ReadonlyMap<number, Field> | null {
+function worksheetFields(
+  table: readonly (readonly string[])[],
+): ReadonlyMap<number, ListField> | null {
   const { identifier, submitted = null } = worksheetColumns(table) ?? {};
   if (identifier !== 0 || submitted === null) return null;
-  const fields = new Map<number, Field>([
+  const fields = new Map<number, ListField>([
     [0, 'moodle'],
     [submitted, 'submitted'],
   ]);
@@ -105,7 +107,7 @@ function decoded(bytes: Buffer): string | null {
   return isUtf8(bytes) ? new TextDecoder().decode(bytes) : null;
 }
 
-function fieldByHeading(text: string, cells: readonly string[]): Field | null {
+function fieldByHeading(text: string, cells: readonly string[]): ListField | null {
   const heading = text.trim().toLowerCase();
   if (heading === 'id' || heading === 'identifier') {
     // Moodle writes `Participant 1234501`, in the language of the site.
@@ -116,7 +118,7 @@ function fieldByHeading(text: string, cells: readonly string[]): Field | null {
   return HEADINGS.find(([, pattern]) => pattern.test(heading))?.[0] ?? null;
 }
 
-function fieldByContent(cells: readonly string[]): Field | null {
+function fieldByContent(cells: readonly string[]): ListField | null {
   const all = (pattern: RegExp): boolean =>
     cells.every((cell) => cell === '' || pattern.test(cell));
   if (all(/^$/)) return null;
@@ -126,8 +128,8 @@ function fieldByContent(cells: readonly string[]): Field | null {
   return all(/^\S+$/) ? 'login' : 'name';
 }
 
-function personOf(row: readonly string[], fields: readonly (Field | null)[]): ListedPerson {
-  const cell = (field: Field): string | undefined => {
+function personOf(row: readonly string[], fields: readonly (ListField | null)[]): ListedPerson {
+  const cell = (field: ListField): string | undefined => {
     const text = row[fields.indexOf(field)]?.trim().replace(/^#/, '');
     return text === '' || text === '-' ? undefined : text;
   };

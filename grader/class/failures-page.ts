@@ -15,11 +15,11 @@ export interface FailuresPage {
   readonly problem: string | null;
   readonly failures: readonly (Omit<FailureDetails, 'picture'> & {
     /** A recorded run that probably failed for the same reason; `null` if there is none. */
-    readonly recording: Recording | null;
+    readonly recording: RecordingLinks | null;
   })[];
 }
 
-interface Recording {
+interface RecordingLinks {
   /** The id of its scenario. */
   readonly scenario: string;
   /** The file with the trace. */
@@ -49,7 +49,7 @@ export function failuresPage({ id, problem, failures }: FailuresPage): string {
   ]);
 }
 
-function recordingHtml(recording: Recording | null, id: string): string {
+function recordingHtml(recording: RecordingLinks | null, id: string): string {
   if (recording === null) return 'This run was not recorded. The command above records it.';
   const { scenario, trace, picture } = recording;
   const run =

@@ -58,7 +58,7 @@ export async function feedbackFiles(graded: GradedSubmission): Promise<Submissio
     if (trace === null) continue;
     files.set(traceName(result), trace);
     const failure = {
-      ...{ scenario, ...told(result, descriptions), about: storyOf(labs, scenario.id) },
+      ...{ scenario, ...withSteps(result, descriptions), about: storyOf(labs, scenario.id) },
       replay: replayHint(storedCode(grade), result),
       specification: described.explanation,
     };
@@ -78,7 +78,7 @@ function keyOf({ scenario, seed }: RunVerdict): string {
 }
 
 /** Returns a failed run with its steps. If the run was shortened, the failure text also describes the short run. */
-function told(
+function withSteps(
   run: RunVerdict,
   descriptions: Descriptions,
 ): Pick<FailureDetails, 'run'> & Required<Pick<FailureDetails, 'steps'>> {
@@ -126,7 +126,7 @@ function pageFor(
       }),
   );
   const failures = failed.map(({ scenario, result: run }) => ({
-    ...{ scenario, ...told(run, descriptions), about: storyOf(labs, scenario.id) },
+    ...{ scenario, ...withSteps(run, descriptions), about: storyOf(labs, scenario.id) },
     replay: replayHint(storedCode(grade), run),
     recording: recordings.get(scenario.id) ?? null,
   }));
@@ -175,7 +175,7 @@ function textFor(
   for (const { scenario, result: run, others } of failures) {
     const about = storyOf(labs, scenario.id);
     const replay = replayHint(folder, run);
-    const failure = { scenario, ...told(run, descriptions), about, replay, others };
+    const failure = { scenario, ...withSteps(run, descriptions), about, replay, others };
     lines.push(...failureReport(failure, plain), '');
   }
   if (audience === 'staff' && problem === null) lines.push(...seedLines(shown));

@@ -43,7 +43,7 @@ export async function findRaft(
   handedIn: readonly HandedInFile[],
   skeleton: ReadonlySet<string>,
 ): Promise<FoundRaft> {
-  const opener = new Opener();
+  const opener = new ArchiveOpener();
   let files = await opener.open(
     lastVersions(checkedFiles(handedIn)),
     (path) => !path.includes('/'),
@@ -112,7 +112,7 @@ const RAFTS_MAX = 10;
 const ARCHIVES_MAX = 20;
 
 /** Replaces archives with their contents. */
-class Opener {
+class ArchiveOpener {
   /** The errors of the archives that could not be opened. */
   readonly problems: UnreadableError[] = [];
   #opened = 0;

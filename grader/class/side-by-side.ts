@@ -47,11 +47,11 @@ interface Side {
 }
 
 interface MarkedText extends CodeText {
-  readonly parts: readonly Part[];
+  readonly parts: readonly SharedPart[];
 }
 
 /** Consecutive lines with shared code. Line numbers continue from one file to the next. */
-interface Part {
+interface SharedPart {
   readonly from: number;
   readonly to: number;
   /** The line in the other submission that matches line `from`. */
@@ -83,8 +83,11 @@ function sharedLines(one: ComparedCode, other: ComparedCode): ReadonlyMap<number
   return shared;
 }
 
-function partsOf(lines: readonly number[], shared: ReadonlyMap<number, number>): readonly Part[] {
-  const parts: Part[] = [];
+function partsOf(
+  lines: readonly number[],
+  shared: ReadonlyMap<number, number>,
+): readonly SharedPart[] {
+  const parts: SharedPart[] = [];
   let before = 0;
   for (const line of lines) {
     const same = shared.get(line);

@@ -3,8 +3,8 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import {
   flightOfCounterexample,
+  recordCounterexample,
   type SpecCounterexample,
-  tellCounterexample,
 } from '../book/counterexample.ts';
 import { savePicture } from './picture.ts';
 
@@ -18,7 +18,7 @@ export async function describeCounterexample(
   found: SpecCounterexample,
   file: string,
 ): Promise<readonly string[]> {
-  const told = tellCounterexample(found);
+  const told = recordCounterexample(found);
   await mkdir(dirname(file), { recursive: true });
   await writeFile(file, `${told.trace}\n`);
   const picture = await savePicture(

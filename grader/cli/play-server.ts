@@ -3,8 +3,8 @@ import { watch } from 'node:fs';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { readSchedule, ScheduleError } from '../explore/file.ts';
 import { viewerFile } from '../grade/page.ts';
+import { recordedStories } from '../grade/recorded-stories.ts';
 import { saveSchedule } from '../grade/saved-schedules.ts';
-import { toldStories } from '../grade/told-stories.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import { answer, bodyOf, openStream, PageError, startPageServer } from './page-server.ts';
@@ -74,7 +74,7 @@ async function respond(
       answer(response, 200, 'application/json', JSON.stringify(await codeOf(beside)));
       break;
     case 'GET /stories':
-      answer(response, 200, 'application/json', await toldStories());
+      answer(response, 200, 'application/json', await recordedStories());
       break;
     case 'GET /changes':
       openStream(response);

@@ -53,7 +53,7 @@ export function callResults(
   );
 }
 
-interface Call {
+interface HandlerCall {
   readonly input: ActionInput;
   readonly before: ServerState;
   readonly server: Func;
@@ -61,7 +61,7 @@ interface Call {
 }
 
 /** All calls for one input. */
-function stepsOf(raft: Raft, { input, before, server, env }: Call): readonly (() => Step)[] {
+function stepsOf(raft: Raft, { input, before, server, env }: HandlerCall): readonly (() => Step)[] {
   const { action, input: value } = input;
   switch (action) {
     case 'ElectionTimeout':

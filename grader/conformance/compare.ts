@@ -47,13 +47,13 @@ export interface ConformanceResult {
 }
 
 /** A step of the specification. */
-interface Transition {
+interface ComparedTransition {
   readonly server: Func;
   readonly messages: readonly Value[];
   readonly maySend: readonly Value[];
 }
 
-type Row = readonly Value[];
+type ComparedRow = readonly Value[];
 
 export class Conformance {
   readonly result: ConformanceResult = {
@@ -80,7 +80,7 @@ export class Conformance {
   }
 
   /** Compares all steps from one state, unless an earlier state had a difference. */
-  visit(state: Row, successors: readonly Row[]): void {
+  visit(state: ComparedRow, successors: readonly ComparedRow[]): void {
     if (this.result.difference !== null) return;
     this.#servers ??= this.#boot(state);
     this.result.states += 1;
@@ -103,7 +103,7 @@ export class Conformance {
   }
 
   /** Compares each server's first boot with the model's initial state, and returns the servers. */
-  #boot(first: Row): ReadonlyMap<string, ServerIdentity> {
+  #boot(first: ComparedRow): ReadonlyMap<string, ServerIdentity> {
     const servers = this.#serversOf(first);
     for (const identity of servers.values()) {
       const server = this.#server(first, identity);
@@ -116,7 +116,7 @@ export class Conformance {
     return servers;
   }
 
-  #compare(successors: readonly Row[], at: Situation): void {
+  #compare(successors: readonly ComparedRow[], at: ComparedSituation): void {
     const { state, server, identity, input } = at;
     const { result } = this;
     const calls = this.#callAll(at);
@@ -131,7 +131,7 @@ export class Conformance {
     }
     const old = new Set(items(this.#of(state, 'messages')));
     const steps = successors.map((row) => this.#transition(row, { old, identity }));
-    const taken = new Set<Transition>();
+    const taken = new Set<ComparedTransition>();
     for (const call of calls) {
       const equals = steps.filter((step) => agrees(call, step, { action: input.action, old }));
       for (const step of equals) taken.add(step);
@@ -148,7 +148,7 @@ export class Conformance {
     }
   }
 
-  #callAll({ server, identity, input, key }: Situation): readonly CallResult[] {
+  #callAll({ server, identity, input, key }: ComparedSituation): readonly CallResult[] {
     let known = this.#memo.get(server);
     if (known === undefined) {
       known = new Map();
@@ -164,7 +164,7 @@ export class Conformance {
   }
 
   /** All inputs that a server may get in a state, even if it must refuse them. */
-  #inputs(state: Row, { id, all }: ServerIdentity): readonly ActionInput[] {
+  #inputs(state: ComparedRow, { id, all }: ServerIdentity): readonly ActionInput[] {
     const self = modelValueOf(id);
     const last =
       numberOf(field(at(this.#of(state, 'snapshot'), self), 'lastIncludedIndex')) +
@@ -196,8 +196,8 @@ export class Conformance {
   }
 
   /** The successors by the input that led to them. */
-  #grouped(successors: readonly Row[]): ReadonlyMap<Value, readonly Row[]> {
-    const groups = new Map<Value, Row[]>();
+  #grouped(successors: readonly ComparedRow[]): ReadonlyMap<Value, readonly ComparedRow[]> {
+    const groups = new Map<Value, ComparedRow[]>();
     for (const row of successors) {
       const key = this.#of(row, 'lastStep');
       const group = groups.get(key);
@@ -208,9 +208,9 @@ export class Conformance {
   }
 
   #transition(
-    row: Row,
+    row: ComparedRow,
     { old, identity }: { readonly old: ReadonlySet<Value>; readonly identity: ServerIdentity },
-  ): Transition {
+  ): ComparedTransition {
     const fresh = items(this.#of(row, 'messages')).filter((message) => !old.has(message));
     return {
       server: this.#server(row, identity),
@@ -219,7 +219,7 @@ export class Conformance {
     };
   }
 
-  #server(row: Row, identity: ServerIdentity): Func {
+  #server(row: ComparedRow, identity: ServerIdentity): Func {
     const self = modelValueOf(identity.id);
     const values = FIELDS.map((name) => at(this.#of(row, name), self));
     const raw = sequence([self, ...values]);
@@ -232,18 +232,18 @@ export class Conformance {
     return server;
   }
 
-  #actionOf(row: Row): string {
+  #actionOf(row: ComparedRow): string {
     return nameOf(field(this.#of(row, 'lastStep'), 'action'));
   }
 
-  #of(row: Row, name: string): Value {
+  #of(row: ComparedRow, name: string): Value {
     const value = row[this.#columns.get(name) ?? -1];
     if (value === undefined) throw new Error(`the model has no variable ${name}`);
     return value;
   }
 
   /** The servers of a model. In its first state, each server has the configuration that it boots with. */
-  #serversOf(first: Row): ReadonlyMap<string, ServerIdentity> {
+  #serversOf(first: ComparedRow): ReadonlyMap<string, ServerIdentity> {
     const snapshots = this.#of(first, 'snapshot');
     if (!(snapshots instanceof Func)) throw new Error('snapshot is not a function');
     const all = serversOf(snapshots.domain);
@@ -257,8 +257,8 @@ export class Conformance {
 
   #differs(
     call: CallResult,
-    step: Transition | null,
-    { server, identity, input }: Situation,
+    step: ComparedTransition | null,
+    { server, identity, input }: ComparedSituation,
   ): void {
     const { action } = input;
     const name = `${action}(${identity.id}${input.input === NIL ? '' : `, ${show(input.input)}`})`;
@@ -280,8 +280,8 @@ export class Conformance {
 }
 
 /** One input of one server in one state. */
-interface Situation extends ServerInput {
-  readonly state: Row;
+interface ComparedSituation extends ServerInput {
+  readonly state: ComparedRow;
   /** The `lastStep` of the steps for this input. */
   readonly key: Value;
 }
@@ -303,7 +303,7 @@ function replicates(message: Value): boolean {
  */
 function agrees(
   call: CallResult,
-  step: Transition,
+  step: ComparedTransition,
   { action, old }: { readonly action: string; readonly old: ReadonlySet<Value> },
 ): boolean {
   if (call.server !== step.server) return false;
@@ -322,26 +322,29 @@ const ANSWERED = new Set([
   'HandleInstallSnapshotRequest',
 ]);
 
-function sameStep(one: Transition, other: Transition): boolean {
+function sameStep(one: ComparedTransition, other: ComparedTransition): boolean {
   return one.server === other.server && set(one.messages) === set(other.messages);
 }
 
 /** The step with the fewest differences. */
-function nearest(call: CallResult, steps: readonly Transition[]): Transition | null {
+function nearest(
+  call: CallResult,
+  steps: readonly ComparedTransition[],
+): ComparedTransition | null {
   const [first = null] = [...steps].sort(
     (a, b) => differingFields(call, a).length - differingFields(call, b).length,
   );
   return first;
 }
 
-function differingFields(call: CallResult, step: Transition): readonly string[] {
+function differingFields(call: CallResult, step: ComparedTransition): readonly string[] {
   const fields = FIELDS.filter((name) => field(call.server, name) !== field(step.server, name));
   const sameMessages = set(call.messages) === set(step.messages);
   return sameMessages ? fields : [...fields, 'messages'];
 }
 
 /** Each field that differs, with its value in the specification and in the code. */
-function fieldLines(call: CallResult, step: Transition): readonly string[] {
+function fieldLines(call: CallResult, step: ComparedTransition): readonly string[] {
   const forbidden = call.replications.filter((message) => !step.maySend.includes(message));
   const lines = differingFields(call, step).map((name) => {
     const [spec, code] =

@@ -32,7 +32,7 @@ export function traceOf(name: string, states: readonly SpecState[]): RecordedRun
   const [first] = states;
   if (first === undefined) throw new Error(`${name}: a counterexample without states`);
   const servers = allServers(first);
-  const recorder = new Recorder(servers);
+  const recorder = new ScheduleRecorder(servers);
   for (const server of servers) recorder.boot(server, first);
   states.slice(1).forEach((after, place) => {
     recorder.step(states[place] ?? first, after);
@@ -42,7 +42,7 @@ export function traceOf(name: string, states: readonly SpecState[]): RecordedRun
   return { run, events: recorder.events };
 }
 
-class Recorder {
+class ScheduleRecorder {
   readonly events: TraceEvent[] = [];
   readonly #servers: readonly ServerId[];
   /** The number of the event that sent each message, keyed by message content. */
@@ -123,7 +123,7 @@ class Recorder {
   }
 }
 
-interface ModelChange {
+interface CounterexampleChange {
   readonly before: SpecState;
   readonly after: SpecState;
   readonly server: ServerId;
@@ -133,7 +133,7 @@ interface ModelChange {
 }
 
 /** The effects of a step, in the same order as in the reference: writes to disk, messages, and applied entries. */
-function effectsOf({ before, after, server, input, was, state }: ModelChange): Effect[] {
+function effectsOf({ before, after, server, input, was, state }: CounterexampleChange): Effect[] {
   const isNew = (name: string): boolean =>
     variableOf(before, name, server) !== variableOf(after, name, server);
   const known = new Set(items(variable(before, 'messages')));

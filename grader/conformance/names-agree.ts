@@ -67,7 +67,7 @@ function handlersOf(contract: string): ReadonlyMap<string, string> {
   );
 }
 
-interface Names {
+interface NameLists {
   readonly heads: ReadonlyMap<string, string>;
   readonly actions: readonly string[];
   readonly handlers: ReadonlyMap<string, string>;
@@ -76,7 +76,7 @@ interface Names {
 /** Checks that each action's name is its handler's name, capitalized. */
 function ofContract(
   actions: readonly string[],
-  { heads, handlers }: Omit<Names, 'actions'>,
+  { heads, handlers }: Omit<NameLists, 'actions'>,
 ): string[] {
   const missing = actions
     .filter((action) => action !== NETWORK && !handlers.has(handlerOf(action)))
@@ -93,7 +93,7 @@ function ofContract(
 }
 
 /** Checks that the table has one row for each action, with its handler, and no other rows. */
-function ofReadme(readme: string, { heads, actions }: Omit<Names, 'handlers'>): string[] {
+function ofReadme(readme: string, { heads, actions }: Omit<NameLists, 'handlers'>): string[] {
   const rows = new Map(
     [...readme.matchAll(/^\| `(\w+\([^`|]*\))`\s*\| ([^|]*?)\s*\|/gm)].map(
       ([, head = '', name = '']) => [head, name],
@@ -118,7 +118,7 @@ function ofReadme(readme: string, { heads, actions }: Omit<Names, 'handlers'>): 
  */
 function ofChapters(
   chapters: NamingTexts['chapters'],
-  { heads, handlers }: Omit<Names, 'actions'>,
+  { heads, handlers }: Omit<NameLists, 'actions'>,
 ): string[] {
   const functions = Object.entries(chapters).flatMap(([file, text]) =>
     [...text.matchAll(/\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\n(?:export )?function (\w+)/g)].map(

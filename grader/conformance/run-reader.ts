@@ -22,7 +22,7 @@ export interface ReadStep {
 }
 
 /** A server between two of its steps. */
-interface Known {
+interface KnownServer {
   /** In the form of the specification, where every committed entry is applied. */
   readonly server: Func;
   /** The entries that the state machine has received. */
@@ -47,7 +47,7 @@ export class RunReader {
   readonly #run: RunInfo;
   readonly #all: readonly ServerId[];
   readonly #values = new RecordedValues();
-  readonly #servers = new Map<ServerId, Known>();
+  readonly #servers = new Map<ServerId, KnownServer>();
   readonly #messages = new Set<Value>();
   /** The acknowledgements that were sent to each server. Only the latest term is kept. */
   readonly #acknowledged = new Map<ServerId, Acknowledged>();

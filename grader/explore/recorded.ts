@@ -8,7 +8,7 @@ import { canonical } from '../trace/json.ts';
 
 /** The schedule of a run. Each step's id is the number of its event. */
 export function scheduleOf({ run, events }: Recording): Schedule {
-  const reader = new Reader();
+  const reader = new ScheduleReader();
   const steps = events.flatMap((event) => reader.stepOf(event) ?? []);
   return { ...run, steps: withoutLostCopies(steps) };
 }
@@ -29,7 +29,7 @@ function withoutLostCopies(steps: readonly ScheduleStep[]): readonly ScheduleSte
   return kept.reverse();
 }
 
-class Reader {
+class ScheduleReader {
   readonly #sent = new SentMessages();
   /** The last index that the state machine of each server has applied. */
   readonly #applied = new Map<ServerId, number>();
@@ -81,7 +81,7 @@ class Reader {
     return step === null || !event.crashed ? step : { ...step, crashAfter: event.effects.length };
   }
 
-  #inputOf({ n: id, server, input }: StepEvent | FaultEvent, applied: number): ServerInput {
+  #inputOf({ n: id, server, input }: StepEvent | FaultEvent, applied: number): RealServerStep {
     switch (input.type) {
       case 'deliver':
         return { id, does: 'deliver', message: this.#sent.originOf(input.message) };
@@ -97,7 +97,7 @@ class Reader {
   }
 }
 
-type ServerInput = Exclude<ScheduleStep, { readonly does: 'say' }>;
+type RealServerStep = Exclude<ScheduleStep, { readonly does: 'say' }>;
 
 /** The last index that the state machine has applied after a step. */
 function appliedAfter({ input, effects }: StepEvent, before: number): number {

@@ -45,7 +45,7 @@ const ODD_CHANGE = 0.1;
 
 /** Plays a random walk, and returns its steps. The player knows whether the Raft failed. */
 export function walk(options: RandomWalkOptions): readonly ScheduleStep[] {
-  return new Walk(options).steps();
+  return new RandomWalk(options).steps();
 }
 
 export interface RandomWalkOptions {
@@ -56,7 +56,7 @@ export interface RandomWalkOptions {
   readonly avoided: ReadonlySet<string>;
 }
 
-class Walk {
+class RandomWalk {
   readonly #player: Player;
   readonly #habits: Habits;
   readonly #random: Stream;

@@ -148,7 +148,7 @@ export class Child {
     reports.on('error', () => {});
     passOn(stderr);
     this.#looks = setInterval(() => this.#look(), LOOK_MS).unref();
-    this.tell({ ...first, token: this.#token });
+    this.send({ ...first, token: this.#token });
   }
 
   /** Sends a request, and gives each message to `receive` until `receive` returns the answer. */
@@ -169,12 +169,12 @@ export class Child {
       };
       this.#question = { time, receive: take, end: settle };
       this.#silentMs = 0;
-      this.tell(request);
+      this.send(request);
     });
   }
 
   /** Sends more data for the current request. */
-  tell(data: object): void {
+  send(data: object): void {
     this.#process.stdin?.write(frameOf(this.#token, data));
   }
 

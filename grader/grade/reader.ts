@@ -91,7 +91,7 @@ export class Reader {
       const message = parseReaderMessage(value);
       if (message === null) throw new ForeignMessage();
       if (message.kind !== 'wants') return message;
-      supply(message.file).then((problem) => child.tell({ problem }), fail);
+      supply(message.file).then((problem) => child.send({ problem }), fail);
       return null;
     };
     const request = { task: task.name, input };

@@ -9,13 +9,13 @@ export interface Workers<Worker> {
   close?(worker: Worker): unknown;
 }
 
-type Task<Worker> = (worker: Worker) => Promise<void>;
+type QueuedTask<Worker> = (worker: Worker) => Promise<void>;
 
 export class WorkQueue<Worker> {
   readonly #workers: Workers<Worker>;
   readonly #opened: Worker[] = [];
   readonly #idle: Worker[] = [];
-  #waiting: Task<Worker>[] = [];
+  #waiting: QueuedTask<Worker>[] = [];
 
   constructor(workers: Workers<Worker>) {
     this.#workers = workers;

@@ -32,7 +32,7 @@ export function parsePiece(value: unknown): TracePiece | null {
   return isText(text, PIECE_MAX) ? { kind: 'piece', text } : null;
 }
 
-function parseReport(value: Fields, job: RunJob): JobReport | null {
+function parseReport(value: MessageFields, job: RunJob): JobReport | null {
   const result = parseResult(value['result'], job);
   if (result === null) return null;
   const { kind, steps, explanation, shortTrace, trace, hash } = value;
@@ -64,14 +64,14 @@ function parseReport(value: Fields, job: RunJob): JobReport | null {
   }
 }
 
-function parseExplained(value: Fields, result: RunResult): JobReport | null {
+function parseExplained(value: MessageFields, result: RunResult): JobReport | null {
   const { kind, steps, forbidden, actions, beyond } = value;
   const isReport = kind === 'explained' && isCount(steps) && isLines(forbidden);
   if (!isReport || !isCounts(actions) || !isCounts(beyond)) return null;
   return { kind, result, steps, forbidden, actions, beyond };
 }
 
-function parseSearch(value: Fields, result: RunResult): SearchReport | null {
+function parseSearch(value: MessageFields, result: RunResult): SearchReport | null {
   const { kind, steps, schedule, shortTrace } = value;
   const state = parseSearchState(value['state']);
   const isReport = kind === 'searched' && isTexts(steps);
@@ -115,7 +115,7 @@ function parseResult(value: unknown, { scenario, seed }: RunJob): RunResult | nu
 
 const COUNTS = ['tries', 'virtualMs', 'events', 'messages', 'elections'] as const;
 
-type Fields = Readonly<Record<string, unknown>>;
+type MessageFields = Readonly<Record<string, unknown>>;
 
 function isTexts(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((text) => typeof text === 'string');

@@ -52,7 +52,7 @@ const REPORTS = 3;
 /** The time between keep-alive messages, in milliseconds. */
 const SIGN_MS = 1_000;
 
-type Send = (message: WorkerMessage | TracePiece) => void;
+type SendToGrader = (message: WorkerMessage | TracePiece) => void;
 
 /** Serves jobs until standard input ends. */
 export function serve(labs: readonly Lab[]): void {
@@ -71,7 +71,7 @@ async function openStage(
   labs: readonly Lab[],
   { rafts, specification, token }: WorkerStart,
 ): Promise<Stage> {
-  const send: Send = (message) => writeFrame(REPORTS, frameOf(token, message));
+  const send: SendToGrader = (message) => writeFrame(REPORTS, frameOf(token, message));
   const { bundle, beside, sandbox } = rafts;
   const confined = sandbox !== 'none';
   try {
@@ -132,7 +132,7 @@ function faultOf(error: unknown): WorkerMessage {
 /** Called before every handler call. */
 type Calling = (server: number, handler: string) => void;
 
-function announced(send: Send): Calling {
+function announced(send: SendToGrader): Calling {
   return (_, handler) => send({ kind: 'calling', handler });
 }
 
@@ -140,7 +140,7 @@ function announced(send: Send): Calling {
  * Returns a function that sends at most one keep-alive message per second. It must be called often, including between
  * handler calls.
  */
-function signsOfLife(send: Send): () => void {
+function signsOfLife(send: SendToGrader): () => void {
   let last = performance.now();
   return () => {
     const now = performance.now();
@@ -162,7 +162,7 @@ interface Stage {
   /** The submission, or the error that prevents loading it. */
   readonly subject: Subject | SubmissionError;
   readonly specification: OpenSpecification;
-  readonly send: Send;
+  readonly send: SendToGrader;
   searching?: Searching;
   /** The rest of the trace that was recorded last. */
   pieces: Iterator<string>;

@@ -8,7 +8,7 @@ import { SPEC_FILE, specSource } from '../conformance/spec-source.ts';
 import { builtName, OPTIONS } from '../grade/build.ts';
 import { KIT_FILE, thisKit } from '../grade/kit.ts';
 import { buildViewerFile, VIEWER_FILES, viewerFileName } from '../grade/page.ts';
-import { STORIES_FILE, toldStories } from '../grade/told-stories.ts';
+import { recordedStories, STORIES_FILE } from '../grade/recorded-stories.ts';
 import { secretsAmong } from './secrets.ts';
 
 /** The folder of a package, at the start of a path. */
@@ -71,7 +71,7 @@ export async function buildHandoutEngine(folder: string, files = FILES): Promise
     take(source, inputs);
     await writeFile(join(folder, viewerFileName(source)), text);
   }
-  await writeFile(join(folder, STORIES_FILE), gzipSync(await toldStories()));
+  await writeFile(join(folder, STORIES_FILE), gzipSync(await recordedStories()));
   await writeFile(join(folder, SPEC_FILE), gzipSync(JSON.stringify(await specSource())));
   const { version, hash } = await thisKit();
   await writeFile(join(folder, KIT_FILE), JSON.stringify({ version, hash }));

@@ -44,17 +44,17 @@ export interface Variant extends EditedRaft {
 export type TestedRaft = Mutant | Variant;
 
 /** A row of a table. Its key is the id, a single edit needs no list, and line breaks in the story count as spaces. */
-type Row<Raft extends TestedRaft> = Omit<Raft, 'id' | 'kind' | 'lab' | 'edits'> & {
+type RaftRow<Raft extends TestedRaft> = Omit<Raft, 'id' | 'kind' | 'lab' | 'edits'> & {
   readonly edits: Edit | readonly Edit[];
 };
 
-function normalized<Raft extends TestedRaft>(row: Row<Raft>) {
+function normalized<Raft extends TestedRaft>(row: RaftRow<Raft>) {
   return { ...row, story: row.story.replace(/\s+/g, ' '), edits: [row.edits].flat() };
 }
 
 export function mutantsOf(
   lab: LabId,
-  table: Readonly<Record<string, Row<Mutant>>>,
+  table: Readonly<Record<string, RaftRow<Mutant>>>,
 ): readonly Mutant[] {
   return Object.entries(table).map(([id, row]) => ({
     ...normalized(row),
@@ -66,9 +66,9 @@ export function mutantsOf(
 
 /** Variants by id, so that others can use their edits. */
 export function variantsOf<Id extends string>(
-  table: Readonly<Record<Id, Row<Variant>>>,
+  table: Readonly<Record<Id, RaftRow<Variant>>>,
 ): Readonly<Record<Id, Variant>> {
-  const all = Object.entries<Row<Variant>>(table).map(([id, row]): [string, Variant] => {
+  const all = Object.entries<RaftRow<Variant>>(table).map(([id, row]): [string, Variant] => {
     return [id, { ...normalized(row), kind: 'variant', id }];
   });
   return Object.fromEntries(all) as Record<Id, Variant>;

@@ -3,7 +3,7 @@ import { change, mutantsOf } from './mutant.ts';
 
 const SAVE = "{ type: 'persist', state: durable(s) }";
 const IF_CHANGED = 'return sameTerm && sameVote && sameLog ? nothing : [persist(after)];';
-const STAND = '[persist(candidate), armElectionTimer(env), ...requests.map(send)]';
+const ELECTION_EFFECTS = '[persist(candidate), armElectionTimer(env), ...requests.map(send)]';
 const MIT_SUITE = 'MIT suite';
 
 export const mutants2CDisk = mutantsOf('2C', {
@@ -54,15 +54,15 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A candidate does not write its new term and its vote to disk. After a crash, it votes for another candidate
       in that term.`,
     source: `${MIT_SUITE}, mutant 20`,
-    edits: change.election(STAND, STAND.replace('persist(candidate), ', '')),
+    edits: change.election(ELECTION_EFFECTS, ELECTION_EFFECTS.replace('persist(candidate), ', '')),
   },
   'own-vote-not-persisted': {
     story: `A candidate writes its new term to disk, but not its vote for itself. After a crash, it votes for another
       candidate in that term.`,
     source: '§5.2',
     edits: change.election(
-      STAND,
-      STAND.replace('persist(candidate)', 'persist({ ...candidate, votedFor: null })'),
+      ELECTION_EFFECTS,
+      ELECTION_EFFECTS.replace('persist(candidate)', 'persist({ ...candidate, votedFor: null })'),
     ),
   },
   'leader-does-not-persist-its-entries': {
@@ -123,7 +123,7 @@ export const mutants2CDisk = mutantsOf('2C', {
       votes for another candidate in that term.`,
     source: `${MIT_SUITE}, mutant 48`,
     edits: change.election(
-      STAND,
+      ELECTION_EFFECTS,
       '[armElectionTimer(env), ...requests.map(send), persist(candidate)]',
     ),
   },

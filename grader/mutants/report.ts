@@ -125,12 +125,12 @@ function seedsToKill({ base, failures }: GradingResult): readonly number[] {
   return failures.length === 0 ? [] : [Math.min(...failures.map(({ seed }) => seed - base + 1))];
 }
 
-interface Row {
+interface ReportRow {
   readonly mutant: Mutant;
   readonly failures: readonly ScenarioFailure[];
 }
 
-function mutantTable(rows: readonly Row[]): readonly string[] {
+function mutantTable(rows: readonly ReportRow[]): readonly string[] {
   return [
     `${rows.length} mutants.`,
     '',
@@ -146,7 +146,7 @@ function mutantTable(rows: readonly Row[]): readonly string[] {
 }
 
 /** A row for each scenario: the number of mutants that it kills, and those that no other scenario kills. */
-function scenarioTable(rows: readonly Row[], labs: readonly Lab[]): readonly string[] {
+function scenarioTable(rows: readonly ReportRow[], labs: readonly Lab[]): readonly string[] {
   return [
     '| scenario | name | kills | only killer of |',
     '|---|---|---|---|',

@@ -15,7 +15,7 @@ const ASK_FIRST = `export function electionTimeout(state: ServerState, env: Envi
   const mayStart = state.role !== 'leader' && belongs(state, env);
   if (!mayStart) return { state: withoutLeader(state), effects: [] };
   const asking = { ...state, leaderId: null, preVotes: [env.id] };
-  if (isQuorum(asking.preVotes, servers)) return stand(asking, env);
+  if (isQuorum(asking.preVotes, servers)) return startElection(asking, env);
   const requests = peers(asking, env).map((to) => {
     const body = { lastLogIndex: lastIndex(asking), lastLogTerm: lastTerm(asking) };
     return send({ type: 'Custom', name: 'PreVoteRequest', from: env.id, to, term: asking.currentTerm, body });
@@ -42,10 +42,10 @@ export function handleCustom(state: ServerState, m, env: Environment): Step {
   }
   const asking = { ...s, preVotes: [...s.preVotes, m.from] };
   const mayStart = isQuorum(asking.preVotes, configuration(asking, env));
-  return mayStart ? stand(asking, env) : { state: asking, effects: [] };
+  return mayStart ? startElection(asking, env) : { state: asking, effects: [] };
 }
 
-function stand(state: ServerState, env: Environment): Step {`;
+function startElection(state: ServerState, env: Environment): Step {`;
 export const elections = variantsOf({
   'wide-timers': {
     story: `Election timeouts are 250 to 1000 ms, and heartbeats come every 100 ms. The handouts allow this, and

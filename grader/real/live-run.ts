@@ -12,12 +12,12 @@ const SENDERS = 10_000;
 /** The time to wait for late reports from other servers, in milliseconds. */
 const DELAY_MS = 50;
 
-type Watcher = (lines: readonly TraceLine[]) => void;
+type LiveListener = (lines: readonly TraceLine[]) => void;
 
 export class LiveRun {
   readonly #order: EventOrder;
   readonly #recent: RecentRun;
-  readonly #watchers = new Set<Watcher>();
+  readonly #watchers = new Set<LiveListener>();
   /** Events that are held back because an earlier event may still arrive. */
   #waiting: EventLine[] = [];
 
@@ -33,7 +33,7 @@ export class LiveRun {
   }
 
   /** Calls `watcher` with the recent events, and then with all new ones. Returns a function that unsubscribes. */
-  watch(watcher: Watcher): () => void {
+  watch(watcher: LiveListener): () => void {
     watcher(this.#recent.lines);
     this.#watchers.add(watcher);
     return () => this.#watchers.delete(watcher);

@@ -62,7 +62,7 @@ function recordedResult(run: RunInfo, events: readonly TraceEvent[], ended: RunE
 }
 
 /** An input, and the crash that followed it, if any. */
-interface Moment extends RecordedInput {
+interface RecordedMoment extends RecordedInput {
   /** The number of states that the server had persisted when it crashed. Absent if no crash followed this input. */
   readonly crashedWith?: number;
 }
@@ -93,12 +93,17 @@ function* eventsOf(real: RealRun, subject: Subject): Generator<TraceEvent> {
 }
 
 /** All inputs and changes up to the time when the first recording reached its size limit. */
-function momentsOf({ run, folder, down, changes }: RealRun): readonly (Moment | RecordedChange)[] {
+function momentsOf({
+  run,
+  folder,
+  down,
+  changes,
+}: RealRun): readonly (RecordedMoment | RecordedChange)[] {
   let end = Number.POSITIVE_INFINITY;
   const moments = run.servers.flatMap((server) => {
     const { inputs, isFull } = readInputs(join(folder, server));
     if (isFull) end = Math.min(end, inputs.at(-1)?.at ?? 0);
-    return inputs.map((input, place): Moment => {
+    return inputs.map((input, place): RecordedMoment => {
       const next = inputs[place + 1];
       const isLast = next === undefined && down.includes(server);
       const crashedWith = isLast ? Number.POSITIVE_INFINITY : next?.persists;
@@ -118,7 +123,7 @@ class RecordedServer {
     this.#replayed = new ReplayedServer(run, id, place);
   }
 
-  step(moment: Moment, subject: Subject): Outcome | RunEnded {
+  step(moment: RecordedMoment, subject: Subject): Outcome | RunEnded {
     const outcome = this.#replayed.call(moment, subject);
     if (outcome instanceof RunEnded) return outcome;
     const effects = this.#carriedOut(outcome.effects, moment.crashedWith);

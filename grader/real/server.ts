@@ -75,7 +75,7 @@ export async function serveKeys(model: ServiceModel<KeyOperation>): Promise<void
   process.on('message', (neighbours: Neighbours) => meet(neighbours));
   const raft = await listen(links.listener, options.ports.raft);
   const http = await listen(api, options.ports.http);
-  tell({ ports: { raft, http } });
+  sendToParent({ ports: { raft, http } });
 }
 
 interface StartedServer {
@@ -100,7 +100,7 @@ function startServer(
   );
   const journal = new Journal(folder);
   const recorder = new Recorder(folder, id);
-  const reporter = reports ? new Reporter((line, done) => tell({ line }, done)) : null;
+  const reporter = reports ? new Reporter((line, done) => sendToParent({ line }, done)) : null;
   const host = new Host(
     { run, place, subject, journal, recorder, slowness },
     {
@@ -166,11 +166,11 @@ function statusOf(id: ServerId, state: ServerState, keys: number): Json {
 /** Reports an error in a handler. Other errors are bugs in the kit, and end the process with a stack trace. */
 function endWith(error: unknown, subject: Subject): void {
   const { message } = verdictOfError(error, (thrown) => subject.explain(thrown));
-  tell({ problem: message }, () => process.exit(1));
+  sendToParent({ problem: message }, () => process.exit(1));
 }
 
 /** Returns false if too many messages are queued. */
-function tell(message: ServerMessage, done?: () => void): boolean {
+function sendToParent(message: ServerMessage, done?: () => void): boolean {
   return process.send?.(message, undefined, undefined, done) ?? true;
 }
 

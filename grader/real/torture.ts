@@ -30,14 +30,14 @@ const CALM_MS = [300, 1500] as const;
 /** The time to wait for the last answers, in milliseconds. It is long enough for many elections. */
 const PATIENCE_MS = 10_000;
 
-interface Fault {
+interface InjectedFault {
   /** Completes a sentence: `s1, s2: killed`. */
   readonly name: string;
   start(cluster: RealCluster, server: ServerId): void | Promise<void>;
   end(cluster: RealCluster, server: ServerId): void | Promise<void>;
 }
 
-const FAULTS: readonly Fault[] = [
+const FAULTS: readonly InjectedFault[] = [
   {
     name: 'killed',
     start: (cluster, server) => cluster.kill(server),

@@ -39,14 +39,14 @@ export function serverTable(events: readonly TraceEvent[]): string[] {
   return ['The servers at the end of this run:', ...lines.map((line) => `  ${line}`)];
 }
 
-interface ServerThen {
+interface FinalServer {
   readonly disk: PersistentState;
   /** `null` after a crash. */
   readonly state: ServerState | null;
 }
 
-function serversAfter(events: readonly TraceEvent[]): ReadonlyMap<ServerId, ServerThen> {
-  const servers = new Map<ServerId, ServerThen>();
+function serversAfter(events: readonly TraceEvent[]): ReadonlyMap<ServerId, FinalServer> {
+  const servers = new Map<ServerId, FinalServer>();
   for (const event of events) {
     if (event.kind !== 'step' && event.kind !== 'crash') continue;
     const { disk = emptyDisk } = servers.get(event.server) ?? {};

@@ -2,7 +2,7 @@
 import { counted } from './words.ts';
 
 /** The lines of a step, or a line between steps. */
-type Part = readonly string[];
+type StepsPart = readonly string[];
 
 /**
  * Yields the lines, and then shorter and shorter forms. First the steps are cut to their first line, one by one. Then
@@ -26,29 +26,29 @@ export function* shorterAndShorter(lines: readonly string[]): Generator<readonly
   }
 }
 
-function isStep([head = '']: Part): boolean {
+function isStep([head = '']: StepsPart): boolean {
   return head.startsWith('  #');
 }
 
 /** True for a line such as `… 2 idle events`. */
-function isIdle([line = '']: Part): boolean {
+function isIdle([line = '']: StepsPart): boolean {
   return / idle events?$/.test(line);
 }
 
 /** True if another part refers to a step, such as `no election timer since #62`. */
-function isNamed([head = '']: Part, parts: readonly Part[]): boolean {
+function isNamed([head = '']: StepsPart, parts: readonly StepsPart[]): boolean {
   const [, number] = /^ {2}(#\d+)/.exec(head) ?? [];
   return parts.some((part) => !isStep(part) && new RegExp(`${number}\\b`).test(part.join()));
 }
 
 /** Leaves out the missing steps. A line such as `… 3 steps` replaces each group of them. */
 function withoutSteps(
-  parts: readonly Part[],
-  steps: readonly Part[],
-  missing: ReadonlySet<Part>,
+  parts: readonly StepsPart[],
+  steps: readonly StepsPart[],
+  missing: ReadonlySet<StepsPart>,
 ): readonly string[] {
   const kept: string[] = [];
-  let gap: Part[] = [];
+  let gap: StepsPart[] = [];
   for (const part of parts) {
     if (missing.has(part)) gap.push(part);
     if (missing.has(part) || isIdle(part)) continue;
@@ -61,13 +61,13 @@ function withoutSteps(
 }
 
 /** The first line and all remarks. */
-function briefly(step: Part): Part {
+function briefly(step: StepsPart): StepsPart {
   const [head = ''] = step;
   return step.length === 1 ? step : [`${head} …`, ...remarksIn(step)];
 }
 
 /** The notes and the output of the submission, including their continuation lines. */
-function remarksIn(step: Part): Part {
+function remarksIn(step: StepsPart): StepsPart {
   let isRemark = false;
   return step.filter((line) => {
     const isContinued = line.startsWith(' '.repeat(10));
@@ -77,7 +77,7 @@ function remarksIn(step: Part): Part {
 }
 
 /** Groups the lines into parts. A line that is indented more than a step continues the previous part. */
-function partsOf(lines: readonly string[]): readonly Part[] {
+function partsOf(lines: readonly string[]): readonly StepsPart[] {
   const parts: string[][] = [];
   for (const line of lines) {
     if (line.startsWith('    ')) parts.at(-1)?.push(line);

@@ -127,7 +127,7 @@ describe('a scenario is set aside, and the others count,', () => {
   });
 
   it('when it loops', async () => {
-    expect(await fault('for (;;);', { patienceMs: 1_500 })).toBe('does not end');
+    expect(await fault('for (;;);', { silentMs: 1_500 })).toBe('does not end');
   });
 
   it.runIf(TEST_ALL)('when it runs the clock forever', async () => {
@@ -166,6 +166,6 @@ describe('a file is refused', () => {
       'two scenarios have the id T.1',
     ],
   ])('%s', async (_when, text, message) => {
-    await expect(runFiles({ 'mine.ts': text }, { patienceMs: 1_500 })).rejects.toThrow(message);
+    await expect(runFiles({ 'mine.ts': text }, { silentMs: 1_500 })).rejects.toThrow(message);
   });
 });

@@ -32,7 +32,7 @@ export interface TestRunOptions {
   /** The number of threads. Default: one per core. */
   readonly jobs?: number;
   /** A scenario counts as endless if it calls no handler for this many milliseconds. */
-  readonly patienceMs?: number;
+  readonly silentMs?: number;
 }
 
 /** A scenario with a bug of its own. */
@@ -62,9 +62,9 @@ export interface TestedPanelRaft {
   readonly rejections: readonly Rejection[];
 }
 
-/** The default `patienceMs`: a hundred times longer than any handler in the panel takes. */
-const PATIENCE_MS = 20_000;
-/** The number of times that the watchdog checks the thread within `patienceMs`. */
+/** The default `silentMs`: a hundred times longer than any handler in the panel takes. */
+const SILENT_MS = 20_000;
+/** The number of times that the watchdog checks the thread within `silentMs`. */
 const LOOKS = 20;
 
 /** @throws {@link UnusableFile} if the file has no scenarios that can be played. */
@@ -191,7 +191,7 @@ class ScenarioWorker {
 
   /** Returns the next answer of the thread, or a description of what the thread did instead. */
   #answer(worker: Worker): Promise<WorkerAnswer | string> {
-    const { patienceMs = PATIENCE_MS } = this.#options;
+    const { silentMs = SILENT_MS } = this.#options;
     const beacon = this.#beacon;
     return new Promise((done) => {
       let seen = beacon[0];
@@ -200,7 +200,7 @@ class ScenarioWorker {
         looks = seen === beacon[0] ? looks + 1 : 0;
         seen = beacon[0];
         if (looks >= LOOKS) end('does not end');
-      }, patienceMs / LOOKS);
+      }, silentMs / LOOKS);
       const end = (answer: WorkerAnswer | string): void => {
         clearInterval(watch);
         worker.off('message', end).off('error', died).off('exit', died);

@@ -38,7 +38,7 @@ interface Situation {
 }
 
 /** An action of the reader that is not a step of the schedule, such as adding a server. */
-interface Change {
+interface GameChange {
   /** The situation before the change. */
   readonly before: Situation;
   /** The schedule's length after the change. At this length, undo reverts the change instead of a step. */
@@ -46,7 +46,7 @@ interface Change {
 }
 
 /** A step or a change that can be redone. */
-type Undone = TimedStep | (Change & { readonly after: Situation });
+type Undone = TimedStep | (GameChange & { readonly after: Situation });
 
 export const SERVERS: readonly ServerId[] = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];
 
@@ -109,7 +109,7 @@ export class Game {
   readonly canRedo = computed(() => this.#undone.value.length > 0);
   readonly #runner: ServerRunner;
   readonly #now = signal(0);
-  readonly #changes = signal<readonly Change[]>([]);
+  readonly #changes = signal<readonly GameChange[]>([]);
   readonly #undone = signal<readonly Undone[]>([]);
   /** For each step, the total number of events once it has been taken. */
   #ends: readonly number[] = [];

@@ -4,14 +4,14 @@ import { useRef } from 'preact/hooks';
 import type { Game } from './game.ts';
 import { PlayView } from './play-view.tsx';
 import type { TimedSchedule } from './protocol.ts';
-import type { ToldStory } from './stories/tell.ts';
+import type { RecordedStory } from './stories/record.ts';
 import { StoryList } from './story-list.tsx';
 import { Tour } from './tour.ts';
 import { TourView } from './tour-view.tsx';
 
 export type PlaygroundView =
   | { readonly does: 'play' }
-  | { readonly does: 'choose'; readonly stories: readonly ToldStory[] }
+  | { readonly does: 'choose'; readonly stories: readonly RecordedStory[] }
   | { readonly does: 'tell'; readonly tour: Tour };
 
 export interface PlaygroundProps {
@@ -22,7 +22,7 @@ export interface PlaygroundProps {
   /** Another Raft that gets the same steps. */
   readonly beside: Signal<Game | null>;
   readonly first?: PlaygroundView;
-  loadStories(): Promise<readonly ToldStory[]>;
+  loadStories(): Promise<readonly RecordedStory[]>;
   /** Saves a schedule as a test, and returns what happened. */
   readonly save: ((schedule: TimedSchedule) => Promise<string>) | null;
 }

@@ -5,19 +5,19 @@ import type { Bundle } from '../sandbox/bundle.ts';
 import type { Game } from './game.ts';
 import { Playground } from './playground-app.tsx';
 import type { TimedSchedule } from './protocol.ts';
-import type { ToldStory } from './stories/tell.ts';
+import type { RecordedStory } from './stories/record.ts';
 import { newGame } from './worker-runner.ts';
 
 /** The bundled submission, or the reason why bundling failed. */
-type Code = { readonly bundle: Bundle } | { readonly problem: string };
+type CodeVersion = { readonly bundle: Bundle } | { readonly problem: string };
 
 const WORKER = '/worker.js';
 const game = newGame(WORKER);
 /** Another Raft that gets the same steps. */
 const beside = signal<Game | null>(null);
-let stories: readonly ToldStory[] | null = null;
+let stories: readonly RecordedStory[] | null = null;
 
-async function loadStories(): Promise<readonly ToldStory[]> {
+async function loadStories(): Promise<readonly RecordedStory[]> {
   stories ??= await (await fetch('/stories')).json();
   return stories ?? [];
 }
@@ -30,13 +30,13 @@ async function save(played: TimedSchedule): Promise<string> {
 }
 
 async function loadCode(): Promise<void> {
-  const code: Code = await (await fetch('/code')).json();
+  const code: CodeVersion = await (await fetch('/code')).json();
   if ('problem' in code) game.problem.value = code.problem;
   else game.load(code.bundle);
 }
 
 async function loadOther(): Promise<void> {
-  const code: Code | null = await (await fetch('/beside')).json();
+  const code: CodeVersion | null = await (await fetch('/beside')).json();
   if (code === null || 'problem' in code) return;
   const other = newGame(WORKER);
   other.load(code.bundle);

@@ -15,7 +15,7 @@ import { TimerBars } from './timer-bars.tsx';
 
 const PAYLOAD_LENGTH_MAX = 6;
 
-interface Server extends ServerThen {
+interface ShownServer extends ServerThen {
   readonly server: ServerId;
 }
 
@@ -42,7 +42,7 @@ export function Servers({
   const n = current?.event.n ?? picture.moments.length;
   const servers = picture.lanes
     .filter(({ isPuppet }) => !isPuppet)
-    .map((lane): Server => ({ server: lane.server, ...serverAt(lane, n) }));
+    .map((lane): ShownServer => ({ server: lane.server, ...serverAt(lane, n) }));
   const indexes = indexesOf(
     servers.map(({ state, disk }) => state ?? disk),
     entriesMax,
@@ -206,7 +206,7 @@ function Legend({
   servers,
   hasMarks,
 }: {
-  readonly servers: readonly Server[];
+  readonly servers: readonly ShownServer[];
   /** True if the logs have marks for the leader's matchIndex. */
   readonly hasMarks: boolean;
 }) {

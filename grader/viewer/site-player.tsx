@@ -4,13 +4,13 @@ import { render } from 'preact';
 import type { Bundle } from '../sandbox/bundle.ts';
 import type { Game } from './game.ts';
 import { Playground, type PlaygroundView } from './playground-app.tsx';
-import type { ToldStory } from './stories/tell.ts';
+import type { RecordedStory } from './stories/record.ts';
 import { Tour } from './tour.ts';
 import { newGame } from './worker-runner.ts';
 
 /** The data of the page. */
 export interface SitePlay {
-  readonly stories: readonly ToldStory[];
+  readonly stories: readonly RecordedStory[];
   /** The reference; `null` in a site for students. */
   readonly code: Bundle | null;
 }

@@ -1,13 +1,13 @@
 /** The menu of guided tours. */
-import type { ToldStory } from './stories/tell.ts';
+import type { RecordedStory } from './stories/record.ts';
 
 export function StoryList({
   stories,
   onChoose,
   onClose,
 }: {
-  readonly stories: readonly ToldStory[];
-  onChoose(story: ToldStory): void;
+  readonly stories: readonly RecordedStory[];
+  onChoose(story: RecordedStory): void;
   /** `null` if there is no cluster to go back to. */
   readonly onClose: (() => void) | null;
 }) {

@@ -7,14 +7,14 @@ import { traceText } from '../trace/file.ts';
 import { readRecording } from '../trace/lines.ts';
 import type { Flight, FlightData } from './flight.ts';
 import { type Picture, pictureOf } from './picture.ts';
+import { recordStory } from './stories/record.ts';
 import type { Gesture, Story } from './stories/story.ts';
-import { tell } from './stories/tell.ts';
 
 /** Plays gestures on the reference, with servers s1, s2 and s3. */
 export async function pictureAfter(...steps: readonly Gesture[]): Promise<Picture> {
   const servers = ['s1', 's2', 's3'];
   const story: Story = { id: 'test', title: '', paper: '', servers, scenes: [{ text: '', steps }] };
-  return pictureOf(readRecording(tell(story, await judgedReference()).trace));
+  return pictureOf(readRecording(recordStory(story, await judgedReference()).trace));
 }
 
 const RULE = { title: 'The action', line: 1, text: 'Restart(i) == TRUE' };

@@ -10,7 +10,7 @@ import type { RunInfo } from '../trace/event.ts';
 import type { NewStep, PlayedSteps, TimedStep } from './protocol.ts';
 
 /** A message on its way. */
-interface Arrival {
+interface TimedArrival {
   readonly sent: SentMessage;
   /** The virtual time in milliseconds. */
   readonly at: number;
@@ -29,7 +29,7 @@ export class TimedPlayer {
   #now = 0;
   #lastId = 0;
   /** The messages that have not arrived, by their keys and in the order in which they were sent. */
-  readonly #arrivals = new Map<string, Arrival>();
+  readonly #arrivals = new Map<string, TimedArrival>();
   readonly #random = new Stream('playground', 'delays');
   /** The steps since the last report, and the total event count after each. */
   #taken: { readonly step: TimedStep; readonly end: number }[] = [];

@@ -4,7 +4,7 @@ import type { Schedule } from '../run/schedule.ts';
 import { readRecording } from '../trace/lines.ts';
 import { countWhile, pictureOf } from './picture.ts';
 import { RunView } from './run-view.ts';
-import type { ToldScene, ToldStory } from './stories/tell.ts';
+import type { RecordedScene, RecordedStory } from './stories/record.ts';
 
 /** The shortest time between two events, in milliseconds. */
 const PACE = 900;
@@ -13,7 +13,7 @@ const FINDING = 1_000;
 const READING = 50;
 
 export class Tour {
-  readonly story: ToldStory;
+  readonly story: RecordedStory;
   readonly runView: RunView;
   /** True while the tour goes on by itself. */
   readonly isPlaying = signal(!matchMedia('(prefers-reduced-motion: reduce)').matches);
@@ -23,14 +23,14 @@ export class Tour {
   readonly #shown = signal(0);
   /** The current scene, from 0. */
   readonly place = signal(0);
-  readonly scene = computed(() => this.story.scenes[this.place.value] as ToldScene);
+  readonly scene = computed(() => this.story.scenes[this.place.value] as RecordedScene);
   /** True at the end of the last scene. */
   readonly isOver = computed(() => this.#shown.value >= this.#length);
   /** The time between two events of this scene, chosen so that the reader has time to read the scene's text. */
   #pace = PACE;
   #waited = 0;
 
-  constructor(story: ToldStory) {
+  constructor(story: RecordedStory) {
     this.story = story;
     const { run, events } = readRecording(story.trace);
     this.#length = events.length;

@@ -10,7 +10,7 @@ import { ALL_HEARD, amongPuppets, expectWhileSending, type RealServer } from '..
 import { matchIndexAsShown, onlyCommittedIsApplied } from './rules.ts';
 
 /** Rule: a successful reply to this request acknowledges the log exactly up to the request's last entry. */
-function mustAcknowledge(server: RealServer, leader: Puppet, what: Required<Stretch>): void {
+function mustAcknowledge(server: RealServer, leader: Puppet, what: Required<LogStretch>): void {
   const { world, id } = server;
   const before = leader.heard('AppendEntriesResponse').length;
   leader.appendEntries(what);
@@ -38,7 +38,7 @@ function isForThree({ success, matchIndex }: AppendEntriesResponse): boolean {
   return success && matchIndex === 3;
 }
 
-type Stretch = Pick<Append, 'prevLogIndex' | 'count'>;
+type LogStretch = Pick<Append, 'prevLogIndex' | 'count'>;
 
 const usual: Usual = {
   kind: 'safety',

@@ -2,10 +2,10 @@
 import { durability, type Lab, type Scenario, safetyProperties } from '../../grader/index.ts';
 import { counterexamples } from '../counterexamples.ts';
 import { specified } from '../specified.ts';
-import { again } from './again.ts';
 import { follower } from './follower.ts';
 import { growth } from './growth.ts';
 import { leader } from './leader.ts';
+import { returning } from './returning.ts';
 import { snapshots } from './snapshots.ts';
 import { swarms } from './swarm.ts';
 import { trouble } from './trouble.ts';
@@ -16,7 +16,7 @@ const scenarios: readonly Scenario[] = [
   ...follower,
   ...trouble,
   ...swarms,
-  ...again,
+  ...returning,
   ...snapshots,
   ...counterexamples({ id: '2E.31', points: 2, sometimes: ['elected', 'committed', 'applied'] }),
 ];

@@ -4,11 +4,11 @@ import type { Mutant } from '../../mutants/mutant.ts';
 import type { Definitions, DefinitionText } from '../../viewer/spec/definitions.ts';
 import type { MadePage, PageTools } from '../page.ts';
 import { RunLink } from '../run-link.tsx';
-import { Code, highlightedLines, type Note } from './code.tsx';
+import { Code, highlightedLines, type MarginNote } from './code.tsx';
 import type { MutantRun } from './runs.ts';
 import type { Chapter, ChapterRule } from './source.ts';
 import { definitionsFor } from './specification.ts';
-import type { Change } from './without.ts';
+import type { MutantChange } from './without.ts';
 
 export interface PublishedRun extends MutantRun {
   /** The URL, relative to the site's root. */
@@ -19,7 +19,7 @@ export interface PublishedRun extends MutantRun {
 export interface Without {
   readonly mutant: Mutant;
   /** The first change determines where the mutant appears on the page. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly MutantChange[];
   readonly run: PublishedRun;
   /** A run in which the mutant loses data; `null` if none is known. */
   readonly loss: PublishedRun | null;
@@ -131,7 +131,7 @@ function notesOf(
   { start, code }: ChapterRule,
   all: readonly Without[],
   { toRoot }: PageTools,
-): ReadonlyMap<number, Note> {
+): ReadonlyMap<number, MarginNote> {
   const lines = new Map<number, Without[]>();
   for (const one of all) {
     const at = (one.changes[0]?.at.start ?? start) - start;

@@ -5,7 +5,7 @@ import { readReference } from './chapters.ts';
 import { type Condition, guardsIn } from './guards.test-helper.ts';
 import { readChapter } from './source.ts';
 import { definitionsFor } from './specification.ts';
-import { type Change, changesOf, type Stretch } from './without.ts';
+import { changesOf, type MutantChange, type Stretch } from './without.ts';
 
 const texts = await readReference();
 const own = mutants.filter(({ host }) => host === undefined);
@@ -114,7 +114,7 @@ function isChanged(file: string, { start, end }: Stretch): boolean {
 }
 
 it('every mutant changes a rule of a chapter', () => {
-  const isInRule = ({ file, at }: Change): boolean =>
+  const isInRule = ({ file, at }: MutantChange): boolean =>
     rules.some((rule) => rule.file === file && rule.at.start <= at.start && at.end <= rule.at.end);
   const without = own.filter((mutant) => !changesOf(mutant, texts).some(isInRule));
   expect(without.map(({ id }) => id)).toEqual([]);

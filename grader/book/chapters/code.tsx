@@ -5,10 +5,10 @@ interface CodeProps {
   /** HTML, one string per line. */
   readonly lines: readonly string[];
   /** The expandable notes, by index in `lines`. */
-  readonly notes: ReadonlyMap<number, Note>;
+  readonly notes: ReadonlyMap<number, MarginNote>;
 }
 
-export interface Note {
+export interface MarginNote {
   /** The label on the expandable line, such as `without this`. */
   readonly label: string;
   readonly content: ComponentChildren;

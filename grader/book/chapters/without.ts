@@ -9,7 +9,7 @@ export interface Stretch {
 }
 
 /** A mutant's edit, expanded to whole lines. */
-export interface Change {
+export interface MutantChange {
   readonly file: string;
   /** The text that differs. */
   readonly at: Stretch;
@@ -30,7 +30,7 @@ const IMPORTS = /^[\s\S]*\bfrom '.*';\n/;
 export function changesOf(
   { edits }: Mutant,
   files: ReadonlyMap<string, string>,
-): readonly Change[] {
+): readonly MutantChange[] {
   return edits.flatMap((edit) => {
     const text = files.get(edit.file) ?? '';
     const imports = IMPORTS.exec(text)?.[0].length ?? 0;

@@ -15,7 +15,7 @@ import type { Booted } from '../../sim/machine.ts';
 import { Queue } from '../../sim/queue.ts';
 import { Stream } from '../../sim/random.ts';
 
-interface Server {
+interface BareServer {
   readonly booted: Booted;
   readonly env: Environment;
   state: ServerState;
@@ -23,20 +23,20 @@ interface Server {
   readonly settings: Record<TimerName, number>;
 }
 
-type Coming =
+type BareEvent =
   | { readonly message: Message; readonly timer: null }
   | {
       readonly message: null;
       readonly timer: TimerName;
-      readonly server: Server;
+      readonly server: BareServer;
       readonly setting: number;
     };
 
 export class BareLoop {
   events = 0;
   now = 0;
-  readonly #servers = new Map<ServerId, Server>();
-  readonly #queue = new Queue<Coming>();
+  readonly #servers = new Map<ServerId, BareServer>();
+  readonly #queue = new Queue<BareEvent>();
   readonly #network = new Stream('bare', 'network');
 
   constructor(boot: () => Booted, ids: readonly ServerId[]) {
@@ -45,7 +45,7 @@ export class BareLoop {
       const env: Environment = { id, servers: ids, random: () => stream.next() };
       const booted = boot();
       const { state, effects } = booted.raft.restart(null, env);
-      const server: Server = { booted, env, state, settings: { election: 0, heartbeat: 0 } };
+      const server: BareServer = { booted, env, state, settings: { election: 0, heartbeat: 0 } };
       this.#servers.set(id, server);
       this.#carryOut(server, effects);
     }
@@ -70,7 +70,7 @@ export class BareLoop {
     }
   }
 
-  #happen(coming: Coming): void {
+  #happen(coming: BareEvent): void {
     if (coming.message === null) {
       const { server, timer, setting } = coming;
       if (server.settings[timer] !== setting) return;
@@ -86,7 +86,7 @@ export class BareLoop {
     if (server !== undefined) this.#take(server, this.#deliver(server, coming.message));
   }
 
-  #deliver({ booted, state, env }: Server, message: Message): Step {
+  #deliver({ booted, state, env }: BareServer, message: Message): Step {
     const { raft } = booted;
     booted.beginCall();
     switch (message.type) {
@@ -103,13 +103,13 @@ export class BareLoop {
     }
   }
 
-  #take(server: Server, step: Step): void {
+  #take(server: BareServer, step: Step): void {
     this.events++;
     server.state = step.state;
     this.#carryOut(server, step.effects);
   }
 
-  #carryOut(server: Server, effects: readonly Effect[]): void {
+  #carryOut(server: BareServer, effects: readonly Effect[]): void {
     for (const effect of effects) {
       if (effect.type === 'send') {
         const delay = Math.round((1 + this.#network.next() * 9) * 1000);

@@ -155,14 +155,14 @@ function engine(reference: LoadedRaft, load: Load, properties: readonly Property
 }
 
 /** The common interface of both loops. Times are in microseconds. */
-interface Subject {
+interface Benchmarked {
   runUntil(at: number): void;
   propose(command: number): void;
   now(): number;
   events(): number;
 }
 
-function measure({ seconds, rate, entries }: Load, subject: Subject): Figure {
+function measure({ seconds, rate, entries }: Load, subject: Benchmarked): Figure {
   subject.runUntil(1_000_000);
   for (let command = 1; command <= entries; command++) {
     subject.propose(command);

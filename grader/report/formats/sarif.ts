@@ -46,7 +46,7 @@ function findingsOf(results: Results, folder: string): readonly object[] {
   }));
 }
 
-interface Finding {
+interface SarifFinding {
   readonly file: string;
   readonly line: number;
   readonly message: string;
@@ -55,8 +55,8 @@ interface Finding {
 /**
  * Parses the loader's text. A line without a file belongs to the finding before it, or to `raft.ts` if there is none.
  */
-function found(text: string): readonly Finding[] {
-  const findings: Finding[] = [];
+function found(text: string): readonly SarifFinding[] {
+  const findings: SarifFinding[] = [];
   for (const line of text.split('\n')) {
     const place = /^(\S+\.(?:[mc]?[jt]s|json)):(\d+): (.*)$/.exec(line);
     const last = findings.at(-1);

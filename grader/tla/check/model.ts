@@ -1,7 +1,7 @@
 /** A model that is ready to run: a module and its configuration, compiled. */
 import { type Complaint, type Place, SpecError, ValueError } from '../error.ts';
 import { type NamedAction, splitAction } from '../semantics/action.ts';
-import type { Compiler, Env, Step } from '../semantics/code.ts';
+import type { CompiledAction, Compiler, Env } from '../semantics/code.ts';
 import { compilerFor } from '../semantics/compile.ts';
 import { Memory } from '../semantics/memory.ts';
 import { baseScope, Elaboration, type Library } from '../semantics/modules.ts';
@@ -242,7 +242,7 @@ class Builder {
       this.#complain(specification?.at ?? root.at, message);
       return { search, initial: found, next: found, actions: [] };
     }
-    const initial = first.reduceRight<Step>((after, { expr, scope }) => {
+    const initial = first.reduceRight<CompiledAction>((after, { expr, scope }) => {
       const env: Env = { scope, primed: true, settled: false };
       return this.#compiler.action(expr, env, after);
     }, then);

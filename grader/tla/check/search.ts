@@ -3,7 +3,6 @@
 import { Fingerprints } from '../values/fingerprints.ts';
 import { idOf } from '../values/table.ts';
 import type { Value } from '../values/value.ts';
-import { Judge } from './judge.ts';
 import type { CheckedFormula, Model } from './model.ts';
 import {
   type CheckResult,
@@ -11,6 +10,7 @@ import {
   evaluationError,
   type TraceState,
 } from './outcome.ts';
+import { StateCheck } from './state-check.ts';
 import { States } from './states.ts';
 import { representative } from './symmetry.ts';
 
@@ -42,12 +42,12 @@ const STATE_LIMIT = 10_000_000;
 const STATES_BETWEEN_PROGRESS = 5_000;
 
 export function search(model: Model, options: SearchOptions = {}): Report {
-  return new Search(model, options).run();
+  return new BreadthFirstSearch(model, options).run();
 }
 
-class Search {
+class BreadthFirstSearch {
   readonly #model: Model;
-  readonly #judge: Judge;
+  readonly #check: StateCheck;
   readonly #limit: number;
   readonly #progress: ((counts: StateCounts) => void) | undefined;
   readonly #visit: SearchOptions['visit'];
@@ -67,7 +67,7 @@ class Search {
   constructor(model: Model, options: SearchOptions) {
     const { stateLimit = STATE_LIMIT, progress, visit } = options;
     this.#model = model;
-    this.#judge = new Judge(model);
+    this.#check = new StateCheck(model);
     this.#limit = stateLimit;
     this.#progress = progress;
     this.#visit = visit;
@@ -78,13 +78,13 @@ class Search {
     try {
       this.#explore();
     } catch (error) {
-      const trace = [...this.#trace(), ...(this.#isJudging ? [this.#judge.last()] : [])];
+      const trace = [...this.#trace(), ...(this.#isJudging ? [this.#check.last()] : [])];
       this.#ended = { kind: 'error', error: evaluationError(error), trace };
     }
     return {
-      outcome: this.#judge.shown(this.#ended ?? { kind: 'holds' }),
+      outcome: this.#check.shown(this.#ended ?? { kind: 'holds' }),
       counts: this.#counts(this.#parent + 1),
-      ...this.#judge.end(),
+      ...this.#check.end(),
     };
   }
 
@@ -96,16 +96,16 @@ class Search {
       return isOver;
     };
     hook.action = -1;
-    this.#judge.begin(0);
+    this.#check.begin(0);
     if (initial()) return;
-    this.#judge.checkInitial(this.#generated);
+    this.#check.checkInitial(this.#generated);
     let levelEnd = this.#states.size;
     this.#level = 2;
-    this.#judge.begin(1);
+    this.#check.begin(1);
     for (let state = 0; state < this.#states.size; state += 1) {
       if (state === levelEnd) {
         levelEnd = this.#states.size;
-        this.#judge.begin(this.#level);
+        this.#check.begin(this.#level);
         this.#level += 1;
       }
       this.#parent = state;
@@ -139,7 +139,7 @@ class Search {
   /** Handles a generated state, the machine's next state. Returns whether the search is over. */
   #found(): boolean {
     const { machine, invariants, steps, initials, search: hook } = this.#model;
-    const judge = this.#judge;
+    const judge = this.#check;
     const initial = this.#parent < 0;
     judge.made();
     this.#isJudging = true;
@@ -184,9 +184,9 @@ class Search {
 
   /** Ends the search if a property does not hold. */
   #broken(properties: readonly CheckedFormula[], kind: 'invariant' | 'step' | 'initial'): boolean {
-    const property = this.#judge.broken(properties);
+    const property = this.#check.broken(properties);
     if (property === null) return false;
-    const trace = [...this.#trace(), this.#judge.last()];
+    const trace = [...this.#trace(), this.#check.last()];
     this.#ended = { kind, property: property.name, reason: property.reason(), trace };
     return true;
   }
@@ -197,7 +197,7 @@ class Search {
     for (let state = this.#parent; state >= 0; state = this.#states.parent(state)) {
       const values: Value[] = [];
       this.#states.read(state, values);
-      trace.push({ action: this.#judge.nameOf(this.#states.action(state)), values });
+      trace.push({ action: this.#check.nameOf(this.#states.action(state)), values });
     }
     return trace.reverse();
   }

@@ -2,7 +2,7 @@
  * Random walks through the states of a model that is too large for a search. Only the path of the current walk is
  * stored, so a counterexample is usually not a shortest one.
  */
-import { Judge } from './judge.ts';
+
 import type { CheckedFormula, Model } from './model.ts';
 import {
   type CheckResult,
@@ -10,6 +10,7 @@ import {
   evaluationError,
   type TraceState,
 } from './outcome.ts';
+import { StateCheck } from './state-check.ts';
 
 export interface WalkOptions {
   /** The number of walks. */
@@ -43,7 +44,7 @@ export function simulate(model: Model, options: WalkOptions): WalkReport {
 
 class Simulation {
   readonly #model: Model;
-  readonly #judge: Judge;
+  readonly #check: StateCheck;
   readonly #options: WalkOptions;
   #walk: TraceState[] = [];
   #behaviours = 0;
@@ -59,7 +60,7 @@ class Simulation {
 
   constructor(model: Model, options: WalkOptions) {
     this.#model = model;
-    this.#judge = new Judge(model);
+    this.#check = new StateCheck(model);
     this.#options = options;
   }
 
@@ -72,13 +73,13 @@ class Simulation {
     try {
       while (this.#ended === null && this.#behaviours < this.#options.behaviours) this.#behave();
     } catch (error) {
-      const trace = [...this.#walk, ...(this.#isJudging ? [this.#judge.last()] : [])];
+      const trace = [...this.#walk, ...(this.#isJudging ? [this.#check.last()] : [])];
       this.#ended = { kind: 'error', error: evaluationError(error), trace };
     }
     return {
-      outcome: this.#judge.shown(this.#ended ?? { kind: 'holds' }),
+      outcome: this.#check.shown(this.#ended ?? { kind: 'holds' }),
       walked: this.#walked(),
-      ...this.#judge.end(),
+      ...this.#check.end(),
     };
   }
 
@@ -93,9 +94,9 @@ class Simulation {
     this.#behaviours += 1;
     this.#walk = [];
     hook.action = -1;
-    this.#judge.begin(0);
+    this.#check.begin(0);
     let state = this.#choose(initial);
-    this.#judge.checkInitial(this.#generated);
+    this.#check.checkInitial(this.#generated);
     while (state !== null) {
       this.#walk.push(state);
       this.#longest = Math.max(this.#longest, this.#walk.length);
@@ -104,7 +105,7 @@ class Simulation {
         machine.now[index] = value;
       });
       machine.versions[0] += 1;
-      this.#judge.begin(this.#walk.length);
+      this.#check.begin(this.#walk.length);
       state = this.#choose(next);
       if (checkDeadlock && this.#ended === null && this.#successors === 0) {
         this.#ended = { kind: 'deadlock', trace: this.#walk };
@@ -127,7 +128,7 @@ class Simulation {
    */
   #found(): boolean {
     const { invariants, steps, initials } = this.#model;
-    const judge = this.#judge;
+    const judge = this.#check;
     const initial = this.#walk.length === 0;
     judge.made();
     this.#isJudging = true;
@@ -142,9 +143,9 @@ class Simulation {
   }
 
   #broken(properties: readonly CheckedFormula[], kind: 'invariant' | 'step' | 'initial'): boolean {
-    const property = this.#judge.broken(properties);
+    const property = this.#check.broken(properties);
     if (property === null) return false;
-    const trace = [...this.#walk, this.#judge.last()];
+    const trace = [...this.#walk, this.#check.last()];
     this.#ended = { kind, property: property.name, reason: property.reason(), trace };
     return true;
   }

@@ -7,22 +7,32 @@
 import type { Place } from '../error.ts';
 import type { BinaryExpr, Expr, ExprOf } from '../syntax/ast.ts';
 import { assignedIn, variableOf } from './assigned.ts';
-import { ACTION, type Compiler, type Env, type Step } from './code.ts';
+import { ACTION, type CompiledAction, type Compiler, type Env } from './code.ts';
 import { each, type Loops, loopsOf } from './loops.ts';
 import { emptied } from './names.ts';
 import { enter, letIn, resolve } from './resolve.ts';
 import { sharedStep } from './sharing.ts';
 
 /** Compiles an action and its continuation. */
-export function compileAction(compiler: Compiler, expr: Expr, env: Env, then: Step): Step {
+export function compileAction(
+  compiler: Compiler,
+  expr: Expr,
+  env: Env,
+  then: CompiledAction,
+): CompiledAction {
   const step = actionStep(compiler, expr, env, compiler.program.short(then));
   return compiler.reach === null ? step : compiler.reach.counted(compiler.program, expr, step);
 }
 
-function actionStep(compiler: Compiler, expr: Expr, env: Env, then: Step): Step {
+function actionStep(
+  compiler: Compiler,
+  expr: Expr,
+  env: Env,
+  then: CompiledAction,
+): CompiledAction {
   switch (expr.type) {
     case 'and':
-      return expr.items.reduceRight<Step>((after, item, index) => {
+      return expr.items.reduceRight<CompiledAction>((after, item, index) => {
         if (item.type !== 'forall') return compileAction(compiler, item, env, after);
         return universalStep(compiler, item, { env, before: expr.items.slice(0, index) }, after);
       }, then);
@@ -69,17 +79,17 @@ function actionStep(compiler: Compiler, expr: Expr, env: Env, then: Step): Step 
   }
 }
 
-function anyOf(steps: readonly Step[]): Step {
+function anyOf(steps: readonly CompiledAction[]): CompiledAction {
   return `(${steps.join(' || ')})`;
 }
 
 /** Runs a step for each choice. */
-function someStep(compiler: Compiler, { loops }: Loops, step: Step): Step {
+function someStep(compiler: Compiler, { loops }: Loops, step: CompiledAction): CompiledAction {
   const visit = each(compiler, loops, true, () => `if (${step}) return true;`);
   return compiler.program.define(`${visit} return false;`);
 }
 
-function guard(compiler: Compiler, expr: Expr, env: Env, then: Step): Step {
+function guard(compiler: Compiler, expr: Expr, env: Env, then: CompiledAction): CompiledAction {
   const { text } = compiler.test(expr, env);
   if (compiler.reach !== null) compiler.reach.of(expr).guards = true;
   return `(${text} && ${then})`;
@@ -93,8 +103,8 @@ function universalStep(
   compiler: Compiler,
   expr: ExprOf<'exists' | 'forall'>,
   { env, before }: { readonly env: Env; readonly before: readonly Expr[] },
-  then: Step,
-): Step {
+  then: CompiledAction,
+): CompiledAction {
   const known = before.flatMap((item) => assignedIn(compiler, item, env));
   const given = assignedIn(compiler, expr, env).filter((index) => !known.includes(index));
   if (given.length > 0) {
@@ -105,7 +115,12 @@ function universalStep(
   return guard(compiler, expr, env, then);
 }
 
-function caseStep(compiler: Compiler, expr: ExprOf<'case'>, env: Env, then: Step): Step {
+function caseStep(
+  compiler: Compiler,
+  expr: ExprOf<'case'>,
+  env: Env,
+  then: CompiledAction,
+): CompiledAction {
   const tests = expr.arms.map(({ test }) => compiler.test(test, env));
   const steps = expr.arms.map(({ value }) => compileAction(compiler, value, env, then));
   const other =
@@ -119,7 +134,12 @@ function caseStep(compiler: Compiler, expr: ExprOf<'case'>, env: Env, then: Step
   return `(${text})`;
 }
 
-function appliedStep(compiler: Compiler, expr: ExprOf<'apply'>, env: Env, then: Step): Step {
+function appliedStep(
+  compiler: Compiler,
+  expr: ExprOf<'apply'>,
+  env: Env,
+  then: CompiledAction,
+): CompiledAction {
   const binding = resolve(compiler, expr, env);
   if (binding?.kind === 'operator' && !binding.recursive && !binding.isFunction) {
     if (binding.params.length !== expr.args.length) return guard(compiler, expr, env, then);
@@ -137,7 +157,12 @@ function appliedStep(compiler: Compiler, expr: ExprOf<'apply'>, env: Env, then: 
   return guard(compiler, expr, env, then);
 }
 
-function equalStep(compiler: Compiler, expr: BinaryExpr, env: Env, then: Step): Step {
+function equalStep(
+  compiler: Compiler,
+  expr: BinaryExpr,
+  env: Env,
+  then: CompiledAction,
+): CompiledAction {
   const index = variableOf(compiler, expr.left, env);
   if (index === null) return guard(compiler, expr, env, then);
   const { text } = compiler.value(expr.right, env);
@@ -148,8 +173,8 @@ function assign(
   { program }: Compiler,
   index: number,
   { value, at }: { readonly value: string; readonly at: Place },
-  then: Step,
-): Step {
+  then: CompiledAction,
+): CompiledAction {
   return program.define(
     `const known = next[${index}]; const fresh = ${value}; ` +
       `if (known !== undefined) return same(known, fresh, ${program.constant(at)}) && ${then}; ` +
@@ -157,7 +182,12 @@ function assign(
   );
 }
 
-function memberStep(compiler: Compiler, expr: BinaryExpr, env: Env, then: Step): Step {
+function memberStep(
+  compiler: Compiler,
+  expr: BinaryExpr,
+  env: Env,
+  then: CompiledAction,
+): CompiledAction {
   const index = variableOf(compiler, expr.left, env);
   if (index === null) return guard(compiler, expr, env, then);
   const test = guard(compiler, expr, env, then);
@@ -172,9 +202,14 @@ function memberStep(compiler: Compiler, expr: BinaryExpr, env: Env, then: Step):
 }
 
 /** Compiles `UNCHANGED e`. If `e` is a tuple of variables, each of them gets its old value. */
-function unchangedStep(compiler: Compiler, expr: Expr, env: Env, then: Step): Step {
+function unchangedStep(
+  compiler: Compiler,
+  expr: Expr,
+  env: Env,
+  then: CompiledAction,
+): CompiledAction {
   if (expr.type === 'tuple') {
-    return expr.items.reduceRight<Step>(
+    return expr.items.reduceRight<CompiledAction>(
       (after, item) => unchangedStep(compiler, item, env, after),
       then,
     );
@@ -218,7 +253,7 @@ export function splitAction(
   compiler: Compiler,
   expr: Expr,
   { env, then, name, split }: Splitting,
-): Step {
+): CompiledAction {
   if (expr.type === 'or') {
     return anyOf(expr.items.map((item) => splitAction(compiler, item, { env, then, name, split })));
   }
@@ -243,7 +278,7 @@ export function splitAction(
 
 interface Splitting {
   readonly env: Env;
-  readonly then: Step;
+  readonly then: CompiledAction;
   readonly name: string;
   readonly split: Split;
 }

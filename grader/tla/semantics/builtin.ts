@@ -4,10 +4,10 @@ import type { LazySet, Result, Value } from '../values/value.ts';
 import type { Memory } from './memory.ts';
 
 /** Evaluates an expression in the current state of the machine. */
-export type Run = () => Result;
+export type EvaluateNow = () => Result;
 
 /** Applies the argument that is itself an operator. */
-export type Apply = (...values: readonly Value[]) => Result;
+export type ApplyOperator = (...values: readonly Value[]) => Result;
 
 /** A kind of value that the compiler can know in advance. */
 export type Sort = 'integer' | 'truth';
@@ -34,5 +34,10 @@ export interface Builtin {
   /** Applies the operator to its arguments. The last argument is the place for errors. */
   readonly apply?: (...args: never[]) => Result;
   /** Returns a closure for the operator. `args` evaluate the arguments; `apply` calls the one that is an operator. */
-  readonly make?: (args: readonly Run[], at: Place, apply: Apply, memory: Memory) => Run;
+  readonly make?: (
+    args: readonly EvaluateNow[],
+    at: Place,
+    apply: ApplyOperator,
+    memory: Memory,
+  ) => EvaluateNow;
 }

@@ -5,7 +5,7 @@
 import type { Complaint } from '../error.ts';
 import type { Expr } from '../syntax/ast.ts';
 import type { Result } from '../values/value.ts';
-import type { Run, Sort } from './builtin.ts';
+import type { EvaluateNow, Sort } from './builtin.ts';
 import type { Memory } from './memory.ts';
 import type { Program } from './program.ts';
 import type { Reach } from './reach.ts';
@@ -36,7 +36,7 @@ export interface Code {
 export const UNKNOWN = -1n;
 
 /** JavaScript that runs the rest of an action. If it evaluates to `true`, the whole search ends. */
-export type Step = string;
+export type CompiledAction = string;
 
 /** The context in which an expression is compiled. */
 export interface Env {
@@ -65,11 +65,11 @@ export interface Compiler {
   /** Compiles an expression that must be TRUE or FALSE. */
   test(expr: Expr, env: Env): Code;
   /** Compiles an action and its continuation; see `action.ts`. */
-  action(expr: Expr, env: Env, then: Step): Step;
+  action(expr: Expr, env: Env, then: CompiledAction): CompiledAction;
   /** Compiles `ENABLED action`. */
   enabled(action: Expr, env: Env): Code;
   /** Returns a closure that evaluates compiled code. */
-  run(code: Code): Run;
+  run(code: Code): EvaluateNow;
   /** Records an error. The returned code is a placeholder that throws the error if it runs. */
   refuse(complaint: Complaint): Code;
 }

@@ -3,16 +3,16 @@ import { type Complaint, SpecError } from '../error.ts';
 import type { Expr } from '../syntax/ast.ts';
 import { textOf } from '../values/table.ts';
 import { compileAction } from './action.ts';
-import type { Run } from './builtin.ts';
+import type { EvaluateNow } from './builtin.ts';
 import {
   ACTION,
   type Code,
+  type CompiledAction,
   type Compiler,
   combine,
   constant,
   type Env,
   STATE,
-  type Step,
   UNKNOWN,
 } from './code.ts';
 import { cartesian, choice, enumeration, filter, image, quantifier, tuple } from './collections.ts';
@@ -108,11 +108,11 @@ class ExpressionCompiler implements Compiler {
     return { ...code, text: reach === null ? test : reach.weighed(program, expr, test) };
   }
 
-  action(expr: Expr, env: Env, then: Step): Step {
+  action(expr: Expr, env: Env, then: CompiledAction): CompiledAction {
     return compileAction(this, expr, env, then);
   }
 
-  run(code: Code): Run {
+  run(code: Code): EvaluateNow {
     return this.program.run(code.text);
   }
 

@@ -23,7 +23,7 @@ export interface Assumption {
   readonly scope: Scope;
 }
 
-type Names = Map<string, Binding>;
+type ModuleNames = Map<string, Binding>;
 
 /** Nested modules, each with the scope of its enclosing module. */
 type InnerModules = Map<string, { readonly module: Module; readonly around: Scope }>;
@@ -48,7 +48,7 @@ export class Elaboration {
   readonly assumptions: Assumption[] = [];
   readonly #shared: ElaborationContext;
   readonly #declared: Declared;
-  readonly #done = new Map<string, Names>();
+  readonly #done = new Map<string, ModuleNames>();
   readonly #inner: InnerModules;
 
   constructor(shared: ElaborationContext, declared: Declared, inner: InnerModules = new Map()) {
@@ -65,14 +65,14 @@ export class Elaboration {
   }
 
   /** Returns the names that a module exports with EXTENDS. */
-  namesOf(name: string, at: Place): Names {
+  namesOf(name: string, at: Place): ModuleNames {
     const known = this.#done.get(name);
     if (known !== undefined) return known;
     const inner = this.#inner.get(name);
     // As in TLC, a file with the name of a standard module does not replace its operators.
     const standard = standardModules.get(name);
     const module = standard === undefined ? this.#shared.library(name) : null;
-    let names: Names = new Map();
+    let names: ModuleNames = new Map();
     if (inner !== undefined) names = this.#fill(inner.module, new Scope(inner.around));
     else if (standard !== undefined) names = namesOfStandard(name, standard);
     else if (module !== null) names = this.#fill(module, new Scope(this.#shared.base));
@@ -85,8 +85,8 @@ export class Elaboration {
     this.#shared.complaints.push(complaint);
   };
 
-  #fill(module: Module, scope: Scope): Names {
-    const names: Names = new Map();
+  #fill(module: Module, scope: Scope): ModuleNames {
+    const names: ModuleNames = new Map();
     const bind = (name: string, binding: Binding, local = false) => {
       scope.bind(name, binding);
       if (!local) names.set(name, binding);
@@ -163,7 +163,7 @@ export class Elaboration {
     open([]);
   }
 
-  #instantiate(unit: Instance, scope: Scope): Names {
+  #instantiate(unit: Instance, scope: Scope): ModuleNames {
     const substituted = (name: string): Binding => {
       const given = unit.substitutions.find((substitution) => substitution.name === name);
       if (given === undefined) {
@@ -196,8 +196,8 @@ function isRecursive(definition: Definition, declared: ReadonlySet<string>): boo
   return declared.has(name) || (isFunction && mentions(body, name));
 }
 
-function namesOfStandard(module: string, builtins: readonly Builtin[]): Names {
-  const names: Names = new Map(
+function namesOfStandard(module: string, builtins: readonly Builtin[]): ModuleNames {
+  const names: ModuleNames = new Map(
     builtins.map((builtin) => [builtin.name, { kind: 'builtin', builtin }]),
   );
   for (const name of unsupportedNames.get(module) ?? []) {

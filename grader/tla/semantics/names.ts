@@ -1,7 +1,7 @@
 /** Compiles names: variables, parameters, LET definitions and operators. An operator is inlined unless it is shared. */
 import type { Place } from '../error.ts';
 import type { Expr } from '../syntax/ast.ts';
-import type { Apply, Builtin } from './builtin.ts';
+import type { ApplyOperator, Builtin } from './builtin.ts';
 import {
   ACTION,
   CONSTANT,
@@ -180,7 +180,7 @@ function builtin(compiler: Compiler, binding: Builtin, { expr, env }: Use): Code
 interface BuiltinUse {
   readonly parts: readonly Code[];
   readonly at: Place;
-  readonly apply: Apply | null;
+  readonly apply: ApplyOperator | null;
 }
 
 function builtinText(
@@ -223,7 +223,7 @@ function applier(compiler: Compiler, expr: Expr, arity: number, env: Env) {
   const call: Expr = { type: 'apply', prefix: [], name: '_operator', args, at };
   const code = compiler.code(call, { ...env, scope });
   const run = compiler.run(code);
-  const apply: Apply = (...values) => {
+  const apply: ApplyOperator = (...values) => {
     values.forEach((value, index) => {
       machine.registers[first + index] = value;
     });

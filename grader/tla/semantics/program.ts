@@ -6,7 +6,7 @@
  * `next[7]` are variables of the specification. All other names are from `library.ts`. The text never contains names or
  * strings from a module. They are passed as constants, so a module cannot inject code.
  */
-import type { Run } from './builtin.ts';
+import type { EvaluateNow } from './builtin.ts';
 import { library } from './library.ts';
 import type { Memory } from './memory.ts';
 
@@ -63,8 +63,8 @@ export class Program {
   }
 
   /** Returns a closure that evaluates a text. The first call creates the functions. */
-  run(text: string): Run {
-    let linked: Run | null = null;
+  run(text: string): EvaluateNow {
+    let linked: EvaluateNow | null = null;
     return () => {
       linked ??= this.#link(text);
       return linked();
@@ -80,7 +80,7 @@ export class Program {
     return number;
   }
 
-  #link(text: string): Run {
+  #link(text: string): EvaluateNow {
     const made = this.#unlinked;
     const body = `${[...made.values()].join('\n')}\nreturn () => ${text};`;
     const heads = [`const {${Object.keys(library).join(', ')}} = library;`];

@@ -6,19 +6,19 @@ import type { Expr } from '../syntax/ast.ts';
 import {
   ACTION,
   type Code,
+  type CompiledAction,
   type Compiler,
   closed,
   combine,
   contextKey,
   type Env,
-  type Step,
 } from './code.ts';
 import { resolve } from './resolve.ts';
 import type { Operator, Scope } from './scope.ts';
 import { bodyScope, needs, takesValues, usesEnabled } from './usage.ts';
 
 /** The arguments of an operator, and their context. */
-interface Call {
+interface SharedCall {
   readonly args: readonly Expr[];
   readonly env: Env;
 }
@@ -38,7 +38,7 @@ const functions = new WeakMap<Operator, Map<string, SharedFunction>>();
  * invalid argument for `x` does no harm while `n` is 0. An operator is therefore shared only if each argument is either
  * always used or already a value.
  */
-export function sharedCall(compiler: Compiler, operator: Operator, use: Call): Code | null {
+export function sharedCall(compiler: Compiler, operator: Operator, use: SharedCall): Code | null {
   if (compiler.reach !== null || !isShared(operator)) return null;
   const { args, env } = use;
   const inner = bodyScope(operator);
@@ -119,9 +119,9 @@ const steps = new WeakMap<Operator, string>();
 export function sharedStep(
   compiler: Compiler,
   operator: Operator,
-  { args, env }: Call,
-  then: Step,
-): Step | null {
+  { args, env }: SharedCall,
+  then: CompiledAction,
+): CompiledAction | null {
   const { params, body } = operator;
   if (compiler.reach !== null || env.primed || params.length === 0) return null;
   if (!isShared(operator) || !isDeterministic(body, bodyScope(operator))) return null;

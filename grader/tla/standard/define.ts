@@ -1,6 +1,6 @@
 /** Helpers to define operators in TypeScript. */
 import type { Place } from '../error.ts';
-import type { Builtin, Run, Sort } from '../semantics/builtin.ts';
+import type { Builtin, EvaluateNow, Sort } from '../semantics/builtin.ts';
 import type { Result } from '../values/value.ts';
 
 /** Defines an operator without arguments. */
@@ -44,7 +44,7 @@ export function arithmetic(
 }
 
 /** Returns the argument at a zero-based index. */
-export function argument(args: readonly Run[], index: number): Run {
+export function argument(args: readonly EvaluateNow[], index: number): EvaluateNow {
   const run = args[index];
   if (run === undefined) throw new RangeError(`there is no argument ${index}`);
   return run;

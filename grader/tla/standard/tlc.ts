@@ -1,6 +1,6 @@
 /** The module TLC. */
 import { type Place, ValueError } from '../error.ts';
-import type { Apply, Builtin, Run } from '../semantics/builtin.ts';
+import type { ApplyOperator, Builtin, EvaluateNow } from '../semantics/builtin.ts';
 import type { Memory } from '../semantics/memory.ts';
 import { functionOf } from '../values/functions.ts';
 import { func, sequence, truth } from '../values/kinds.ts';
@@ -42,7 +42,7 @@ function permutations(set: Result, at: Place): FiniteSet {
   return setOf(functions, at);
 }
 
-function assertion(args: readonly Run[], at: Place): Run {
+function assertion(args: readonly EvaluateNow[], at: Place): EvaluateNow {
   const [test, message] = [argument(args, 0), argument(args, 1)];
   return () => {
     if (test() === true) return true;
@@ -50,7 +50,7 @@ function assertion(args: readonly Run[], at: Place): Run {
   };
 }
 
-function print(args: readonly Run[]): Run {
+function print(args: readonly EvaluateNow[]): EvaluateNow {
   const [message, value] = [argument(args, 0), argument(args, 1)];
   return () => {
     const result = value();
@@ -59,7 +59,7 @@ function print(args: readonly Run[]): Run {
   };
 }
 
-function printTrue(args: readonly Run[]): Run {
+function printTrue(args: readonly EvaluateNow[]): EvaluateNow {
   const message = argument(args, 0);
   return () => {
     console.log(show(message()));
@@ -68,7 +68,7 @@ function printTrue(args: readonly Run[]): Run {
 }
 
 /** `SortSeq(sequence, isLess)`: inserts each item before all larger ones, as TLC does. */
-function sorted(args: readonly Run[], at: Place, isLess: Apply): Run {
+function sorted(args: readonly EvaluateNow[], at: Place, isLess: ApplyOperator): EvaluateNow {
   const whole = argument(args, 0);
   return () => {
     const items: Value[] = [];
@@ -81,7 +81,12 @@ function sorted(args: readonly Run[], at: Place, isLess: Apply): Run {
   };
 }
 
-function getKept(args: readonly Run[], at: Place, _: Apply, { kept }: Memory): Run {
+function getKept(
+  args: readonly EvaluateNow[],
+  at: Place,
+  _: ApplyOperator,
+  { kept }: Memory,
+): EvaluateNow {
   const key = argument(args, 0);
   return () => {
     const name = listed(key(), at);
@@ -91,7 +96,12 @@ function getKept(args: readonly Run[], at: Place, _: Apply, { kept }: Memory): R
   };
 }
 
-function setKept(args: readonly Run[], at: Place, _: Apply, { kept }: Memory): Run {
+function setKept(
+  args: readonly EvaluateNow[],
+  at: Place,
+  _: ApplyOperator,
+  { kept }: Memory,
+): EvaluateNow {
   const [key, value] = [argument(args, 0), argument(args, 1)];
   return () => {
     kept.set(listed(key(), at), listed(value(), at));

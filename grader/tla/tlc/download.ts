@@ -68,14 +68,14 @@ async function transfer(url: string, part: string): Promise<void> {
   }
 }
 
-type Reply = Awaited<ReturnType<typeof request>>;
+type DownloadReply = Awaited<ReturnType<typeof request>>;
 
 /** Sends a request and follows redirects. GitHub redirects downloads of releases to another host. */
 async function follow(
   url: string,
   headers: Record<string, string>,
   dispatcher: EnvHttpProxyAgent,
-): Promise<Reply> {
+): Promise<DownloadReply> {
   let place = url;
   for (let hops = 0; hops < 5; hops += 1) {
     const answer = await request(place, { headers, dispatcher });

@@ -12,7 +12,7 @@ export interface State {
   readonly variables: Readonly<Record<string, string>>;
 }
 
-interface Message {
+interface TlcMessage {
   readonly code: number;
   /** True if TLC calls it an error. */
   readonly error: boolean;
@@ -49,7 +49,7 @@ export const CODE = {
 } as const;
 
 /** Splits the output into messages. Drops all text outside the markers. */
-export function messagesOf(output: string): readonly Message[] {
+export function messagesOf(output: string): readonly TlcMessage[] {
   const marked = /@!@!@STARTMSG (\d+)(?::(\d+))? @!@!@\n([\s\S]*?)\n?@!@!@ENDMSG \d+ @!@!@/g;
   return [...output.matchAll(marked)].map(([, code = '', kind = '', text = '']) => ({
     code: Number(code),

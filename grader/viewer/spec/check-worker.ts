@@ -18,16 +18,16 @@ type Modules = Readonly<Record<string, Module>>;
 addEventListener('message', async ({ data }: MessageEvent<CheckRequest>) => {
   try {
     const modules: Modules = await (await beside('modules.json')).json();
-    tell({ does: 'end', ...checked(await compiled(data, modules), modules) });
+    sendToPage({ does: 'end', ...checked(await compiled(data, modules), modules) });
   } catch (error) {
-    if (error instanceof SpecError) tell({ does: 'refuse', complaints: error.complaints });
+    if (error instanceof SpecError) sendToPage({ does: 'refuse', complaints: error.complaints });
     else if (error instanceof ValueError) {
-      tell({ does: 'refuse', complaints: [{ at: error.at, message: error.reason }] });
+      sendToPage({ does: 'refuse', complaints: [{ at: error.at, message: error.reason }] });
     } else reportError(error);
   }
 });
 
-function tell(response: CheckResponse): void {
+function sendToPage(response: CheckResponse): void {
   postMessage(response);
 }
 
@@ -55,7 +55,7 @@ async function parsed(raft: string): Promise<Module> {
 
 function checked(model: Model, modules: Modules): CheckedSpec {
   const { outcome, variables, counts } = search(model, {
-    progress: ({ distinct }) => tell({ does: 'search', distinct }),
+    progress: ({ distinct }) => sendToPage({ does: 'search', distinct }),
   });
   const name = 'property' in outcome ? outcome.property : null;
   const definitions = definitionsIn(modules['RaftProperties']?.text ?? '');

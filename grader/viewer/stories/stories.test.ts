@@ -4,21 +4,21 @@ import { judgedReference } from '../../explore/testing.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { pictureOf, serverAt } from '../picture.ts';
 import { stories } from './index.ts';
-import { type ToldStory, tell } from './tell.ts';
+import { type RecordedStory, recordStory } from './record.ts';
 
 let reference: Judged;
 beforeAll(async () => {
   reference = await judgedReference();
 });
 
-function told(id: string): ToldStory {
+function told(id: string): RecordedStory {
   const story = stories.find((one) => one.id === id);
   if (story === undefined) expect.fail(`there is no story ${id}`);
-  return tell(story, reference);
+  return recordStory(story, reference);
 }
 
 /** The terms in the log of each server at the end of a scene. */
-function logsAfter({ trace, scenes }: ToldStory, scene: number): readonly string[] {
+function logsAfter({ trace, scenes }: RecordedStory, scene: number): readonly string[] {
   const { lanes } = pictureOf(readRecording(trace));
   const n = scenes.at(scene)?.events ?? 0;
   return lanes.map((lane) => {
@@ -30,7 +30,7 @@ function logsAfter({ trace, scenes }: ToldStory, scene: number): readonly string
 it.each(stories.map((story) => [story.id, story] as const))(
   'the reference does what "%s" tells',
   (_, story) => {
-    const { scenes, trace } = tell(story, reference);
+    const { scenes, trace } = recordStory(story, reference);
     expect(scenes.at(-1)?.events).toBe(readRecording(trace).events.length);
   },
 );
@@ -62,7 +62,7 @@ it('a story that does not fit its Raft names the step', () => {
     ...story,
     scenes: [{ text: '', steps: [{ does: 'heartbeatTimeout', server: 's1' }] }],
   } as const;
-  expect(() => tell(impossible, reference)).toThrow(
+  expect(() => recordStory(impossible, reference)).toThrow(
     'story leader-election, step 1, {"does":"heartbeatTimeout","server":"s1"}: it is impossible',
   );
 });

@@ -5,23 +5,23 @@ import { traceText } from '../../trace/file.ts';
 import { type Gesture, type Scene, type Story, stepFor } from './story.ts';
 
 /** A story as data, without any Raft code. */
-export interface ToldStory extends Pick<Story, 'id' | 'title' | 'paper'> {
+export interface RecordedStory extends Pick<Story, 'id' | 'title' | 'paper'> {
   /** The run, as a trace file. */
   readonly trace: string;
   /** The steps as a schedule, to be continued on another Raft. */
   readonly schedule: Schedule;
   /** The number of events before each step. */
   readonly starts: readonly number[];
-  readonly scenes: readonly ToldScene[];
+  readonly scenes: readonly RecordedScene[];
 }
 
-export interface ToldScene extends Pick<Scene, 'text' | 'isQuick'> {
+export interface RecordedScene extends Pick<Scene, 'text' | 'isQuick'> {
   /** The number of events up to the end of the scene. */
   readonly events: number;
 }
 
 /** @throws Error if the Raft does not do what the story describes. */
-export function tell(story: Story, judged: Judged): ToldStory {
+export function recordStory(story: Story, judged: Judged): RecordedStory {
   const { id, title, paper, servers, initial = servers } = story;
   const run = { scenario: id, seed: 1, attempt: 1, servers, puppets: [], initial };
   const player = new Player(run, judged);
@@ -37,7 +37,7 @@ export function tell(story: Story, judged: Judged): ToldStory {
     }
     steps.push(next);
   };
-  const scenes = story.scenes.map(({ text, isQuick = false, steps: gestures }): ToldScene => {
+  const scenes = story.scenes.map(({ text, isQuick = false, steps: gestures }): RecordedScene => {
     for (const gesture of gestures) take(gesture);
     return { text, isQuick, events: player.events.length };
   });

@@ -9,7 +9,7 @@ import { durability, safetyProperties } from '../checkers/index.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
 import { stories } from '../viewer/stories/index.ts';
-import { tell } from '../viewer/stories/tell.ts';
+import { recordStory } from '../viewer/stories/record.ts';
 
 /** The file in a handout, beside its commands. */
 export const STORIES_FILE = 'stories.json.gz';
@@ -18,17 +18,17 @@ const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 
 let text: Promise<string> | null = null;
 
-/** The stories as JSON: a list of `ToldStory`. Plays them once, or reads the prebuilt file in a handout. */
-export function toldStories(): Promise<string> {
+/** The stories as JSON: a list of `RecordedStory`. Plays them once, or reads the prebuilt file in a handout. */
+export function recordedStories(): Promise<string> {
   const before = fileURLToPath(new URL(STORIES_FILE, import.meta.url));
   text ??= existsSync(before)
     ? Promise.resolve(gunzipSync(readFileSync(before)).toString())
-    : tellAll();
+    : recordAll();
   return text;
 }
 
-async function tellAll(): Promise<string> {
+async function recordAll(): Promise<string> {
   const subject = load(await bundle(REFERENCE));
   const properties = [...safetyProperties, durability];
-  return JSON.stringify(stories.map((story) => tell(story, { subject, properties })));
+  return JSON.stringify(stories.map((story) => recordStory(story, { subject, properties })));
 }

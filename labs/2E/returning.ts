@@ -34,7 +34,7 @@ const usual: Usual = {
   setup: waitsForPuppets,
 };
 
-export const again = scenarios(usual, {
+export const returning = scenarios(usual, {
   '2E.27': {
     name: 'changes-again',
     title: 'A leader whose change was replaced accepts a change when it leads again',

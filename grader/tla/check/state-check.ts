@@ -15,7 +15,7 @@ import { unreached } from './unreached.ts';
 const LEVEL = textOf('level');
 
 /** Checks the states of a model, and counts them for each action. */
-export class Judge {
+export class StateCheck {
   readonly #model: Model;
   readonly #taken: { generated: number; distinct: number }[];
 
