@@ -7,7 +7,7 @@ import { bundleIn, readerOf } from '../grade/bundle-task.ts';
 import { asDescribed } from '../grade/jobs.ts';
 import { kitLine, thisKit } from '../grade/kit.ts';
 import { partialGrade } from '../grade/partial.ts';
-import { Session, type SessionOptions } from '../grade/session.ts';
+import { Session } from '../grade/session.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import { distinct, failuresOf } from '../report/failures.ts';
 import type { Audience } from '../report/formats/audience.ts';
@@ -21,7 +21,7 @@ import { SubmissionError } from '../run/submission-error.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
 import type { SandboxLevel } from '../sandbox/level.ts';
 import { PICTURED_EVENTS } from '../viewer/flight.ts';
-import { inKit, refuseOn, UsageError } from './command-line.ts';
+import { refuseOn, UsageError } from './command-line.ts';
 import { checkLevel } from './doctor.ts';
 import { checkOutput, checkSubmission } from './files.ts';
 import { convert } from './formats.ts';
@@ -32,8 +32,6 @@ import { paint, print } from './terminal.ts';
 
 /** The options of `raft-lab grade`. */
 export interface GradeOptions extends Selection, SeedOptions {
-  /** Searches subfolders and archives for the Raft, as `class grade` does. */
-  readonly find?: true;
   readonly beside?: string;
   readonly jobs?: number;
   readonly sandbox: SandboxLevel;
@@ -47,46 +45,36 @@ export interface GradeOptions extends Selection, SeedOptions {
   readonly audience: Audience;
 }
 
-export async function gradeSubmission(folder: string, options: GradeOptions): Promise<Grade> {
-  if (options.find === undefined) {
-    checkSubmission(folder);
-    return gradeFolder(folder, options);
-  }
-  const { skeletonFiles } = await import('../class/find-raft.ts');
-  const { filesInFolder } = await import('../class/handed-in.ts');
-  const { withOpen } = await import('../class/open-submission.ts');
-  const skeleton = await skeletonFiles(inKit('skeleton'));
-  const opening = { programs: await buildPrograms(), sandbox: options.sandbox, skeleton };
-  return withOpen({ files: () => filesInFolder(folder) }, opening, ({ path, problem }) =>
-    gradeFolder(path, options, problem === null ? {} : { unreadable: problem }),
-  );
-}
-
-async function gradeFolder(
+/** @param found - The result of a search for the Raft in the folder. Without it, the folder must contain `raft.ts`. */
+export async function gradeSubmission(
   folder: string,
   options: GradeOptions,
-  found: Pick<SessionOptions, 'unreadable'> = {},
+  found?: { readonly path: string; readonly problem: SubmissionError | null },
 ): Promise<Grade> {
   const { beside, sandbox, jobs, trace } = options;
   const labs = selectLabs(options);
   const seeds = seedChoice(options);
+  if (found === undefined) checkSubmission(folder);
+  const { path = folder, problem = null } = found ?? {};
   checkLevel(sandbox);
   if (trace !== undefined) checkTrace(trace, options, labs);
   const programs = await buildPrograms();
   const other =
     beside === undefined ? {} : { beside: await bundleBeside(beside, { programs, sandbox }) };
+  const name = basename(resolve(folder));
   const write = resultsFile(options);
   const done = new Map<string, ScenarioGrade>();
   const writePartial = (): void => {
-    write(partialGrade({ submission: basename(resolve(folder)), labs, seedChoice: seeds, done }));
+    write(partialGrade({ submission: name, labs, seedChoice: seeds, done }));
   };
   writePartial();
   let current: Lab | null = null;
   const session = await Session.open({
-    folder,
+    folder: path,
+    name,
     labs,
     sandbox,
-    ...found,
+    ...(problem === null ? {} : { unreadable: problem }),
     ...other,
     ...(jobs === undefined ? {} : { jobs }),
     programs,

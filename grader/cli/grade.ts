@@ -1,7 +1,9 @@
 /** `raft-lab grade`: the points of one submission. */
-import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import type { Grade } from '../run/points.ts';
 import { DEFAULT_LEVEL } from '../sandbox/level.ts';
 import { UsageError } from './command-line.ts';
+import type { GradeOptions } from './grade-submission.ts';
 import {
   audienceOption,
   formatOption,
@@ -15,7 +17,13 @@ import {
   upTo,
 } from './options.ts';
 
-export function addGrade(program: CommandUnknownOpts): void {
+type GradeFolder = (folder: string, options: GradeOptions) => Promise<Grade>;
+
+const inFolder: GradeFolder = async (folder, options) =>
+  (await import('./grade-submission.ts')).gradeSubmission(folder, options);
+
+/** @param grade - Grades the folder that the command line names. */
+export function addGrade(program: CommandUnknownOpts, grade = inFolder): void {
   program
     .command('grade')
     .description('Show the points of a Raft, and explain failures.')
@@ -31,8 +39,6 @@ export function addGrade(program: CommandUnknownOpts): void {
     .option('--failures <count>', 'failures to explain', upTo(1_000), 3)
     .option('--trace <file>', 'record a single run in this file')
     .option('--open', 'open the picture of the first failure in your browser')
-    // For the autograder.
-    .addOption(new Option('--find').hideHelp())
     .optionsGroup('Results as a file:')
     .option('--json <file>', 'write the results to this file, again after each scenario')
     .addOption(formatOption('format of the --json file, for a course platform'))
@@ -59,8 +65,7 @@ Exit code: 0 for all points, 1 for lost points, 2 for a wrong command line.`,
       if (options.to !== undefined && options.json === undefined) {
         throw new UsageError('--to is the format of a file. Name the file: --json <file>');
       }
-      const { gradeSubmission } = await import('./grade-submission.ts');
-      const { earned, points } = await gradeSubmission(folder, options);
+      const { earned, points } = await grade(folder, options);
       process.exitCode = earned === points ? 0 : 1;
     });
 }

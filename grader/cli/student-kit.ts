@@ -1,4 +1,4 @@
-/** `raft-lab` in the students' folder and in autograders. */
+/** `raft-lab` in the students' folder. */
 import { addCluster } from './cluster.ts';
 import { emptyProgram, run } from './command-line.ts';
 import { addConvert } from './convert.ts';

@@ -119,9 +119,7 @@ describe('the archive', () => {
     const engine = (name: string): string =>
       readFileSync(join(source, 'grader/engine', name), 'utf8');
     expect(engine('raft-lab.mjs')).toContain('"esbuild"');
-    for (const name of ['grader-cli-worker.mjs', 'grader-student-tests-worker.mjs']) {
-      expect(engine(name)).not.toContain('"esbuild"');
-    }
+    expect(engine('grader-cli-worker.mjs')).not.toContain('"esbuild"');
   });
 
   it.runIf(TEST_ALL)('is the same each time, and its programs are executable', async () => {

@@ -7,7 +7,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Zippable, zipSync } from 'fflate';
 import { temporaryFolder } from '../grade/children.ts';
-import { buildHandoutEngine } from './engine.ts';
+import { AUTOGRADER_FILES, buildHandoutEngine } from './engine.ts';
 import { ENGINE, KIT, kitText, packageFiles } from './packages.ts';
 
 export interface AutograderOptions {
@@ -93,7 +93,7 @@ function settings({ labs, salt, seeds, minutes, leaderboard }: AutograderOptions
 
 async function buildEngineFiles(): Promise<ReadonlyMap<string, Uint8Array>> {
   const folder = temporaryFolder();
-  await buildHandoutEngine(folder);
+  await buildHandoutEngine(folder, AUTOGRADER_FILES);
   const files = new Map<string, Uint8Array>();
   for (const name of await readdir(folder)) {
     files.set(name, await readFile(join(folder, name)));

@@ -24,6 +24,13 @@ const FILES: ReadonlyMap<string, string> = new Map([
   ['grader/student-tests/worker.ts', builtName('grader/student-tests/worker.ts')],
 ]);
 
+/** The built files of an autograder. */
+export const AUTOGRADER_FILES: ReadonlyMap<string, string> = new Map([
+  ['grader/cli/autograder-kit.ts', 'raft-lab.mjs'],
+  ['grader/cli/worker.ts', builtName('grader/cli/worker.ts')],
+  [READER, builtName(READER)],
+]);
+
 /**
  * Keeps esbuild out of a bundle. The commands import the installed package, which finds its own binary. Workers do not
  * use esbuild and must not import it, because a sandboxed process can read only its own file. For the same reason, the

@@ -96,7 +96,7 @@ describe('docs/scaling.md', () => {
     const { spec }: Job = parse(block('yaml'));
     const { containers, restartPolicy } = spec.template.spec;
     expect(spec).toMatchObject({ completionMode: 'Indexed', completions: 4 });
-    // What backoffLimitPerIndex asks for.
+    // backoffLimitPerIndex needs this policy.
     expect(restartPolicy).toBe('Never');
     for (let index = 0; index < spec.completions; index += 1) {
       const env = { JOB_COMPLETION_INDEX: `${index}`, SALT: 'a word' };

@@ -1,0 +1,32 @@
+/** `raft-lab` in autograders. Its command `grade` searches subfolders and archives for the Raft, as `class grade` does. */
+import { existsSync } from 'node:fs';
+import { skeletonFiles } from '../class/find-raft.ts';
+import { filesInFolder } from '../class/handed-in.ts';
+import { withOpen } from '../class/open-submission.ts';
+import { buildPrograms } from '../grade/build.ts';
+import type { Grade } from '../run/points.ts';
+import { emptyProgram, inKit, run } from './command-line.ts';
+import { addConvert } from './convert.ts';
+import { addDoctor } from './doctor.ts';
+import { addExplain } from './explain.ts';
+import { checkSubmission } from './files.ts';
+import { addGrade } from './grade.ts';
+import { type GradeOptions, gradeSubmission } from './grade-submission.ts';
+import { addReplay } from './replay.ts';
+
+async function findAndGrade(folder: string, options: GradeOptions): Promise<Grade> {
+  if (!existsSync(folder)) checkSubmission(folder);
+  const skeleton = await skeletonFiles(inKit('skeleton'));
+  const opening = { programs: await buildPrograms(), sandbox: options.sandbox, skeleton };
+  return withOpen({ files: () => filesInFolder(folder) }, opening, ({ path, problem }) =>
+    gradeSubmission(folder, options, { path, problem }),
+  );
+}
+
+const program = emptyProgram();
+addGrade(program, findAndGrade);
+addReplay(program);
+addExplain(program);
+addConvert(program);
+addDoctor(program);
+await run(program);
