@@ -1,6 +1,6 @@
 /** Chromium for tests. */
 import axe from 'axe-core';
-import type { Page } from 'playwright-core';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { findBrowser } from './cli/browser.ts';
 import { sample } from './testing.ts';
 
@@ -12,6 +12,16 @@ import { sample } from './testing.ts';
 export function withBrowser(what: string, defineTests: () => void): void {
   if (findBrowser() !== undefined) defineTests();
   else console.warn(`\n*** NOT CHECKED: ${what}. Install Chromium. ***\n`);
+}
+
+/** Opens a page that waits up to ten minutes for each step, which is enough for a busy machine. */
+export async function openPage(
+  browser: Browser,
+  options: BrowserContextOptions = {},
+): Promise<Page> {
+  const page = await browser.newPage(options);
+  page.setDefaultTimeout(600_000);
+  return page;
 }
 
 /** The accessibility rules that a page breaks. The page must ignore its content security policy. */

@@ -12,5 +12,5 @@ export type { Lab } from './run/lab.ts';
 export type * from './run/scenario.ts';
 export type * from './run/schedule.ts';
 export type * from './trace/event.ts';
-export { type Log, lastIndex, snapshotIndex } from './trace/log.ts';
+export { entryAt, type Log, lastIndex, snapshotIndex } from './trace/log.ts';
 export { nameOf } from './trace/server-name.ts';

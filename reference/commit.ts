@@ -57,10 +57,7 @@ export function commitTo(s: ServerState, commitIndex: number): Step {
   const effects: Apply[] = [];
   for (let index = s.lastApplied + 1; index <= commitIndex; index += 1) {
     const entry = entryAt(s, index);
-    assert(
-      entry !== undefined,
-      'a committed entry stays in the log until a snapshot stands for it',
-    );
+    assert(entry !== undefined, 'a committed entry stays in the log until a snapshot replaces it');
     effects.push(apply(index, entry));
   }
   return { state: { ...s, commitIndex, lastApplied: commitIndex }, effects };

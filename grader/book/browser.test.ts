@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRules, withBrowser } from '../browser.test-helper.ts';
+import { brokenRules, openPage, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/browser.ts';
 import { addressOf } from '../cli/page-server.ts';
 import { startSiteServer } from '../cli/site-server.ts';
@@ -27,7 +27,7 @@ withBrowser('the site', () => {
       await makeSite(folder, 'everybody', { mutants: 1, weakenings: 1, hasApi: false });
       server = await startSiteServer(folder);
       browser = await openBrowser();
-      page = await browser.newPage();
+      page = await openPage(browser);
       page.on('pageerror', (error) => errors.push(error.message));
       // Chromium reports here what the Content-Security-Policy of a page forbids.
       page.on('console', (message) => errors.push(message.text()));
@@ -110,7 +110,7 @@ withBrowser('the site', () => {
     });
 
     it('breaks no rule of accessibility, in light and dark, also on a phone', async () => {
-      const tested = await (await browser.newContext({ bypassCSP: true })).newPage();
+      const tested = await openPage(browser, { bypassCSP: true });
       const pages = [
         ['index', 'light'],
         ['reference/commit', 'light'],

@@ -3,12 +3,13 @@
  * checker changes.
  */
 import { specStates } from '../conformance/spec-state.ts';
+import { sourceHash } from '../grade/source-hash.ts';
 import { search } from '../tla/check/search.ts';
 import { outcomeLine } from '../tla/report.ts';
 import { loadJob } from '../tla/tlc/embedded.ts';
 import { type Job, type Weakening, weakeningJob } from '../tla/tlc/models.ts';
 import { type RecordedCounterexample, recordCounterexample, SPEC } from './counterexample.ts';
-import { hashOf, kept } from './kept.ts';
+import { kept } from './kept.ts';
 
 /** More states than any weakening needs. */
 const STATES_MAX = 1_000_000;
@@ -27,7 +28,7 @@ export async function counterexampleFor(
   weakening: Weakening,
 ): Promise<RecordedCounterexample | null> {
   const job = await weakeningJob(SPEC, weakening);
-  const hash = await hashOf(DEPENDENCIES);
+  const hash = await sourceHash(DEPENDENCIES);
   return kept(weakening.name, hash, () => searchFor(weakening, job));
 }
 

@@ -6,7 +6,7 @@
  */
 import type { LogEntry, ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
-import { entryAt, snapshotIndex, termAt } from '../trace/log.ts';
+import { entryAt, firstIndex, snapshotIndex, termAt } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { showEntry } from './entry.ts';
 import { needs } from './event-mask.ts';
@@ -49,7 +49,7 @@ export const leaderCompleteness: Property = {
     function elect(event: StepEvent): Fault | null {
       const { n, server, state } = event;
       const election = { server, term: state.currentTerm, state, n };
-      for (let index = snapshotIndex(state) + 1; index < committed.length; index += 1) {
+      for (let index = firstIndex(state); index < committed.length; index += 1) {
         const entry = committed[index];
         const wrong = entry === undefined ? null : lacks(election, entry, index);
         if (wrong !== null) return wrong;
@@ -62,11 +62,7 @@ export const leaderCompleteness: Property = {
     function commit(event: StepEvent, from: number): Fault | null {
       const { n, server, state } = event;
       const term = state.currentTerm;
-      for (
-        let index = Math.max(from, snapshotIndex(state) + 1);
-        index <= state.commitIndex;
-        index += 1
-      ) {
+      for (let index = Math.max(from, firstIndex(state)); index <= state.commitIndex; index += 1) {
         const known = committed[index];
         if (known !== undefined && known.term <= term) continue;
         const entry = entryAt(state, index);

@@ -1,7 +1,7 @@
 /** Servers in a run: per-server data, roles, configurations and majorities. */
 import type { PersistentState, ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import type { RunInfo, StepEvent } from '../trace/event.ts';
-import { entryAt, lastIndex, snapshotIndex } from '../trace/log.ts';
+import { entryAt, firstIndex, lastIndex, snapshotIndex } from '../trace/log.ts';
 
 /** Keeps one value per server, created on first use. */
 export function perServer<T>(make: () => T): (server: ServerId) => T {
@@ -51,12 +51,8 @@ export function watchMembers(run: RunInfo): Members {
       const installs = input.type === 'deliver' && input.message.type === 'InstallSnapshotRequest';
       if (installs && somebodyWaits) changed = true;
       if (changedFrom === null) return;
-      for (
-        let at = Math.max(0, changedFrom - snapshotIndex(state) - 1);
-        at < state.log.length;
-        at += 1
-      ) {
-        if (state.log[at]?.payload.kind === 'config') changed = true;
+      for (let index = changedFrom; index <= lastIndex(state); index += 1) {
+        if (entryAt(state, index)?.payload.kind === 'config') changed = true;
       }
     },
     of: (state) =>
@@ -86,5 +82,5 @@ export function majority(members: readonly ServerId[]): number {
 /** The first index at which a step changed the log; the index after the end if it changed nothing. */
 export function firstChange(event: StepEvent): number {
   if (event.changedFrom === null) return lastIndex(event.state) + 1;
-  return Math.max(event.changedFrom, snapshotIndex(event.state) + 1);
+  return Math.max(event.changedFrom, firstIndex(event.state));
 }

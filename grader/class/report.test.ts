@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRulesInLightAndDark, withBrowser } from '../browser.test-helper.ts';
-import { findBrowser } from '../cli/browser.ts';
+import { brokenRulesInLightAndDark, openPage, withBrowser } from '../browser.test-helper.ts';
+import { openBrowser } from '../cli/browser.ts';
 import { NASTY, perfect, sample, unloaded } from '../report/formats/samples.test-helper.ts';
 import type { StoredSubmission } from './directory.ts';
 import { failureGroups } from './failure-groups.ts';
@@ -184,8 +184,8 @@ withBrowser('the report of a class on a phone and in dark mode', () => {
   let browser: Browser;
   let page: Page;
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: findBrowser() ?? '' });
-    page = await (await browser.newContext({ bypassCSP: true })).newPage();
+    browser = await openBrowser();
+    page = await openPage(browser, { bypassCSP: true });
     const many = Array.from({ length: 60 }, (_, at) =>
       stored(`Ada Lovelace the ${at}th`, sample()),
     );

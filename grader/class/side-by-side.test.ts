@@ -1,9 +1,9 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { brokenRulesInLightAndDark, withBrowser } from '../browser.test-helper.ts';
-import { findBrowser } from '../cli/browser.ts';
+import { brokenRulesInLightAndDark, openPage, withBrowser } from '../browser.test-helper.ts';
+import { openBrowser } from '../cli/browser.ts';
 import { fingerprintsOf } from './fingerprints.ts';
 import { folderOf, newFolder } from './samples.test-helper.ts';
 import { type ComparedCode, sideBySide } from './side-by-side.ts';
@@ -69,8 +69,8 @@ withBrowser('the page with two submissions side by side', () => {
   let browser: Browser;
   let page: Page;
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: findBrowser() ?? '' });
-    page = await (await browser.newContext({ bypassCSP: true })).newPage();
+    browser = await openBrowser();
+    page = await openPage(browser, { bypassCSP: true });
     await page.setContent(html);
   });
   afterAll(() => browser.close());

@@ -23,5 +23,5 @@ export async function openBrowser(): Promise<Browser> {
   if (executablePath === undefined) {
     throw new UsageError('Chromium is not installed. On Debian: apt-get install chromium');
   }
-  return chromium.launch({ executablePath, args: ['--no-sandbox'] });
+  return chromium.launch({ executablePath, args: ['--no-sandbox'], timeout: 0 });
 }

@@ -4,12 +4,12 @@ import { describe, expect, it } from 'vitest';
 import { readSchedule } from '../explore/file.ts';
 import { raftText, writeSubmission } from '../sandbox/testing.ts';
 import { TEST_ALL } from '../testing.ts';
+import { freshState } from '../trace/testing.ts';
 import { raftLab } from './run.test-helper.ts';
 
 /** A server that becomes leader without votes. */
 const USURPER = raftText({
-  top: `const start = { currentTerm: 0, votedFor: null, log: [], snapshot: null, role: 'follower', leaderId: null,
-    commitIndex: 0, lastApplied: 0, votesGranted: [], nextIndex: {}, matchIndex: {} };`,
+  top: `const start = ${JSON.stringify(freshState)};`,
   restart: `return { state: start, effects: [{ type: 'setTimer', timer: 'election', ms: 200 }] };`,
 }).replace(
   'electionTimeout: (state) => ({ state, effects: [] })',

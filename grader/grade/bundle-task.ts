@@ -1,4 +1,5 @@
 /** The reader task that compiles a submission. For readers, see `reading.ts`. */
+
 import {
   type Bundle,
   type BundleOptions,
@@ -10,10 +11,11 @@ import { contractNotes } from '../sandbox/contract.ts';
 import type { SandboxLevel } from '../sandbox/level.ts';
 import { realFolder } from '../sandbox/paths.ts';
 import { contractFolder } from '../sandbox/resolve.ts';
+import { isRecord } from '../trace/json.ts';
 import type { Programs } from './build.ts';
 import { Reader } from './reader.ts';
 import { type Skill, skill } from './reader-program.ts';
-import { isRecord, isText, isTexts, type Task } from './reading.ts';
+import { isText, isTexts, type Task } from './reading.ts';
 
 interface BundleRequest extends BundleOptions {
   readonly folder: string;

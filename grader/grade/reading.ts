@@ -5,7 +5,9 @@
  * exhaust the memory. So only readers unpack, compile and compare them. The grader gets small results, and checks their
  * lengths.
  */
+
 import type { SubmissionError } from '../run/submission-error.ts';
+import { isRecord } from '../trace/json.ts';
 
 /** A task of a reader. Both sides know it by its name. */
 export interface Task<Input, Output> {
@@ -62,9 +64,7 @@ export function parseErrorData(value: unknown): ErrorData | null {
   return verdict === 'crashed' || verdict === 'forbidden' ? { text, where, verdict } : null;
 }
 
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
+export { isRecord };
 
 /** @param most - The maximum length, in characters. */
 export function isText(value: unknown, most = 10_000): value is string {

@@ -1,4 +1,5 @@
 /** Checks the trace of a passed run in a process in which no submission runs. */
+
 import { type Violation, watchAll } from '../checkers/judge.ts';
 import { type JudgedScenario, judged } from '../conformance/judged-scenario.ts';
 import { compiledOnce, type SpecSource } from '../conformance/spec-query.ts';
@@ -7,8 +8,9 @@ import { Milestones } from '../run/milestones.ts';
 import type { Milestone } from '../run/scenario.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { TraceError, TraceParser } from '../trace/file.ts';
+import { isRecord } from '../trace/json.ts';
 import { type Skill, skill } from './reader-program.ts';
-import { isRecord, isText, type Task } from './reading.ts';
+import { isText, type Task } from './reading.ts';
 
 /** A milestone that a trace does not show. */
 const UNSEEN: Milestone = 'duplicated';

@@ -3,17 +3,19 @@
  *
  * A student may have sent the file. Its lines contain only changes, so a small file can describe gigabytes of states.
  */
+
 import { explanation } from '../conformance/explanation.ts';
 import { Specification, type SpecSource } from '../conformance/spec-query.ts';
 import { checkTrace } from '../conformance/trace-check.ts';
 import { describeEvent } from '../report/story.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { readTrace, type Trace, TraceError } from '../trace/file.ts';
+import { isRecord } from '../trace/json.ts';
 import { shortLines } from './describe-run.ts';
 import { actionLines } from './explain-run.ts';
 import { LINES_MAX } from './jobs.ts';
 import { type Skill, skill } from './reader-program.ts';
-import { isRecord, isTexts, type Task } from './reading.ts';
+import { isTexts, type Task } from './reading.ts';
 
 /** Refuses a text that is not a valid trace. */
 export const VALIDATE_TRACE: Task<{ readonly text: string }, true> = {

@@ -2,6 +2,7 @@
 
 import { TEXT_MAX } from '../run/shortened.ts';
 import { type RunResult, VERDICTS } from '../run/verdict.ts';
+import { isRecord } from '../trace/json.ts';
 import {
   type JobReport,
   LINES_MAX,
@@ -13,7 +14,6 @@ import {
   type TracePiece,
   type WorkerMessage,
 } from './jobs.ts';
-import { isRecord } from './reading.ts';
 
 /** Parses a message about this job, and drops extra fields; `null` if it is invalid. */
 export function parseWorkerMessage(value: unknown, job: RunJob): WorkerMessage | null {

@@ -75,9 +75,10 @@ describe('a cluster of real servers', () => {
     const replace = `export function clientRequest() { throw new Error('oops'); }\nfunction unused(`;
     const edits = [{ file: 'replication.ts', find, replace }];
     const code = await bundle('reference', { edits });
-    const ended = vi.fn();
+    const waiting = new AbortController();
+    const ended = vi.fn(() => waiting.abort());
     const cluster = await open(code, 1, ended);
-    await clientOf(cluster).call({ type: 'get', key: 'a' }, AbortSignal.timeout(1000));
+    await clientOf(cluster).call({ type: 'get', key: 'a' }, waiting.signal);
     const problem = expect.stringMatching(/^clientRequest on s1 throws Error \(.*\): oops$/);
     expect(ended).toHaveBeenCalledWith('s1', problem);
     const result = judgeRealRun(await cluster.stop(), { subject: load(code), properties });

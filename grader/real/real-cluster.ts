@@ -162,7 +162,7 @@ export class RealCluster {
 
   resume(server: ServerId): void {
     if (this.#processes.get(server)?.kill('SIGCONT')) {
-      this.#record(`${server} continues`, { type: 'resume', server });
+      this.#record(`${server} resumes`, { type: 'resume', server });
     }
   }
 

@@ -1,7 +1,8 @@
 /** Short descriptions of how a step changed a server's state. */
+
 import type { Json, ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
-import { sameJson } from '../trace/json.ts';
+import { isRecord, sameJson } from '../trace/json.ts';
 import { entriesBetween, firstIndex, lastIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { entriesText, jsonText, snapshotText, spanText } from './words.ts';
@@ -47,17 +48,13 @@ const INNER_MAX = 6;
 
 /** Lists nested changes, such as `progress.s2.next: 4 → 5`, because the object's truncated JSON could hide them. */
 function valueChanges(name: string, old: unknown, now: unknown): string[] {
-  if (!isObject(old) || !isObject(now)) {
+  if (!isRecord(old) || !isRecord(now)) {
     return [`${name}: ${valueText(name, old)} → ${valueText(name, now)}`];
   }
   const changes = Object.keys({ ...old, ...now })
     .filter((key) => !sameJson(old[key], now[key]))
     .flatMap((key) => valueChanges(`${name}.${key}`, old[key], now[key]));
   return changes.length > INNER_MAX ? [...changes.slice(0, INNER_MAX), '…'] : changes;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** A vote for the same candidate in a different term is a new vote. */

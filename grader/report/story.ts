@@ -10,6 +10,7 @@ import type { Input, LostEvent, StepEvent, TraceEvent } from '../trace/event.ts'
 import { nameOf, namesOf } from '../trace/server-name.ts';
 import { changesOf } from './changes.ts';
 import { jsonText, logText, messageText, payloadText, snapshotText } from './words.ts';
+import { worldText } from './world-text.ts';
 
 /** Events that an excerpt leaves out. */
 export interface Skipped {
@@ -59,7 +60,7 @@ function describeAfter(head: string, event: TraceEvent): string[] {
     case 'lost':
       return wrap([`${head}${lossText(event)}`]);
     case 'world':
-      return wrap([`${head}${event.text}`]);
+      return wrap([`${head}${worldText(event)}`]);
   }
 }
 

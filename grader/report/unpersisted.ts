@@ -3,7 +3,14 @@ import type { PersistentState } from '../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from '../trace/event.ts';
 import { handlerOf } from '../trace/handler.ts';
 import { sameJson } from '../trace/json.ts';
-import { diskAfter, emptyDisk, entryAt, lastIndex, snapshotIndex } from '../trace/log.ts';
+import {
+  diskAfter,
+  emptyDisk,
+  entryAt,
+  firstIndex,
+  lastIndex,
+  snapshotIndex,
+} from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 
 /**
@@ -56,7 +63,7 @@ function changesOffDisk(
 
 /** The first index of a log whose entry the disk lacks. */
 function firstIndexOffDisk(state: PersistentState, disk: PersistentState): number | null {
-  for (let index = snapshotIndex(state) + 1; index <= lastIndex(state); index += 1) {
+  for (let index = firstIndex(state); index <= lastIndex(state); index += 1) {
     if (index > snapshotIndex(disk) && !sameJson(entryAt(state, index), entryAt(disk, index))) {
       return index;
     }

@@ -7,6 +7,7 @@ import type {
   PersistentState,
   Snapshot,
 } from '../../skeleton/contract/index.ts';
+import { shortened } from '../run/shortened.ts';
 import { firstIndex, lastIndex } from '../trace/log.ts';
 import { namesOf } from '../trace/server-name.ts';
 
@@ -102,8 +103,7 @@ export function spanText(state: PersistentState): string {
 }
 
 export function jsonText(value: Json | undefined): string {
-  const text = JSON.stringify(value) ?? 'none';
-  return text.length <= JSON_LENGTH_MAX ? text : `${text.slice(0, JSON_LENGTH_MAX - 1)}…`;
+  return shortened(JSON.stringify(value) ?? 'none', JSON_LENGTH_MAX);
 }
 
 function appendEntriesText(message: AppendEntriesRequest): string {

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { expect, it } from 'vitest';
-import { withBrowser } from '../browser.test-helper.ts';
+import { openPage, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/browser.ts';
 import { TEST_ALL } from '../testing.ts';
 import { hashesOfRuns } from './every-scenario.test-helper.ts';
@@ -31,7 +31,7 @@ withBrowser('the engine in a browser', () => {
   it('every scenario has the same events in a browser as in Node', async () => {
     const browser = await openBrowser();
     try {
-      const page = await browser.newPage();
+      const page = await openPage(browser);
       await page.addScriptTag({ content: await pageScript() });
       const inBrowser = await page.evaluate(`engine.hashesOfRuns(${EVERY}, ${SEEDS})`);
       expect(inBrowser).toEqual(hashesOfRuns(EVERY, SEEDS));

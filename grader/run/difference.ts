@@ -1,4 +1,5 @@
 /** The first difference between two JSON values. */
+import { isRecord } from '../trace/json.ts';
 
 export interface JsonDifference {
   /** The path of the field, such as `state.votedFor` or `effects[1].message.term`. */
@@ -45,7 +46,3 @@ function within(outer: string, { field, was, is }: JsonDifference): JsonDifferen
 }
 
 type JsonRecord = Readonly<Record<string, unknown>>;
-
-function isRecord(value: unknown): value is JsonRecord {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}

@@ -75,7 +75,7 @@ export type ServerStep = StepHead & {
 export interface PuppetStep extends StepHead {
   readonly does: 'say';
   readonly message: Message;
-  /** The last step in which the puppet received a message. What it sends depends on that step. */
+  /** The last step in which the puppet received a message. Its messages depend on that step. */
   readonly after?: number;
 }
 

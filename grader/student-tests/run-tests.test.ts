@@ -166,6 +166,7 @@ describe('a file is refused', () => {
       'two scenarios have the id T.1',
     ],
   ])('%s', async (_when, text, message) => {
-    await expect(runFiles({ 'mine.ts': text }, { silentMs: 1_500 })).rejects.toThrow(message);
+    const options = text.startsWith('for') ? { silentMs: 1_500 } : {};
+    await expect(runFiles({ 'mine.ts': text }, options)).rejects.toThrow(message);
   });
 });

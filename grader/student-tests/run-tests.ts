@@ -197,7 +197,8 @@ class ScenarioWorker {
       let seen = beacon[0];
       let looks = 0;
       const watch = setInterval(() => {
-        looks = seen === beacon[0] ? looks + 1 : 0;
+        // The beacon is 0 until the thread has started, which can take long on a busy machine.
+        looks = seen === beacon[0] && seen !== 0 ? looks + 1 : 0;
         seen = beacon[0];
         if (looks >= LOOKS) end('does not end');
       }, silentMs / LOOKS);

@@ -17,6 +17,7 @@ import type { ScenarioResult, ScenarioTask, WorkerAnswer, WorkerData } from './w
 
 const { tests, source, bundles, beacon, isDetailed } = workerData as WorkerData;
 const signsOfLife = new Int32Array(beacon);
+signsOfLife[0] = 1;
 const subjects = new Map<number, Subject>();
 
 await serve();
@@ -52,7 +53,7 @@ function resultOf(scenarios: readonly Scenario[], task: ScenarioTask): ScenarioR
 /** Plays all seeds until one fails. An inconclusive run is not a failure. */
 function playAll(scenario: Scenario, subject: Subject): ScenarioResult {
   const calling = (): void => {
-    signsOfLife[0] = ((signsOfLife[0] ?? 0) + 1) | 0;
+    signsOfLife[0] = ((signsOfLife[0] ?? 0) % 1e9) + 1;
   };
   for (let seed = 1; seed <= scenario.seeds; seed += 1) {
     const options = { scenario, seed, subject, properties: [], calling, record: isDetailed };

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRulesInLightAndDark, withBrowser } from '../browser.test-helper.ts';
+import { brokenRulesInLightAndDark, openPage, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/browser.ts';
 import { startClusterPage } from '../cli/cluster-page.ts';
 import { obey } from '../cli/cluster-session.ts';
@@ -29,8 +29,7 @@ withBrowser('the page of a running cluster', () => {
       });
       server = await startClusterPage(cluster, (command) => obey(cluster, command));
       browser = await openBrowser();
-      page = await (await browser.newContext({ bypassCSP: true })).newPage();
-      page.setDefaultTimeout(300_000); // For a busy machine.
+      page = await openPage(browser, { bypassCSP: true });
       await page.goto(addressOf(server));
     });
     afterAll(async () => {

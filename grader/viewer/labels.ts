@@ -1,5 +1,7 @@
 /** Short labels for the picture. `report/story.ts` has the full descriptions of events. */
 import type { Effect, Message, ServerState } from '../../skeleton/contract/index.ts';
+import { worldText } from '../report/world-text.ts';
+import { shortened } from '../run/shortened.ts';
 import type { Input, StepEvent } from '../trace/event.ts';
 import { lastIndex, snapshotIndex } from '../trace/log.ts';
 import { nameOf, namesOf } from '../trace/server-name.ts';
@@ -20,7 +22,9 @@ export function labelOf({ event, previous }: RunMoment): Label {
     case 'world':
       return {
         cause:
-          event.change?.type === 'weather' ? 'delays or losses change' : shortened(event.text, 34),
+          event.change?.type === 'weather'
+            ? 'delays or losses change'
+            : shortened(worldText(event), 34),
         did: [],
       };
     case 'lost':
@@ -50,7 +54,7 @@ function causeText(input: Input): string | null {
     case 'restart':
       return 'restarts';
     case 'clientRequest':
-      return shortened(`client: ${JSON.stringify(input.command)}`);
+      return shortened(`client: ${JSON.stringify(input.command)}`, LENGTH_MAX);
     case 'takeSnapshot':
       return `snapshot up to ${input.index}`;
     case 'changeServers':
@@ -141,7 +145,7 @@ function messageLabel(message: Message): string {
     case 'InstallSnapshotResponse':
       return `match ${message.matchIndex}`;
     case 'Custom':
-      return shortened(message.name);
+      return shortened(message.name, LENGTH_MAX);
   }
 }
 
@@ -181,8 +185,4 @@ export function partitionText(
 
 function range(from: number, to: number): string {
   return from === to ? `${from}` : `${from}–${to}`;
-}
-
-function shortened(text: string, most = LENGTH_MAX): string {
-  return text.length <= most ? text : `${text.slice(0, most - 1)}…`;
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRules, withBrowser } from '../browser.test-helper.ts';
+import { brokenRules, openPage, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/browser.ts';
 import { addressOf } from '../cli/page-server.ts';
 import { startPlayServer } from '../cli/play-server.ts';
@@ -31,7 +31,7 @@ withBrowser('the playground', () => {
     beforeAll(async () => {
       server = await startPlayServer(folder);
       browser = await openBrowser();
-      page = await (await browser.newContext({ bypassCSP: true })).newPage();
+      page = await openPage(browser, { bypassCSP: true });
       await page.goto(addressOf(server));
     });
     afterAll(async () => {

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRulesInLightAndDark, withBrowser } from '../browser.test-helper.ts';
+import { brokenRulesInLightAndDark, openPage, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/browser.ts';
 import { shortestRun } from '../explore/shortest-run.ts';
 import { recorderPage, viewerFile } from '../grade/page.ts';
@@ -41,8 +41,7 @@ withBrowser('the flight recorder', () => {
     beforeAll(async () => {
       const address = await pageOfFailure('commits-older-terms-by-counting');
       browser = await openBrowser();
-      const context = await browser.newContext({ bypassCSP: true, offline: true });
-      page = await context.newPage();
+      page = await openPage(browser, { bypassCSP: true, offline: true });
       page.on('console', (message) => errors.push(message.text()));
       page.on('pageerror', (error) => errors.push(error.message));
       await page.goto(address);
@@ -70,14 +69,14 @@ withBrowser('the flight recorder', () => {
     });
 
     it('shows what the leader knows about servers that the test plays', async () => {
-      const other = await browser.newPage();
+      const other = await openPage(browser);
       await other.goto(await pageOfFailure('counts-what-was-sent'));
       await other.getByText('s2: nextIndex[s1]: 1; matchIndex[s1]: 0').waitFor();
       await other.close();
     });
 
     it('keeps the names of idle servers apart', async () => {
-      const other = await browser.newPage();
+      const other = await openPage(browser);
       await other.goto(await pageOfFailure('installs-old-snapshots'));
       await other.getByRole('heading', { level: 1 }).waitFor();
       const boxes = await Promise.all(
@@ -92,7 +91,7 @@ withBrowser('the flight recorder', () => {
     });
 
     it('shows since when a server has no timer, and goes there', async () => {
-      const other = await browser.newPage();
+      const other = await openPage(browser);
       await other.goto(await pageOfFailure('one-heartbeat-only'));
       const gap = other.getByRole('button', { name: /^no timer since #\d+$/ });
       const [, n] = /(#\d+)$/.exec((await gap.textContent()) ?? '') ?? [];
@@ -139,7 +138,7 @@ withBrowser('the flight recorder', () => {
     });
 
     it('works within its own policy, and reports no error', async () => {
-      const strict = await (await browser.newContext({ offline: true })).newPage();
+      const strict = await openPage(browser, { offline: true });
       strict.on('console', (message) => errors.push(message.text()));
       await strict.goto(page.url());
       await strict.getByRole('heading', { level: 1 }).waitFor();

@@ -2,7 +2,7 @@ import type { Server } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRules, withBrowser } from '../browser.test-helper.ts';
+import { brokenRules, openPage, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/browser.ts';
 import { addressOf } from '../cli/page-server.ts';
 import { startPlayServer } from '../cli/play-server.ts';
@@ -28,7 +28,7 @@ withBrowser('stories', () => {
 
     /** Opens a story on a page on which time stands still. */
     async function openStory(title: string, options: BrowserContextOptions = {}): Promise<Page> {
-      const page = await (await browser.newContext({ ...options, bypassCSP: true })).newPage();
+      const page = await openPage(browser, { ...options, bypassCSP: true });
       await page.clock.install({ time: 0 });
       await page.goto(addressOf(server));
       // The page would end a worker that loads for an hour.

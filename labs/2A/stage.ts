@@ -4,7 +4,9 @@
  * Every step waits for an outcome, and assumes nothing about how the server gets there. So it also works with a Raft
  * that has a pre-vote, that ignores candidates while it hears a leader, or that does not reply when it denies its vote.
  */
+
 import type { World } from '../../grader/index.ts';
+import { nameOf } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { QUIET, take } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
@@ -54,10 +56,10 @@ function endOfReign(world: World, { among, leader, term }: Reign): string | null
   for (const server of among) {
     const { currentTerm, role } = world.state(server);
     if (currentTerm !== term) {
-      return `${server} is in term ${currentTerm}, although ${leader} leads term ${term} and no message is lost`;
+      return `${nameOf(server)} is in term ${currentTerm}, although ${nameOf(leader)} leads term ${term} and no message is lost`;
     }
     if ((role === 'leader') !== (server === leader)) {
-      return `${server} is ${role} in term ${currentTerm}, which ${leader} leads`;
+      return `${nameOf(server)} is ${role} in term ${currentTerm}, which ${nameOf(leader)} leads`;
     }
   }
   return null;
@@ -66,10 +68,13 @@ function endOfReign(world: World, { among, leader, term }: Reign): string | null
 /** Waits until the real server is a candidate of a term above this one, and has asked for votes. Set-up. Returns its term. */
 export function startsElection(server: RealServer, aboveTerm = 0): number {
   const [voter] = take(1, server.peers);
-  return server.world.reach(`${server.id} starts an election in a term above ${aboveTerm}`, () => {
-    const term = voter.heard('RequestVoteRequest').at(-1)?.term ?? 0;
-    return term > aboveTerm && term === server.currentTerm && term;
-  });
+  return server.world.reach(
+    `${nameOf(server.id)} starts an election in a term above ${aboveTerm}`,
+    () => {
+      const term = voter.heard('RequestVoteRequest').at(-1)?.term ?? 0;
+      return term > aboveTerm && term === server.currentTerm && term;
+    },
+  );
 }
 
 /**
@@ -81,7 +86,7 @@ export function votesFor(server: RealServer, candidate: Puppet): number {
   const term = server.newTerm(3);
   candidate.becomeCandidate(term);
   candidate.sendRequestVote();
-  const what = `${server.id} votes for ${candidate.id} in term ${term}`;
+  const what = `${nameOf(server.id)} votes for ${nameOf(candidate.id)} in term ${term}`;
   server.world.reach(what, () => candidate.hasVote(), 1_000);
   return term;
 }
@@ -92,7 +97,7 @@ export function follows(server: RealServer, leader: Puppet): number {
   leader.lead({ term });
   leader.sendAppendEntries();
   server.world.reach(
-    `${server.id} follows ${leader.id} in term ${term}`,
+    `${nameOf(server.id)} follows ${nameOf(leader.id)} in term ${term}`,
     () => server.currentTerm === term && server.role === 'follower',
     1_000,
   );
@@ -106,7 +111,7 @@ export function mustFollow(server: RealServer, leader: Puppet, ms: number): void
     server.world.watch(OFTEN, leaderStays, () =>
       server.currentTerm === leader.currentTerm && server.role === 'follower'
         ? null
-        : `${leader.id} leads term ${leader.currentTerm} and sends a heartbeat every ${OFTEN} ms, but ${server.id} is ${server.role} of term ${server.currentTerm}`,
+        : `${nameOf(leader.id)} leads term ${leader.currentTerm} and sends a heartbeat every ${OFTEN} ms, but ${nameOf(server.id)} is ${server.role} of term ${server.currentTerm}`,
     );
   }
 }
@@ -120,6 +125,6 @@ export function mustStayLeader(
   server.world.watch(ms, leaderStays, () =>
     server.role === 'leader' && server.currentTerm === term
       ? null
-      : `${server.id} was leader of term ${term} and should still be, although ${although}; it is ${server.role} of term ${server.currentTerm}`,
+      : `${nameOf(server.id)} was leader of term ${term} and should still be, although ${although}; it is ${server.role} of term ${server.currentTerm}`,
   );
 }

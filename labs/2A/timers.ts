@@ -58,7 +58,7 @@ export const timers = scenarios(usual, {
   },
   '2A.27': {
     name: 'a-vote-refused-does-not-reset-the-timer',
-    title: 'A candidate that gets no vote cannot keep others from starting elections',
+    title: 'A server that denies its vote does not restart its election timer',
     story: `There is no leader. A candidate of an old term asks for the server’s vote every 40 milliseconds. Later, a
       candidate of the current term does the same, but the server has already voted for its rival. The server denies its
       vote each time, and its timer must keep running. If every request restarted the timer, the server would never

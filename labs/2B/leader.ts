@@ -121,7 +121,7 @@ export const leader = scenarios(usual, {
   },
   '2B.32': {
     name: 'match-index-as-sent',
-    title: 'An acknowledgement covers only the entries that the leader had sent',
+    title: 'A late acknowledgement does not count for entries appended after the request',
     story: `The leader sends entry a, and the acknowledgements are delayed. Meanwhile it appends b, which reaches
       nobody. When the acknowledgements of a arrive, the leader must commit a, but not b. A leader that sets matchIndex
       to its own last index commits b, which no other server has (Students’ Guide to Raft). One that waits until a

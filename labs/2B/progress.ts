@@ -174,7 +174,7 @@ export const progress = scenarios(usual, {
   },
   '2B.46': {
     name: 'nobody-starves',
-    title: 'A leader sends missing entries to some followers and heartbeats to the others',
+    title: 'A leader sends entries to each follower that lacks them, and heartbeats to the rest',
     story: `Two of four followers miss three commands, and the other two miss nothing. An idle leader must send all of
       them what they need. In WRaft, the loop over the followers ended at the first one that lacked no entry. The
       followers after it got no missing entries and no heartbeats. Model checking found this bug.`,

@@ -68,7 +68,7 @@ export const agreement = scenarios(usual, {
   '2C.2': {
     name: 'persist-2',
     title:
-      'A committed command survives when all servers that have it crash, and only one restarts',
+      'A committed command survives if all servers that have it crash, and one of them rejoins the rest',
     story: `Two of five servers crash, and the other three commit commands. Then these three crash, and the first two
       restart, together with one of the three. Only that one knows the committed commands, and only from its disk.`,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'crashed', 'restarted'],

@@ -1,4 +1,5 @@
 /** One real server among puppets must keep its promises across a crash: its vote, its term and its entries. */
+import { nameOf } from '../../grader/index.ts';
 import { awkwardCluster, firstIsReal, oneAmongPuppets, take } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
 import { scenarios, type Usual } from '../scenarios.ts';
@@ -25,7 +26,7 @@ function mustSurviveCrash(server: RealServer): void {
 /** The real server votes for a candidate. Set-up. */
 function votesFor({ world, id }: RealServer, candidate: Puppet): void {
   candidate.sendRequestVote();
-  world.reach(`${id} votes for ${candidate.id}`, () => candidate.hasVote(), 1_000);
+  world.reach(`${nameOf(id)} votes for ${nameOf(candidate.id)}`, () => candidate.hasVote(), 1_000);
 }
 
 /** A candidate with an empty log does not get the real server's vote, but the server learns the new term. Set-up. */
@@ -34,7 +35,8 @@ function learnsTerm(server: RealServer, candidate: Puppet, term: number): void {
   candidate.becomeCandidate(term);
   candidate.sendRequestVote();
   server.world.run(ALL_HEARD);
-  if (server.currentTerm !== term) server.world.notReached(`${server.id} is in term ${term}`);
+  if (server.currentTerm !== term)
+    server.world.notReached(`${nameOf(server.id)} is in term ${term}`);
 }
 
 /** The ways in which the real server can learn a term from a puppet. */
@@ -172,7 +174,7 @@ export const promises = scenarios(usual, {
         b.sendRequestVote();
         world.run(ALL_HEARD);
         if (server.currentTerm === term && server.state.votedFor !== b.id) {
-          const seen = `${server.id} voted for ${a.id} in term ${a.currentTerm}, and denies its vote to ${b.id} in term ${term}`;
+          const seen = `${nameOf(server.id)} voted for ${nameOf(a.id)} in term ${a.currentTerm}, and denies its vote to ${nameOf(b.id)} in term ${term}`;
           world.wrong(freeVoteIsGranted, seen);
         }
       }
@@ -208,7 +210,7 @@ export const promises = scenarios(usual, {
           leader.deliver(lateAppend);
           candidate.deliver(lateVote);
           if (server.currentTerm === currentTerm && server.lastIndex !== lastIndex) {
-            const seen = `${server.id} was in term ${currentTerm} before it crashed, and now accepts entries from the leader of term ${lateAppend.term}`;
+            const seen = `${nameOf(server.id)} was in term ${currentTerm} before it crashed, and now accepts entries from the leader of term ${lateAppend.term}`;
             world.wrong(promisesSurvive, seen);
           }
         }
@@ -241,7 +243,7 @@ export const promises = scenarios(usual, {
       mustSurviveCrash(server);
       mustKeepEntries(server, next.log, acknowledged(next));
       if (acknowledged(next) > shared && server.lastIndex > next.lastIndex) {
-        const seen = `${next.id} replaced all entries from index ${shared + 1} on by one, but after a restart the log of ${server.id} ends at index ${server.lastIndex}`;
+        const seen = `${nameOf(next.id)} replaced all entries from index ${shared + 1} on by one, but after a restart the log of ${nameOf(server.id)} ends at index ${server.lastIndex}`;
         world.wrong(replacedStaysReplaced, seen);
       }
       for (let times = 0; times < 3; times += 1) {
@@ -274,7 +276,7 @@ export const promises = scenarios(usual, {
       lacks.sendRequestVote();
       world.run(ALL_HEARD);
       if (lacks.hasVote()) {
-        const seen = `${server.id} committed an entry at index ${index}, and votes for ${lacks.id}, whose log ends at index ${lacks.lastIndex}`;
+        const seen = `${nameOf(server.id)} committed an entry at index ${index}, and votes for ${nameOf(lacks.id)}, whose log ends at index ${lacks.lastIndex}`;
         world.wrong(promisesSurvive, seen);
       }
       server.mustRecover(limits);

@@ -4,7 +4,9 @@
  * A server may ignore candidates while it hears a leader. So before a scenario needs its vote, the server hears nothing
  * for longer than any election timeout ({@link RealServer.hearsNothing}).
  */
+
 import type { World } from '../../grader/index.ts';
+import { nameOf } from '../../grader/index.ts';
 import type { Json, LogEntry, Message, ServerId } from '../../skeleton/contract/index.ts';
 import { downServers, hasApplied, take } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
@@ -17,14 +19,14 @@ export function restart(world: World, server: ServerId): void {
   const disk = world.disk(server);
   const lastTerm = disk?.log.at(-1)?.term ?? 0;
   if (disk !== null && lastTerm > disk.currentTerm) {
-    const seen = `the disk of ${server} has currentTerm ${disk.currentTerm} and an entry of term ${lastTerm}`;
+    const seen = `the disk of ${nameOf(server)} has currentTerm ${disk.currentTerm} and an entry of term ${lastTerm}`;
     world.wrong(diskIsWhole, seen);
   }
   world.restart(server);
   if (!world.isUp(server)) return;
   const { role, commitIndex, lastApplied } = world.state(server);
   if (role === 'follower' && commitIndex === 0 && lastApplied === 0) return;
-  const seen = `${server} restarts as ${role} with commitIndex ${commitIndex} and lastApplied ${lastApplied}`;
+  const seen = `${nameOf(server)} restarts as ${role} with commitIndex ${commitIndex} and lastApplied ${lastApplied}`;
   world.wrong(startsAsFollower, seen);
 }
 
@@ -61,7 +63,7 @@ export function allHaveApplied(world: World, command: Json): boolean {
 
 /** Waits until the real server asks this puppet for its vote in a new term. Set-up. Returns the term. */
 export function startsElection(server: RealServer, voter: Puppet): number {
-  return server.world.reach(`${server.id} asks ${voter.id} for its vote`, () => {
+  return server.world.reach(`${nameOf(server.id)} asks ${nameOf(voter.id)} for its vote`, () => {
     const term = voter.heard('RequestVoteRequest').at(-1)?.term ?? 0;
     return term > voter.currentTerm && term === server.currentTerm && term;
   });
@@ -83,7 +85,7 @@ export function followsWithEqualLogs(server: RealServer): Puppet {
     leader.sendAppendEntries({ prevLogIndex: 0, count: leader.lastIndex });
     world.run(ALL_HEARD);
   }
-  if (!isDone()) world.notReached(`${server.id} has the log of ${leader.id}`);
+  if (!isDone()) world.notReached(`${nameOf(server.id)} has the log of ${nameOf(leader.id)}`);
   for (const peer of peers) peer.adoptLog(leader.log);
   for (let times = 0; times < 2; times += 1) {
     leader.sendAppendEntries({ leaderCommit: leader.lastIndex });
@@ -106,12 +108,12 @@ export function mustKeepPromises({ world, id, state, peers }: RealServer): void 
       const { type, term } = message;
       if (type === 'Custom' || term < currentTerm) continue;
       if (term > currentTerm) {
-        const seen = `${id} sent a message in term ${term}, and restarts in term ${currentTerm}`;
+        const seen = `${nameOf(id)} sent a message in term ${term}, and restarts in term ${currentTerm}`;
         world.wrong(promisesSurvive, seen);
       }
       const vote = voteOf(message);
       if (vote === null || vote === votedFor) continue;
-      const seen = `${id} voted for ${vote} in term ${term}, and restarts with votedFor ${votedFor}`;
+      const seen = `${nameOf(id)} voted for ${nameOf(vote)} in term ${term}, and restarts with votedFor ${votedFor}`;
       world.wrong(promisesSurvive, seen);
     }
   }
@@ -142,7 +144,7 @@ export function mustKeepEntries(
     const found = world.entry(id, place + 1)?.term;
     if (found === term) continue;
     const now = found === undefined ? 'no entry' : `an entry of term ${found}`;
-    const seen = `${id} acknowledged an entry of term ${term} at index ${place + 1}, and restarts with ${now} there`;
+    const seen = `${nameOf(id)} acknowledged an entry of term ${term} at index ${place + 1}, and restarts with ${now} there`;
     world.wrong(promisesSurvive, seen);
   }
 }

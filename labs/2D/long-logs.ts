@@ -74,9 +74,10 @@ export const longLogs = scenarios(usual, {
       world.network.heal();
       world.restart(behind);
       allServicesAgree(world);
-      if (rejections() <= REJECTIONS_MAX) return;
-      const seen = `${behind} rejected ${rejections()} requests before it got the entries that it missed; ${REJECTIONS_MAX} are allowed`;
-      world.wrong(fastBackup, seen);
+      if (rejections() > REJECTIONS_MAX) {
+        const seen = `${behind} rejected ${rejections()} requests before it got the entries that it missed; ${REJECTIONS_MAX} are allowed`;
+        world.wrong(fastBackup, seen);
+      }
     },
   },
 });

@@ -4,6 +4,8 @@
  */
 import {
   type ConfigProposal,
+  entryAt,
+  lastIndex,
   nameOf,
   type Proposal,
   type Random,
@@ -76,7 +78,7 @@ export function mustAccept(
   server: ServerId,
   servers: readonly ServerId[],
 ): ConfigProposal {
-  const what = `${server} accepts the configuration ${show(servers)}`;
+  const what = `${nameOf(server)} accepts the configuration ${show(servers)}`;
   return keepTrying(world, what, () => world.changeServers(server, servers));
 }
 
@@ -86,12 +88,12 @@ export function latestConfig(
   server: ServerId,
 ): { readonly servers: readonly ServerId[]; readonly index: number } | null {
   const state = world.state(server);
-  const { log, snapshot } = state;
   const base = snapshotIndex(state);
-  const place = log.findLastIndex(({ payload }) => payload.kind === 'config');
-  const payload = log[place]?.payload;
-  if (payload?.kind === 'config') return { servers: payload.servers, index: base + place + 1 };
-  return snapshot === null ? null : { servers: snapshot.servers, index: base };
+  for (let index = lastIndex(state); index > base; index -= 1) {
+    const payload = entryAt(state, index)?.payload;
+    if (payload?.kind === 'config') return { servers: payload.servers, index };
+  }
+  return state.snapshot === null ? null : { servers: state.snapshot.servers, index: base };
 }
 
 /** True if this is the latest configuration of all of these servers, and they have applied it. */
@@ -181,7 +183,7 @@ export function leadsCluster(
 ): readonly ServerId[] {
   const { world, id } = server;
   server.becomesLeader(followers);
-  world.reach(`${id} commits an entry of its term that all followers have`, () => {
+  world.reach(`${nameOf(id)} commits an entry of its term that all followers have`, () => {
     if (server.lastIndex === 0 && world.propose(id, 'in peace') === null) return false;
     const { commitIndex, currentTerm } = server.state;
     const isEnd = ({ lastIndex }: { readonly lastIndex: number }) => lastIndex === commitIndex;
@@ -226,7 +228,7 @@ export function getsConfig(server: RealServer, leader: Puppet): void {
   leader.lead({ term: server.newTerm(), entries: 2 });
   leader.add(config(...world.servers));
   leader.appendEntries({ prevLogIndex: 0, count: 3, leaderCommit: 2 });
-  world.reach(`${id} has the configuration at index 3`, () => server.lastIndex === 3);
+  world.reach(`${nameOf(id)} has the configuration at index 3`, () => server.lastIndex === 3);
 }
 
 /**
@@ -237,12 +239,12 @@ export function mustLeadWithoutConfig(server: RealServer, first: Puppet, second:
   const { world, id } = server;
   second.lead({ term: server.newTerm(), log: first.log.slice(0, 2), entries: 1 });
   second.appendEntries({ prevLogIndex: 2, count: 1, leaderCommit: 2 });
-  world.reach(`${id} replaces the configuration at index 3`, () => {
+  world.reach(`${nameOf(id)} replaces the configuration at index 3`, () => {
     return world.entry(id, 3)?.payload.kind === 'command';
   });
   server.hearsNothing();
   first.adoptLog(second.log);
   first.replyTo({ votes: true, acks: true });
-  const what = `${id} becomes leader of a cluster of three with the vote of ${first.id}`;
+  const what = `${nameOf(id)} becomes leader of a cluster of three with the vote of ${nameOf(first.id)}`;
   world.expect(what, () => server.role === 'leader');
 }

@@ -1,10 +1,11 @@
 /** The chapters of the reference: its code, the specification, and what goes wrong without each rule. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { sourceHash } from '../../grade/source-hash.ts';
 import { KIT, kitText } from '../../handout/packages.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
-import { hashOf, kept } from '../kept.ts';
+import { kept } from '../kept.ts';
 import type { BookPart } from '../page.ts';
 import { writeRecording } from '../recordings.ts';
 import { chapterPage, type PublishedRun, type Without } from './chapter-page.tsx';
@@ -15,7 +16,8 @@ import { changesOf } from './without.ts';
 /** The sources that decide how a mutant fails. docs/mutants.md names the scenarios that find it. */
 const ENGINE = [
   ...['reference', 'labs', 'grader/mutants', 'grader/run', 'grader/sim', 'grader/checkers'],
-  ...['grader/explore', 'grader/trace', 'grader/book/chapters/runs.ts', 'docs/mutants.md'],
+  ...['grader/explore', 'grader/trace', 'grader/sandbox', 'skeleton/contract'],
+  ...['grader/book/chapters/runs.ts', 'docs/mutants.md'],
 ];
 
 /** The source code of the reference, by file name. */
@@ -34,7 +36,7 @@ export async function reference(
 ): Promise<BookPart> {
   const texts = await readReference();
   const specification = definitionsIn(await kitText('spec/Raft.tla'));
-  const hash = await hashOf(ENGINE);
+  const hash = await sourceHash(ENGINE);
   const all: Without[] = [];
   // Skips mutants that patch a variant of the reference: each has a twin with the same bug.
   for (const mutant of mutants.filter(({ host }) => host === undefined).slice(0, limit)) {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRulesInLightAndDark, withBrowser } from '../../browser.test-helper.ts';
+import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/browser.ts';
 import { inKit } from '../../cli/command-line.ts';
 import { addressOf } from '../../cli/page-server.ts';
@@ -34,9 +34,7 @@ withBrowser('the playground of the specification', () => {
       for (const [name, content] of files) await writeFile(join(root, FOLDER, name), content);
       server = await startSiteServer(root);
       browser = await openBrowser();
-      page = await browser.newPage();
-      // A busy machine may take long for a search.
-      page.setDefaultTimeout(0);
+      page = await openPage(browser);
       page.on('request', (request) => requests.push(request.url()));
       page.on('pageerror', (error) => errors.push(error.message));
       page.on('console', (message) => {
