@@ -10,8 +10,10 @@ import { paint, print } from './terminal.ts';
 export function addAgreement(program: CommandUnknownOpts): void {
   program
     .command('agreement')
-    .description("Check that grader/tla/tlc/agreement.json has TLC's verdicts. Needs Java.")
-    .option('--write', "write TLC's verdicts to the file")
+    .description(
+      'Rerun TLC, and compare its results with those in grader/tla/tlc/agreement.json. Needs Java.',
+    )
+    .option('--write', "write TLC's results to the file")
     .addHelpText('after', '\nExample:\n  npx raft-lab spec agreement --write')
     .action(async ({ write }) => {
       const { agreementCases, FILE, readAgreement, tlcVerdict } = await import(

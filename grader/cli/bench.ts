@@ -23,7 +23,7 @@ export function addBench(program: CommandUnknownOpts): void {
     .addOption(
       new Option(
         '--search [seconds]',
-        'instead, measure the search command; spend this much processor time checking that it reports no bugs in right Rafts',
+        'instead, measure the search command on wrong and right Rafts; the number is the processor time for the right ones',
       )
         .argParser(upTo(86_400))
         .preset(60),

@@ -80,7 +80,10 @@ export const safetyCapOption = () =>
     .default(SAFETY_CAP);
 
 export const otherModelOption = () =>
-  new Option('--model <model>', 'check the weakenings in this model instead of their own');
+  new Option(
+    '--model <model>',
+    'use this model to check the weakenings (default: set by the weakening)',
+  );
 
 export interface SeedOptions {
   readonly seed: number;

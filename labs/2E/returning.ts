@@ -214,7 +214,7 @@ export const returning = scenarios(usual, {
   '2E.41': {
     name: 'alone-for-a-while',
     title:
-      'After adding a second server, a leader sends heartbeats and cannot win an election alone',
+      'A lone leader that adds a server sends it heartbeats, and needs its vote after a restart',
     story: `A leader removes its only follower, is alone for a while, and adds another server. If it has stopped its
       heartbeat timer, it must restart that timer. Then it takes a snapshot at an index where it was still alone, and
       restarts. The configuration in its log has two servers, so its own vote must not elect it.`,
@@ -249,7 +249,7 @@ export const returning = scenarios(usual, {
   },
   '2E.42': {
     name: 'snapshot-replaces-a-change',
-    title: 'A follower still uses a configuration after it installs a snapshot that covers it',
+    title: 'A follower does not forget a configuration when a snapshot covers its entry',
     story: `The follower has a snapshot with three servers, and a configuration of four in its log. The leader’s snapshot
       ends with that entry, so the log matches it. A server that only shortens its log, and keeps the servers of its old
       snapshot, forgets the change. Then two of four votes elect it.`,
