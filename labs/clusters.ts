@@ -77,7 +77,7 @@ export function replaceLeader(world: World, old: ServerId): ServerId {
   return aLeaderAmong(world, without(world, old), currentTerm);
 }
 
-/** Proposes a command to a server, which must accept it. Set-up. */
+/** Set-up: proposes a command to a server, which must accept it. */
 export function accepts(world: World, server: ServerId, command: Json): Proposal {
   return world.propose(server, command) ?? world.notReached(`${server} accepts a command`);
 }

@@ -91,7 +91,7 @@ export class RealServer {
   }
 
   /**
-   * Waits until it is leader, and returns its term. Set-up. The voters continue to reply, because a leader may step
+   * Set-up: waits until it is leader, and returns its term. The voters continue to reply, because a leader may step
    * down if it hears from no majority.
    *
    * @param voters - By default all peers. The others are left as they are.
@@ -105,7 +105,7 @@ export class RealServer {
   }
 
   /**
-   * Waits until it is leader, and has led for so long that every timer of its candidacy has fired. Set-up. Returns its
+   * Set-up: waits until it is leader, and has led for so long that every timer of its candidacy has fired. Returns its
    * term.
    */
   leadsForLong(voters = this.peers): number {
@@ -118,7 +118,7 @@ export class RealServer {
     });
   }
 
-  /** Waits until it is leader and all peers have its log. Set-up. Returns the last index. */
+  /** Set-up: waits until it is leader and all peers have its log. Returns the last index. */
   leadsWithEqualLogs(): number {
     this.becomesLeader();
     this.world.agree('in peace', { count: 1 });

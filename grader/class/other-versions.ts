@@ -1,4 +1,4 @@
-/** Finds files that a student may have wanted graded: a correction beside an archive, or `log (1).ts` beside `log.ts`. */
+/** Finds files that a student may have wanted graded, such as `log (1).ts` beside `log.ts`. */
 import { posix } from 'node:path';
 import { checksumOf } from '../sandbox/contract.ts';
 import { FILE_MAX } from '../sandbox/source.ts';

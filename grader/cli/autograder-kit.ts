@@ -1,4 +1,6 @@
-/** `raft-lab` in autograders. Its command `grade` searches subfolders and archives for the Raft, as `class grade` does. */
+/**
+ * `raft-lab` in autograders. Its command `grade` searches subfolders and archives for the Raft, as `class grade` does.
+ */
 import { existsSync } from 'node:fs';
 import { skeletonFiles } from '../class/find-raft.ts';
 import { filesInFolder } from '../class/handed-in.ts';

@@ -21,7 +21,9 @@ export type StepDiagnosis =
   | {
       readonly kind: 'forbidden';
       readonly action: string;
-      /** The differences from the closest outcome. An action that is not enabled must change nothing. */
+      /**
+       * How the step differs from the most similar allowed step. If no action is enabled, that step changes nothing.
+       */
       readonly differences: readonly SpecDifference[];
       readonly enabled: boolean;
       /** Operator overrides, any one of which would make the specification allow the step. */

@@ -16,10 +16,10 @@ export interface ForbiddenStep {
   /** The action of its handler. */
   readonly action: string;
   readonly step: RecordedStep;
-  /** The differences from the closest outcome. An action that is not enabled must change nothing. */
+  /** How the step differs from the most similar allowed step. If no action is enabled, that step changes nothing. */
   readonly differences: readonly SpecDifference[];
   readonly enabled: boolean;
-  /** The operators in which the code differs from the specification. Each one explains the step by itself. */
+  /** The operators of `Raft.tla` that the code may have got wrong. Overriding any one of them allows the step. */
   readonly overrides: readonly Override[];
   /** A persistence error in the middle of the step, in one sentence. */
   readonly disk: string | null;
@@ -51,7 +51,7 @@ export interface LastBeyond {
 }
 
 /**
- * The longest history that can be checked, in entries. In the specification, a snapshot has all entries that it covers.
+ * The maximum number of entries that a snapshot may cover, because the specification stores all of them in it.
  */
 const HISTORY_MAX = 100_000;
 

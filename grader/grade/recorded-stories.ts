@@ -11,7 +11,7 @@ import { load } from '../sandbox/load.ts';
 import { stories } from '../viewer/stories/index.ts';
 import { recordStory } from '../viewer/stories/record.ts';
 
-/** The file in a handout, beside its commands. */
+/** The file with the recorded stories. In the students' folder, it is next to the built grader. */
 export const STORIES_FILE = 'stories.json.gz';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));

@@ -2,8 +2,8 @@
  * Mutants and variants: the Rafts with which the labs are tested. Nearly all are the reference with a few edits.
  *
  * A mutant has one bug, and its lab must kill it: with any seeds, some scenario fails. A variant is correct, and no
- * scenario may fail ("blame") it. Some variants are written from scratch, because all edits of the reference share its
- * habits.
+ * scenario may fail ("blame") it. Some variants are written from scratch, because an edit keeps most of the reference's
+ * design.
  */
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { Edit } from '../sandbox/bundle.ts';

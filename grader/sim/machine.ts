@@ -73,7 +73,10 @@ export class Machine {
   clockRate = 1;
   /** The delay of every input, in microseconds. */
   slowness = 0;
-  /** The planned crash: after `effects` effects of the next step that has enough of them. `handler: null` means any. */
+  /**
+   * A planned crash. The machine crashes after carrying out this number of effects, in the next step of the handler
+   * that has at least that many. If `handler` is `null`, a step of any handler counts.
+   */
   crashAfter: { readonly effects: number; readonly handler: string | null } | null = null;
   boots = 0;
   /** Messages sent in the current virtual second. */

@@ -2,8 +2,8 @@
  * Log arithmetic: reads a log by index, as in the paper.
  *
  * Indexes count from 1; index 0 is the place before the first entry. A snapshot replaces all entries up to its
- * `lastIncludedIndex`, so `log[0]` is the entry after that. Other files leave the conversion between indexes and
- * array positions to this one. The exceptions run at every event: `state-changes.ts`, `sim/change.ts` and `sim/shape.ts`.
+ * `lastIncludedIndex`, so `log[0]` is the entry after that. Other files leave the conversion between indexes and array
+ * positions to this one. The exceptions run at every event: `state-changes.ts`, `sim/change.ts` and `sim/shape.ts`.
  */
 import type { Effect, LogEntry, PersistentState } from '../../skeleton/contract/index.ts';
 

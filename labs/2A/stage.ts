@@ -65,7 +65,10 @@ function endOfReign(world: World, { among, leader, term }: Reign): string | null
   return null;
 }
 
-/** Waits until the real server is a candidate of a term above this one, and has asked for votes. Set-up. Returns its term. */
+/**
+ * Set-up: waits until the real server is a candidate of a term above this one, and has asked for votes. Returns its
+ * term.
+ */
 export function startsElection(server: RealServer, aboveTerm = 0): number {
   const [voter] = take(1, server.peers);
   return server.world.reach(
@@ -78,7 +81,7 @@ export function startsElection(server: RealServer, aboveTerm = 0): number {
 }
 
 /**
- * After a silence, a puppet becomes a candidate in a new term and gets the real server's vote. Set-up. Returns the
+ * Set-up: after a silence, a puppet becomes a candidate in a new term and gets the real server's vote. Returns the
  * term.
  */
 export function votesFor(server: RealServer, candidate: Puppet): number {
@@ -91,7 +94,7 @@ export function votesFor(server: RealServer, candidate: Puppet): number {
   return term;
 }
 
-/** A puppet becomes leader of a new term, and the real server its follower. Set-up. Returns the term. */
+/** Set-up: a puppet becomes leader of a new term, and the real server its follower. Returns the term. */
 export function follows(server: RealServer, leader: Puppet): number {
   const term = server.newTerm(3);
   leader.lead({ term });

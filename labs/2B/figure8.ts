@@ -17,9 +17,9 @@ interface StepC {
 }
 
 /**
- * Steps (a) to (c) of Figure 8, with the real server as S1. It leads, and its entry reaches only S2. S5 wins the next
- * term with the votes of S3 and S4, adds an entry and is partitioned. S1 wins again and sends its old entry to S3.
- * Set-up.
+ * Set-up: steps (a) to (c) of Figure 8, with the real server as S1. It leads, and its entry reaches only S2. S5 wins
+ * the next term with the votes of S3 and S4, adds an entry and is partitioned. S1 wins again and sends its old entry to
+ * S3.
  */
 function reachesStepC(server: RealServer, limits: Limits): StepC {
   const { world, id } = server;

@@ -9,7 +9,7 @@ import { scenarios, type Usual } from '../scenarios.ts';
 import { amongPuppets, type RealServer } from '../stage.ts';
 import { requestNamesLastEntry } from './rules.ts';
 
-/** The real server gets three entries of the terms 1, 1 and 3, and learns that the first is committed. Set-up. */
+/** Set-up: the real server gets three entries of the terms 1, 1 and 3, and learns that the first is committed. */
 function getsThreeEntries(server: RealServer, leader: Puppet): void {
   leader.lead({ term: 3, log: logOf(1, 1), entries: 1 });
   leader.appendEntries({ prevLogIndex: 0, count: 2 });

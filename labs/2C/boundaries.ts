@@ -64,7 +64,7 @@ function asksForVote(candidate: Puppet, term: number): void {
   candidate.sendRequestVote();
 }
 
-/** The real server is leader, and all servers have its log. Set-up. */
+/** Set-up: the real server is leader, and all servers have its log. */
 function leads(server: RealServer): void {
   followsWithEqualLogs(server);
   server.hearsNothing();

@@ -23,13 +23,13 @@ function mustSurviveCrash(server: RealServer): void {
   mustKeepPromises(server);
 }
 
-/** The real server votes for a candidate. Set-up. */
+/** Set-up: the real server votes for a candidate. */
 function votesFor({ world, id }: RealServer, candidate: Puppet): void {
   candidate.sendRequestVote();
   world.reach(`${nameOf(id)} votes for ${nameOf(candidate.id)}`, () => candidate.hasVote(), 1_000);
 }
 
-/** A candidate with an empty log does not get the real server's vote, but the server learns the new term. Set-up. */
+/** Set-up: a candidate with an empty log does not get the real server's vote, but the server learns the new term. */
 function learnsTerm(server: RealServer, candidate: Puppet, term: number): void {
   candidate.adoptLog([]);
   candidate.becomeCandidate(term);

@@ -61,7 +61,7 @@ export function allHaveApplied(world: World, command: Json): boolean {
   return world.servers.every((server) => hasApplied(world, server, command));
 }
 
-/** Waits until the real server asks this puppet for its vote in a new term. Set-up. Returns the term. */
+/** Set-up: waits until the real server asks this puppet for its vote in a new term. Returns the term. */
 export function startsElection(server: RealServer, voter: Puppet): number {
   return server.world.reach(`${nameOf(server.id)} asks ${nameOf(voter.id)} for its vote`, () => {
     const term = voter.heard('RequestVoteRequest').at(-1)?.term ?? 0;
@@ -70,7 +70,7 @@ export function startsElection(server: RealServer, voter: Puppet): number {
 }
 
 /**
- * A puppet becomes leader, and all servers get its log. Set-up. The puppet with the most up-to-date log is chosen, and
+ * Set-up: a puppet becomes leader, and all servers get its log. The puppet with the most up-to-date log is chosen, and
  * entries that only the real server has are replaced. The server has then applied everything, so its next step has few
  * effects.
  */

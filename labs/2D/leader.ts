@@ -15,7 +15,7 @@ import { mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts
 /** The maximum number of commands to propose while waiting for the server to take a snapshot. */
 const COMMANDS_MAX = 60;
 
-/** The real server becomes leader and takes a snapshot of some commands. The first puppet has none of them. Set-up. */
+/** Set-up: the real server becomes leader and takes a snapshot of some commands. The first puppet has none of them. */
 export function leadsWithSnapshot(server: RealServer, behind: Puppet, commands: number): void {
   const { world, id } = server;
   world.network.isolate(behind.id);

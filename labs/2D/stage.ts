@@ -18,7 +18,7 @@ export function oneWithService(...sizes: readonly number[]): (random: Random) =>
 }
 
 /**
- * A leader sends this request until the real server has applied the committed entries. Set-up. Some servers apply them
+ * Set-up: a leader sends this request until the real server has applied the committed entries. Some servers apply them
  * only when the next message arrives.
  */
 export function applies(

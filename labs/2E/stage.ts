@@ -49,7 +49,7 @@ export function leaderAmong(world: World, servers: readonly ServerId[]): ServerI
     .sort((a, b) => world.state(b).currentTerm - world.state(a).currentTerm)[0];
 }
 
-/** Waits until one of these servers leads a term above the given one. Set-up. */
+/** Set-up: waits until one of these servers leads a term above the given one. */
 export function waitForLeader(
   world: World,
   among: readonly ServerId[] = world.servers,

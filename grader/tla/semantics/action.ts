@@ -246,8 +246,8 @@ export interface Split {
 }
 
 /**
- * Splits a next-state relation into its disjuncts, through `\E` and through definitions. Each is named after the
- * definition that contains it.
+ * Splits a next-state relation into its disjuncts, including those inside `\E` and inside definitions. Each is named
+ * after the definition that contains it.
  */
 export function splitAction(
   compiler: Compiler,
