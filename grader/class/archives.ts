@@ -51,6 +51,11 @@ export function withoutEnding(name: string): string {
  * @throws UnreadableError if the archive is broken, has an unsupported format, or contains something forbidden.
  */
 export async function filesInArchive(archive: HandedInFile): Promise<readonly HandedInFile[]> {
+  return checkedFiles(await allFilesIn(archive));
+}
+
+/** Like {@link filesInArchive}, but without the limits of one submission, because the archive may hold a class. */
+export async function allFilesIn(archive: HandedInFile): Promise<readonly HandedInFile[]> {
   const where = printable(archive.path);
   if (archive.size > BYTES_MAX) throw tooLarge(where);
   const bytes = await archive.read();
@@ -60,13 +65,11 @@ export async function filesInArchive(archive: HandedInFile): Promise<readonly Ha
   const start = bytes.subarray(0, 8).toString('hex');
   const [, format = 'tar'] = FORMATS.find(([magic]) => start.startsWith(magic)) ?? [];
   try {
-    if (format === 'zip') {
-      return checkedFiles(await filesInZip(await fromBufferPromise(bytes, OPTIONS)));
-    }
-    if (format === 'tar') return checkedFiles(await filesInTar(bytes));
+    if (format === 'zip') return await filesInZip(await fromBufferPromise(bytes, OPTIONS));
+    if (format === 'tar') return await filesInTar(bytes);
     if (format === 'gz') {
       const unpacked = await promisify(gunzip)(bytes, { maxOutputLength: BYTES_MAX });
-      return checkedFiles(await filesInTar(unpacked));
+      return await filesInTar(unpacked);
     }
   } catch (error) {
     throw explain(error, where);

@@ -2,7 +2,7 @@
 import { lstat, readdir, readFile } from 'node:fs/promises';
 import { basename, extname, join } from 'node:path';
 import { isIgnored } from '../sandbox/paths.ts';
-import { filesInArchive, isArchive, openZip } from './archives.ts';
+import { allFilesIn, isArchive, openZip } from './archives.ts';
 import { ClassError } from './class-error.ts';
 import { isExportName } from './export-names.ts';
 import { filesInFolder, type HandedInFile } from './handed-in.ts';
@@ -110,7 +110,7 @@ function fileOnDisk(path: string, size: number): ClassEntry {
   return {
     ...entryOf(name, [file]),
     open: async () => {
-      if (extname(name).toLowerCase() !== '.zip') return entriesOf(await filesInArchive(file));
+      if (extname(name).toLowerCase() !== '.zip') return entriesOf(await allFilesIn(file));
       const { files, close } = await openZip(path);
       return { ...entriesOf(files), close };
     },
@@ -147,6 +147,6 @@ function entryOf(name: string, files: readonly HandedInFile[]): ClassEntry {
     ? files.map((file) => ({ ...file, path: file.path.slice(name.length + 1) }))
     : files;
   const open = async (): Promise<ClassEntries> =>
-    entriesOf(isFolder || first === undefined ? inner : await filesInArchive(first));
+    entriesOf(isFolder || first === undefined ? inner : await allFilesIn(first));
   return { name, isFolder, files: async () => inner, open };
 }

@@ -56,6 +56,10 @@ describe('a file that was named by hand', () => {
     expect((await handIn('bob_lab2a_final (1)')).remarks).toEqual([]);
   });
 
+  it("counts for a student whose login it has, even beside another's first name", async () => {
+    expect((await handIn('rsmith_Kim')).logins['rsmith_Kim']).toEqual(['rsmith', 1]);
+  });
+
   it('can join two students with underscores', async () => {
     expect((await handIn('bob_and_ann')).logins['bob_and_ann']).toEqual(['bob', 'ann', 1]);
   });
@@ -95,6 +99,14 @@ it.each([
     },
     { person: { name: 'Bo Li', email: 'bo@example.edu', moodle: '102' }, submitted: null },
   ]);
+});
+
+it("students with the same advisor's address are different people", async () => {
+  const csv = 'Name,Login,Advisor\nAnn,ann,prof@example.edu\nCy,cy,prof@example.edu';
+  expect((await loginsIn(under('ann', raft('a')), csv)).logins).toEqual({
+    ann: ['ann', 1],
+    cy: ['cy', 0],
+  });
 });
 
 it('two submissions of one student are named before the grading', async () => {

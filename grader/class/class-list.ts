@@ -50,7 +50,7 @@ export function readClassList(bytes: Buffer, file: string): readonly ListedPerso
     const cells = rows.map((row) => row[at]?.trim() ?? '').filter((cell) => cell !== '');
     const heading = all[start]?.[at];
     if (heading === undefined) return fieldByContent(cells);
-    const isEmail = fieldByContent(cells) === 'email';
+    const isEmail = worksheet !== null && fieldByContent(cells) === 'email';
     return fieldByHeading(heading, cells) ?? (isEmail ? 'email' : worksheet?.get(at)) ?? null;
   });
   const people = rows
@@ -78,8 +78,9 @@ function worksheetFields(
     [0, 'moodle'],
     [submitted, 'submitted'],
   ]);
-  // An anonymous worksheet has only the status, the grade, the maximum and one more column in between.
-  return submitted > 5 ? fields.set(1, 'name') : fields;
+  // The names are in the second column. An anonymous worksheet has the status or the group there, which repeat.
+  const seconds = table.slice(1).map((row) => row[1]);
+  return new Set(seconds).size > 0.8 * seconds.length ? fields.set(1, 'name') : fields;
 }
 
 /** The roles that get no grade. Every unknown role counts as a student. */

@@ -23,7 +23,7 @@ export interface ExportName {
 const PLATFORMS: readonly (readonly RegExp[])[] = [
   // Moodle: `Ada Lovelace_1234501_assignsubmission_file_`, a folder or the start of a file's name
   [/^(?<name>.+?)_(?<moodle>\d+)_assignsubmission_[a-z]+_?(?<file>.*)$/su],
-  // Blackboard: `gradebook_Raft_ada_attempt_2026-11-30-22-15-00_raft.zip`. Must come before Canvas, because a course
+  // Blackboard: `gradebook_Raft_ada_attempt_2026-11-30-22-15-00_raft.zip`. Comes before Canvas, because a course
   // name can contain numbers.
   [/^(?<attempt>.+?_(?<login>[^_]+)_attempt_(?<time>\d{4}(?:-\d\d){5}))(?:_(?<file>.+)|\.txt)$/s],
   // Canvas: `anon_Ab3dE_67890_raft.zip`, `lovelaceada_LATE_12345_67890_raft.zip`, or `lovelaceada_12345_text.html`
@@ -33,11 +33,11 @@ const PLATFORMS: readonly (readonly RegExp[])[] = [
     /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?:(?<late>LATE|late)_)?(?<canvas>\d+)_(?<file>(?:text|link)\.html)$/u,
   ],
   // Brightspace: `39451-12345 - Ada Lovelace - Nov 30, 2026 1015 PM`, a folder or the start of a file's name. In some
-  // countries, the time is `30 November, 2026 2215`.
+  // countries, the time is `30 November, 2026 2215`. Other exports have no time.
   [
     /^\d+-(?<number>\d+) - (?<name>.+?) - (?<time>\w+ \w+, \d{4} \d{3,4}(?: [AP]M)?)(?: - (?<file>.+))?$/s,
-    /^\d+-(?<number>\d+) - (?<name>.+?) - (?<file>.+\.\w+)$/s,
   ],
+  [/^\d+-(?<number>\d+) - (?<name>.+?) - (?<file>.+\.\w+)$/s],
   // Sakai: `Lovelace, Ada(ada)`, a folder
   [/^(?<name>[^(]+, [^(]+)\((?<login>[^()]+)\)(?<file>)$/],
 ];
@@ -48,18 +48,29 @@ const NAME_MAX = 1_000;
 /**
  * Reads all names of one export. The result has no entry for a name that no platform writes.
  *
- * A student can name a file so that it also looks like another student's file on another platform. The real platform
- * fits that name too, and all others. So the platform that fits the most names is tried first.
+ * A student can name a file so that it also looks like another student's file on another platform. The real platform's
+ * pattern matches every name, so the pattern that matches the most names wins.
+ *
+ * @param mayBeBlackboard - False in a regrade of another platform's export. A student's file may be the only one then,
+ *   and Blackboard would win the tie, because its names can start with anything.
  */
-export function readExportNames(texts: readonly string[]): ReadonlyMap<string, ExportName> {
+export function readExportNames(
+  texts: readonly string[],
+  mayBeBlackboard: boolean,
+): ReadonlyMap<string, ExportName> {
   const readings = PLATFORMS.map((patterns) =>
     texts.flatMap((text) => {
       const name = readExportName(text, patterns);
-      return name === null ? [] : [[text, name] as const];
+      return name === null || (name.attempt !== null && !mayBeBlackboard)
+        ? []
+        : [[text, name] as const];
     }),
   );
-  const likeliestFirst = readings.toSorted((one, other) => other.length - one.length);
-  return new Map(likeliestFirst.flat().reverse());
+  const names = new Map<string, ExportName>();
+  for (const [text, name] of readings.sort((one, other) => other.length - one.length).flat()) {
+    if (!names.has(text)) names.set(text, name);
+  }
+  return names;
 }
 
 /** True if a platform writes such names. */

@@ -176,7 +176,7 @@ async function mainFilesIn(
 }
 
 /** Matches the path of a Raft in a subfolder if the Raft above it may be the backup. Students work in `skeleton/`. */
-const MAY_BE_NEWER = /^skeleton\/raft\.ts$|final|solution|submi|latest|(^|[^a-z])new/i;
+const MAY_BE_NEWER = /^(skeleton|final|solution)\/raft\.ts$/i;
 
 /** True for `skeleton` and `skeleton/old`, but not for `skeleton` and `skeleton/old.zip`. */
 function isBelow(outer: string, inner: string): boolean {
@@ -222,12 +222,15 @@ function theOnlyOne(all: readonly Candidate[], skeleton: ReadonlySet<string>): C
   throw severalRafts(rafts.map(({ folder }) => folder));
 }
 
+/** The reason of the error for a submission with different Rafts. */
+export const SEVERAL_RAFTS = 'more than one Raft';
+
 function severalRafts(folders: readonly string[]): UnreadableError {
   const names = folders.slice(0, 5).map((folder) => printable(posix.join(folder, MAIN_FILE)));
   const list = new Intl.ListFormat('en').format(names);
   const start = folders.length > names.length ? ', for example' : ':';
   const text = `found ${folders.length} Rafts${start} ${list}. Hand in only one.`;
-  return new UnreadableError('more than one Raft', text);
+  return new UnreadableError(SEVERAL_RAFTS, text);
 }
 
 function includes(one: Candidate, other: Candidate): boolean {

@@ -5,7 +5,6 @@ import type { Kit } from '../grade/kit.ts';
 import { WorkQueue } from '../grade/work-queue.ts';
 import { csv } from '../report/formats/csv.ts';
 import { visible } from '../report/visible.ts';
-import { counted } from '../report/words.ts';
 import { ClassError } from './class-error.ts';
 import { isMachineFault } from './code-files.ts';
 import { ResultsDirectory, type SubmissionFiles } from './directory.ts';
@@ -16,7 +15,7 @@ import { fingerprintsOfKnown, skeletonRuns } from './fingerprints.ts';
 import { type GradingSettings, gradeOne, type KnownCode } from './grade-one.ts';
 import { manifestOf, type Only } from './manifest.ts';
 import { hashOf, type OpeningOptions } from './open-submission.ts';
-import { leftOutOf } from './regrade.ts';
+import { submissionsOf } from './regrade.ts';
 import { classHash, type Shard, shardOf } from './shard.ts';
 import type { ClassSubmission } from './submissions.ts';
 import { writeSummaries } from './summaries.ts';
@@ -48,6 +47,8 @@ export interface ClassGrading extends GradingSettings, ClassSource {
 export interface EarlierGrading {
   readonly from: ResultsDirectory;
   readonly only: Only;
+  /** Drops the earlier submissions that the new export lacks. By default, they keep their grades. */
+  readonly isWholeClass?: boolean;
 }
 
 export interface ClassOutcome {
@@ -68,7 +69,9 @@ export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
   if (!relative(resolve(folder), resolve(out)).startsWith('..')) {
     throw new ClassError(`${out} is inside ${folder}; name a folder outside the submissions`);
   }
-  const found = await findEverybody(grading);
+  const { earlier } = grading;
+  const kept = earlier === null || earlier.isWholeClass ? [] : await submissionsOf(earlier.from);
+  const found = await findEverybody(grading, kept);
   try {
     return await gradeEverybody(grading, found);
   } finally {
@@ -78,8 +81,7 @@ export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
 
 async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<ClassOutcome> {
   const { out, print, shard, earlier } = grading;
-  const { kept, current } = await leftOutOf(found.submissions, earlier?.from ?? null);
-  const submissions = shard === null ? current : shardOf(current, shard);
+  const submissions = shard === null ? found.submissions : shardOf(found.submissions, shard);
   const manifest = manifestOf({
     ...grading,
     shard:
@@ -100,7 +102,7 @@ async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<
   const opener: OpeningOptions = { ...grading, skeleton: known.files };
   await refuseChanged(
     directory,
-    submissions.filter(({ id }) => done.has(id)),
+    submissions.filter(({ id, isEarlier }) => done.has(id) && !isEarlier),
     opener,
   );
   const missing = submissions.filter(({ id }) => !done.has(id));
@@ -113,21 +115,12 @@ async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<
   if (reused > 0) {
     print(`Reused the unchanged grades of ${earlier?.from.path}: ${reused} of ${total}.`);
   }
-  for (const { id, ...known } of kept) {
-    if (earlier === null || done.has(id)) continue;
-    await directory.store(id, withPeople(await earlier.from.filesOf(id), known));
-  }
-  if (kept.length > 0) {
-    print(
-      `Kept the grades of ${counted(kept.length, 'submission')} that ${grading.folder} does not contain.`,
-    );
-  }
   const faults = await gradeAll(grading, directory, { waiting, total, known });
   await writeSummaries(directory, grading);
   const { unreadable, lines } = unreadableSummary(await directory.readAll());
   return {
     graded: waiting.length - faults.length,
-    before: before + reused + kept.length,
+    before: before + reused,
     ...{ faults, unreadable, remarks: [...lines, ...found.remarks] },
   };
 }
@@ -159,12 +152,15 @@ async function reuseGrades(
   const known = new Set(await from.ids());
   const waiting: ClassSubmission[] = [];
   for (const submission of submissions) {
-    const { id } = submission;
+    const { id, isEarlier = false } = submission;
     const stored = known.has(id) ? await from.read(id) : null;
     const isReusable =
       stored !== null &&
-      stored.hash === (await hashOf(submission, opener)) &&
-      (only === 'latest' || stored.results.earned === stored.results.points);
+      (isEarlier || stored.hash === (await hashOf(submission, opener))) &&
+      (only === 'latest' ||
+        stored.results.earned === stored.results.points ||
+        // An unreadable submission has no stored code.
+        (isEarlier && stored.unreadable !== null));
     if (isReusable) await directory.store(id, withPeople(await from.filesOf(id), submission));
     else waiting.push(submission);
   }

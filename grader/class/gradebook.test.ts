@@ -75,9 +75,9 @@ describe('a gradebook', () => {
     expect(await daysLate(`${key},2026-12-01T10:00Z\ndi,2026-12-02T10:00Z`)).toEqual([1, 2, 2]);
   });
 
-  it('names the rows of a list of times that fit nobody', async () => {
+  it('names the rows of a list of times that match nobody', async () => {
     await expect(daysLate('ann,2026-12-01T10:00Z\ndi,2026-12-02T10:00Z')).rejects.toThrow(
-      'no submission time found for amesann_11; these rows of --submitted fit nobody: ann.',
+      'no submission time found for amesann_11; these rows of --submitted match nobody: ann.',
     );
   });
 

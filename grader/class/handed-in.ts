@@ -67,8 +67,9 @@ export async function filesInFolder(root: string): Promise<readonly HandedInFile
   let visited = 0;
   /** @param above - The folders that contain this one. Following a link to one would loop forever. */
   const visit = async (folder: string, path: string, above: readonly string[]): Promise<void> => {
-    const names = (await readdir(folder)).filter((name) => !isIgnored(name));
-    visited += names.length;
+    const all = await readdir(folder);
+    const names = all.filter((name) => !isIgnored(name));
+    visited += all.length;
     if (visited > FILES_MAX) throw tooManyFiles();
     for (const name of names.sort()) {
       const inner = `${path}${name}`;

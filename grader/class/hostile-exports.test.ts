@@ -49,6 +49,25 @@ describe.each(Object.entries(PLATFORMS))('in an export of %s', (_, [ada, mal]) =
   });
 });
 
+it('a path that is too deep does not spoil a class in an archive in an archive', async () => {
+  const deep = under('mal', fileOf(`${'a/'.repeat(30)}x.ts`, ''));
+  const inner = zip({ ...under('ada', raft('ada')), ...under('bo', raft('bo')), ...deep });
+  const { all } = await read(zipped('outer.zip', { 'class.zip': inner }));
+  expect(all).toMatchObject([
+    { rafts: ['ada'] },
+    { rafts: ['bo'] },
+    { rafts: ['a path that is too long'] },
+  ]);
+});
+
+it('a student cannot add a time to a Brightspace export that has none', async () => {
+  const names = ['9-101 - Ada - raft.zip', '9-102 - Mal - _ - Nov 1, 2026 1015 PM - raft.zip'];
+  const { all } = await read(
+    onDisk(Object.fromEntries(names.map((name) => [name, zip(raft('a'))]))),
+  );
+  expect(all[1]).toEqual({ id: 'Mal_102', people: [{ name: 'Mal' }], rafts: ['a'] });
+});
+
 it('only the last 100 attempts of a student are graded', async () => {
   const attempts = Array.from({ length: 120 }, (_, at) => [
     `mal_102_8_raft-${at + 1}.zip`,
@@ -63,13 +82,21 @@ describe('a folder', () => {
   const both = (files: Files): string =>
     onDisk({ ...under('ada', raft('ada')), ...under('mal', files) });
 
-  it('cannot make a billion paths out of links', async () => {
+  it.runIf(TEST_ALL)('cannot make a billion paths out of links', async () => {
     const folder = both(raft('mal'));
     for (let at = 0; at < 30; at += 1) {
       mkdirSync(join(folder, `mal/${at}`));
       for (const name of 'ab') symlinkSync(`../${at + 1}`, join(folder, `mal/${at}/${name}`));
     }
     mkdirSync(join(folder, 'mal/30'));
+    const { all } = await read(folder);
+    expect(all).toMatchObject([{ rafts: ['ada'] }, { rafts: ['too many files'] }]);
+  });
+
+  it('cannot make the grader list hidden files again and again', async () => {
+    const hidden = Array.from({ length: 300 }, (_, at) => fileOf(`dots/.${at}`, ''));
+    const folder = both(Object.assign(raft('mal'), ...hidden));
+    for (let at = 0; at < 100; at += 1) symlinkSync('dots', join(folder, `mal/${at}`));
     const { all } = await read(folder);
     expect(all).toMatchObject([{ rafts: ['ada'] }, { rafts: ['too many files'] }]);
   });

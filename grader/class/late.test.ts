@@ -105,7 +105,7 @@ describe('late days', () => {
       'bob 2:90 0:100',
     ]);
     expect(() => apply(due, { extensions: { eva: 1 } })).toThrow(
-      'the late policy has an extension for eva, but this name fits no student or several',
+      'the late policy has an extension for eva, but this name matches no student',
     );
   });
 

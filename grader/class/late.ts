@@ -118,7 +118,7 @@ export interface LateRules {
   readonly policy: LatePolicy;
   /** The due date of all labs for which the policy has none, with a time zone. */
   readonly due: string | null;
-  /** The rows of the lists that fit no student, for the error message. */
+  /** The rows of the lists that match no student, for the error message. */
   readonly unknownRows?: readonly string[];
   /** The time of a submission, if a list has it. */
   submittedBy(student: Student, lab: StudentLab): string | null;
@@ -149,7 +149,7 @@ export function afterPolicy(all: readonly Student[], rules: LateRules): readonly
   const advice =
     unknownRows.length === 0
       ? 'list their times in a file, and name it with --submitted'
-      : `these rows of --submitted fit nobody: ${quoted(unknownRows)}. Use the names from the first column of grades.csv`;
+      : `these rows of --submitted match nobody: ${quoted(unknownRows)}. Use the names from the first column of grades.csv`;
   throw new ClassError(`no submission time found for ${quoted(missing)}; ${advice}`);
 }
 
@@ -170,7 +170,7 @@ function extensionsOf(all: readonly Student[], { extensions = {} }: LatePolicy) 
     const student = all.find((one) => one.id === name || one.person === person);
     if (student === undefined) {
       throw new ClassError(
-        `the late policy has an extension for ${name}, but this name fits no student or several; use the name from the first column of grades.csv`,
+        `the late policy has an extension for ${name}, but this name matches no student, or more than one; use the name from the first column of grades.csv`,
       );
     }
     found.set(student, days);

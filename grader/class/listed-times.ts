@@ -7,7 +7,7 @@ import type { Student, StudentLab } from './students.ts';
 export interface ListedTimes {
   /** Returns the time in the student's own row, or in a partner's. `null` for a lab of another grading. */
   timeOf(student: Student, lab: StudentLab): string | null;
-  /** The first cells of the rows that have a time, but fit no student. */
+  /** The first cells of the rows that have a time, but match no student. */
   readonly unknown: readonly string[];
 }
 

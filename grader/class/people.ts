@@ -55,11 +55,19 @@ function findNamed(text: string, all: readonly Person[]): Person | undefined {
   const people = new Set(longest.map(({ person }) => person));
   const [person] = people;
   if (person === undefined || people.size > 1) return undefined;
-  if (longest.some(({ key }) => wordsOf(key).length > 1)) return person;
-  // One word is not enough if the text also names somebody else: `Bob Smith` may be Robert Smith, not the login `bob`.
+  if (!isWeakMatch(text, person)) return person;
+  // A first name is not enough if the text also names somebody else: `Bob Smith` may be Robert Smith, not the login `bob`.
   const others = new Set(otherWordsIn(text, [person]).filter((word) => /\p{L}{2}/u.test(word)));
   const namesOther = all.some(({ name = '' }) => wordsOf(name).some((word) => others.has(word)));
   return namesOther ? undefined : person;
+}
+
+/** True if a text names a person by one word of the name and nothing else, such as a login that is a first name. */
+export function isWeakMatch(text: string, person: Person): boolean {
+  const others = new Set(otherWordsIn(text, [person]));
+  const [word, ...more] = new Set(wordsOf(text).filter((one) => !others.has(one)));
+  const name = wordsOf(person.name ?? '');
+  return word !== undefined && more.length === 0 && name.includes(word);
 }
 
 /** Returns the words of a text that are in no field of these people. */

@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { buildPrograms } from '../grade/build.ts';
+import { TEST_ALL } from '../testing.ts';
 import { ResultsDirectory } from './directory.ts';
+import { findEverybody } from './everybody.ts';
 import { fileOf } from './exports.test-helper.ts';
 import { type ClassGrading, gradeClass } from './grade-class.ts';
 import { classListOf } from './regrade.ts';
@@ -41,4 +43,49 @@ it('a regrade with only the new submissions keeps all other grades', async () =>
     eve: 'eve',
     fay: 'nothing handed in',
   });
+});
+
+it.runIf(TEST_ALL)(
+  'a new submission for a group replaces the old one, but not that of a partner',
+  async () => {
+    const groups = { ada: 'A', bo: 'A', cy: 'C', di: 'C' };
+    const list = Object.entries(groups).map(([login, group]) => ({ login, group }));
+    const from = await graded(['ada', 'cy', 'di'], { list });
+    const after = await graded(['ada-2', 'cy'], { list, earlier: { from, only: 'failed' } });
+    expect(await rowsOf(after)).toEqual({ 'ada-2': 'ada,bo', cy: 'cy', di: 'di' });
+  },
+);
+
+it.runIf(TEST_ALL)(
+  'a class list that is new in a regrade also applies to earlier submissions',
+  async () => {
+    const moodle = (name: string): string => `${name}_assignsubmission_file_`;
+    const from = await graded([moodle('Ann Ames_101'), moodle('Test Student_9')], {});
+    // The worksheet of another assignment.
+    const list = [
+      { name: 'Ann Ames', login: 'ann', moodle: '901' },
+      { name: 'Bo Li', login: 'bo', moodle: '902' },
+      { name: 'Cy Dunn', login: 'cy', moodle: '903' },
+    ];
+    const second = await graded([moodle('Bo Li_102')], { list, earlier: { from, only: 'latest' } });
+    const earlier = { from: second, only: 'latest' } as const;
+    const third = await graded([moodle('Cy Dunn_103')], {
+      list: await classListOf(second),
+      earlier,
+    });
+    const rows = { 'Ann Ames_101': 'ann', 'Bo Li_102': 'bo', 'Cy Dunn_103': 'cy' };
+    expect(await rowsOf(third)).toEqual({ ...rows, 'Test Student_9': '' });
+    const whole = await graded([moodle('Bo Li_102')], {
+      earlier: { ...earlier, isWholeClass: true },
+    });
+    expect(await whole.ids()).toEqual(['Bo Li_102']);
+  },
+);
+
+it("a single late file from Canvas cannot replace another student's submission", async () => {
+  const person = { name: 'ada', login: 'ada', canvas: '1' };
+  const folder = onDisk(fileOf('mal_LATE_2_3_x_ada_attempt_2026-11-01-00-00-00_raft.ts', '}'));
+  const earlier = { id: 'ada_1', people: [person], attempts: [], isEarlier: true } as const;
+  const { submissions } = await findEverybody({ folder, list: null, attempt: 'last' }, [earlier]);
+  expect(submissions.map(({ id }) => id)).toEqual(['ada_1', 'mal_2']);
 });

@@ -1,12 +1,12 @@
-/** The parts of an earlier grading that a regrade takes over: its seeds, its class list and some of its submissions. */
-import { isDeepStrictEqual } from 'node:util';
+/** The parts of an earlier grading that a regrade reuses: its seeds, its class list and its submissions. */
+import { join } from 'node:path';
 import type { Person } from '../report/formats/person.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { ClassError } from './class-error.ts';
-import type { ResultsDirectory, StoredSubmission } from './directory.ts';
+import { type ResultsDirectory, submissionFolder } from './directory.ts';
+import { filesInFolder } from './handed-in.ts';
 import { saltHash } from './manifest.ts';
 import { NOTHING } from './open-submission.ts';
-import { isSamePerson } from './people.ts';
 import type { ClassSubmission } from './submissions.ts';
 
 /**
@@ -41,35 +41,14 @@ export async function classListOf(from: ResultsDirectory): Promise<readonly Pers
   return [...new Map(people.map((person) => [JSON.stringify(person), person])).values()];
 }
 
-/**
- * Finds the earlier submissions that a new export leaves out. Their grades stay, so the export can consist of a single
- * late submission.
- *
- * @returns `kept`: those submissions, with the people who have no new one. `current`: the new submissions, and the
- *   people who have still handed in nothing.
- */
-export async function leftOutOf(
-  submissions: readonly ClassSubmission[],
-  from: ResultsDirectory | null,
-): Promise<{
-  readonly kept: readonly StoredSubmission[];
-  readonly current: readonly ClassSubmission[];
-}> {
-  const handedIn = submissions.filter(({ attempts }) => attempts.length > 0);
-  const kept = ((await from?.readAll()) ?? []).flatMap((stored) => {
-    if (stored.unreadable === NOTHING || handedIn.some(({ id }) => id === stored.id)) return [];
-    const people = stored.people.filter((person) => !isAmong(handedIn, person));
-    return people.length === 0 && stored.people.length > 0 ? [] : [{ ...stored, people }];
-  });
-  const isKept = ({ id, people, attempts }: ClassSubmission): boolean =>
-    attempts.length === 0 &&
-    (kept.some((one) => one.id === id) || people.some((person) => isAmong(kept, person)));
-  return { kept, current: submissions.filter((one) => !isKept(one)) };
-}
-
-function isAmong(all: readonly Pick<ClassSubmission, 'people'>[], person: Person): boolean {
-  // A class list can have nothing but names.
-  const isSame = (other: Person): boolean =>
-    isSamePerson(person, other) || isDeepStrictEqual(person, other);
-  return all.some(({ people }) => people.some(isSame));
+/** Returns the submissions of an earlier grading, with their stored code as their files. */
+export async function submissionsOf(from: ResultsDirectory): Promise<readonly ClassSubmission[]> {
+  const all = await from.readAll();
+  return all
+    .filter(({ unreadable }) => unreadable !== NOTHING)
+    .map(({ id, people, match, submitted, isLate }) => {
+      const files = () => filesInFolder(join(submissionFolder(from.path, id), 'code'));
+      const attempts = [{ submitted, isLate, files }];
+      return { id, people, attempts, isEarlier: true, ...(match === 'partial' && { match }) };
+    });
 }

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { type TransformOptions, transformSync } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { makePanel } from '../mutants/panel.ts';
+import { scriptOf } from '../sandbox/bundle.ts';
 import * as fingerprints from './fingerprints.ts';
 import { fingerprintsOfKnown, skeletonRuns } from './fingerprints.ts';
 import { newFolder } from './samples.test-helper.ts';
@@ -88,6 +89,17 @@ describe('fingerprints', () => {
     const copy = new Set(await fingerprintsOf(folder, skeleton));
     const known = new Set(await fingerprintsOf(original, skeleton));
     expect(percentShared(copy, known)).toBeGreaterThan(SIMILAR_PERCENT);
+  });
+
+  it('are found in a call that claims to have no effect', async () => {
+    const { script } = await scriptOf(REFERENCE);
+    const folder = newFolder();
+    const hidden = `/* @__PURE__ */ (() => { ${script}; found = $submission.raft; })();`;
+    const text = `let found; function run() { ${hidden} } run(); export const raft = found;`;
+    writeFileSync(join(folder, 'raft.ts'), text);
+    const copy = new Set(await fingerprintsOf(folder, skeleton));
+    expect(copy.size).toBeGreaterThan(300);
+    expect(percentShared(copy, new Set(reference))).toBeGreaterThan(SIMILAR_PERCENT);
   });
 
   it('find the reference in a Raft of lab 2T that was taken out of the panel', async () => {

@@ -18,11 +18,13 @@ export interface ClassSubmission {
   readonly people: readonly Person[];
   /** Absent without a class list, and if the list clearly names the people. */
   readonly match?: DoubtfulMatch;
+  /** Set in a regrade, if the submission is from the earlier grading and not from the new export. */
+  readonly isEarlier?: true;
   /** Oldest first; empty if nothing was handed in. */
   readonly attempts: readonly Attempt[];
 }
 
-/** `none`: nobody on the class list fits. `partial`: somebody fits only a part of a name that was typed by hand. */
+/** `none`: nobody on the class list matches. `partial`: somebody matches only a part of a name that was typed by hand. */
 export type DoubtfulMatch = 'none' | 'partial';
 
 export interface Attempt {
@@ -43,11 +45,25 @@ export interface HandedInClass {
   close(): void;
 }
 
-/** Finds the submissions in a folder or archive. Several files from one person form one submission. */
-export async function findSubmissions(path: string): Promise<HandedInClass> {
+/**
+ * Finds the submissions in a folder or archive. Several files from one person form one submission.
+ *
+ * @param earlier - The submissions of an earlier grading of this class.
+ */
+export async function findSubmissions(
+  path: string,
+  earlier: readonly ClassSubmission[] = [],
+): Promise<HandedInClass> {
   const { entries, close } = await openClass(path);
   const metadata = await metadataIn(entries);
-  const names = readExportNames(entries.map(({ name }) => name));
+  // Blackboard's submissions are named after logins.
+  const mayBeBlackboard =
+    earlier.length === 0 ||
+    earlier.some(({ id, people: [person] }) => id === (person?.login ?? id));
+  const names = readExportNames(
+    entries.map(({ name }) => name),
+    mayBeBlackboard,
+  );
   const blackboard = await blackboardLogins(entries, names);
   const found = new Map<string, { readonly people: readonly Person[]; readonly parts: Part[] }>();
   const ignored: string[] = [];
@@ -58,9 +74,9 @@ export async function findSubmissions(path: string): Promise<HandedInClass> {
       ignored.push(entry.name);
       continue;
     }
-    const known = found.get(about.id);
-    if (known === undefined) found.set(about.id, { people: about.people, parts: [about.part] });
-    else known.parts.push(about.part);
+    const same = found.get(about.id);
+    if (same === undefined) found.set(about.id, { people: about.people, parts: [about.part] });
+    else same.parts.push(about.part);
   }
   const logins = await loginsOf(entries);
   const submissions = [...found].map(([id, { people, parts }]): ClassSubmission => {

@@ -25,7 +25,6 @@ export function worksheetColumns([
       new Set(cells).size === 1 && allMatch(at, /^\d+([.,]\d+)?$/) && allMatch(at - 1, /^[\d.,]*$/),
   );
   if (rows.length === 0 || identifier === -1 || maximum < 1) return null;
-  // "Grade can be changed" is between the two.
-  const submitted = maximum + 2;
-  return { identifier, maximum, submitted: allMatch(submitted, /^-$|\d:\d\d/) ? submitted : null };
+  const submitted = columns.findIndex((_, at) => at > maximum && allMatch(at, /^-$|\d:\d\d/));
+  return { identifier, maximum, submitted: submitted === -1 ? null : submitted };
 }

@@ -2,7 +2,8 @@
  * `raft-lab` in autograders. Its command `grade` searches subfolders and archives for the Raft, as `class grade` does.
  */
 import { existsSync } from 'node:fs';
-import { skeletonFiles } from '../class/find-raft.ts';
+import { join } from 'node:path';
+import { SEVERAL_RAFTS, skeletonFiles } from '../class/find-raft.ts';
 import { filesInFolder } from '../class/handed-in.ts';
 import { withOpen } from '../class/open-submission.ts';
 import { buildPrograms } from '../grade/build.ts';
@@ -20,9 +21,21 @@ async function findAndGrade(folder: string, options: GradeOptions): Promise<Grad
   if (!existsSync(folder)) checkSubmission(folder);
   const skeleton = await skeletonFiles(inKit('skeleton'));
   const opening = { programs: await buildPrograms(), sandbox: options.sandbox, skeleton };
-  return withOpen({ files: () => filesInFolder(folder) }, opening, ({ path, problem }) =>
-    gradeSubmission(folder, options, { path, problem }),
-  );
+  return withOpen({ files: () => filesInFolder(folder) }, opening, ({ path, problem, notes }) => {
+    const [usual, ...others] = ['.', 'skeleton'].filter((name) =>
+      existsSync(join(folder, name, 'raft.ts')),
+    );
+    // The student sees the result at once, so the Raft in the usual place can win over backups.
+    if (problem?.reason === SEVERAL_RAFTS && usual !== undefined && others.length === 0) {
+      const note = `The submission has several Rafts. This is the grade of ${join(usual, 'raft.ts')}.`;
+      return gradeSubmission(folder, options, {
+        path: join(folder, usual),
+        problem: null,
+        notes: [note],
+      });
+    }
+    return gradeSubmission(folder, options, { path, problem, notes });
+  });
 }
 
 const program = emptyProgram();

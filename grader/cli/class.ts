@@ -152,6 +152,7 @@ function addRegrade(group: CommandUnknownOpts): void {
         .choices(['latest', 'failed'])
         .makeOptionMandatory(),
     )
+    .option('--whole-class', 'drop the earlier submissions that are not in <submissions>')
     .addOption(saltOption('salt of the earlier grading'))
     .addOption(listOption())
     .addOption(attemptOption())
@@ -170,7 +171,16 @@ Examples:
   npx raft-lab class regrade results submissions --only failed --out results-2`,
     )
     .action(async (results, folder, all) => {
-      const { out, only, resume = false, salt, roster, earlier, ...options } = all;
+      const {
+        out,
+        only,
+        resume = false,
+        salt,
+        roster,
+        earlier,
+        wholeClass = false,
+        ...options
+      } = all;
       const { ResultsDirectory } = await import('../class/directory.ts');
       const { classListOf, seedChoiceOf } = await import('../class/regrade.ts');
       const { selectLabs } = await import('./selection.ts');
@@ -183,7 +193,7 @@ Examples:
         labs: selectLabs({ scenario: labs.flatMap(({ scenarios }) => scenarios) }),
         seedChoice: seedChoiceOf(from, salt),
         shard: null,
-        earlier: { from, only },
+        earlier: { from, only, isWholeClass: wholeClass },
         earlierClasses: await openEarlier(earlier, [results]),
       });
       await compareResults(results, out);

@@ -49,20 +49,24 @@ export interface GradeOptions extends Selection, SeedOptions {
 export async function gradeSubmission(
   folder: string,
   options: GradeOptions,
-  found?: { readonly path: string; readonly problem: SubmissionError | null },
+  found?: {
+    readonly path: string;
+    readonly problem: SubmissionError | null;
+    readonly notes: readonly string[];
+  },
 ): Promise<Grade> {
   const { beside, sandbox, jobs, trace } = options;
   const labs = selectLabs(options);
   const seeds = seedChoice(options);
   if (found === undefined) checkSubmission(folder);
-  const { path = folder, problem = null } = found ?? {};
+  const { path = folder, problem = null, notes = [] } = found ?? {};
   checkLevel(sandbox);
   if (trace !== undefined) checkTrace(trace, options, labs);
   const programs = await buildPrograms();
   const other =
     beside === undefined ? {} : { beside: await bundleBeside(beside, { programs, sandbox }) };
   const name = basename(resolve(folder));
-  const write = resultsFile(options);
+  const write = resultsFile(options, new Map([[name, notes.join(' ')]]));
   const done = new Map<string, ScenarioGrade>();
   const writePartial = (): void => {
     write(partialGrade({ submission: name, labs, seedChoice: seeds, done }));
@@ -88,7 +92,7 @@ export async function gradeSubmission(
     },
   });
   try {
-    print(session.notes.map((note) => paint('yellow', plainly(`Note: ${note}`))));
+    print([...notes, ...session.notes].map((note) => paint('yellow', plainly(`Note: ${note}`))));
     const grade = await session.grade();
     write(grade);
     const graded = { folder, options, session, labs };
@@ -119,14 +123,17 @@ async function bundleBeside(
  * Returns a function that writes the results to the `--json` file. It is called after each scenario. If a platform
  * stops the grading, the file still has the points of all finished scenarios.
  */
-function resultsFile({ json, to, audience }: GradeOptions): (grade: Grade) => void {
+function resultsFile(
+  { json, to, audience }: GradeOptions,
+  notes: ReadonlyMap<string, string>,
+): (grade: Grade) => void {
   if (json === undefined) return () => {};
   checkOutput(json);
   return (grade) => {
     const text =
       to === undefined
         ? resultsText(grade)
-        : convert([redactFor(audience, grade)], { to, audience });
+        : convert([redactFor(audience, grade)], { to, audience, notes });
     writeFileSync(`${json}.unfinished`, text);
     renameSync(`${json}.unfinished`, json);
   };

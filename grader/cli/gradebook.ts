@@ -103,7 +103,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
     });
 }
 
-/** The files with submission times. Moodle's worksheet has them, so it need not be named twice. */
+/** The files with submission times. The default is Moodle's worksheet, which contains the times. */
 function listsOfTimes(
   {
     late,

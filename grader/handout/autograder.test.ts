@@ -170,6 +170,14 @@ describe('run_autograder', () => {
     },
   );
 
+  it.runIf(TEST_ALL)('prefers skeleton/ to a backup, and says so', async () => {
+    handIn('skeleton');
+    handIn('backup', (election) => `${election}\nthrow new Error();`);
+    const { score, output } = await graded();
+    expect(score).toBe(7);
+    expect(output).toContain('This is the grade of skeleton/raft.ts.');
+  });
+
   it.runIf(TEST_ALL)('does not choose between raft.ts and skeleton/raft.ts', async () => {
     handIn('skeleton');
     writeFileSync(join(root, 'submission/raft.ts'), 'export const raft = {};');

@@ -60,7 +60,7 @@ export const mutants2BSending = mutantsOf('2B', {
   },
   'one-lost-request-is-the-last': {
     story: `After a leader has sent entries to a follower, it sends only heartbeats until the follower acknowledges the
-      entries. After one lost request, the follower never gets another entry.`,
+      entries. After one lost request, the follower never gets another entry, unless an older reply is still on its way.`,
     source: '6.824, RPC without timeout',
     edits: [
       change.replication(

@@ -29,7 +29,7 @@ export function scenarioLine(grade: ScenarioGrade, paint: Painter): string {
   const seeds = `${grade.passed}/${grade.seeds}`.padStart(10);
   const head = `${mark} ${name}${points}${seeds}`;
   if (!passed) return `${head}  ${paint('yellow', plainly(briefly(grade)))}`;
-  // The line for hidden tests has no means.
+  // Hidden tests have no averages.
   if (grade.virtualMs === 0 && grade.messages === 0) return head;
   const virtual = (grade.virtualMs / 1000).toFixed(1).padStart(11);
   const messages = grade.messages.toFixed(0).padStart(10);

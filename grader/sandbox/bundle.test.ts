@@ -108,6 +108,14 @@ describe('a submission', () => {
     expect(JSON.stringify(bundled)).not.toContain('password');
   });
 
+  it('keeps its line numbers if it uses import() as a type', async () => {
+    const folder = await writeSubmission({
+      'raft.ts': "export { raft } from './rules/a.ts';",
+      'rules/a.ts': "type T = import('./b.ts').B;\n\n\nexport const raft = Date.now();",
+    });
+    await expect(bundle(folder)).rejects.toMatchObject({ where: 'rules/a.ts:4' });
+  });
+
   it('may have its own function require, and the word in texts', async () => {
     const top = "function require(ok, why) { if (!ok) throw new Error('import(' + why); }";
     const raft = raftText({ top, restart: "require(env.id + 1 > 0, 'a' + env.id);" });
@@ -210,6 +218,10 @@ describe('a submission that cannot be bundled', () => {
     '(requir\\u0065 as any)(name ? `FOLDER/$NAME.ts` : "./a.ts")',
     'module.require(`FOLDER/$NAME.ts`)',
     'module["requ" + "ire"](`FOLDER/$NAME.ts`)',
+    '0 && import(`FOLDER/$NAME.ts`)',
+    '0 && require(`FOLDER/$NAME.ts`)',
+    'null?.[import(`FOLDER/$NAME.ts`)]',
+    'import\n// a comment\n(`FOLDER/$NAME.ts`)',
     '[/(/, import(`FOLDER/$NAME.ts`)]',
     '{ let a; let a; import(`FOLDER/$NAME.ts`); }',
   ])('learns nothing about other folders from %s', async (code) => {
@@ -218,7 +230,11 @@ describe('a submission that cannot be bundled', () => {
     for (const folder of [secret, `${secret}-missing`]) {
       const path = `${'../'.repeat(30)}${folder}`;
       const body = code.replace('FOLDER', path).replace('NAME', '{name}');
-      const { message } = await refusal({ 'raft.ts': `export const raft = (name) => ${body};` });
+      const own = await writeSubmission({ 'raft.ts': `export const raft = (name) => ${body};` });
+      const { message } = await bundle(own).then(
+        () => ({ message: 'bundled' }),
+        (error: Error) => error,
+      );
       messages.push(
         message
           .split('\n')

@@ -15,10 +15,9 @@ import {
   type OnLoadResult,
   type Plugin,
   stop,
-  transform,
 } from 'esbuild';
 import { SubmissionError } from '../run/submission-error.ts';
-import { hasComputedImport } from './computed-import.ts';
+import { bundlerInput, LANGUAGE } from './bundler-input.ts';
 import { type ForbiddenUse, forbiddenUses } from './forbidden.ts';
 import type { Insertion } from './insertions.ts';
 import { type Instrumented, instrument } from './instrument.ts';
@@ -86,7 +85,14 @@ export async function scriptOf(
   const root = await submissionRoot(folder);
   const texts = await editedTexts(root, edits);
   const loaded = new Set<string>();
-  const result = await runEsbuild(root, submissionFiles({ root, contract, texts, loaded }), minify);
+  const plugin = submissionFiles({ root, contract, texts, loaded });
+  const result = await runEsbuild(root, plugin, minify).catch((error: unknown) => {
+    if (!isBuildFailure(error)) throw error;
+    // An error in any other file could quote a secret.
+    const isOwn = ({ location }: Message): boolean =>
+      location === null || loaded.has(resolve(root, location.file));
+    throw buildError(error.errors.filter(isOwn));
+  });
   for (const { path, file } of texts) {
     if (!loaded.has(path)) throw new Error(`an edit names ${file}, but raft.ts never imports it`);
   }
@@ -227,31 +233,13 @@ async function loadSource(path: string, file: string): Promise<OnLoadResult> {
   });
   const { text, problem } = await readSource(path);
   if (text === undefined) return refusal(problem);
-  const contents = withoutSourceMap(text);
-  const loader = extname(path).replace(/^\.m?/, '') as Loader;
-  if (loader === 'json') return { contents, loader };
   try {
-    // Unlike `build`, `transform` opens no files.
-    const { code } = await transform(contents, { ...LANGUAGE, loader, sourcefile: file });
-    return hasComputedImport(code) ? refusal(COMPUTED) : { contents, loader };
+    const input = await bundlerInput(path, text, extname(path).replace(/^\.m?/, '') as Loader);
+    return input ?? refusal('this file computes the path of an import. Use `import ... from`.');
   } catch (error) {
-    if (isBuildFailure(error)) return { errors: error.errors };
-    throw error;
+    if (!isBuildFailure(error)) throw error;
+    return { errors: error.errors.map((one) => ({ ...one, location: { ...one.location, file } })) };
   }
-}
-
-const COMPUTED =
-  'this file computes the path of an import. Use `import ... from` at the top of the file.';
-
-/** The options that decide how esbuild reads a file. The submission's tsconfig.json must not change them. */
-const LANGUAGE = { target: 'es2023', tsconfigRaw: '{}', logLevel: 'silent' } as const;
-
-/**
- * Disables the comment that names a file's source map. esbuild would open that file anywhere on the machine and quote
- * it in errors. The text keeps its length, so that positions in it stay correct.
- */
-function withoutSourceMap(text: string): string {
-  return text.replace(/([#@]) sourceMappingURL=/g, '$1 sourceMappingUrl=');
 }
 
 /**
@@ -263,7 +251,7 @@ async function runEsbuild(root: string, plugin: Plugin, minify: boolean): Promis
     try {
       return await buildOnce(root, plugin, minify);
     } catch (error) {
-      if (isBuildFailure(error)) throw buildError(error.errors);
+      if (isBuildFailure(error)) throw error;
       if (attempt === 2) throw new SubmissionError('the code makes the compiler crash.');
       await stop();
     }

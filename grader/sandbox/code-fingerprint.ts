@@ -62,7 +62,10 @@ export function hashedRuns(parts: readonly string[], length: number): readonly s
 async function minified(text: string): Promise<TransformResult | null> {
   // esbuild turns newer syntax, such as a decorator, into syntax that acorn can read.
   const options = { loader: 'ts', target: 'es2023', minify: true, logLevel: 'silent' } as const;
-  return transform(text, { ...options, sourcemap: 'external' }).catch(() => null);
+  // The minifier would delete a call with a `@__PURE__` comment, although the call runs.
+  return transform(text, { ...options, sourcemap: 'external', ignoreAnnotations: true }).catch(
+    () => null,
+  );
 }
 
 /** The fields of some nodes that tell them apart from others of their type. */

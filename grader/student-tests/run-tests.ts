@@ -77,7 +77,10 @@ export async function runStudentTests(options: TestRunOptions): Promise<TestRun>
   });
   try {
     const scenarios = await workers.run((worker) => worker.open());
-    const chosen = scenarios.filter(({ id, name }) => `${id} ${name}`.includes(test));
+    // An id selects only itself: T.1 does not select T.10.
+    const exact = scenarios.filter(({ id }) => id === test);
+    const chosen =
+      exact.length > 0 ? exact : scenarios.filter(({ id, name }) => `${id} ${name}`.includes(test));
     if (chosen.length === 0) throw new UnusableFile(`no scenario has "${test}" in its name`);
     return testRunOf(panel, chosen, await playAll(panel, { scenarios, chosen }, workers));
   } finally {

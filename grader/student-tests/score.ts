@@ -83,6 +83,8 @@ function scenarioLines({ scenarios, setAside, rafts }: TestRun, paint: Painter):
     const exposed = failed.filter(({ raft }) => raft.kind === 'wrong');
     const alone = exposed.filter(({ rejections }) => rejections.length === 1).length;
     const rejected = failed.length - exposed.length;
-    return `${head} exposes ${exposed.length} of the wrong Rafts (${alone} that no other scenario exposes), and rejects ${rejected} of the right ones`;
+    const text = `${head} exposes ${exposed.length} of the wrong Rafts (${alone} that no other scenario exposes)`;
+    const hasRight = rafts.some(({ raft }) => raft.kind !== 'wrong');
+    return hasRight ? `${text}, and rejects ${rejected} of the right ones` : text;
   });
 }

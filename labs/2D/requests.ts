@@ -52,9 +52,9 @@ export const requests = scenarios(usual, {
   '2D.40': {
     name: 'request-begins-under-the-snapshot',
     title: 'A server accepts a request whose first entries are in its snapshot',
-    story: `The server has applied five entries and taken a snapshot of them, but its replies are lost. The leader knows
-      nothing of the snapshot, and sends the entries from the third one on. If the server rejects them, the leader can
-      only resend the same request, and the server gets no more entries (a bug of ScyllaDB).`,
+    story: `The server has applied five entries and taken a snapshot of them, but the leader acts as if the replies
+      were lost. It sends the entries from the third one on. The handout requires the server to accept them, because a
+      leader may ignore \`conflictIndex\`. Such a leader would otherwise resend the request forever (a bug of ScyllaDB).`,
     sometimes: ['applied', 'snapshotted'],
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 8 });

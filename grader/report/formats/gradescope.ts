@@ -26,6 +26,7 @@ export function gradescope(results: Results, surroundings: Surroundings): string
     output: [
       ...sums(redactFor('student', results)),
       ...problemOf(results),
+      ...[surroundings.notes?.get(results.submission) ?? ''].filter((note) => note !== ''),
       ...before(surroundings),
     ].join('\n'),
     output_format: 'text',
