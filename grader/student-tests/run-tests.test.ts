@@ -139,6 +139,11 @@ describe('a scenario is set aside, and the others count,', () => {
   });
 });
 
+it('an id selects only its own scenario', async () => {
+  const { scenarios } = await run([scenario('T.1', ''), scenario('T.10', '')], { test: 'T.1' });
+  expect(scenarios.map(({ id }) => id)).toEqual(['T.1']);
+});
+
 describe('a file is refused', () => {
   it.each([
     ['when it exports nothing', '', 'it must have `export const scenarios: readonly'],
