@@ -32,7 +32,7 @@
  * server runs it, and the scenario plays the others (`stage.ts`, `puppets.ts`).
  *
  * A play reads from top to bottom, like its story. Steps that several plays need are functions before the table or in
- * the lab's `stage.ts`. A play needs no checks for `undefined`: `take` (`clusters.ts`) returns only servers that exist,
+ * a `stage.ts`. A play needs no checks for `undefined`: `take` (`clusters.ts`) returns only servers that exist,
  * and `world.reach` and `world.expect` return the value that they waited for.
  *
  * Comments say how a step can fail. "Rule": the verdict is "wrong". "Goal": the verdict is "no progress". "Set-up": the

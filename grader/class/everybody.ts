@@ -2,7 +2,14 @@
 
 import type { Person } from '../report/formats/person.ts';
 import { ClassError } from './class-error.ts';
-import { compared, GROUP_MAX, idFor, tidied, tutorialsIn, withoutReplaced } from './list-match.ts';
+import {
+  GROUP_MAX,
+  idFor,
+  tidied,
+  tutorialsIn,
+  withClassList,
+  withoutReplaced,
+} from './list-match.ts';
 import { isSamePerson } from './people.ts';
 import { type ClassSubmission, findSubmissions } from './submissions.ts';
 import { printable } from './unreadable.ts';
@@ -40,7 +47,7 @@ export async function findEverybody(
   const all = [...found, ...earlier.filter(({ id }) => !found.some((one) => one.id === id))];
   all.sort((one, other) => (one.id < other.id ? -1 : 1));
   const { submissions, partners } =
-    list === null ? { submissions: withoutReplaced(all), partners: [] } : compared(all, list);
+    list === null ? { submissions: withoutReplaced(all), partners: [] } : withClassList(all, list);
   if (found.length === 0) {
     close();
     throw new ClassError(

@@ -51,7 +51,7 @@ export function tutorialsIn(list: readonly Person[]): readonly string[] {
 }
 
 /** Adds the people who handed in nothing, and fills in everybody else's details from the class list. */
-export function compared(
+export function withClassList(
   submissions: readonly ClassSubmission[],
   list: readonly Person[],
 ): {

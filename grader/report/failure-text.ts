@@ -12,7 +12,7 @@ import { nameOf } from '../trace/server-name.ts';
 export interface FailureDetails {
   readonly scenario: ScenarioGrade;
   readonly run: RunVerdict;
-  /** See `describeFailedRun`. */
+  /** See `grade/describe-run.ts`. */
   readonly steps?: readonly string[];
   /** See `conformance/explained.ts`. */
   readonly specification?: readonly string[];

@@ -249,7 +249,7 @@ export const returning = scenarios(usual, {
   },
   '2E.42': {
     name: 'snapshot-replaces-a-change',
-    title: 'A follower does not forget a configuration when a snapshot covers its entry',
+    title: 'A follower keeps a configuration when a snapshot replaces the log entry that held it',
     story: `The follower has a snapshot with three servers, and a configuration of four in its log. The leader’s snapshot
       ends with that entry, so the log matches it. A server that only shortens its log, and keeps the servers of its old
       snapshot, forgets the change. Then two of four votes elect it.`,
