@@ -40,6 +40,8 @@ export interface SubmissionRecord {
   /** See `FoundRaft`. */
   readonly hasUnusedFiles: boolean;
   /** See `ClassSubmission`. */
+  readonly exported?: readonly Person[];
+  /** See `ClassSubmission`. */
   readonly match?: DoubtfulMatch;
 }
 
@@ -192,6 +194,12 @@ export class ResultsDirectory {
       await writeFile(join(unfinished, name), content, { flush: true });
     }
     await rename(unfinished, this.#pathOf(id));
+  }
+
+  async remove(id: string): Promise<void> {
+    const unfinished = join(this.path, SUBMISSIONS, `${UNFINISHED}${id}`);
+    await rename(this.#pathOf(id), unfinished);
+    await rm(unfinished, { recursive: true });
   }
 
   /** Appends lines to timings.csv. An interrupted grading may lose them. */

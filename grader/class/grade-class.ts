@@ -7,14 +7,14 @@ import { csv } from '../report/formats/csv.ts';
 import { visible } from '../report/visible.ts';
 import { ClassError } from './class-error.ts';
 import { isMachineFault } from './code-files.ts';
-import { ResultsDirectory, type SubmissionFiles } from './directory.ts';
+import { ResultsDirectory, type SubmissionFiles, type SubmissionRecord } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { type ClassSource, type Everybody, findEverybody } from './everybody.ts';
 import { skeletonFiles } from './find-raft.ts';
 import { fingerprintsOfKnown, skeletonRuns } from './fingerprints.ts';
 import { type GradingSettings, gradeOne, type KnownCode } from './grade-one.ts';
 import { manifestOf, type Only } from './manifest.ts';
-import { hashOf, type OpeningOptions } from './open-submission.ts';
+import { hashOf, NOTHING, type OpeningOptions } from './open-submission.ts';
 import { submissionsOf } from './regrade.ts';
 import { classHash, type Shard, shardOf } from './shard.ts';
 import type { ClassSubmission } from './submissions.ts';
@@ -98,6 +98,7 @@ async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<
   const directory = await ResultsDirectory.begin(out, manifest, grading);
   // `--resume` needs the earlier classes if this grading is interrupted.
   await rememberEarlierClasses(directory, grading.earlierClasses);
+  await removeAbsent(directory, submissions);
   const done = new Set(await directory.ids());
   const opener: OpeningOptions = { ...grading, skeleton: known.files };
   await refuseChanged(
@@ -123,6 +124,17 @@ async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<
     before: before + reused,
     ...{ faults, unreadable, remarks: [...lines, ...found.remarks] },
   };
+}
+
+/** Removes the records of students who had handed in nothing, and whose submission now has another name. */
+async function removeAbsent(
+  directory: ResultsDirectory,
+  submissions: readonly ClassSubmission[],
+): Promise<void> {
+  for (const id of await directory.ids()) {
+    if (submissions.some((one) => one.id === id)) continue;
+    if ((await directory.readCode(id)).unreadable === NOTHING) await directory.remove(id);
+  }
 }
 
 /** Throws if a submission has changed since it was graded. A results folder holds only one grade for each. */
@@ -161,19 +173,23 @@ async function reuseGrades(
         stored.results.earned === stored.results.points ||
         // An unreadable submission has no stored code.
         (isEarlier && stored.unreadable !== null));
-    if (isReusable) await directory.store(id, withPeople(await from.filesOf(id), submission));
+    if (isReusable) await directory.store(id, updated(await from.filesOf(id), submission));
     else waiting.push(submission);
   }
   return waiting;
 }
 
-/** Replaces the people of a stored submission, because the class list may have changed. */
-function withPeople(
-  files: SubmissionFiles,
-  { people, match }: Pick<ClassSubmission, 'people' | 'match'>,
-): SubmissionFiles {
-  if (people.length === 0) return files;
-  const record = { ...JSON.parse(`${files.get('submission.json')}`), people, match };
+/**
+ * Updates the record of a reused grade, because the class list may have changed and the new export may know more. A
+ * student who hands in the same code again keeps the earlier time.
+ */
+function updated(files: SubmissionFiles, submission: ClassSubmission): SubmissionFiles {
+  const { people, exported, match, attempts } = submission;
+  const stored: SubmissionRecord = JSON.parse(`${files.get('submission.json')}`);
+  const attempt = attempts.length === 1 ? attempts[0] : undefined;
+  const submitted = stored.submitted ?? attempt?.submitted ?? null;
+  const isLate = attempt?.isLate === false ? false : (stored.isLate ?? attempt?.isLate ?? null);
+  const record = { ...stored, people, exported, match, submitted, isLate };
   return new Map([...files, ['submission.json', `${JSON.stringify(record, null, 2)}\n`]]);
 }
 

@@ -52,7 +52,7 @@ export async function gradeOne(
   },
 ): Promise<string> {
   const { submission, jobs, known } = one;
-  const { id, people, match, attempts } = submission;
+  const { id, people, exported, match, attempts } = submission;
   const graded: GradedAttempt[] = [];
   for (const attempt of attempts.length === 0 ? [null] : attempts) {
     const { submitted = null, isLate = null } = attempt ?? {};
@@ -71,6 +71,7 @@ export async function gradeOne(
   const record: SubmissionRecord = {
     ...{ hash, people, submitted, isLate, unreadable },
     ...{ fromReference, hasUnusedFiles },
+    ...(exported === undefined ? {} : { exported }),
     ...(match === undefined ? {} : { match }),
   };
   const about = JSON.stringify({ version: 1, submission: id, ...record }, null, 2);

@@ -69,7 +69,8 @@ export function withClassList(
   const usable = (person: Person): Person =>
     isOtherAssignment ? defined({ ...person, moodle: undefined }) : person;
   const context = { list: list.map(usable), inTeams: inTeams.map(usable), submissions };
-  const known = withoutReplaced(submissions.map((submission) => matched(submission, context)));
+  const filled = submissions.map((one) => ({ ...matched(one, context), exported: one.people }));
+  const known = withoutReplaced(filled, includes);
   const missing = context.list.filter(
     (person) =>
       !known.some(
@@ -139,20 +140,24 @@ function matched(
 }
 
 /**
- * Removes people from their earlier submissions if they have a new one. A submission for a group ends when the student
- * who handed it in replaces it.
+ * Removes people from their earlier submissions if they have a new one. A doubtful match replaces nothing.
+ *
+ * @param isSame - Compares two people who were found on the class list.
  */
-export function withoutReplaced(all: readonly ClassSubmission[]): readonly ClassSubmission[] {
-  const current = all.filter(({ isEarlier }) => !isEarlier).flatMap(({ people }) => people);
-  const hasNew = (person: Person): boolean => current.some((one) => includes(one, person));
+export function withoutReplaced(
+  all: readonly ClassSubmission[],
+  isSame = isSamePerson,
+): readonly ClassSubmission[] {
+  const current = all.filter(({ isEarlier, match }) => !isEarlier && match !== 'partial');
   return all.flatMap((submission) => {
-    const [first] = submission.people;
-    if (!submission.isEarlier || first === undefined) return submission;
+    if (!submission.isEarlier || submission.match === 'partial') return submission;
     const isReplaced = (person: Person): boolean =>
-      hasNew(person) ||
-      (hasNew(first) && person.group !== undefined && person.group === first.group);
+      current.some(({ people }) =>
+        people.some((one) => (submission.match === 'none' ? isSamePerson : isSame)(one, person)),
+      );
+    if (!submission.people.some(isReplaced)) return submission;
     const people = submission.people.filter((person) => !isReplaced(person));
-    return people.length === 0 ? [] : { ...submission, people };
+    return people.length === 0 ? [] : { ...submission, people, exported: people };
   });
 }
 

@@ -1,6 +1,8 @@
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { buildPrograms } from '../grade/build.ts';
+import type { Person } from '../report/formats/person.ts';
 import { TEST_ALL } from '../testing.ts';
 import { ResultsDirectory } from './directory.ts';
 import { findEverybody } from './everybody.ts';
@@ -8,7 +10,8 @@ import { fileOf } from './exports.test-helper.ts';
 import { type ClassGrading, gradeClass } from './grade-class.ts';
 import { classListOf } from './regrade.ts';
 import { gradingOf, newFolder } from './samples.test-helper.ts';
-import { onDisk } from './shapes.test-helper.ts';
+import { type Files, onDisk } from './shapes.test-helper.ts';
+import type { ClassSubmission } from './submissions.ts';
 
 /** Grades submissions that do not compile, which takes no time. */
 async function graded(names: readonly string[], change: Partial<ClassGrading>) {
@@ -16,7 +19,7 @@ async function graded(names: readonly string[], change: Partial<ClassGrading>) {
   const folder = onDisk(Object.assign(fileOf('notes.pdf', ''), ...files));
   const out = join(newFolder(), 'results');
   await gradeClass(gradingOf({ folder, out, programs: await buildPrograms(), ...change }));
-  return ResultsDirectory.open(out);
+  return ResultsDirectory.open(change.out ?? out);
 }
 
 /** Returns the logins behind each submission, or `nothing handed in`. */
@@ -82,10 +85,70 @@ it.runIf(TEST_ALL)(
   },
 );
 
+function earlierOne(id: string, ...people: readonly Person[]): ClassSubmission {
+  return { id, people, attempts: [], isEarlier: true };
+}
+
+/** Returns the logins behind each submission of a regrade. */
+async function found(
+  files: Files,
+  earlier: readonly ClassSubmission[],
+  list: readonly Person[] | null = null,
+) {
+  const { submissions } = await findEverybody(
+    { folder: onDisk(files), list, attempt: 'last' },
+    earlier,
+  );
+  return Object.fromEntries(
+    submissions.map(({ id, people }) => [id, people.map(({ login }) => login).join()]),
+  );
+}
+
+it('a new submission does not replace that of a student with the same name', async () => {
+  const earlier = ['Wei_8', 'Wei_9'].map((id) => earlierOne(id, { name: 'Wei' }));
+  const files = fileOf('1-8 - Wei - raft.ts', '}');
+  expect(Object.keys(await found(files, earlier))).toEqual(['Wei_8', 'Wei_9']);
+});
+
+it('a partner in a tutorial keeps a shared submission', async () => {
+  const list = ['ada', 'bo', 'c', 'd', 'e', 'f'].map((login) => ({ login, group: 'Tutorial' }));
+  const after = await found(fileOf('ada.ts', '}'), [earlierOne('ada+bo')], list);
+  expect(after).toMatchObject({ ada: 'ada', 'ada+bo': 'bo' });
+});
+
+it('new repositories have the prefix of the earlier ones', async () => {
+  const earlier = ['lee', 'kim'].map((login) => earlierOne(`lab-${login}`, { login }));
+  const files = { ...fileOf('lab-ann-lee/.git/HEAD', ''), ...fileOf('lab-ann-wu/.git/HEAD', '') };
+  expect(Object.values(await found(files, earlier))).toEqual(['ann-lee', 'ann-wu', 'kim', 'lee']);
+});
+
+it.runIf(TEST_ALL)('a corrected class list undoes earlier matches', async () => {
+  const listOf = (group: string) => [
+    { login: 'ada', group: 'A' },
+    { login: 'bo', group },
+    { login: 'cy', group: 'C' },
+  ];
+  const from = await graded(['ada', 'cy'], { list: listOf('A') });
+  const after = await graded(['cy'], { list: listOf('C'), earlier: { from, only: 'latest' } });
+  expect(await rowsOf(after)).toEqual({ ada: 'ada', cy: 'cy,bo' });
+  rmSync(join(from.path, 'grades.csv'));
+  await expect(graded(['cy'], { earlier: { from, only: 'latest' } })).rejects.toThrow('--resume');
+});
+
+it.runIf(TEST_ALL)('a resumed grading forgets that a student had handed in nothing', async () => {
+  const list = [{ login: 'ada' }, { login: 'cy' }];
+  const { path: out } = await graded(['ada'], { list });
+  await graded(['ada', 'cy-final'], { list, out, resume: true });
+  expect(await rowsOf(await ResultsDirectory.open(out))).toEqual({ ada: 'ada', 'cy-final': 'cy' });
+});
+
 it("a single late file from Canvas cannot replace another student's submission", async () => {
   const person = { name: 'ada', login: 'ada', canvas: '1' };
   const folder = onDisk(fileOf('mal_LATE_2_3_x_ada_attempt_2026-11-01-00-00-00_raft.ts', '}'));
-  const earlier = { id: 'ada_1', people: [person], attempts: [], isEarlier: true } as const;
-  const { submissions } = await findEverybody({ folder, list: null, attempt: 'last' }, [earlier]);
-  expect(submissions.map(({ id }) => id)).toEqual(['ada_1', 'mal_2']);
+  const earlier = [
+    earlierOne('ada_1', person),
+    earlierOne('test_9', { name: 'test', canvas: '9' }),
+  ];
+  const { submissions } = await findEverybody({ folder, list: null, attempt: 'last' }, earlier);
+  expect(submissions.map(({ id }) => id)).toEqual(['ada_1', 'mal_2', 'test_9']);
 });

@@ -1,4 +1,5 @@
 /** The parts of an earlier grading that a regrade reuses: its seeds, its class list and its submissions. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Person } from '../report/formats/person.ts';
 import type { SeedChoice } from '../run/seeds.ts';
@@ -41,14 +42,22 @@ export async function classListOf(from: ResultsDirectory): Promise<readonly Pers
   return [...new Map(people.map((person) => [JSON.stringify(person), person])).values()];
 }
 
-/** Returns the submissions of an earlier grading, with their stored code as their files. */
+/**
+ * Returns the submissions of an earlier grading, with their stored code as their files.
+ *
+ * @throws ClassError if that grading was interrupted.
+ */
 export async function submissionsOf(from: ResultsDirectory): Promise<readonly ClassSubmission[]> {
+  if (!existsSync(join(from.path, 'grades.csv'))) {
+    throw new ClassError(
+      `the grading in ${from.path} was interrupted; first finish it with --resume`,
+    );
+  }
   const all = await from.readAll();
   return all
     .filter(({ unreadable }) => unreadable !== NOTHING)
-    .map(({ id, people, match, submitted, isLate }) => {
+    .map(({ id, people, exported = people, submitted, isLate }) => {
       const files = () => filesInFolder(join(submissionFolder(from.path, id), 'code'));
-      const attempts = [{ submitted, isLate, files }];
-      return { id, people, attempts, isEarlier: true, ...(match === 'partial' && { match }) };
+      return { id, people: exported, attempts: [{ submitted, isLate, files }], isEarlier: true };
     });
 }

@@ -16,6 +16,8 @@ export interface ClassSubmission {
   readonly id: string;
   /** The people who handed it in together; empty if the submission was named by hand. */
   readonly people: readonly Person[];
+  /** The people as the export names them. A regrade matches them again. Absent without a class list. */
+  readonly exported?: readonly Person[];
   /** Absent without a class list, and if the list clearly names the people. */
   readonly match?: DoubtfulMatch;
   /** Set in a regrade, if the submission is from the earlier grading and not from the new export. */
@@ -56,10 +58,10 @@ export async function findSubmissions(
 ): Promise<HandedInClass> {
   const { entries, close } = await openClass(path);
   const metadata = await metadataIn(entries);
-  // Blackboard's submissions are named after logins.
-  const mayBeBlackboard =
-    earlier.length === 0 ||
-    earlier.some(({ id, people: [person] }) => id === (person?.login ?? id));
+  // The other platforms put a number into the names.
+  const mayBeBlackboard = !earlier.some(
+    ({ id, people: [person] }) => person !== undefined && /_\d+$/.test(id) && id !== person.login,
+  );
   const names = readExportNames(
     entries.map(({ name }) => name),
     mayBeBlackboard,
@@ -78,7 +80,7 @@ export async function findSubmissions(
     if (same === undefined) found.set(about.id, { people: about.people, parts: [about.part] });
     else same.parts.push(about.part);
   }
-  const logins = await loginsOf(entries);
+  const logins = await loginsOf(entries, earlier);
   const submissions = [...found].map(([id, { people, parts }]): ClassSubmission => {
     const login = logins.get(id);
     return {
@@ -98,15 +100,21 @@ export async function findSubmissions(
 /**
  * Returns the GitHub logins by repository name. GitHub Classroom names each repository with a common prefix and the
  * login, as in `lab-raft-octocat`.
+ *
+ * @param earlier - Earlier submissions. Their repositories have the same prefix.
  */
-async function loginsOf(entries: readonly ClassEntry[]): Promise<ReadonlyMap<string, string>> {
+async function loginsOf(
+  entries: readonly ClassEntry[],
+  earlier: readonly ClassSubmission[],
+): Promise<ReadonlyMap<string, string>> {
   const names: string[] = [];
   for (const { name, isFolder, open } of entries) {
     if (!isFolder || isIgnored(name)) continue;
     const inner = await open().catch(() => null);
     if (inner?.entries.some((one) => one.name === '.git') === true) names.push(name);
   }
-  const [first = '', ...others] = names;
+  const known = earlier.filter(({ id, people }) => id.endsWith(`-${people[0]?.login}`));
+  const [first = '', ...others] = [...names, ...known.map(({ id }) => id)];
   let start = first.lastIndexOf('-') + 1;
   while (start > 0 && !others.every((name) => name.startsWith(first.slice(0, start)))) {
     start = first.slice(0, start - 1).lastIndexOf('-') + 1;

@@ -108,17 +108,29 @@ describe('a submission', () => {
     expect(JSON.stringify(bundled)).not.toContain('password');
   });
 
-  it('keeps its line numbers if it uses import() as a type', async () => {
+  it('keeps its line numbers if it has a variable called module', async () => {
     const folder = await writeSubmission({
       'raft.ts': "export { raft } from './rules/a.ts';",
-      'rules/a.ts': "type T = import('./b.ts').B;\n\n\nexport const raft = Date.now();",
+      'rules/a.ts': 'const module = 1;\n\n\nexport const raft = Date.now();',
     });
     await expect(bundle(folder)).rejects.toMatchObject({ where: 'rules/a.ts:4' });
   });
 
+  it('may use import() as a type, and re-export types', async () => {
+    const top = "export { T, v } from './t.ts'; type U = import('./t.ts').T;";
+    const files = {
+      'raft.ts': raftText({ top }),
+      't.ts': 'export interface T {} export const v = 1;',
+    };
+    await expect(bundle(await writeSubmission(files))).resolves.toBeDefined();
+  });
+
   it('may have its own function require, and the word in texts', async () => {
     const top = "function require(ok, why) { if (!ok) throw new Error('import(' + why); }";
-    const raft = raftText({ top, restart: "require(env.id + 1 > 0, 'a' + env.id);" });
+    const raft = raftText({
+      top,
+      restart: "require(env.id + 1 > 0, 'a' + env.id); require('in ' + env.id + '.');",
+    });
     await expect(bundle(await writeSubmission({ 'raft.ts': raft }))).resolves.toBeDefined();
   });
 
@@ -218,6 +230,8 @@ describe('a submission that cannot be bundled', () => {
     '(requir\\u0065 as any)(name ? `FOLDER/$NAME.ts` : "./a.ts")',
     'module.require(`FOLDER/$NAME.ts`)',
     'module["requ" + "ire"](`FOLDER/$NAME.ts`)',
+    'module["\\x72equire"](`FOLDER/$NAME.ts`)',
+    'module[`require`](`FOLDER/$NAME.ts`)',
     '0 && import(`FOLDER/$NAME.ts`)',
     '0 && require(`FOLDER/$NAME.ts`)',
     'null?.[import(`FOLDER/$NAME.ts`)]',
@@ -230,7 +244,11 @@ describe('a submission that cannot be bundled', () => {
     for (const folder of [secret, `${secret}-missing`]) {
       const path = `${'../'.repeat(30)}${folder}`;
       const body = code.replace('FOLDER', path).replace('NAME', '{name}');
-      const own = await writeSubmission({ 'raft.ts': `export const raft = (name) => ${body};` });
+      // A file without exports counts as CommonJS.
+      const own = await writeSubmission({
+        'raft.ts': "import './own.ts'; export const raft = 1;",
+        'own.ts': `use((name) => ${body});`,
+      });
       const { message } = await bundle(own).then(
         () => ({ message: 'bundled' }),
         (error: Error) => error,
@@ -238,7 +256,7 @@ describe('a submission that cannot be bundled', () => {
       messages.push(
         message
           .split('\n')
-          .filter((line) => !line.includes('export const'))
+          .filter((line) => !line.includes('use((name)'))
           .join(),
       );
     }

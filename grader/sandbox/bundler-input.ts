@@ -13,8 +13,16 @@ import { type Loader, transform } from 'esbuild';
 /** The options that decide how esbuild reads a file. The submission's tsconfig.json must not change them. */
 export const LANGUAGE = { target: 'es2023', tsconfigRaw: '{}', logLevel: 'silent' } as const;
 
-/** Matches a letter of each word that can start a computed import. An escape such as `\u0065` can spell `require`. */
-const SUSPECT = /\bi(?=mport\s*[^\s\w{*'"])|\br(?=equire\b)|(?<=\\)u/g;
+/** Each pattern matches one letter of a word that can be a part of a computed import. */
+const SUSPECTS: readonly RegExp[] = [
+  // `import` as a function, except with a plain path
+  /\bi(?=mport\s*[^\s\w{*'"])(?!mport\(['"][\w./-]*['"]\))/,
+  // `require(...)` and `module['require'](...)`
+  /\br(?=equire\b)|\bm(?=odule\b)/,
+  // An escape such as `\u0065`, which can spell these words
+  /(?<=\\)u/,
+];
+const SUSPECT = new RegExp(SUSPECTS.map(({ source }) => source).join('|'), 'g');
 
 /**
  * Returns the text for the bundler; `null` if the file has a computed import.
@@ -59,7 +67,8 @@ function isComputedImport(node: AnyNode, script: string): boolean {
   if (node.type !== 'CallExpression') return false;
   const [path] = node.arguments;
   if (path === undefined || path.type === 'Literal') return false;
-  // A student's own function can be called `require`. esbuild resolves only paths that start with a dot.
-  const textOf = ({ start, end }: AnyNode): string => script.slice(start, end);
-  return textOf(node.callee).includes('require') && /["'`}]\./.test(textOf(path));
+  const [callee, argument] = [node.callee, path].map(({ start, end }) => script.slice(start, end));
+  // A student's own function can be called `require`. esbuild resolves only paths that start with `./` or `../`.
+  const mayBePath = /["'`}]\./.test(argument ?? '') && argument?.includes('/') === true;
+  return mayBePath && /\b(require|module)\b/.test(callee ?? '');
 }
