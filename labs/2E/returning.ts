@@ -213,8 +213,7 @@ export const returning = scenarios(usual, {
   },
   '2E.41': {
     name: 'alone-for-a-while',
-    title:
-      'A lone leader that adds a server sends it heartbeats, and needs its vote after a restart',
+    title: 'A lone leader adds a second server, sends heartbeats, and cannot be re-elected alone',
     story: `A leader removes its only follower, is alone for a while, and adds another server. If it has stopped its
       heartbeat timer, it must restart that timer. Then it takes a snapshot at an index where it was still alone, and
       restarts. The configuration in its log has two servers, so its own vote must not elect it.`,
