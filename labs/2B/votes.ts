@@ -115,7 +115,7 @@ export const votes = scenarios(usual, {
   },
   '2B.58': {
     name: 'deposed-without-a-vote',
-    title: 'A leader that steps down without granting a vote starts an election later',
+    title: 'A leader that steps down starts its election timer, even if it grants no vote',
     story: `A server that was partitioned has a newer term and an old log. It asks for the leader’s vote. The leader
       steps down and denies its vote. Now there is no leader, the candidate cannot win, and the other servers are
       silent, so only the old leader can win. A leader has no election timer, and denying a vote does not start one, so

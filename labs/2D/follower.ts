@@ -156,7 +156,7 @@ export const follower = scenarios(usual, {
   '2D.13': {
     name: 'entries-overtake-the-snapshot',
     title:
-      'A follower rejects entries that overtake a snapshot, and stores them when they are resent',
+      'A follower rejects entries that arrive before the snapshot, and stores them when resent',
     story: `A snapshot is large and slow. The entries after it arrive first and are rejected. Then the snapshot arrives,
       then old requests whose entries are partly in the snapshot, and then the entries once more. With a snapshot, the
       position of an entry in the array is no longer its index.`,

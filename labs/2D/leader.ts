@@ -128,7 +128,7 @@ export const leader = scenarios(usual, {
   },
   '2D.25': {
     name: 'newer-snapshot-in-between',
-    title: 'The reply to an older snapshot acknowledges no entries of a newer one',
+    title: 'A leader does not count the reply to an older snapshot as a reply to a newer one',
     story: `While the follower installs a snapshot, the leader takes the next one. The reply refers to the first
       snapshot. If the leader attributes it to the newer snapshot, it believes that the follower has entries that never
       arrived, and commits entries that too few servers have.`,

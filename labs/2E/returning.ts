@@ -248,7 +248,8 @@ export const returning = scenarios(usual, {
   },
   '2E.42': {
     name: 'snapshot-replaces-a-change',
-    title: 'A follower keeps a configuration when a snapshot replaces the log entry that held it',
+    title:
+      'A configuration still counts after the follower installs a snapshot that covers the entry',
     story: `The follower has a snapshot with three servers, and a configuration of four in its log. The leader’s snapshot
       ends with that entry, so the log matches it. A server that only shortens its log, and keeps the servers of its old
       snapshot, forgets the change. Then two of four votes elect it.`,
