@@ -109,6 +109,14 @@ it("students with the same advisor's address are different people", async () => 
   });
 });
 
+it('two students with the same name and no ids both get a row', async () => {
+  const { logins } = await loginsIn(
+    under('Ann Ames', raft('a')),
+    'name\nAnn Ames\nWei Wang\nWei Wang',
+  );
+  expect(Object.keys(logins)).toEqual(['Ann Ames', 'Wei Wang', 'Wei Wang (2)']);
+});
+
 it('two submissions of one student are named before the grading', async () => {
   const files = { 'bo.zip': zip(raft('a')), 'lab-bo-final.zip': zip(raft('b')) };
   const { remarks } = await loginsIn(files, 'login\nbo');

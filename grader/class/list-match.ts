@@ -88,8 +88,13 @@ export function withClassList(
   for (const person of missing) {
     const id = idOf(idFor(person));
     if (people.has(person) || ids.has(id)) continue;
-    ids.add(id);
-    absent.push({ id, people: [person], attempts: [] });
+    // A list may have nothing but a name for two students with the same name.
+    const namesakes = absent.filter(({ people: [one = {}] }) => idOf(idFor(one)) === id).length;
+    absent.push({
+      id: namesakes === 0 ? id : `${id} (${namesakes + 1})`,
+      people: [person],
+      attempts: [],
+    });
   }
   const all = [...shared, ...absent].sort((one, other) => (one.id < other.id ? -1 : 1));
   return { submissions: all, partners: partners.map(idFor) };
