@@ -226,6 +226,9 @@ function submissionFiles(files: {
   };
 }
 
+const COMPUTED_IMPORT =
+  '`import()` and `require()` must not compute their paths. Use `import ... from` at the top of the file.';
+
 /** @param file - The name of the file in errors. */
 async function loadSource(path: string, file: string): Promise<OnLoadResult> {
   const refusal = (text: string): OnLoadResult => ({
@@ -235,7 +238,7 @@ async function loadSource(path: string, file: string): Promise<OnLoadResult> {
   if (text === undefined) return refusal(problem);
   try {
     const input = await bundlerInput(path, text, extname(path).replace(/^\.m?/, '') as Loader);
-    return input ?? refusal('this file computes the path of an import. Use `import ... from`.');
+    return input ?? refusal(COMPUTED_IMPORT);
   } catch (error) {
     if (!isBuildFailure(error)) throw error;
     return { errors: error.errors.map((one) => ({ ...one, location: { ...one.location, file } })) };
@@ -294,7 +297,8 @@ function buildError(messages: readonly Message[]): SubmissionError {
     ...(first.line === '' ? [] : [`    ${first.line}`]),
     ...others.map((other) => `${other.where === null ? '' : `${other.where}: `}${other.text}`),
   ];
-  return new SubmissionError(text.join('\n'), first.where);
+  const verdict = first.text === COMPUTED_IMPORT ? 'forbidden' : 'crashed';
+  return new SubmissionError(text.join('\n'), first.where, verdict);
 }
 
 /** The line with the error. Files outside the submission are never quoted. */
