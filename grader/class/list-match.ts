@@ -70,11 +70,11 @@ export function withClassList(
     isOtherAssignment ? defined({ ...person, moodle: undefined }) : person;
   const context = { list: list.map(usable), inTeams: inTeams.map(usable), submissions };
   const filled = submissions.map((one) => ({ ...matched(one, context), exported: one.people }));
-  const known = withoutReplaced(filled, includes);
+  const known = withoutReplaced(filled, isListedAs);
   const missing = context.list.filter(
     (person) =>
       !known.some(
-        ({ people, match }) => match !== 'none' && people.some((one) => includes(one, person)),
+        ({ people, match }) => match !== 'none' && people.some((one) => isListedAs(one, person)),
       ),
   );
   const candidates = missing.filter(({ group }) => inTeams.some((one) => one.group === group));
@@ -84,24 +84,29 @@ export function withClassList(
   const people = new Set(shared.flatMap((submission) => submission.people));
   const partners = missing.filter((person) => people.has(person));
   const ids = new Set(known.map(({ id }) => id));
-  const absent: ClassSubmission[] = [];
-  for (const person of missing) {
-    const id = idOf(idFor(person));
-    if (people.has(person) || ids.has(id)) continue;
-    // A list may have nothing but a name for two students with the same name.
-    const namesakes = absent.filter(({ people: [one = {}] }) => idOf(idFor(one)) === id).length;
-    absent.push({
-      id: namesakes === 0 ? id : `${id} (${namesakes + 1})`,
-      people: [person],
-      attempts: [],
-    });
-  }
+  const absent = emptySubmissions(
+    missing.filter((person) => !people.has(person) && !ids.has(idOf(idFor(person)))),
+  );
   const all = [...shared, ...absent].sort((one, other) => (one.id < other.id ? -1 : 1));
   return { submissions: all, partners: partners.map(idFor) };
 }
 
+/** Returns a submission without attempts for each person. If two have the same id, the second gets a number. */
+function emptySubmissions(people: readonly Person[]): readonly ClassSubmission[] {
+  const ids = people.map((person) => idOf(idFor(person)));
+  return people.map((person, at) => {
+    const id = idOf(idFor(person));
+    const namesakes = ids.slice(0, at).filter((other) => other === id).length;
+    return {
+      id: namesakes === 0 ? id : `${id} (${namesakes + 1})`,
+      people: [person],
+      attempts: [],
+    };
+  });
+}
+
 /** True if the first record was filled in from the second, or if both share an id. */
-function includes(one: Person, listed: Person): boolean {
+function isListedAs(one: Person, listed: Person): boolean {
   return (
     isSamePerson(one, listed) ||
     PERSON_FIELDS.every((field) => (listed[field] ?? one[field]) === one[field])

@@ -3,7 +3,7 @@
  *
  * esbuild asks a plugin for each import, with two exceptions. It follows the comment that names a source map. And for a
  * computed path, such as `import('./' + name)`, it lists folders and reads their `package.json`. In both cases it can
- * quote any file of the machine in an error. Its function `transform` opens no files, so the checks here use that.
+ * quote any file of the machine in an error. The checks here use its `transform`, which opens no files.
  */
 import { basename } from 'node:path';
 import { type AnyNode, parse } from 'acorn';
@@ -37,7 +37,7 @@ export async function bundlerInput(
   // The text keeps its length, so that positions in it stay correct.
   const contents = text.replace(/([#@]) sourceMappingURL=/g, '$1 sourceMappingUrl=');
   const options = { ...LANGUAGE, loader, sourcefile: basename(path) };
-  // `§` is a syntax error, except in comments and strings.
+  // `§` is a syntax error, except in comments and strings. If the marked text compiles, no suspect word is in the code.
   const marked = contents.replace(SUSPECT, '§');
   const isHarmless =
     loader === 'json' ||
