@@ -2,9 +2,9 @@
  * `raft-lab` in autograders. Its command `grade` searches subfolders and archives for the Raft, as `class grade` does.
  */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { SEVERAL_RAFTS, skeletonFiles } from '../class/find-raft.ts';
-import { filesInFolder } from '../class/handed-in.ts';
+import { filesInFolder, type HandedInFile } from '../class/handed-in.ts';
 import { withOpen } from '../class/open-submission.ts';
 import { buildPrograms } from '../grade/build.ts';
 import type { Grade } from '../run/points.ts';
@@ -21,21 +21,21 @@ async function findAndGrade(folder: string, options: GradeOptions): Promise<Grad
   if (!existsSync(folder)) checkSubmission(folder);
   const skeleton = await skeletonFiles(inKit('skeleton'));
   const opening = { programs: await buildPrograms(), sandbox: options.sandbox, skeleton };
-  return withOpen({ files: () => filesInFolder(folder) }, opening, ({ path, problem, notes }) => {
-    const [usual, ...others] = ['.', 'skeleton'].filter((name) =>
-      existsSync(join(folder, name, 'raft.ts')),
-    );
+  const files = () => filesInFolder(folder);
+  return withOpen({ files }, opening, async (found) => {
+    const usual = found.problem?.reason === SEVERAL_RAFTS ? usualRaft(await files()) : null;
+    if (usual === null) return gradeSubmission(folder, options, found);
     // The student sees the result at once, so the Raft in the usual place can win over backups.
-    if (problem?.reason === SEVERAL_RAFTS && usual !== undefined && others.length === 0) {
-      const note = `The submission has several Rafts. This is the grade of ${join(usual, 'raft.ts')}.`;
-      return gradeSubmission(folder, options, {
-        path: join(folder, usual),
-        problem: null,
-        notes: [note],
-      });
-    }
-    return gradeSubmission(folder, options, { path, problem, notes });
+    const notes = [`The submission has several Rafts. This is the grade of ${usual}.`];
+    const path = join(folder, dirname(usual));
+    return gradeSubmission(folder, options, { path, problem: null, notes });
   });
+}
+
+/** Returns `raft.ts` or `skeleton/raft.ts`; `null` if there are both, or neither. Links out of the folder do not count. */
+function usualRaft(files: readonly HandedInFile[]): string | null {
+  const [usual, other] = files.filter(({ path }) => /^(skeleton\/)?raft\.ts$/.test(path));
+  return usual === undefined || other !== undefined ? null : usual.path;
 }
 
 const program = emptyProgram();

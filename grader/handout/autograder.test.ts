@@ -178,6 +178,19 @@ describe('run_autograder', () => {
     expect(output).toContain('This is the grade of skeleton/raft.ts.');
   });
 
+  it.runIf(TEST_ALL)(
+    'does not choose between two folders, or follow a link called skeleton',
+    async () => {
+      handIn('mine');
+      handIn('backup', (election) => `${election}\nthrow new Error();`);
+      symlinkSync(join(KIT, 'reference'), join(submission, 'skeleton'));
+      expect(await graded()).toMatchObject({
+        score: 0,
+        output: expect.stringContaining('found 2 Rafts'),
+      });
+    },
+  );
+
   it.runIf(TEST_ALL)('does not choose between raft.ts and skeleton/raft.ts', async () => {
     handIn('skeleton');
     writeFileSync(join(root, 'submission/raft.ts'), 'export const raft = {};');
