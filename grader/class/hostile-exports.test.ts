@@ -1,9 +1,11 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { buildPrograms } from '../grade/build.ts';
 import { TEST_ALL } from '../testing.ts';
 import { fileOf, read, zipped } from './exports.test-helper.ts';
 import { FILES_MAX } from './handed-in.ts';
+import { withOpen } from './open-submission.ts';
 import { type Files, onDisk, raft, under, zip } from './shapes.test-helper.ts';
 
 /** The start of the file names of two students on each platform. The students choose the rest. */
@@ -119,4 +121,24 @@ describe('a folder', () => {
       expect(all).toMatchObject([{ rafts: ['ada'] }, {}, { rafts: ['too many files'] }]);
     },
   );
+});
+
+it('a reader gets a limited amount of files, so that it cannot fill the disk', async () => {
+  // The sizes are only claimed. Each file is an empty zip.
+  const files = ['a.zip', 'b.zip'].map((path) => ({
+    path,
+    size: 250_000_000,
+    read: async () => Buffer.from(zip({})),
+  }));
+  const options = {
+    programs: await buildPrograms(),
+    sandbox: 'process',
+    skeleton: new Set<string>(),
+  } as const;
+  const reason = await withOpen(
+    { files: async () => files },
+    options,
+    async ({ problem }) => problem?.reason,
+  );
+  expect(reason).toBe('files that are too large');
 });

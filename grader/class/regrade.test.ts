@@ -152,3 +152,10 @@ it("a single late file from Canvas cannot replace another student's submission",
   const { submissions } = await findEverybody({ folder, list: null, attempt: 'last' }, earlier);
   expect(submissions.map(({ id }) => id)).toEqual(['ada_1', 'mal_2', 'test_9']);
 });
+
+it.runIf(TEST_ALL)('a reused grade is no longer late if the new export says so', async () => {
+  const from = await graded(['ada_LATE_1_2_raft'], {});
+  const after = await graded(['ada_1_2_raft'], { earlier: { from, only: 'latest' } });
+  expect((await from.read('ada_1')).isLate).toBe(true);
+  expect((await after.read('ada_1')).isLate).toBe(false);
+});

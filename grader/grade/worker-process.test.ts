@@ -1,7 +1,7 @@
 import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { resultWithoutRun } from '../run/verdict.ts';
 import type { SandboxLevel } from '../sandbox/level.ts';
 import { TEST_ALL } from '../testing.ts';
@@ -235,4 +235,12 @@ it('no run counts after several killed runs, even if it was played', () => {
     verdict: 'endless loop',
     text: expect.stringContaining('not played, because 3 earlier runs had to be killed'),
   });
+});
+
+it("a process cannot write escape sequences to the grader's terminal", async () => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  await endOf("process.stderr.write('\\x1b[2Jforged', () => process.exit(1));");
+  const written = write.mock.calls.map(([text]) => text).join('');
+  write.mockRestore();
+  expect(written).toContain('\uFFFD[2Jforged');
 });

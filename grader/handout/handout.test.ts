@@ -95,6 +95,12 @@ describe("the students' folder", () => {
     expect(printed.code).toBe(0);
   });
 
+  it('has workers that need no other file', () => {
+    for (const name of ['grader-cli-worker.mjs', 'grader-student-tests-worker.mjs']) {
+      expect(text(`grader/engine/${name}`)).not.toContain('"esbuild"');
+    }
+  });
+
   it('has a known set of files, and is small', () => {
     const folders = [...new Set(files.map((file) => file.split('/').slice(0, -1).join('/')))];
     expect(folders.sort()).toEqual([
