@@ -3,7 +3,7 @@ import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Page, Route } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { brokenRules, openPage, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/browser.ts';
@@ -107,6 +107,34 @@ withBrowser('the site', () => {
       await page.keyboard.type('overtakes');
       await page.getByRole('option', { name: 'A snapshot overtakes' }).click();
       await page.waitForURL(/stories\/snapshot-overtakes/);
+    });
+
+    it('finds a word that the reader typed before the index arrived', async () => {
+      const slow = await openPage(browser);
+      const index = new Promise<Route>((resolve) => slow.route('**/assets/search.js', resolve));
+      await slow.clock.install();
+      await slow.goto(`${addressOf(server)}labs/2a.html`);
+      await slow.keyboard.press('/');
+      await slow.keyboard.type('overtakes');
+      // TypeDoc searches 200 ms after the last key.
+      await slow.clock.runFor(1_000);
+      await (await index).continue();
+      await slow.getByRole('option', { name: 'A snapshot overtakes' }).waitFor();
+      await slow.close();
+    });
+
+    it('loads the index for a reader who opens the search while the page loads', async () => {
+      const slow = await openPage(browser);
+      // Presses the key as soon as TypeDoc's script listens for it.
+      await slow.route('**/assets/main.js', async (route) => {
+        const script = await (await route.fetch()).text();
+        const key = "document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '/' }))";
+        await route.fulfill({ contentType: 'text/javascript', body: `${script}\n;${key}` });
+      });
+      await slow.goto(`${addressOf(server)}labs/2a.html`);
+      await slow.keyboard.type('overtakes');
+      await slow.getByRole('option', { name: 'A snapshot overtakes' }).waitFor();
+      await slow.close();
     });
 
     it('breaks no rule of accessibility, in light and dark, also on a phone', async () => {

@@ -37,8 +37,9 @@ export function Frame({ title, main, aside, isWide, path, toRoot, parts }: Frame
         <link rel="stylesheet" href={`${toRoot}assets/highlight.css`} />
         <link rel="stylesheet" href={`${toRoot}assets/book.css`} />
         <script dangerouslySetInnerHTML={{ __html: CHOOSE_COLOURS }} />
-        <script defer src={`${toRoot}assets/main.js`} />
+        {/* The scripts run in this order. Ours must listen before TypeDoc's can open the search. */}
         <script type="module" src={`${toRoot}assets/book.js`} />
+        <script defer src={`${toRoot}assets/main.js`} />
       </head>
       <body class={isWide ? 'wide' : ''}>
         <a class="skip" href="#main">
