@@ -87,7 +87,7 @@ withBrowser('the site', () => {
       expect(await link.evaluate((element) => element === document.activeElement)).toBe(true);
     });
 
-    it('opens a line of the reference, and shows the run without it', async () => {
+    it.runIf(TEST_ALL)('opens a line of the reference, and shows the run without it', async () => {
       await open('reference/election.html');
       await page.getByText('without this', { exact: true }).click();
       await page.getByText('A server grants its vote even if').waitFor();
@@ -109,7 +109,7 @@ withBrowser('the site', () => {
       await page.waitForURL(/stories\/snapshot-overtakes/);
     });
 
-    it('finds a word that the reader typed before the index arrived', async () => {
+    it.runIf(TEST_ALL)('finds a word that the reader typed before the index arrived', async () => {
       const slow = await openPage(browser);
       const index = new Promise<Route>((resolve) => slow.route('**/assets/search.js', resolve));
       await slow.clock.install();
@@ -123,19 +123,22 @@ withBrowser('the site', () => {
       await slow.close();
     });
 
-    it('loads the index for a reader who opens the search while the page loads', async () => {
-      const slow = await openPage(browser);
-      // Presses the key as soon as TypeDoc's script listens for it.
-      await slow.route('**/assets/main.js', async (route) => {
-        const script = await (await route.fetch()).text();
-        const key = "document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '/' }))";
-        await route.fulfill({ contentType: 'text/javascript', body: `${script}\n;${key}` });
-      });
-      await slow.goto(`${addressOf(server)}labs/2a.html`);
-      await slow.keyboard.type('overtakes');
-      await slow.getByRole('option', { name: 'A snapshot overtakes' }).waitFor();
-      await slow.close();
-    });
+    it.runIf(TEST_ALL)(
+      'loads the index for a reader who opens the search while the page loads',
+      async () => {
+        const slow = await openPage(browser);
+        // Presses the key as soon as TypeDoc's script listens for it.
+        await slow.route('**/assets/main.js', async (route) => {
+          const script = await (await route.fetch()).text();
+          const key = "document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '/' }))";
+          await route.fulfill({ contentType: 'text/javascript', body: `${script}\n;${key}` });
+        });
+        await slow.goto(`${addressOf(server)}labs/2a.html`);
+        await slow.keyboard.type('overtakes');
+        await slow.getByRole('option', { name: 'A snapshot overtakes' }).waitFor();
+        await slow.close();
+      },
+    );
 
     it('breaks no rule of accessibility, in light and dark, also on a phone', async () => {
       const tested = await openPage(browser, { bypassCSP: true });

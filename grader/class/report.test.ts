@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { brokenRulesInLightAndDark, openPage, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/browser.ts';
 import { NASTY, perfect, sample, unloaded } from '../report/formats/samples.test-helper.ts';
+import { TEST_ALL } from '../testing.ts';
 import type { StoredSubmission } from './directory.ts';
 import { failureGroups } from './failure-groups.ts';
 import { htmlText } from './html.ts';
@@ -193,9 +194,12 @@ withBrowser('the report of a class on a phone and in dark mode', () => {
   });
   afterAll(() => browser.close());
 
-  it.each([1280, 390])('breaks no rule of accessibility at a width of %i', async (width) => {
-    await page.setViewportSize({ width, height: 844 });
-    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
-    expect(await brokenRulesInLightAndDark(page)).toEqual([]);
-  });
+  it.each(TEST_ALL ? [1280, 390] : [390])(
+    'breaks no rule of accessibility at a width of %i',
+    async (width) => {
+      await page.setViewportSize({ width, height: 844 });
+      expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
+      expect(await brokenRulesInLightAndDark(page)).toEqual([]);
+    },
+  );
 });

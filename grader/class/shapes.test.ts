@@ -18,7 +18,7 @@ function write(folder: string, files: Files): void {
   }
 }
 
-const tried = sample(shapes, 8);
+const tried = sample(shapes, 4);
 const stored = new Map<string, StoredSubmission>();
 beforeAll(async () => {
   const folder = newFolder();

@@ -5,6 +5,7 @@ import { type TransformOptions, transformSync } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { makePanel } from '../mutants/panel.ts';
 import { scriptOf } from '../sandbox/bundle.ts';
+import { TEST_ALL } from '../testing.ts';
 import * as fingerprints from './fingerprints.ts';
 import { fingerprintsOfKnown, skeletonRuns } from './fingerprints.ts';
 import { newFolder } from './samples.test-helper.ts';
@@ -75,21 +76,24 @@ describe('fingerprints', () => {
     expect(shared.length / reference.length).toBeGreaterThan(0.9);
   });
 
-  it('are found if only the bundler can parse the files, and other code is added', async () => {
-    const added = 'export const unused = /(/;';
-    const folder = newFolder();
-    const filter = (path: string): boolean => !path.includes('.test');
-    const original = newFolder();
-    for (const to of [original, folder]) cpSync(REFERENCE, to, { recursive: true, filter });
-    for (const name of readdirSync(folder).filter((one) => one !== 'raft.ts')) {
-      const path = join(folder, name);
-      writeFileSync(path, `${readFileSync(path, 'utf8')}\n${added}\n`);
-    }
-    cpSync(SIM, join(folder, 'decoy'), { recursive: true });
-    const copy = new Set(await fingerprintsOf(folder, skeleton));
-    const known = new Set(await fingerprintsOf(original, skeleton));
-    expect(percentShared(copy, known)).toBeGreaterThan(SIMILAR_PERCENT);
-  });
+  it.runIf(TEST_ALL)(
+    'are found if only the bundler can parse the files, and other code is added',
+    async () => {
+      const added = 'export const unused = /(/;';
+      const folder = newFolder();
+      const filter = (path: string): boolean => !path.includes('.test');
+      const original = newFolder();
+      for (const to of [original, folder]) cpSync(REFERENCE, to, { recursive: true, filter });
+      for (const name of readdirSync(folder).filter((one) => one !== 'raft.ts')) {
+        const path = join(folder, name);
+        writeFileSync(path, `${readFileSync(path, 'utf8')}\n${added}\n`);
+      }
+      cpSync(SIM, join(folder, 'decoy'), { recursive: true });
+      const copy = new Set(await fingerprintsOf(folder, skeleton));
+      const known = new Set(await fingerprintsOf(original, skeleton));
+      expect(percentShared(copy, known)).toBeGreaterThan(SIMILAR_PERCENT);
+    },
+  );
 
   it('are found in a call that claims to have no effect', async () => {
     const { script } = await scriptOf(REFERENCE);
@@ -102,20 +106,26 @@ describe('fingerprints', () => {
     expect(percentShared(copy, new Set(reference))).toBeGreaterThan(SIMILAR_PERCENT);
   });
 
-  it('find the reference in a Raft of lab 2T that was taken out of the panel', async () => {
-    const known = new Set(await fingerprintsOfKnown(REFERENCE, skeleton));
-    const { rafts } = await makePanel();
-    const taken = ['reference', 'pre-vote', 'longest-log-wins'].map(async (id) => {
-      const code = rafts.find((raft) => raft.id === id)?.bundle.code ?? '';
-      const folder = newFolder();
-      const uncounted = code.replace(/\+\+\$\$ticks>\d+&&\$\$stop\(\)[;,]/g, '');
-      writeFileSync(join(folder, 'raft.ts'), `export const raft = (${uncounted})().exports.raft;`);
-      return percentShared(new Set(await fingerprintsOf(folder, skeleton)), known);
-    });
-    for (const percent of await Promise.all(taken)) expect(percent).toBeGreaterThan(80);
-    const other = await fingerprintsOf(LEAST, skeleton);
-    expect(percentShared(new Set(other), known)).toBeLessThan(10);
-  });
+  it.runIf(TEST_ALL)(
+    'find the reference in a Raft of lab 2T that was taken out of the panel',
+    async () => {
+      const known = new Set(await fingerprintsOfKnown(REFERENCE, skeleton));
+      const { rafts } = await makePanel();
+      const taken = ['reference', 'pre-vote', 'longest-log-wins'].map(async (id) => {
+        const code = rafts.find((raft) => raft.id === id)?.bundle.code ?? '';
+        const folder = newFolder();
+        const uncounted = code.replace(/\+\+\$\$ticks>\d+&&\$\$stop\(\)[;,]/g, '');
+        writeFileSync(
+          join(folder, 'raft.ts'),
+          `export const raft = (${uncounted})().exports.raft;`,
+        );
+        return percentShared(new Set(await fingerprintsOf(folder, skeleton)), known);
+      });
+      for (const percent of await Promise.all(taken)) expect(percent).toBeGreaterThan(80);
+      const other = await fingerprintsOf(LEAST, skeleton);
+      expect(percentShared(new Set(other), known)).toBeLessThan(10);
+    },
+  );
 
   it('differ for other code', async () => {
     const others = await fingerprintsOf(SIM, skeleton);

@@ -99,34 +99,37 @@ it.runIf(TEST_ALL)('class regrade still knows who handed in nothing', async () =
   expect(regraded.text).toContain('Handed in nothing: 1 (zoe).');
 });
 
-it('class regrade keeps the class list and --attempt, and applies a new list to reused grades', async () => {
-  const [submissions, folder] = [newFolder(), newFolder()];
-  const at = (name: string): string => join(folder, name);
-  const roster = (email: string): readonly string[] => {
-    writeFileSync(at('list.csv'), `login,email\nada,${email}\n`);
-    return ['--roster', at('list.csv')];
-  };
-  const regrade = async (from: string, out: string, ...options: string[]): Promise<string> => {
-    await raftLab(
-      'class',
-      'regrade',
-      at(from),
-      submissions,
-      '--only=latest',
-      '--out',
-      at(out),
-      ...options,
-    );
-    return readFileSync(at(`${out}/grades.csv`), 'utf8');
-  };
-  writeFileSync(join(submissions, 'ada.ts'), '');
-  const options = ['--scenario=2A.1', '--attempt=best', ...roster('old@example.edu')];
-  await raftLab('class', 'grade', submissions, '--out', at('1'), ...options);
-  writeFileSync(join(submissions, 'ada.ts'), 'export const raft = ;');
-  expect(await regrade('1', '2')).toContain('old@example.edu');
-  expect(readFileSync(at('2/manifest.json'), 'utf8')).toContain('"attempt": "best"');
-  expect(await regrade('2', '3', ...roster('new@example.edu'))).toContain('new@example.edu');
-});
+it.runIf(TEST_ALL)(
+  'class regrade keeps the class list and --attempt, and applies a new list to reused grades',
+  async () => {
+    const [submissions, folder] = [newFolder(), newFolder()];
+    const at = (name: string): string => join(folder, name);
+    const roster = (email: string): readonly string[] => {
+      writeFileSync(at('list.csv'), `login,email\nada,${email}\n`);
+      return ['--roster', at('list.csv')];
+    };
+    const regrade = async (from: string, out: string, ...options: string[]): Promise<string> => {
+      await raftLab(
+        'class',
+        'regrade',
+        at(from),
+        submissions,
+        '--only=latest',
+        '--out',
+        at(out),
+        ...options,
+      );
+      return readFileSync(at(`${out}/grades.csv`), 'utf8');
+    };
+    writeFileSync(join(submissions, 'ada.ts'), '');
+    const options = ['--scenario=2A.1', '--attempt=best', ...roster('old@example.edu')];
+    await raftLab('class', 'grade', submissions, '--out', at('1'), ...options);
+    writeFileSync(join(submissions, 'ada.ts'), 'export const raft = ;');
+    expect(await regrade('1', '2')).toContain('old@example.edu');
+    expect(readFileSync(at('2/manifest.json'), 'utf8')).toContain('"attempt": "best"');
+    expect(await regrade('2', '3', ...roster('new@example.edu'))).toContain('new@example.edu');
+  },
+);
 
 it('class gradebook does not use one list of times for several results', async () => {
   const { text } = await raftLab('class', 'gradebook', 'a', 'b', '--late=p', '--submitted=t.csv');

@@ -6,6 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { loadSubmission } from '../grade/in-process.ts';
 import { playOn, scenarioOf } from '../run/testing.ts';
 import { writeSubmission } from '../sandbox/testing.ts';
+import { TEST_ALL } from '../testing.ts';
 import { toLines } from '../trace/file.ts';
 import { freshState } from '../trace/testing.ts';
 import { ROOT } from './command-line.ts';
@@ -63,7 +64,7 @@ describe('replay', () => {
     expect(code).toBe(1);
   });
 
-  it('prints the verdict if a handler is missing, or the whole Raft', async () => {
+  it.runIf(TEST_ALL)('prints the verdict if a handler is missing, or the whole Raft', async () => {
     const { code, text } = await replay('skeleton');
     expect(text).toMatch(/\nNow: not written yet: `restart` \(lab 2A\)\n$/);
     expect(code).toBe(1);

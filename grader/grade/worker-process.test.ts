@@ -161,7 +161,7 @@ describe('a process is killed', () => {
       for (;;) writeSync(3, Buffer.concat([asked.subarray(0, 16), length, body]));
     });`;
 
-  it('if a single run is too slow', async () => {
+  it.runIf(TEST_ALL)('if a single run is too slow', async () => {
     const end = 'out of budget: the run takes more than 0.5 s of processor time';
     expect(await endsOf(script, { runs: 2, runMs: 500 })).toEqual([end, end]);
   });

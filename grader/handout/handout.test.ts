@@ -269,7 +269,7 @@ describe("in the students' folder", () => {
     expect(code).toBe(0);
   });
 
-  it('lab --test plays one scenario', async () => {
+  it.runIf(TEST_ALL)('lab --test plays one scenario', async () => {
     const { lines } = await run('lab', '2A', '--folder', 'solution', '--test', '2A.3');
     expect(lines).toContain('1 of 1 scenario passed.');
   });

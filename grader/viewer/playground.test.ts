@@ -10,6 +10,7 @@ import { openBrowser } from '../cli/browser.ts';
 import { addressOf } from '../cli/page-server.ts';
 import { startPlayServer } from '../cli/play-server.ts';
 import { readSchedule } from '../explore/file.ts';
+import { TEST_ALL } from '../testing.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-lab-play-'));
 const folder = join(root, 'reference');
@@ -98,7 +99,7 @@ withBrowser('the playground', () => {
       await page.getByRole('heading', { name: 'Your Raft, step by step' }).waitFor();
     });
 
-    it('shows the newest entries of the logs beside the buttons', async () => {
+    it.runIf(TEST_ALL)('shows the newest entries of the logs beside the buttons', async () => {
       await page.reload();
       await row('s1 follower 0');
       await click('Time out: s1');

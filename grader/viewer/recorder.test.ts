@@ -11,6 +11,7 @@ import { shortestRun } from '../explore/shortest-run.ts';
 import { recorderPage, viewerFile } from '../grade/page.ts';
 import { clearestRun } from '../mutants/failed-run.ts';
 import { mutants } from '../mutants/mutants.ts';
+import { TEST_ALL } from '../testing.ts';
 import { flightFor } from './testing.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-recorder-'));
@@ -75,7 +76,7 @@ withBrowser('the flight recorder', () => {
       await other.close();
     });
 
-    it('keeps the names of idle servers apart', async () => {
+    it.runIf(TEST_ALL)('keeps the names of idle servers apart', async () => {
       const other = await openPage(browser);
       await other.goto(await pageOfFailure('installs-old-snapshots'));
       await other.getByRole('heading', { level: 1 }).waitFor();
@@ -90,7 +91,7 @@ withBrowser('the flight recorder', () => {
       await other.close();
     });
 
-    it('shows since when a server has no timer, and goes there', async () => {
+    it.runIf(TEST_ALL)('shows since when a server has no timer, and goes there', async () => {
       const other = await openPage(browser);
       await other.goto(await pageOfFailure('one-heartbeat-only'));
       const gap = other.getByRole('button', { name: /^no timer since #\d+$/ });
