@@ -16,7 +16,7 @@ import { labs } from '../../labs/index.ts';
 import type { Grade } from '../run/points.ts';
 import { whyNot } from '../sandbox/launch.ts';
 import type { SandboxLevel } from '../sandbox/level.ts';
-import { sample, TEST_ALL } from '../testing.ts';
+import { sample } from '../testing.ts';
 import type { Attack } from './attack.test-helper.ts';
 import { refused } from './attacks-refused.test-helper.ts';
 import { hostile } from './attacks-run.test-helper.ts';
@@ -108,7 +108,7 @@ const levels = (['ses', 'process', 'os'] as const).filter((level) => {
   return problem === null;
 });
 
-describe.each(levels.filter((level) => TEST_ALL || level === 'process'))('at level %s', (level) => {
+describe.each(levels)('at level %s', (level) => {
   it.each(sample([...hostile, ...harmless], 2))('$id: $story', (attack) => tryOut(attack, level));
 
   it('a correct submission beside them passes', async () => {

@@ -58,14 +58,17 @@ describe.each(levels)('a reader at level %s', (level) => {
     expect(await compiled({ 'raft.ts': outside }, level)).toMatch(/is outside the submission's/);
   });
 
-  it.runIf(TEST_ALL)('ends if the compiler takes too much memory', async () => {
-    // The texts have two gigabytes together, and the compiler may use one.
-    const members = Array.from({ length: 26 }, (_, at) => `a${at + 1} = a${at} + a${at}`).join();
-    const bomb = `enum E { a0 = "${'x'.repeat(16)}", ${members} }`;
-    expect(await compiled({ 'raft.ts': `${raftText()}${bomb} E;` }, level)).toMatch(
-      /^SubmissionError: the (files take more than|code makes the compiler crash)/,
-    );
-  });
+  it.runIf(TEST_ALL || level === 'process')(
+    'ends if the compiler takes too much memory',
+    async () => {
+      // The texts have two gigabytes together, and the compiler may use one.
+      const members = Array.from({ length: 26 }, (_, at) => `a${at + 1} = a${at} + a${at}`).join();
+      const bomb = `enum E { a0 = "${'x'.repeat(16)}", ${members} }`;
+      expect(await compiled({ 'raft.ts': `${raftText()}${bomb} E;` }, level)).toMatch(
+        /^SubmissionError: the (files take more than|code makes the compiler crash)/,
+      );
+    },
+  );
 });
 
 /** A reader that runs this script, as if a file had taken it over. */
