@@ -9,8 +9,10 @@ const submission = process.env['RAFT_LAB_SUBMISSION'] ?? 'reference';
  */
 const shared = { testTimeout: 3_600_000, hookTimeout: 3_600_000, isolate: false };
 
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   test: {
+    // `npm run test:all` sets the mode, because cmd.exe cannot set a variable in front of a command.
+    env: mode === 'all' ? { RAFT_LAB_TESTS: 'all' } : {},
     // Vitest leaves one core free, which is half of a small machine.
     maxWorkers: '100%',
     globalSetup: 'grader/temporary-folder.test-helper.ts',
@@ -35,4 +37,4 @@ export default defineConfig({
       },
     ],
   },
-});
+}));

@@ -8,6 +8,7 @@ import {
   Option,
 } from '@commander-js/extra-typings';
 import { ClassError } from '../class/class-error.ts';
+import { InstallationError } from '../run/installation-error.ts';
 
 /** A command line that cannot be carried out. The message says what is wrong and what to do. */
 export class UsageError extends Error {}
@@ -64,7 +65,7 @@ export function commandsOf(
   return new Map([[name, command], ...below]);
 }
 
-/** Runs a command line. The exit code is that of the command, or 2 if the command line is wrong. */
+/** Runs a command line. The exit code is that of the command, or 2 if it cannot be carried out. */
 export async function run(
   program: CommandUnknownOpts,
   args: readonly string[] = process.argv.slice(2),
@@ -81,6 +82,9 @@ export async function run(
       process.exitCode = error.exitCode === 0 ? 0 : 2;
     } else if (error instanceof UsageError || error instanceof ClassError) {
       console.error(`error: ${error.message}`);
+      process.exitCode = 2;
+    } else if (error instanceof InstallationError) {
+      console.error(`installation error: ${error.message}`);
       process.exitCode = 2;
     } else if (error instanceof Error && 'code' in error && DISK.has(error.code)) {
       console.error(`error: ${DISK.get(error.code)} (${error.message})`);
