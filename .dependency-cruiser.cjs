@@ -32,7 +32,7 @@ const LAYERS = {
   class: ['run', 'report', 'conformance', 'sandbox', 'viewer', 'grade'],
   'student-tests': ['run', 'report', 'sandbox', 'grade'],
   mutants: ['run', 'sandbox', 'grade', 'student-tests', 'conformance'],
-  handout: ['conformance', 'sandbox', 'grade', 'student-tests', 'mutants'],
+  handout: ['conformance', 'sandbox', 'grade', 'class', 'student-tests', 'mutants'],
   book: [
     ...['trace', 'run', 'report', 'explore', 'tla', 'conformance', 'sandbox', 'viewer'],
     ...['grade', 'mutants', 'handout'],

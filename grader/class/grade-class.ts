@@ -11,7 +11,7 @@ import { ResultsDirectory, type SubmissionFiles, type SubmissionRecord } from '.
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { type ClassSource, type Everybody, findEverybody } from './everybody.ts';
 import { skeletonFiles } from './find-raft.ts';
-import { fingerprintsOfKnown, skeletonRuns } from './fingerprints.ts';
+import { skeletonRuns } from './fingerprints.ts';
 import { type GradingSettings, gradeOne, type KnownCode } from './grade-one.ts';
 import { manifestOf, type Only } from './manifest.ts';
 import { hashOf, NOTHING, type OpeningOptions } from './open-submission.ts';
@@ -31,8 +31,8 @@ export interface ClassGrading extends GradingSettings, ClassSource {
   readonly kit: Kit;
   /** The folder of the skeleton. */
   readonly skeleton: string;
-  /** The folder of the reference, to find copies of it. */
-  readonly reference: string;
+  /** The fingerprints of the reference, to find copies of it. */
+  readonly reference: readonly string[];
   /** An earlier grading whose unchanged grades are reused. */
   readonly earlier: EarlierGrading | null;
   /** See `OtherGradings`. */
@@ -93,7 +93,7 @@ async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<
   const known: KnownCode = {
     files: await skeletonFiles(grading.skeleton),
     runs,
-    reference: new Set(await fingerprintsOfKnown(grading.reference, runs)),
+    reference: new Set(grading.reference),
   };
   const directory = await ResultsDirectory.begin(out, manifest, grading);
   // `--resume` needs the earlier classes if this grading is interrupted.

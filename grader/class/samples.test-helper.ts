@@ -113,7 +113,7 @@ export function gradingOf(
     sandbox: 'none',
     skeleton: folderOf('skeleton'),
     // The reference would be similar to most of the class.
-    reference: folderOf('skeleton'),
+    reference: [],
     earlier: null,
     earlierClasses: [],
     list: null,

@@ -4,7 +4,7 @@
 import { writeFile } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { inKit } from './command-line.ts';
+import { inKit } from './places.ts';
 import { paint, print } from './terminal.ts';
 
 export function addAgreement(program: CommandUnknownOpts): void {

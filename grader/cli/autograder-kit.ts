@@ -8,13 +8,14 @@ import { filesInFolder, type HandedInFile } from '../class/handed-in.ts';
 import { withOpen } from '../class/open-submission.ts';
 import { buildPrograms } from '../grade/build.ts';
 import type { Grade } from '../run/points.ts';
-import { emptyProgram, inKit, run } from './command-line.ts';
+import { emptyProgram, run } from './command-line.ts';
 import { addConvert } from './convert.ts';
 import { addDoctor } from './doctor.ts';
 import { addExplain } from './explain.ts';
 import { checkSubmission } from './files.ts';
 import { addGrade } from './grade.ts';
 import { type GradeOptions, gradeSubmission } from './grade-submission.ts';
+import { inKit } from './places.ts';
 import { addReplay } from './replay.ts';
 
 async function findAndGrade(folder: string, options: GradeOptions): Promise<Grade> {

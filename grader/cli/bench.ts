@@ -2,8 +2,9 @@
 import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { inKit, UsageError } from './command-line.ts';
+import { UsageError } from './command-line.ts';
 import { upTo } from './options.ts';
+import { inKit } from './places.ts';
 import { print } from './terminal.ts';
 
 /** Two models with fewer than ten thousand states, and the largest that both checkers finish within three minutes. */

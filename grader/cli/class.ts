@@ -7,7 +7,7 @@ import type { ClassGrading } from '../class/grade-class.ts';
 import type { Person } from '../report/formats/person.ts';
 import { plainly } from '../report/terminal.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
-import { inKit, UsageError } from './command-line.ts';
+import { UsageError } from './command-line.ts';
 import { checkLevel } from './doctor.ts';
 import { addGradebook } from './gradebook.ts';
 import {
@@ -22,6 +22,7 @@ import {
   tracesOption,
 } from './options.ts';
 import { openInBrowser } from './picture.ts';
+import { inKit } from './places.ts';
 import { counted, print } from './terminal.ts';
 
 export function addClass(program: CommandUnknownOpts): void {
@@ -212,6 +213,7 @@ async function gradeAll(grading: GradeAll): Promise<void> {
   const { gradeClass } = await import('../class/grade-class.ts');
   const { kitLine, thisKit } = await import('../grade/kit.ts');
   const { buildPrograms } = await import('../grade/build.ts');
+  const { referenceFingerprints } = await import('../handout/fingerprints.ts');
   checkLevel(grading.sandbox);
   const kit = await thisKit();
   const { graded, before, faults, unreadable, remarks } = await gradeClass({
@@ -220,7 +222,7 @@ async function gradeAll(grading: GradeAll): Promise<void> {
     programs: await buildPrograms(),
     kit,
     skeleton: inKit('skeleton'),
-    reference: inKit('reference'),
+    reference: await referenceFingerprints(),
     now: () => performance.now(),
     print: (line) => console.log(line),
   });

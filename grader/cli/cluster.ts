@@ -1,13 +1,13 @@
 /** `raft-lab cluster`: runs a student's Raft as real servers. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { inKit } from './command-line.ts';
 import { readsOption, upTo } from './options.ts';
+import { usualRaft } from './places.ts';
 
 export function addCluster(program: CommandUnknownOpts): void {
   program
     .command('cluster')
     .description('Run your Raft as real servers with a key-value store.')
-    .argument('[folder]', 'folder that contains raft.ts', inKit('skeleton'))
+    .argument('[folder]', 'folder that contains raft.ts', usualRaft())
     .option('--servers <count>', 'number of servers', upTo(9), 3)
     .option('--port <port>', 'port of the first server (default: free ports)', upTo(65_000))
     .option('--open', 'watch the cluster in your browser')

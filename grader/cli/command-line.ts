@@ -1,12 +1,11 @@
 /** The rules that all commands share: how they read their command line, and how they exit. */
-import { join, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import {
   Command,
   CommanderError,
   type CommandUnknownOpts,
   Option,
 } from '@commander-js/extra-typings';
+import kit from '../../package.json' with { type: 'json' };
 import { ClassError } from '../class/class-error.ts';
 import { InstallationError } from '../run/installation-error.ts';
 
@@ -28,19 +27,13 @@ export function refuseOn(
   };
 }
 
-/** The kit's root. */
-export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-
-/** Makes a path in the kit relative to the current folder, so that commands work from any folder. */
-export function inKit(path: string): string {
-  return relative(process.cwd(), join(ROOT, path)) || '.';
-}
-
 /** `raft-lab` without any command. */
 export function emptyProgram(): Command {
-  return new Command('npx raft-lab')
+  const program = new Command('npx raft-lab').version(kit.version, '-v, --version');
+  for (const option of program.options) option.hideHelp(); // The last line of the help names them.
+  return program
     .addHelpOption(new Option('-h, --help').hideHelp())
-    .addHelpText('after', '\nOptions and examples of a command: npx raft-lab <command> --help')
+    .addHelpText('after', '\nMore: npx raft-lab <command> --help, npx raft-lab --version')
     .configureHelp({
       subcommandTerm: (command) => [command.name(), ...argumentsOf(command)].join(' '),
     })

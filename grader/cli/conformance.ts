@@ -2,8 +2,9 @@
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { ConformanceResult } from '../conformance/compare.ts';
 import type { ConformanceModel } from '../conformance/walk.ts';
-import { inKit, refuseOn } from './command-line.ts';
+import { refuseOn } from './command-line.ts';
 import { upTo } from './options.ts';
+import { inKit } from './places.ts';
 import { print } from './terminal.ts';
 
 const MODELS: readonly ConformanceModel[] = ['Conflicts', 'Compacting', 'Joining'];

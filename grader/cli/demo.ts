@@ -2,7 +2,7 @@
 import { mkdir } from 'node:fs/promises';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { DEFAULT_LEVEL } from '../sandbox/level.ts';
-import { inKit } from './command-line.ts';
+import { inKit } from './places.ts';
 import type { Selection } from './selection.ts';
 
 export function addDemo(program: CommandUnknownOpts): void {

@@ -11,7 +11,7 @@ import { sample, TEST_ALL } from '../testing.ts';
 import { readTrace } from '../trace/file.ts';
 import { freshState } from '../trace/testing.ts';
 import { flightIn } from '../viewer/testing.ts';
-import { ROOT } from './command-line.ts';
+import { ROOT } from './places.ts';
 import { type Printed, raftLab } from './run.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-grade-'));

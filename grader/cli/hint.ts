@@ -2,7 +2,7 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
-import { inKit } from './command-line.ts';
+import { handoutOf } from './places.ts';
 import { paint, print } from './terminal.ts';
 
 const PUPPETS = 'Your code runs on one server only, "the server". The scenario plays its peers.';
@@ -28,7 +28,7 @@ async function hintLines(lab: Lab, scenario: Scenario): Promise<readonly string[
   const { id, name, title, story, sometimes, points, kind } = scenario;
   const { servers, puppets = [] } = scenario.setup(new Stream(id, 'hint'), 1);
   const step = firstStepFor(lab.id, [id]);
-  const handout = inKit(`labs/${lab.id}/README.md`);
+  const handout = handoutOf(lab.id);
   const needs = sometimes.map((milestone) => milestoneClauses[milestone]);
   return [
     paint('bold', `${id} ${name}: ${title}`),

@@ -2,8 +2,8 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { inKit } from './command-line.ts';
 import { labOption, saltOption, seedsOption, upTo } from './options.ts';
+import { inKit } from './places.ts';
 import { print } from './terminal.ts';
 
 export function addKit(program: CommandUnknownOpts): void {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { makePanel } from '../mutants/panel.ts';
 import { panelText } from '../student-tests/panel.ts';
-import { ROOT } from './command-line.ts';
+import { ROOT } from './places.ts';
 import { type Printed, raftLab } from './run.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-2t-'));

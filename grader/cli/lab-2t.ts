@@ -6,8 +6,9 @@ import { type Panel, readPanel } from '../student-tests/panel.ts';
 import { runStudentTests } from '../student-tests/run-tests.ts';
 import { UnusableFile } from '../student-tests/scenarios.ts';
 import { scoreLines, scoreOf, testRunLines } from '../student-tests/score.ts';
-import { ROOT, refuseOn, UsageError } from './command-line.ts';
+import { refuseOn, UsageError } from './command-line.ts';
 import { read } from './files.ts';
+import { ROOT } from './places.ts';
 import { paint, print } from './terminal.ts';
 
 export interface OwnScenariosOptions {

@@ -14,8 +14,8 @@ import { counted } from '../report/words.ts';
 import type { Lab } from '../run/lab.ts';
 import { gradeLab, type ScenarioGrade, skipIfBasisFailed } from '../run/points.ts';
 import { traceText } from '../trace/file.ts';
-import { inKit } from './command-line.ts';
 import { openInBrowser, withPicture } from './picture.ts';
+import { handoutOf } from './places.ts';
 import { paint, print } from './terminal.ts';
 
 /** The number of lines that a terminal shows at once. */
@@ -205,7 +205,7 @@ function pastLines(
 function nextLines(lab: Lab, step: HandoutStep, failed: readonly string[]): readonly string[] {
   const scenario = failed.find((id) => isNamed(step.text, id));
   return [
-    `Next step, ${step.number} of ${step.of} in ${inKit(`labs/${lab.id}/README.md`)}:`,
+    `Next step, ${step.number} of ${step.of} in ${handoutOf(lab.id)}:`,
     `  ${step.text}`,
     `  To read about ${scenario}: npx raft-lab hint ${scenario}`,
   ];

@@ -2,7 +2,7 @@
 import { relative, resolve } from 'node:path';
 import { execa } from 'execa';
 import type { Lab } from '../run/lab.ts';
-import { ROOT } from './command-line.ts';
+import { ROOT } from './places.ts';
 
 /** Plays the labs in a browser until the user stops it. Returns whether all scenarios passed. */
 export async function openLabs(labs: readonly Lab[], folder: string): Promise<boolean> {

@@ -1,7 +1,8 @@
 /** `raft-lab lab`: plays the scenarios of a lab on a student's Raft. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { inKit, UsageError } from './command-line.ts';
+import { UsageError } from './command-line.ts';
 import { jobsOption } from './options.ts';
+import { inProject, usualRaft } from './places.ts';
 
 const ONLY_2T = ['file', 'panel', 'raft', 'jobs'];
 const NOT_2T = ['folder', 'watch', 'past', 'open', 'ui'];
@@ -18,13 +19,13 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .option('--watch', 'play again after each change')
     .option('--test <text>', 'only scenarios with this text in id, name or title, such as 2A.3')
     .option('--past <rule...>', 'do not judge these rules, to see what else fails')
-    .option('--folder <folder>', 'folder that contains raft.ts', inKit('skeleton'))
+    .option('--folder <folder>', 'folder that contains raft.ts', usualRaft())
     .option('--open', 'open the picture of the failure in your browser')
     .addOption(
       new Option('--ui', 'show the scenarios in Vitest UI').hideHelp(openLabs === undefined),
     )
     .optionsGroup('Lab 2T, which runs your own scenarios on right and wrong Rafts:')
-    .option('--file <file>', 'file with your scenarios', inKit('labs/2T/scenarios.ts'))
+    .option('--file <file>', 'file with your scenarios', inProject('labs/2T/scenarios.ts'))
     .option('--panel <file>', 'file with other Rafts')
     .option('--raft <id...>', 'test only these Rafts, and show the steps of each failed run')
     .addOption(jobsOption())

@@ -4,7 +4,7 @@ import { dirname, join, relative } from 'node:path';
 import { recorderPage } from '../grade/page.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import { type Flight, type FlightTraces, flightOf } from '../viewer/flight.ts';
-import { inKit } from './command-line.ts';
+import { inProject } from './places.ts';
 
 /** Saves the picture of a failure in `out/`, and returns the failure with the picture's path. */
 export async function withPicture(
@@ -13,7 +13,7 @@ export async function withPicture(
 ): Promise<FailureDetails> {
   if (traces.shortest === null && traces.whole === null) return failure;
   const name = failure.scenario.id.replace(/\.json$/, '').replaceAll(/[^\w.]+/g, '-');
-  const picture = await savePicture(flightOf(failure, traces), inKit(`out/${name}.html`));
+  const picture = await savePicture(flightOf(failure, traces), inProject(`out/${name}.html`));
   return { ...failure, picture };
 }
 

@@ -1,15 +1,15 @@
 /** `raft-lab play`: runs a cluster of a student's Raft in a browser. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { inKit } from './command-line.ts';
 import { upTo } from './options.ts';
 import { openInBrowser } from './picture.ts';
+import { usualRaft } from './places.ts';
 import { print } from './terminal.ts';
 
 export function addPlay(program: CommandUnknownOpts): void {
   program
     .command('play')
     .description('Drive a cluster of your Raft in your browser.')
-    .argument('[folder]', 'folder that contains raft.ts', inKit('skeleton'))
+    .argument('[folder]', 'folder that contains raft.ts', usualRaft())
     .option('--beside <folder>', 'another Raft that gets the same steps')
     .option('--port <port>', 'port of the page on this machine (default: a free one)', upTo(65_535))
     .option('--no-open', 'only print the address')

@@ -12,8 +12,8 @@ import type { Subject } from '../run/subject.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { toLines, traceText } from '../trace/file.ts';
 import type { Recorded } from '../trace/lines.ts';
-import { inKit } from './command-line.ts';
 import { savePicture, withPicture } from './picture.ts';
+import { inProject } from './places.ts';
 import { counted, paint, print } from './terminal.ts';
 
 /** A failure on real servers is reported as a failed scenario worth 0 points. */
@@ -42,7 +42,7 @@ export async function reportRealRun(
     if (whole !== null) {
       const traces = { shortest: null, whole: shown(whole) };
       const about = { title: 'Real servers', story: '', specification: [], replay: null };
-      const picture = await savePicture({ ...about, traces }, inKit('out/cluster.html'));
+      const picture = await savePicture({ ...about, traces }, inProject('out/cluster.html'));
       print([`See the run in your browser: ${picture}`]);
     }
   } else {
@@ -55,7 +55,7 @@ export async function reportRealRun(
   if (whole === null) {
     print(['The run is too long to save as a trace.']);
   } else {
-    const trace = inKit('out/cluster.jsonl');
+    const trace = inProject('out/cluster.jsonl');
     await writeFile(trace, `${whole}\n`);
     print([`Play it again: npx raft-lab replay ${trace} ${shellWord(folder)}`]);
   }

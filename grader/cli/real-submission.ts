@@ -8,8 +8,8 @@ import type { Subject } from '../run/subject.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
-import { inKit } from './command-line.ts';
 import { checkSubmission } from './files.ts';
+import { inProject } from './places.ts';
 import { print } from './terminal.ts';
 
 /** A submission that can run as real servers. */
@@ -39,8 +39,8 @@ export async function prepareSubmission(folder: string): Promise<RealSubmission 
 
 /** Gives `use` a new folder for the disks of a cluster, and removes it afterwards. */
 export async function withDisks<T>(use: (folder: string) => Promise<T>): Promise<T> {
-  await mkdir(inKit('out'), { recursive: true });
-  const folder = await mkdtemp(inKit('out/cluster-'));
+  await mkdir(inProject('out'), { recursive: true });
+  const folder = await mkdtemp(inProject('out/cluster-'));
   try {
     return await use(folder);
   } finally {

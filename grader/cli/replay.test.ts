@@ -9,7 +9,7 @@ import { writeSubmission } from '../sandbox/testing.ts';
 import { TEST_ALL } from '../testing.ts';
 import { toLines } from '../trace/file.ts';
 import { freshState } from '../trace/testing.ts';
-import { ROOT } from './command-line.ts';
+import { ROOT } from './places.ts';
 import { replayOn } from './replay.ts';
 import { type Printed, printed } from './run.test-helper.ts';
 

@@ -1,7 +1,7 @@
 /** `raft-lab replay`: gives the inputs of a recorded run to a Raft, and compares what it does. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { visible } from '../report/visible.ts';
-import { inKit } from './command-line.ts';
+import { usualRaft } from './places.ts';
 import { print } from './terminal.ts';
 
 export function addReplay(program: CommandUnknownOpts): void {
@@ -9,7 +9,7 @@ export function addReplay(program: CommandUnknownOpts): void {
     .command('replay')
     .description('Repeat a recorded run, and show what differs.')
     .argument('<trace>', 'file from npx raft-lab grade --trace')
-    .argument('[folder]', 'folder that contains raft.ts', inKit('skeleton'))
+    .argument('[folder]', 'folder that contains raft.ts', usualRaft())
     .addHelpText(
       'after',
       `

@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises';
 import { setFlagsFromString } from 'node:v8';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { inKit } from './command-line.ts';
+import { inKit } from './places.ts';
 import { ProgressLine } from './progress-line.ts';
 import { print } from './terminal.ts';
 

@@ -10,7 +10,8 @@ import { simulate, type WalkReport } from '../tla/check/simulate.ts';
 import { SpecError, ValueError } from '../tla/error.ts';
 import { outcomeLine, reportLines } from '../tla/report.ts';
 import { loadJob } from '../tla/tlc/embedded.ts';
-import { inKit, UsageError } from './command-line.ts';
+import { UsageError } from './command-line.ts';
+import { inKit } from './places.ts';
 import { findByName, type ModelSelection, type NamedModel } from './spec-names.ts';
 import { counted, print } from './terminal.ts';
 

@@ -14,7 +14,7 @@ import { TEST_ALL } from '../testing.ts';
 import { recordedIn } from '../trace/lines.ts';
 import { pictureOf } from '../viewer/picture.ts';
 import { flightIn } from '../viewer/testing.ts';
-import { ROOT } from './command-line.ts';
+import { ROOT } from './places.ts';
 import { raftLab } from './run.test-helper.ts';
 
 const newFolder = (): string => mkdtempSync(join(tmpdir(), 'raft-spec-'));

@@ -2,9 +2,9 @@
 import { setFlagsFromString } from 'node:v8';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { addAgreement } from './agreement.ts';
-import { inKit } from './command-line.ts';
 import { addConformance } from './conformance.ts';
 import { otherModelOption, upTo } from './options.ts';
+import { inKit } from './places.ts';
 import { addTlc } from './tlc.ts';
 
 const INTEGER_MAX = 2 ** 31 - 1;

@@ -18,8 +18,8 @@ import type { RunInfo, TraceEvent } from '../../trace/event.ts';
 import { traceText } from '../../trace/file.ts';
 import type { FlightTraces } from '../../viewer/flight.ts';
 import { openBrowser } from '../browser.ts';
-import { inKit } from '../command-line.ts';
 import { addressOf } from '../page-server.ts';
+import { inKit } from '../places.ts';
 import { startPlayServer } from '../play-server.ts';
 import { type Measured, SPREAD_HEADING, spreadLine } from './spread.ts';
 

@@ -1,0 +1,47 @@
+/**
+ * The places of the kit's files and of the user's files.
+ *
+ * In a clone and in a students' folder, both are in one folder. The installed package is somewhere else, and no command
+ * writes into it.
+ */
+import { existsSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { IS_PACKAGE } from '../handout/prebuilt.ts';
+
+/** The kit's root. */
+export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+
+/** Makes a path in the kit relative to the current folder, so that commands work from any folder. */
+export function inKit(path: string): string {
+  return fromHere(join(ROOT, path));
+}
+
+/** Returns a path among the user's files, such as `skeleton` or `out`, relative to the current folder. */
+export function inProject(path: string): string {
+  return fromHere(join(IS_PACKAGE ? projectAround(process.cwd()) : ROOT, path));
+}
+
+/** The folder of the user's Raft, for commands that name none. */
+export function usualRaft(): string {
+  const skeleton = inProject('skeleton');
+  return !existsSync(skeleton) && existsSync('raft.ts') ? '.' : skeleton;
+}
+
+/** The handout of a lab: the user's copy, or else the kit's. */
+export function handoutOf(lab: string): string {
+  const path = `labs/${lab}/README.md`;
+  return existsSync(inProject(path)) ? inProject(path) : inKit(path);
+}
+
+/** Returns the students' folder that contains a folder. If there is none, it returns the folder itself. */
+export function projectAround(start: string): string {
+  for (let folder = start; folder !== dirname(folder); folder = dirname(folder)) {
+    if (existsSync(join(folder, 'skeleton/raft.ts'))) return folder;
+  }
+  return start;
+}
+
+function fromHere(path: string): string {
+  return relative(process.cwd(), path) || '.';
+}
