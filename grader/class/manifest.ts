@@ -31,7 +31,7 @@ const SCHEMA = {
     kit: text,
     /** A hash of the code that grades, see kit.ts. */
     kitHash: text,
-    /** The version of Node.js. */
+    /** The version of Node.js that began the grading. Grades do not depend on it; each result.json has its own. */
     node: text,
     /** `null` if a salt chose the seeds. */
     firstSeed: { ...count, nullable: true },
@@ -121,11 +121,10 @@ export function differences(one: Manifest, other: Manifest): readonly string[] {
 
 /** Values in arrays are compared but not printed, because they are hashes or long. */
 function settingsOf(manifest: Manifest): ReadonlyMap<string, unknown> {
-  const { kit, kitHash, node, firstSeed, seeds, sandbox, labs, shard, regrade } = manifest;
+  const { kit, kitHash, firstSeed, seeds, sandbox, labs, shard, regrade } = manifest;
   return new Map<string, unknown>([
     ['version of the kit', kit],
     ['code of the kit', [kitHash]],
-    ['version of Node.js', node],
     ['first seed', firstSeed ?? 'chosen by a salt'],
     ['number of seeds', seeds ?? 'chosen by each scenario'],
     ['salt', [manifest.saltHash]],

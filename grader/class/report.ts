@@ -125,7 +125,9 @@ function grades(all: readonly StoredSubmission[], earlier: readonly EarlierResul
 
 /** Returns `Capped, because 2A.3 and 2B.2 broke a safety rule.`; empty if no lab lost points to the safety cap. */
 function capRemark(labs: readonly LabGrade[]): string {
-  const scenarios = labs.flatMap((lab) => (capText(lab) === '' ? [] : (lab.cap?.scenario ?? [])));
+  const scenarios = labs.flatMap((lab) =>
+    capText(lab) === '' ? [] : ((lab.cap ?? lab.forfeit)?.scenario ?? []),
+  );
   if (scenarios.length === 0) return '';
   return `Capped, because ${new Intl.ListFormat('en').format(scenarios)} broke a safety rule.`;
 }

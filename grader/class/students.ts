@@ -1,7 +1,7 @@
 /** The labs of each student, from one or several gradings. */
 import type { Person } from '../report/formats/person.ts';
 import type { Results } from '../report/formats/results.ts';
-import type { LabGrade } from '../run/points.ts';
+import { gradeAll, type LabGrade } from '../run/points.ts';
 import { ClassError } from './class-error.ts';
 import type { StoredSubmission } from './directory.ts';
 import { NOTHING } from './open-submission.ts';
@@ -115,11 +115,5 @@ function findStudent<T extends { readonly person: Person }>(
 /** The labs as the results of one submission, for the formats of course platforms. */
 export function resultsOf({ id, labs }: Student): Results {
   const grades = labs.map(({ grade }) => grade).sort((one, other) => (one.id < other.id ? -1 : 1));
-  const sum = (of: (grade: LabGrade) => number): number =>
-    grades.reduce((total, grade) => total + Math.round(of(grade) * 10), 0) / 10;
-  return {
-    ...{ version: 1, submission: id, firstSeed: null, labs: grades },
-    points: sum(({ points }) => points),
-    earned: sum(({ earned }) => earned),
-  };
+  return gradeAll(id, null, grades);
 }

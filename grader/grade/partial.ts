@@ -31,7 +31,7 @@ export function partialGrade(grading: {
     ),
   );
   const { firstSeed, salt } = seedChoice;
-  return gradeAll(submission, salt === undefined ? firstSeed : null, graded);
+  return gradeAll(submission, salt === undefined ? firstSeed : null, graded, process.version);
 }
 
 function unplayed(scenario: Scenario, seedChoice: SeedChoice): ScenarioGrade {

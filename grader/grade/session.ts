@@ -129,7 +129,7 @@ export class Session {
       graded.push(gradeLab(lab, grades));
     }
     const { firstSeed, salt } = seedChoice;
-    return gradeAll(this.name, salt === undefined ? firstSeed : null, graded);
+    return gradeAll(this.name, salt === undefined ? firstSeed : null, graded, process.version);
   }
 
   /** Plays one run again and describes it, with a trace if the run has at most `traceUpTo` events. */

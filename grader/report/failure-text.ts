@@ -89,12 +89,15 @@ export function seedsText({ seeds, passed, failedSeeds }: ScenarioGrade): string
 }
 
 /**
- * Explains why a lab's points were capped. Empty if the cap cost no points.
+ * Explains why a lab's points were capped or, by kit 0.1.0, forfeited. Empty if that cost no points.
  *
  * @returns `74 points, capped at 70: 2A.3 broke a safety rule.`
  */
-export function capText({ cap, scenarios }: LabGrade): string {
+export function capText({ cap, forfeit, scenarios }: LabGrade): string {
   const earned = earnedBy(scenarios);
+  if (forfeit && forfeit.points > 0) {
+    return `${earned} points, minus ${forfeit.points}: ${forfeit.scenario} broke a safety rule.`;
+  }
   if (cap === null || earned <= cap.points) return '';
   return `${earned} points, capped at ${cap.points}: ${cap.scenario} broke a safety rule.`;
 }

@@ -62,7 +62,12 @@ describe('the results fit their schema', () => {
   it('of the reference, which earns every point', async () => {
     const grade = await graded(REFERENCE);
     expect(complaints(documentOf(grade))).toEqual([]);
-    expect(grade).toMatchObject({ version: 1, submission: 'reference', firstSeed: 1 });
+    expect(grade).toMatchObject({
+      version: 2,
+      node: process.version,
+      submission: 'reference',
+      firstSeed: 1,
+    });
     expect(grade.earned).toBe(grade.points);
   });
 
@@ -105,7 +110,8 @@ describe('the results fit their schema', () => {
 describe('the schema', () => {
   it('refuses another version, unknown fields and missing fields', () => {
     const document = {
-      version: 1,
+      version: 2,
+      node: null,
       submission: 'x',
       firstSeed: 1,
       points: 0,
@@ -113,7 +119,7 @@ describe('the schema', () => {
       labs: [],
     };
     expect(complaints(document)).toEqual([]);
-    expect(complaints({ ...document, version: 2 })).toEqual(['/version must be equal to constant']);
+    expect(complaints({ ...document, version: 3 })).toEqual(['/version must be equal to constant']);
     expect(complaints({ ...document, extra: 1 })).toEqual([' must NOT have additional properties']);
     const { labs: _, ...without } = document;
     expect(complaints(without)).toEqual([" must have required property 'labs'"]);

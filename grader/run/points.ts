@@ -4,6 +4,7 @@
  * @module
  */
 import type { LabId } from '../../skeleton/contract/index.ts';
+import type { Rule } from '../checkers/property.ts';
 import type { Lab } from './lab.ts';
 import type { Scenario } from './scenario.ts';
 import { type RunResult, type RunVerdict, resultWithoutRun, type Verdict } from './verdict.ts';
@@ -46,6 +47,14 @@ export interface SafetyCap {
 /** The default of {@link SafetyCap.points}. */
 export const SAFETY_CAP = 70;
 
+/** The points that version 0.1.0 deducted for a broken safety rule. Later versions have a {@link SafetyCap} instead. */
+export interface Forfeit {
+  readonly points: number;
+  /** The first scenario that broke a safety rule. */
+  readonly scenario: string;
+  readonly rule: Rule;
+}
+
 export interface LabGrade {
   readonly id: LabId;
   readonly title: string;
@@ -54,12 +63,16 @@ export interface LabGrade {
   readonly earned: number;
   /** `null` if no scenario broke a safety rule. */
   readonly cap: SafetyCap | null;
+  /** Only in grades from version 0.1.0, which have no cap. It is already deducted from `earned`. */
+  readonly forfeit?: Forfeit | null;
   readonly scenarios: readonly ScenarioGrade[];
 }
 
-/** The result of a grading. It depends only on the submission, the kit and the seeds. */
+/** The result of a grading. Its points and verdicts depend only on the submission, the kit and the seeds. */
 export interface Grade {
-  readonly version: 1;
+  readonly version: 2;
+  /** The version of Node.js that played the runs, such as `v20.20.2`; `null` if it is unknown. */
+  readonly node: string | null;
   readonly submission: string;
   /** The first seed of each scenario, `null` if a salt chose the seeds. */
   readonly firstSeed: number | null;
@@ -178,9 +191,11 @@ export function gradeAll(
   submission: string,
   firstSeed: number | null,
   labs: readonly LabGrade[],
+  node: string | null = null,
 ): Grade {
   return {
-    version: 1,
+    version: 2,
+    node,
     submission,
     firstSeed,
     points: sum(labs, ({ points }) => points),

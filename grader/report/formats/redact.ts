@@ -38,6 +38,8 @@ function withOneSeed(lab: LabGrade): LabGrade {
  */
 function asOneScenario(lab: LabGrade, unloaded: RunVerdict | null): LabGrade {
   const { id, points, cap, scenarios } = lab;
+  // A forfeit names a hidden scenario and its rule, so the summary shows only the points that remain.
+  const { forfeit, ...shown } = lab;
   const sum = (of: (scenario: ScenarioGrade) => number): number =>
     scenarios.reduce((total, scenario) => total + of(scenario), 0);
   const failed = scenarios.filter(({ verdict }) => verdict !== 'passed');
@@ -49,7 +51,7 @@ function asOneScenario(lab: LabGrade, unloaded: RunVerdict | null): LabGrade {
     title: `All tests of lab ${id}, with hidden seeds`,
     kind: 'safety',
     points,
-    earned: earnedBy(scenarios),
+    earned: forfeit ? lab.earned : earnedBy(scenarios),
     seeds: sum(({ seeds }) => seeds),
     passed: sum(({ passed }) => passed),
     verdict: failed.length === 0 ? 'passed' : (unloaded?.verdict ?? verdict),
@@ -60,5 +62,5 @@ function asOneScenario(lab: LabGrade, unloaded: RunVerdict | null): LabGrade {
     violation: null,
     failedSeeds: [],
   };
-  return { ...lab, cap: cap === null ? null : { ...cap, scenario: id }, scenarios: [whole] };
+  return { ...shown, cap: cap === null ? null : { ...cap, scenario: id }, scenarios: [whole] };
 }

@@ -1,9 +1,10 @@
 /** Reads a results file. All formats are made from such files. */
 import { Ajv2020, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js';
 import type { Grade, LabGrade } from '../../run/points.ts';
+import { isRecord } from '../../trace/json.ts';
 import schema from '../results.schema.json' with { type: 'json' };
 
-/** The content of a results file, version 1. */
+/** The content of a results file. */
 export type Results = Grade;
 
 export function labOf({ labs }: Results, wanted: string): LabGrade | undefined {
@@ -23,13 +24,27 @@ export class ResultsError extends Error {
 export function readResults(text: string): Results {
   let document: unknown;
   try {
-    document = JSON.parse(text);
+    document = migrated(JSON.parse(text));
   } catch {
     throw new ResultsError('it is not JSON; name a file that `raft-lab grade --json` wrote');
   }
   const fits = validator();
   if (fits(document)) return document;
   throw new ResultsError(complaint(document, fits.errors?.[0]));
+}
+
+/** Turns version 1 into version 2, and changes no points. The labs of kit 0.1.0 have a `forfeit` and no `cap`. */
+function migrated(document: unknown): unknown {
+  if (!isRecord(document) || document['version'] !== 1) return document;
+  const withCap = (lab: unknown): unknown =>
+    isRecord(lab) && 'forfeit' in lab ? { cap: null, ...lab } : lab;
+  const { labs } = document;
+  return {
+    ...document,
+    version: 2,
+    node: null,
+    labs: Array.isArray(labs) ? labs.map(withCap) : labs,
+  };
 }
 
 let compiled: ValidateFunction<Results> | null = null;
@@ -42,8 +57,8 @@ function validator(): ValidateFunction<Results> {
 
 function complaint(document: unknown, error: ErrorObject | undefined): string {
   if (typeof document === 'object' && document !== null && 'version' in document) {
-    if (document.version !== 1) {
-      return `its version is ${JSON.stringify(document.version)}; only version 1 can be read`;
+    if (document.version !== 2) {
+      return `its version is ${JSON.stringify(document.version)}; this kit reads versions 1 and 2`;
     }
   }
   const field = error === undefined || error.instancePath === '' ? 'it' : error.instancePath;
