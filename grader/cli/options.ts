@@ -44,7 +44,7 @@ export const saltOption = (about = 'secret word that selects other seeds') =>
   new Option('--salt <word>', about).env('RAFT_LAB_SALT').conflicts('seed');
 
 export const jobsOption = () =>
-  new Option('--jobs <count>', 'number of parallel runs (default: one per core)').argParser(
+  new Option('--jobs <count>', 'number of parallel runs (default: one per usable core)').argParser(
     upTo(256),
   );
 

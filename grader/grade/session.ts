@@ -1,6 +1,6 @@
 /** Grades one submission: every scenario with its seeds, on all cores. */
+
 import { randomInt } from 'node:crypto';
-import { availableParallelism } from 'node:os';
 import { basename, resolve } from 'node:path';
 import { judged } from '../conformance/judged-scenario.ts';
 import { compiledOnce } from '../conformance/spec-query.ts';
@@ -21,6 +21,7 @@ import type { Bundle, Edit } from '../sandbox/bundle.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
 import type { Programs } from './build.ts';
 import { type Bundled, bundleIn, readerOf } from './bundle-task.ts';
+import { defaultJobs } from './capacity.ts';
 import type { ExplainedRun } from './explain-run.ts';
 import { type JobReport, type RunDescription, type RunJob, reportOf } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
@@ -48,7 +49,7 @@ export interface SessionOptions {
   /** The labs to grade, each with only the scenarios to grade. */
   readonly labs: readonly Lab[];
   readonly seedChoice: SeedChoice;
-  /** The number of processes; one per core by default. */
+  /** The number of processes; {@link defaultJobs} by default. */
   readonly jobs?: number;
   /** The heap limit of each process, in megabytes. */
   readonly memoryMb?: number;
@@ -212,7 +213,7 @@ function poolOf(options: SessionOptions, bundle: Bundle): Pool {
     engine: programs.player,
     rafts: { bundle, beside, sandbox },
     specification: programs.specification,
-    size: options.jobs ?? availableParallelism(),
+    size: options.jobs ?? defaultJobs(),
     processorMs: PROCESSOR_MS.other + runs * (options.runMs ?? PROCESSOR_MS.run),
     ...(memoryMb === undefined ? {} : { memoryMb }),
   });

@@ -4,12 +4,13 @@
  * One worker thread plays all runs of a Raft. These Rafts belong to the kit, and the loop guard ends any endless loop
  * in them, so there is no watchdog.
  */
-import { availableParallelism } from 'node:os';
+
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import type { LabId } from '../../skeleton/contract/index.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
 import { buildEngine } from '../grade/build.ts';
+import { defaultJobs } from '../grade/capacity.ts';
 import { WorkQueue } from '../grade/work-queue.ts';
 import { type Bundle, type BundleOptions, bundle, type Edit } from '../sandbox/bundle.ts';
 import { type GradingPlan, type GradingResult, isFirmlyFound } from './gradings.ts';
@@ -30,7 +31,7 @@ export interface MutationTestOptions {
   readonly brief?: boolean;
   /** The scenarios that are known to kill a mutant quickly. They are played first when one is enough. */
   firstFor?(raft: TestedRaft): readonly string[];
-  /** The number of worker threads. Default: one per core. */
+  /** The number of worker threads. Default: {@link defaultJobs}. */
   readonly jobs?: number;
   /** Called with each result as soon as it is known. */
   onResult?(result: MutationResult): void;
@@ -48,7 +49,7 @@ const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 export async function mutationTest(
   options: MutationTestOptions,
 ): Promise<readonly MutationResult[]> {
-  const { rafts, jobs = availableParallelism() } = options;
+  const { rafts, jobs = defaultJobs() } = options;
   const engine = await buildEngine('grader/mutants/worker.ts');
   const specification = await readableSpec();
   const queue = new WorkQueue({
