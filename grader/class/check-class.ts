@@ -30,7 +30,7 @@ export async function checkClass(check: ClassCheck): Promise<number> {
   const { submissions, remarks, close } = await findEverybody(check);
   const queue = new WorkQueue({ size: check.jobs, open: () => null });
   try {
-    const all = await Promise.all(queue.map(submissions, (one) => checkOne(one, opener)));
+    const all = await queue.all(submissions, (one) => checkOne(one, opener));
     const isReady = (one: CheckedSubmission): boolean => one.unreadable === null && !one.isBroken;
     const ready = all.filter(isReady);
     // Submissions with a problem come last, where they are easy to see.

@@ -1,10 +1,12 @@
 /** Grades a class. Each submission is graded separately and stored immediately. */
 import { existsSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Kit } from '../grade/kit.ts';
 import { WorkQueue } from '../grade/work-queue.ts';
 import { csv } from '../report/formats/csv.ts';
 import { visible } from '../report/visible.ts';
+import { InstallationError } from '../run/installation-error.ts';
+import { isInside } from '../sandbox/paths.ts';
 import { ClassError } from './class-error.ts';
 import { isMachineFault } from './code-files.ts';
 import { ResultsDirectory, type SubmissionFiles, type SubmissionRecord } from './directory.ts';
@@ -66,7 +68,7 @@ export interface ClassOutcome {
 
 export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
   const { folder, out } = grading;
-  if (!relative(resolve(folder), resolve(out)).startsWith('..')) {
+  if (isInside(resolve(folder), resolve(out))) {
     throw new ClassError(`${out} is inside ${folder}; name a folder outside the submissions`);
   }
   const { earlier } = grading;
@@ -96,6 +98,8 @@ async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<
     reference: new Set(grading.reference),
   };
   const directory = await ResultsDirectory.begin(out, manifest, grading);
+  // Windows and macOS ignore case in names, unless a disk is set up otherwise.
+  if (existsSync(join(out, 'MANIFEST.JSON'))) refuseCaseTwins(submissions, out);
   // `--resume` needs the earlier classes if this grading is interrupted.
   await rememberEarlierClasses(directory, grading.earlierClasses);
   await removeAbsent(directory, submissions);
@@ -124,6 +128,23 @@ async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<
     before: before + reused,
     ...{ faults, unreadable, remarks: [...lines, ...found.remarks] },
   };
+}
+
+/** Throws if two submissions would share a folder on a disk that ignores case. */
+export function refuseCaseTwins(
+  submissions: readonly { readonly id: string }[],
+  out: string,
+): void {
+  const seen = new Map<string, string>();
+  for (const { id } of submissions) {
+    const twin = seen.get(id.toLowerCase());
+    if (twin !== undefined) {
+      throw new ClassError(
+        `${twin} and ${id} differ only in case, which the disk of ${out} ignores. Rename one of the two submissions`,
+      );
+    }
+    seen.set(id.toLowerCase(), id);
+  }
 }
 
 /** Removes the records of students who had handed in nothing, and whose submission now has another name. */
@@ -216,7 +237,8 @@ async function gradeAll(
     const started = now();
     const grade = gradeOne(grading, directory, { submission, jobs, known });
     const text = await grade.catch((error: unknown) => {
-      // Stop if disk space or memory runs out, because every other submission would fail too.
+      // Stop if the machine fails, because every other submission would fail too.
+      if (error instanceof InstallationError) throw error;
       if (error instanceof Error && isMachineFault(error)) throw error;
       faults.push(id);
       return `NOT GRADED, an error in the kit: ${error instanceof Error ? error.message : error}`;
@@ -230,7 +252,7 @@ async function gradeAll(
     await directory.addTimings(csv([[id, seconds]]));
   };
   const queue = new WorkQueue({ size, open: () => null });
-  await Promise.all(queue.map(work.waiting, gradeNext));
+  await queue.all(work.waiting, gradeNext);
   return faults.sort();
 }
 

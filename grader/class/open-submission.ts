@@ -1,5 +1,5 @@
 /** Opens a submission in a reader (a sandboxed process), and writes its Raft to a temporary folder. */
-import { copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Programs } from '../grade/build.ts';
 import { readerOf } from '../grade/bundle-task.ts';
@@ -58,7 +58,8 @@ export async function withOpen<T>(
     return await use({ ...(await open(attempt, { reader, path, skeleton })), path, reader });
   } finally {
     reader.close();
-    await rm(folder, { recursive: true, force: true });
+    // On Windows, a killed reader keeps its files open for a moment.
+    await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 
@@ -76,15 +77,26 @@ async function open(
     const { problem, ...others } = await reader.do(OPEN, input, supplyOf(all, folder));
     const code = new Map<string, Buffer>();
     for (const [name, content] of others.code) {
-      code.set(name, Buffer.from(content, 'base64'));
-      await mkdir(dirname(join(to, name)), { recursive: true });
-      await writeFile(join(to, name), content, { encoding: 'base64', flag: 'wx' });
+      const bytes = Buffer.from(content, 'base64');
+      code.set(name, bytes);
+      await writeOnce(join(to, name), bytes);
     }
     return { ...others, code, problem: problem === null ? null : problemFrom(problem) };
   } catch (error) {
     const isRefused = error instanceof SubmissionError && !(error instanceof UnreadableError);
     return unopened(isRefused ? new UnreadableError(TOO_MUCH, error.text) : problemOf(error));
   }
+}
+
+/**
+ * Writes a new file. A Raft can import one file as `./Log.ts` and as `./log.ts`. On Windows and macOS, the second name
+ * then exists already.
+ */
+export async function writeOnce(path: string, content: Buffer): Promise<void> {
+  await mkdir(dirname(path), { recursive: true });
+  await writeFile(path, content, { flag: 'wx' }).catch(async (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EEXIST' || !content.equals(await readFile(path))) throw error;
+  });
 }
 
 /** The `unreadable` reason for people on the class list who handed in nothing. */

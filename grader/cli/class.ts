@@ -1,14 +1,15 @@
 /** `raft-lab class`: grades many submissions, and works with their stored results. */
-import { availableParallelism } from 'node:os';
+
 import { join } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { ResultsDirectory } from '../class/directory.ts';
 import type { ClassGrading } from '../class/grade-class.ts';
+import { defaultJobs } from '../grade/capacity.ts';
 import type { Person } from '../report/formats/person.ts';
 import { plainly } from '../report/terminal.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
 import { UsageError } from './command-line.ts';
-import { checkLevel } from './doctor.ts';
+import { checkGrading } from './doctor.ts';
 import { addGradebook } from './gradebook.ts';
 import {
   jobsOption,
@@ -119,8 +120,9 @@ that some cannot run and will get 0 points.`,
       if (check) {
         const { checkClass } = await import('../class/check-class.ts');
         const { buildPrograms } = await import('../grade/build.ts');
+        await checkGrading(sandbox);
         const programs = await buildPrograms();
-        const size = { jobs: jobs ?? availableParallelism(), skeleton: inKit('skeleton') };
+        const size = { jobs: jobs ?? defaultJobs(), skeleton: inKit('skeleton') };
         const failed = await checkClass({ ...source, ...size, programs, print: console.log });
         process.exitCode = failed === 0 ? 0 : UNREADABLE;
         return;
@@ -214,10 +216,10 @@ async function gradeAll(grading: GradeAll): Promise<void> {
   const { kitLine, thisKit } = await import('../grade/kit.ts');
   const { buildPrograms } = await import('../grade/build.ts');
   const { referenceFingerprints } = await import('../handout/fingerprints.ts');
-  checkLevel(grading.sandbox);
+  await checkGrading(grading.sandbox);
   const kit = await thisKit();
   const { graded, before, faults, unreadable, remarks } = await gradeClass({
-    jobs: availableParallelism(),
+    jobs: defaultJobs(),
     ...grading,
     programs: await buildPrograms(),
     kit,

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import type { ReadMode } from '../real/reads.ts';
-import { RealCluster } from '../real/real-cluster.ts';
+import { canPause, RealCluster } from '../real/real-cluster.ts';
 import { startClusterPage } from './cluster-page.ts';
 import { addressOf } from './page-server.ts';
 import { openInBrowser } from './picture.ts';
@@ -106,6 +106,9 @@ export async function obey(cluster: RealCluster, line: string): Promise<readonly
   }
   const command = COMMANDS.get(name);
   if (command === undefined || !cluster.run.servers.includes(server)) return HELP;
+  if (['pause', 'resume'].includes(name) && !canPause()) {
+    return [`Windows cannot pause a process. To silence ${server}, type: cut ${server}`];
+  }
   await command.run(cluster, server);
   return [name === 'start' ? addressLine(cluster, server) : `${server} ${command.result}.`];
 }

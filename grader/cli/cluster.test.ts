@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import * as real from '../real/real-cluster.ts';
 import { runCluster } from './cluster-session.ts';
 import { type Printed, printed } from './run.test-helper.ts';
 
@@ -10,6 +11,14 @@ function typed(folder: string, ...lines: readonly string[]): Promise<Printed> {
 }
 
 describe('raft-lab cluster', () => {
+  it('suggests a partition where it cannot pause a process', async () => {
+    const canPause = vi.spyOn(real, 'canPause').mockReturnValue(false);
+    const { text } = await typed('reference', 'pause s1', 'stop');
+    canPause.mockRestore();
+    expect(text).toContain('Windows cannot pause a process. To silence s1, type: cut s1');
+    expect(text).not.toContain('s1 is paused');
+  });
+
   it('prints commands to try, and obeys until `stop`', async () => {
     const { code, text } = await typed(
       'reference',

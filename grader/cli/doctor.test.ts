@@ -1,19 +1,32 @@
 import { expect, it } from 'vitest';
-import { SANDBOX_LEVELS } from '../sandbox/level.ts';
+import { whyNot } from '../sandbox/launch.ts';
+import { TEST_ALL } from '../testing.ts';
 import { diagnose } from './doctor.ts';
+import { raftLab } from './run.test-helper.ts';
 
-it('doctor lists all levels, the default ones, and an old Node.js', () => {
-  const { healthy, lines } = diagnose();
-  expect(healthy).toBe(true);
-  for (const level of SANDBOX_LEVELS) {
-    expect(lines.filter((line) => line.startsWith(`  ${level}: `))).toHaveLength(1);
-  }
-  expect(lines.filter((line) => line.includes('default for'))).toEqual([
+it.runIf(TEST_ALL)('doctor grades a Raft at all levels, and names the default ones', async () => {
+  const { code, text } = await raftLab('doctor');
+  const problem = whyNot('os');
+  expect(text.split('\n').filter((line) => /^ {2}\w+: /.test(line))).toEqual([
+    '  none: works',
     '  ses: works, default for one submission',
     '  process: works, default for a class',
+    problem === null ? '  os: works' : `  os: does not work here: ${problem}`,
   ]);
-  const old = diagnose('20.18.3');
+  expect(code).toBe(0);
+});
+
+it('a machine is healthy if its default levels work', () => {
+  expect(diagnose(new Map([['os', 'no bwrap']])).healthy).toBe(true);
+  const { healthy, lines } = diagnose(new Map([['process', 'no reader']]));
+  expect(healthy).toBe(false);
+  expect(lines).toContain('  process: does not work here: no reader');
+});
+
+it('doctor names an old Node.js', () => {
+  const old = diagnose(new Map(), '20.18.3');
   expect(old.healthy).toBe(false);
   expect(old.lines[0]).toBe('Node.js 20.18.3: too old. Install 20.19 or later.');
-  expect(diagnose('20.19.0').healthy && diagnose('22.0.0').healthy).toBe(true);
+  for (const version of ['20.19.0', '22.0.0'])
+    expect(diagnose(new Map(), version).healthy).toBe(true);
 });

@@ -1,5 +1,6 @@
-/** `raft-lab doctor`: the version of Node.js and the sandbox levels of this machine. */
+/** `raft-lab doctor`: checks the version of Node.js, and grades a small Raft at each sandbox level. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { InstallationError } from '../run/installation-error.ts';
 import { whyNot } from '../sandbox/launch.ts';
 import {
   BUYS,
@@ -8,7 +9,6 @@ import {
   SANDBOX_LEVELS,
   type SandboxLevel,
 } from '../sandbox/level.ts';
-import { UsageError } from './command-line.ts';
 import { print } from './terminal.ts';
 
 /** The oldest version of Node.js that runs the kit. */
@@ -23,21 +23,48 @@ export function addDoctor(program: CommandUnknownOpts): void {
   program
     .command('doctor')
     .description('Check whether grading works on this machine.')
-    .action(() => {
-      const { healthy, lines } = diagnose();
+    .action(async () => {
+      const { healthy, lines } = diagnose(await problemsOfLevels());
       print(lines);
       process.exitCode = healthy ? 0 : 1;
     });
 }
 
-/** Throws a {@link UsageError} if a sandbox level does not work on this machine. */
+/** Throws an {@link InstallationError} if this machine lacks something that a sandbox level needs. */
 export function checkLevel(level: SandboxLevel): void {
   const problem = whyNot(level);
-  if (problem !== null) throw new UsageError(`--sandbox ${level} does not work here: ${problem}`);
+  if (problem !== null) {
+    throw new InstallationError(`--sandbox ${level} does not work here: ${problem}`);
+  }
 }
 
-/** Examines this machine. It is healthy if Node.js is recent enough and the default levels work. */
-export function diagnose(version: string = process.versions.node): {
+/** Grades a small Raft at a sandbox level. Throws an {@link InstallationError} if that fails. */
+export async function checkGrading(sandbox: SandboxLevel): Promise<void> {
+  const { labs } = await import('../../labs/index.ts');
+  const { buildPrograms } = await import('../grade/build.ts');
+  const { playTrial } = await import('../grade/trial.ts');
+  checkLevel(sandbox);
+  await playTrial(labs, { programs: await buildPrograms(), sandbox });
+}
+
+/** The reason for each level that does not work. */
+type LevelProblems = ReadonlyMap<SandboxLevel, string>;
+
+async function problemsOfLevels(): Promise<LevelProblems> {
+  const problems = new Map<SandboxLevel, string>();
+  for (const level of SANDBOX_LEVELS) {
+    await checkGrading(level).catch((error: unknown) => {
+      problems.set(level, whyNot(level) ?? (error instanceof Error ? error.message : `${error}`));
+    });
+  }
+  return problems;
+}
+
+/** Describes this machine. It is healthy if Node.js is recent enough and the default levels work. */
+export function diagnose(
+  problems: LevelProblems,
+  version: string = process.versions.node,
+): {
   readonly healthy: boolean;
   readonly lines: readonly string[];
 } {
@@ -45,24 +72,23 @@ export function diagnose(version: string = process.versions.node): {
   const [majorMin, minorMin] = NODE_MIN;
   const recent = major > majorMin || (major === majorMin && minor >= minorMin);
   return {
-    healthy: recent && [...DEFAULT_OF.keys()].every((level) => whyNot(level) === null),
+    healthy: recent && [...DEFAULT_OF.keys()].every((level) => !problems.has(level)),
     lines: [
       `Node.js ${version}: ${recent ? 'works' : `too old. Install ${NODE_MIN.join('.')} or later.`}`,
       '',
       'Sandbox levels, from the weakest to the strongest. Each includes those before it.',
-      ...SANDBOX_LEVELS.flatMap(levelLines),
+      ...SANDBOX_LEVELS.flatMap((level) => levelLines(level, problems.get(level))),
       '',
       'For instructors: docs/sandbox.md says what each level does not stop.',
     ],
   };
 }
 
-function levelLines(level: SandboxLevel): readonly string[] {
-  const problem = whyNot(level);
-  const state = problem === null ? 'works' : `does not work here: ${problem}`;
+function levelLines(level: SandboxLevel, problem: string | undefined): readonly string[] {
+  const state = problem === undefined ? 'works' : `does not work here: ${problem}`;
   const use = DEFAULT_OF.get(level);
   return [
-    `  ${level}: ${state}${use === undefined ? '' : `, default for ${use}`}`,
+    `  ${level}: ${state}${use === undefined || problem !== undefined ? '' : `, default for ${use}`}`,
     `      ${BUYS[level]}`,
   ];
 }

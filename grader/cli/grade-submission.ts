@@ -1,5 +1,5 @@
 /** Grades one submission, and prints its points and failures. */
-import { renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { buildPrograms, type Programs } from '../grade/build.ts';
@@ -15,6 +15,7 @@ import { redactFor } from '../report/formats/redact.ts';
 import { replayHint } from '../report/replay-hint.ts';
 import { resultsText } from '../report/results.ts';
 import { failureReport, labHeading, plainly, scenarioLine, totals } from '../report/terminal.ts';
+import { InstallationError } from '../run/installation-error.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Grade, ScenarioGrade } from '../run/points.ts';
 import { SubmissionError } from '../run/submission-error.ts';
@@ -45,15 +46,40 @@ export interface GradeOptions extends Selection, SeedOptions {
   readonly audience: Audience;
 }
 
-/** @param found - The result of a search for the Raft in the folder. Without it, the folder must contain `raft.ts`. */
+/** The result of a search for the Raft in a folder. */
+interface RaftPlace {
+  readonly path: string;
+  readonly problem: SubmissionError | null;
+  readonly notes: readonly string[];
+}
+
+/**
+ * @param found - Without it, the folder must contain `raft.ts`.
+ * @throws {@link InstallationError} if the machine cannot grade. The `--json` file is then as it was before.
+ */
 export async function gradeSubmission(
   folder: string,
   options: GradeOptions,
-  found?: {
-    readonly path: string;
-    readonly problem: SubmissionError | null;
-    readonly notes: readonly string[];
-  },
+  found?: RaftPlace,
+): Promise<Grade> {
+  const { json } = options;
+  if (json === undefined) return gradeAndPrint(folder, options, found);
+  checkOutput(json);
+  const before = existsSync(json) ? readFileSync(json) : null;
+  try {
+    return await gradeAndPrint(folder, options, found);
+  } catch (error) {
+    if (!(error instanceof InstallationError)) throw error;
+    if (before === null) rmSync(json, { force: true });
+    else writeFileSync(json, before);
+    throw error;
+  }
+}
+
+async function gradeAndPrint(
+  folder: string,
+  options: GradeOptions,
+  found: RaftPlace | undefined,
 ): Promise<Grade> {
   const { beside, sandbox, jobs, trace } = options;
   const labs = selectLabs(options);
@@ -62,7 +88,7 @@ export async function gradeSubmission(
   const { path = folder, problem = null, notes = [] } = found ?? {};
   checkLevel(sandbox);
   if (trace !== undefined) checkTrace(trace, options, labs);
-  const programs = await buildPrograms();
+  const [programs, kit] = await Promise.all([buildPrograms(), thisKit()]);
   const other =
     beside === undefined ? {} : { beside: await bundleBeside(beside, { programs, sandbox }) };
   const name = basename(resolve(folder));
@@ -99,7 +125,7 @@ export async function gradeSubmission(
     await explainFailures(graded, grade);
     print(totals(grade, paint));
     if (trace !== undefined) await writeTrace(trace, session, labs, seeds.firstSeed);
-    print([kitLine(await thisKit())]);
+    print([kitLine(kit)]);
     return grade;
   } finally {
     await session.close();
@@ -128,7 +154,6 @@ function resultsFile(
   notes: ReadonlyMap<string, string>,
 ): (grade: Grade) => void {
   if (json === undefined) return () => {};
-  checkOutput(json);
   return (grade) => {
     const text =
       to === undefined

@@ -1,7 +1,9 @@
 /** Plays labs once, or again after each change to the submission. */
+import { readableSpec } from '../conformance/spec-source.ts';
 import { type LoadedSubmission, loadSubmission } from '../grade/in-process.ts';
 import type { Lab } from '../run/lab.ts';
 import { SubmissionError } from '../run/submission-error.ts';
+import { checkCompiler } from '../sandbox/compiler.ts';
 import { playEarlierLabs } from './lab-earlier.ts';
 import { type LabRun, playLabs } from './lab-play.ts';
 import { playAfterChanges } from './lab-watch.ts';
@@ -41,6 +43,9 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
   }
 
   if (!watch) return await play(new AbortController().signal);
+  // No change to the submission would help if one of these is broken.
+  await checkCompiler();
+  await readableSpec();
   playAfterChanges(folder, play);
   return true;
 }

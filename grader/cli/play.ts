@@ -26,7 +26,9 @@ Examples:
       const { checkSubmission } = await import('./files.ts');
       const { addressOf } = await import('./page-server.ts');
       const { startPlayServer } = await import('./play-server.ts');
+      const { checkCompiler } = await import('../sandbox/compiler.ts');
       checkSubmission(folder);
+      await checkCompiler();
       if (options.beside !== undefined) checkSubmission(options.beside);
       const address = addressOf(await startPlayServer(folder, options));
       print([`Your Raft runs at ${address} — to stop, press Ctrl-C.`]);

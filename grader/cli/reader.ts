@@ -6,4 +6,4 @@ import { serveReader } from '../grade/reader-program.ts';
 import { traceChecking } from '../grade/trace-check.ts';
 import { traceFileSkills } from '../grade/trace-file.ts';
 
-serveReader([bundling, traceChecking(labs), ...traceFileSkills, ...classSkills]);
+await serveReader([bundling, traceChecking(labs), ...traceFileSkills, ...classSkills]);

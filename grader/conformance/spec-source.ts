@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
+import { damaged } from '../run/installation-error.ts';
 import { withParser } from '../tla/load.ts';
 import { parseConfig } from '../tla/syntax/config.ts';
 import { Specification, type SpecSource } from './spec-query.ts';
@@ -13,8 +14,16 @@ import { Specification, type SpecSource } from './spec-query.ts';
 /** The pre-parsed file in the students' folder, next to the built commands. */
 export const SPEC_FILE = 'specification.json.gz';
 
-/** Parses the specification, or reads the pre-parsed file if it exists. */
-export async function specSource(): Promise<SpecSource> {
+/**
+ * Parses the specification, or reads the pre-parsed file if it exists.
+ *
+ * @throws InstallationError if the specification is missing or damaged.
+ */
+export function specSource(): Promise<SpecSource> {
+  return read().catch(damaged('the specification'));
+}
+
+async function read(): Promise<SpecSource> {
   const built = pathOf(SPEC_FILE);
   if (existsSync(built)) return JSON.parse(gunzipSync(readFileSync(built)).toString());
   const modules = await withParser(process.env['RAFT_LAB_BUILT'], (parse) =>
@@ -25,11 +34,16 @@ export async function specSource(): Promise<SpecSource> {
   return { modules, config: parseConfig(textOf('./Trace.cfg'), 'Trace.cfg') };
 }
 
-let readable: Promise<SpecSource | null> | null = null;
+let readable: Promise<SpecSource> | null = null;
 
-/** The cached result of {@link specSource}; `null` if the specification is missing or damaged. */
-export function readableSpec(): Promise<SpecSource | null> {
-  readable ??= specSource().catch(() => null);
+/** The cached result of {@link specSource}. It is also compiled, so that no grading begins with a damaged one. */
+export function readableSpec(): Promise<SpecSource> {
+  readable ??= read()
+    .then((source) => {
+      new Specification(source);
+      return source;
+    })
+    .catch(damaged('the specification'));
   return readable;
 }
 

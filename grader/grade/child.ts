@@ -4,14 +4,17 @@
  * The grader sends requests and gets messages, both in frames (`frames.ts`). It kills a process that writes anything
  * else, sends no message for too long, or takes too much memory or processor time. So the grader never waits forever,
  * and no submission starves the others of memory.
+ *
+ * A process that ends before it is ready (`READY`) has not touched the submission, so the machine is to blame.
  */
 import type { ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
-import type { Readable, Writable } from 'node:stream';
+import type { Readable } from 'node:stream';
 import { visible } from '../report/visible.ts';
 import type { Launch } from '../sandbox/launch.ts';
 import { kill, start } from './children.ts';
-import { FrameReader, frameOf, newToken } from './frames.ts';
+import { FrameReader, frameOf, newToken, READY } from './frames.ts';
+import { Startup } from './startup.ts';
 import { usageOf } from './usage.ts';
 
 export interface ChildOptions {
@@ -31,10 +34,11 @@ export interface ChildEnd {
   readonly kind: 'ended';
   /**
    * `silent`, `memory` and `time`: it was killed at that limit. `foreign`: it wrote something that is not a message.
-   * `fault`: it cannot be started. `gone`: it ended by itself, or the system ended it.
+   * `unstarted`: it never became ready. `fault`: it found a bug in the kit. `gone`: it ended by itself, or the system
+   * ended it.
    */
-  readonly why: 'silent' | 'memory' | 'time' | 'foreign' | 'fault' | 'gone';
-  /** The error of a `fault`. */
+  readonly why: 'silent' | 'memory' | 'time' | 'foreign' | 'unstarted' | 'fault' | 'gone';
+  /** The reason for `unstarted` and `fault`. */
   readonly text: string;
   /**
    * The exit code, as a shell shows it: 128 plus the number of the signal if there was one. `null` if the grader killed
@@ -55,15 +59,15 @@ export function signalOf({ why, code }: ChildEnd): string | null {
   return signals.find(([, number]) => code === 128 + number)?.[0] ?? null;
 }
 
-/** The exit code after V8 aborted. */
-export const ABORTED = 128 + constants.signals.SIGABRT;
+/** The exit code after V8 aborted: 128 plus SIGABRT. Node also uses it on Windows, where that signal has another number. */
+export const ABORTED = 134;
 
 /**
  * True if a process may have ended through no fault of the submission: its machine slept, or had too little memory for
  * all processes. Then the grader tries again, once.
  */
 export function isWorthAnotherTry(end: ChildEnd): boolean {
-  return end.why === 'silent' || signalOf(end) !== null;
+  return end.why === 'silent' || end.why === 'unstarted' || signalOf(end) !== null;
 }
 
 /**
@@ -103,6 +107,8 @@ const LOOK_MS = 200;
  * process only part of the time.
  */
 const IDLE_SHARE = 0.1;
+/** The processor time in which a process must become ready, in milliseconds. It needs a few hundred. */
+const START_MS = 10_000;
 /** Memory growth that resets the silence timer, in megabytes. A growing process hits the memory limit instead. */
 const GROWTH_MB = 100;
 /** The maximum number of characters that are passed on from the standard error. */
@@ -117,6 +123,7 @@ interface Question {
 export class Child {
   readonly #options: ChildOptions;
   readonly #process: ChildProcess;
+  readonly #startup: Startup;
   readonly #token = newToken();
   readonly #frames = new FrameReader(this.#token);
   readonly #looks: NodeJS.Timeout;
@@ -132,21 +139,17 @@ export class Child {
     this.#options = options;
     const { launch, stdout, first } = options;
     this.#process = start(launch, { stdio: ['pipe', stdout, 'pipe', 'pipe'] });
-    this.#process.on('error', ({ message }) =>
-      this.#end('fault', `${launch.command} cannot be started: ${message}`),
-    );
+    const { stdin, stderr, stdio } = this.#process;
+    this.#startup = new Startup(stderr, limitedStderr());
+    this.#process.on('error', ({ message }) => this.#end('gone', message));
     // Not `exit`, because messages may still be in the pipe then.
-    this.#process.on('close', (code, signal) => this.#end('gone', '', code ?? codeOf(signal)));
-    const [stdin, , stderr, reports] = this.#process.stdio as unknown as [
-      Writable,
-      null,
-      Readable,
-      Readable,
-    ];
-    stdin.on('error', () => {}); // the process has ended, and `close` follows
-    reports.on('data', (piece: Buffer) => this.#read(piece));
-    reports.on('error', () => {});
-    passOn(stderr);
+    this.#process.on('close', (status, signal) =>
+      this.#end('gone', this.#startup.failure({ status, signal }), status ?? codeOf(signal)),
+    );
+    stdin?.on('error', () => {}); // the process has ended, and `close` follows
+    // There are no pipes if the system has no free file descriptors.
+    const reports = stdio?.[3] as Readable | undefined;
+    reports?.on('data', (piece: Buffer) => this.#read(piece)).on('error', () => {});
     this.#looks = setInterval(() => this.#look(), LOOK_MS).unref();
     this.send({ ...first, token: this.#token });
   }
@@ -185,8 +188,15 @@ export class Child {
   }
 
   #read(piece: Buffer): void {
+    if (!this.#startup.isReady && piece[0] !== READY[0]) {
+      this.#end('unstarted', 'it does not say that it is ready');
+      return;
+    }
+    const frames = this.#startup.isReady ? piece : piece.subarray(READY.length);
+    if (!this.#startup.isReady) this.#silentMs = 0;
+    this.#startup.ready();
     try {
-      for (const message of this.#frames.read(piece)) {
+      for (const message of this.#frames.read(frames)) {
         if (this.#question === null) throw new ForeignMessage();
         this.#silentMs = 0;
         this.#question.receive(message);
@@ -206,6 +216,11 @@ export class Child {
     const spentMs = Math.max(processorMs - this.#processorMs, LOOK_MS * IDLE_SHARE);
     this.#processorMs = processorMs;
     this.#silentMs += spentMs;
+    if (!this.#startup.isReady) {
+      // The limits of the submission do not apply yet. Otherwise it could use them up to make a start fail.
+      if (this.#silentMs > START_MS) this.#end('unstarted', 'it hangs');
+      return;
+    }
     time.spend(spentMs);
     const usedMb = usage?.memoryMb ?? 0;
     if (usedMb > this.#memoryMb + GROWTH_MB) {
@@ -219,7 +234,7 @@ export class Child {
 
   #end(why: ChildEnd['why'], text = '', code: number | null = null): void {
     clearInterval(this.#looks);
-    this.#ended ??= { kind: 'ended', why, text, code };
+    this.#ended ??= { kind: 'ended', why: this.#startup.isReady ? why : 'unstarted', text, code };
     this.#question?.end(this.#ended);
     kill(this.#process);
   }
@@ -233,12 +248,12 @@ function codeOf(signal: NodeJS.Signals | null): number | null {
 /** The first line of V8's report about a full heap. The report is dropped, because the verdict says the same. */
 const HEAP_REPORT = '<--- Last few GCs --->';
 
-/** Passes on what a process writes to its standard error, up to a limit and without control characters. */
-function passOn(stderr: Readable): void {
+/** Returns a function that passes on the standard error of a process, up to a limit and without control characters. */
+function limitedStderr(): (text: string) => void {
   let left = STDERR_MAX;
-  stderr.setEncoding('utf8').on('data', (text: string) => {
+  return (text) => {
     if (text.includes(HEAP_REPORT)) left = 0;
     if (left > 0) process.stderr.write(visible(text.slice(0, left)));
     left -= text.length;
-  });
+  };
 }

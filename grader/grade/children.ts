@@ -13,6 +13,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Writable } from 'node:stream';
+import { InstallationError } from '../run/installation-error.ts';
 import type { Launch } from '../sandbox/launch.ts';
 
 /** Reads `+ 12` and `- 12` for the start and the end of a process group, until the pipe is closed. */
@@ -39,11 +40,34 @@ interface Belongings {
 
 let belongings: Belongings | null = null;
 
-/** Creates a folder that is removed when the grader exits. */
+/**
+ * Creates a folder that is removed when the grader exits.
+ *
+ * @throws {@link InstallationError} if the system's folder for temporary files is missing or cannot be written.
+ */
 export function temporaryFolder(): string {
   const { folder } = ours();
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  return mkdtempSync(join(folder, 'x'));
+  return inTemporary(() => {
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    return mkdtempSync(join(folder, 'x'));
+  });
+}
+
+function inTemporary(action: () => string): string {
+  const variable = HAS_SHELL ? 'TMPDIR' : 'TEMP';
+  return orInstallationError(
+    action,
+    (code) =>
+      `cannot write temporary files to ${tmpdir()} (${code}). Set ${variable} to a folder that you can write.`,
+  );
+}
+
+function orInstallationError<T>(action: () => T, message: (code: unknown) => string): T {
+  try {
+    return action();
+  } catch (error) {
+    throw new InstallationError(message((error as NodeJS.ErrnoException).code), { cause: error });
+  }
 }
 
 /**
@@ -57,7 +81,10 @@ export function start(
 ): ChildProcess {
   const { shell } = ours();
   // The process gets its own process group, so that its children can be killed with it.
-  const child = spawn(command, args, { ...options, env, detached: HAS_SHELL });
+  const child = orInstallationError(
+    () => spawn(command, args, { ...options, env, detached: HAS_SHELL }),
+    (code) => `the system refuses to start ${command} (${code}). Check its memory and its limits.`,
+  );
   const { pid } = child;
   if (pid !== undefined) {
     shell?.write(`+ ${pid}\n`);
@@ -81,10 +108,20 @@ export function kill(child: ChildProcess): void {
 function ours(): Belongings {
   if (belongings !== null) return belongings;
   // Resolves symbolic links, because the sandbox compares paths.
-  const folder = join(realpathSync(tmpdir()), `raft-lab-kit-${randomBytes(8).toString('hex')}`);
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  const parent = inTemporary(() => realpathSync.native(tmpdir()));
+  const folder = join(parent, `raft-lab-kit-${randomBytes(8).toString('hex')}`);
+  process.once('exit', () => removeIfPossible(folder));
   belongings = { folder, shell: HAS_SHELL ? startShell(folder) : null };
   return belongings;
+}
+
+/** Windows refuses to remove files that a process still has open. That must not change the exit code. */
+function removeIfPossible(folder: string): void {
+  try {
+    rmSync(folder, { recursive: true, force: true });
+  } catch {
+    // The files stay in the system's folder for temporary files.
+  }
 }
 
 function startShell(folder: string): Writable | null {

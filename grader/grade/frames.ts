@@ -16,6 +16,12 @@ const LENGTH_BYTES = 4;
  */
 const FRAME_MAX = 32_000_000;
 
+/**
+ * The first byte that a process writes, before any frame. It says that the process has started, and it comes before the
+ * process touches a submission. So no submission can make its own crash look like a failed start.
+ */
+export const READY = Buffer.from('!');
+
 /** The pipe holds something that the engine did not write. */
 class ForeignFrame extends Error {}
 

@@ -1,6 +1,7 @@
 /** The main loop of a reader, the process that reads the files of one submission (see `reading.ts`). */
 import { SubmissionError } from '../run/submission-error.ts';
-import { FrameReader, frameOf, writeFrame } from './frames.ts';
+import { checkCompiler } from '../sandbox/compiler.ts';
+import { FrameReader, frameOf, READY, writeFrame } from './frames.ts';
 import {
   errorData,
   type ReaderMessage,
@@ -28,8 +29,10 @@ export function skill<Input, Output>(
   return { name, do: (input, want) => work(input as Input, want) };
 }
 
-/** Serves tasks until standard input ends. */
-export function serveReader(skills: readonly Skill[]): void {
+/** Checks that the compiler works in this sandbox, and then serves tasks until standard input ends. */
+export async function serveReader(skills: readonly Skill[]): Promise<void> {
+  await checkCompiler();
+  writeFrame(MESSAGES, READY);
   const frames = new FrameReader(null);
   let token: string | null = null;
   let supply: ((supplied: Supplied) => void) | null = null;

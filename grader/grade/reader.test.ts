@@ -8,6 +8,7 @@ import { raftText, writeSubmission } from '../sandbox/testing.ts';
 import { TEST_ALL } from '../testing.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { bundleIn, readerOf } from './bundle-task.ts';
+import { READY } from './frames.ts';
 import { Reader } from './reader.ts';
 import { isText, type Task } from './reading.ts';
 
@@ -75,7 +76,10 @@ describe.each(levels)('a reader at level %s', (level) => {
 async function readerThat(script: string): Promise<Reader> {
   const folder = await realpath(await mkdtemp(join(tmpdir(), 'raft-reader-')));
   const program = join(folder, 'reader.mjs');
-  await writeFile(program, `import { writeSync } from 'node:fs';\n${script}`);
+  await writeFile(
+    program,
+    `import { writeSync } from 'node:fs'; writeSync(3, '${READY}');\n${script}`,
+  );
   return new Reader({ program, sandbox: 'process', reads: [folder], processorMs: 1_000 });
 }
 

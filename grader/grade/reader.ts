@@ -1,6 +1,6 @@
 /** Starts a reader and gives it tasks. See `reading.ts`. */
-import { createRequire } from 'node:module';
 import { SubmissionError } from '../run/submission-error.ts';
+import { COMPILER_VARIABLE, checkCompiler, compilerPath } from '../sandbox/compiler.ts';
 import { launch } from '../sandbox/launch.ts';
 import { atLeast, type SandboxLevel } from '../sandbox/level.ts';
 import {
@@ -12,6 +12,7 @@ import {
   ProcessorTime,
 } from './child.ts';
 import { parseReaderMessage, type ReaderMessage, type Supplied, type Task } from './reading.ts';
+import { cannotStart } from './startup.ts';
 
 /** The heap limit of the process, in megabytes. */
 const HEAP_MB = 512;
@@ -55,6 +56,7 @@ export class Reader {
    *
    * @throws {@link SubmissionError} if the submission is to blame, including when the reader hangs or runs out of
    *   memory.
+   * @throws InstallationError if the reader or the compiler cannot start.
    * @throws Error for a bug in the kit, or if `supply` throws.
    */
   async do<Input, Output>(
@@ -66,9 +68,9 @@ export class Reader {
     const isFinal = first.kind === 'done' || !isWorthAnotherTry(first);
     const last = isFinal ? first : await this.#try(task, input, supply);
     if (last.kind === 'done') return last.output;
-    throw last.why === 'fault'
-      ? new Error(last.text)
-      : new ReaderEnded(explain(last, this.#processorMs));
+    if (last.why !== 'unstarted') throw new ReaderEnded(explain(last, this.#processorMs));
+    await checkCompiler();
+    throw cannotStart('the reader', this.#options.program, last.text);
   }
 
   close(): void {
@@ -118,7 +120,7 @@ export class Reader {
     return new Child({
       launch: launch(atLeast(sandbox, 'process') ? sandbox : 'process', {
         ...{ engine: program, memoryMb: HEAP_MB, reads },
-        starts: { program: compiler(), variable: 'ESBUILD_BINARY_PATH' },
+        starts: { program: compilerPath(), variable: COMPILER_VARIABLE },
       }),
       first: {},
       stdout: 'ignore',
@@ -150,12 +152,4 @@ function explain({ why, code }: ChildEnd, processorMs: number): string {
     return `the files take more than ${processorMs / 1_000} s to read. Hand in only your Raft.`;
   }
   return 'the code makes the compiler crash.';
-}
-
-/** The path of the esbuild binary for this platform. */
-function compiler(): string {
-  const system = `@esbuild/${process.platform}-${process.arch}`;
-  const program = process.platform === 'win32' ? 'esbuild.exe' : 'bin/esbuild';
-  const fromKit = createRequire(import.meta.url);
-  return createRequire(fromKit.resolve('esbuild')).resolve(`${system}/${program}`);
 }

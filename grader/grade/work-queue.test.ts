@@ -86,3 +86,15 @@ it('reuses an idle worker that is null', async () => {
   await new Promise(setImmediate);
   expect(await queue.run(async () => 2)).toBe(2);
 });
+
+it('`all` throws only after the running tasks have ended, and starts no other', async () => {
+  const ended: string[] = [];
+  const queue = new WorkQueue({ size: 2, open: () => null });
+  const task = async (name: string): Promise<void> => {
+    if (name === 'fails') throw new Error(name);
+    await new Promise(setImmediate);
+    ended.push(name);
+  };
+  await expect(queue.all(['fails', 'runs', 'waits'], task)).rejects.toThrow('fails');
+  expect(ended).toEqual(['runs']);
+});

@@ -50,6 +50,24 @@ export class WorkQueue<Worker> {
     return results;
   }
 
+  /** Like {@link map}, but throws the first error only after the running tasks have ended, so the caller can tidy up. */
+  async all<Item, Result>(
+    items: readonly Item[],
+    task: (item: Item, worker: Worker) => Promise<Result>,
+  ): Promise<readonly Result[]> {
+    const started: Promise<Result>[] = [];
+    const start = (item: Item, worker: Worker): Promise<Result> => {
+      const result = task(item, worker);
+      started.push(result);
+      return result;
+    };
+    try {
+      return await Promise.all(this.map(items, start));
+    } finally {
+      await Promise.allSettled(started);
+    }
+  }
+
   /** Closes all workers. Tasks that have not started never do, and their promises stay pending. */
   async close(): Promise<void> {
     this.#clear();

@@ -5,6 +5,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { resultWithoutRun } from '../run/verdict.ts';
 import type { SandboxLevel } from '../sandbox/level.ts';
 import { TEST_ALL } from '../testing.ts';
+import { READY } from './frames.ts';
 import type { RunJob } from './jobs.ts';
 import { KILLS_MAX, KillLimit } from './kill-limit.ts';
 import { Pool, type PoolOptions } from './pool.ts';
@@ -19,7 +20,7 @@ async function poolOf(
   limits: Pick<PoolOptions, 'memoryMb' | 'processorMs' | 'runMs'> = {},
 ): Promise<Pool> {
   const engine = join(await mkdtemp(join(tmpdir(), 'raft-engine-')), 'engine.mjs');
-  await writeFile(engine, script);
+  await writeFile(engine, `(await import('node:fs')).writeSync(3, '${READY}');\n${script}`);
   const rafts = { bundle, beside: null, sandbox };
   return new Pool({ engine, rafts, size: 1, silentMs: 3_000, ...limits });
 }

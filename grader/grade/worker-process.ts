@@ -36,6 +36,7 @@ import {
   type WorkerMessage,
   type WorkerStart,
 } from './jobs.ts';
+import { cannotStart } from './startup.ts';
 import { parsePiece, parseWorkerMessage } from './worker-message.ts';
 
 /** The processor time without a message after which a process is killed, in milliseconds. */
@@ -72,6 +73,7 @@ export class WorkerProcess {
   /**
    * Does one job.
    *
+   * @throws InstallationError if the process cannot start.
    * @throws Error for a bug in the kit.
    */
   async do(job: RunJob): Promise<JobReport> {
@@ -99,9 +101,11 @@ export class WorkerProcess {
   }
 
   #reportOf(job: RunJob, end: LostWorker): JobReport {
-    const { memoryMb, time, runMs = RUN_MS } = this.#options;
+    const { engine, memoryMb, time, runMs = RUN_MS } = this.#options;
     const signal = signalOf(end);
     switch (end.why) {
+      case 'unstarted':
+        throw cannotStart('a worker', engine, end.text);
       case 'fault':
         throw new Error(end.text);
       case 'silent':

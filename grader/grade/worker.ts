@@ -25,7 +25,7 @@ import { RunHash } from '../trace/hash.ts';
 import { type Recorded, readRecording } from '../trace/lines.ts';
 import { describeFailedRun, shortLines } from './describe-run.ts';
 import { explainRun, NOTHING_EXPLAINED } from './explain-run.ts';
-import { FrameReader, frameOf, writeFrame } from './frames.ts';
+import { FrameReader, frameOf, READY, writeFrame } from './frames.ts';
 import {
   type JobReport,
   type JobRequest,
@@ -74,11 +74,11 @@ async function openStage(
   const send: SendToGrader = (message) => writeFrame(REPORTS, frameOf(token, message));
   const { bundle, beside, sandbox } = rafts;
   const confined = sandbox !== 'none';
+  // Warms up hashing, which is ten times slower in V8 if it first runs after the lockdown.
+  new RunHash().digest();
+  if (confined) await lockDown();
+  writeFrame(REPORTS, READY);
   try {
-    send({ kind: 'alive' });
-    // Warms up hashing, which is ten times slower in V8 if it first runs after the lockdown.
-    new RunHash().digest();
-    if (confined) await lockDown();
     const subject = mixedSubject(subjectOf(bundle, confined), beside, confined);
     return {
       labs,

@@ -65,9 +65,10 @@ export class Journal {
     const draft = `${this.#path}.new`;
     const file = fs.openSync(draft, 'w', 0o600);
     writeSafely(file, record);
+    // Windows does not replace a file that is open.
+    fs.closeSync(this.#file);
     fs.renameSync(draft, this.#path);
     syncFolder(join(this.#path, '..'));
-    fs.closeSync(this.#file);
     this.#file = file;
   }
 }
@@ -96,8 +97,9 @@ function writeSafely(file: number, bytes: Buffer): void {
   fs.fdatasyncSync(file);
 }
 
-/** Makes sure that a new directory entry survives a power failure. */
+/** Makes sure that a new directory entry survives a power failure. Windows cannot sync a folder. */
 function syncFolder(folder: string): void {
+  if (process.platform === 'win32') return;
   const file = fs.openSync(folder, 'r');
   fs.fsyncSync(file);
   fs.closeSync(file);

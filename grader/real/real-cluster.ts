@@ -6,6 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { newToken } from '../grade/frames.ts';
+import { cannotStart, Startup } from '../grade/startup.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
 import type { Link, RunInfo, WorldChange } from '../trace/event.ts';
 import { LiveRun } from './live-run.ts';
@@ -51,6 +52,11 @@ const STATUS_MS = 500;
 const SLOWNESS = 2;
 const SNAPSHOT_EVERY = 2000;
 
+/** False on Windows, which has no signal that suspends a process. */
+export function canPause(): boolean {
+  return process.platform !== 'win32';
+}
+
 export class RealCluster {
   readonly run: RunInfo;
   /** The cluster's events. They include the servers' steps only if `isWatched` is set. */
@@ -71,12 +77,19 @@ export class RealCluster {
     this.live = new LiveRun(this.run, SLOWNESS);
   }
 
-  /** Starts all servers. */
+  /**
+   * Starts all servers.
+   *
+   * @throws InstallationError if the program of a server cannot start.
+   */
   static async open(options: RealClusterOptions): Promise<RealCluster> {
     writeFileSync(join(options.folder, 'code.json'), JSON.stringify(options.code));
     const cluster = new RealCluster(options);
-    await Promise.all(cluster.run.servers.map((server) => cluster.start(server)));
-    return cluster;
+    const failures = await Promise.all(cluster.run.servers.map((server) => cluster.#start(server)));
+    const failure = failures.find((one) => one !== null);
+    if (failure === undefined) return cluster;
+    await cluster.stop();
+    throw cannotStart('a server', options.program, failure);
   }
 
   /** The address of a server's HTTP interface. It stays the same after a restart, unless another program takes the port. */
@@ -109,15 +122,23 @@ export class RealCluster {
   /** Starts a server, unless it is up. Resolves when it accepts requests. */
   async start(server: ServerId): Promise<void> {
     if (this.#processes.has(server)) return;
+    const failure = await this.#start(server);
+    if (failure !== null) this.#options.onEnd?.(server, `its program cannot start: ${failure}`);
+  }
+
+  /** Returns `null`, or the reason why the program did not start. A server reports the errors of its Raft itself. */
+  async #start(server: ServerId): Promise<string | null> {
     const { program, showsOutput = false } = this.#options;
     const child = fork(program, [JSON.stringify(this.#serverOptions(server))], {
       execArgv: [],
-      stdio: ['ignore', showsOutput ? 'inherit' : 'ignore', 'inherit', 'ipc'],
+      stdio: ['ignore', showsOutput ? 'inherit' : 'ignore', 'pipe', 'ipc'],
     });
     this.#processes.set(server, child);
     let problem = 'its process was killed';
-    const up = new Promise<void>((resolve) => {
+    const startup = new Startup(child.stderr, (text) => process.stderr.write(text));
+    const failure = await new Promise<string | null>((resolve) => {
       child.on('message', (message: ServerMessage) => {
+        startup.ready();
         if ('line' in message) {
           this.live.add(message.line);
           return;
@@ -128,19 +149,21 @@ export class RealCluster {
         } else {
           this.#ports.set(server, message.ports);
         }
-        resolve();
+        resolve(null);
       });
       // Records the crash on `disconnect`, because all of the server's reports have arrived by then.
       child.on('disconnect', () => this.live.add({ kind: 'crash', n: 0, at: clock(), server }));
-      child.on('exit', () => {
+      child.on('error', () => {}); // `close` follows
+      child.on('close', (status, signal) => {
         const isKilled = this.#processes.get(server) !== child;
+        const hasFailed = !isKilled && !startup.isReady && signal === null;
         if (!isKilled) this.#processes.delete(server);
-        if (!isKilled) this.#options.onEnd?.(server, problem);
-        resolve();
+        if (!isKilled && !hasFailed) this.#options.onEnd?.(server, problem);
+        resolve(hasFailed ? startup.failure({ status }) : null);
       });
     });
-    await up;
     this.#introduce();
+    return failure;
   }
 
   /** Kills a server: `kill -9`. Resolves when its process is gone. */
@@ -148,12 +171,12 @@ export class RealCluster {
     const child = this.#processes.get(server);
     if (child === undefined) return;
     this.#processes.delete(server);
-    const ended = once(child, 'exit');
+    const ended = once(child, 'close');
     child.kill('SIGKILL');
     await ended;
   }
 
-  /** Suspends a server's process, as if its machine were busy with something else. */
+  /** Suspends a server's process, as if its machine were busy with something else. See {@link canPause}. */
   pause(server: ServerId): void {
     if (this.#processes.get(server)?.kill('SIGSTOP')) {
       this.#record(`${server} is paused`, { type: 'pause', server });

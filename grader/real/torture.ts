@@ -5,7 +5,7 @@ import type { Operation } from '../checkers/history.ts';
 import { Stream, seedOf } from '../sim/random.ts';
 import { KeyClient } from './key-client.ts';
 import type { KeyOperation } from './key-service.ts';
-import type { RealCluster } from './real-cluster.ts';
+import { canPause, type RealCluster } from './real-cluster.ts';
 
 /** A request of a client. Times are in milliseconds since the start. */
 export interface RealCall extends Operation<KeyOperation> {
@@ -86,9 +86,10 @@ export async function torture(
     }
   });
   const random = new Stream(seedOf(cluster.run), 'faults');
+  const faults = FAULTS.filter(({ name }) => name !== 'paused' || canPause());
   while (!over()) {
     await delay(random.int(...CALM_MS));
-    const fault = random.pick(FAULTS);
+    const fault = random.pick(faults);
     const servers = random.shuffle(cluster.run.servers);
     const leader = random.int(0, 1) === 0 ? await cluster.leader() : undefined;
     const hit =

@@ -5,7 +5,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { launch, whyNot } from './launch.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from './level.ts';
 
@@ -40,7 +40,12 @@ describe('the command of a level', () => {
     const shown = args.filter((_, at) => /^--ro-bind(-try)?$/.test(args[at - 1] ?? ''));
     const system = ['/usr', '/lib', '/lib32', '/lib64', '/bin'];
     expect(command).toBe('bwrap');
-    expect(shown).toEqual([...system, realpathSync(process.execPath), engine]);
+    // A Node from conda has libraries of its own.
+    expect(shown.filter((path) => !/\.so(\.|$)/.test(path))).toEqual([
+      ...system,
+      realpathSync(process.execPath),
+      engine,
+    ]);
     expect(args).toContain('--unshare-all');
     expect(args.indexOf('prlimit')).toBeGreaterThan(args.indexOf('--'));
   });
@@ -48,6 +53,22 @@ describe('the command of a level', () => {
 
 it('levels without other programs work everywhere', () => {
   for (const level of ['none', 'ses', 'process'] as const) expect(whyNot(level)).toBeNull();
+});
+
+it.runIf(process.platform === 'linux').each([
+  ['bwrap: setting up uid map: Permission denied', true],
+  ['bwrap: loopback: Failed RTM_NEWADDR: Operation not permitted', true],
+  ['node: error while loading shared libraries: libnode.so.127', false],
+])('level os fails with its own reason: %s', async (reason, namesAppArmor) => {
+  const folder = await mkdtemp(join(tmpdir(), 'raft-programs-'));
+  for (const name of ['bwrap', 'prlimit']) {
+    await writeFile(join(folder, name), `#!/bin/sh\necho '${reason}' >&2; exit 1`, { mode: 0o755 });
+  }
+  vi.stubEnv('PATH', folder);
+  const problem = whyNot('os');
+  vi.unstubAllEnvs();
+  expect(problem).toContain(reason);
+  expect(problem?.includes('AppArmor')).toBe(namesAppArmor);
 });
 
 /**

@@ -1,7 +1,10 @@
 /** The commands that start the grader's processes at each sandbox level. */
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { failureOf } from '../run/installation-error.ts';
 import { atLeast, type SandboxLevel } from './level.ts';
+import { isInside, realFolder } from './paths.ts';
 
 /** `env` is the whole environment of the process. */
 export interface Launch {
@@ -35,7 +38,7 @@ const FOR_VARIED_RUNS = '--no-turbo-inlining';
 
 export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   const { memoryMb, reads = [], starts } = options;
-  const engine = realpathSync(options.engine);
+  const engine = realFolder(options.engine);
   const env = starts === undefined ? {} : { [starts.variable]: starts.program };
   const files = [engine, ...reads, ...Object.values(env)];
   const permissions = [
@@ -67,6 +70,21 @@ function permissionFlag(): string {
 /** The address space that V8 reserves without using it, in megabytes. */
 const RESERVED_MB = 8_192;
 
+const SYSTEM_FOLDERS = ['/usr', '/lib', '/lib32', '/lib64', '/bin'];
+
+let libraries: readonly string[] | null = null;
+
+/** The shared libraries of this Node that are outside the system's folders, such as conda's `libnode.so`. */
+function librariesOfNode(): readonly string[] {
+  // Without `excludeNetwork`, the report looks up the name of every open connection.
+  const report = Object.assign(process.report, { excludeNetwork: true });
+  libraries ??= (report.getReport() as { readonly sharedObjects: readonly string[] }).sharedObjects
+    .filter((path) => /^\/.*\.so(\.|$)/.test(path))
+    .map((path) => resolve(path))
+    .filter((path) => !SYSTEM_FOLDERS.some((folder) => isInside(folder, path)));
+  return libraries;
+}
+
 /**
  * Adds bubblewrap, which hides the network, other processes, and all files but the system's libraries, Node and
  * `files`.
@@ -82,10 +100,10 @@ function confined(
     command: 'bwrap',
     args: [
       ...['--unshare-all', '--die-with-parent', '--new-session', '--clearenv', '--cap-drop', 'ALL'],
-      ...['/usr', '/lib', '/lib32', '/lib64', '/bin'].flatMap(ifThere),
+      ...SYSTEM_FOLDERS.flatMap(ifThere),
       ...['--proc', '/proc', '--dev', '/dev', '--tmpfs', '/tmp', '--chdir', '/'],
       ...readOnly(realpathSync(command)),
-      ...files.flatMap(readOnly),
+      ...[...librariesOfNode(), ...files].flatMap(readOnly),
       ...Object.entries(env).flatMap(([name, value = '']) => ['--setenv', name, value]),
       '--',
       ...['prlimit', `--as=${bytes}`, '--fsize=0', '--core=0', '--'],
@@ -103,27 +121,26 @@ function confined(
  */
 export function whyNot(level: SandboxLevel): string | null {
   if (level !== 'os') return null;
-  const missing = ['bwrap', 'prlimit'].filter((program) => !works(program, ['--version']));
   if (process.platform !== 'linux') return 'it needs Linux; use --sandbox process';
+  const missing = ['bwrap', 'prlimit'].filter((name) => spawnSync(name, ['--version']).error);
   if (missing.length > 0) {
     return `${missing.join(' and ')} cannot be run; install ${missing.map((name) => PACKAGES[name]).join(' and ')}, or use --sandbox process`;
   }
   const { command, args, env } = launch('os', { engine: process.execPath, memoryMb: 64 });
   const version = [...args.slice(0, args.lastIndexOf('--') + 2), '--version'];
-  if (works(command, version, env)) return null;
-  return 'bwrap has no permission to isolate processes, as in many containers; use --sandbox process, and rely on the container';
+  const ran = spawnSync(command, version, { env, encoding: 'utf8' });
+  if (ran.status === 0) return null;
+  const reason = failureOf(ran);
+  return `${reason}. ${IS_FORBIDDEN.test(reason) ? FORBIDDEN : 'Use --sandbox process'}`;
 }
+
+/** Matches the messages of bubblewrap when the system denies it namespaces, or the rights within them. */
+const IS_FORBIDDEN = /^bwrap: .*(namespace|not permitted|permission denied)/i;
+const FORBIDDEN =
+  'Many containers forbid bwrap to isolate processes, and so does AppArmor on Ubuntu 24.04 and later. ' +
+  'Give bwrap an AppArmor profile that allows `userns`, or use --sandbox process';
 
 const PACKAGES: Readonly<Record<string, string>> = {
   bwrap: 'bubblewrap',
   prlimit: 'util-linux',
 };
-
-function works(command: string, args: readonly string[], env?: Launch['env']): boolean {
-  try {
-    execFileSync(command, args, { stdio: 'ignore', ...(env === undefined ? {} : { env }) });
-    return true;
-  } catch {
-    return false;
-  }
-}

@@ -1,9 +1,10 @@
 /** Decides which paths belong to a submission. */
 import { realpathSync } from 'node:fs';
-import { isAbsolute, relative, resolve } from 'node:path';
+import native, { type PlatformPath, resolve } from 'node:path';
 
 /**
- * Returns the path of a folder, with symbolic links resolved.
+ * Returns the path of a folder, with symbolic links resolved. The system resolves it, as it does for the `realpath` of
+ * `node:fs/promises`. So both agree on upper and lower case, and on the short names of Windows, such as `RUNNER~1`.
  *
  * A confined process can sometimes read the files in its folder, but not the folder itself: Node forgets the permission
  * for `/raft` if the process may also read `/raft/contract` or `/raft-labs`. The fallback is safe, because such a
@@ -11,16 +12,21 @@ import { isAbsolute, relative, resolve } from 'node:path';
  */
 export function realFolder(folder: string): string {
   try {
-    return realpathSync(folder);
+    return realpathSync.native(folder);
   } catch {
     return resolve(folder);
   }
 }
 
 /** True if `path` is `folder` or lies inside it. Neither may contain symbolic links. */
-export function isInside(folder: string, path: string): boolean {
+export function isInside(
+  folder: string,
+  path: string,
+  { relative, isAbsolute, sep }: PlatformPath = native,
+): boolean {
   const way = relative(folder, path);
-  return way === '' || (!/^\.\.([\\/]|$)/.test(way) && !isAbsolute(way));
+  // On Windows, the way to another drive is an absolute path.
+  return way.split(sep)[0] !== '..' && !isAbsolute(way);
 }
 
 /**

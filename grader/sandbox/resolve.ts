@@ -7,12 +7,22 @@ import { existsSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { InstallationError, REINSTALL } from '../run/installation-error.ts';
 import { CONTRACT_FILES } from './contract.ts';
 import { isIgnored, isInside } from './paths.ts';
 
-/** Returns the folder of the kit's contract. It replaces a copy in the submission. */
+/**
+ * Returns the folder of the kit's contract. It replaces a copy in the submission.
+ *
+ * @throws {@link InstallationError} if one of its files is missing.
+ */
 export function contractFolder(): string {
-  return realpathSync(fileURLToPath(new URL('../../skeleton/contract/', import.meta.url)));
+  const folder = fileURLToPath(new URL('../../skeleton/contract/', import.meta.url));
+  const missing = CONTRACT_FILES.map((file) => join(folder, file)).find(
+    (path) => !existsSync(path),
+  );
+  if (missing !== undefined) throw new InstallationError(`${missing} is missing. ${REINSTALL}`);
+  return realpathSync.native(folder);
 }
 
 const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs', '.json'];
@@ -69,7 +79,7 @@ function findFile(wanted: string): string | null {
     join(wanted, 'index.js'),
   ];
   const found = candidates.find((path) => existsSync(path) && statSync(path).isFile());
-  return found === undefined ? null : realpathSync(found);
+  return found === undefined ? null : realpathSync.native(found);
 }
 
 /** The contract's file for a path that ends in `contract`, `contract/index.ts`, `contract/raft.ts` and so on. */

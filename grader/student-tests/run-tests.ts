@@ -4,8 +4,10 @@
  * A scenario that throws or does not end is set aside and counts for nothing. The number of threads affects neither
  * which scenarios are set aside nor which Raft the report names.
  */
-import { availableParallelism } from 'node:os';
+
 import { Worker } from 'node:worker_threads';
+import { defaultJobs } from '../grade/capacity.ts';
+import { cannotStart } from '../grade/startup.ts';
 import { WorkQueue } from '../grade/work-queue.ts';
 import type { Panel, PanelRaft } from './panel.ts';
 import { UnusableFile } from './scenarios.ts';
@@ -29,7 +31,7 @@ export interface TestRunOptions {
   readonly test?: string;
   /** Describes the runs in which scenarios fail. */
   readonly isDetailed?: boolean;
-  /** The number of threads. Default: one per core. */
+  /** The number of threads. Default: {@link defaultJobs}. */
   readonly jobs?: number;
   /** A scenario counts as endless if it calls no handler for this many milliseconds. */
   readonly silentMs?: number;
@@ -69,7 +71,7 @@ const LOOKS = 20;
 
 /** @throws {@link UnusableFile} if the file has no scenarios that can be played. */
 export async function runStudentTests(options: TestRunOptions): Promise<TestRun> {
-  const { panel, test = '', jobs: size = availableParallelism() } = options;
+  const { panel, test = '', jobs: size = defaultJobs() } = options;
   const workers = new WorkQueue({
     size,
     open: () => new ScenarioWorker(options),
@@ -166,7 +168,12 @@ class ScenarioWorker {
       if (this.#worker === worker) this.#worker = null;
     });
     const answer = await this.#answer(worker);
-    if (typeof answer === 'string') throw new UnusableFile(`it ${answer} while it loads`);
+    if (typeof answer === 'string') {
+      // The thread sets the beacon before it loads the student's file.
+      if (this.#beacon[0] === 0)
+        throw cannotStart('a worker', engine, `it ${answer.split('\n')[0]}`);
+      throw new UnusableFile(`it ${answer} while it loads`);
+    }
     if (answer.kind === 'unusable') throw new UnusableFile(answer.text);
     if (answer.kind !== 'ready')
       throw new Error('the first answer of a worker must list the scenarios');

@@ -1,0 +1,59 @@
+/** Finds the compiler, esbuild, and checks that it works. A broken compiler must not look like broken code. */
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { resolve } from 'node:path';
+import { transform, version } from 'esbuild';
+import { failureOf, InstallationError, REINSTALL } from '../run/installation-error.ts';
+
+/** The environment variable in which esbuild's library looks for its program. */
+export const COMPILER_VARIABLE = 'ESBUILD_BINARY_PATH';
+/** The time in which the program must print its version, in milliseconds. It needs a few. */
+const VERSION_MS = 60_000;
+
+let checked: string | null = null;
+
+/**
+ * Returns the path of esbuild's program.
+ *
+ * @throws {@link InstallationError} if the program is missing, cannot run, or does not match the library.
+ */
+export function compilerPath(): string {
+  if (checked !== null) return checked;
+  const path = installedPath();
+  const ran = spawnSync(path, ['--version'], { encoding: 'utf8', timeout: VERSION_MS });
+  if (ran.status !== 0) throw broken(`${path}: ${failureOf(ran)}`);
+  const found = ran.stdout.trim();
+  if (found !== version) throw broken(`${path} has version "${found}" instead of ${version}`);
+  checked = path;
+  return path;
+}
+
+/** @throws {@link InstallationError} unless the compiler compiles an empty file. */
+export async function checkCompiler(): Promise<void> {
+  const path = compilerPath();
+  try {
+    await transform('');
+  } catch {
+    throw broken(`${path} ends before it has compiled anything`);
+  }
+}
+
+function installedPath(): string {
+  const named = process.env[COMPILER_VARIABLE];
+  if (named !== undefined && existsSync(named)) return resolve(named);
+  const system = `@esbuild/${process.platform}-${process.arch}`;
+  const program = process.platform === 'win32' ? 'esbuild.exe' : 'bin/esbuild';
+  try {
+    const library = createRequire(import.meta.url).resolve('esbuild');
+    return createRequire(library).resolve(`${system}/${program}`);
+  } catch {
+    throw broken(
+      `${system}/${program} is missing, as after copying node_modules from another system`,
+    );
+  }
+}
+
+function broken(reason: string): InstallationError {
+  return new InstallationError(`the compiler cannot start: ${reason}. ${REINSTALL}`);
+}
