@@ -25,12 +25,15 @@ export function compare(
   );
   const lines = settings.length === 0 ? [] : [`Different settings: ${settings.join('; ')}.`];
   const others = new Map(after.all.map((stored) => [stored.id, stored]));
+  const isSameKit = before.manifest.kitHash === after.manifest.kitHash;
   let moved = 0;
   for (const one of before.all) {
     const other = others.get(one.id);
     others.delete(one.id);
     const changes =
-      other === undefined ? [`${one.id} is only in ${before.name}.`] : changesOf(one, other);
+      other === undefined
+        ? [`${one.id} is only in ${before.name}.`]
+        : changesOf(one, other, isSameKit);
     if (changes.length > 0) moved += 1;
     lines.push(...changes);
   }
@@ -40,19 +43,27 @@ export function compare(
 }
 
 /** Returns a line with the totals, and a line for each scenario whose points have changed. */
-function changesOf(one: StoredSubmission, other: StoredSubmission): string[] {
+function changesOf(one: StoredSubmission, other: StoredSubmission, isSameKit: boolean): string[] {
   const labs = [...one.results.labs, ...other.results.labs].map(({ id }) => id);
   const changes = [...new Set(labs)].flatMap((id) =>
     changesOfLab(labOf(one.results, id), labOf(other.results, id)),
   );
   if (changes.length === 0) return [];
-  const code = one.hash === other.hash ? 'the same code' : 'the code has changed';
+  const code = causeOf(one.hash === other.hash, isSameKit);
   const head = `${one.id}: ${one.results.earned} of ${one.results.points} → ${other.results.earned} of ${other.results.points} points; ${code}`;
   const problems = [
     ...problemOf('could not be graded before', one),
     ...problemOf('cannot be graded now', other),
   ];
   return [head, ...(problems.length > 0 ? problems : changes).map((line) => `  ${line}`)];
+}
+
+/** The hash of a submission covers the files that the kit has chosen. Another kit can choose other files. */
+function causeOf(isSameCode: boolean, isSameKit: boolean): string {
+  if (isSameKit) return isSameCode ? 'the same code' : 'the code has changed';
+  return isSameCode
+    ? 'the same code, but the kit has changed'
+    : 'the kit has changed, and it found other files or other contents';
 }
 
 /** Returns a line with the reason why the submission cannot be played, if there is one. */

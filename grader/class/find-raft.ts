@@ -225,6 +225,12 @@ function theOnlyOne(all: readonly Candidate[], skeleton: ReadonlySet<string>): C
 /** The reason of the error for a submission with different Rafts. */
 export const SEVERAL_RAFTS = 'more than one Raft';
 
+/** Returns `raft.ts` or `skeleton/raft.ts`; `null` if there are both, or neither. Links out of the folder do not count. */
+export function usualRaft(files: readonly HandedInFile[]): string | null {
+  const [usual, other] = files.filter(({ path }) => /^(skeleton\/)?raft\.ts$/.test(path));
+  return usual === undefined || other !== undefined ? null : usual.path;
+}
+
 function severalRafts(folders: readonly string[]): UnreadableError {
   const names = folders.slice(0, 5).map((folder) => printable(posix.join(folder, MAIN_FILE)));
   const list = new Intl.ListFormat('en').format(names);

@@ -3,8 +3,8 @@
  */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { SEVERAL_RAFTS, skeletonFiles } from '../class/find-raft.ts';
-import { filesInFolder, type HandedInFile } from '../class/handed-in.ts';
+import { SEVERAL_RAFTS, skeletonFiles, usualRaft } from '../class/find-raft.ts';
+import { filesInFolder } from '../class/handed-in.ts';
 import { withOpen } from '../class/open-submission.ts';
 import { buildPrograms } from '../grade/build.ts';
 import type { Grade } from '../run/points.ts';
@@ -31,12 +31,6 @@ async function findAndGrade(folder: string, options: GradeOptions): Promise<Grad
     const path = join(folder, dirname(usual));
     return gradeSubmission(folder, options, { path, problem: null, notes });
   });
-}
-
-/** Returns `raft.ts` or `skeleton/raft.ts`; `null` if there are both, or neither. Links out of the folder do not count. */
-function usualRaft(files: readonly HandedInFile[]): string | null {
-  const [usual, other] = files.filter(({ path }) => /^(skeleton\/)?raft\.ts$/.test(path));
-  return usual === undefined || other !== undefined ? null : usual.path;
 }
 
 const program = emptyProgram();

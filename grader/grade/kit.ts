@@ -1,45 +1,43 @@
 /** The version of this kit, and a hash of the code on which grades depend. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { sourceHash } from './source-hash.ts';
+import { readableSpec } from '../conformance/spec-source.ts';
+import { damaged } from '../run/installation-error.ts';
+import { checkCompiler } from '../sandbox/compiler.ts';
+import { gradingCode, kitHash } from './kit-hash.ts';
 
 /** The kit that graded a submission. */
 export interface Kit {
   /** The version in `package.json`. */
   readonly version: string;
-  /** The hash of the code on which grades depend. */
+  /** The hash of the code on which grades depend, see `kit-hash.ts`. */
   readonly hash: string;
   /** The version of Node.js. */
   readonly node: string;
 }
 
-/** The folders and files that are hashed. Code that prints or stores grades is not in them. */
-export const SOURCES = [
-  'grader/checkers',
-  'grader/conformance',
-  'grader/grade',
-  'grader/run',
-  'grader/sandbox',
-  'grader/sim',
-  'grader/tla',
-  'grader/trace',
-  'labs',
-  'skeleton/contract',
-  // The specification judges one scenario of each lab.
-  'spec/Raft.tla',
-];
-/** The file that stores the version and hash where the kit ships as built code, without sources. */
+/** The file that stores the version and hash where the kit ships as built code. It lies beside that code. */
 export const KIT_FILE = 'kit.json';
-const KEPT = `grader/engine/${KIT_FILE}`;
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+const ROOT = new URL('../../', import.meta.url);
 
+/** @throws InstallationError if a part of the kit is missing or damaged. */
 export async function thisKit(): Promise<Kit> {
-  const { version: node } = process;
-  if (existsSync(join(ROOT, KEPT))) return { ...JSON.parse(await textOf(KEPT)), node };
-  const { version }: { readonly version: string } = JSON.parse(await textOf('package.json'));
-  return { version, hash: await sourceHash(SOURCES), node };
+  const built = new URL(KIT_FILE, import.meta.url);
+  const { version, hash } = await (existsSync(built) ? jsonOf(built) : ofSources()).catch(
+    damaged(`${KIT_FILE} or a source file of the kit`),
+  );
+  return { version, hash, node: process.version };
+}
+
+async function ofSources(): Promise<Omit<Kit, 'node'>> {
+  await checkCompiler();
+  const [{ version }, code, specification] = await Promise.all([
+    jsonOf(new URL('package.json', ROOT)),
+    gradingCode(fileURLToPath(ROOT)),
+    readableSpec(),
+  ]);
+  return { version, hash: kitHash(code, specification) };
 }
 
 /** The last line of a grading. Two kits that print the same line have the same scenarios and rules. */
@@ -47,6 +45,6 @@ export function kitLine({ version, hash }: Kit): string {
   return `Version of the kit: ${version} (${hash.slice(0, 8)})`;
 }
 
-function textOf(path: string): Promise<string> {
-  return readFile(join(ROOT, path), 'utf8');
+async function jsonOf(file: URL): Promise<Omit<Kit, 'node'>> {
+  return JSON.parse(await readFile(file, 'utf8'));
 }

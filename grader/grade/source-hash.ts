@@ -1,4 +1,4 @@
-/** A hash of source files of this kit, for results that depend on them. */
+/** A hash of source files of this kit, for cached results that depend on them. */
 import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { extname, join, sep } from 'node:path';
@@ -13,7 +13,7 @@ const TEST = /[.]test[.]ts$|test-helper|(^|\/)testing[.]ts$/;
  *
  * @param paths - Relative to the root of the kit, like the result.
  */
-export async function sourceFiles(paths: readonly string[]): Promise<readonly string[]> {
+async function sourceFiles(paths: readonly string[]): Promise<readonly string[]> {
   const lists = paths.map(async (path) => {
     if (extname(path) !== '') return [path];
     const names = await readdir(join(ROOT, path), { recursive: true });

@@ -1,0 +1,134 @@
+/**
+ * The hash of everything that decides a grade: code, packages and the specification.
+ *
+ * The bundler follows the imports from a few entry points, so a new file is covered without being listed here. Its
+ * output has no comments, types, formatting or unused functions, so these do not change the hash.
+ */
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { dirname, join, relative, sep } from 'node:path';
+import { build, type Plugin } from 'esbuild';
+import type { SpecSource } from '../conformance/spec-query.ts';
+
+/** The code that finds, compiles, plays and scores a submission. */
+const ENTRY_POINTS = [
+  'grader/class/everybody.ts',
+  'grader/class/find-raft.ts',
+  'grader/class/grade-one.ts',
+  'grader/cli/reader.ts',
+  'grader/cli/worker.ts',
+  'grader/grade/session.ts',
+  'skeleton/contract/index.ts',
+];
+
+/** The folders and files that the entry points import, but that cannot change a verdict or a point. */
+export const UNHASHED = [
+  // They describe runs and grades.
+  'grader/report/',
+  'grader/viewer/',
+  'grader/class/feedback.ts',
+  'grader/conformance/explained.ts',
+  'grader/conformance/explanation.ts',
+  'grader/conformance/unspecified.ts',
+  'grader/grade/describe-run.ts',
+  'grader/grade/explain-run.ts',
+  // They serve other commands.
+  'grader/explore/',
+  'grader/grade/replay-run.ts',
+  'grader/grade/searching.ts',
+  'grader/grade/trace-file.ts',
+  // They find similar code.
+  'grader/class/fingerprints.ts',
+  'grader/class/similar.ts',
+  'grader/class/syntax-file.ts',
+  // They examine the machine.
+  'grader/grade/capacity.ts',
+  'grader/grade/startup.ts',
+  'grader/run/installation-error.ts',
+  'grader/sandbox/compiler.ts',
+];
+
+export interface GradingCode {
+  /** All code of the kit that decides a grade, as one script. */
+  readonly script: string;
+  /** The files in the script, relative to the root. */
+  readonly files: readonly string[];
+  /** The installed packages that the script needs, directly or not, such as `ses@2.3.0`. */
+  readonly packages: readonly string[];
+}
+
+/** Returns a SHA-256 in hexadecimal. */
+export function kitHash({ script, packages }: GradingCode, specification: SpecSource): string {
+  // The fields `at` are positions in the specification's files. A new comment would move them.
+  const text = JSON.stringify([script, packages, specification], (key, value: unknown) =>
+    key === 'at' ? undefined : value,
+  );
+  return createHash('sha256').update(text).digest('hex');
+}
+
+/** @param folder - The root of the kit's sources. */
+export async function gradingCode(folder: string): Promise<GradingCode> {
+  const root = realpathSync.native(folder);
+  const contents = ENTRY_POINTS.map((file, at) => `export * as entry${at} from './${file}';`);
+  const { outputFiles, metafile } = await build({
+    stdin: { contents: contents.join('\n'), resolveDir: root },
+    absWorkingDir: root,
+    bundle: true,
+    write: false,
+    metafile: true,
+    format: 'esm',
+    platform: 'node',
+    packages: 'external',
+    minifyWhitespace: true,
+    legalComments: 'none',
+    tsconfigRaw: {},
+    logLevel: 'silent',
+    plugins: [withoutUnhashed(root)],
+  });
+  const [{ imports = [], inputs = {} } = {}] = Object.values(metafile.outputs);
+  const names = imports.flatMap(({ path }) => (isBuiltin(path) ? [] : (PACKAGE.exec(path) ?? [])));
+  return {
+    script: outputFiles.map(({ text }) => text).join(''),
+    files: Object.keys(inputs),
+    packages: [...installed(names, root)].sort(),
+  };
+}
+
+/** The name of the package in an import, such as `@noble/hashes` in `@noble/hashes/sha2.js`. */
+const PACKAGE = /^(?:@[^/]+\/)?[^./][^/]*/;
+
+function withoutUnhashed(root: string): Plugin {
+  // The bundler asks about few imports, because each question takes time.
+  const names = UNHASHED.map((path) => path.replace(/^.*\/(?=.)/, '/').replace('.', '\\.'));
+  return {
+    name: 'unhashed',
+    setup(building) {
+      building.onResolve({ filter: new RegExp(names.join('|')) }, ({ path, resolveDir }) => {
+        const file = relative(root, join(resolveDir, path)).replaceAll(sep, '/');
+        if (!UNHASHED.some((unhashed) => file.startsWith(unhashed))) return null;
+        return { path: '.', external: true, sideEffects: false };
+      });
+    },
+  };
+}
+
+/** Adds the packages and their dependencies to `found`. Optional dependencies differ by platform, and do not count. */
+function installed(names: readonly string[], from: string, found = new Set<string>()): Set<string> {
+  for (const name of names) {
+    const file = packageFile(name, from);
+    const { version, dependencies = {} } = JSON.parse(readFileSync(file, 'utf8'));
+    if (found.has(`${name}@${version}`)) continue;
+    found.add(`${name}@${version}`);
+    installed(Object.keys(dependencies), dirname(file), found);
+  }
+  return found;
+}
+
+/** Looks for a package as Node does. Node's own function cannot, because most packages do not export this file. */
+function packageFile(name: string, from: string): string {
+  const file = join(from, 'node_modules', name, 'package.json');
+  if (existsSync(file)) return realpathSync(file);
+  if (dirname(from) === from) throw new Error(`the package ${name} is missing`);
+  return packageFile(name, dirname(from));
+}
