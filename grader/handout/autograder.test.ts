@@ -14,7 +14,7 @@ import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { execa } from 'execa';
 import { unzipSync } from 'fflate';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { SPEC_FILE, specSource } from '../conformance/spec-source.ts';
 import { sample, TEST_ALL } from '../testing.ts';
@@ -38,6 +38,18 @@ function tool(name: string, script: string): void {
   chmodSync(join(tools, name), 0o755);
 }
 
+/** Stands in for the grader, while Node.js still runs all other programs. */
+function grader(script: string): void {
+  tool(
+    'node',
+    `case "$1" in *raft-lab.mjs) ${script} ;; *) exec '${process.execPath}' "$@" ;; esac`,
+  );
+}
+afterEach(() => rmSync(join(tools, 'node'), { force: true }));
+
+/** The scripts recognize unfinished results by this text. */
+const UNFINISHED = 'the grading was stopped before this scenario';
+
 const OPTIONS: AutograderOptions = { labs: ['2A'], salt: `it's`, minutes: 10, leaderboard: false };
 
 let archive: Uint8Array = new Uint8Array();
@@ -47,15 +59,13 @@ beforeAll(async () => {
     mkdirSync(dirname(join(source, path)), { recursive: true });
     writeFileSync(join(source, path), bytes);
   }
-  for (const program of ['setup.sh', 'run_autograder']) chmodSync(join(source, program), 0o755);
+  chmodSync(join(source, 'run_autograder'), 0o755);
   // As npm ci would leave it.
   const installed = join(source, 'node_modules');
-  mkdirSync(join(installed, '.bin'), { recursive: true });
+  mkdirSync(installed);
   for (const name of ['esbuild', '@esbuild']) {
     symlinkSync(join(KIT, 'node_modules', name), join(installed, name));
   }
-  symlinkSync('../../grader/engine/raft-lab.mjs', join(installed, '.bin/raft-lab'));
-  chmodSync(join(source, 'grader/engine/raft-lab.mjs'), 0o755);
 });
 
 beforeEach(() => {
@@ -90,14 +100,28 @@ interface Document {
   }[];
 }
 
-async function graded(): Promise<Document> {
-  const { exitCode } = await execa(join(source, 'run_autograder'), {
+const results = join(root, 'results/results.json');
+
+function runAutograder(env: Readonly<Record<string, string>> = {}) {
+  return execa(join(source, 'run_autograder'), {
     cwd: root,
-    env: { AUTOGRADER_ROOT: root, PATH },
+    env: { AUTOGRADER_ROOT: root, PATH, ...env },
     reject: false,
   });
-  expect(exitCode).toBe(0);
-  return JSON.parse(readFileSync(join(root, 'results/results.json'), 'utf8'));
+}
+
+async function graded(): Promise<Document> {
+  expect((await runAutograder()).exitCode).toBe(0);
+  return JSON.parse(readFileSync(results, 'utf8'));
+}
+
+/** Without results, Gradescope reports that the autograder failed. Returns what the instructor sees. */
+async function notGraded(env: Readonly<Record<string, string>> = {}): Promise<string> {
+  const { exitCode, stdout, stderr } = await runAutograder(env);
+  expect(stdout).toContain('This submission has no grade');
+  expect(existsSync(results)).toBe(false);
+  expect(exitCode).toBe(2);
+  return stderr;
 }
 
 describe('the archive', () => {
@@ -137,13 +161,6 @@ describe('the archive', () => {
     const script = `. ./settings.sh && printf '%s\\n' "\${GRADE_OPTIONS[@]}" "$SECONDS_MAX"`;
     const { stdout } = await execa('bash', ['-c', script], { cwd: source });
     expect(stdout.split('\n')).toEqual(['--lab', '2A', '--salt', `it's`, '--seeds', '3', '1170']);
-  });
-
-  it('installs its package with npm ci if Node.js is new enough', async () => {
-    tool('npm', `echo "$PWD: npm $*" > ${join(root, 'called')}`);
-    await execa(join(source, 'setup.sh'), { env: { AUTOGRADER_ROOT: root, PATH } });
-    rmSync(join(tools, 'npm'));
-    expect(readFileSync(join(root, 'called'), 'utf8')).toBe(`${source}: npm ci\n`);
   });
 });
 
@@ -236,7 +253,7 @@ describe('run_autograder', () => {
     handIn('.');
     set('--lab 2A 2B 2C 2D 2E', 60);
     // No clock says when: the time is up as soon as something was earned.
-    const earned = `grep -q '"passed"' ${join(root, 'results/results.json')}`;
+    const earned = `grep -q '"passed"' ${results}`;
     tool(
       'timeout',
       `shift; "$@" & until ${earned}; do sleep 0.1; done; kill $!; wait $!; exit 124`,
@@ -245,15 +262,22 @@ describe('run_autograder', () => {
     rmSync(join(tools, 'timeout'));
     expect(score).toBeGreaterThan(0);
     expect(tests?.[0]?.status).toBe('passed');
-    expect(JSON.stringify(tests?.at(-1))).toContain('the grading was stopped before this scenario');
+    expect(JSON.stringify(tests?.at(-1))).toContain(UNFINISHED);
   });
 
-  it.runIf(TEST_ALL)('reports that it could not start', async () => {
+  it.runIf(TEST_ALL)('gives no score if its settings are wrong', async () => {
     handIn('.');
     set('--lab 3X', 60);
-    const { score, output } = await graded();
-    expect(score).toBe(0);
-    expect(output).toMatch(/^The grading could not start/);
+    expect(await notGraded()).toContain('3X');
+  });
+
+  it.each([
+    ['has an installation error', '{"score": 0}', 'exit 2'],
+    ['is killed', '{"score": 0}', 'kill -KILL $$'],
+    ['crashes halfway', UNFINISHED, 'exit 1'],
+  ])('gives no score if the grader %s', async (_, written, end) => {
+    grader(`echo '${written}' > ${results}; echo 'the reason' >&2; ${end}`);
+    expect(await notGraded()).toContain('the reason');
   });
 
   it.runIf(TEST_ALL)('shows hidden tests after the due date, and the sums at once', async () => {
@@ -337,17 +361,20 @@ describe('the action for GitHub', () => {
   });
 
   it('does not obey commands for the runner that a submission prints', async () => {
-    tool('npx', 'echo "::set-output name=points::500"; exit 1');
+    grader('echo "::set-output name=points::500"; exit 1');
     const { stdout } = await step(join(KIT, 'skeleton'), '');
-    rmSync(join(tools, 'npx'));
     expect(stdout).toMatch(/^::stop-commands::(\S{36})\n::set-output .*\n::\1::/);
   });
 
   it('keeps hidden seeds out of the log', async () => {
-    tool('npx', 'echo "2A.3 fails with seed 4711"; exit 1');
+    grader('echo "2A.3 fails with seed 4711"; exit 1');
     const { stdout } = await step(join(KIT, 'skeleton'));
-    rmSync(join(tools, 'npx'));
     expect(stdout).not.toContain('seed 4711');
+  });
+
+  it('gives no points if the grader crashes halfway', async () => {
+    grader(`[ $2 = grade ] || exit 0; echo '${UNFINISHED}' > "$5"; exit 1`);
+    expect(await step(join(KIT, 'skeleton'))).toMatchObject({ code: 2, output: '' });
   });
 
   it('fails if there is nothing to grade', async () => {
@@ -358,9 +385,8 @@ describe('the action for GitHub', () => {
   });
 
   it.runIf(TEST_ALL)('fails if the result cannot be written', async () => {
-    tool('npx', 'case "$*" in *github-classroom*) exit 1 ;; esac');
+    grader('case "$*" in *github-classroom*) exit 1 ;; esac');
     const { code, output } = await step(join(KIT, 'skeleton'));
-    rmSync(join(tools, 'npx'));
     expect(code).toBe(1);
     expect(output).toBe('');
   });

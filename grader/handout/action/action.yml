@@ -20,13 +20,26 @@ outputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v4
-      with:
-        node-version: 20
-    - name: Install
+    # As on Gradescope: the same release of Node.js, with its checksum.
+    - name: Install on Linux
+      id: install
+      if: runner.os == 'Linux'
       shell: bash
-      run: npm ci --omit=dev
       working-directory: ${{ github.action_path }}/../..
+      run: |
+        root="$(mktemp -d -p "$RUNNER_TEMP")"
+        ln -s "$PWD" "$root/source"
+        AUTOGRADER_ROOT="$root" bash setup.sh
+        echo "$root/node/bin" >> "$GITHUB_PATH"
+    - uses: actions/setup-node@v6
+      if: runner.os != 'Linux'
+      with:
+        node-version: 24
+    - name: Install on macOS or Windows
+      if: runner.os != 'Linux'
+      shell: bash
+      working-directory: ${{ github.action_path }}/../..
+      run: npm ci --omit=dev
     - name: Grade
       id: grade
       shell: bash
@@ -37,6 +50,7 @@ runs:
         SALT: ${{ inputs.salt }}
       run: |
         grade="$RUNNER_TEMP/grade.json"
+        rm -f "$grade" # An earlier step of the job may have used this action.
         [ -z "$SALT" ] || export RAFT_LAB_SALT="$SALT"
         # The output quotes the submission, whose lines must not be commands for the runner.
         end="$(node -p 'crypto.randomUUID()')"
@@ -44,11 +58,13 @@ runs:
         # Students can read this log. With a salt, it must not show failures and their seeds.
         if [ -z "$SALT" ]; then exec 3>&1; else exec 3> /dev/null; fi
         # Exit code 1 means lost points. Only a submission that cannot be graded fails the step.
-        npx raft-lab grade "$FOLDER" --json "$grade" --lab $LABS >&3 || [ $? -eq 1 ] || exit 2
+        node grader/engine/raft-lab.mjs grade "$FOLDER" --json "$grade" --lab $LABS >&3 || [ $? -eq 1 ] || exit 2
         echo "::$end::"
-        npx raft-lab convert "$grade" --to step-summary >> "$GITHUB_STEP_SUMMARY"
+        # A grader that crashed halfway also ends with exit code 1.
+        if grep -qs 'the grading was stopped before' "$grade"; then exit 2; fi
+        node grader/engine/raft-lab.mjs convert "$grade" --to step-summary >> "$GITHUB_STEP_SUMMARY"
         # Variables, because a command that fails within echo does not fail the step.
-        result="$(npx raft-lab convert "$grade" --to github-classroom)"
+        result="$(node grader/engine/raft-lab.mjs convert "$grade" --to github-classroom)"
         points="$(node -p 'JSON.parse(require("fs").readFileSync(process.argv[1], "utf8")).earned' "$grade")"
         echo "result=$result" >> "$GITHUB_OUTPUT"
         echo "points=$points" >> "$GITHUB_OUTPUT"
