@@ -14,14 +14,14 @@ jobs:
       name: github-pages
       url: ${{ steps.publish.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 24
       - run: npm ci
-      - run: npx raft-lab site
-      - uses: actions/upload-pages-artifact@v3
+      - run: node_modules/.bin/raft-lab site
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: out/site
       - id: publish
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

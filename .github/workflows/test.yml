@@ -1,0 +1,59 @@
+# Tests the clone and the package on three systems, with each supported version of Node.js. .ci/run has the slow tests.
+name: test
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [ubuntu-latest, macos-latest, windows-latest]
+        node: ["20.19", "22", "24", "26"]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm ci
+      - run: npm run demo
+      - name: Test
+        if: runner.os == 'Linux'
+        run: npm test
+      # The other tests use signals, file modes or programs of Linux. These include the known hashes of runs.
+      - name: Test the parts that need no Linux
+        if: runner.os != 'Linux'
+        run: npm test -- --project reference --project labs && npm test -- grader/checkers grader/run grader/sim grader/trace
+      - name: Pack, and install the package
+        run: |
+          npm pack
+          npm install --global ./raft-lab-kit-*.tgz
+      - name: Use the package as an instructor
+        working-directory: ${{ runner.temp }}
+        run: |
+          raft-lab --version
+          raft-lab doctor
+          mkdir submissions
+          cp -R "$GITHUB_WORKSPACE/reference" submissions/right
+          raft-lab class grade submissions --lab 2A
+          grep '^right,100,100,' results/grades.csv
+          raft-lab init labs
+      - name: Use the folder as a student
+        working-directory: ${{ runner.temp }}/labs
+        run: |
+          npm ci
+          npm run grade -- ../submissions/right --lab 2A
