@@ -9,50 +9,12 @@
  * `instrument.ts` and the process limits handle those. Also, no host code with its own state runs on a submission's
  * stack.
  */
+import { GLOBAL_NAMES } from './built-in-names.ts';
+import { fixBuiltIns, ownGlobals, restoreProvided, scoped } from './built-ins.ts';
 import type { Bundle } from './bundle.ts';
 import { clone } from './clone.ts';
 import { SCRIPT_NAME } from './explain.ts';
 import type { Guarded } from './instrument.ts';
-
-/** The globals that a submission can use, besides `undefined`. All other SES globals are removed. */
-const NAMES: readonly string[] = [
-  'NaN',
-  'Infinity',
-  'isFinite',
-  'isNaN',
-  'parseFloat',
-  'parseInt',
-  'decodeURI',
-  'decodeURIComponent',
-  'encodeURI',
-  'encodeURIComponent',
-  'Array',
-  'BigInt',
-  'Boolean',
-  'Error',
-  'EvalError',
-  'JSON',
-  'Map',
-  'Math',
-  'Number',
-  'Object',
-  'Proxy',
-  'RangeError',
-  'ReferenceError',
-  'Reflect',
-  'RegExp',
-  'Set',
-  'String',
-  'Symbol',
-  'SyntaxError',
-  'TypeError',
-  'URIError',
-  'WeakMap',
-  'WeakSet',
-  'AggregateError',
-  'console',
-  'structuredClone',
-];
 
 /** A console that discards the output of handlers. Only `raft-lab lab` prints that output. */
 const quietConsole = Object.fromEntries(
@@ -69,12 +31,11 @@ let locked = false;
 export async function lockDown(): Promise<void> {
   if (locked) return;
   locked = true;
-  // Node.js 22 has `Array.fromAsync`. It returns a promise, which would run code after the handler has returned.
-  Reflect.deleteProperty(Array, 'fromAsync');
-  // `lockdown` replaces the global `Error`.
+  const { SuppressedError } = fixBuiltIns();
+  // SES replaces the global `Error`.
   const RealError = Error;
   await import('ses');
-  lockdown({
+  repairIntrinsics({
     // Failure reports need the stacks.
     errorTaming: 'unsafe',
     stackFiltering: 'verbose',
@@ -85,6 +46,11 @@ export async function lockDown(): Promise<void> {
     unhandledRejectionTrapping: 'none',
     reporting: 'none',
   });
+  const shared = new Compartment().globalThis;
+  for (const global of [globalThis, shared]) restoreProvided(global);
+  // It inherits from the real `Error`, through which code could read all stacks.
+  Object.setPrototypeOf(SuppressedError, shared['Error']);
+  hardenIntrinsics();
   RealError.prepareStackTrace = ownStack;
 }
 
@@ -125,21 +91,15 @@ export interface Confined {
  * Global names are looked up once, before the code runs. A lookup at each use would be ten times slower.
  */
 export function confine(bundle: Bundle): Confined {
-  const head = `(()=>{const undefined=void 0,{${NAMES.join(',')}}=this;return `;
-  const source = `${head}${bundle.code}\n})()\n//# sourceURL=${SCRIPT_NAME}`;
-  const insertions = [[1, 0, head.length] as const, ...bundle.insertions];
-  return { factory: evaluate(source), bundle: { ...bundle, insertions } };
-}
-
-function evaluate(source: string): () => Guarded {
-  const globals = { console: harden(quietConsole), structuredClone: harden(clone) };
+  const { source, bundle: moved } = scoped(bundle, GLOBAL_NAMES);
+  const globals = { ...ownGlobals(bundle), console: quietConsole, structuredClone: clone };
   const compartment = new Compartment({ globals, __options__: true });
-  const names = new Set(NAMES);
+  const names = new Set(GLOBAL_NAMES);
   for (const name of Reflect.ownKeys(compartment.globalThis)) {
     if (typeof name !== 'string' || !names.has(name)) {
       Reflect.deleteProperty(compartment.globalThis, name);
     }
   }
   harden(compartment.globalThis);
-  return compartment.evaluate(source);
+  return { factory: compartment.evaluate(source).call(compartment.globalThis), bundle: moved };
 }

@@ -25,7 +25,7 @@ export function explainError(error: unknown, bundle: Bundle): Explanation {
   }
   const text: ErrorText = {
     name: textOf(error, 'name') ?? 'a value',
-    message: textOf(error, 'message') ?? display(error),
+    message: commonText(textOf(error, 'message') ?? display(error)),
     where: placeOf(textOf(error, 'stack') ?? '', bundle),
   };
   switch (text.name) {
@@ -40,6 +40,19 @@ export function explainError(error: unknown, bundle: Bundle): Explanation {
     default:
       return { kind: 'exception', ...text };
   }
+}
+
+/** The parts of V8's messages that differ between versions of Node.js, each with a text that all can give. */
+const VARYING: readonly (readonly [RegExp, string])[] = [
+  [/^(?:number|boolean|bigint|object) (\S+ is not a function)$/, '$1'],
+  [/^string "(.*)"( is not a function)$/s, '$1$2'],
+  [/^(?:#<\w+>|\[object \w+\])( is not a function)$/, 'object$1'],
+  [/^(The comparison function must be either a function or undefined): .*/s, '$1'],
+  [/( JSON at position \d+) \(line \d+ column \d+\)$/, '$1'],
+];
+
+function commonText(message: string): string {
+  return VARYING.reduce((text, [varying, common]) => text.replace(varying, common), message);
 }
 
 /** The maximum lengths of the texts, in characters. Longer texts are cut. */

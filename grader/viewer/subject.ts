@@ -1,5 +1,6 @@
 /** Runs a bundled submission in a browser. */
 import type { Subject } from '../run/subject.ts';
+import { unconfined } from '../sandbox/built-ins.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
 import { explainError } from '../sandbox/explain.ts';
 import { checkedRaft } from '../sandbox/exported-raft.ts';
@@ -11,11 +12,10 @@ import type { Guarded } from '../sandbox/instrument.ts';
  *
  * @throws {@link SubmissionError} if it exports no valid `raft`.
  */
-export function subjectOf(bundle: Bundle): Subject {
+export function subjectOf(submission: Bundle): Subject {
+  const { source, globals, bundle } = unconfined(submission);
   // biome-ignore lint/security/noGlobalEval: this runs the student's own code in the student's own browser
-  const factory: () => Guarded = globalThis.eval(
-    `${bundle.code}\n//# sourceURL=submission.bundle.js`,
-  );
+  const factory: () => Guarded = globalThis.eval(source).call(globals);
   const boot = () => {
     const { exports, beginCall, endCall } = factory();
     endCall();
