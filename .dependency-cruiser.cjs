@@ -167,11 +167,11 @@ module.exports = {
       to: { path: '[.]test[.]ts$' },
     },
     {
-      name: 'no-tools-of-development',
-      comment: 'Packages that run outside the tests belong in `dependencies` of package.json.',
+      name: 'no-tools-of-tests',
+      comment: 'Only tests import the tools of tests.',
       severity: 'error',
       from: { path: '^grader/', pathNot: tests },
-      to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
+      to: { path: testTools },
     },
     {
       name: 'only-what-package-json-names',
@@ -190,7 +190,7 @@ module.exports = {
   ],
   options: {
     doNotFollow: { path: 'node_modules' },
-    exclude: { path: '^(out|results|coverage|docs)/' },
+    exclude: { path: '^(dist|out|results|coverage|docs)/' },
     tsPreCompilationDeps: true,
     // grader/cli is a workspace, and its packages are those of the kit.
     combinedDependencies: true,

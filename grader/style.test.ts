@@ -11,7 +11,7 @@ import { TEST_ALL } from './testing.ts';
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 const SELF = 'grader/style.test.ts';
 /** Files that tools generate. */
-const MADE = /^(node_modules|out|results|coverage|docs\/api|\.git|package-lock\.json$)/;
+const MADE = /^(node_modules|dist|out|results|coverage|docs\/api|\.git|package-lock\.json$)/;
 const TEXT = /\.(ts|cjs|mjs|json|md|tla|cfg|sh|txt|yml)$|^\.ci\//;
 const FOLDER_LEVELS_MAX = 3;
 

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { traceOf } from '../conformance/counterexample.ts';
 import type { SpecState } from '../conformance/spec-state.ts';
-import { KIT } from '../handout/packages.ts';
+import { KIT } from '../handout/kit-files.ts';
 import { describeEvent } from '../report/story.ts';
 import { readWeakenings } from '../tla/tlc/models.ts';
 import { readTrace, traceText } from '../trace/file.ts';

@@ -6,7 +6,7 @@ import {
   normalizePath,
   type ProjectReflection,
 } from 'typedoc';
-import { KIT, kitText } from '../handout/packages.ts';
+import { KIT, kitText } from '../handout/kit-files.ts';
 import type { BookPage } from './page.ts';
 
 /** A link or a picture with a relative path. */

@@ -1,7 +1,7 @@
 /** The parts of the book that are Markdown files of the kit. */
 import { readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { KIT, kitText } from '../handout/packages.ts';
+import { KIT, kitText } from '../handout/kit-files.ts';
 import type { BookPart, MarkdownPage } from './page.ts';
 
 /** The readers of a site. Students get no part of the solution. */

@@ -2,7 +2,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { KIT } from '../handout/packages.ts';
+import { KIT } from '../handout/kit-files.ts';
 
 const FOLDER = join(KIT, 'node_modules/.cache/raft-lab-site');
 

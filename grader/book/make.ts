@@ -1,6 +1,7 @@
 /** Makes the whole site, for students or for everybody. */
+
+import { KIT } from '../handout/kit-files.ts';
 import { type Leak, leaksIn } from '../handout/leaks.ts';
-import { KIT } from '../handout/packages.ts';
 import { reference } from './chapters/chapters.ts';
 import { guidesFor, type Readers } from './guides.ts';
 import { homeFor } from './home.tsx';

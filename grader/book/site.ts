@@ -11,7 +11,7 @@ import {
   TypeDocReader,
 } from 'typedoc';
 import { buildViewerScript } from '../grade/page.ts';
-import { KIT } from '../handout/packages.ts';
+import { KIT } from '../handout/kit-files.ts';
 import { addDocuments } from './documents.ts';
 import { SITE_NAME } from './frame.tsx';
 import type { BookPart, MadePage } from './page.ts';

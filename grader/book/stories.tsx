@@ -2,7 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { recordedStories } from '../grade/recorded-stories.ts';
-import { KIT } from '../handout/packages.ts';
+import { KIT } from '../handout/kit-files.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import type { SitePlay } from '../viewer/site-player.tsx';
 import type { RecordedStory } from '../viewer/stories/record.ts';

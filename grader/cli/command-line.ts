@@ -30,10 +30,10 @@ export function refuseOn(
 /** `raft-lab` without any command. */
 export function emptyProgram(): Command {
   const program = new Command('npx raft-lab').version(kit.version, '-v, --version');
-  for (const option of program.options) option.hideHelp(); // The last line of the help names them.
+  for (const option of program.options) option.hideHelp(); // The usage line names them.
   return program
     .addHelpOption(new Option('-h, --help').hideHelp())
-    .addHelpText('after', '\nMore: npx raft-lab <command> --help, npx raft-lab --version')
+    .usage('<command> [--help], or npx raft-lab --version')
     .configureHelp({
       subcommandTerm: (command) => [command.name(), ...argumentsOf(command)].join(' '),
     })

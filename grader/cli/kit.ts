@@ -1,9 +1,12 @@
 /** `raft-lab kit`: makes the folders and files that go to students and course platforms. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { IS_PACKAGE } from '../handout/prebuilt.ts';
+import { needsClone } from './clone-only.ts';
+import { addStudents } from './init.ts';
 import { labOption, saltOption, seedsOption, upTo } from './options.ts';
-import { inKit } from './places.ts';
+import { inProject } from './places.ts';
 import { print } from './terminal.ts';
 
 export function addKit(program: CommandUnknownOpts): void {
@@ -11,50 +14,6 @@ export function addKit(program: CommandUnknownOpts): void {
   addStudents(group);
   addGradescope(group);
   addPanel(group);
-}
-
-function addStudents(group: CommandUnknownOpts): void {
-  group
-    .command('students')
-    .description("Make the students' folder, and search it for parts of the solution.")
-    .requiredOption('--out <folder>', 'new or empty folder; with --update, an existing one')
-    .addOption(
-      new Option('--with <lab>', 'add lab 2T, which contains right Rafts as minified code').choices(
-        ['2T'],
-      ),
-    )
-    .option('--update', 'replace all files except those that students edit')
-    .addHelpText(
-      'after',
-      `
-Examples:
-  npx raft-lab kit students --out ../raft-labs
-  npx raft-lab kit students --out ../raft-labs --update --with 2T`,
-    )
-    .action(async ({ out, with: added, update = false }) => {
-      const { leaksIn } = await import('../handout/leaks.ts');
-      const { hasLab2T, makeHandout } = await import('../handout/make.ts');
-      const { KIT } = await import('../handout/packages.ts');
-      const { checkNewFolder, checkStudentsFolder } = await import('./files.ts');
-      if (update) checkStudentsFolder(out);
-      else checkNewFolder(out);
-      const lab2T = added !== undefined || hasLab2T(out);
-      await makeHandout(out, { lab2T });
-      const leaks = await leaksIn(out, KIT);
-      print(leaks.map(({ file, what }) => `${file}: ${what}`));
-      if (leaks.length > 0) {
-        print([`DO NOT HAND OUT ${out}. It contains parts that no student may get.`]);
-        process.exitCode = 1;
-        return;
-      }
-      const contents = lab2T
-        ? 'For lab 2T, it contains right and wrong Rafts as minified code.'
-        : 'It contains no code from the reference. Lab 2T is not in it; to add it later, use --update --with 2T.';
-      print([
-        `The students' folder is ${out}. ${contents}`,
-        'Students start with: npm ci && npx raft-lab lab 2A',
-      ]);
-    });
 }
 
 function addGradescope(group: CommandUnknownOpts): void {
@@ -86,9 +45,10 @@ function addPanel(group: CommandUnknownOpts): void {
   group
     .command('panel')
     .description('Write the Rafts of lab 2T to a file, so that the lab can run without reference/.')
-    .argument('[file]', 'JSON file to write', inKit('out/panel.json'))
+    .argument('[file]', 'JSON file to write', inProject('out/panel.json'))
     .addHelpText('after', '\nExample:\n  npx raft-lab kit panel panel.json')
     .action(async (file) => {
+      if (IS_PACKAGE) throw needsClone('raft-lab kit panel');
       const { makePanel } = await import('../mutants/panel.ts');
       const { panelText } = await import('../student-tests/panel.ts');
       const panel = await makePanel();

@@ -1,6 +1,6 @@
 /** Lab 2T: runs a student's scenarios on right and wrong Rafts. */
 import { existsSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { buildEngine, buildFile } from '../grade/build.ts';
 import { type Panel, readPanel } from '../student-tests/panel.ts';
 import { runStudentTests } from '../student-tests/run-tests.ts';
@@ -8,7 +8,7 @@ import { UnusableFile } from '../student-tests/scenarios.ts';
 import { scoreLines, scoreOf, testRunLines } from '../student-tests/score.ts';
 import { refuseOn, UsageError } from './command-line.ts';
 import { read } from './files.ts';
-import { ROOT } from './places.ts';
+import { inProject, ROOT } from './places.ts';
 import { paint, print } from './terminal.ts';
 
 export interface OwnScenariosOptions {
@@ -31,8 +31,7 @@ export async function runOwnScenarios(file: string, options: OwnScenariosOptions
   const { path: tests, inputs } = await buildFile(resolve(file)).catch(() => {
     throw new UsageError(`${file} has the errors above.`); // esbuild has printed them.
   });
-  const own = relative(ROOT, resolve(file, '..'));
-  const copied = inputs.find((path) => /^labs\/[^/]+\//.test(path) && !path.startsWith(`${own}/`));
+  const copied = fileOfAnotherLab(file, inputs);
   if (copied !== undefined) {
     throw new UsageError(`${file} imports ${copied}. Import only files directly in labs/.`);
   }
@@ -43,6 +42,15 @@ export async function runOwnScenarios(file: string, options: OwnScenariosOptions
   print([paint('bold', `Lab 2T Students test, too — ${file}`), ...testRunLines(run, paint)]);
   if (!isDetailed && others.test === undefined) print(scoreLines(run, paint));
   return scoreOf(run).points === 100 && run.setAside.length === 0 ? 0 : 1;
+}
+
+/** @param inputs - The files that the scenarios import, relative to the kit's root. */
+function fileOfAnotherLab(file: string, inputs: readonly string[]): string | undefined {
+  const named = (path: string): string => relative(inProject('.'), path).replaceAll(sep, '/');
+  const own = named(dirname(file));
+  return inputs
+    .map((input) => named(resolve(ROOT, input)))
+    .find((path) => /^labs\/[^/]+\//.test(path) && !path.startsWith(`${own}/`));
 }
 
 /** The panel with only some of its Rafts. */
@@ -57,7 +65,7 @@ function withRafts(panel: Panel, ids: readonly string[] | undefined): Panel {
 
 /** Returns the panel from `--panel`, or else the one in the students' folder, or else one built from the reference. */
 async function panelOf(named: string | undefined): Promise<Panel> {
-  const given = join(ROOT, 'labs/2T/panel.json');
+  const given = inProject('labs/2T/panel.json');
   const file = named ?? (existsSync(given) ? given : null);
   if (file !== null) {
     const panel = readPanel((await read(file)).toString('utf8'));

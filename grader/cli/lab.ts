@@ -8,9 +8,9 @@ const ONLY_2T = ['file', 'panel', 'raft', 'jobs'];
 const NOT_2T = ['folder', 'watch', 'past', 'open', 'ui'];
 
 /** Opens labs in a browser, see `lab-ui.ts`. */
-type OpenLabs = typeof import('./lab-ui.ts').openLabs;
+export type OpenLabs = typeof import('./lab-ui.ts').openLabs;
 
-/** @param openLabs - Absent in the students' folder, which has no Vitest UI. */
+/** @param openLabs - Absent in the package and the students' folder, which have no Vitest UI. */
 export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
   program
     .command('lab')
@@ -65,7 +65,7 @@ Examples:
       const { selectByName } = await import('./selection.ts');
       const { checkSubmission } = await import('./files.ts');
       if (ui && openLabs === undefined) {
-        throw new UsageError("The students' folder has no --ui. Use --watch or --open.");
+        throw new UsageError('--ui works only in a clone of the kit. Use --watch or --open.');
       }
       const labs = selectByName(id, options.test);
       checkSubmission(options.folder);

@@ -87,8 +87,8 @@ export const otherModelOption = () =>
 
 export interface SeedOptions {
   readonly seed: number;
-  readonly seeds?: number;
-  readonly salt?: string;
+  readonly seeds?: number | undefined;
+  readonly salt?: string | undefined;
 }
 
 export function seedChoice({ seed: firstSeed, seeds, salt }: SeedOptions): SeedChoice {

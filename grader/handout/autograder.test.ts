@@ -19,8 +19,8 @@ import { parse } from 'yaml';
 import { SPEC_FILE, specSource } from '../conformance/spec-source.ts';
 import { sample, TEST_ALL } from '../testing.ts';
 import { type AutograderOptions, autograderZip } from './autograder.ts';
+import { KIT } from './kit-files.ts';
 import { leaksIn } from './leaks.ts';
-import { KIT } from './packages.ts';
 
 /** The folders as the platform has them. */
 const root = mkdtempSync(join(tmpdir(), 'raft-autograder-'));

@@ -3,12 +3,11 @@
  *
  * It does not contain the reference, so code that escapes the sandbox cannot read the solution.
  */
-import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { type Zippable, zipSync } from 'fflate';
-import { temporaryFolder } from '../grade/children.ts';
-import { AUTOGRADER_FILES, buildHandoutEngine } from './engine.ts';
-import { ENGINE, KIT, kitText, packageFiles } from './packages.ts';
+import { engineFiles, GRADING_PROGRAMS } from './engine.ts';
+import { type Files, unzipped, zipped } from './files.ts';
+import { kitSkeleton, kitText } from './kit-files.ts';
+import { packageFiles } from './packages.ts';
+import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
 
 export interface AutograderOptions {
   /** The ids of the labs to grade. Default: all. */
@@ -26,8 +25,9 @@ const COPIED = {
   LICENSE: 'LICENSE',
   'grader/action/action.yml': 'grader/handout/action/action.yml',
   'grader/report/results.schema.json': 'grader/report/results.schema.json',
+  'setup.sh': 'grader/handout/gradescope/setup.sh',
+  run_autograder: 'grader/handout/gradescope/run_autograder',
 };
-const PROGRAMS = ['setup.sh', 'run_autograder'];
 /**
  * Grading stops this long before the platform's time limit. Otherwise the platform would kill the grader, and the
  * results would be lost.
@@ -35,43 +35,26 @@ const PROGRAMS = ['setup.sh', 'run_autograder'];
 const SECONDS_LEFT = 30;
 
 /** One build serves all archives of this process. */
-let engineFiles: ReturnType<typeof buildEngineFiles> | null = null;
+let built: Promise<Files> | null = null;
 
 /** Returns the archive. The same options give the same bytes. */
 export async function autograderZip(options: AutograderOptions): Promise<Uint8Array> {
-  const files = new Map<string, string | Uint8Array>([['settings.sh', settings(options)]]);
+  built ??= IS_PACKAGE ? readPrebuilt('autograder').then(unzipped) : autograderFiles();
+  return zipped(new Map([['settings.sh', settings(options)], ...(await built)]));
+}
+
+/** Makes all files but the settings from the sources. */
+export async function autograderFiles(): Promise<Files> {
+  const command = 'grader/cli/autograder-kit.ts';
+  const scripts = ['grade', 'convert', 'replay'];
+  const files = new Map([
+    // The grader needs the contract, and recognizes the other files of the skeleton in a submission.
+    ...(await kitSkeleton()),
+    ...(await engineFiles({ command, programs: GRADING_PROGRAMS })),
+    ...(await packageFiles({ name: 'raft-autograder', packages: ['esbuild'], scripts })),
+  ]);
   for (const [path, source] of Object.entries(COPIED)) files.set(path, await kitText(source));
-  // The grader needs the contract, and recognizes the other files of the skeleton in a submission.
-  for (const folder of ['skeleton', 'skeleton/contract']) {
-    for (const name of (await readdir(join(KIT, folder))).filter((one) => one.endsWith('.ts'))) {
-      files.set(`${folder}/${name}`, await kitText(`${folder}/${name}`));
-    }
-  }
-  engineFiles ??= buildEngineFiles();
-  for (const [name, bytes] of await engineFiles) files.set(`${ENGINE}/${name}`, bytes);
-  for (const [path, text] of await packageFiles('raft-autograder', ['esbuild'])) {
-    files.set(path, text);
-  }
-  return zipped(files);
-}
-
-async function zipped(files: ReadonlyMap<string, string | Uint8Array>): Promise<Uint8Array> {
-  const archive: Zippable = {};
-  for (const [path, content] of files) {
-    const bytes = typeof content === 'string' ? Buffer.from(content) : content;
-    archive[path] = [bytes, attributes(0o644)];
-  }
-  for (const name of PROGRAMS) {
-    const text = await kitText(`grader/handout/gradescope/${name}`);
-    archive[name] = [Buffer.from(text), attributes(0o755)];
-  }
-  // The earliest time that a zip file supports, in any time zone.
-  return zipSync(archive, { mtime: new Date(1980, 0, 1) });
-}
-
-/** Encodes Unix permissions as the attributes of a zip entry. */
-function attributes(mode: number): { readonly os: number; readonly attrs: number } {
-  return { os: 3, attrs: (0o100000 | mode) * 0x10000 };
+  return files;
 }
 
 /** The settings that `run_autograder` reads. */
@@ -89,14 +72,4 @@ function settings({ labs, salt, seeds, minutes, leaderboard }: AutograderOptions
     `LEADERBOARD=${leaderboard ? 1 : 0}`,
     '',
   ].join('\n');
-}
-
-async function buildEngineFiles(): Promise<ReadonlyMap<string, Uint8Array>> {
-  const folder = temporaryFolder();
-  await buildHandoutEngine(folder, AUTOGRADER_FILES);
-  const files = new Map<string, Uint8Array>();
-  for (const name of await readdir(folder)) {
-    files.set(name, await readFile(join(folder, name)));
-  }
-  return files;
 }

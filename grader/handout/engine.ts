@@ -1,35 +1,103 @@
 /** The grader as students get it: minified files without source maps and without the reference. */
-import { existsSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { relative, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { build, type Plugin } from 'esbuild';
+import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { SPEC_FILE, specSource } from '../conformance/spec-source.ts';
 import { builtName, OPTIONS } from '../grade/build.ts';
 import { KIT_FILE, thisKit } from '../grade/kit.ts';
 import { buildViewerFile, VIEWER_FILES, viewerFileName } from '../grade/page.ts';
 import { recordedStories, STORIES_FILE } from '../grade/recorded-stories.ts';
+import { below, type Files } from './files.ts';
+import { KIT } from './kit-files.ts';
+import { licensesOf } from './licenses.ts';
 import { secretsAmong } from './secrets.ts';
 
-/** The folder of a package, at the start of a path. */
-const PACKAGE = /^(node_modules\/(?:@[^/]+\/)?[^/]+)\//;
+/** The folder of the built grader. Its code finds the skeleton two levels up, as the sources do. */
+export const ENGINE = 'grader/engine';
+/** The built command. */
+export const COMMAND = `${ENGINE}/raft-lab.mjs`;
+
 const READER = 'grader/cli/reader.ts';
+/** The programs that every grading starts. */
+export const GRADING_PROGRAMS = ['grader/cli/worker.ts', READER] as const;
+/** The same, and the programs of real servers and of lab 2T. */
+export const ALL_PROGRAMS = [
+  ...GRADING_PROGRAMS,
+  'grader/cli/real-server.ts',
+  'grader/student-tests/worker.ts',
+] as const;
 
-/** The built files, by their sources. */
-const FILES: ReadonlyMap<string, string> = new Map([
-  ['grader/cli/student-kit.ts', 'raft-lab.mjs'],
-  ['grader/cli/worker.ts', builtName('grader/cli/worker.ts')],
-  ['grader/cli/real-server.ts', builtName('grader/cli/real-server.ts')],
-  [READER, builtName(READER)],
-  ['grader/student-tests/worker.ts', builtName('grader/student-tests/worker.ts')],
-]);
+/** Built files, and the source files in them. */
+export interface Bundles {
+  readonly files: Files;
+  readonly inputs: readonly string[];
+}
 
-/** The built files of an autograder. */
-export const AUTOGRADER_FILES: ReadonlyMap<string, string> = new Map([
-  ['grader/cli/autograder-kit.ts', 'raft-lab.mjs'],
-  ['grader/cli/worker.ts', builtName('grader/cli/worker.ts')],
-  [READER, builtName(READER)],
-]);
+export interface EngineParts {
+  /** The source of the command `raft-lab`. */
+  readonly command: string;
+  /** The sources of the programs that the command starts. */
+  readonly programs: readonly string[];
+  /** More code that ships with the engine. */
+  readonly more?: Bundles;
+}
+
+/**
+ * Builds the grader.
+ *
+ * @throws Error if a file would contain a part of the kit that no student may get.
+ */
+export async function engineFiles({ command, programs, more }: EngineParts): Promise<Files> {
+  const banner = { js: `#!/usr/bin/env node\n${OPTIONS.banner.js}` };
+  const bundles = await Promise.all([
+    minified(command, { entryPoints: [command], outfile: COMMAND, banner }),
+    ...programs.map((entry) =>
+      minified(entry, { entryPoints: [entry], outfile: `${ENGINE}/${builtName(entry)}` }),
+    ),
+    ...VIEWER_FILES.map(async (source) => {
+      const { text, inputs } = await buildViewerFile(source);
+      refuseSecrets(source, inputs);
+      return { files: new Map([[`${ENGINE}/${viewerFileName(source)}`, text]]), inputs };
+    }),
+    ...(more === undefined ? [] : [more]),
+  ]);
+  const { version, hash } = await thisKit();
+  const data = new Map<string, string | Uint8Array>([
+    [STORIES_FILE, gzipSync(await recordedStories())],
+    [SPEC_FILE, gzipSync(JSON.stringify(await specSource()))],
+    [KIT_FILE, JSON.stringify({ version, hash })],
+    ['LICENSES.txt', await licensesOf(bundles.flatMap(({ inputs }) => inputs))],
+  ]);
+  return new Map([...bundles.flatMap(({ files }) => [...files]), ...below(ENGINE, data)]);
+}
+
+/**
+ * Bundles code for Node.js, and refuses secret files in it.
+ *
+ * @param name - The source file, or a name for several.
+ */
+export async function minified(name: string, options: BuildOptions): Promise<Bundles> {
+  const { outputFiles, metafile } = await build({
+    ...OPTIONS,
+    ...options,
+    write: false,
+    metafile: true,
+    minify: true,
+    // The panel is made from the reference, which students do not have. Their specification is already parsed.
+    external: ['../mutants/panel.ts', 'web-tree-sitter'],
+    plugins: name === READER ? [] : [installed],
+  });
+  const inputs = Object.keys(metafile.inputs);
+  refuseSecrets(name, inputs);
+  const pathOf = (path: string): string => relative(KIT, path).replaceAll(sep, '/');
+  return { files: new Map(outputFiles.map(({ path, text }) => [pathOf(path), text])), inputs };
+}
+
+function refuseSecrets(name: string, inputs: readonly string[]): void {
+  const secret = secretsAmong(inputs);
+  if (secret.length === 0) return;
+  throw new Error(`${name} imports ${secret.join(', ')}, which no student gets`);
+}
 
 /**
  * Keeps esbuild out of a bundle. The commands import the installed package, which finds its own binary. Workers do not
@@ -44,56 +112,3 @@ const installed: Plugin = {
     });
   },
 };
-
-/**
- * Builds the grader into an existing folder.
- *
- * @param files - The built files, by their sources.
- * @throws Error if a file would contain a part of the kit that no student may get.
- */
-export async function buildHandoutEngine(folder: string, files = FILES): Promise<void> {
-  const packages = new Set<string>();
-  const take = (entry: string, inputs: readonly string[]): void => {
-    const secret = secretsAmong(inputs);
-    if (secret.length > 0) {
-      throw new Error(`${entry} imports ${secret.join(', ')}, which no student gets`);
-    }
-    for (const input of inputs) packages.add(PACKAGE.exec(input)?.[1] ?? '');
-  };
-  for (const [entry, name] of files) {
-    const { metafile } = await build({
-      ...OPTIONS,
-      entryPoints: [entry],
-      outfile: resolve(folder, name),
-      banner: { js: `#!/usr/bin/env node\n${OPTIONS.banner.js}` },
-      minify: true,
-      // The panel is made from the reference, which students do not have. Their specification is already parsed.
-      external: ['../mutants/panel.ts', 'web-tree-sitter'],
-      plugins: entry === READER ? [] : [installed],
-    });
-    take(entry, Object.keys(metafile.inputs));
-  }
-  for (const source of VIEWER_FILES) {
-    const { text, inputs } = await buildViewerFile(source);
-    take(source, inputs);
-    await writeFile(join(folder, viewerFileName(source)), text);
-  }
-  await writeFile(join(folder, STORIES_FILE), gzipSync(await recordedStories()));
-  await writeFile(join(folder, SPEC_FILE), gzipSync(JSON.stringify(await specSource())));
-  const { version, hash } = await thisKit();
-  await writeFile(join(folder, KIT_FILE), JSON.stringify({ version, hash }));
-  packages.delete('');
-  await writeFile(join(folder, 'LICENSES.txt'), await licenses([...packages].sort()));
-}
-
-/** Returns the license texts of all bundled packages, which must ship with their code. */
-async function licenses(packages: readonly string[]): Promise<string> {
-  const texts = packages.map(async (folder) => {
-    const path = ['LICENSE', 'LICENSE.md', 'license']
-      .map((name) => join(OPTIONS.absWorkingDir, folder, name))
-      .find((file) => existsSync(file));
-    if (path === undefined) throw new Error(`${folder} has no license file`);
-    return `${folder.replace('node_modules/', '')}\n\n${await readFile(path, 'utf8')}`;
-  });
-  return (await Promise.all(texts)).join(`\n${'-'.repeat(80)}\n\n`);
-}

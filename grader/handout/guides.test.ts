@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { KIT } from './packages.ts';
+import { KIT } from './kit-files.ts';
 
 function page(name: string): string {
   return readFileSync(join(KIT, 'docs', name), 'utf8');

@@ -1,11 +1,11 @@
 import {
-  chmodSync,
   cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -21,8 +21,8 @@ import { Session } from '../grade/session.ts';
 import { resultsText } from '../report/results.ts';
 import { panelText, readPanel } from '../student-tests/panel.ts';
 import { TEST_ALL } from '../testing.ts';
-import { studentGuide } from './make.ts';
-import { KIT } from './packages.ts';
+import { KIT } from './kit-files.ts';
+import { studentGuide } from './students.ts';
 
 const out = join(mkdtempSync(join(tmpdir(), 'raft-handout-')), 'handout');
 afterAll(() => rmSync(dirname(out), { recursive: true }));
@@ -39,8 +39,9 @@ beforeAll(async () => {
     }
   }
   mkdirSync(join(out, 'node_modules/.bin'));
-  symlinkSync('../../grader/engine/raft-lab.mjs', join(out, 'node_modules/.bin/raft-lab'));
-  chmodSync(join(out, 'grader/engine/raft-lab.mjs'), 0o755);
+  await execa({ cwd: out })`tar -xf grader/engine/raft-lab.tar -C node_modules`;
+  renameSync(join(out, 'node_modules/package'), join(out, 'node_modules/raft-lab'));
+  symlinkSync('../raft-lab/raft-lab.mjs', join(out, 'node_modules/.bin/raft-lab'));
   cpSync(join(KIT, 'reference'), join(out, 'solution'), { recursive: true });
 });
 
@@ -54,7 +55,6 @@ interface Json {
   >;
   readonly scripts: Readonly<Record<string, string>>;
   readonly dependencies: Readonly<Record<string, string>>;
-  readonly workspaces: readonly string[];
 }
 
 function json(path: string): Json {
@@ -90,7 +90,7 @@ async function execute(
 describe("the students' folder", () => {
   it('contains the reference only as minified code for lab 2T', () => {
     expect(printed.text).toBe(
-      `The students' folder is ${out}. For lab 2T, it contains right and wrong Rafts as minified code.\nStudents start with: npm ci && npx raft-lab lab 2A\n`,
+      `The students' folder is ${out}. For lab 2T, it contains right and wrong Rafts as minified code.\nIn that folder, start with: npm ci && npx raft-lab lab 2A\n`,
     );
     expect(printed.code).toBe(0);
   });
@@ -146,17 +146,16 @@ describe("the students' folder", () => {
   it('installs the same packages as the kit, and no others', () => {
     const kit: Json = JSON.parse(readFileSync(join(KIT, 'package-lock.json'), 'utf8'));
     const { '': root, ...packages } = json('package-lock.json').packages;
-    const { dependencies, workspaces } = json('package.json');
-    expect(root).toMatchObject({ dependencies, workspaces });
-    const installed = Object.entries(packages).filter(([, { version }]) => version !== undefined);
+    const { dependencies } = json('package.json');
+    expect(root).toMatchObject({ dependencies });
+    const installed = Object.entries(packages).filter(([place]) => !place.endsWith('/raft-lab'));
     for (const [place, entry] of installed) {
-      const { dev: _, ...kept } = kit.packages[place.replace('engine', 'cli')] ?? {};
+      const { dev: _, ...kept } = kit.packages[place] ?? {};
       expect(entry).toEqual(kept);
     }
     const systems = /@(esbuild|typescript)\/.*-/;
     const names = Object.keys(packages).filter((place) => !systems.test(place));
     expect(names).toEqual([
-      'grader/engine',
       'node_modules/@typescript/native',
       'node_modules/esbuild',
       'node_modules/raft-lab',
@@ -383,6 +382,7 @@ describe('an update', () => {
     const before = ofTheKit.map(text);
     for (const file of [...own, ...ofTheKit]) writeFileSync(join(out, file), 'changed');
     writeFileSync(join(out, 'grader/engine/old.mjs'), 'of an earlier version');
+    await execa({ cwd: out })`git init`;
     const { code, text: said } = await raftLab('kit', 'students', '--out', out, '--update');
     expect(said).toContain('For lab 2T, it contains');
     expect(code).toBe(0);

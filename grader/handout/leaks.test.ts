@@ -8,9 +8,10 @@ import { SPEC_FILE, specSource } from '../conformance/spec-source.ts';
 import { buildFile } from '../grade/build.ts';
 import { makePanel } from '../mutants/panel.ts';
 import { panelText } from '../student-tests/panel.ts';
-import { buildHandoutEngine } from './engine.ts';
+import { engineFiles } from './engine.ts';
+import { zipped } from './files.ts';
+import { KIT } from './kit-files.ts';
 import { type Leak, leaksIn } from './leaks.ts';
-import { KIT } from './packages.ts';
 import { SECRET_FOLDERS, secretsAmong } from './secrets.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-leaks-'));
@@ -42,6 +43,7 @@ beforeAll(async () => {
   });
   plant(`grader/engine/${SPEC_FILE}`, gzipSync(JSON.stringify(spec)));
   plant('grader/engine/with-text.json.gz', gzipSync(JSON.stringify({ ...spec, modules })));
+  plant('prebuilt/students.zip', zipped(new Map([['log.ts', kitText('reference/log.ts')]])));
   plant('reference/notes.md', 'Nothing in it.');
   plant('skeleton/quorum.ts', kitText('skeleton/quorum.ts'));
   plant('skeleton/effects.ts', kitText('skeleton/effects.ts'));
@@ -112,6 +114,10 @@ describe('these are leaks:', () => {
     expect(foundIn('docs/packed.json.gz')).toContain('code of reference/election.ts');
   });
 
+  it('a file of the reference in a zip archive', () => {
+    expect(foundIn('prebuilt/students.zip/log.ts')).toContain('a copy of reference/log.ts');
+  });
+
   it('the text of the specification, which has comments', () => {
     expect(foundIn('grader/engine/with-text.json.gz')).toEqual(['code of spec/Raft.tla']);
   });
@@ -157,7 +163,7 @@ it('every secret folder exists, so a renamed one is noticed', () => {
 
 describe('the engine is not built if', () => {
   it('it contains a file that no student may get', async () => {
-    const built = buildHandoutEngine(folder, new Map([['grader/mutants/worker.ts', 'worker.mjs']]));
+    const built = engineFiles({ command: 'grader/mutants/worker.ts', programs: [] });
     await expect(built).rejects.toThrow(
       /^grader\/mutants\/worker\.ts imports grader\/mutants\/.*, which no student gets$/,
     );

@@ -1,8 +1,9 @@
 /** Searches a handout for the reference and the mutation tests. */
-import { readdir, readFile } from 'node:fs/promises';
-import { join, sep } from 'node:path';
+import { readFile } from 'node:fs/promises';
+import { extname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { hashedRuns, syntaxRuns } from '../sandbox/code-fingerprint.ts';
+import { below, type Files, filesOf, unzipped } from './files.ts';
 import { SECRET_FOLDERS } from './secrets.ts';
 
 export interface Leak {
@@ -28,29 +29,53 @@ const PATTERNS: readonly (readonly [what: string, text: RegExp])[] = [
   ],
 ];
 
-/** @param kit - The root of the kit that the handout was made from. */
-export async function leaksIn(folder: string, kit: string): Promise<readonly Leak[]> {
+/**
+ * @param kit - The root of the kit that the handout was made from.
+ * @param isHandedOut - Selects the files to search; all by default.
+ */
+export async function leaksIn(
+  folder: string,
+  kit: string,
+  isHandedOut: (path: string) => boolean = () => true,
+): Promise<readonly Leak[]> {
+  const files = new Map<string, Uint8Array>();
+  for (const path of (await filesOf(folder)).filter(isHandedOut)) {
+    files.set(path, await readFile(join(folder, path)));
+  }
+  return leaksAmong(files, kit);
+}
+
+/** Searches files, and the files in the zip archives among them. */
+export async function leaksAmong(files: Files, kit: string): Promise<readonly Leak[]> {
   const secrets = await secretsOf(kit);
+  // A package has the same engine in several archives.
+  const searched = new Map<string, readonly string[]>();
   const leaks: Leak[] = [];
-  for (const file of await filesOf(folder)) {
-    const { name, text } = await unpacked(folder, file);
+  for (const { file, name, text } of textsOf(files)) {
     const copied = secrets.files.get(text);
+    const key = `${extname(name)} ${text}`;
+    const sources =
+      file === PANEL ? [] : (searched.get(key) ?? (await sourcesOf(name, text, secrets)));
+    if (file !== PANEL) searched.set(key, sources);
     const found = [
       ...(SECRET_PATH.test(file) ? ['a file that no student gets'] : []),
       ...(copied === undefined ? [] : [`a copy of ${copied}`]),
       ...PATTERNS.filter(([, pattern]) => pattern.test(text)).map(([what]) => what),
-      ...(file === PANEL ? [] : await sourcesOf(name, text, secrets)),
+      ...sources,
     ];
     leaks.push(...found.map((what) => ({ file, what })));
   }
   return leaks;
 }
 
-/** Returns the text of a file, and its name without the `.gz` extension. */
-async function unpacked(folder: string, file: string): Promise<{ name: string; text: string }> {
-  const content = await readFile(join(folder, file));
-  if (!file.endsWith('.gz')) return { name: file, text: content.toString() };
-  return { name: file.slice(0, -'.gz'.length), text: gunzipSync(content).toString() };
+/** Unpacks compressed files. `name` is the path without `.gz`. */
+function* textsOf(files: Files): Generator<{ file: string; name: string; text: string }> {
+  for (const [file, content] of files) {
+    const bytes = Buffer.from(content);
+    if (file.endsWith('.zip')) yield* textsOf(below(file, unzipped(bytes)));
+    else if (!file.endsWith('.gz')) yield { file, name: file, text: bytes.toString() };
+    else yield { file, name: file.slice(0, -'.gz'.length), text: gunzipSync(bytes).toString() };
+  }
 }
 
 /** The content of the secret folders, without the parts that the skeleton has too. */
@@ -133,15 +158,4 @@ function longTexts(value: unknown): string[] {
   if (typeof value === 'string') return value.length < CODE_LENGTH ? [] : [value];
   if (typeof value !== 'object' || value === null) return [];
   return Object.values(value).flatMap(longTexts);
-}
-
-/** The paths of all files in a folder, without installed packages. */
-export async function filesOf(folder: string): Promise<readonly string[]> {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
-  return entries
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => join(parentPath, name).slice(folder.length + 1))
-    .map((path) => path.split(sep).join('/'))
-    .filter((path) => !path.startsWith('node_modules/'))
-    .sort();
 }

@@ -4,9 +4,10 @@
  * The lock file copies its entries from the kit's lock file. So everybody gets the tested versions, and making the
  * folder needs no network.
  */
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { COMMAND } from './engine.ts';
+import { type Files, jsonText } from './files.ts';
+import { kitText } from './kit-files.ts';
+import { LAUNCHER, launcher } from './launcher.ts';
 
 /** A package in a lock file of npm, version 3. */
 interface LockedPackage {
@@ -29,53 +30,42 @@ interface PackageFile {
   readonly devDependencies: Readonly<Record<string, string>>;
 }
 
-/** The root of the kit. */
-export const KIT = fileURLToPath(new URL('../../', import.meta.url)).replace(/[\\/]$/, '');
-/** The folder with the built grader. It is an npm workspace, so `npm ci` links its command `raft-lab`. */
-export const ENGINE = 'grader/engine';
-const SCRIPTS = ['lab', 'grade'];
+export interface FolderPackage {
+  readonly name: string;
+  /** The packages to install. Each must be a dependency of the kit. */
+  readonly packages: readonly string[];
+  /** The commands that also get an npm script. */
+  readonly scripts: readonly string[];
+}
 
-/**
- * Returns package.json, the lock file, and the package of the command, by their paths.
- *
- * @param names - The packages to install. Each must be a dependency of the kit.
- */
-export async function packageFiles(
-  name: string,
-  names: readonly string[],
-): Promise<ReadonlyMap<string, string>> {
+/** Returns package.json, the lock file, the package of the command, and Git's rule for line ends. */
+export async function packageFiles({ name, packages, scripts }: FolderPackage): Promise<Files> {
   const kit: PackageFile = JSON.parse(await kitText('package.json'));
   const lock: LockFile = JSON.parse(await kitText('package-lock.json'));
-  const command = await kitText('grader/cli/package.json');
+  const { archive, locked } = await launcher();
   const all = { ...kit.dependencies, ...kit.devDependencies };
   const { version, license, engines } = kit;
-  const dependencies = Object.fromEntries(names.map((one) => [one, all[one] ?? '']));
-  const root = { name, version, license, workspaces: [ENGINE], dependencies, engines };
-  const scripts = SCRIPTS.map((script) => [script, `node ${ENGINE}/raft-lab.mjs ${script}`]);
-  const packages = {
+  const dependencies = {
+    ...Object.fromEntries(packages.toSorted().map((one) => [one, all[one] ?? ''])),
+    'raft-lab': `file:${LAUNCHER}`,
+  };
+  const root = { name, version, license, dependencies, engines };
+  const commands = Object.fromEntries(scripts.map((one) => [one, `node ${COMMAND} ${one}`]));
+  const entries = {
     '': root,
-    [ENGINE]: lock.packages['grader/cli'],
-    ...Object.fromEntries(lockedPackages(lock, names)),
-    'node_modules/raft-lab': { resolved: ENGINE, link: true },
+    ...Object.fromEntries(lockedPackages(lock, packages)),
+    'node_modules/raft-lab': locked,
   };
   const { lockfileVersion } = lock;
-  return new Map([
+  return new Map<string, string | Uint8Array>([
+    ['package.json', jsonText({ ...root, private: true, type: 'module', scripts: commands })],
     [
-      'package.json',
-      json({ ...root, private: true, type: 'module', scripts: Object.fromEntries(scripts) }),
+      'package-lock.json',
+      jsonText({ name, version, lockfileVersion, requires: true, packages: entries }),
     ],
-    ['package-lock.json', json({ name, version, lockfileVersion, requires: true, packages })],
-    [`${ENGINE}/package.json`, command],
+    [LAUNCHER, archive],
+    ['.gitattributes', await kitText('.gitattributes')],
   ]);
-}
-
-function json(value: unknown): string {
-  return `${JSON.stringify(value, null, 2)}\n`;
-}
-
-/** Reads a file of the kit. */
-export function kitText(path: string): Promise<string> {
-  return readFile(join(KIT, path), 'utf8');
 }
 
 /** Returns the lock file entries for these packages and their transitive dependencies. */

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { TEST_ALL } from '../testing.ts';
-import { KIT } from './packages.ts';
+import { KIT } from './kit-files.ts';
 
 interface Job {
   readonly spec: {

@@ -16,7 +16,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { kitText } from './packages.ts';
+import { kitText } from './kit-files.ts';
 
 const setup = await kitText('grader/handout/gradescope/setup.sh');
 const [, version = ''] = /^version=(.*)$/m.exec(setup) ?? [];

@@ -1,16 +1,14 @@
 /**
- * The types for scenarios of lab 2T, made by the TypeScript compiler from the sources of the engine.
- *
- * Each file has the same path as in the kit, and contains only declarations with their comments. So the copied files of
- * `labs/` work with their imports unchanged, and editors show the documentation.
+ * Type declarations, made by the TypeScript compiler from the sources. They keep their comments, so editors show the
+ * documentation.
  */
-import { readdir, readFile } from 'node:fs/promises';
-import { join, sep } from 'node:path';
-import { execa } from 'execa';
+import { posix } from 'node:path';
 import { temporaryFolder } from '../grade/children.ts';
+import { type Files, readFiles } from './files.ts';
+import { KIT } from './kit-files.ts';
 
-/** The declarations for `grader/index.ts`. */
-const DOOR = `/**
+/** The declarations for `grader/index.ts` in the students' folder. */
+const SCENARIO_TYPES = `/**
  * The types that a scenario may use.
  *
  * @module
@@ -19,23 +17,38 @@ export type { Rule } from './checkers/property.ts';
 export type * from './run/scenario.ts';
 `;
 
-/** Returns the declarations by their paths, including `grader/index.ts`. */
-export async function declarations(root: string): Promise<ReadonlyMap<string, string>> {
-  const outDir = temporaryFolder();
-  await execa({
-    cwd: root,
-    preferLocal: true,
-  })`tsc --ignoreConfig --declaration --emitDeclarationOnly --noCheck
-    --skipLibCheck --allowImportingTsExtensions --module nodenext --target es2023 --types node
-    --rootDir . --outDir ${outDir} grader/run/scenario.ts grader/checkers/property.ts`;
-  const files = new Map([['grader/index.ts', DOOR]]);
-  for (const name of await readdir(join(outDir, 'grader'), { recursive: true })) {
-    if (!name.endsWith('.d.ts')) continue;
-    const path = `grader/${name
-      .split(sep)
-      .join('/')
-      .replace(/\.d\.ts$/, '.ts')}`;
-    files.set(path, await readFile(join(outDir, 'grader', name), 'utf8'));
+/**
+ * Returns the types for scenarios of lab 2T. Each file has the same path as in the kit, so the copied files of `labs/`
+ * work with their imports unchanged.
+ */
+export async function scenarioTypes(): Promise<Files> {
+  const all = await declarations(['grader/run/scenario.ts', 'grader/checkers/property.ts']);
+  const files = new Map<string, string | Uint8Array>([['grader/index.ts', SCENARIO_TYPES]]);
+  for (const [path, text] of all) {
+    if (path.startsWith('grader/')) files.set(path.replace(/\.d\.ts$/, '.ts'), text);
   }
   return files;
+}
+
+/** Returns the `.d.ts` files of these modules, and of the modules that their declarations import. */
+export async function declarations(modules: readonly string[]): Promise<Files> {
+  const { execa } = await import('execa');
+  const outDir = temporaryFolder();
+  await execa({ cwd: KIT, preferLocal: true })`tsc --ignoreConfig --declaration
+    --emitDeclarationOnly --noCheck --skipLibCheck --allowImportingTsExtensions --newLine lf
+    --module nodenext --target es2023 --types node --rootDir . --outDir ${outDir} ${modules}`;
+  const all = await readFiles(outDir);
+  // The compiler also writes declarations for everything that the code imports.
+  const needed = new Map<string, string>();
+  const add = (module: string): void => {
+    const path = module.replace(/\.ts$/, '.d.ts');
+    if (needed.has(path)) return;
+    const text = Buffer.from(all.get(path) ?? '').toString();
+    needed.set(path, text);
+    for (const [, to = ''] of text.matchAll(/(?:from |import\()['"](\.[^'"]+\.ts)['"]/g)) {
+      add(posix.join(posix.dirname(path), to));
+    }
+  };
+  for (const module of modules) add(module);
+  return needed;
 }

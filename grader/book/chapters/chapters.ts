@@ -2,7 +2,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { sourceHash } from '../../grade/source-hash.ts';
-import { KIT, kitText } from '../../handout/packages.ts';
+import { KIT, kitText } from '../../handout/kit-files.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
 import { kept } from '../kept.ts';

@@ -1,0 +1,157 @@
+/**
+ * Starts `raft-lab` in a clone.
+ *
+ * Node.js 20 does not run TypeScript, and a loader for it takes longer than most commands. So this file bundles the
+ * sources into a folder that can be deleted at any time, and again after a change. If it cannot write there, it runs
+ * the sources.
+ *
+ * @module
+ */
+import { createHash } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+const CACHE = join(ROOT, 'node_modules', '.cache', 'raft-lab-kit');
+const STAMP = join(CACHE, 'stamp.json');
+/** The number of builds to keep. A command that runs for hours may still load code from an old build. */
+const BUILDS_KEPT = 5;
+/** The programs for submissions. Each is one file, because a sandboxed process can read only its own. */
+const PROGRAMS = ['grader/cli/worker.ts', 'grader/cli/reader.ts'];
+
+process.setSourceMapsEnabled(true);
+const built = current() ?? (await build());
+/** @type {typeof import('./raft-lab.ts')} */
+const { raftLab, run } =
+  built === null
+    ? await import('tsx/esm/api').then(({ tsImport }) => tsImport('./raft-lab.ts', import.meta.url))
+    : await import(pathToFileURL(join(CACHE, built, 'raft-lab.mjs')).href);
+if (built !== null) process.env['RAFT_LAB_BUILT'] = join(CACHE, built);
+await run(raftLab());
+
+/** The name of the last build, if no source has changed since. */
+function current() {
+  try {
+    const { name, paths } = JSON.parse(readFileSync(STAMP, 'utf8'));
+    const isCurrent = nameOf(paths.map(stateOf)) === name;
+    return isCurrent && existsSync(join(CACHE, name, 'raft-lab.mjs')) ? name : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Builds, and returns the name of the build; `null` if the folder cannot be written. */
+async function build() {
+  const { build: bundle } = await import('esbuild');
+  // The lock file changes when any package changes.
+  const states = new Map(
+    ['package-lock.json', 'grader/cli/from-sources.mjs'].map((path) => [path, stateOf(path)]),
+  );
+  /** @type {import('esbuild').BuildOptions & { write: false }} */
+  const options = {
+    absWorkingDir: ROOT,
+    bundle: true,
+    write: false,
+    sourcesContent: false,
+    platform: 'node',
+    format: 'esm',
+    target: 'node20',
+    tsconfigRaw: {},
+    jsx: 'automatic',
+    jsxImportSource: 'preact',
+    logLevel: 'error',
+    banner: {
+      js: "import { createRequire as $createRequire } from 'node:module'; const require = $createRequire(import.meta.url);",
+    },
+    plugins: [
+      {
+        name: 'sources',
+        setup: ({ onLoad }) =>
+          onLoad({ filter: /\.(tsx?|json)$/ }, ({ path }) => {
+            const name = relative(ROOT, path);
+            if (name.startsWith('node_modules')) return null;
+            // The state comes first: a file that changes now looks old the next time.
+            states.set(name, stateOf(name));
+            const text = readFileSync(path, 'utf8');
+            if (path.endsWith('.json')) return { contents: text, loader: 'json' };
+            // Sources look for other files beside themselves, too.
+            const url = JSON.stringify(pathToFileURL(path).href);
+            return {
+              contents: `const $url = ${url}; ${text}`,
+              loader: path.endsWith('x') ? 'tsx' : 'ts',
+            };
+          }),
+      },
+    ],
+  };
+  const commands = bundle({
+    ...options,
+    entryPoints: ['grader/cli/raft-lab.ts'],
+    splitting: true,
+    outdir: '.',
+    outExtension: { '.js': '.mjs' },
+    sourcemap: 'linked',
+    external: ['esbuild', 'playwright-core', 'typedoc', 'typescript', 'web-tree-sitter'], // They look for other files beside themselves.
+    define: { 'import.meta.url': '$url' },
+  });
+  const programs = PROGRAMS.map((entry) => {
+    const outfile = entry.replaceAll('/', '-').replace(/\.ts$/, '.mjs');
+    return bundle({ ...options, entryPoints: [entry], outfile });
+  });
+  const built = await Promise.all([commands, ...programs]);
+  const name = nameOf([...states.values()]);
+  try {
+    for (const { path, contents } of built.flatMap(({ outputFiles }) => outputFiles)) {
+      appear(join(CACHE, name, relative(ROOT, path)), contents);
+    }
+    appear(STAMP, JSON.stringify({ name, paths: [...states.keys()] }));
+    removeOldBuilds();
+    return name;
+  } catch {
+    return null;
+  }
+}
+
+/** @param {string} path */
+function stateOf(path) {
+  const { size, mtimeMs, ctimeMs } = statSync(join(ROOT, path));
+  return `${path} ${size} ${mtimeMs} ${ctimeMs}`;
+}
+
+/** A build also depends on its place, because it contains paths. @param {readonly string[]} states */
+function nameOf(states) {
+  return createHash('sha256')
+    .update([ROOT, ...states].join('\n'))
+    .digest('hex');
+}
+
+function removeOldBuilds() {
+  const builds = readdirSync(CACHE, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => ({ path: join(CACHE, name), time: statSync(join(CACHE, name)).mtimeMs }))
+    .sort((a, b) => b.time - a.time);
+  for (const { path } of builds.slice(BUILDS_KEPT)) rmSync(path, { recursive: true, force: true });
+}
+
+/**
+ * Writes a file that other processes see whole or not at all.
+ *
+ * @param {string} path
+ * @param {string | Uint8Array} content
+ */
+function appear(path, content) {
+  const draft = `${path}.${process.pid}`;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(draft, content);
+  renameSync(draft, path);
+}

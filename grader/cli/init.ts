@@ -1,0 +1,83 @@
+/** `raft-lab init` and `raft-lab kit students`: write the students' folder. */
+import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { IS_PACKAGE } from '../handout/prebuilt.ts';
+import { needsClone } from './clone-only.ts';
+import { print } from './terminal.ts';
+
+const withOption = () =>
+  new Option('--with <lab>', 'add lab 2T, which contains right Rafts as minified code').choices([
+    '2T',
+  ] as const);
+
+const updateOption = () =>
+  new Option('--update', 'replace all files except those that students edit');
+
+export function addInit(program: CommandUnknownOpts): void {
+  program
+    .command('init')
+    .description('Make a folder in which you can do the labs.')
+    .argument('<folder>', 'new or empty folder; with --update, an existing one')
+    .addOption(withOption())
+    .addOption(updateOption())
+    .addHelpText(
+      'after',
+      `
+Examples:
+  npx raft-lab init raft-labs
+  npx raft-lab init raft-labs --update`,
+    )
+    .action((folder, options) => makeStudentsFolder(folder, options));
+}
+
+export function addStudents(group: CommandUnknownOpts): void {
+  group
+    .command('students')
+    .description("Make the students' folder, and search it for parts of the solution.")
+    .requiredOption('--out <folder>', 'new or empty folder; with --update, an existing one')
+    .addOption(withOption())
+    .addOption(updateOption())
+    .addHelpText(
+      'after',
+      `
+Examples:
+  npx raft-lab kit students --out ../raft-labs
+  npx raft-lab kit students --out ../raft-labs --update --with 2T`,
+    )
+    .action(({ out, ...options }) => makeStudentsFolder(out, options));
+}
+
+async function makeStudentsFolder(
+  out: string,
+  options: { readonly with?: '2T'; readonly update?: true },
+): Promise<void> {
+  const { hasLab2T, writeStudentsFolder } = await import('../handout/students.ts');
+  const { checkNewFolder, checkStudentsFolder } = await import('./files.ts');
+  if (options.update) checkStudentsFolder(out);
+  else checkNewFolder(out);
+  const lab2T = options.with !== undefined || hasLab2T(out);
+  if (lab2T && IS_PACKAGE) throw needsClone('A folder with lab 2T');
+  await writeStudentsFolder(out, { lab2T });
+  // The package was searched when it was built.
+  if (!IS_PACKAGE && (await hasLeaks(out))) {
+    print([`DO NOT HAND OUT ${out}. It contains parts that no student may get.`]);
+    process.exitCode = 1;
+    return;
+  }
+  const contents = lab2T
+    ? 'For lab 2T, it contains right and wrong Rafts as minified code.'
+    : 'It contains no code from the reference.';
+  const later = 'Lab 2T is not in it; to add it later, use --update --with 2T.';
+  print([
+    `The students' folder is ${out}. ${contents}${lab2T || IS_PACKAGE ? '' : ` ${later}`}`,
+    'In that folder, start with: npm ci && npx raft-lab lab 2A',
+  ]);
+}
+
+/** Prints the leaks in a folder. Its own repository is none: instructors update the folder in place. */
+async function hasLeaks(folder: string): Promise<boolean> {
+  const { KIT } = await import('../handout/kit-files.ts');
+  const { leaksIn } = await import('../handout/leaks.ts');
+  const leaks = await leaksIn(folder, KIT, (path) => !path.startsWith('.git/'));
+  print(leaks.map(({ file, what }) => `${file}: ${what}`));
+  return leaks.length > 0;
+}

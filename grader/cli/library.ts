@@ -1,0 +1,161 @@
+/**
+ * The library: grades a Raft, or plays one scenario on it. Import it as `raft-lab-kit`.
+ *
+ * A wrong Raft is never an error here: it gets a verdict. The functions throw an error only for a wrong argument, and
+ * an {@link InstallationError} if this machine cannot grade.
+ *
+ * @module
+ */
+import { safetyProperties } from '../checkers/index.ts';
+import type { Property } from '../checkers/property.ts';
+import { buildPrograms } from '../grade/build.ts';
+import { describeFailedRun } from '../grade/describe-run.ts';
+import { loadSubmission } from '../grade/in-process.ts';
+import { Session } from '../grade/session.ts';
+import { play } from '../run/play.ts';
+import type { Grade, ScenarioGrade } from '../run/points.ts';
+import type { Scenario } from '../run/scenario.ts';
+import { SubmissionError } from '../run/submission-error.ts';
+import { type RunResult, type RunVerdict, resultWithoutRun } from '../run/verdict.ts';
+import { DEFAULT_LEVEL, SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
+import { traceText } from '../trace/file.ts';
+import { checkLevel } from './doctor.ts';
+import { checkSubmission } from './files.ts';
+import { seedChoice } from './options.ts';
+import { selectLabs } from './selection.ts';
+
+export { InstallationError } from '../run/installation-error.ts';
+export type { Grade, RunVerdict, SandboxLevel, ScenarioGrade };
+
+/** The options of {@link gradeFolder}. They mean the same as those of `raft-lab grade`. */
+export interface GradeFolderOptions {
+  /** Only these labs, such as `2A`. */
+  readonly labs?: readonly string[];
+  /** Only these scenarios, such as `2A.3`. */
+  readonly scenarios?: readonly string[];
+  /** The first seed; 1 by default. */
+  readonly seed?: number;
+  /** The number of seeds per scenario; set by each scenario by default. */
+  readonly seeds?: number;
+  /** A secret word that selects other seeds. */
+  readonly salt?: string;
+  /** `ses` by default. Use `process` or `os` for code that you do not trust. */
+  readonly sandbox?: SandboxLevel;
+  /** The number of parallel runs; one per core by default. */
+  readonly jobs?: number;
+  /** Called after each scenario, to show progress. */
+  onScenario?(grade: ScenarioGrade): void;
+}
+
+/** Grades the Raft in a folder, as `raft-lab grade` does. The Raft runs in other processes. */
+export async function gradeFolder(
+  folder: string,
+  options: GradeFolderOptions = {},
+): Promise<Grade> {
+  const session = await openSession(folder, options);
+  try {
+    return await session.grade();
+  } finally {
+    await session.close();
+  }
+}
+
+/** The options of {@link playScenario}. */
+export interface PlayScenarioOptions {
+  /** 1 by default. */
+  readonly seed?: number;
+  /** For a scenario of the labs; `ses` by default. */
+  readonly sandbox?: SandboxLevel;
+  /** For a scenario of your own: the properties that judge every event; `safetyProperties` by default. */
+  readonly properties?: readonly Property[];
+}
+
+/** One scenario, played with one seed. */
+export interface PlayedScenario extends RunVerdict {
+  /** The steps that lead to the failure, as a failure report tells them; empty if the run passed. */
+  readonly steps: readonly string[];
+  /** The content of a trace file, which `raft-lab replay` reads; empty if the Raft cannot be loaded. */
+  readonly trace: string;
+}
+
+/**
+ * Plays one scenario on the Raft in a folder.
+ *
+ * @param scenario - An id such as `2A.3`, or a scenario of your own. Your own runs in this process, and so does the
+ *   Raft, without a sandbox.
+ */
+export async function playScenario(
+  folder: string,
+  scenario: string | Scenario,
+  { seed = 1, sandbox = DEFAULT_LEVEL, properties = safetyProperties }: PlayScenarioOptions = {},
+): Promise<PlayedScenario> {
+  if (typeof scenario !== 'string') return playOwn(folder, scenario, { seed, properties });
+  const id = scenario.toUpperCase();
+  const session = await openSession(folder, { scenarios: [id], seed, seeds: 1, sandbox, jobs: 1 });
+  try {
+    const { result, steps } = await session.describe(id, seed, 0);
+    let trace = '';
+    await session.record(result, async (piece) => {
+      trace += piece;
+      return true;
+    });
+    return played(result, steps, trace);
+  } finally {
+    await session.close();
+  }
+}
+
+async function playOwn(
+  folder: string,
+  scenario: Scenario,
+  { seed, properties }: { readonly seed: number; readonly properties: readonly Property[] },
+): Promise<PlayedScenario> {
+  checkCounts({ seed });
+  checkSubmission(folder);
+  try {
+    const { subject } = await loadSubmission(folder);
+    const result = play({ scenario, seed, subject, properties, record: true });
+    const { steps, shorter } = describeFailedRun(result, { subject, properties }, {});
+    const { recording } = result;
+    const trace = recording === null ? '' : traceText({ ...recording, ended: result });
+    // The steps show one run, so the text must come from that run.
+    const text = shorter?.ended?.text ?? result.text;
+    return played({ ...result, text }, steps, trace);
+  } catch (error) {
+    if (!(error instanceof SubmissionError)) throw error;
+    const result = resultWithoutRun({ scenario: scenario.id, seed }, error.verdict, error.message);
+    return played(result, [], '');
+  }
+}
+
+function played(result: RunResult, steps: readonly string[], trace: string): PlayedScenario {
+  const { recording: _events, since: _event, ...verdict } = result;
+  return { ...verdict, steps: verdict.verdict === 'passed' ? [] : steps, trace };
+}
+
+async function openSession(folder: string, options: GradeFolderOptions): Promise<Session> {
+  const { labs = [], scenarios = [], sandbox = DEFAULT_LEVEL, seed = 1, onScenario } = options;
+  const { seeds, salt, jobs } = options;
+  checkCounts({ seed, seeds, jobs });
+  if (!SANDBOX_LEVELS.includes(sandbox)) {
+    throw new RangeError(`sandbox is ${sandbox}; it must be one of ${SANDBOX_LEVELS.join(', ')}`);
+  }
+  checkSubmission(folder);
+  checkLevel(sandbox);
+  return Session.open({
+    folder,
+    labs: selectLabs({ lab: labs, scenario: scenarios }),
+    seedChoice: seedChoice({ seed, seeds, salt }),
+    sandbox,
+    programs: await buildPrograms(),
+    ...(jobs === undefined ? {} : { jobs }),
+    onScenario: (_lab, grade) => onScenario?.(grade),
+  });
+}
+
+function checkCounts(counts: Readonly<Record<string, number | undefined>>): void {
+  for (const [name, count] of Object.entries(counts)) {
+    if (count === undefined || (Number.isSafeInteger(count) && count >= 1)) continue;
+    throw new RangeError(`${name} is ${count}; it must be an integer ≥ 1`);
+  }
+}

@@ -1,0 +1,62 @@
+/** A set of files in memory, which can become a folder or a zip archive. */
+import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { dirname, join, relative, sep } from 'node:path';
+import { unzipSync, type Zippable, zipSync } from 'fflate';
+
+/** The contents by their paths, which have `/` on every system. */
+export type Files = ReadonlyMap<string, string | Uint8Array>;
+
+export async function writeFiles(folder: string, files: Files): Promise<void> {
+  for (const [name, content] of files) {
+    const path = join(folder, name);
+    await mkdir(dirname(path), { recursive: true });
+    await writeFile(path, content);
+    if (isProgram(content)) await chmod(path, 0o755);
+  }
+}
+
+/** Reads all files of {@link filesOf}. */
+export async function readFiles(folder: string): Promise<Files> {
+  const files = new Map<string, Uint8Array>();
+  for (const path of await filesOf(folder)) files.set(path, await readFile(join(folder, path)));
+  return files;
+}
+
+/** The paths of all files in a folder, without installed packages. */
+export async function filesOf(folder: string): Promise<readonly string[]> {
+  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
+  return entries
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => relative(folder, join(parentPath, name)).replaceAll(sep, '/'))
+    .filter((path) => !path.startsWith('node_modules/'))
+    .sort();
+}
+
+/** The same files in a subfolder. */
+export function below(folder: string, files: Files): Files {
+  return new Map([...files].map(([path, content]) => [`${folder}/${path}`, content]));
+}
+
+/** Returns a zip archive. The same files give the same bytes. */
+export function zipped(files: Files): Uint8Array {
+  const archive: Zippable = {};
+  for (const [path, content] of files) {
+    const mode = isProgram(content) ? 0o100755 : 0o100644;
+    // System 3 is Unix, whose file mode is the upper half of the attributes.
+    archive[path] = [Buffer.from(content), { os: 3, attrs: mode * 0x10000 }];
+  }
+  // The earliest time that a zip file supports, in any time zone.
+  return zipSync(archive, { mtime: new Date(1980, 0, 1) });
+}
+
+export function unzipped(archive: Uint8Array): Files {
+  return new Map(Object.entries(unzipSync(archive)));
+}
+
+export function jsonText(value: unknown): string {
+  return `${JSON.stringify(value, null, 2)}\n`;
+}
+
+function isProgram(content: string | Uint8Array): boolean {
+  return Buffer.from(content.slice(0, 2)).toString() === '#!';
+}

@@ -1,0 +1,28 @@
+/** Reads the files of the kit that go into a handout. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type Files, filesOf } from './files.ts';
+
+/** The root of the kit. */
+export const KIT = fileURLToPath(new URL('../../', import.meta.url)).replace(/[\\/]$/, '');
+
+/** Reads a text with LF line ends, even if the kit was copied with CRLF. Scripts cannot start with CRLF. */
+export async function kitText(path: string): Promise<string> {
+  return (await readFile(join(KIT, path), 'utf8')).replaceAll('\r\n', '\n');
+}
+
+export async function kitFiles(paths: readonly string[]): Promise<Files> {
+  const files = new Map<string, string | Uint8Array>();
+  for (const path of paths) {
+    files.set(path, await (path.endsWith('.png') ? readFile(join(KIT, path)) : kitText(path)));
+  }
+  return files;
+}
+
+/** The skeleton with the contract. */
+export async function kitSkeleton(): Promise<Files> {
+  const names = await filesOf(join(KIT, 'skeleton'));
+  const sources = names.filter((name) => name.endsWith('.ts') && !name.includes('.test'));
+  return kitFiles(sources.map((name) => `skeleton/${name}`));
+}

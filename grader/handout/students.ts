@@ -1,0 +1,108 @@
+/** The students' folder: the skeleton, the handouts of the labs, and the built grader. */
+import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { panelText } from '../student-tests/panel.ts';
+import { ALL_PROGRAMS, ENGINE, engineFiles } from './engine.ts';
+import { type Files, jsonText, unzipped, writeFiles } from './files.ts';
+import { kitFiles, kitSkeleton, kitText } from './kit-files.ts';
+import { packageFiles } from './packages.ts';
+import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
+import { scenarioTypes } from './types.ts';
+
+/** The handouts, and the pages and schemas that they and the help refer to. */
+export const STUDENT_PAGES = [
+  'LICENSE',
+  'docs/changes.md',
+  'docs/glossary.md',
+  'docs/images/2A.png',
+  'docs/images/2B.png',
+  'docs/images/2C.png',
+  'docs/images/2D.png',
+  'docs/images/2E.png',
+  'docs/real-cluster.md',
+  'docs/trace-format.md',
+  'grader/report/results.schema.json',
+  'grader/trace/trace.schema.json',
+  'labs/2A/README.md',
+  'labs/2B/README.md',
+  'labs/2C/README.md',
+  'labs/2D/README.md',
+  'labs/2E/README.md',
+] as const;
+/** Files for the scenarios of lab 2T. */
+const COPIED_FOR_2T = ['labs/2T/README.md', 'labs/clusters.ts', 'labs/puppets.ts', 'labs/stage.ts'];
+
+/** The scenarios that students write for lab 2T. */
+const OWN_SCENARIOS = 'labs/2T/scenarios.ts';
+const PANEL = 'labs/2T/panel.json';
+
+export interface HandoutOptions {
+  /** Includes lab 2T with its thirty Rafts as minified code. Only a clone can do that. */
+  readonly lab2T: boolean;
+}
+
+/** True if a students' folder already has lab 2T. */
+export function hasLab2T(out: string): boolean {
+  return existsSync(join(out, PANEL));
+}
+
+/** Writes the students' folder. If it already exists, replaces everything except the files that students edit. */
+export async function writeStudentsFolder(out: string, options: HandoutOptions): Promise<void> {
+  const files = IS_PACKAGE ? unzipped(await readPrebuilt('students')) : await studentFiles(options);
+  const isUpdate = existsSync(join(out, 'skeleton/raft.ts'));
+  const isKept = (path: string): boolean =>
+    path === OWN_SCENARIOS
+      ? existsSync(join(out, path))
+      : isUpdate && /^skeleton\/(?!contract\/)/.test(path);
+  await rm(join(out, ENGINE), { recursive: true, force: true });
+  await writeFiles(out, new Map([...files].filter(([path]) => !isKept(path))));
+}
+
+/** Makes the files of the students' folder from the sources. */
+export async function studentFiles({ lab2T }: HandoutOptions): Promise<Files> {
+  const scripts = ['lab', 'grade', 'replay', ...(lab2T ? ['test-lab'] : [])];
+  // TypeScript is for the student: `npx tsc --noEmit`, and the same version in every editor.
+  const packages = ['esbuild', '@typescript/native'];
+  return new Map([
+    ...(await kitSkeleton()),
+    ...(await kitFiles(STUDENT_PAGES)),
+    ...(await engineFiles({ command: 'grader/cli/student-kit.ts', programs: ALL_PROGRAMS })),
+    ...(await packageFiles({ name: 'raft-labs', packages, scripts })),
+    ['README.md', await studentGuide({ lab2T })],
+    ['.gitignore', 'node_modules/\nout/\n*.jsonl\npnpm-lock.yaml\n'],
+    // Without this file, pnpm warns or stops. esbuild works without its installation script.
+    ['pnpm-workspace.yaml', "packages: ['.']\nallowBuilds:\n  esbuild: false\n"],
+    ['tsconfig.json', await tsconfig()],
+    ...(lab2T ? await filesOfLab2T() : []),
+  ]);
+}
+
+async function filesOfLab2T(): Promise<Files> {
+  const { makePanel } = await import('../mutants/panel.ts');
+  return new Map([
+    ...(await kitFiles([...COPIED_FOR_2T, OWN_SCENARIOS])),
+    ...(await scenarioTypes()),
+    [PANEL, panelText(await makePanel())],
+  ]);
+}
+
+/** The kit's compiler options, without the types of Node.js. */
+async function tsconfig(): Promise<string> {
+  const { compilerOptions }: { readonly compilerOptions: object } = JSON.parse(
+    await kitText('tsconfig.json'),
+  );
+  const include = ['skeleton', 'labs'];
+  return jsonText({ compilerOptions: { ...compilerOptions, types: [] }, include });
+}
+
+/**
+ * The student guide with links relative to the root of the students' folder, and without lab 2T if that is left out.
+ */
+export async function studentGuide({ lab2T }: HandoutOptions): Promise<string> {
+  const text = await kitText('docs/student-guide.md');
+  const guide = lab2T ? text : text.replace(/^Lab 2T .*?\n\n/ms, '');
+  return guide.replaceAll(/\]\((?!https?:|#)([^)]+)\)/g, (_, to: string) =>
+    to.startsWith('../') ? `](${to.slice(3)})` : `](docs/${to})`,
+  );
+}
