@@ -7,7 +7,7 @@ import {
 } from '@commander-js/extra-typings';
 import kit from '../../package.json' with { type: 'json' };
 import { ClassError } from '../class/class-error.ts';
-import { InstallationError } from '../run/installation-error.ts';
+import { InstallationError, REINSTALL } from '../run/installation-error.ts';
 
 /** A command line that cannot be carried out. The message says what is wrong and what to do. */
 export class UsageError extends Error {}
@@ -78,6 +78,9 @@ export async function run(
       process.exitCode = 2;
     } else if (error instanceof InstallationError) {
       console.error(`installation error: ${error.message}`);
+      process.exitCode = 2;
+    } else if (error instanceof Error && 'code' in error && error.code === 'ERR_MODULE_NOT_FOUND') {
+      console.error(`installation error: ${error.message}. ${REINSTALL}`);
       process.exitCode = 2;
     } else if (error instanceof Error && 'code' in error && DISK.has(error.code)) {
       console.error(`error: ${DISK.get(error.code)} (${error.message})`);

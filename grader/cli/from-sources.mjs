@@ -30,7 +30,7 @@ const BUILDS_KEPT = 5;
 const PROGRAMS = ['grader/cli/worker.ts', 'grader/cli/reader.ts'];
 
 process.setSourceMapsEnabled(true);
-const built = current() ?? (await build());
+const built = current() ?? (await build().catch(cannotBuild));
 /** @type {typeof import('./raft-lab.ts')} */
 const { raftLab, run } =
   built === null
@@ -38,6 +38,21 @@ const { raftLab, run } =
     : await import(pathToFileURL(join(CACHE, built, 'raft-lab.mjs')).href);
 if (built !== null) process.env['RAFT_LAB_BUILT'] = join(CACHE, built);
 await run(raftLab());
+
+/**
+ * Ends the command if the compiler cannot start. A mistake in a source file has `errors`, and is thrown again.
+ *
+ * @param {Error} error
+ * @returns {never}
+ */
+function cannotBuild(error) {
+  if ('errors' in error) throw error;
+  const [reason] = error.message.trim().split(/\.?\n/);
+  console.error(
+    `installation error: the compiler cannot start: ${reason}. Run \`npm ci\` in ${ROOT}`,
+  );
+  process.exit(2);
+}
 
 /** The name of the last build, if no source has changed since. */
 function current() {

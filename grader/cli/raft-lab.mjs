@@ -16,5 +16,9 @@ if (start === undefined) {
   );
   process.exitCode = 2;
 } else {
-  await import(start.href);
+  await import(start.href).catch((error) => {
+    if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
+    console.error(`installation error: ${error.message}. Install the kit again.`);
+    process.exitCode = 2;
+  });
 }

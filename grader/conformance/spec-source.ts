@@ -26,6 +26,7 @@ export function specSource(): Promise<SpecSource> {
 async function read(): Promise<SpecSource> {
   const built = pathOf(SPEC_FILE);
   if (existsSync(built)) return JSON.parse(gunzipSync(readFileSync(built)).toString());
+  if (!existsSync(pathOf('./Trace.tla'))) throw new Error(`there is no ${SPEC_FILE} or Trace.tla`);
   const modules = await withParser(process.env['RAFT_LAB_BUILT'], (parse) =>
     ['./Trace.tla', '../../spec/Raft.tla'].map((file) => {
       return { ...parse(textOf(file), basename(file)), text: '' };
@@ -36,15 +37,23 @@ async function read(): Promise<SpecSource> {
 
 let readable: Promise<SpecSource> | null = null;
 
-/** The cached result of {@link specSource}. It is also compiled, so that no grading begins with a damaged one. */
+/** The cached result of {@link specSource}. */
 export function readableSpec(): Promise<SpecSource> {
-  readable ??= read()
-    .then((source) => {
-      new Specification(source);
-      return source;
-    })
-    .catch(damaged('the specification'));
+  readable ??= specSource();
   return readable;
+}
+
+const compiled = new WeakSet<SpecSource>();
+
+/** @throws InstallationError if a specification does not compile. A scenario that it judges would earn no points. */
+export function checkSpecification(source: SpecSource): void {
+  if (compiled.has(source)) return;
+  try {
+    new Specification(source);
+    compiled.add(source);
+  } catch (error) {
+    damaged('the specification')(error);
+  }
 }
 
 export async function loadSpecification(): Promise<Specification> {

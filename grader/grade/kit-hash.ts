@@ -42,7 +42,8 @@ export const UNHASHED = [
   'grader/class/fingerprints.ts',
   'grader/class/similar.ts',
   'grader/class/syntax-file.ts',
-  // They examine the machine.
+  // They examine the machine and the installation.
+  'grader/conformance/spec-source.ts',
   'grader/grade/capacity.ts',
   'grader/grade/startup.ts',
   'grader/run/installation-error.ts',

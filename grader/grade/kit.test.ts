@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { SpecSource } from '../conformance/spec-query.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
-import { sample } from '../testing.ts';
+import { TEST_ALL } from '../testing.ts';
 import { tlaParser } from '../tla/load.ts';
 import { kitLine, thisKit } from './kit.ts';
 import { type GradingCode, gradingCode, kitHash, UNHASHED } from './kit-hash.ts';
@@ -35,7 +35,9 @@ it('the hash covers no pages, reports, commands or tests', () => {
 
 it('the hash covers the packages that a grading runs, and none of one platform', () => {
   const names = code.packages.map((name) => name.replace(/@[^@]+$/, ''));
-  expect(names).toEqual(expect.arrayContaining(['acorn', 'esbuild', 'pure-rand', 'ses', 'yauzl']));
+  expect(names).toEqual(
+    expect.arrayContaining(['acorn', 'core-js', 'esbuild', 'pure-rand', 'ses', 'yauzl']),
+  );
   expect(names.filter((name) => /^@esbuild|preact|typedoc|commander/.test(name))).toEqual([]);
   const newer = { ...code, packages: code.packages.map((name) => name.replace(/^ses@/, 'ses@1')) };
   expect(kitHash(newer, specification)).not.toBe(kitHash(code, specification));
@@ -53,7 +55,7 @@ it('the hash covers the rules of the specification, but not its comments or line
   expect(hashWith(text.replace(/^====/m, 'Another == 1\n===='))).not.toBe(hash);
 });
 
-describe('in a copy of the kit', () => {
+describe.runIf(TEST_ALL)('in a copy of the kit', () => {
   const copy = mkdtempSync(join(tmpdir(), 'raft-kit-'));
   beforeAll(() => {
     for (const part of ['grader', 'labs', 'skeleton', 'package.json']) {
@@ -87,17 +89,12 @@ describe('in a copy of the kit', () => {
     expect(hash).toBe(kitHash(code, specification));
   });
 
-  it.each(
-    sample(
-      [
-        ['grader/class/find-raft.ts', 'skeleton|final|solution', 'skeleton|final'],
-        ['grader/class/grade-one.ts', 'earned >= first', 'earned > first'],
-        ['grader/grade/kill-limit.ts', 'KILLS_MAX = 3', 'KILLS_MAX = 4'],
-        ['grader/sandbox/source.ts', '128 * 1024', '64 * 1024'],
-      ] as const,
-      1,
-    ),
-  )('a changed rule in %s changes the hash', async (file, find, replace) => {
+  it.each([
+    ['grader/class/find-raft.ts', 'skeleton|final|solution', 'skeleton|final'],
+    ['grader/class/grade-one.ts', 'earned >= first', 'earned > first'],
+    ['grader/grade/kill-limit.ts', 'KILLS_MAX = 3', 'KILLS_MAX = 4'],
+    ['grader/sandbox/source.ts', '128 * 1024', '64 * 1024'],
+  ] as const)('a changed rule in %s changes the hash', async (file, find, replace) => {
     const hash = await hashAfter([file], (text) => text.replace(find, replace));
     expect(hash).not.toBe(kitHash(code, specification));
   });

@@ -4,6 +4,7 @@ import { randomInt } from 'node:crypto';
 import { basename, resolve } from 'node:path';
 import { judged } from '../conformance/judged-scenario.ts';
 import { compiledOnce } from '../conformance/spec-query.ts';
+import { checkSpecification } from '../conformance/spec-source.ts';
 import type { Lab } from '../run/lab.ts';
 import {
   type Grade,
@@ -92,10 +93,12 @@ export class Session {
     this.#pool = isBroken ? null : poolOf(options, made.bundle);
   }
 
+  /** @throws InstallationError if the reader, the compiler or the specification does not work. */
   static async open(options: SessionOptions): Promise<Session> {
     const { folder, programs, sandbox = DEFAULT_LEVEL, unreadable, edits = [] } = options;
     const reader = options.reader ?? readerOf(folder, { programs, sandbox });
     try {
+      if (programs.specification !== null) checkSpecification(programs.specification);
       const made = unreadable ?? (await bundleIn(reader, folder, edits));
       return new Session(options, reader, made);
     } catch (error) {

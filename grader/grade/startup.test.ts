@@ -1,12 +1,13 @@
-import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { readableSpec } from '../conformance/spec-source.ts';
 import { RealCluster } from '../real/real-cluster.ts';
 import { InstallationError } from '../run/installation-error.ts';
 import { raftText, writeSubmission } from '../sandbox/testing.ts';
 import { runStudentTests } from '../student-tests/run-tests.ts';
-import { sample } from '../testing.ts';
+import { sample, TEST_ALL } from '../testing.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { bundleIn, readerOf } from './bundle-task.ts';
 import { temporaryFolder } from './children.ts';
@@ -67,7 +68,7 @@ describe.each(sample(DAMAGES, 1))('a program that is %s is no verdict', (_, text
   });
 });
 
-it('a worker that fails to start once gets a second try', async () => {
+it.runIf(TEST_ALL)('a worker that fails to start once gets a second try', async () => {
   const player = fileWith(`
     import { existsSync, writeFileSync } from 'node:fs';
     const mark = import.meta.filename + '.tried';
@@ -96,6 +97,13 @@ it.runIf(process.platform !== 'win32').each(COMPILERS)(
   },
 );
 
+it('a specification that does not compile is no verdict', async () => {
+  const whole = await readableSpec();
+  const specification = { ...whole, modules: whole.modules.slice(0, 1) };
+  const trial = playTrial(labs, { programs: { ...programs, specification }, sandbox: 'ses' });
+  expect(await refusalOf(trial)).toContain('the specification is missing or damaged');
+});
+
 it('a missing folder for temporary files is no verdict', async () => {
   const missing = fileWith(null);
   for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, missing);
@@ -106,11 +114,16 @@ it('a missing folder for temporary files is no verdict', async () => {
 const ODD = ['a*b', "ü #1 %41 [x] {a,b} $y 'z'", 'what?', '--flag', 'back\\slash'];
 const allowed = process.platform === 'win32' ? ODD.filter((name) => !/[*?\\]/.test(name)) : ODD;
 
-it.each(sample(allowed, 1))('a Raft in a folder named %s compiles', async (name) => {
+it.each(sample(allowed, 1))('a Raft and a reader in a folder named %s work', async (name) => {
   const folder = join(await writeSubmission({}), name);
   mkdirSync(folder);
   writeFileSync(join(folder, 'raft.ts'), raftText({ restart: 'return "my own";' }));
-  const reader = readerOf(folder, { programs, sandbox: 'process' });
+  const program = join(folder, 'reader.mjs');
+  copyFileSync(programs.reader, program);
+  const reader = readerOf(folder, {
+    programs: { ...programs, reader: program },
+    sandbox: 'process',
+  });
   const { bundle: made } = await bundleIn(reader, folder).finally(() => reader.close());
   expect(made.code).toContain('my own');
 });

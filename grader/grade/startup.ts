@@ -43,6 +43,6 @@ export class Startup {
 /** @param part - Such as "a worker". */
 export function cannotStart(part: string, program: string, reason: string): InstallationError {
   return new InstallationError(
-    `${part} cannot start (${program}): ${reason}. To check this machine, run \`raft-lab doctor\`. ${REINSTALL}`,
+    `${part} cannot start (${program}): ${reason}. ${REINSTALL} \`raft-lab doctor\` checks the result.`,
   );
 }

@@ -6,7 +6,7 @@ export class InstallationError extends Error {
 }
 
 /** The advice for a file of the kit that is missing or damaged. */
-export const REINSTALL = 'Install the kit again: in a folder with package-lock.json, run `npm ci`.';
+export const REINSTALL = 'Restore the files of the kit, or install it again.';
 
 /** Returns a handler for `catch` that blames a part of the kit, such as "the specification", for any error. */
 export function damaged(part: string): (error: unknown) => never {
@@ -20,7 +20,7 @@ export function damaged(part: string): (error: unknown) => never {
 /** How a program ended. The result of `spawnSync` has these fields. */
 export interface ProgramEnd {
   /** Set if the system could not start it. */
-  readonly error?: Error | undefined;
+  readonly error?: NodeJS.ErrnoException | undefined;
   readonly status?: number | null;
   readonly signal?: string | null;
   readonly stderr?: string | null;
@@ -31,7 +31,7 @@ const QUOTE_MAX = 300;
 
 /** Says in one line why a program failed, in its own words if it wrote any. Leaves out stack traces. */
 export function failureOf({ error, status, signal, stderr }: ProgramEnd): string {
-  if (error !== undefined) return error.message;
+  if (error !== undefined) return `the system cannot run it (${error.code ?? error.message})`;
   const lines = (stderr ?? '').split('\n').filter((line) => /\w/.test(line));
   const said = lines.find((line) => /^(\w*Error\b|FATAL ERROR|# Fatal)/.test(line)) ?? lines[0];
   if (said !== undefined) return said.trim().slice(0, QUOTE_MAX).replace(/\.$/, '');

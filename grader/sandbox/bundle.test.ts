@@ -323,3 +323,11 @@ describe('an edit', () => {
     await expect(bundle(folder, { edits: [edit] })).rejects.not.toBeInstanceOf(SubmissionError);
   });
 });
+
+it('an edit finds its text in a file with the line ends of Windows', async () => {
+  const folder = await writeSubmission({ 'raft.ts': raftText().replaceAll('\n', '\r\n') });
+  const edits = [
+    { file: 'raft.ts', find: 'env) {\nreturn', replace: 'env) {\nthrow "edited"; return' },
+  ];
+  expect((await bundle(folder, { edits })).code).toContain('edited');
+});

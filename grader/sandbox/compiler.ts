@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { transform, version } from 'esbuild';
-import { failureOf, InstallationError, REINSTALL } from '../run/installation-error.ts';
+import { failureOf, InstallationError } from '../run/installation-error.ts';
 
 /** The environment variable in which esbuild's library looks for its program. */
 export const COMPILER_VARIABLE = 'ESBUILD_BINARY_PATH';
@@ -55,5 +55,7 @@ function installedPath(): string {
 }
 
 function broken(reason: string): InstallationError {
-  return new InstallationError(`the compiler cannot start: ${reason}. ${REINSTALL}`);
+  return new InstallationError(
+    `the compiler cannot start: ${reason}. Install the packages again, with \`npm ci\` or as you installed the kit.`,
+  );
 }

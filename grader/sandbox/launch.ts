@@ -42,7 +42,7 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   const env = starts === undefined ? {} : { [starts.variable]: starts.program };
   const files = [engine, ...reads, ...Object.values(env)];
   const permissions = [
-    ...[permissionFlag(), '--no-warnings', ...files.map((file) => `--allow-fs-read=${file}`)],
+    ...[permissionFlag(), '--no-warnings', ...readPermissions(files)],
     ...(starts === undefined ? [] : ['--allow-child-process']),
   ];
   const flags = [
@@ -58,6 +58,14 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
     env: atLeast(level, 'process') ? env : { ...process.env, RAFT_LAB_SALT: undefined, ...env },
   };
   return level === 'os' ? confined(node, { files, memoryMb }) : node;
+}
+
+/**
+ * Node reads `*` in a path as a wildcard for the whole rest, and has no way to escape it. It aborts if two permissions
+ * are then the same.
+ */
+function readPermissions(files: readonly string[]): readonly string[] {
+  return [...new Set(files.map((file) => `--allow-fs-read=${file.replace(/\*.*/s, '*')}`))];
 }
 
 /** Older versions of Node use a different name for the flag. */
