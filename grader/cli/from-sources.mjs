@@ -92,13 +92,13 @@ async function build() {
       {
         name: 'sources',
         setup: ({ onLoad }) =>
-          onLoad({ filter: /\.(tsx?|json)$/ }, ({ path }) => {
+          onLoad({ filter: /\.(tsx?|json|cjs)$/ }, ({ path }) => {
             const name = relative(ROOT, path);
             if (name.startsWith('node_modules')) return null;
             // The state comes first: a file that changes now looks old the next time.
             states.set(name, stateOf(name));
+            if (!/\.tsx?$/.test(path)) return null;
             const text = readFileSync(path, 'utf8');
-            if (path.endsWith('.json')) return { contents: text, loader: 'json' };
             // Sources look for other files beside themselves, too.
             const url = JSON.stringify(pathToFileURL(path).href);
             return {

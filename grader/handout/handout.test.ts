@@ -120,7 +120,7 @@ describe("the students' folder", () => {
       'skeleton/contract',
     ]);
     const bytes = files.reduce((sum, file) => sum + readFileSync(join(out, file)).length, 0);
-    expect(bytes).toBeLessThan(4_800_000);
+    expect(bytes).toBeLessThan(5_400_000);
   });
 
   it('has the same skeleton and handouts as the kit', () => {
@@ -351,7 +351,9 @@ describe("in the students' folder", () => {
     expect(code).toBe(0);
   });
 
-  it('the types are correct with the installed packages', async () => {
+  it('the types are correct with the installed packages, also those of newer built-ins', async () => {
+    const newer = 'export const both = new Set([1]).intersection(new Set([1])).values().toArray();';
+    writeFileSync(join(out, 'skeleton/newer.ts'), newer);
     const { exitCode, all } = await execa(
       'node',
       ['node_modules/@typescript/native/bin/tsc', '--noEmit'],

@@ -87,13 +87,22 @@ async function filesOfLab2T(): Promise<Files> {
   ]);
 }
 
-/** The kit's compiler options, without the types of Node.js. */
+/** The types of the built-ins that a submission has in every version of Node.js, see `sandbox/built-ins.ts`. */
+const BUILT_INS = [
+  'es2023',
+  ...['collection', 'object', 'regexp', 'string'].map((part) => `es2024.${part}`),
+  ...['collection', 'float16', 'iterator', 'regexp'].map((part) => `es2025.${part}`),
+  ...['collection', 'error', 'iterator', 'json', 'math'].map((part) => `es2026.${part}`),
+  'esnext.disposable',
+];
+
+/** The kit's compiler options, with the types of a submission in place of those of Node.js. */
 async function tsconfig(): Promise<string> {
   const { compilerOptions }: { readonly compilerOptions: object } = JSON.parse(
     await kitText('tsconfig.json'),
   );
   const include = ['skeleton', 'labs'];
-  return jsonText({ compilerOptions: { ...compilerOptions, types: [] }, include });
+  return jsonText({ compilerOptions: { ...compilerOptions, lib: BUILT_INS, types: [] }, include });
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/browser.ts';
-import { inKit } from '../../cli/command-line.ts';
+import { inKit } from '../../cli/places.ts';
 import { addressOf } from '../../cli/page-server.ts';
 import { startSiteServer } from '../../cli/site-server.ts';
 import { buildSpecPlayground } from '../../grade/spec-playground.ts';
