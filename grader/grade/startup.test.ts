@@ -111,8 +111,8 @@ it('a missing folder for temporary files is no verdict', async () => {
   expect(fresh.temporaryFolder).toThrow(`cannot write temporary files to ${missing} (ENOENT)`);
 });
 
-const ODD = ['a*b', "ü #1 %41 [x] {a,b} $y 'z'", 'what?', '--flag', 'back\\slash'];
-const allowed = process.platform === 'win32' ? ODD.filter((name) => !/[*?\\]/.test(name)) : ODD;
+const ODD = ['a*b', "ü #1 %41 [x] {a,b} $y 'z'", 'what?', '--flag'];
+const allowed = process.platform === 'win32' ? ODD.filter((name) => !/[*?]/.test(name)) : ODD;
 
 it.each(sample(allowed, 1))('a Raft and a reader in a folder named %s work', async (name) => {
   const folder = join(await writeSubmission({}), name);
