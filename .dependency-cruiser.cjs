@@ -29,8 +29,8 @@ const LAYERS = {
     ...['trace', 'checkers', 'run', 'report', 'explore', 'tla', 'conformance', 'sandbox', 'viewer'],
   ],
   real: ['trace', 'sim', 'checkers', 'run', 'report', 'explore', 'sandbox', 'grade'],
-  class: ['run', 'report', 'conformance', 'sandbox', 'viewer', 'grade'],
-  'student-tests': ['run', 'report', 'sandbox', 'grade'],
+  class: ['trace', 'run', 'report', 'conformance', 'sandbox', 'viewer', 'grade'],
+  'student-tests': ['trace', 'run', 'report', 'sandbox', 'grade'],
   mutants: ['run', 'sandbox', 'grade', 'student-tests', 'conformance'],
   handout: ['conformance', 'sandbox', 'grade', 'class', 'student-tests', 'mutants'],
   book: [

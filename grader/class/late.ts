@@ -4,6 +4,7 @@
  */
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { counted } from '../report/words.ts';
+import { type FileContent, JsonError, readJson } from '../trace/saved-json.ts';
 import { ClassError } from './class-error.ts';
 import { findPerson } from './people.ts';
 import type { Student, StudentLab } from './students.ts';
@@ -55,15 +56,15 @@ const isPolicy = new Ajv2020({ allowUnionTypes: true }).compile<LatePolicy>({
   additionalProperties: false,
 });
 
-export function readPolicy(text: string): LatePolicy {
+export function readPolicy(content: FileContent): LatePolicy {
   let problem: string;
   try {
-    // Editors on Windows can write a byte order mark.
-    const document: unknown = JSON.parse(text.replace(/^\uFEFF/, ''));
+    const document = readJson(content);
     if (isPolicy(document)) return document;
     [problem = ''] = (isPolicy.errors ?? []).map(problemOf);
-  } catch {
-    problem = 'it is not JSON in UTF-8';
+  } catch (error) {
+    if (!(error instanceof JsonError)) throw error;
+    problem = `it is not JSON: ${error.message}`;
   }
   const example =
     '{"version": 1, "graceMinutes": 15, "freeDays": 0, "percentPerDay": 10, "daysMax": 5}';

@@ -9,6 +9,7 @@ import type { Kit } from '../grade/kit.ts';
 import type { Lab } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
+import { type FileContent, readJson } from '../trace/saved-json.ts';
 import { ClassError } from './class-error.ts';
 import type { ClassSource } from './everybody.ts';
 
@@ -97,9 +98,9 @@ export function manifestText(manifest: Manifest): string {
 }
 
 /** @param file - The path for the error message. */
-export function readManifest(content: string, file: string): Manifest {
+export function readManifest(content: FileContent, file: string): Manifest {
   try {
-    const document: unknown = JSON.parse(content);
+    const document = readJson(content);
     if (isManifest(document) && document.version === 1) return document;
   } catch {
     // Invalid JSON is reported below.

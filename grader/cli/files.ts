@@ -63,7 +63,7 @@ export async function read(path: string, hint = ''): Promise<Buffer> {
 export async function readResultsFile(path: string): Promise<Results> {
   const content = await read(path, ' To write results: npx raft-lab grade <folder> --json <file>');
   try {
-    return readResults(content.toString('utf8'));
+    return readResults(content);
   } catch (error) {
     return refuseOn(ResultsError, path)(error);
   }

@@ -66,7 +66,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
         gradings: await Promise.all(results.map((path) => ResultsDirectory.open(path))),
         audience,
         safetyCap,
-        policy: late === undefined ? null : policies.readPolicy(`${await read(late)}`),
+        policy: late === undefined ? null : policies.readPolicy(await read(late)),
         due: due ?? null,
         times: await Promise.all(
           listsOfTimes(options, results).map(async (path) => readClassList(await read(path), path)),

@@ -5,6 +5,7 @@ import { Reader, ReaderEnded } from '../grade/reader.ts';
 import type { Task } from '../grade/reading.ts';
 import { plainly } from '../report/terminal.ts';
 import { SubmissionError } from '../run/submission-error.ts';
+import { jsonTextOf } from '../trace/saved-json.ts';
 import { UsageError } from './command-line.ts';
 import { read } from './files.ts';
 
@@ -20,9 +21,7 @@ export async function readTraceText(path: string): Promise<string> {
   if (content.length > maxOutputLength) throw tooLarge(path);
   const isCompressed = content[0] === 0x1f && content[1] === 0x8b;
   try {
-    return new TextDecoder().decode(
-      isCompressed ? gunzipSync(content, { maxOutputLength }) : content,
-    );
+    return jsonTextOf(isCompressed ? gunzipSync(content, { maxOutputLength }) : content);
   } catch (error) {
     if (error instanceof RangeError) throw tooLarge(path);
     throw new UsageError(`${path} is damaged and cannot be unpacked. Record the run again.`);

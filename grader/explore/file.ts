@@ -6,6 +6,7 @@ import type { PuppetStep, Schedule, ScheduleStep } from '../run/schedule.ts';
 import { WrongShape } from '../sim/field.ts';
 import { checkMessage } from '../sim/shape.ts';
 import { complaint } from '../trace/file.ts';
+import { type FileContent, JsonError, readJson } from '../trace/saved-json.ts';
 import { nameOf } from '../trace/server-name.ts';
 import traceSchema from '../trace/trace.schema.json' with { type: 'json' };
 import schema from './schedule.schema.json' with { type: 'json' };
@@ -24,9 +25,9 @@ export function scheduleText({ steps, ...run }: Schedule): string {
 }
 
 /** @throws {@link ScheduleError} */
-export function readSchedule(text: string): Schedule {
+export function readSchedule(content: FileContent): Schedule {
   const validate = fileValidator();
-  const value = parsed(text);
+  const value = parsed(content);
   if (!validate(value)) throw new ScheduleError(complaint(validate.errors ?? [], 'the schedule'));
   const schedule = { ...value, initial: value.initial ?? value.servers };
   checkReferences(schedule);
@@ -43,11 +44,13 @@ function fileValidator(): ValidateFunction<ScheduleFile> {
   return compiled;
 }
 
-function parsed(text: string): unknown {
+function parsed(content: FileContent): unknown {
   try {
-    return JSON.parse(text);
+    return readJson(content);
   } catch (error) {
-    throw new ScheduleError(`not valid JSON: ${error instanceof Error ? error.message : ''}`);
+    throw error instanceof JsonError
+      ? new ScheduleError(`not valid JSON: ${error.message}`)
+      : error;
   }
 }
 

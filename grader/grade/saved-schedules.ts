@@ -46,7 +46,7 @@ export async function playSavedSchedules(
 /** The schedule in a file, or the reason why there is none. */
 async function readOrExplain(path: string): Promise<Schedule | string> {
   try {
-    return readSchedule(await readFile(path, 'utf8'));
+    return readSchedule(await readFile(path));
   } catch (error) {
     // Errors of the file system have a code.
     if (error instanceof Error && (error instanceof ScheduleError || 'code' in error)) {

@@ -6,6 +6,7 @@
  * minified code, without the source of the reference.
  */
 import type { Bundle } from '../sandbox/bundle.ts';
+import { type FileContent, readJson } from '../trace/saved-json.ts';
 
 export interface PanelRaft {
   readonly id: string;
@@ -26,9 +27,9 @@ export function panelText(panel: Panel): string {
 }
 
 /** Reads a panel file; `null` if it is not a panel of this version. */
-export function readPanel(text: string): Panel | null {
+export function readPanel(content: FileContent): Panel | null {
   try {
-    const panel: unknown = JSON.parse(text);
+    const panel = readJson(content);
     return isPanel(panel) ? panel : null;
   } catch {
     return null;

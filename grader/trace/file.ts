@@ -79,7 +79,7 @@ export function traceText({ run, events, ended }: Recorded): string {
  * @throws {@link TraceError}
  */
 export function readTrace(text: string): Trace {
-  const lines = text.split('\n');
+  const lines = text.replace(/^\uFEFF/, '').split('\n');
   while (lines.at(-1)?.trim() === '') lines.pop();
   const parser = new TraceParser();
   const events = lines.flatMap((line) => parser.add(line) ?? []);
@@ -137,8 +137,9 @@ function parseLine(text: string, number: number): TraceLine {
   let value: unknown;
   try {
     value = JSON.parse(text);
-  } catch (error) {
-    throw new TraceError(number, `not valid JSON: ${error instanceof Error ? error.message : ''}`);
+  } catch {
+    // The text of this error depends on the version of Node.js.
+    throw new TraceError(number, 'not valid JSON: the file was changed or cut off');
   }
   const validate = lineValidator();
   if (validate(value)) return value;

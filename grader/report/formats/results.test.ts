@@ -4,7 +4,11 @@ import { sample } from './samples.test-helper.ts';
 
 describe('results are refused', () => {
   it.each([
-    ['that are not JSON', '{', /^it is not JSON; name a file that `raft-lab grade --json` wrote$/],
+    [
+      'that are not JSON',
+      '{',
+      /^it is not JSON \(line 1, column \d: .*\); name a file that `raft-lab grade --json` wrote$/,
+    ],
     ['of another version', '{"version": 3}', /^its version is 3; this kit reads versions 1 and 2$/],
     ['without fields', '{"version": 1}', /it must have required property 'submission'$/],
     ['that are no object', '[]', /it must be object$/],

@@ -2,6 +2,7 @@
 import { Ajv2020, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js';
 import type { Grade, LabGrade } from '../../run/points.ts';
 import { isRecord } from '../../trace/json.ts';
+import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
 import schema from '../results.schema.json' with { type: 'json' };
 
 /** The content of a results file. */
@@ -17,16 +18,18 @@ export class ResultsError extends Error {
 }
 
 /**
- * Reads the text of a file that `raft-lab grade --json` wrote, and checks it against results.schema.json.
+ * Reads a file that `raft-lab grade --json` wrote, and checks it against results.schema.json.
  *
  * @throws {@link ResultsError}
  */
-export function readResults(text: string): Results {
+export function readResults(content: FileContent): Results {
   let document: unknown;
   try {
-    document = migrated(JSON.parse(text));
-  } catch {
-    throw new ResultsError('it is not JSON; name a file that `raft-lab grade --json` wrote');
+    document = migrated(readJson(content));
+  } catch (error) {
+    if (!(error instanceof JsonError)) throw error;
+    const advice = 'name a file that `raft-lab grade --json` wrote';
+    throw new ResultsError(`it is not JSON (${error.message}); ${advice}`);
   }
   const fits = validator();
   if (fits(document)) return document;

@@ -1,0 +1,57 @@
+/** Reads JSON files as editors and shells save them. The result and the errors are the same on every Node.js. */
+import { evaluate, parse } from '@humanwhocodes/momoa';
+
+/** The content of a file: its bytes, or its text. */
+export type FileContent = Uint8Array | string;
+
+/** Thrown for a text that is not JSON. The message names the line and the column. */
+export class JsonError extends Error {
+  override readonly name = 'JsonError';
+}
+
+/**
+ * Reads JSON that may have comments and trailing commas.
+ *
+ * @throws {@link JsonError}
+ */
+export function readJson(content: FileContent): unknown {
+  const text = jsonTextOf(content);
+  try {
+    // This parser is much faster, and most files need no other.
+    return JSON.parse(text);
+  } catch {
+    return readEdited(text);
+  }
+}
+
+function readEdited(text: string): unknown {
+  if (text.trim() === '') throw new JsonError('the file is empty');
+  try {
+    return evaluate(parse(text, { mode: 'jsonc', allowTrailingCommas: true }));
+  } catch (error) {
+    if (error instanceof RangeError) throw new JsonError('the brackets are nested too deeply');
+    if (!(error instanceof Error && 'line' in error && 'column' in error)) throw error;
+    const what = error.message.replace(/( found)?\. \(\d+:\d+\)$/, '').replace(INVISIBLE, codeOf);
+    throw new JsonError(`line ${error.line}, column ${error.column}: ${what}`);
+  }
+}
+
+const INVISIBLE = /(?! )[\p{C}\p{Z}]/gu;
+
+function codeOf(character: string): string {
+  return `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}`;
+}
+
+/** Returns the text without a byte order mark. It can be in UTF-8, UTF-16 or Windows-1252. */
+export function jsonTextOf(content: FileContent): string {
+  if (typeof content === 'string') return content.replace(/^\uFEFF/, '');
+  const [first, second] = content;
+  // JSON begins with an ASCII character, so UTF-16 without a mark has a zero in its first two bytes.
+  if (first === 0xff || second === 0) return new TextDecoder('utf-16le').decode(content);
+  if (first === 0xfe || first === 0) return new TextDecoder('utf-16be').decode(content);
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(content);
+  } catch {
+    return new TextDecoder('windows-1252').decode(content);
+  }
+}
