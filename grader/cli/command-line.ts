@@ -8,6 +8,7 @@ import {
 import kit from '../../package.json' with { type: 'json' };
 import { ClassError } from '../class/class-error.ts';
 import { InstallationError, REINSTALL } from '../run/installation-error.ts';
+import { inCurrentSpelling } from './aliases.ts';
 
 /** A command line that cannot be carried out. The message says what is wrong and what to do. */
 export class UsageError extends Error {}
@@ -69,7 +70,9 @@ export async function run(
   }
   process.stdout.off('error', endWithReader).on('error', endWithReader);
   try {
-    await program.parseAsync(args.length === 0 ? ['--help'] : args, { from: 'user' });
+    const { args: words, exitCodes } = inCurrentSpelling(program, args);
+    await program.parseAsync(words.length === 0 ? ['--help'] : words, { from: 'user' });
+    process.exitCode = exitCodes[Number(process.exitCode)] ?? process.exitCode;
   } catch (error) {
     if (error instanceof CommanderError) {
       process.exitCode = error.exitCode === 0 ? 0 : 2;
