@@ -15,6 +15,7 @@
  * The folder of a submission is written under a temporary name and then renamed. So an interrupted grading never leaves
  * it half written. The folder never changes afterwards.
  */
+import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Person } from '../report/formats/person.ts';
@@ -50,6 +51,8 @@ export interface StoredCode extends SubmissionRecord {
   readonly id: string;
   /** The hashes of the fingerprints, see fingerprints.ts. */
   readonly fingerprints: readonly string[];
+  /** Set if version 0.1.0 graded it. That version stored no code, and had other fingerprints and hashes, see old-hash.ts. */
+  readonly isOld?: true;
 }
 
 export interface StoredSubmission extends StoredCode {
@@ -103,6 +106,7 @@ export class ResultsDirectory {
         );
       }
       const stored = await ResultsDirectory.open(path);
+      if (stored.manifest.kit !== manifest.kit) throw begunByOtherVersion(stored);
       const changes = differences(stored.manifest, manifest);
       if (changes.length > 0) {
         throw new ClassError(
@@ -124,11 +128,11 @@ export class ResultsDirectory {
   /** Opens a results folder to read it. */
   static async open(path: string): Promise<ResultsDirectory> {
     const file = join(path, MANIFEST);
-    const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
+    const content = await readFile(file).catch((error: NodeJS.ErrnoException) => {
       const advice = 'name a folder that `raft-lab class grade` wrote';
       throw new ClassError(`cannot read ${file} (${error.code}); ${advice}`);
     });
-    return new ResultsDirectory(path, readManifest(text, file));
+    return new ResultsDirectory(path, readManifest(content, file));
   }
 
   /** Returns the sorted names of the graded submissions. */
@@ -141,25 +145,31 @@ export class ResultsDirectory {
     const code = await this.readCode(id);
     const file = this.#pathOf(id, 'result.json');
     try {
-      return { ...code, results: readResults(await readFile(file, 'utf8')) };
+      return { ...code, results: readResults(await readFile(file)) };
     } catch (error) {
       if (error instanceof ResultsError) throw new ClassError(`${file}: ${error.message}`);
       throw this.#unreadable(id, error);
     }
   }
 
-  /** Reads a submission's record and fingerprints. Skips the grades, so it also works on results from older kits. */
+  /** Reads a submission's record and fingerprints. Skips the grades. */
   async readCode(id: string): Promise<StoredCode> {
     try {
-      const record: SubmissionRecord = {
-        ...UNKNOWN,
-        ...JSON.parse(await readFile(this.#pathOf(id, 'submission.json'), 'utf8')),
-      };
+      const record: Pick<SubmissionRecord, 'hash'> = JSON.parse(
+        await readFile(this.#pathOf(id, 'submission.json'), 'utf8'),
+      );
       const syntax = await readFile(this.#pathOf(id, 'syntax.txt'), 'utf8');
-      return { ...record, id, fingerprints: readFingerprints(syntax).map(({ hash }) => hash) };
+      const fingerprints = readFingerprints(syntax).map(({ hash }) => hash);
+      const code = { ...UNKNOWN, ...record, id, fingerprints };
+      return 'unreadable' in record ? code : { ...code, isOld: true };
     } catch (error) {
       throw this.#unreadable(id, error);
     }
+  }
+
+  /** False for an unreadable submission, and for one that version 0.1.0 graded. */
+  hasCode(id: string): boolean {
+    return existsSync(this.#pathOf(id, 'code'));
   }
 
   /** Returns the text of a submission's file; `null` if there is none. */
@@ -241,6 +251,17 @@ export class ResultsDirectory {
       }
     }
   }
+}
+
+function begunByOtherVersion({ path, manifest }: ResultsDirectory): ClassError {
+  const regrade = `npx raft-lab class regrade ${path} <submissions> --only latest --whole-class --out <folder>`;
+  const otherWay =
+    manifest.shard === null
+      ? `keep its grades and grade the rest with \`${regrade}\``
+      : 'grade all shards again in new folders';
+  return new ClassError(
+    `${path} was graded with version ${manifest.kit} of the kit. Resume it with that version, or ${otherWay}`,
+  );
 }
 
 /** @param results - The path of a results folder. */

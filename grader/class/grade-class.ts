@@ -166,8 +166,10 @@ async function refuseChanged(
 ): Promise<void> {
   const changed: string[] = [];
   for (const submission of submissions) {
-    const { hash } = await directory.read(submission.id);
-    if (hash !== (await hashOf(submission, opener))) changed.push(submission.id);
+    const { hash, isOld = false } = await directory.read(submission.id);
+    if (hash !== (await hashOf(submission, { ...opener, hasOldHash: isOld }))) {
+      changed.push(submission.id);
+    }
   }
   if (changed.length === 0) return;
   throw new ClassError(
@@ -189,11 +191,12 @@ async function reuseGrades(
     const stored = known.has(id) ? await from.read(id) : null;
     const isReusable =
       stored !== null &&
-      (isEarlier || stored.hash === (await hashOf(submission, opener))) &&
+      (isEarlier ||
+        stored.hash ===
+          (await hashOf(submission, { ...opener, hasOldHash: stored.isOld === true }))) &&
       (only === 'latest' ||
         stored.results.earned === stored.results.points ||
-        // An unreadable submission has no stored code.
-        (isEarlier && stored.unreadable !== null));
+        (isEarlier && !from.hasCode(id)));
     if (isReusable) await directory.store(id, updated(await from.filesOf(id), submission));
     else waiting.push(submission);
   }

@@ -19,6 +19,8 @@ export interface OpeningOptions {
   readonly sandbox: SandboxLevel;
   /** See `findRaft`. */
   readonly skeleton: ReadonlySet<string>;
+  /** Computes the hash as version 0.1.0 did, see old-hash.ts. */
+  readonly hasOldHash?: boolean;
 }
 
 export interface OpenSubmission extends OpenedFiles {
@@ -47,7 +49,7 @@ export async function hashOf(
  */
 export async function withOpen<T>(
   attempt: Pick<Attempt, 'files'> | null,
-  { skeleton, ...options }: OpeningOptions,
+  { skeleton, hasOldHash = false, ...options }: OpeningOptions,
   use: (submission: OpenSubmission) => Promise<T>,
 ): Promise<T> {
   const folder = temporaryFolder();
@@ -55,7 +57,11 @@ export async function withOpen<T>(
   const path = join(folder, 'raft');
   try {
     await mkdir(path);
-    return await use({ ...(await open(attempt, { reader, path, skeleton })), path, reader });
+    return await use({
+      ...(await open(attempt, { reader, path, skeleton, hasOldHash })),
+      path,
+      reader,
+    });
   } finally {
     reader.close();
     // On Windows, a killed reader keeps its files open for a moment.
@@ -65,7 +71,8 @@ export async function withOpen<T>(
 
 async function open(
   attempt: Pick<Attempt, 'files'> | null,
-  one: Pick<OpenSubmission, 'path' | 'reader'> & Pick<OpeningOptions, 'skeleton'>,
+  one: Pick<OpenSubmission, 'path' | 'reader'> &
+    Required<Pick<OpeningOptions, 'skeleton' | 'hasOldHash'>>,
 ): Promise<OpenedFiles> {
   const { path: to, reader, skeleton } = one;
   const folder = dirname(to);
@@ -73,7 +80,7 @@ async function open(
     if (attempt === null) throw new UnreadableError(NOTHING, 'nothing was handed in.');
     const all = await attempt.files();
     const files = all.map(({ path, size }) => ({ path, size }));
-    const input = { files, folder, skeleton: [...skeleton] };
+    const input = { files, folder, skeleton: [...skeleton], hasOldHash: one.hasOldHash };
     const { problem, ...others } = await reader.do(OPEN, input, supplyOf(all, folder));
     const code = new Map<string, Buffer>();
     for (const [name, content] of others.code) {

@@ -14,6 +14,7 @@ import {
 import { fingerprintsOf } from './fingerprints.ts';
 import { checkedFiles, type HandedInFile } from './handed-in.ts';
 import { CODE_MAX } from './imported-files.ts';
+import { oldHashOf } from './old-hash.ts';
 import { type OpenedFiles, openFiles } from './open-files.ts';
 import { fingerprintText } from './syntax-file.ts';
 import { UnreadableError } from './unreadable.ts';
@@ -25,6 +26,8 @@ interface OpenInput {
   readonly folder: string;
   /** See `findRaft`. */
   readonly skeleton: readonly string[];
+  /** See `OpeningOptions`. */
+  readonly hasOldHash: boolean;
 }
 
 /** An {@link UnreadableError} as data. */
@@ -84,7 +87,7 @@ export function problemFrom({ reason, text, where, verdict }: Problem): Unreadab
   return new UnreadableError(reason, text, where, verdict);
 }
 
-const opening: Skill = skill(OPEN, async ({ files, folder, skeleton }, want) => {
+const opening: Skill = skill(OPEN, async ({ files, folder, skeleton, hasOldHash }, want) => {
   const handedIn = files.map((file, at): HandedInFile => {
     const read = async (): Promise<Buffer> => {
       const problem = await want(at);
@@ -94,8 +97,10 @@ const opening: Skill = skill(OPEN, async ({ files, folder, skeleton }, want) => 
     return { ...file, read };
   });
   const { code, problem, ...others } = await openFiles(async () => handedIn, new Set(skeleton));
+  const oldHash = hasOldHash ? await oldHashOf(handedIn) : null;
   return {
     ...others,
+    hash: oldHash ?? others.hash,
     code: [...code].map(([name, content]) => [name, content.toString('base64')] as const),
     problem: problem === null ? null : problemData(problem),
   };

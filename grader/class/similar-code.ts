@@ -51,6 +51,7 @@ export function similarCode(
     ...groups.map((group) => similarGroupHtml(group, linkTo)),
     '</ul>',
     ...notCompared(all),
+    ...oldRemark([...all, ...earlier]),
   ];
   return { html, pairs };
 }
@@ -62,9 +63,7 @@ function copiesOfReference(all: readonly StoredSubmission[]): string[] {
       fromReference >= SIMILAR_PERCENT && fingerprints.length >= FINGERPRINTS_MIN,
   );
   if (copies.length === 0) return [];
-  const links = copies.map(
-    (one) => `${submissionLink(one.id, 'code/', nameOf(one))} ${one.fromReference} %`,
-  );
+  const links = copies.map((one) => `${codeLink(one)} ${one.fromReference} %`);
   return [`<li><b>Similar to the reference or a Raft of lab 2T</b> ${links.join(', ')}`];
 }
 
@@ -72,12 +71,25 @@ function copiesOfReference(all: readonly StoredSubmission[]): string[] {
 function notCompared(all: readonly StoredSubmission[]): string[] {
   const links = all
     .filter((one) => one.fingerprints.length < FINGERPRINTS_MIN && problemOf(one) === null)
-    .map((one) => submissionLink(one.id, 'code/', nameOf(one)));
+    .map((one) => codeLink(one));
   return links.length === 0
     ? []
     : [
         `<p>Not compared, because there is too little code that can be read: ${links.join(', ')}.</p>`,
       ];
+}
+
+/** Says what is missing for submissions that version 0.1.0 graded. */
+function oldRemark(all: readonly ReportedCode[]): string[] {
+  const { length } = all.filter(({ isOld }) => isOld);
+  if (length === 0) return [];
+  return [
+    `<p>Version 0.1.0 of the kit graded ${counted(length, 'submission')}, and stored no code. Such submissions are compared only with each other. To compare them with newer ones, grade them again.</p>`,
+  ];
+}
+
+function codeLink(one: StoredSubmission): string {
+  return submissionLink(one.id, one.isOld ? '' : 'code/', nameOf(one));
 }
 
 /** Returns a name such as `ada`, or `ada in ../2025/results`. */
@@ -95,6 +107,6 @@ function similarGroupHtml(
   const shown = pairs.slice(0, PAIRS_SHOWN).map(linkTo);
   const rest = pairs.length - shown.length;
   if (rest > 0) shown.push(`${rest} more`);
-  const links = members.map((one) => submissionLink(one.id, 'code/', nameOf(one)));
+  const links = members.map((one) => codeLink(one));
   return `<li><b>${counted(members.length, 'submission')}</b> ${links.join(', ')}<br>${shown.join('; ')}`;
 }

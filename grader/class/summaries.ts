@@ -59,7 +59,7 @@ async function pairPage(
 ): Promise<string> {
   const read = async (code: ReportedCode): Promise<ComparedCode> => {
     const folder = submissionFolder(code.earlierClass ?? path, code.id);
-    const texts = await textsIn(join(folder, 'code'));
+    const texts = code.isOld ? [] : await textsIn(join(folder, 'code'));
     const fingerprints = readFingerprints(await readFile(join(folder, 'syntax.txt'), 'utf8'));
     return { name: nameWithClass(code), texts, fingerprints };
   };
