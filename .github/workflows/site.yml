@@ -19,7 +19,7 @@ jobs:
         with:
           node-version: 24
       - run: npm ci
-      - run: node_modules/.bin/raft-lab site
+      - run: node grader/cli/raft-lab.mjs site
       - uses: actions/upload-pages-artifact@v5
         with:
           path: out/site

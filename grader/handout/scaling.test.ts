@@ -97,7 +97,8 @@ describe('the recipes name each part once', () => {
   });
 });
 
-const hasParallel = TEST_ALL && !(await execa('parallel', ['--version'], { reject: false })).failed;
+const hasParallel =
+  TEST_ALL && !(await execa('sh', ['-c', 'command -v parallel'], { reject: false })).failed;
 
 describe.runIf(TEST_ALL)('the merged grades equal those of one machine', () => {
   const salt = { RAFT_LAB_SALT: 'a word' };
