@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { buildEngine, buildFile } from '../grade/build.ts';
+import { InstallationError } from '../run/installation-error.ts';
 import { type Panel, readPanel } from '../student-tests/panel.ts';
 import { runStudentTests } from '../student-tests/run-tests.ts';
 import { UnusableFile } from '../student-tests/scenarios.ts';
@@ -28,7 +29,8 @@ export async function runOwnScenarios(file: string, options: OwnScenariosOptions
   }
   const { panel: named, raft, ...others } = options;
   const panel = withRafts(await panelOf(named), raft);
-  const { path: tests, inputs } = await buildFile(resolve(file)).catch(() => {
+  const { path: tests, inputs } = await buildFile(resolve(file)).catch((error: unknown) => {
+    if (error instanceof InstallationError) throw error;
     throw new UsageError(`${file} has the errors above.`); // esbuild has printed them.
   });
   const copied = fileOfAnotherLab(file, inputs);

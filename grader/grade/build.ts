@@ -5,11 +5,13 @@
  * slow down the hot path. So the code is built once, in a tenth of a second.
  */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type BuildOptions, build } from 'esbuild';
 import type { SpecSource } from '../conformance/spec-query.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
+import { InstallationError, REINSTALL } from '../run/installation-error.ts';
+import { checkCompiler } from '../sandbox/compiler.ts';
 import { temporaryFolder } from './children.ts';
 
 /** The paths of the built programs that process submissions, and the specification that they need. */
@@ -51,7 +53,10 @@ export async function buildEngine(entry: string): Promise<string> {
   // The folder with the current build of the commands, if `raft-lab.mjs` could make one.
   const kept = process.env['RAFT_LAB_BUILT'];
   const places = kept === undefined ? [beside] : [beside, join(kept, name)];
-  return places.find((path) => existsSync(path)) ?? (await buildFile(entry)).path;
+  const found = places.find((path) => existsSync(path));
+  if (found !== undefined) return found;
+  if (existsSync(join(ROOT, entry))) return (await buildFile(entry)).path;
+  throw new InstallationError(`${beside} is missing. ${REINSTALL}`);
 }
 
 /** The name of the built file in a handout: `grader-cli-worker.mjs` for `grader/cli/worker.ts`. */
@@ -61,10 +66,19 @@ export function builtName(entry: string): string {
 
 /** Builds a file with everything that it imports. On a build error, it prints the error and throws. */
 export async function buildFile(entry: string): Promise<Built> {
+  await checkCompiler();
   const outfile = join(temporaryFolder(), 'engine.mjs');
   const { metafile } = await build({
     ...OPTIONS,
-    entryPoints: [entry],
+    // Not the path, because esbuild reads an entry point with `*` as a pattern.
+    entryPoints: ['$entry'],
+    plugins: [
+      {
+        name: 'entry',
+        setup: ({ onResolve }) =>
+          onResolve({ filter: /^\$entry$/ }, () => ({ path: resolve(ROOT, entry) })),
+      },
+    ],
     outfile,
     sourcemap: 'inline',
     sourcesContent: false,

@@ -1,5 +1,5 @@
 /** The grader as students get it: minified files without source maps and without the reference. */
-import { relative, sep } from 'node:path';
+import { basename, relative, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { SPEC_FILE, specSource } from '../conformance/spec-source.ts';
@@ -16,6 +16,15 @@ import { secretsAmong } from './secrets.ts';
 export const ENGINE = 'grader/engine';
 /** The built command. */
 export const COMMAND = `${ENGINE}/raft-lab.mjs`;
+
+/** The content of {@link COMMAND}. The commands cannot report a missing package themselves, because they import it. */
+const STARTER = `#!/usr/bin/env node
+await import('./commands.mjs').catch((error) => {
+  if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
+  console.error(\`installation error: \${error.message}. Run npm ci, or install the kit again.\`);
+  process.exitCode = 2;
+});
+`;
 
 const READER = 'grader/cli/reader.ts';
 /** The programs that every grading starts. */
@@ -48,9 +57,8 @@ export interface EngineParts {
  * @throws Error if a file would contain a part of the kit that no student may get.
  */
 export async function engineFiles({ command, programs, more }: EngineParts): Promise<Files> {
-  const banner = { js: `#!/usr/bin/env node\n${OPTIONS.banner.js}` };
   const bundles = await Promise.all([
-    minified(command, { entryPoints: [command], outfile: COMMAND, banner }),
+    minified(command, { entryPoints: [command], outfile: `${ENGINE}/commands.mjs` }),
     ...programs.map((entry) =>
       minified(entry, { entryPoints: [entry], outfile: `${ENGINE}/${builtName(entry)}` }),
     ),
@@ -63,6 +71,7 @@ export async function engineFiles({ command, programs, more }: EngineParts): Pro
   ]);
   const { version, hash } = await thisKit();
   const data = new Map<string, string | Uint8Array>([
+    [basename(COMMAND), STARTER],
     [STORIES_FILE, gzipSync(await recordedStories())],
     [SPEC_FILE, gzipSync(JSON.stringify(await specSource()))],
     [KIT_FILE, JSON.stringify({ version, hash })],

@@ -223,6 +223,14 @@ describe("in the students' folder", () => {
     expect(code).toBe(1);
   });
 
+  it('a command says that the packages are missing', async () => {
+    const bare = join(dirname(out), 'bare');
+    cpSync(join(out, 'grader/engine'), bare, { recursive: true });
+    const { code, lines } = await execute('node', [join(bare, 'raft-lab.mjs'), 'lab', '2A']);
+    expect(lines).toMatch(/^installation error: Cannot find package 'esbuild' .* Run npm ci/);
+    expect(code).toBe(2);
+  });
+
   it('lab 2A says where to start', async () => {
     const { code, lines } = await run('lab', '2A');
     expect(`\n${lines}\n`).toMatchInlineSnapshot(`
