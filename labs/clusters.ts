@@ -35,7 +35,7 @@ export function oneAmongPuppets(...sizes: readonly number[]): (random: Random) =
   return (random) => firstIsReal(anyCluster(...sizes)(random));
 }
 
-type Tuple<T, N extends number, Found extends readonly T[] = []> = Found['length'] extends N
+export type Tuple<T, N extends number, Found extends readonly T[] = []> = Found['length'] extends N
   ? Found
   : Tuple<T, N, readonly [...Found, T]>;
 

@@ -26,6 +26,7 @@ import { selectLabs } from './selection.ts';
 
 export { InstallationError } from '../run/installation-error.ts';
 export type { Grade, RunVerdict, SandboxLevel, ScenarioGrade };
+export { SANDBOX_LEVELS };
 
 /** The options of {@link gradeFolder}. They mean the same as those of `raft-lab grade`. */
 export interface GradeFolderOptions {
