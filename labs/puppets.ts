@@ -62,7 +62,9 @@ export interface Lead {
 export type MessageOf<T extends Message['type']> = Extract<Message, { readonly type: T }>;
 
 /** A message without `from` and `to`, which are filled in when the puppet sends it. */
-export type Unaddressed<M extends Message = Message> = M extends Message ? Omit<M, 'from' | 'to'> : never;
+export type Unaddressed<M extends Message = Message> = M extends Message
+  ? Omit<M, 'from' | 'to'>
+  : never;
 
 /** An entry whose command is `index@term`, so that printed logs are easy to read. */
 function entryOf(term: number, index: number): LogEntry {

@@ -1,7 +1,7 @@
 /** The licenses of bundled packages, which must ship with their code. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { KIT } from './kit-files.ts';
+import { KIT, kitText } from './kit-files.ts';
 
 /** The folder of the innermost package in a path, and the name of that package. */
 const PACKAGE = /^(?<folder>(?:.*\/)?node_modules\/(?<name>(?:@[^/]+\/)?[^/]+))\//;
@@ -24,7 +24,14 @@ export async function licensesOf(inputs: readonly string[]): Promise<string> {
 
 async function legalText(folder: string): Promise<string> {
   const files = (await readdir(join(KIT, folder))).filter((file) => LEGAL_FILE.test(file));
-  if (files.length === 0) throw new Error(`${folder} has no license file`);
+  if (files.length === 0) return declaredLicense(folder);
   const texts = files.sort().map((file) => readFile(join(KIT, folder, file), 'utf8'));
   return (await Promise.all(texts)).join('\n').replaceAll('\r\n', '\n');
+}
+
+/** For a package without a license file. The Apache license names no author, so the copy in `ses` serves for all. */
+async function declaredLicense(folder: string): Promise<string> {
+  const { license, author } = JSON.parse(await kitText(`${folder}/package.json`));
+  if (license !== 'Apache-2.0') throw new Error(`${folder} has no license file`);
+  return `Copyright ${author}\n\n${await kitText('node_modules/ses/LICENSE')}`;
 }

@@ -144,7 +144,16 @@ describe.runIf(TEST_ALL)('the package', () => {
   it('has the license of every package in its code', async () => {
     const text = readFileSync(join(local.installed, 'dist/grader/engine/LICENSES.txt'), 'utf8');
     const names = text.split(/^-{80}\n\n/m).map((part) => part.split('\n')[0]);
-    const direct = ['@noble/hashes', 'acorn', 'ajv', 'commander', 'core-js', 'esbuild', 'fflate'];
+    const direct = [
+      '@humanwhocodes/momoa',
+      '@noble/hashes',
+      'acorn',
+      'ajv',
+      'commander',
+      'core-js',
+      'esbuild',
+      'fflate',
+    ];
     const others = ['papaparse', 'preact', 'pure-rand', 'ses', 'yaml', 'yauzl', 'pend', 'fast-uri'];
     expect(names).toEqual(expect.arrayContaining([...direct, ...others]));
   });

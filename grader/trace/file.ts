@@ -5,7 +5,7 @@
  *
  * @module
  */
-import type { ErrorObject, ValidateFunction } from 'ajv';
+import type { ValidateFunction } from 'ajv';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import type { RunEnding, RunInfo, TraceEvent } from './event.ts';
 import { RunHash } from './hash.ts';
@@ -154,12 +154,20 @@ function lineValidator(): ValidateFunction<TraceLine> {
   return compiled;
 }
 
+/** The fields of Ajv's errors that messages use. The package has no types of Ajv. */
+export interface SchemaError {
+  readonly keyword: string;
+  readonly instancePath: string;
+  readonly params: Readonly<Record<string, unknown>>;
+  readonly message?: string;
+}
+
 /**
  * Returns the first error in words.
  *
  * @param whole - The name of the checked value in the message, for example `the schedule`.
  */
-export function complaint(errors: readonly ErrorObject[], whole = 'the line'): string {
+export function complaint(errors: readonly SchemaError[], whole = 'the line'): string {
   const [error] = errors;
   if (error === undefined) return `${whole} does not match the schema`;
   const field = error.instancePath === '' ? whole : fieldName(error.instancePath);
