@@ -31,6 +31,7 @@ const LAYERS = {
   real: ['trace', 'sim', 'checkers', 'run', 'report', 'explore', 'sandbox', 'grade'],
   class: ['trace', 'run', 'report', 'conformance', 'sandbox', 'viewer', 'grade'],
   'student-tests': ['trace', 'run', 'report', 'sandbox', 'grade'],
+  releases: ['run', 'report', 'grade'],
   mutants: ['run', 'sandbox', 'grade', 'student-tests', 'conformance'],
   handout: ['conformance', 'sandbox', 'grade', 'class', 'student-tests', 'mutants'],
   book: [
@@ -47,6 +48,7 @@ const PROGRAMS = ['mutants', 'cli'];
 const BROWSER_SAFE = [
   '^grader/(index[.]ts|(trace|sim|checkers|run|report|explore|tla|viewer)/)',
   '^grader/conformance/(counterexample|messages|recorded-values|server|spec-state|values)[.]ts',
+  '^grader/releases/(engine|follow)[.]ts',
   '^(labs|reference)/',
 ];
 /** The files of the TLA+ checker that read modules from the disk, and run TLC. */

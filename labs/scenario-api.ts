@@ -4,7 +4,28 @@
  *
  * @module
  */
-export * from '../grader/index.ts';
+export type * from '../grader/index.ts';
+export {
+  checkLinearizable,
+  durability,
+  entryAt,
+  lastIndex,
+  nameOf,
+  safetyProperties,
+  snapshotIndex,
+} from '../grader/index.ts';
 export * from './clusters.ts';
-export * from './puppets.ts';
-export * from './stage.ts';
+export * from './puppet.ts';
+export { Puppet } from './puppet.ts';
+export {
+  ALL_HEARD,
+  amongPuppets,
+  comes,
+  DEADLINE,
+  endOf,
+  expectWhileSending,
+  isAppend,
+  Limits,
+  OFTEN,
+  RealServer,
+} from './stage.ts';

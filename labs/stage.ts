@@ -7,13 +7,25 @@
 import type { World } from '../grader/index.ts';
 import type {
   AppendEntriesRequest,
-  LogEntry,
   Message,
   ServerId,
   ServerState,
 } from '../skeleton/contract/index.ts';
 import { QUIET } from './clusters.ts';
-import { Puppet, type Replies } from './puppets.ts';
+import { Puppet, type Replies, sameLog } from './puppet.ts';
+
+export {
+  allIsWell,
+  arrivesLate,
+  hasWholeLog,
+  leadsInPeace,
+  reign,
+  type Stage,
+  stage,
+  tell,
+  writeEntries,
+} from './old-names.ts';
+export { entryOf, logOf, sameLog } from './puppet.ts';
 
 /** Longer than any message takes while the network is calm, in milliseconds. */
 export const ALL_HEARD = 15;
@@ -158,13 +170,6 @@ export function endOf(request: AppendEntriesRequest): number {
   return request.prevLogIndex + request.entries.length;
 }
 
-/** True if two logs have the same terms at the same indexes. */
-export function sameLog(one: readonly LogEntry[], other: readonly LogEntry[]): boolean {
-  return (
-    one.length === other.length && one.every((entry, place) => entry.term === other[place]?.term)
-  );
-}
-
 /** Waits for a condition for a limited time, and returns whether it holds. A timeout does not fail the run. */
 export function comes(
   world: World,
@@ -204,7 +209,7 @@ export class Limits {
   }
 
   /** From now on these puppets receive nothing after this index. */
-  set(limit: number, ...puppets: readonly Puppet[]): void {
+  set(limit: number, ...puppets: readonly Pick<Puppet, 'id'>[]): void {
     for (const { id } of puppets) this.#limits.set(id, limit);
   }
 

@@ -26,7 +26,7 @@ import { oneVotePerTerm, upToDateVotes } from './votes.ts';
 
 export { durability } from './durability.ts';
 export { judge, type Violation, watchAll } from './judge.ts';
-export type { EventCheck, Property, Rule } from './property.ts';
+export type { EventCheck, EventCheck as Judge, Property, Rule } from './property.ts';
 export {
   appendConsistency,
   applyOrder,

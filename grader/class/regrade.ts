@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Person } from '../report/formats/person.ts';
+import type { Lab } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { ClassError } from './class-error.ts';
 import { type ResultsDirectory, submissionFolder } from './directory.ts';
@@ -29,6 +30,22 @@ export function seedChoiceOf(
   if (salt === undefined) throw new ClassError(`${path} was graded with a salt; add --salt <word>`);
   if (saltHash(salt) === manifest.saltHash) return { firstSeed: 1, ...seeds, salt };
   throw new ClassError(`${path} was graded with a different salt; use the same one`);
+}
+
+/**
+ * Returns the labs of an earlier grading. A lab that was graded whole is graded whole again, even if it has new
+ * scenarios now. Otherwise the regraded students could earn fewer points than the others.
+ */
+export async function labsOf(from: ResultsDirectory, all: readonly Lab[]): Promise<readonly Lab[]> {
+  const [id] = await from.ids();
+  const graded = id === undefined ? [] : (await from.read(id)).results.labs;
+  return all.flatMap((lab) => {
+    const points = lab.scenarios.reduce((sum, scenario) => sum + scenario.points, 0);
+    if (graded.some((one) => one.id === lab.id && one.points === points)) return [lab];
+    const ids = from.manifest.labs.flatMap(({ scenarios }) => scenarios);
+    const scenarios = lab.scenarios.filter((scenario) => ids.includes(scenario.id));
+    return scenarios.length === 0 ? [] : [{ ...lab, scenarios }];
+  });
 }
 
 /** Returns the class list of an earlier grading; `null` if it had none. */

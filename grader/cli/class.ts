@@ -185,15 +185,15 @@ Examples:
         ...options
       } = all;
       const { ResultsDirectory } = await import('../class/directory.ts');
-      const { classListOf, seedChoiceOf } = await import('../class/regrade.ts');
+      const { classListOf, labsOf, seedChoiceOf } = await import('../class/regrade.ts');
       const { selectLabs } = await import('./selection.ts');
       const from = await ResultsDirectory.open(results);
-      const { labs, sandbox } = from.manifest;
+      const { sandbox } = from.manifest;
       await gradeAll({
         ...{ folder, out, resume, sandbox, ...options },
         attempt: options.attempt ?? from.manifest.attempt ?? 'last',
         list: (await readList(roster)) ?? (await classListOf(from)),
-        labs: selectLabs({ scenario: labs.flatMap(({ scenarios }) => scenarios) }),
+        labs: await labsOf(from, selectLabs({})),
         seedChoice: seedChoiceOf(from, salt),
         shard: null,
         earlier: { from, only, isWholeClass: wholeClass },

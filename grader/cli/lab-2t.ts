@@ -70,7 +70,7 @@ async function panelOf(named: string | undefined): Promise<Panel> {
   const given = inProject('labs/2T/panel.json');
   const file = named ?? (existsSync(given) ? given : null);
   if (file !== null) {
-    const panel = readPanel((await read(file)).toString('utf8'));
+    const panel = readPanel(await read(file));
     if (panel !== null) return panel;
     throw new UsageError(`${file} contains no Rafts. To make the file: npx raft-lab kit panel`);
   }

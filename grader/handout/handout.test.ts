@@ -138,6 +138,8 @@ describe("the students' folder", () => {
     expect(sources).toEqual([
       'labs/2T/scenarios.ts',
       'labs/clusters.ts',
+      'labs/old-names.ts',
+      'labs/puppet.ts',
       'labs/puppets.ts',
       'labs/stage.ts',
     ]);

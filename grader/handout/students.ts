@@ -31,7 +31,14 @@ export const STUDENT_PAGES = [
   'labs/2E/README.md',
 ] as const;
 /** Files for the scenarios of lab 2T. */
-const COPIED_FOR_2T = ['labs/2T/README.md', 'labs/clusters.ts', 'labs/puppets.ts', 'labs/stage.ts'];
+const COPIED_FOR_2T = [
+  'labs/2T/README.md',
+  'labs/clusters.ts',
+  'labs/old-names.ts',
+  'labs/puppet.ts',
+  'labs/puppets.ts',
+  'labs/stage.ts',
+];
 
 /** The scenarios that students write for lab 2T. */
 const OWN_SCENARIOS = 'labs/2T/scenarios.ts';

@@ -130,7 +130,7 @@ describe.each([
     await raftLab('class', 'regrade', ...args);
     const results = (id: string) => readResults(text(own(`new/submissions/${id}/result.json`)));
     expect(results('ada').node).toBe(process.version);
-    expect(results('ada').earned).toBe(results('ada').points);
+    expect(results('ada')).toMatchObject({ earned: 100, points: 100 });
     expect(results('bob').earned).toBe(bob);
   });
 

@@ -280,4 +280,21 @@ export interface World {
 
   /** Writes a remark into the trace. */
   record(text: string): void;
+  /** The name of {@link World.record} in version 0.1.0. */
+  tell(text: string): void;
+}
+
+// The names of version 0.1.0.
+export type {
+  HeldMessages as Held,
+  MessageFilter as Which,
+  Milestone as Mark,
+  RunCounts as Counts,
+  ScriptedServer as Puppet,
+};
+
+/** An applied entry and its index. Only scenarios for version 0.1.0 use this type. */
+export interface Applied {
+  readonly index: number;
+  readonly entry: LogEntry;
 }

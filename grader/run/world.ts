@@ -297,6 +297,10 @@ export class ClusterWorld implements World {
     this.#cluster.record(text);
   }
 
+  tell(text: string): void {
+    this.record(text);
+  }
+
   #machine(server: ServerId): Machine {
     return this.#machineAt(this.#cluster.place(server));
   }
