@@ -1,7 +1,7 @@
 /** Chromium for tests. */
 import axe from 'axe-core';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
-import { findBrowser } from './cli/browser.ts';
+import { findBrowser } from './cli/common/browser.ts';
 import { sample } from './testing.ts';
 
 /**

@@ -16,8 +16,8 @@ export default async function setup({ vitest }: TestProject): Promise<() => Prom
   // In watch mode the sources can change, so each test file builds the programs itself.
   if (!vitest.config.watch) {
     const { player, reader } = await buildPrograms();
-    await copyFile(player, join(folder, builtName('grader/cli/worker.ts')));
-    await copyFile(reader, join(folder, builtName('grader/cli/reader.ts')));
+    await copyFile(player, join(folder, builtName('grader/cli/entries/worker.ts')));
+    await copyFile(reader, join(folder, builtName('grader/cli/entries/reader.ts')));
     process.env['RAFT_LAB_BUILT'] = folder;
   }
   return () => rm(folder, { recursive: true, force: true });

@@ -7,7 +7,7 @@ import {
   type LoadedSubmission,
   loadSubmission,
   playScenario,
-} from '../grader/grade/in-process.ts';
+} from '../grader/grade/local/in-process.ts';
 import type { Lab } from '../grader/index.ts';
 import { failuresOf } from '../grader/report/failures.ts';
 import { briefly, failureReport } from '../grader/report/terminal.ts';

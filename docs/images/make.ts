@@ -7,12 +7,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { openBrowser } from '../../grader/cli/browser.ts';
+import { openBrowser } from '../../grader/cli/common/browser.ts';
 import { shortestRun } from '../../grader/explore/shortest-run.ts';
 import { recordingOf } from '../../grader/explore/shrink.ts';
-import { recorderPage } from '../../grader/grade/page.ts';
 import { failedRun } from '../../grader/mutants/failed-run.ts';
 import { mutants } from '../../grader/mutants/mutants.ts';
+import { recorderPage } from '../../grader/pages/viewer-files.ts';
 import { traceText } from '../../grader/trace/file.ts';
 
 /** The wrong Raft of each lab's handout. */

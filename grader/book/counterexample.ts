@@ -7,7 +7,7 @@ import { KIT } from '../handout/kit-files.ts';
 import { describeEvent } from '../report/story.ts';
 import { readWeakenings } from '../tla/tlc/models.ts';
 import { readTrace, traceText } from '../trace/file.ts';
-import type { Flight } from '../viewer/flight.ts';
+import type { Flight } from '../viewer/recorder/flight.ts';
 import { changedText, definitionsIn, replacements } from '../viewer/spec/definitions.ts';
 import { rulesOf, type TextsOfRaft } from '../viewer/spec/rules.ts';
 

@@ -109,7 +109,7 @@ function Part({
   );
 }
 
-/** The elements that TypeDoc's search needs. `book.ts` loads the search index on first use. */
+/** The elements that TypeDoc's search needs. `site.ts` loads the search index on first use. */
 function Search() {
   return (
     <dialog id="tsd-search" aria-label="Search">

@@ -1,8 +1,8 @@
 /** The pages of recorded runs. They share the script of the viewer, so each page has only its data. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { packed } from '../grade/page.ts';
-import type { Flight } from '../viewer/flight.ts';
+import { packed } from '../pages/viewer-files.ts';
+import type { Flight } from '../viewer/recorder/flight.ts';
 import { viewerPage } from './viewer-page.ts';
 
 /**

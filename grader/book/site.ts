@@ -10,8 +10,8 @@ import {
   TSConfigReader,
   TypeDocReader,
 } from 'typedoc';
-import { buildViewerScript } from '../grade/page.ts';
 import { KIT } from '../handout/kit-files.ts';
+import { buildViewerScript } from '../pages/viewer-files.ts';
 import { addDocuments } from './documents.ts';
 import { SITE_NAME } from './frame.tsx';
 import type { BookPart, MadePage } from './page.ts';
@@ -20,7 +20,7 @@ import { themeFor } from './theme.ts';
 
 /** The scripts of the site, and their sources. */
 const SCRIPTS = {
-  book: 'book.ts',
+  book: 'site.ts',
   colours: 'colours.ts',
   recorder: 'recorder.tsx',
   player: 'site-player.tsx',

@@ -1,7 +1,7 @@
 /** The pages of the specification: its guide, its modules, and what goes wrong without each rule. */
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { buildSpecPlayground } from '../grade/spec-playground.ts';
+import { buildSpecPlayground } from '../pages/spec-playground.ts';
 import { readWeakenings } from '../tla/tlc/models.ts';
 import { type Definitions, definitionsIn } from '../viewer/spec/definitions.ts';
 import { flightOfCounterexample, SPEC } from './counterexample.ts';

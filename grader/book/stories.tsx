@@ -1,10 +1,10 @@
 /** The pages of the stories, and the playground that plays them. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { recordedStories } from '../grade/recorded-stories.ts';
 import { KIT } from '../handout/kit-files.ts';
+import { recordedStories } from '../pages/recorded-stories.ts';
 import { bundle } from '../sandbox/bundle.ts';
-import type { SitePlay } from '../viewer/site-player.tsx';
+import type { SitePlay } from '../viewer/playground/site-player.tsx';
 import type { RecordedStory } from '../viewer/stories/record.ts';
 import type { Readers } from './guides.ts';
 import type { BookPart, MadePage } from './page.ts';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryFolder } from '../grade/children.ts';
+import { temporaryFolder } from '../process/cleanup.ts';
 import { refuseCaseTwins } from './grade-class.ts';
-import { writeOnce } from './open-submission.ts';
+import { writeOnce } from './intake/open-submission.ts';
 
 it('two submissions must not share a folder on a disk that ignores case', () => {
   const refuse = (...ids: string[]): void =>

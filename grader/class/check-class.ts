@@ -2,14 +2,14 @@
 import { posix } from 'node:path';
 import type { Programs } from '../grade/build.ts';
 import { bundleIn } from '../grade/bundle-task.ts';
-import { WorkQueue } from '../grade/work-queue.ts';
+import { WorkQueue } from '../process/work-queue.ts';
 import { plainly } from '../report/terminal.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
-import { type ClassSource, findEverybody } from './everybody.ts';
-import { skeletonFiles } from './find-raft.ts';
-import { type OpeningOptions, withOpen } from './open-submission.ts';
-import type { ClassSubmission } from './submissions.ts';
+import { type ClassSource, findEverybody } from './intake/cohort.ts';
+import { skeletonFiles } from './intake/find-raft.ts';
+import { type OpeningOptions, withOpen } from './intake/open-submission.ts';
+import type { ClassSubmission } from './intake/submissions.ts';
 import { unreadableSummary } from './unreadable-summary.ts';
 
 export interface ClassCheck extends ClassSource {

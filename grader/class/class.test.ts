@@ -9,11 +9,11 @@ import { flightIn } from '../viewer/testing.ts';
 import { ClassError } from './class-error.ts';
 import { compare, type Grading } from './compare.ts';
 import { ResultsDirectory } from './directory.ts';
-import { failureGroups } from './failure-groups.ts';
 import { type ClassGrading, gradeClass } from './grade-class.ts';
 import { saltHash } from './manifest.ts';
 import { merge } from './merge.ts';
 import { seedChoiceOf } from './regrade.ts';
+import { failureGroups } from './report/failure-groups.ts';
 import {
   addUnreadable,
   filesOf,

@@ -21,9 +21,9 @@ import { dirname, join } from 'node:path';
 import type { Person } from '../report/formats/person.ts';
 import { type Results, ResultsError, readResults } from '../report/formats/results.ts';
 import { ClassError } from './class-error.ts';
+import type { DoubtfulMatch } from './intake/submissions.ts';
 import { differences, type Manifest, manifestText, readManifest } from './manifest.ts';
-import type { DoubtfulMatch } from './submissions.ts';
-import { readFingerprints } from './syntax-file.ts';
+import { readFingerprints } from './similar/syntax-file.ts';
 
 /** The content of `submission.json`. */
 export interface SubmissionRecord {

@@ -2,8 +2,8 @@
 import { finished } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { asDescribed, type RunDescription } from '../grade/jobs.ts';
-import { recorderPage } from '../grade/page.ts';
 import type { Session } from '../grade/session.ts';
+import { recorderPage } from '../pages/viewer-files.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import { type DistinctFailure, distinct, failuresOf } from '../report/failures.ts';
 import { AUDIENCES, type Audience } from '../report/formats/audience.ts';
@@ -21,9 +21,9 @@ import {
 import type { Lab } from '../run/lab.ts';
 import type { Grade } from '../run/points.ts';
 import type { RunVerdict } from '../run/verdict.ts';
-import { flightOf, PICTURED_EVENTS } from '../viewer/flight.ts';
+import { flightOf, PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
 import type { SubmissionFiles } from './directory.ts';
-import { FAILURES_PAGE, failuresPage } from './failures-page.ts';
+import { FAILURES_PAGE, failuresPage } from './report/failures-page.ts';
 
 /** The number of failures that a text describes. Students fix one at a time. */
 const DESCRIBED = 3;

@@ -1,6 +1,6 @@
 /** Grades one submission of a class, and stores everything about it. */
 import type { Programs } from '../grade/build.ts';
-import type { Reader } from '../grade/reader.ts';
+import type { Reader } from '../grade/reader-process.ts';
 import { Session } from '../grade/session.ts';
 import { unplayable } from '../report/formats/test-result.ts';
 import { resultsText } from '../report/results.ts';
@@ -12,11 +12,11 @@ import type { SandboxLevel } from '../sandbox/level.ts';
 import { contractFolder } from '../sandbox/resolve.ts';
 import type { ResultsDirectory, SubmissionFiles, SubmissionRecord } from './directory.ts';
 import { feedbackFiles } from './feedback.ts';
-import { type OpeningOptions, type OpenSubmission, withOpen } from './open-submission.ts';
-import { TAKE_FINGERPRINTS } from './reader-tasks.ts';
-import { percentShared } from './similar.ts';
-import type { ClassSubmission } from './submissions.ts';
-import { readFingerprints } from './syntax-file.ts';
+import { type OpeningOptions, type OpenSubmission, withOpen } from './intake/open-submission.ts';
+import { TAKE_FINGERPRINTS } from './intake/reader-tasks.ts';
+import type { ClassSubmission } from './intake/submissions.ts';
+import { percentShared } from './similar/similar.ts';
+import { readFingerprints } from './similar/syntax-file.ts';
 
 /** The settings that are the same for all submissions of a class. */
 export interface GradingSettings {

@@ -11,7 +11,7 @@ import type { SeedChoice } from '../run/seeds.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
 import { type FileContent, readJson } from '../trace/saved-json.ts';
 import { ClassError } from './class-error.ts';
-import type { ClassSource } from './everybody.ts';
+import type { ClassSource } from './intake/cohort.ts';
 
 /**
  * The submissions that a regrade grades again: the changed ones (`latest`), or those plus any that lost points

@@ -5,13 +5,13 @@ import { buildPrograms } from '../grade/build.ts';
 import type { Person } from '../report/formats/person.ts';
 import { TEST_ALL } from '../testing.ts';
 import { ResultsDirectory } from './directory.ts';
-import { findEverybody } from './everybody.ts';
-import { fileOf } from './exports.test-helper.ts';
 import { type ClassGrading, gradeClass } from './grade-class.ts';
+import { findEverybody } from './intake/cohort.ts';
+import { fileOf } from './intake/exports.test-helper.ts';
+import { type Files, onDisk } from './intake/shapes.test-helper.ts';
+import type { ClassSubmission } from './intake/submissions.ts';
 import { classListOf } from './regrade.ts';
 import { gradingOf, newFolder } from './samples.test-helper.ts';
-import { type Files, onDisk } from './shapes.test-helper.ts';
-import type { ClassSubmission } from './submissions.ts';
 
 /** Grades submissions that do not compile, which takes no time. */
 async function graded(names: readonly string[], change: Partial<ClassGrading>) {

@@ -6,10 +6,10 @@ import type { Lab } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { ClassError } from './class-error.ts';
 import { type ResultsDirectory, submissionFolder } from './directory.ts';
-import { filesInFolder } from './handed-in.ts';
+import { filesInFolder } from './intake/handed-in.ts';
+import { NOTHING } from './intake/open-submission.ts';
+import type { ClassSubmission } from './intake/submissions.ts';
 import { saltHash } from './manifest.ts';
-import { NOTHING } from './open-submission.ts';
-import type { ClassSubmission } from './submissions.ts';
 
 /**
  * Returns the seeds of an earlier grading.

@@ -6,14 +6,14 @@ import { PERSON_FIELDS } from '../report/formats/person.ts';
 import { unplayable } from '../report/formats/test-result.ts';
 import { type ResultsDirectory, type StoredSubmission, submissionFolder } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
-import { type Hours, hoursIn } from './hours.ts';
-import { reportHtml } from './report.ts';
-import { withDistinctNames } from './report-data.ts';
-import { type ComparedCode, sideBySide } from './side-by-side.ts';
-import type { SimilarPair } from './similar.ts';
-import { nameWithClass, type ReportedCode, similarCode } from './similar-code.ts';
-import { readFingerprints } from './syntax-file.ts';
-import { textsIn } from './texts.ts';
+import { type Hours, hoursIn } from './report/hours.ts';
+import { reportHtml } from './report/report.ts';
+import { withDistinctNames } from './report/report-data.ts';
+import { type ComparedCode, sideBySide } from './report/side-by-side.ts';
+import { nameWithClass, type ReportedCode, similarCode } from './report/similar-code.ts';
+import type { SimilarPair } from './similar/similar.ts';
+import { readFingerprints } from './similar/syntax-file.ts';
+import { textsIn } from './similar/texts.ts';
 
 /** Other results that the report of a class refers to. */
 export interface OtherGradings {

@@ -1,5 +1,5 @@
 /** The last lines of a grading: who has no regular grade, and why. */
-import { NOTHING } from './open-submission.ts';
+import { NOTHING } from './intake/open-submission.ts';
 
 interface Summarized {
   readonly id: string;

@@ -3,9 +3,9 @@ import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { UsageError } from './command-line.ts';
-import { upTo } from './options.ts';
+import { upTo } from './common/options.ts';
+import { print } from './common/terminal.ts';
 import { inKit } from './places.ts';
-import { print } from './terminal.ts';
 
 /** Two models with fewer than ten thousand states, and the largest that both checkers finish within three minutes. */
 const MODELS = ['MCFigure8', 'MCElected', 'MCPipelining'];
@@ -71,7 +71,7 @@ async function measureEngine(): Promise<void> {
 
 async function measureWrites(): Promise<void> {
   const { compareWithEtcd } = await import('./bench/etcd.ts');
-  const { prepareSubmission, withDisks } = await import('./real-submission.ts');
+  const { prepareSubmission, withDisks } = await import('./cluster/prepare-submission.ts');
   const submission = await prepareSubmission(inKit('reference'));
   if (submission === null) return;
   print(['Measuring. Each figure is the median of several rounds.', '']);
@@ -83,8 +83,8 @@ async function measureWrites(): Promise<void> {
 async function compareCheckers(names: readonly string[]): Promise<void> {
   const { measureChecker } = await import('./bench/checker.ts');
   const { canMeasure } = await import('./bench/cost.ts');
-  const { findByName } = await import('./spec-names.ts');
-  const { tlcJar } = await import('./tlc-check.ts');
+  const { findByName } = await import('./spec/model-names.ts');
+  const { tlcJar } = await import('./spec/tlc-check.ts');
   if (!canMeasure) throw new UsageError('bench --checker needs Linux.');
   const spec = inKit('spec');
   const models = await findByName(spec, names, {});

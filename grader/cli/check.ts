@@ -1,6 +1,6 @@
 /** `raft-lab check`: runs all tools that check the code without running it. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { paint, print } from './terminal.ts';
+import { paint, print } from './common/terminal.ts';
 
 export function addCheck(program: CommandUnknownOpts): void {
   program

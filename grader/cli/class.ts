@@ -4,13 +4,11 @@ import { join } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { ResultsDirectory } from '../class/directory.ts';
 import type { ClassGrading } from '../class/grade-class.ts';
-import { defaultJobs } from '../grade/capacity.ts';
+import { defaultJobs } from '../process/capacity.ts';
 import type { Person } from '../report/formats/person.ts';
 import { plainly } from '../report/terminal.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
 import { UsageError } from './command-line.ts';
-import { checkGrading } from './doctor.ts';
-import { addGradebook } from './gradebook.ts';
 import {
   jobsOption,
   labOption,
@@ -21,10 +19,12 @@ import {
   seedOption,
   seedsOption,
   tracesOption,
-} from './options.ts';
-import { openInBrowser } from './picture.ts';
+} from './common/options.ts';
+import { openInBrowser } from './common/picture.ts';
+import { counted, print } from './common/terminal.ts';
+import { checkGrading } from './doctor.ts';
+import { addGradebook } from './gradebook.ts';
 import { inKit } from './places.ts';
-import { counted, print } from './terminal.ts';
 
 export function addClass(program: CommandUnknownOpts): void {
   const group = program
@@ -66,8 +66,8 @@ const UNREADABLE = 3;
 
 async function readList(path: string | undefined): Promise<readonly Person[] | null> {
   if (path === undefined) return null;
-  const { readClassList } = await import('../class/class-list.ts');
-  const { read } = await import('./files.ts');
+  const { readClassList } = await import('../class/intake/class-list.ts');
+  const { read } = await import('./common/files.ts');
   return readClassList(await read(path), path).map(({ person }) => person);
 }
 
@@ -111,7 +111,7 @@ that some cannot run and will get 0 points.`,
       const { check = false, roster, attempt, earlier, ...selection } = options;
       const { isSubmission } = await import('../class/grade-class.ts');
       const { readShard } = await import('../class/shard.ts');
-      const { selectLabs } = await import('./selection.ts');
+      const { selectLabs } = await import('./common/selection.ts');
       if (isSubmission(folder)) {
         const command = `npx raft-lab grade ${folder}`;
         throw new UsageError(`${folder} is a single submission. To grade it: ${command}`);
@@ -186,7 +186,7 @@ Examples:
       } = all;
       const { ResultsDirectory } = await import('../class/directory.ts');
       const { classListOf, labsOf, seedChoiceOf } = await import('../class/regrade.ts');
-      const { selectLabs } = await import('./selection.ts');
+      const { selectLabs } = await import('./common/selection.ts');
       const from = await ResultsDirectory.open(results);
       const { sandbox } = from.manifest;
       await gradeAll({

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it, vi } from 'vitest';
 import * as real from '../real/real-cluster.ts';
-import { runCluster } from './cluster-session.ts';
+import { runCluster } from './cluster/cluster-session.ts';
 import { type Printed, printed } from './run.test-helper.ts';
 
 /** Runs a cluster while a user types these lines. */

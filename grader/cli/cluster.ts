@@ -1,6 +1,6 @@
 /** `raft-lab cluster`: runs a student's Raft as real servers. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { readsOption, upTo } from './options.ts';
+import { readsOption, upTo } from './common/options.ts';
 import { usualRaft } from './places.ts';
 
 export function addCluster(program: CommandUnknownOpts): void {
@@ -22,7 +22,7 @@ Example:
   npx raft-lab cluster skeleton --servers 5`,
     )
     .action(async (folder, options) => {
-      const { runCluster } = await import('./cluster-session.ts');
+      const { runCluster } = await import('./cluster/cluster-session.ts');
       process.exitCode = await runCluster(folder, options, process.stdin);
     });
 }

@@ -1,7 +1,7 @@
 /** `raft-lab convert`: results in the format of a course platform. */
 import { writeFile } from 'node:fs/promises';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { audienceOption, formatOption, safetyCapOption } from './options.ts';
+import { audienceOption, formatOption, safetyCapOption } from './common/options.ts';
 
 export function addConvert(program: CommandUnknownOpts): void {
   program
@@ -23,8 +23,8 @@ Examples:
 docs/grading-formats.md describes the formats.`,
     )
     .action(async (files, { out, safetyCap, ...conversion }) => {
-      const { checkOutput, readResultsFile } = await import('./files.ts');
-      const { convert } = await import('./formats.ts');
+      const { checkOutput, readResultsFile } = await import('./common/files.ts');
+      const { convert } = await import('./common/formats.ts');
       const { cappedAt } = await import('../run/points.ts');
       const { redactFor } = await import('../report/formats/redact.ts');
       if (out !== undefined) checkOutput(out);

@@ -2,8 +2,8 @@
 import { mkdir } from 'node:fs/promises';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { DEFAULT_LEVEL } from '../sandbox/level.ts';
+import type { Selection } from './common/selection.ts';
 import { inKit } from './places.ts';
-import type { Selection } from './selection.ts';
 
 export function addDemo(program: CommandUnknownOpts): void {
   program
@@ -42,7 +42,7 @@ export function addDemo(program: CommandUnknownOpts): void {
 async function pictureOfWrongRaft(): Promise<string> {
   const { flightOfMutant, runOf } = await import('../book/chapters/runs.ts');
   const { mutants } = await import('../mutants/mutants.ts');
-  const { savePicture } = await import('./picture.ts');
+  const { savePicture } = await import('./common/picture.ts');
   const mutant = mutants.find(({ id }) => id === 'commits-older-terms-by-counting');
   if (mutant === undefined) throw new Error('the wrong Raft is missing');
   const flight = flightOfMutant(mutant, await runOf(mutant));

@@ -9,7 +9,7 @@ import {
   SANDBOX_LEVELS,
   type SandboxLevel,
 } from '../sandbox/level.ts';
-import { print } from './terminal.ts';
+import { print } from './common/terminal.ts';
 
 /** The oldest version of Node.js that runs the kit. */
 const NODE_MIN = [20, 19] as const;

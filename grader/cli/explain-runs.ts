@@ -1,19 +1,19 @@
 /** Compares recorded runs with the specification. */
 import { specSource } from '../conformance/spec-source.ts';
 import { buildPrograms } from '../grade/build.ts';
-import { actionLines, countLines, type ExplainedRun } from '../grade/explain-run.ts';
 import { type SeedExplanation, Session } from '../grade/session.ts';
 import { EXPLAIN_TRACE } from '../grade/trace-file.ts';
+import { actionLines, countLines, type ExplainedRun } from '../grade/worker/explain-run.ts';
 import { visible } from '../report/visible.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { seedsOf } from '../run/seeds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { refuseOn } from './command-line.ts';
-import { checkSubmission } from './files.ts';
-import { type SeedOptions, seedChoice } from './options.ts';
-import { type Selection, selectLabs } from './selection.ts';
-import { counted, print } from './terminal.ts';
-import { inReader, readTraceText } from './trace-file.ts';
+import { checkSubmission } from './common/files.ts';
+import { type SeedOptions, seedChoice } from './common/options.ts';
+import { type Selection, selectLabs } from './common/selection.ts';
+import { counted, print } from './common/terminal.ts';
+import { inReader, readTraceText } from './common/trace-file.ts';
 
 export interface ExplainOptions extends Selection, SeedOptions {
   readonly jobs?: number;

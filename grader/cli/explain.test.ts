@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { EXPLAINED_EVENTS, explained } from '../conformance/explained.ts';
 import type { Specification } from '../conformance/spec-query.ts';
 import { loadSpecification } from '../conformance/spec-source.ts';
-import { loadSubmission } from '../grade/in-process.ts';
+import { loadSubmission } from '../grade/local/in-process.ts';
 import { playOn, scenarioOf } from '../run/testing.ts';
 import { TEST_ALL } from '../testing.ts';
 import { readTrace, toLines } from '../trace/file.ts';

@@ -1,7 +1,13 @@
 /** `raft-lab explain`: names the first step of a run that the specification does not allow. */
 import { statSync } from 'node:fs';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { jobsOption, labOption, scenarioOption, seedOption, seedsOption } from './options.ts';
+import {
+  jobsOption,
+  labOption,
+  scenarioOption,
+  seedOption,
+  seedsOption,
+} from './common/options.ts';
 
 export function addExplain(program: CommandUnknownOpts): void {
   program

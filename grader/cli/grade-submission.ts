@@ -21,15 +21,15 @@ import type { Grade, ScenarioGrade } from '../run/points.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
 import type { SandboxLevel } from '../sandbox/level.ts';
-import { PICTURED_EVENTS } from '../viewer/flight.ts';
+import { PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
 import { refuseOn, UsageError } from './command-line.ts';
+import { checkOutput, checkSubmission } from './common/files.ts';
+import { convert } from './common/formats.ts';
+import { type SeedOptions, seedChoice } from './common/options.ts';
+import { openInBrowser, withPicture } from './common/picture.ts';
+import { type Selection, scenarioOf, selectLabs } from './common/selection.ts';
+import { paint, print } from './common/terminal.ts';
 import { checkLevel } from './doctor.ts';
-import { checkOutput, checkSubmission } from './files.ts';
-import { convert } from './formats.ts';
-import { type SeedOptions, seedChoice } from './options.ts';
-import { openInBrowser, withPicture } from './picture.ts';
-import { type Selection, scenarioOf, selectLabs } from './selection.ts';
-import { paint, print } from './terminal.ts';
 
 /** The options of `raft-lab grade`. */
 export interface GradeOptions extends Selection, SeedOptions {

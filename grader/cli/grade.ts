@@ -3,7 +3,6 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { Grade } from '../run/points.ts';
 import { DEFAULT_LEVEL } from '../sandbox/level.ts';
 import { UsageError } from './command-line.ts';
-import type { GradeOptions } from './grade-submission.ts';
 import {
   audienceOption,
   formatOption,
@@ -15,7 +14,8 @@ import {
   seedOption,
   seedsOption,
   upTo,
-} from './options.ts';
+} from './common/options.ts';
+import type { GradeOptions } from './grade-submission.ts';
 
 type GradeFolder = (folder: string, options: GradeOptions) => Promise<Grade>;
 

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { formatsOfMany } from '../report/formats/index.ts';
 import { UsageError } from './command-line.ts';
-import { audienceOption, labOption, safetyCapOption } from './options.ts';
+import { audienceOption, labOption, safetyCapOption } from './common/options.ts';
 
 const WORKSHEET = 'moodle-worksheet';
 const FEEDBACK = 'moodle-feedback';
@@ -55,11 +55,11 @@ export function addGradebook(group: CommandUnknownOpts): void {
     .addHelpText('after', HELP)
     .action(async (results, options) => {
       const { to, out, worksheet, lab, audience, safetyCap, late, due } = options;
-      const { checkOutput, read } = await import('./files.ts');
-      const { readClassList, readTable } = await import('../class/class-list.ts');
+      const { checkOutput, read } = await import('./common/files.ts');
+      const { readClassList, readTable } = await import('../class/intake/class-list.ts');
       const { ResultsDirectory } = await import('../class/directory.ts');
-      const gradebooks = await import('../class/gradebook.ts');
-      const policies = await import('../class/late.ts');
+      const gradebooks = await import('../class/gradebook/gradebook.ts');
+      const policies = await import('../class/gradebook/late.ts');
       if (out !== undefined) checkOutput(out);
       checkLateOptions(options, results);
       const book = {
@@ -78,12 +78,12 @@ export function addGradebook(group: CommandUnknownOpts): void {
       const document = async (): Promise<string | Uint8Array> => {
         if (to === undefined) return gradebooks.gradebookCsv(all);
         if (to === WORKSHEET) {
-          const { fillWorksheet } = await import('../class/moodle.ts');
+          const { fillWorksheet } = await import('../class/gradebook/moodle.ts');
           const rows = worksheet === undefined ? null : readTable(await read(worksheet), worksheet);
           return fillWorksheet(all, rows, console.error);
         }
         if (to === FEEDBACK) {
-          const { feedbackZip } = await import('../class/moodle.ts');
+          const { feedbackZip } = await import('../class/gradebook/moodle.ts');
           const gradings =
             lab === undefined ? book.gradings : gradebooks.gradingsOf(lab, book.gradings);
           return feedbackZip(
@@ -91,8 +91,8 @@ export function addGradebook(group: CommandUnknownOpts): void {
             await gradebooks.feedbackTexts(all, { ...book, gradings }, notes),
           );
         }
-        const { resultsOf } = await import('../class/students.ts');
-        const { convert } = await import('./formats.ts');
+        const { resultsOf } = await import('../class/gradebook/students.ts');
+        const { convert } = await import('./common/formats.ts');
         for (const line of gradebooks.missingIds(to, all)) console.error(line);
         const people = new Map(all.map(({ id, person }) => [id, [person]]));
         return convert(all.map(resultsOf), { to, audience, notes, people });

@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
 import { commandsOf } from './command-line.ts';
-import { upTo } from './options.ts';
+import { upTo } from './common/options.ts';
+import { paint } from './common/terminal.ts';
 import { raftLab as program } from './raft-lab.ts';
 import { raftLab } from './run.test-helper.ts';
-import { paint } from './terminal.ts';
 
 describe('raft-lab', () => {
   it('has the help texts of help.txt, without options at most 26 lines', async () => {

@@ -2,8 +2,8 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
+import { paint, print } from './common/terminal.ts';
 import { handoutOf } from './places.ts';
-import { paint, print } from './terminal.ts';
 
 const PUPPETS = 'Your code runs on one server only, "the server". The scenario plays its peers.';
 
@@ -13,7 +13,7 @@ export function addHint(program: CommandUnknownOpts): void {
     .description('Explain a scenario, and say where to read more.')
     .argument('<scenario>', 'such as 2A.3')
     .action(async (id) => {
-      const { selectLabs } = await import('./selection.ts');
+      const { selectLabs } = await import('./common/selection.ts');
       for (const lab of selectLabs({ scenario: [id] })) {
         for (const scenario of lab.scenarios) print(await hintLines(lab, scenario));
       }

@@ -1,8 +1,8 @@
 /** `raft-lab init` and `raft-lab kit students`: write the students' folder. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../handout/prebuilt.ts';
-import { needsClone } from './clone-only.ts';
-import { print } from './terminal.ts';
+import { needsClone } from './common/clone-only.ts';
+import { print } from './common/terminal.ts';
 
 const withOption = () =>
   new Option('--with <lab>', 'add lab 2T, which contains right Rafts as minified code').choices([
@@ -51,7 +51,7 @@ async function makeStudentsFolder(
   options: { readonly with?: '2T'; readonly update?: true },
 ): Promise<void> {
   const { hasLab2T, writeStudentsFolder } = await import('../handout/students.ts');
-  const { checkNewFolder, checkStudentsFolder } = await import('./files.ts');
+  const { checkNewFolder, checkStudentsFolder } = await import('./common/files.ts');
   if (options.update) checkStudentsFolder(out);
   else checkNewFolder(out);
   const lab2T = options.with !== undefined || hasLab2T(out);

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { temporaryFolder } from '../grade/children.ts';
+import { temporaryFolder } from '../process/cleanup.ts';
 import { TEST_ALL } from '../testing.ts';
 import { raftLab } from './run.test-helper.ts';
 

@@ -3,11 +3,11 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../handout/prebuilt.ts';
-import { needsClone } from './clone-only.ts';
+import { needsClone } from './common/clone-only.ts';
+import { labOption, saltOption, seedsOption, upTo } from './common/options.ts';
+import { print } from './common/terminal.ts';
 import { addStudents } from './init.ts';
-import { labOption, saltOption, seedsOption, upTo } from './options.ts';
 import { inProject } from './places.ts';
-import { print } from './terminal.ts';
 
 export function addKit(program: CommandUnknownOpts): void {
   const group = program.command('kit').description("Make the students' folder or an autograder.");
@@ -32,8 +32,8 @@ function addGradescope(group: CommandUnknownOpts): void {
     )
     .action(async ({ out, lab = [], leaderboard = false, ...options }) => {
       const { autograderZip } = await import('../handout/autograder.ts');
-      const { checkOutput } = await import('./files.ts');
-      const { selectLabs } = await import('./selection.ts');
+      const { checkOutput } = await import('./common/files.ts');
+      const { selectLabs } = await import('./common/selection.ts');
       const labs = lab.length === 0 ? [] : selectLabs({ lab }).map(({ id }) => id);
       checkOutput(out);
       await writeFile(out, await autograderZip({ labs, leaderboard, ...options }));

@@ -1,14 +1,14 @@
 /** `raft-lab lab`: plays the scenarios of a lab on a student's Raft. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { UsageError } from './command-line.ts';
-import { jobsOption } from './options.ts';
+import { jobsOption } from './common/options.ts';
 import { inProject, usualRaft } from './places.ts';
 
 const ONLY_2T = ['file', 'panel', 'raft', 'jobs'];
 const NOT_2T = ['folder', 'watch', 'past', 'open', 'ui'];
 
-/** Opens labs in a browser, see `lab-ui.ts`. */
-export type OpenLabs = typeof import('./lab-ui.ts').openLabs;
+/** Opens labs in a browser, see `vitest-ui.ts`. */
+export type OpenLabs = typeof import('./lab/vitest-ui.ts').openLabs;
 
 /** @param openLabs - Absent in the package and the students' folder, which have no Vitest UI. */
 export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
@@ -52,7 +52,7 @@ Examples:
         throw new UsageError(`--${wrong} ${is2T ? 'does not work with' : 'is only for'} lab 2T.`);
       }
       if (is2T) {
-        const { runOwnScenarios } = await import('./lab-2t.ts');
+        const { runOwnScenarios } = await import('./lab/own-scenarios.ts');
         const { test } = options;
         process.exitCode = await runOwnScenarios(file, {
           ...(panel === undefined ? {} : { panel }),
@@ -62,14 +62,14 @@ Examples:
         });
         return;
       }
-      const { selectByName } = await import('./selection.ts');
-      const { checkSubmission } = await import('./files.ts');
+      const { selectByName } = await import('./common/selection.ts');
+      const { checkSubmission } = await import('./common/files.ts');
       if (ui && openLabs === undefined) {
         throw new UsageError('--ui works only in a clone of the kit. Use --watch or --open.');
       }
       const labs = selectByName(id, options.test);
       checkSubmission(options.folder);
-      const { runLabs } = await import('./lab-run.ts');
+      const { runLabs } = await import('./lab/run-labs.ts');
       const passed = ui ? await openLabs?.(labs, options.folder) : await runLabs(labs, options);
       process.exitCode = passed ? 0 : 1;
     });

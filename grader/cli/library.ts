@@ -9,9 +9,9 @@
 import { safetyProperties } from '../checkers/index.ts';
 import type { Property } from '../checkers/property.ts';
 import { buildPrograms } from '../grade/build.ts';
-import { describeFailedRun } from '../grade/describe-run.ts';
-import { loadSubmission } from '../grade/in-process.ts';
+import { loadSubmission } from '../grade/local/in-process.ts';
 import { Session } from '../grade/session.ts';
+import { describeFailedRun } from '../grade/worker/describe-run.ts';
 import { play } from '../run/play.ts';
 import type { Grade, ScenarioGrade } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
@@ -19,10 +19,10 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { type RunResult, type RunVerdict, resultWithoutRun } from '../run/verdict.ts';
 import { DEFAULT_LEVEL, SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
 import { traceText } from '../trace/file.ts';
+import { checkSubmission } from './common/files.ts';
+import { seedChoice } from './common/options.ts';
+import { selectLabs } from './common/selection.ts';
 import { checkLevel } from './doctor.ts';
-import { checkSubmission } from './files.ts';
-import { seedChoice } from './options.ts';
-import { selectLabs } from './selection.ts';
 
 export { InstallationError } from '../run/installation-error.ts';
 export type { Grade, RunVerdict, SandboxLevel, ScenarioGrade };

@@ -4,8 +4,8 @@ import { dirname } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { MutationResult } from '../mutants/mutation-test.ts';
 import { UsageError } from './command-line.ts';
-import { jobsOption, labOption, scenarioOption, seedsOption, upTo } from './options.ts';
-import { print } from './terminal.ts';
+import { jobsOption, labOption, scenarioOption, seedsOption, upTo } from './common/options.ts';
+import { print } from './common/terminal.ts';
 
 /** The distance between the first seeds of two gradings. No scenario has more seeds. */
 const BASE_STEP = 1_000;
@@ -38,7 +38,7 @@ Examples:
         '../mutants/mutation-test.ts'
       );
       const { blameLines, page, resultLine, summary } = await import('../mutants/report.ts');
-      const { selectLabs } = await import('./selection.ts');
+      const { selectLabs } = await import('./common/selection.ts');
       const labs = selectLabs(options);
       const rafts = await selectRafts(options);
       const isPart = options.scenario !== undefined || mutants.some((one) => !rafts.includes(one));

@@ -2,12 +2,12 @@
 import { watch } from 'node:fs';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { readSchedule, ScheduleError } from '../explore/file.ts';
-import { viewerFile } from '../grade/page.ts';
-import { recordedStories } from '../grade/recorded-stories.ts';
-import { saveSchedule } from '../grade/saved-schedules.ts';
+import { saveSchedule } from '../grade/local/saved-schedules.ts';
+import { recordedStories } from '../pages/recorded-stories.ts';
+import { viewerFile } from '../pages/viewer-files.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { bundle } from '../sandbox/bundle.ts';
-import { answer, bodyOf, openStream, PageError, startPageServer } from './page-server.ts';
+import { answer, bodyOf, openStream, PageError, startPageServer } from './common/page-server.ts';
 
 /** The debounce delay before the page gets new code, in milliseconds. Editors save a file in several steps. */
 const QUIET_MS = 30;
@@ -56,7 +56,12 @@ async function respond(
 ): Promise<void> {
   switch (`${request.method} ${request.url}`) {
     case 'GET /':
-      answer(response, 200, 'text/html', await viewerFile('grader/viewer/playground.tsx'));
+      answer(
+        response,
+        200,
+        'text/html',
+        await viewerFile('grader/viewer/playground/playground.tsx'),
+      );
       break;
     case 'GET /worker.js':
       response.setHeader('content-security-policy', WORKER_POLICY);
@@ -64,7 +69,7 @@ async function respond(
         response,
         200,
         'text/javascript',
-        await viewerFile('grader/viewer/playground-worker.ts'),
+        await viewerFile('grader/viewer/playground/playground-worker.ts'),
       );
       break;
     case 'GET /code':

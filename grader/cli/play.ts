@@ -1,9 +1,9 @@
 /** `raft-lab play`: runs a cluster of a student's Raft in a browser. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { upTo } from './options.ts';
-import { openInBrowser } from './picture.ts';
+import { upTo } from './common/options.ts';
+import { openInBrowser } from './common/picture.ts';
+import { print } from './common/terminal.ts';
 import { usualRaft } from './places.ts';
-import { print } from './terminal.ts';
 
 export function addPlay(program: CommandUnknownOpts): void {
   program
@@ -23,8 +23,8 @@ Examples:
   npx raft-lab play skeleton --beside reference`,
     )
     .action(async (folder, options) => {
-      const { checkSubmission } = await import('./files.ts');
-      const { addressOf } = await import('./page-server.ts');
+      const { checkSubmission } = await import('./common/files.ts');
+      const { addressOf } = await import('./common/page-server.ts');
       const { startPlayServer } = await import('./play-server.ts');
       const { checkCompiler } = await import('../sandbox/compiler.ts');
       checkSubmission(folder);

@@ -14,7 +14,9 @@ export { run } from './command-line.ts';
 
 export function raftLab(): CommandUnknownOpts {
   const program = emptyProgram();
-  addUserCommands(program, async (...args) => (await import('./lab-ui.ts')).openLabs(...args));
+  addUserCommands(program, async (...args) =>
+    (await import('./lab/vitest-ui.ts')).openLabs(...args),
+  );
   program.commandsGroup('Developers:');
   addSite(program);
   addSpec(program);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadSubmission } from '../grade/in-process.ts';
+import { loadSubmission } from '../grade/local/in-process.ts';
 import { playOn, scenarioOf } from '../run/testing.ts';
 import { writeSubmission } from '../sandbox/testing.ts';
 import { TEST_ALL } from '../testing.ts';

@@ -1,8 +1,8 @@
 /** `raft-lab replay`: gives the inputs of a recorded run to a Raft, and compares what it does. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { visible } from '../report/visible.ts';
+import { print } from './common/terminal.ts';
 import { usualRaft } from './places.ts';
-import { print } from './terminal.ts';
 
 export function addReplay(program: CommandUnknownOpts): void {
   program
@@ -26,8 +26,8 @@ Exit code: 0 if every step is the same, 1 if one differs.`,
 
 /** Replays, prints, and returns the exit code. */
 export async function replayOn(file: string, folder: string): Promise<0 | 1> {
-  const { checkSubmission } = await import('./files.ts');
-  const { inReader, readTraceText } = await import('./trace-file.ts');
+  const { checkSubmission } = await import('./common/files.ts');
+  const { inReader, readTraceText } = await import('./common/trace-file.ts');
   const { VALIDATE_TRACE } = await import('../grade/trace-file.ts');
   const { buildPrograms } = await import('../grade/build.ts');
   const { Session } = await import('../grade/session.ts');

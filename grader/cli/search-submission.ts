@@ -2,19 +2,19 @@
 import { writeFile } from 'node:fs/promises';
 import { readSchedule } from '../explore/file.ts';
 import { buildEngine } from '../grade/build.ts';
-import { ProcessorTime } from '../grade/child.ts';
 import type { SearchJob, SearchReport, SearchState } from '../grade/jobs.ts';
-import { saveSchedule } from '../grade/saved-schedules.ts';
+import { saveSchedule } from '../grade/local/saved-schedules.ts';
 import { WorkerProcess } from '../grade/worker-process.ts';
+import { ProcessorTime } from '../process/watched-process.ts';
 import { failureReport } from '../report/terminal.ts';
 import { gradeScenario } from '../run/points.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { type Bundle, bundle } from '../sandbox/bundle.ts';
-import { checkOutput, checkSubmission } from './files.ts';
-import { withPicture } from './picture.ts';
-import { ProgressLine } from './progress-line.ts';
-import { selectLabs } from './selection.ts';
-import { paint, print } from './terminal.ts';
+import { checkOutput, checkSubmission } from './common/files.ts';
+import { withPicture } from './common/picture.ts';
+import { ProgressLine } from './common/progress-line.ts';
+import { selectLabs } from './common/selection.ts';
+import { paint, print } from './common/terminal.ts';
 
 export interface SearchCommand {
   readonly lab?: string;
@@ -52,7 +52,7 @@ export async function searchSubmission(folder: string, options: SearchCommand): 
 
 /** Searches until a run fails or time runs out. */
 async function searchFor(seconds: number, first: SearchJob, code: Bundle): Promise<SearchReport> {
-  const engine = await buildEngine('grader/cli/worker.ts');
+  const engine = await buildEngine('grader/cli/entries/worker.ts');
   const rafts = { bundle: code, beside: null, sandbox: 'none' } as const;
   // No limit on processor time: --seconds limits the search.
   const time = new ProcessorTime(Number.POSITIVE_INFINITY);

@@ -2,9 +2,9 @@
 import { rm } from 'node:fs/promises';
 import { setFlagsFromString } from 'node:v8';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { ProgressLine } from './common/progress-line.ts';
+import { print } from './common/terminal.ts';
 import { inKit } from './places.ts';
-import { ProgressLine } from './progress-line.ts';
-import { print } from './terminal.ts';
 
 export function addSite(program: CommandUnknownOpts): void {
   const folder = inKit('out/site');
@@ -27,7 +27,7 @@ Examples:
     )
     .action(async ({ out, for: readers, serve }) => {
       const { makeSite } = await import('../book/make.ts');
-      const { checkNewFolder } = await import('./files.ts');
+      const { checkNewFolder } = await import('./common/files.ts');
       if (out === undefined) await rm(folder, { recursive: true, force: true });
       else checkNewFolder(out);
       const site = out ?? folder;
@@ -44,7 +44,7 @@ Examples:
       }
       print([`The site is ${site}. Its first page is index.html.`]);
       if (serve !== true) return;
-      const { addressOf } = await import('./page-server.ts');
+      const { addressOf } = await import('./common/page-server.ts');
       const { startSiteServer } = await import('./site-server.ts');
       print([`It is at ${addressOf(await startSiteServer(site))} — to stop, press Ctrl-C.`]);
     });

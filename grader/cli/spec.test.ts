@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../testing.ts';
 import { recordedIn } from '../trace/lines.ts';
-import { pictureOf } from '../viewer/picture.ts';
+import { pictureOf } from '../viewer/drawing/picture.ts';
 import { flightIn } from '../viewer/testing.ts';
 import { ROOT } from './places.ts';
 import { raftLab } from './run.test-helper.ts';

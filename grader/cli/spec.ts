@@ -1,11 +1,11 @@
 /** `raft-lab spec`: checks the TLA+ specification without Java. */
 import { setFlagsFromString } from 'node:v8';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { addAgreement } from './agreement.ts';
-import { addConformance } from './conformance.ts';
-import { otherModelOption, upTo } from './options.ts';
+import { otherModelOption, upTo } from './common/options.ts';
 import { inKit } from './places.ts';
-import { addTlc } from './tlc.ts';
+import { addAgreement } from './spec/agreement.ts';
+import { addConformance } from './spec/conformance.ts';
+import { addTlc } from './spec/tlc.ts';
 
 const INTEGER_MAX = 2 ** 31 - 1;
 
@@ -45,11 +45,11 @@ Examples:
       // The checker generates thousands of short functions. Inlining them costs V8 more time than it saves.
       setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
       if (asScenario) {
-        const { writeSchedules } = await import('./spec-schedules.ts');
+        const { writeSchedules } = await import('./spec/schedules.ts');
         const target = out === undefined ? {} : { out };
         process.exitCode = await writeSchedules(names, { ...options, ...target });
       } else {
-        const { checkSpec } = await import('./spec-check.ts');
+        const { checkSpec } = await import('./spec/check-models.ts');
         process.exitCode = await checkSpec(names, options);
       }
     });

@@ -5,9 +5,9 @@ import type { KeyOperation } from '../real/key-service.ts';
 import { RealCluster } from '../real/real-cluster.ts';
 import type { RealCall } from '../real/torture.ts';
 import { TEST_ALL } from '../testing.ts';
-import { prepareSubmission, withDisks } from './real-submission.ts';
+import { prepareSubmission, withDisks } from './cluster/prepare-submission.ts';
+import { describeHistory, runTorture } from './cluster/torture-session.ts';
 import { printed } from './run.test-helper.ts';
-import { describeHistory, runTorture } from './torture-session.ts';
 
 /** A request that takes 10 ms. Without an output, it gets no answer. */
 function call(sentMs: number, input: KeyOperation, output?: Json): RealCall {

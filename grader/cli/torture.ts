@@ -1,6 +1,6 @@
 /** `raft-lab torture`: real servers under load, with faults. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { readsOption, upTo } from './options.ts';
+import { readsOption, upTo } from './common/options.ts';
 import { usualRaft } from './places.ts';
 
 export function addTorture(program: CommandUnknownOpts): void {
@@ -23,7 +23,7 @@ Example:
 Exit code: 0 if everything is correct, otherwise 1.`,
     )
     .action(async (folder, options) => {
-      const { runTorture } = await import('./torture-session.ts');
+      const { runTorture } = await import('./cluster/torture-session.ts');
       process.exitCode = await runTorture(folder, options);
     });
 }

@@ -10,15 +10,15 @@ import { fileURLToPath } from 'node:url';
 import { type BuildOptions, build } from 'esbuild';
 import type { SpecSource } from '../conformance/spec-query.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
+import { temporaryFolder } from '../process/cleanup.ts';
 import { InstallationError, REINSTALL } from '../run/installation-error.ts';
 import { checkCompiler } from '../sandbox/compiler.ts';
-import { temporaryFolder } from './children.ts';
 
 /** The paths of the built programs that process submissions, and the specification that they need. */
 export interface Programs {
   /** Runs the submission. */
   readonly player: string;
-  /** Reads the submission's files, see `reading.ts`. */
+  /** Reads the submission's files, see `reader-messages.ts`. */
   readonly reader: string;
   /** `null` if it is missing or damaged. */
   readonly specification: SpecSource | null;
@@ -35,7 +35,7 @@ const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
 export async function buildPrograms(): Promise<Programs> {
   const [player = '', reader = ''] = await Promise.all(
-    ['grader/cli/worker.ts', 'grader/cli/reader.ts'].map(buildEngine),
+    ['grader/cli/entries/worker.ts', 'grader/cli/entries/reader.ts'].map(buildEngine),
   );
   return { player, reader, specification: await readableSpec() };
 }
@@ -59,7 +59,7 @@ export async function buildEngine(entry: string): Promise<string> {
   throw new InstallationError(`${beside} is missing. ${REINSTALL}`);
 }
 
-/** The name of the built file in a handout: `grader-cli-worker.mjs` for `grader/cli/worker.ts`. */
+/** The name of the built file in a handout: `grader-cli-worker.mjs` for `grader/cli/entries/worker.ts`. */
 export function builtName(entry: string): string {
   return entry.replaceAll('/', '-').replace(/\.ts$/, '.mjs');
 }

@@ -7,7 +7,7 @@ import { TEST_ALL } from '../testing.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
 import { Pool } from './pool.ts';
-import type { Reader } from './reader.ts';
+import type { Reader } from './reader-process.ts';
 import { verifyPass } from './verify-pass.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));

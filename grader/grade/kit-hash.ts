@@ -13,11 +13,11 @@ import type { SpecSource } from '../conformance/spec-query.ts';
 
 /** The code that finds, compiles, plays and scores a submission. */
 const ENTRY_POINTS = [
-  'grader/class/everybody.ts',
-  'grader/class/find-raft.ts',
+  'grader/class/intake/cohort.ts',
+  'grader/class/intake/find-raft.ts',
   'grader/class/grade-one.ts',
-  'grader/cli/reader.ts',
-  'grader/cli/worker.ts',
+  'grader/cli/entries/reader.ts',
+  'grader/cli/entries/worker.ts',
   'grader/grade/session.ts',
   'skeleton/contract/index.ts',
 ];
@@ -31,21 +31,21 @@ export const UNHASHED = [
   'grader/conformance/explained.ts',
   'grader/conformance/explanation.ts',
   'grader/conformance/unspecified.ts',
-  'grader/grade/describe-run.ts',
-  'grader/grade/explain-run.ts',
+  'grader/grade/worker/describe-run.ts',
+  'grader/grade/worker/explain-run.ts',
   // They serve other commands.
   'grader/explore/',
-  'grader/grade/replay-run.ts',
-  'grader/grade/searching.ts',
+  'grader/grade/worker/replay-run.ts',
+  'grader/grade/worker/searching.ts',
   'grader/grade/trace-file.ts',
   // They find similar code.
-  'grader/class/fingerprints.ts',
-  'grader/class/similar.ts',
-  'grader/class/syntax-file.ts',
+  'grader/class/similar/fingerprints.ts',
+  'grader/class/similar/similar.ts',
+  'grader/class/similar/syntax-file.ts',
   // They examine the machine and the installation.
   'grader/conformance/spec-source.ts',
-  'grader/grade/capacity.ts',
-  'grader/grade/startup.ts',
+  'grader/process/capacity.ts',
+  'grader/process/startup.ts',
   'grader/run/installation-error.ts',
   'grader/sandbox/compiler.ts',
 ];

@@ -90,7 +90,7 @@ describe.runIf(TEST_ALL)('in a copy of the kit', () => {
   });
 
   it.each([
-    ['grader/class/find-raft.ts', 'skeleton|final|solution', 'skeleton|final'],
+    ['grader/class/intake/find-raft.ts', 'skeleton|final|solution', 'skeleton|final'],
     ['grader/class/grade-one.ts', 'earned >= first', 'earned > first'],
     ['grader/grade/kill-limit.ts', 'KILLS_MAX = 3', 'KILLS_MAX = 4'],
     ['grader/sandbox/source.ts', '128 * 1024', '64 * 1024'],

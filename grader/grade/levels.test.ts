@@ -15,7 +15,7 @@ const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 let engine = '';
 const pools: Pool[] = [];
 beforeAll(async () => {
-  engine = await buildEngine('grader/cli/worker.ts');
+  engine = await buildEngine('grader/cli/entries/worker.ts');
 });
 afterAll(() => {
   for (const pool of pools) pool.close();

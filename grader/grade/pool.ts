@@ -1,7 +1,8 @@
 /** The worker processes of a grading, one for each core. */
 import type { SpecSource } from '../conformance/spec-query.ts';
+import { ProcessorTime } from '../process/watched-process.ts';
+import { WorkQueue } from '../process/work-queue.ts';
 import type { RunResult } from '../run/verdict.ts';
-import { ProcessorTime } from './child.ts';
 import {
   type JobReport,
   outOfTime,
@@ -11,7 +12,6 @@ import {
   type StreamedRun,
 } from './jobs.ts';
 import { KILLS_MAX, notPlayed } from './kill-limit.ts';
-import { WorkQueue } from './work-queue.ts';
 import { WorkerProcess } from './worker-process.ts';
 
 /** The default heap limit of a process, in megabytes. No scenario needs that much. */

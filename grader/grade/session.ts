@@ -5,6 +5,7 @@ import { basename, resolve } from 'node:path';
 import { judged } from '../conformance/judged-scenario.ts';
 import { compiledOnce } from '../conformance/spec-query.ts';
 import { checkSpecification } from '../conformance/spec-source.ts';
+import { defaultJobs } from '../process/capacity.ts';
 import type { Lab } from '../run/lab.ts';
 import {
   type Grade,
@@ -22,14 +23,13 @@ import type { Bundle, Edit } from '../sandbox/bundle.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
 import type { Programs } from './build.ts';
 import { type Bundled, bundleIn, readerOf } from './bundle-task.ts';
-import { defaultJobs } from './capacity.ts';
-import type { ExplainedRun } from './explain-run.ts';
 import { type JobReport, type RunDescription, type RunJob, reportOf } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
 import { Pool } from './pool.ts';
-import type { Reader } from './reader.ts';
-import type { ReplayedRun } from './replay-run.ts';
+import type { Reader } from './reader-process.ts';
 import { verifyPass } from './verify-pass.ts';
+import type { ExplainedRun } from './worker/explain-run.ts';
+import type { ReplayedRun } from './worker/replay-run.ts';
 
 export interface SessionOptions {
   /** The folder with the submission's `raft.ts`. */

@@ -9,8 +9,8 @@ import type { Milestone } from '../run/scenario.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { TraceError, TraceParser } from '../trace/file.ts';
 import { isRecord } from '../trace/json.ts';
-import { type Skill, skill } from './reader-program.ts';
-import { isText, type Task } from './reading.ts';
+import { type Skill, skill } from './reader/serve.ts';
+import { isText, type Task } from './reader-messages.ts';
 
 /** A milestone that a trace does not show. */
 const UNSEEN: Milestone = 'duplicated';

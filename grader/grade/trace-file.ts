@@ -11,11 +11,11 @@ import { describeEvent } from '../report/story.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { readTrace, type Trace, TraceError } from '../trace/file.ts';
 import { isRecord } from '../trace/json.ts';
-import { shortLines } from './describe-run.ts';
-import { actionLines } from './explain-run.ts';
 import { LINES_MAX } from './jobs.ts';
-import { type Skill, skill } from './reader-program.ts';
-import { isTexts, type Task } from './reading.ts';
+import { type Skill, skill } from './reader/serve.ts';
+import { isTexts, type Task } from './reader-messages.ts';
+import { shortLines } from './worker/describe-run.ts';
+import { actionLines } from './worker/explain-run.ts';
 
 /** Refuses a text that is not a valid trace. */
 export const VALIDATE_TRACE: Task<{ readonly text: string }, true> = {

@@ -11,7 +11,7 @@ import type { Lab } from '../run/lab.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import type { RunResult } from '../run/verdict.ts';
 import type { Pool } from './pool.ts';
-import type { Reader } from './reader.ts';
+import type { Reader } from './reader-process.ts';
 import { CHECK_TRACE, type TraceFacts } from './trace-check.ts';
 
 /** The maximum length of a trace to verify, in characters: twice the longest trace of any right variant. */

@@ -13,7 +13,7 @@
  * that hangs in a built-in function.
  */
 import type { SpecSource } from '../conformance/spec-query.ts';
-import { launch } from '../sandbox/launch.ts';
+import { cannotStart } from '../process/startup.ts';
 import {
   ABORTED,
   Child,
@@ -22,7 +22,8 @@ import {
   isWorthAnotherTry,
   ProcessorTime,
   signalOf,
-} from './child.ts';
+} from '../process/watched-process.ts';
+import { launch } from '../sandbox/launch.ts';
 import {
   type JobReport,
   type JobRequest,
@@ -36,7 +37,6 @@ import {
   type WorkerMessage,
   type WorkerStart,
 } from './jobs.ts';
-import { cannotStart } from './startup.ts';
 import { parsePiece, parseWorkerMessage } from './worker-message.ts';
 
 /** The processor time without a message after which a process is killed, in milliseconds. */

@@ -45,7 +45,7 @@ export async function autograderZip(options: AutograderOptions): Promise<Uint8Ar
 
 /** Makes all files but the settings from the sources. */
 export async function autograderFiles(): Promise<Files> {
-  const command = 'grader/cli/autograder-kit.ts';
+  const command = 'grader/cli/entries/autograder-kit.ts';
   const scripts = ['grade', 'convert', 'replay'];
   const files = new Map([
     // The grader needs the contract, and recognizes the other files of the skeleton in a submission.

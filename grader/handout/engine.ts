@@ -5,8 +5,8 @@ import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { SPEC_FILE, specSource } from '../conformance/spec-source.ts';
 import { builtName, OPTIONS } from '../grade/build.ts';
 import { KIT_FILE, thisKit } from '../grade/kit.ts';
-import { buildViewerFile, VIEWER_FILES, viewerFileName } from '../grade/page.ts';
-import { recordedStories, STORIES_FILE } from '../grade/recorded-stories.ts';
+import { recordedStories, STORIES_FILE } from '../pages/recorded-stories.ts';
+import { buildViewerFile, VIEWER_FILES, viewerFileName } from '../pages/viewer-files.ts';
 import { below, type Files } from './files.ts';
 import { KIT } from './kit-files.ts';
 import { licensesOf } from './licenses.ts';
@@ -26,13 +26,13 @@ await import('./commands.mjs').catch((error) => {
 });
 `;
 
-const READER = 'grader/cli/reader.ts';
+const READER = 'grader/cli/entries/reader.ts';
 /** The programs that every grading starts. */
-export const GRADING_PROGRAMS = ['grader/cli/worker.ts', READER] as const;
+export const GRADING_PROGRAMS = ['grader/cli/entries/worker.ts', READER] as const;
 /** The same, and the programs of real servers and of lab 2T. */
 export const ALL_PROGRAMS = [
   ...GRADING_PROGRAMS,
-  'grader/cli/real-server.ts',
+  'grader/cli/entries/server.ts',
   'grader/student-tests/worker.ts',
 ] as const;
 

@@ -1,6 +1,6 @@
 /** The fingerprints of the reference. They are a sample of short hashes, so they find copies and give no code away. */
 import { join } from 'node:path';
-import { fingerprintsOfKnown, skeletonRuns } from '../class/fingerprints.ts';
+import { fingerprintsOfKnown, skeletonRuns } from '../class/similar/fingerprints.ts';
 import { KIT } from './kit-files.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
 

@@ -170,7 +170,7 @@ describe('the engine is not built if', () => {
   });
 
   it('it contains the mutants, for example through the command for lab 2T', async () => {
-    const { inputs } = await buildFile('grader/cli/lab-2t.ts');
+    const { inputs } = await buildFile('grader/cli/lab/own-scenarios.ts');
     const secret = secretsAmong(inputs);
     expect(secret).toContain('grader/mutants/panel.ts');
     expect(secretsAmong(['reference/log.ts', 'grader/run/play.ts'])).toEqual(['reference/log.ts']);

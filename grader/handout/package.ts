@@ -27,7 +27,7 @@ export async function packageContent(): Promise<Files> {
   const { entryPoints }: { readonly entryPoints: readonly string[] } = JSON.parse(
     await kitText('typedoc.json'),
   );
-  const command = 'grader/cli/package-kit.ts';
+  const command = 'grader/cli/entries/package-kit.ts';
   return new Map([
     ...(await engineFiles({ command, programs: ALL_PROGRAMS, more: await library(entryPoints) })),
     ...below('lib', await declarations(entryPoints)),

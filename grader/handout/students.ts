@@ -74,7 +74,10 @@ export async function studentFiles({ lab2T }: HandoutOptions): Promise<Files> {
   return new Map([
     ...(await kitSkeleton()),
     ...(await kitFiles(STUDENT_PAGES)),
-    ...(await engineFiles({ command: 'grader/cli/student-kit.ts', programs: ALL_PROGRAMS })),
+    ...(await engineFiles({
+      command: 'grader/cli/entries/student-kit.ts',
+      programs: ALL_PROGRAMS,
+    })),
     ...(await packageFiles({ name: 'raft-labs', packages, scripts })),
     ['README.md', await studentGuide({ lab2T })],
     ['.gitignore', 'node_modules/\nout/\n*.jsonl\npnpm-lock.yaml\n'],

@@ -3,7 +3,7 @@
  * documentation.
  */
 import { posix } from 'node:path';
-import { temporaryFolder } from '../grade/children.ts';
+import { temporaryFolder } from '../process/cleanup.ts';
 import { type Files, readFiles } from './files.ts';
 import { KIT } from './kit-files.ts';
 

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { allCounterexamples, REMARKS } from '../../labs/counterexamples.ts';
 import { labs } from '../../labs/index.ts';
-import { scheduleFor } from '../cli/spec-schedules.ts';
+import { scheduleFor } from '../cli/spec/schedules.ts';
 import { readSchedule } from '../explore/file.ts';
 import { play } from '../run/play.ts';
 import type { Counterexample } from '../run/schedule.ts';

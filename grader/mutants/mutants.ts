@@ -1,30 +1,30 @@
 /** All mutants, by lab and chapter. */
 import type { Mutant } from './mutant.ts';
-import { mutants2ACorners } from './mutants-2a-corners.ts';
-import { mutants2ATerms } from './mutants-2a-terms.ts';
-import { mutants2ATimers } from './mutants-2a-timers.ts';
-import { mutants2AVotes } from './mutants-2a-votes.ts';
-import { mutants2BAnswers } from './mutants-2b-answers.ts';
-import { mutants2BApply } from './mutants-2b-apply.ts';
-import { mutants2BCommit } from './mutants-2b-commit.ts';
-import { mutants2BCorners } from './mutants-2b-corners.ts';
-import { mutants2BLoad } from './mutants-2b-load.ts';
-import { mutants2BLog } from './mutants-2b-log.ts';
-import { mutants2BPairs } from './mutants-2b-pairs.ts';
-import { mutants2BSending } from './mutants-2b-sending.ts';
-import { mutants2CCorners } from './mutants-2c-corners.ts';
-import { mutants2CDisk } from './mutants-2c-disk.ts';
-import { mutants2CRestart } from './mutants-2c-restart.ts';
-import { mutants2DCorners } from './mutants-2d-corners.ts';
-import { mutants2DEdges } from './mutants-2d-edges.ts';
-import { mutants2DLog } from './mutants-2d-log.ts';
-import { mutants2DPairs } from './mutants-2d-pairs.ts';
-import { mutants2DSending } from './mutants-2d-sending.ts';
-import { mutants2DSnapshots } from './mutants-2d-snapshots.ts';
-import { mutants2EChanges } from './mutants-2e-changes.ts';
-import { mutants2ECorners } from './mutants-2e-corners.ts';
-import { mutants2EMajorities } from './mutants-2e-majorities.ts';
-import { mutants2EPairs } from './mutants-2e-pairs.ts';
+import { mutants2ACorners } from './wrong/2a-corners.ts';
+import { mutants2ATerms } from './wrong/2a-terms.ts';
+import { mutants2ATimers } from './wrong/2a-timers.ts';
+import { mutants2AVotes } from './wrong/2a-votes.ts';
+import { mutants2BAnswers } from './wrong/2b-answers.ts';
+import { mutants2BApply } from './wrong/2b-apply.ts';
+import { mutants2BCommit } from './wrong/2b-commit.ts';
+import { mutants2BCorners } from './wrong/2b-corners.ts';
+import { mutants2BLoad } from './wrong/2b-load.ts';
+import { mutants2BLog } from './wrong/2b-log.ts';
+import { mutants2BPairs } from './wrong/2b-pairs.ts';
+import { mutants2BSending } from './wrong/2b-sending.ts';
+import { mutants2CCorners } from './wrong/2c-corners.ts';
+import { mutants2CDisk } from './wrong/2c-disk.ts';
+import { mutants2CRestart } from './wrong/2c-restart.ts';
+import { mutants2DCorners } from './wrong/2d-corners.ts';
+import { mutants2DEdges } from './wrong/2d-edges.ts';
+import { mutants2DLog } from './wrong/2d-log.ts';
+import { mutants2DPairs } from './wrong/2d-pairs.ts';
+import { mutants2DSending } from './wrong/2d-sending.ts';
+import { mutants2DSnapshots } from './wrong/2d-snapshots.ts';
+import { mutants2EChanges } from './wrong/2e-changes.ts';
+import { mutants2ECorners } from './wrong/2e-corners.ts';
+import { mutants2EMajorities } from './wrong/2e-majorities.ts';
+import { mutants2EPairs } from './wrong/2e-pairs.ts';
 
 /** All mutants, in the order in which the kit examines and shows them. */
 export const mutants: readonly Mutant[] = [

@@ -10,12 +10,12 @@ import { Worker } from 'node:worker_threads';
 import type { LabId } from '../../skeleton/contract/index.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
 import { buildEngine } from '../grade/build.ts';
-import { defaultJobs } from '../grade/capacity.ts';
-import { WorkQueue } from '../grade/work-queue.ts';
+import { defaultJobs } from '../process/capacity.ts';
+import { WorkQueue } from '../process/work-queue.ts';
 import { type Bundle, type BundleOptions, bundle, type Edit } from '../sandbox/bundle.ts';
 import { type GradingPlan, type GradingResult, isFirmlyFound } from './gradings.ts';
 import { type TestedRaft, withoutAssertions } from './mutant.ts';
-import { combined } from './variants-combined.ts';
+import { combined } from './right/combined.ts';
 
 export interface MutationTestOptions {
   readonly rafts: readonly TestedRaft[];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { isNamed, steps } from '../../labs/steps.ts';
-import { describeFailure } from '../grade/in-process.ts';
+import { describeFailure } from '../grade/local/in-process.ts';
 import { failuresOf } from '../report/failures.ts';
 import { failureReport } from '../report/terminal.ts';
 import type { Lab } from '../run/lab.ts';

@@ -1,10 +1,10 @@
 /** All variants: correct Rafts that differ from the reference. No scenario may deduct points from them. */
 import { type Variant, variantsOf } from './mutant.ts';
-import { combined } from './variants-combined.ts';
-import { elections } from './variants-elections.ts';
-import { membership } from './variants-membership.ts';
-import { replication } from './variants-replication.ts';
-import { storage } from './variants-storage.ts';
+import { combined } from './right/combined.ts';
+import { elections } from './right/elections.ts';
+import { membership } from './right/membership.ts';
+import { replication } from './right/replication.ts';
+import { storage } from './right/storage.ts';
 
 const unchanged = variantsOf({ reference: { story: 'The unchanged reference.', edits: [] } });
 

@@ -2,7 +2,7 @@ import { EventEmitter, once } from 'node:events';
 import { type AddressInfo, connect } from 'node:net';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Message } from '../../skeleton/contract/index.ts';
-import { newToken } from '../grade/frames.ts';
+import { newToken } from '../process/frames.ts';
 import { Links, type Packet } from './links.ts';
 
 const token = newToken();

@@ -5,7 +5,7 @@
  */
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Message, ServerId } from '../../skeleton/contract/index.ts';
-import { FrameReader, frameOf } from '../grade/frames.ts';
+import { FrameReader, frameOf } from '../process/frames.ts';
 
 /** A message on its way to another process. */
 export interface Packet {

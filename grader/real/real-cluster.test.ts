@@ -19,7 +19,7 @@ const root = mkdtempSync(join(tmpdir(), 'raft-real-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
 const properties = [...safetyProperties, durability];
-const program = await buildEngine('grader/cli/real-server.ts');
+const program = await buildEngine('grader/cli/entries/server.ts');
 
 function open(code: Bundle, size = 3, onEnd = () => {}): Promise<RealCluster> {
   const folder = mkdtempSync(join(root, 'cluster-'));

@@ -1,11 +1,11 @@
 /** The code behind `engine.ts`. */
-import * as inProcess from '../grade/in-process.ts';
+import * as inProcess from '../grade/local/in-process.ts';
 import { failureText } from '../report/failure-text.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { LoadedSubmission, ScenarioOutcome } from './engine.ts';
 
-export { serve } from '../grade/worker.ts';
+export { serve } from '../grade/worker/serve.ts';
 
 export async function load(
   folder: string,

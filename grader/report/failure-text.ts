@@ -12,7 +12,7 @@ import { nameOf } from '../trace/server-name.ts';
 export interface FailureDetails {
   readonly scenario: ScenarioGrade;
   readonly run: RunVerdict;
-  /** See `grade/describe-run.ts`. */
+  /** See `grade/worker/describe-run.ts`. */
   readonly steps?: readonly string[];
   /** See `conformance/explained.ts`. */
   readonly specification?: readonly string[];
@@ -20,7 +20,7 @@ export interface FailureDetails {
   readonly about?: string;
   /** See `replayHint`; `null` when the run has no events to look at. */
   readonly replay: string | null;
-  /** The file with a picture of the run, see `viewer/recorder.tsx`. */
+  /** The file with a picture of the run, see `viewer/recorder/recorder.tsx`. */
   readonly picture?: string;
   /** The ids of other scenarios that fail in the same way. */
   readonly others?: readonly string[];

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { expect, it } from 'vitest';
 import { openPage, withBrowser } from '../browser.test-helper.ts';
-import { openBrowser } from '../cli/browser.ts';
+import { openBrowser } from '../cli/common/browser.ts';
 import { TEST_ALL } from '../testing.ts';
 import { hashesOfRuns } from './every-scenario.test-helper.ts';
 

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { loadSubmission } from '../grade/in-process.ts';
+import { loadSubmission } from '../grade/local/in-process.ts';
 import { raftText } from '../sandbox/testing.ts';
 import { freshState } from '../trace/testing.ts';
 import type { Milestone } from './scenario.ts';

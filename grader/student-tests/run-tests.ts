@@ -6,9 +6,9 @@
  */
 
 import { Worker } from 'node:worker_threads';
-import { defaultJobs } from '../grade/capacity.ts';
-import { cannotStart } from '../grade/startup.ts';
-import { WorkQueue } from '../grade/work-queue.ts';
+import { defaultJobs } from '../process/capacity.ts';
+import { cannotStart } from '../process/startup.ts';
+import { WorkQueue } from '../process/work-queue.ts';
 import type { Panel, PanelRaft } from './panel.ts';
 import { UnusableFile } from './scenarios.ts';
 import type {

@@ -3,7 +3,7 @@ import { labs } from '../../labs/index.ts';
 import { play } from '../run/play.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
-import { pictureOf, serverAt } from '../viewer/picture.ts';
+import { pictureOf, serverAt } from '../viewer/drawing/picture.ts';
 import type { RunInfo, TraceEvent, WorldChange } from './event.ts';
 import { LineReader, LineWriter } from './lines.ts';
 import { RecentRun } from './recent-run.ts';

@@ -5,8 +5,8 @@ import { judgedReference } from '../explore/testing.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { traceText } from '../trace/file.ts';
 import { readRecording } from '../trace/lines.ts';
-import type { Flight, FlightData } from './flight.ts';
-import { type Picture, pictureOf } from './picture.ts';
+import { type Picture, pictureOf } from './drawing/picture.ts';
+import type { Flight, FlightData } from './recorder/flight.ts';
 import { recordStory } from './stories/record.ts';
 import type { Gesture, Story } from './stories/story.ts';
 

@@ -9,7 +9,7 @@ import { endingOf } from '../../run/verdict.ts';
 import { load } from '../../sandbox/load.ts';
 import type { RunEnding } from '../../trace/event.ts';
 import { traceText } from '../../trace/file.ts';
-import type { Flight } from '../../viewer/flight.ts';
+import type { Flight } from '../../viewer/recorder/flight.ts';
 
 /** A run in which a mutant fails. */
 export interface MutantRun {

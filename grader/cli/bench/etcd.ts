@@ -10,9 +10,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { execa } from 'execa';
 import { request } from 'undici';
 import { RealCluster } from '../../real/real-cluster.ts';
+import type { RealSubmission } from '../cluster/prepare-submission.ts';
 import { UsageError } from '../command-line.ts';
-import type { RealSubmission } from '../real-submission.ts';
-import { counted } from '../terminal.ts';
+import { counted } from '../common/terminal.ts';
 import { median } from './median.ts';
 
 const CLIENTS = [1, 16, 64];

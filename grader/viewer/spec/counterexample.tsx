@@ -1,14 +1,14 @@
 /** The shortest run that breaks a property. */
 import { computed } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { moveByKey, onKey } from '../keys.ts';
-import { Lanes } from '../lanes.tsx';
-import { Moves } from '../moves.tsx';
-import { pictureOf } from '../picture.ts';
-import { RunView } from '../run-view.ts';
-import { Servers } from '../servers.tsx';
-import { Step } from '../step.tsx';
-import { withoutStarts } from '../views.ts';
+import { moveByKey, onKey } from '../drawing/keys.ts';
+import { Lanes } from '../drawing/lanes.tsx';
+import { Moves } from '../drawing/moves.tsx';
+import { pictureOf } from '../drawing/picture.ts';
+import { RunView } from '../drawing/run-view.ts';
+import { Servers } from '../drawing/servers.tsx';
+import { Step } from '../drawing/step.tsx';
+import { withoutStarts } from '../drawing/views.ts';
 import type { CheckedSpec, ModelRun } from './protocol.ts';
 import { rulesOf, type TextsOfRaft } from './rules.ts';
 import { StepRules } from './step-rules.tsx';

@@ -1,6 +1,6 @@
 /** The rules of a step, in the words of the specification. */
 import type { TraceEvent } from '../../trace/event.ts';
-import type { RunView } from '../run-view.ts';
+import type { RunView } from '../drawing/run-view.ts';
 import type { StepRule } from './rules.ts';
 
 export function StepRules({

@@ -2,7 +2,7 @@ import { beforeAll, expect, it } from 'vitest';
 import type { Judged } from '../../explore/player.ts';
 import { judgedReference } from '../../explore/testing.ts';
 import { readRecording } from '../../trace/lines.ts';
-import { pictureOf, serverAt } from '../picture.ts';
+import { pictureOf, serverAt } from '../drawing/picture.ts';
 import { stories } from './index.ts';
 import { type RecordedStory, recordStory } from './record.ts';
 

@@ -5,7 +5,7 @@
  */
 import type { Json, Message, ServerId } from '../../../skeleton/contract/index.ts';
 import type { InFlight } from '../../run/in-flight.ts';
-import type { NewStep } from '../protocol.ts';
+import type { NewStep } from '../playground/protocol.ts';
 
 export interface Story {
   /** In kebab case. */

@@ -1,0 +1,272 @@
+import { strFromU8, unzipSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import { canvas } from '../../report/formats/csv.ts';
+import type { Person } from '../../report/formats/person.ts';
+import { sample } from '../../report/formats/samples.test-helper.ts';
+import type { ResultsDirectory } from '../directory.ts';
+import { readClassList, readTable } from '../intake/class-list.ts';
+import { stored } from '../samples.test-helper.ts';
+import { gradebookCsv, gradingsOf, missingIds, onlyLabs, readGradebook } from './gradebook.ts';
+import type { KeptStudent } from './late.ts';
+import { feedbackZip, fillWorksheet } from './moodle.ts';
+import { resultsOf, studentsOf } from './students.ts';
+
+/** Students with all their points. */
+function kept(...gradings: Parameters<typeof studentsOf>[0]): readonly KeptStudent[] {
+  return studentsOf(gradings).map((student) => ({
+    ...student,
+    labs: student.labs.map((lab) => ({ ...lab, earned: lab.grade.earned, days: 0, percent: 100 })),
+  }));
+}
+
+function submission(id: string, people: readonly Person[], labs = sample().labs) {
+  return { ...stored(id, { ...sample(), labs }), people };
+}
+
+const { labs } = sample();
+const ada = { name: 'Ada Lovelace', moodle: '101' };
+const bo = { name: 'Bo Li', moodle: '102' };
+
+describe('a gradebook', () => {
+  it('has no feedback about labs that were not chosen', () => {
+    const of = (...ids: readonly string[]) => ({
+      manifest: { labs: ids.map((id) => ({ id, scenarios: [] })) },
+    });
+    expect(gradingsOf(['2A'], [of('2A'), of('2B')])).toEqual([of('2A')]);
+    expect(() => gradingsOf(['2A'], [of('2A', '2B')])).toThrow('also covers lab 2B');
+  });
+
+  it('has all labs of a student, also from several gradings', () => {
+    const all = kept(
+      [submission('ada_1', [{ name: 'ada', canvas: '7' }], labs.slice(0, 1))],
+      [submission('ada_2', [{ canvas: '7', login: 'al' }], labs.slice(1))],
+    );
+    expect(gradebookCsv(all)).toBe(
+      'submission,name,login,canvas,2A earned,2A days late,2A percent,2A,2B earned,2B days late,2B percent,2B,points,counts\r\n' +
+        'ada_1,ada,al,7,6,0,100,6,1.5,0,100,1.5,19.5,7.5\r\n',
+    );
+    const twice = [submission('ada', []), submission('ada', [])].map((one) => [one]);
+    expect(() => kept(...twice)).toThrow('ada has two grades for lab 2A');
+  });
+
+  it('names both submissions of a student who handed in twice', () => {
+    expect(() => kept([submission('ada', [ada]), submission('ada (1)', [ada])])).toThrow(
+      '"ada" and "ada (1)" belong to the same student',
+    );
+  });
+
+  /** Returns the late days of each student. */
+  async function daysLate(list: string): Promise<readonly (number | undefined)[]> {
+    const ames = { name: 'amesann', canvas: '11' };
+    const team = [{ login: 'cy' }, { login: 'di' }];
+    const grading: Partial<ResultsDirectory> = {
+      readAll: async () => [submission('amesann_11', [ames]), submission('team', team)],
+    };
+    const students = await readGradebook({
+      ...{ gradings: [grading as ResultsDirectory], audience: 'staff', safetyCap: 70 },
+      policy: { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, daysMax: 5 },
+      due: '2026-11-30T23:59:00Z',
+      times: [readClassList(Buffer.from(list), '')],
+    });
+    return students.map((student) => student.labs[0]?.days);
+  }
+
+  it.each(['11', 'amesann', 'amesann_11'])('finds a time by %s, and by a partner', async (key) => {
+    expect(await daysLate(`${key},2026-12-01T10:00Z\ndi,2026-12-02T10:00Z`)).toEqual([1, 2, 2]);
+  });
+
+  it('names the rows of a list of times that match nobody', async () => {
+    await expect(daysLate('ann,2026-12-01T10:00Z\ndi,2026-12-02T10:00Z')).rejects.toThrow(
+      'no submission time found for amesann_11; these rows of --submitted match nobody: ann.',
+    );
+  });
+
+  it('warns if an import will not recognize a student', () => {
+    const all = kept([submission('ada_101', [ada]), submission('cy', [{ login: 'cy' }])]);
+    for (const format of ['moodle', 'canvas']) {
+      expect(missingIds(format, all)).toEqual([expect.stringContaining('students: ada_101.')]);
+    }
+  });
+
+  it('takes the time of each grading from its own list, also by the name of the submission', async () => {
+    const gradings = labs.map(
+      (lab): Partial<ResultsDirectory> => ({
+        readAll: async () => [submission('ada_101', [ada], [lab])],
+      }),
+    );
+    const [student] = await readGradebook({
+      gradings: gradings as ResultsDirectory[],
+      audience: 'staff',
+      safetyCap: 70,
+      policy: { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, daysMax: 5 },
+      due: '2026-11-30T23:59:00Z',
+      times: ['Ada Lovelace,2026-11-30T10:00Z', 'ada_101,2026-12-02T10:00Z'].map((line) =>
+        readClassList(Buffer.from(line), ''),
+      ),
+    });
+    expect(student?.labs.map(({ days }) => days)).toEqual([0, 2]);
+  });
+
+  it('has a row for each person of a group', () => {
+    const all = kept([submission('Ada + Bo', [ada, bo])]);
+    const people = new Map(all.map(({ id, person }) => [id, [person]]));
+    const rows = canvas(all.map(resultsOf), { people }).split('\r\n').slice(2, 4);
+    expect(rows).toEqual(['Ada Lovelace,,,,,6,1.5', 'Bo Li,,,,,6,1.5']);
+  });
+});
+
+describe('students with the same name', () => {
+  const [one, other] = [
+    { name: 'Ada Li', login: 'al1' },
+    { name: 'Ada Li', login: 'al2' },
+  ];
+
+  it.each([
+    ['alone', { al1: [one], al2: [other] }],
+    ['with others', { red: [one, bo], blue: [other, ada] }],
+  ])('have a row each if they hand in %s', (_, submissions) => {
+    const gradings = [labs.slice(0, 1), labs.slice(1)].map((graded) =>
+      Object.entries(submissions).map(([id, people]) => submission(id, people, graded)),
+    );
+    const people = kept(...gradings).filter(({ person }) => person.name === 'Ada Li');
+    expect(people.map(({ person }) => person.login)).toEqual(['al1', 'al2']);
+    expect(people.map((each) => each.labs.length)).toEqual([2, 2]);
+    expect(new Set(people.map(({ id }) => id)).size).toBe(2);
+  });
+
+  it('have a row each if only their numbers differ', () => {
+    const people = ['101', '102'].map((moodle) => ({ name: 'Ada Li', moodle }));
+    const all = kept(people.map((person) => submission(`Ada Li_${person.moodle}`, [person])));
+    expect(all.map(({ person }) => person.moodle)).toEqual(['101', '102']);
+  });
+});
+
+describe('the grading worksheet of Moodle', () => {
+  const all = kept([submission('Ada Lovelace_101', [ada]), submission('eve', [])]);
+
+  it('is filled in any language, and keeps all other cells', () => {
+    const german = [
+      'ID,"Vollständiger Name",Status,Bewertung,Bestwertung,"Zuletzt geändert (Bewertung)","Feedback als Kommentar"',
+      'Teilnehmer/in101,"Ada Lovelace",Abgegeben,,"100,00",,',
+      'Teilnehmer/in103,"Cleo",,,"100,00",,',
+    ];
+    const rows = fillWorksheet(all, readTable(Buffer.from(german.join('\r\n')), '')).split('\r\n');
+    expect(rows[1]).toBe(
+      'Teilnehmer/in101,Ada Lovelace,Abgegeben,38.46,"100,00",,"Lab 2A: 6 of 18 points. 7 points, capped at 6: 2A.3 broke a safety rule. Lab 2B: 1.5 of 1.5 points."',
+    );
+    expect(rows[2]).toBe('Teilnehmer/in103,Cleo,,,"100,00",,');
+  });
+
+  it.each([
+    ['already has grades', '12.00', '100.00'],
+    ['was saved by a spreadsheet', '', '100'],
+  ])('is filled if it %s', (_, grade, maximum) => {
+    const rows = [
+      ['Identifier', 'Status', 'Grade', 'Maximum'],
+      ['Participant 101', 'Graded', grade, maximum],
+    ];
+    expect(fillWorksheet(all, rows)).toContain(`Participant 101,Graded,38.46,${maximum}`);
+  });
+
+  it('names the students who have no row', () => {
+    const warnings: string[] = [];
+    fillWorksheet(all, null, (line) => warnings.push(line));
+    expect(warnings).toEqual(['eve is not in the worksheet. Enter this grade by hand.']);
+  });
+
+  it('gets one lab of a term, with the participant numbers of its assignment', () => {
+    const term = kept(
+      [submission('Ada Lovelace_101', [ada], labs.slice(0, 1))],
+      [submission('Ada Lovelace_201', [{ ...ada, moodle: '201' }], labs.slice(1))],
+    );
+    expect(fillWorksheet(onlyLabs(['2B'], term), null)).toContain(
+      'Participant 201,Ada Lovelace,1.5,1.50,',
+    );
+    expect(() => onlyLabs(['2C'], term)).toThrow('no lab 2C, only 2A, 2B');
+  });
+
+  it('needs results with participant numbers', () => {
+    expect(() => fillWorksheet(kept([submission('eve', [])]), null)).toThrow('--roster');
+  });
+
+  it('is made from the names of the submissions', () => {
+    const [head, row, end] = fillWorksheet(all, null).split('\r\n');
+    expect(head).toBe(
+      'Identifier,Full name,Grade,Maximum grade,Last modified (grade),Feedback comments',
+    );
+    expect(row).toMatch(/^Participant 101,Ada Lovelace,7\.5,19\.50,,"Lab 2A/);
+    expect(end).toBe('');
+  });
+
+  it('must belong to the assignment', () => {
+    const sheet = (text: string): string => fillWorksheet(all, readTable(Buffer.from(text), ''));
+    expect(() => sheet('Identifier,Grade,Maximum\nParticipant 999,,100.00')).toThrow(
+      'nobody in the worksheet has results',
+    );
+    expect(() => sheet('name,grade\nada,1')).toThrow('this is not a grading worksheet');
+  });
+
+  it('has feedback files in folders with the names of the export', () => {
+    const zip = unzipSync(feedbackZip(all, new Map([['Ada Lovelace_101', 'Well done.']])));
+    expect(Object.entries(zip).map(([path, text]) => [path, strFromU8(text)])).toEqual([
+      ['Ada Lovelace_101_assignsubmission_file_/raft-labs.txt', 'Well done.'],
+    ]);
+  });
+});
+
+describe('a class list', () => {
+  const read = (text: string | Buffer): readonly Person[] =>
+    readClassList(Buffer.from(text), 'list.csv').map(({ person }) => person);
+
+  it.each<readonly [string, string, readonly Person[]]>([
+    [
+      'the gradebook of Canvas',
+      'Student,ID,SIS User ID,SIS Login ID,Section,Lab 2A (99)\n,,,,,Manual Posting\n    Points Possible,,,,,100\n"Lovelace, Ada",7,s7,al,1,\n"Student, Test",9,,x,1,\n',
+      [{ name: 'Lovelace, Ada', login: 'al', student: 's7', canvas: '7' }],
+    ],
+    [
+      'the worksheet of Moodle',
+      'Identifier,"Full name","Email address",Status,Grade,"Maximum Grade"\n"Participant 101","Ada Lovelace",ada@example.edu,,,100.00\n',
+      [{ name: 'Ada Lovelace', email: 'ada@example.edu', moodle: '101' }],
+    ],
+    [
+      'the roster of Gradescope',
+      'First Name,Last Name,SID,Email,Sections\nAda,Lovelace,7,ada@example.edu,1\n',
+      [{ name: 'Ada Lovelace', email: 'ada@example.edu', student: '7' }],
+    ],
+    [
+      'the roster of GitHub Classroom',
+      '"identifier","github_username","github_id","name"\n"s7","al","1",""\n',
+      [{ login: 'al', student: 's7' }],
+    ],
+    ['a list with one known heading', 'Username,Room\nada,1\n', [{ login: 'ada' }]],
+    ['logins without a heading', 'ada\nbob\n', [{ login: 'ada' }, { login: 'bob' }]],
+    [
+      'columns without a heading',
+      'Ada Lovelace;ada@example.edu\nBo;bo@example.edu',
+      [
+        { name: 'Ada Lovelace', email: 'ada@example.edu' },
+        { name: 'Bo', email: 'bo@example.edu' },
+      ],
+    ],
+  ])('can be %s', (_, text, people) => {
+    expect(read(text)).toEqual(people);
+    expect(read(`\uFEFF${text.replaceAll('\n', '\r\n')}`)).toEqual(people);
+    expect(read(Buffer.from(`\uFEFF${text}`, 'utf16le'))).toEqual(people);
+  });
+
+  it('can have a title above the headings, and line ends of several systems', () => {
+    const text = 'sep=,\nRaft labs\n\nStudent,Email\r\nAda,ada@gmail.com\nBo,bo@gmail.com\r\n';
+    expect(read(text)).toEqual([
+      { name: 'Ada', email: 'ada@gmail.com' },
+      { name: 'Bo', email: 'bo@gmail.com' },
+    ]);
+  });
+
+  it('must be text, and must name somebody', () => {
+    expect(() => read(Buffer.from([0x4a, 0xfc]))).toThrow(
+      'list.csv is not text in UTF-8; save it as',
+    );
+    expect(() => read('Student,ID\n')).toThrow('list.csv names nobody');
+  });
+});

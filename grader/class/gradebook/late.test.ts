@@ -1,0 +1,150 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { sample } from '../../report/formats/samples.test-helper.ts';
+import { ClassError } from '../class-error.ts';
+import { stored } from '../samples.test-helper.ts';
+import {
+  afterPolicy,
+  daysLate,
+  type LatePolicy,
+  type LateRules,
+  lateNotes,
+  percentKept,
+  pointsKept,
+  readPolicy,
+} from './late.ts';
+import { type Student, studentsOf } from './students.ts';
+
+const policy: LatePolicy = {
+  version: 1,
+  graceMinutes: 15,
+  freeDays: 1,
+  percentPerDay: 10,
+  daysMax: 5,
+};
+const HOUR = 3_600_000;
+
+describe('a late policy', () => {
+  it.each([
+    [-HOUR, 0, 100],
+    [0, 0, 100],
+    [HOUR / 4, 0, 100],
+    [HOUR / 4 + 1, 1, 100],
+    [24 * HOUR, 1, 100],
+    [24 * HOUR + 1, 2, 90],
+    [5 * 24 * HOUR, 5, 60],
+    [5 * 24 * HOUR + 1, 6, 0],
+  ])('counts %s ms as %s days, and keeps %s %% of the points', (ms, days, percent) => {
+    expect(daysLate(policy, ms)).toBe(days);
+    expect(percentKept(policy, days)).toBe(percent);
+  });
+
+  it('never gives more points to a later submission, and never more than it earned', () => {
+    const tenths = fc.integer({ min: 0, max: 5_000 });
+    const late = fc.integer({ min: -HOUR, max: 200 * HOUR });
+    fc.assert(
+      fc.property(tenths, late, late, (earned, one, other) => {
+        const kept = (ms: number): number =>
+          pointsKept(earned / 10, percentKept(policy, daysLate(policy, ms)));
+        expect(kept(Math.min(one, other))).toBeGreaterThanOrEqual(kept(Math.max(one, other)));
+        expect(kept(one)).toBeLessThanOrEqual(earned / 10);
+        expect(kept(-1)).toBe(earned / 10);
+      }),
+    );
+  });
+
+  it('can begin with a byte order mark', () => {
+    expect(readPolicy(`\uFEFF${JSON.stringify(policy)}`)).toEqual(policy);
+  });
+
+  it.each([
+    [{ extensions: { ada: { '2a': 3 } } }, '"2a" is not a lab'],
+    [{ due: { 'Lab 2A': '' } }, '"Lab 2A" is not a lab'],
+    [{ extension: {} }, '"extension" is unknown'],
+  ])('is refused with the misspelled name in %j', (change, says) => {
+    expect(() => readPolicy(JSON.stringify({ ...policy, ...change }))).toThrow(says);
+  });
+
+  it('is read from valid JSON only', () => {
+    expect(readPolicy(JSON.stringify(policy))).toEqual(policy);
+    const wrong = ['{', '{}', JSON.stringify({ ...policy, percentPerDay: 101 })];
+    for (const text of wrong) expect(() => readPolicy(text)).toThrow(ClassError);
+  });
+});
+
+describe('late days', () => {
+  const due = '2026-11-30T23:59:00+01:00';
+  const students = studentsOf([[stored('ada', sample()), stored('bob', sample())]]);
+
+  /** Applies a policy to two students with the same submission time. Returns days and percent of each lab. */
+  function apply(
+    submitted: string,
+    change: Partial<LatePolicy> = {},
+    all: readonly Student[] = students,
+  ): readonly string[] {
+    const rules: LateRules = {
+      policy: { ...policy, ...change },
+      due,
+      submittedBy: () => submitted,
+    };
+    return afterPolicy(all, rules).map(({ id, labs }) =>
+      [id, ...labs.map(({ days, percent }) => `${days}:${percent}`)].join(' '),
+    );
+  }
+
+  it('count from the due date of each lab', () => {
+    expect(apply('2026-12-02T22:00:00Z')).toEqual(['ada 2:90 2:90', 'bob 2:90 2:90']);
+    const dates = { due: { '2B': '2026-12-02T12:00:00Z' } };
+    expect(apply('2026-12-02T22:00:00Z', dates)).toEqual(['ada 2:90 1:100', 'bob 2:90 1:100']);
+  });
+
+  it('are fewer with an extension', () => {
+    const extensions = { ada: 1, bob: { '2B': 2 } };
+    expect(apply('2026-12-02T22:00:00Z', { extensions })).toEqual([
+      'ada 1:100 1:100',
+      'bob 2:90 0:100',
+    ]);
+    expect(() => apply(due, { extensions: { eva: 1 } })).toThrow(
+      'the late policy has an extension for eva, but this name matches no student',
+    );
+  });
+
+  it('use a budget in the order of the due dates', () => {
+    const change = { freeDays: 0, budgetDays: 3, due: { '2A': '2026-12-01T12:00:00Z' } };
+    expect(apply('2026-12-02T22:00:00Z', change)[0]).toBe('ada 2:100 2:90');
+    const [lab = { grade: { earned: 0 } }, ...labs] = students[0]?.labs ?? [];
+    const empty = {
+      id: 'eve',
+      person: {},
+      labs: [{ ...lab, grade: { ...lab.grade, earned: 0 } }, ...labs],
+    };
+    // A lab without points uses nothing of the budget.
+    expect(
+      apply('2026-12-02T22:00:00Z', { freeDays: 0, budgetDays: 2 }, [empty as Student]),
+    ).toEqual(['eve 2:80 2:100']);
+  });
+
+  it('are explained to late students only', () => {
+    const notesFor = (submitted: string): readonly string[] => [
+      ...lateNotes(afterPolicy(students, { policy, due, submittedBy: () => submitted })).values(),
+    ];
+    const [note] = notesFor('2026-12-02T22:00:00Z');
+    expect(note).toBe(
+      'Lab 2A: 2 days late, so you keep 90 % of your points, 5.4 of 6. Lab 2B: 2 days late, so you keep 90 % of your points, 1.3 of 1.5. The points for individual tests are shown without the deduction.',
+    );
+    expect(notesFor('2026-11-30T22:00:00Z')).toEqual([]);
+  });
+
+  it('need a time, unless the platform says that a submission is on time', () => {
+    const rules: LateRules = { policy, due, submittedBy: () => null };
+    expect(() => afterPolicy(students, rules)).toThrow('no submission time found for ada, bob');
+    const dated = studentsOf([
+      [
+        { ...stored('ada', sample()), isLate: false },
+        { ...stored('bob', sample()), submitted: '2026-12-01T01:00:00' },
+      ],
+    ]);
+    expect(afterPolicy(dated, rules).map(({ labs }) => labs[0]?.days)).toEqual([0, 1]);
+    expect(() => afterPolicy(dated, { ...rules, due: null })).toThrow('lab 2A has no due date');
+  });
+});

@@ -1,0 +1,229 @@
+/**
+ * Applies late penalties to stored grades. The stored grades do not change, so you can change the policy and apply it
+ * again.
+ */
+import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
+import { counted } from '../../report/words.ts';
+import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
+import { ClassError } from '../class-error.ts';
+import { findPerson } from '../intake/people.ts';
+import { readTime, zoneOf } from '../intake/times.ts';
+import type { Student, StudentLab } from './students.ts';
+
+const DAYS = { type: 'number', minimum: 0 } as const;
+
+const BY_LAB = { type: 'object', propertyNames: { pattern: '^[0-9][A-Z]$' } } as const;
+
+const POLICY = {
+  version: { const: 1 },
+  /** Minutes after the deadline in which a submission is still on time. */
+  graceMinutes: { type: 'number', minimum: 0 },
+  /** Late days without penalty, per lab. */
+  freeDays: { type: 'integer', minimum: 0 },
+  /** The percentage that each started late day deducts from the points. */
+  percentPerDay: { type: 'number', minimum: 0, maximum: 100 },
+  /** A submission that is later than this earns 0 points. */
+  daysMax: { type: 'integer', minimum: 0 },
+} as const;
+
+const OPTIONAL = {
+  /** Additional late days without penalty, for all labs together. */
+  budgetDays: { type: 'integer', minimum: 0 },
+  /** The due date of each lab. */
+  due: { ...BY_LAB, additionalProperties: { type: 'string' } },
+  /** Additional days for individual students: one number for all labs, or a number for each lab. */
+  extensions: {
+    type: 'object',
+    additionalProperties: {
+      ...BY_LAB,
+      ...DAYS,
+      type: ['number', 'object'],
+      additionalProperties: DAYS,
+    },
+  },
+} as const;
+
+export interface LatePolicy extends Readonly<Record<keyof typeof POLICY, number>> {
+  readonly budgetDays?: number;
+  readonly due?: Readonly<Record<string, string>>;
+  readonly extensions?: Readonly<Record<string, number | Readonly<Record<string, number>>>>;
+}
+
+const isPolicy = new Ajv2020({ allowUnionTypes: true }).compile<LatePolicy>({
+  type: 'object',
+  properties: { ...POLICY, ...OPTIONAL },
+  required: Object.keys(POLICY),
+  additionalProperties: false,
+});
+
+export function readPolicy(content: FileContent): LatePolicy {
+  let problem: string;
+  try {
+    const document = readJson(content);
+    if (isPolicy(document)) return document;
+    [problem = ''] = (isPolicy.errors ?? []).map(problemOf);
+  } catch (error) {
+    if (!(error instanceof JsonError)) throw error;
+    problem = `it is not JSON: ${error.message}`;
+  }
+  const example =
+    '{"version": 1, "graceMinutes": 15, "freeDays": 0, "percentPerDay": 10, "daysMax": 5}';
+  throw new ClassError(
+    `the late policy is not valid (${problem.trim()}); write it like this: ${example}`,
+  );
+}
+
+function problemOf({ instancePath, message, propertyName, params }: ErrorObject): string {
+  const { additionalProperty } = params;
+  if (additionalProperty !== undefined) return `the field "${additionalProperty}" is unknown`;
+  if (propertyName !== undefined) return `"${propertyName}" is not a lab such as "2A"`;
+  return `${instancePath} ${message}`;
+}
+
+const MINUTE = 60_000;
+const DAY = 24 * 60 * MINUTE;
+
+/** Returns the number of started late days, free days included. */
+export function daysLate(policy: LatePolicy, lateMs: number): number {
+  return lateMs <= policy.graceMinutes * MINUTE ? 0 : Math.ceil(lateMs / DAY);
+}
+
+/**
+ * Returns the percentage of the points that a submission keeps.
+ *
+ * @param budget - Additional late days without penalty.
+ */
+export function percentKept(policy: LatePolicy, days: number, budget = 0): number {
+  if (days > policy.daysMax) return 0;
+  return Math.max(0, 100 - Math.max(0, days - policy.freeDays - budget) * policy.percentPerDay);
+}
+
+/** Rounds down to a tenth, like all points. */
+export function pointsKept(earned: number, percent: number): number {
+  return Math.floor(Math.round(earned * 10 * percent) / 100) / 10;
+}
+
+/** A lab after the deduction. The points for individual scenarios do not change. */
+export interface KeptLab extends StudentLab {
+  /** The points before the deduction. */
+  readonly earned: number;
+  readonly days: number;
+  readonly percent: number;
+}
+
+export interface KeptStudent extends Student {
+  readonly labs: readonly KeptLab[];
+}
+
+export interface LateRules {
+  readonly policy: LatePolicy;
+  /** The due date of all labs for which the policy has none, with a time zone. */
+  readonly due: string | null;
+  /** The rows of the lists that match no student, for the error message. */
+  readonly unknownRows?: readonly string[];
+  /** The time of a submission, if a list has it. */
+  submittedBy(student: Student, lab: StudentLab): string | null;
+}
+
+/**
+ * Applies a policy to all grades.
+ *
+ * @throws ClassError if a due date or the time of a submission is missing.
+ */
+export function afterPolicy(all: readonly Student[], rules: LateRules): readonly KeptStudent[] {
+  const { policy } = rules;
+  const extensions = extensionsOf(all, policy);
+  const missing: string[] = [];
+  const kept = all.map((student) => {
+    const extended = extensions.get(student);
+    const labs = student.labs.map((lab) => {
+      const due = dueOf(lab.grade.id, rules);
+      const late = lateMs(lab, due, rules.submittedBy(student, lab));
+      if (late === null) missing.push(student.id);
+      const days = typeof extended === 'number' ? extended : (extended?.[lab.grade.id] ?? 0);
+      return { lab, due: readTime(due), days: daysLate(policy, (late ?? 0) - days * DAY) };
+    });
+    return { ...student, labs: withBudget(labs, policy) };
+  });
+  if (missing.length === 0) return kept;
+  const { unknownRows = [] } = rules;
+  const advice =
+    unknownRows.length === 0
+      ? 'list their times in a file, and name it with --submitted'
+      : `these rows of --submitted match nobody: ${quoted(unknownRows)}. Use the names from the first column of grades.csv`;
+  throw new ClassError(`no submission time found for ${quoted(missing)}; ${advice}`);
+}
+
+/** Lists names. A name such as `Lovelace, Ada` gets quotes. */
+function quoted(names: readonly string[]): string {
+  return [...new Set(names)].map((name) => (name.includes(',') ? `"${name}"` : name)).join(', ');
+}
+
+/** Returns the extensions of each student who has any. */
+function extensionsOf(all: readonly Student[], { extensions = {} }: LatePolicy) {
+  const found = new Map<Student, number | Readonly<Record<string, number>>>();
+  for (const [name, days] of Object.entries(extensions)) {
+    const person = findPerson(
+      name,
+      {},
+      all.map((one) => one.person),
+    );
+    const student = all.find((one) => one.id === name || one.person === person);
+    if (student === undefined) {
+      throw new ClassError(
+        `the late policy has an extension for ${name}, but this name matches no student, or more than one; use the name from the first column of grades.csv`,
+      );
+    }
+    found.set(student, days);
+  }
+  return found;
+}
+
+function dueOf(lab: string, { policy, due }: LateRules): string {
+  const own = policy.due?.[lab] ?? due;
+  if (own !== null) return own;
+  throw new ClassError(
+    `lab ${lab} has no due date; add it to the late policy, or add --due <time>`,
+  );
+}
+
+/** Returns the milliseconds after the due date; `null` if the time is not known. */
+function lateMs({ submitted, isLate }: StudentLab, due: string, listed: string | null) {
+  const time = listed ?? submitted;
+  if (time === null) return isLate === false ? 0 : null;
+  const dueTime = readTime(due);
+  return readTime(time, zoneOf(due)) - dueTime;
+}
+
+/** Spends the budget of late days on the labs in order of due date. A lab that earns no points uses none. */
+function withBudget(
+  labs: readonly { readonly lab: StudentLab; readonly due: number; readonly days: number }[],
+  policy: LatePolicy,
+): readonly KeptLab[] {
+  let budget = policy.budgetDays ?? 0;
+  return [...labs]
+    .sort((one, other) => one.due - other.due)
+    .map(({ lab, days }) => {
+      const { earned } = lab.grade;
+      const isLost = earned === 0 || days > policy.daysMax;
+      const used = isLost ? 0 : Math.min(budget, Math.max(0, days - policy.freeDays));
+      budget -= used;
+      const percent = percentKept(policy, days, used);
+      const grade = { ...lab.grade, earned: pointsKept(earned, percent) };
+      return { ...lab, grade, earned, days, percent };
+    });
+}
+
+/** Returns a note for each student who was late. */
+export function lateNotes(all: readonly KeptStudent[]): ReadonlyMap<string, string> {
+  const notes = all.map(({ id, labs }) => {
+    const late = labs.filter(({ days }) => days > 0);
+    const texts = late.map(({ grade, earned, days, percent }) => {
+      const when = `Lab ${grade.id}: ${counted(days, 'day')} late`;
+      return `${when}, so you keep ${percent} % of your points, ${grade.earned} of ${earned}.`;
+    });
+    const rest = 'The points for individual tests are shown without the deduction.';
+    return [id, texts.length === 0 ? '' : [...texts, rest].join(' ')] as const;
+  });
+  return new Map(notes.filter(([, text]) => text !== ''));
+}

@@ -1,0 +1,226 @@
+/** Lists the files in an archive. The archive is not trusted, and none of it is written to disk. */
+import { isUtf8 } from 'node:buffer';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { promisify } from 'node:util';
+import { gunzip } from 'node:zlib';
+import { extract, type Header } from 'tar-stream';
+import {
+  type Entry,
+  fromBufferPromise,
+  getFileNameLowLevel,
+  openPromise,
+  type ZipFile,
+} from 'yauzl';
+import { isIgnored } from '../../sandbox/paths.ts';
+import { isCode, isMachineFault, originalName } from './code-files.ts';
+import { isExportName } from './export-names.ts';
+import { checkedFiles, FILES_MAX, type HandedInFile, refused } from './handed-in.ts';
+import { printable, UnreadableError } from './unreadable.ts';
+
+/** The magic bytes that identify each format. An archive's file extension can be wrong. */
+const FORMATS: readonly (readonly [bytes: string, format: string])[] = [
+  ['504b0304', 'zip'],
+  ['504b0506', 'zip'],
+  ['1f8b', 'gz'],
+  ['377abcaf271c', '7z'],
+  ['526172211a07', 'rar'],
+  ['fd377a585a00', 'xz'],
+  ['425a68', 'bz2'],
+  ['28b52ffd', 'zst'],
+];
+const ENDING = /\.(zip|jar|tar|tgz|gz|7z|rar|t?xz|tbz2?|bz2|t?zst)$/i;
+
+/** The maximum size of an archive and of an unpacked tar, in bytes. A submission with all its packages is smaller. */
+const BYTES_MAX = 300_000_000;
+/** The maximum number of files in an archive, packages included. */
+const ENTRIES_MAX = 500_000;
+
+export function isArchive(path: string): boolean {
+  return ENDING.test(path);
+}
+
+/** Returns `anna` for `anna.tar.gz`. */
+export function withoutEnding(name: string): string {
+  return name.replace(ENDING, '').replace(/\.tar$/i, '');
+}
+
+/**
+ * Lists the files in an archive, with paths relative to its root.
+ *
+ * @throws UnreadableError if the archive is broken, has an unsupported format, or contains something forbidden.
+ */
+export async function filesInArchive(archive: HandedInFile): Promise<readonly HandedInFile[]> {
+  return checkedFiles(await allFilesIn(archive));
+}
+
+/** Like {@link filesInArchive}, but without the limits of one submission, because the archive may hold a class. */
+export async function allFilesIn(archive: HandedInFile): Promise<readonly HandedInFile[]> {
+  const where = printable(archive.path);
+  if (archive.size > BYTES_MAX) throw tooLarge(where);
+  const bytes = await archive.read();
+  if (bytes.length === 0) {
+    throw new UnreadableError('an empty file', 'the file is empty. Hand it in again.', where);
+  }
+  const start = bytes.subarray(0, 8).toString('hex');
+  const [, format = 'tar'] = FORMATS.find(([magic]) => start.startsWith(magic)) ?? [];
+  try {
+    if (format === 'zip') return await filesInZip(await fromBufferPromise(bytes, OPTIONS));
+    if (format === 'tar') return await filesInTar(bytes);
+    if (format === 'gz') {
+      const unpacked = await promisify(gunzip)(bytes, { maxOutputLength: BYTES_MAX });
+      return await filesInTar(unpacked);
+    }
+  } catch (error) {
+    throw explain(error, where);
+  }
+  const name = `a .${format} archive`;
+  throw new UnreadableError(name, `this is ${name}. Hand in a zip.`, where);
+}
+
+/** An open zip file on disk. It may be too large to fit in memory. */
+export interface OpenZip {
+  readonly files: readonly HandedInFile[];
+  close(): void;
+}
+
+/** Opens the archive of a whole class. The files of each submission are checked later. */
+export async function openZip(path: string): Promise<OpenZip> {
+  try {
+    const zip = await openPromise(path, { ...OPTIONS, autoClose: false });
+    return { files: await filesOfClass(zip), close: () => zip.close() };
+  } catch (error) {
+    throw explain(error, path);
+  }
+}
+
+/** Names are decoded here, because yauzl refuses a whole archive for one bad name. */
+const OPTIONS = { decodeStrings: false } as const;
+
+/**
+ * Lists the files of all submissions. One submission must not make the others unreadable. So files beyond the limit are
+ * left out, and the submission is refused later, when its files are counted.
+ */
+async function filesOfClass(zip: ZipFile): Promise<readonly HandedInFile[]> {
+  const files = new Map<string, HandedInFile>();
+  const limit = new FileLimit();
+  const ignored = new Set<string>();
+  for await (const entry of zip.eachEntry()) {
+    const path = nameOf(entry);
+    if (path.endsWith('/')) continue;
+    const parts = path.split('/');
+    const place = parts.findIndex(isIgnored);
+    const folder = parts.slice(0, place + 1).join('/');
+    // Keeps one file of each ignored folder, to show that there is a folder such as .git.
+    if (ignored.has(folder)) continue;
+    if (place >= 0) ignored.add(folder);
+    if (!limit.admits(parts)) continue;
+    const isTwice = files.has(path) && isCode(path);
+    files.set(path, isTwice ? refused(path, 'occurs twice') : fileInZip(zip, entry, path));
+  }
+  return [...files.values()];
+}
+
+/** Counts the files of each submission in the archive of a class, and admits one more than a submission may have. */
+class FileLimit {
+  /** The number of files by top folder, and by the name below it. */
+  readonly #counts = new Map<string, Map<string, number>>();
+
+  admits([top = '', below = '']: readonly string[]): boolean {
+    // A top folder that no platform has named is either one submission or the whole class.
+    const name = isExportName(top) ? '' : below;
+    const counts = this.#counts.get(top) ?? new Map<string, number>();
+    this.#counts.set(top, counts);
+    const count = counts.get(name) ?? 0;
+    if (count > FILES_MAX || counts.size > FILES_MAX) return false;
+    counts.set(name, count + 1);
+    return true;
+  }
+}
+
+async function filesInZip(zip: ZipFile): Promise<readonly HandedInFile[]> {
+  const files = new Map<string, HandedInFile>();
+  for await (const entry of zip.eachEntry()) {
+    if (zip.entriesRead > ENTRIES_MAX) throw new Error('too many files');
+    const path = nameOf(entry);
+    if (path.endsWith('/')) continue;
+    if (files.has(path) && isCode(path)) throw new Error(`it contains ${printable(path)} twice`);
+    files.set(path, fileInZip(zip, entry, path));
+  }
+  return [...files.values()];
+}
+
+function fileInZip(zip: ZipFile, entry: Entry, path: string): HandedInFile {
+  // Zip files from Unix store the type of a file in the upper half of its attributes.
+  const type = (entry.externalFileAttributes >>> 16) & 0o170000;
+  if (type === 0o120000) return refused(path, 'is a link', 'forbidden');
+  if (type !== 0 && type !== 0o100000) return refused(path, 'is not a file', 'forbidden');
+  const read = async (): Promise<Buffer> => {
+    if (entry.isEncrypted()) {
+      const text = 'the archive has a password. Pack it without one.';
+      throw new UnreadableError('an archive with a password', text);
+    }
+    try {
+      // The stream fails if the file is larger than declared.
+      return await buffer(await zip.openReadStreamPromise(entry));
+    } catch (error) {
+      throw explain(error, printable(path));
+    }
+  };
+  return { path, size: entry.uncompressedSize, read };
+}
+
+/** Decodes an entry's name. Archives from a Mac use UTF-8 without setting the UTF-8 flag. */
+function nameOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): string {
+  const flags = isUtf8(fileNameRaw) ? generalPurposeBitFlag | 0x800 : generalPurposeBitFlag;
+  return getFileNameLowLevel(flags, fileNameRaw, extraFields, false).normalize('NFC');
+}
+
+/** Lists the files of a tar. A tar has no table of contents, so all files that may be needed stay in memory. */
+async function filesInTar(bytes: Buffer): Promise<readonly HandedInFile[]> {
+  const files = new Map<string, HandedInFile>();
+  const entries = extract();
+  Readable.from([bytes]).pipe(entries);
+  for await (const entry of entries) {
+    const path = pathInTar(entry.header.name);
+    const isNeeded =
+      (isCode(originalName(path)) || isArchive(path)) && !path.split('/').some(isIgnored);
+    const content = isNeeded ? await buffer(entry) : Buffer.of();
+    entry.resume();
+    if (entry.header.type === 'directory') continue;
+    // tar stores a file that it has already packed as a hard link.
+    const { type, linkname } = entry.header;
+    const linked = type === 'link' ? files.get(pathInTar(linkname ?? '')) : undefined;
+    files.set(
+      path,
+      linked === undefined ? fileInTar(entry.header, path, content) : { ...linked, path },
+    );
+  }
+  return [...files.values()];
+}
+
+function pathInTar(name: string): string {
+  return name.replace(/^(\.\/)+/, '').normalize('NFC');
+}
+
+function fileInTar({ type, size }: Header, path: string, content: Buffer): HandedInFile {
+  if (type === 'symlink' || type === 'link') return refused(path, 'is a link', 'forbidden');
+  if (type !== 'file' && type !== 'contiguous-file') {
+    return refused(path, 'is not a file', 'forbidden');
+  }
+  return { path, size, read: async () => content };
+}
+
+function tooLarge(where: string): UnreadableError {
+  const text = `the archive is larger than ${BYTES_MAX / 1_000_000} MB. Hand in only your Raft.`;
+  return new UnreadableError('an archive that is too large', text, where);
+}
+
+function explain(error: unknown, where: string): unknown {
+  if (!(error instanceof Error) || error instanceof UnreadableError) return error;
+  if (isMachineFault(error)) return error;
+  if ('code' in error && error.code === 'ERR_BUFFER_TOO_LARGE') return tooLarge(where);
+  const reason = printable(error.message).replace(/[.?!]+$/, '');
+  const text = `the archive cannot be unpacked: ${reason}. Pack it again.`;
+  return new UnreadableError('a broken archive', text, where);
+}

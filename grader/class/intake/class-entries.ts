@@ -1,0 +1,152 @@
+/** Lists the top-level files and folders of a class's submissions, in a folder or an exported archive. */
+import { lstat, readdir, readFile } from 'node:fs/promises';
+import { basename, extname, join } from 'node:path';
+import { isIgnored } from '../../sandbox/paths.ts';
+import { ClassError } from '../class-error.ts';
+import { allFilesIn, isArchive, openZip } from './archives.ts';
+import { isExportName } from './export-names.ts';
+import { filesInFolder, type HandedInFile } from './handed-in.ts';
+import { UnreadableError } from './unreadable.ts';
+
+/** A file or folder at the top of the class. */
+export interface ClassEntry {
+  readonly name: string;
+  readonly isFolder: boolean;
+  /** Lists the files of a folder, or the file itself. */
+  files(): Promise<readonly HandedInFile[]>;
+  /** Lists the content of a folder or archive, as if it were the class. */
+  open(): Promise<ClassEntries>;
+}
+
+export interface ClassEntries {
+  readonly entries: readonly ClassEntry[];
+  /** Closes the archive that contains the entries. */
+  close(): void;
+}
+
+/** The file in which Gradescope names the students of each submission. */
+export const GRADESCOPE_METADATA = 'submission_metadata.yml';
+
+/** Lists a folder or archive of submissions. Unwraps any inner folder or archive that holds the whole class. */
+export async function openClass(path: string): Promise<ClassEntries> {
+  const found = await lstat(path).catch((error: NodeJS.ErrnoException) => {
+    throw new ClassError(`cannot read the submissions in ${path} (${error.code})`);
+  });
+  if (found.isFile() && !isArchive(path)) {
+    throw new ClassError(`${path} is not a folder or an archive; name one with all submissions`);
+  }
+  const named = found.isFile() ? fileOnDisk(path, found.size) : folderOnDisk(path);
+  const opened = await named.open().catch((error: unknown) => {
+    if (!(error instanceof UnreadableError)) throw error;
+    throw new ClassError(`cannot read the submissions: ${error.message}`);
+  });
+  const inner = await unwrapped(opened);
+  // The archive of a single submission.
+  if (found.isFile() && !(await isClass(inner.entries))) {
+    inner.close();
+    return { entries: [named], close: () => {} };
+  }
+  return inner;
+}
+
+async function unwrapped(opened: ClassEntries): Promise<ClassEntries> {
+  const [entry, ...others] = opened.entries.filter(({ name }) => !isIgnored(name));
+  if (entry === undefined || others.length > 0) return opened;
+  if (!entry.isFolder && !isArchive(entry.name)) return opened;
+  const inner = await entry.open().catch((error: unknown) => {
+    if (error instanceof UnreadableError) return opened;
+    throw error;
+  });
+  if (inner === opened) return opened;
+  // An archive often has a single folder that contains the class.
+  const found = entry.isFolder ? inner : await unwrapped(inner);
+  if (!(await isClass(found.entries))) return opened;
+  const close = (): void => {
+    found.close();
+    opened.close();
+  };
+  return unwrapped({ entries: found.entries, close });
+}
+
+/** True if the names come from a course platform, or if several entries look like submissions. */
+async function isClass(entries: readonly ClassEntry[]): Promise<boolean> {
+  const shown = entries.filter(({ name }) => !isIgnored(name));
+  if (shown.some(({ name }) => name === GRADESCOPE_METADATA || isExportName(name))) {
+    return true;
+  }
+  // The folder of one student can contain several copies of a Raft.
+  if (shown.some(({ name }) => name === 'raft.ts' || name === 'package.json')) return false;
+  let submissions = 0;
+  for (const entry of shown.filter(({ name }) => name !== 'skeleton')) {
+    const files = await entry.files().catch(() => []);
+    if (files.some(({ path }) => isArchive(path) || basename(path) === 'raft.ts')) submissions += 1;
+    if (submissions > 1) return true;
+  }
+  return false;
+}
+
+function folderOnDisk(path: string): ClassEntry {
+  return {
+    name: basename(path),
+    isFolder: true,
+    files: () => filesInFolder(path),
+    open: async () => {
+      const entries: ClassEntry[] = [];
+      for (const name of (await readdir(path)).sort()) {
+        const place = join(path, name);
+        const found = await lstat(place);
+        if (found.isDirectory()) entries.push(folderOnDisk(place));
+        else if (found.isSymbolicLink()) entries.push(linkOnDisk(name));
+        else entries.push(fileOnDisk(place, found.size));
+      }
+      return { entries, close: () => {} };
+    },
+  };
+}
+
+function fileOnDisk(path: string, size: number): ClassEntry {
+  const name = basename(path);
+  const file: HandedInFile = { path: name, size, place: path, read: () => readFile(path) };
+  return {
+    ...entryOf(name, [file]),
+    open: async () => {
+      if (extname(name).toLowerCase() !== '.zip') return entriesOf(await allFilesIn(file));
+      const { files, close } = await openZip(path);
+      return { ...entriesOf(files), close };
+    },
+  };
+}
+
+/** Returns an entry that cannot be read, because a link could point to somebody else's submission. */
+function linkOnDisk(name: string): ClassEntry {
+  const refuse = async (): Promise<never> => {
+    const text = 'the submission is a link. Hand in the folder itself.';
+    throw new UnreadableError('a link or a device', text, null, 'forbidden');
+  };
+  return { name, isFolder: true, files: refuse, open: refuse };
+}
+
+/** Groups the files of an archive by their first folder. */
+function entriesOf(files: readonly HandedInFile[]): ClassEntries {
+  const entries = new Map<string, HandedInFile[]>();
+  for (const file of files) {
+    const [name = ''] = file.path.split('/');
+    const inner = entries.get(name) ?? [];
+    inner.push(file);
+    entries.set(name, inner);
+  }
+  const sorted = [...entries].sort(([one], [other]) => (one < other ? -1 : 1));
+  return { entries: sorted.map(([name, inner]) => entryOf(name, inner)), close: () => {} };
+}
+
+/** Returns an entry whose files are known. */
+function entryOf(name: string, files: readonly HandedInFile[]): ClassEntry {
+  const [first] = files;
+  const isFolder = first?.path !== name;
+  const inner = isFolder
+    ? files.map((file) => ({ ...file, path: file.path.slice(name.length + 1) }))
+    : files;
+  const open = async (): Promise<ClassEntries> =>
+    entriesOf(isFolder || first === undefined ? inner : await allFilesIn(first));
+  return { name, isFolder, files: async () => inner, open };
+}

@@ -1,0 +1,116 @@
+/** The names of files and folders in the exports of course platforms. They say who handed something in, and when. */
+import type { Person } from '../../report/formats/person.ts';
+import { defined } from './people.ts';
+
+export interface ExportName {
+  /** The same for everything that the person handed in. */
+  readonly id: string;
+  readonly person: Person;
+  /** `null` if the platform does not mark late submissions in the name. */
+  readonly isLate: boolean | null;
+  /** The time of the submission as in the name, without a time zone; `null` if the name has none. */
+  readonly submitted: string | null;
+  /** The name that the student gave the file; empty for a folder. */
+  readonly file: string;
+  /** The start of the name, which all files of a Blackboard attempt share; `null` on other platforms. */
+  readonly attempt: string | null;
+}
+
+/**
+ * The patterns of each platform. The student chooses the end of a name, so each pattern ends the platform's part as
+ * early as it can.
+ */
+const PLATFORMS: readonly (readonly RegExp[])[] = [
+  // Moodle: `Ada Lovelace_1234501_assignsubmission_file_`, a folder or the start of a file's name
+  [/^(?<name>.+?)_(?<moodle>\d+)_assignsubmission_[a-z]+_?(?<file>.*)$/su],
+  // Blackboard: `gradebook_Raft_ada_attempt_2026-11-30-22-15-00_raft.zip`. Comes before Canvas, because a course
+  // name can contain numbers.
+  [/^(?<attempt>.+?_(?<login>[^_]+)_attempt_(?<time>\d{4}(?:-\d\d){5}))(?:_(?<file>.+)|\.txt)$/s],
+  // Canvas: `anon_Ab3dE_67890_raft.zip`, `lovelaceada_LATE_12345_67890_raft.zip`, or `lovelaceada_12345_text.html`
+  [
+    /^(?:(?<late>LATE|late)_)?(?<name>anon_(?!\d+_\d+_)\w{5})_(?:\d+_)?(?<file>.+)$/s,
+    /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?:(?<late>LATE|late)_)?(?<canvas>\d+)_(?:\d+_)(?<file>.+)$/su,
+    /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?:(?<late>LATE|late)_)?(?<canvas>\d+)_(?<file>(?:text|link)\.html)$/u,
+  ],
+  // Brightspace: `39451-12345 - Ada Lovelace - Nov 30, 2026 1015 PM`, a folder or the start of a file's name. In some
+  // countries, the time is `30 November, 2026 2215`. Other exports have no time.
+  [
+    /^\d+-(?<number>\d+) - (?<name>.+?) - (?<time>\w+ \w+, \d{4} \d{3,4}(?: [AP]M)?)(?: - (?<file>.+))?$/s,
+  ],
+  [/^\d+-(?<number>\d+) - (?<name>.+?) - (?<file>.+\.\w+)$/s],
+  // Sakai: `Lovelace, Ada(ada)`, a folder
+  [/^(?<name>[^(]+, [^(]+)\((?<login>[^()]+)\)(?<file>)$/],
+];
+
+/** The maximum length of a name, in characters. No platform writes longer ones, and they would be slow to match. */
+const NAME_MAX = 1_000;
+
+/**
+ * Reads all names of one export. The result has no entry for a name that no platform writes.
+ *
+ * A student can name a file so that it also looks like another student's file on another platform. The real platform's
+ * pattern matches every name, so the pattern that matches the most names wins.
+ *
+ * @param mayBeBlackboard - False in a regrade of another platform's export. A student's file may be the only one then,
+ *   and Blackboard would win the tie, because its names can start with anything.
+ */
+export function readExportNames(
+  texts: readonly string[],
+  mayBeBlackboard: boolean,
+): ReadonlyMap<string, ExportName> {
+  const readings = PLATFORMS.map((patterns) =>
+    texts.flatMap((text) => {
+      const name = readExportName(text, patterns);
+      return name === null || (name.attempt !== null && !mayBeBlackboard)
+        ? []
+        : [[text, name] as const];
+    }),
+  );
+  const names = new Map<string, ExportName>();
+  for (const [text, name] of readings.sort((one, other) => other.length - one.length).flat()) {
+    if (!names.has(text)) names.set(text, name);
+  }
+  return names;
+}
+
+/** True if a platform writes such names. */
+export function isExportName(text: string): boolean {
+  return readExportName(text, PLATFORMS.flat()) !== null;
+}
+
+function readExportName(text: string, patterns: readonly RegExp[]): ExportName | null {
+  if (text.length > NAME_MAX) return null;
+  for (const pattern of patterns) {
+    const found = pattern.exec(text)?.groups;
+    if (found === undefined) continue;
+    const { name, login, canvas, moodle, number, late, time, file = '', attempt = null } = found;
+    // `ada_2026_11_30.zip` has a date where Canvas would put its ids.
+    if (/^20\d\d$/.test(canvas ?? '') && /_20\d\d_\d\d?_\d/.test(text)) continue;
+    const parts = [login ?? name, moodle ?? canvas ?? number].filter((part) => part !== undefined);
+    return {
+      id: parts.join('_'),
+      person: defined({ name, login, canvas, moodle }),
+      isLate: 'late' in found ? late !== undefined : null,
+      submitted: time === undefined ? null : timeOf(time),
+      file,
+      attempt,
+    };
+  }
+  return null;
+}
+
+const MONTHS = 'janfebmaraprmayjunjulaugsepoctnovdec';
+
+/** Returns `2026-11-30T22:15:00` for `2026-11-30-22-15-00`, `Nov 30, 2026 1015 PM` and `30 November, 2026 2215`. */
+function timeOf(text: string): string {
+  const [, date, ...clock] = /^(\d{4}-\d\d-\d\d)-(\d\d)-(\d\d)-(\d\d)$/.exec(text) ?? [];
+  if (date !== undefined) return `${date}T${clock.join(':')}`;
+  const [, year = '', hour = '', minute = '', half] =
+    /, (\d{4}) (\d{1,2})(\d\d)(?: ([AP])M)?$/.exec(text) ?? [];
+  const [day = ''] = /\d+/.exec(text) ?? [];
+  const [month = ''] = /[a-z]{3}/i.exec(text) ?? [];
+  const two = (number: number | string): string => `${number}`.padStart(2, '0');
+  const hours = half === undefined ? hour : (Number(hour) % 12) + (half === 'P' ? 12 : 0);
+  const place = Math.floor(MONTHS.indexOf(month.toLowerCase()) / 3) + 1;
+  return `${year}-${two(place)}-${two(day)}T${two(hours)}:${minute}:00`;
+}

@@ -1,0 +1,219 @@
+/** Matches the submissions of a class to the people on its class list. */
+import { PERSON_FIELDS, type Person } from '../../report/formats/person.ts';
+import {
+  contains,
+  defined,
+  findPerson,
+  isSamePerson,
+  isWeakMatch,
+  otherWordsIn,
+} from './people.ts';
+import { type ClassSubmission, idOf } from './submissions.ts';
+
+/** Returns a class list with one row for each student, and one spelling for each group. */
+export function tidied(list: readonly Person[]): readonly Person[] {
+  return withSameGroupNames(distinct(list));
+}
+
+/** Removes duplicate rows, such as those for a student in two sections. Rows with different names are never merged. */
+function distinct(list: readonly Person[]): readonly Person[] {
+  return list.filter(
+    (person, at) =>
+      !list.slice(0, at).some((one) => one.name === person.name && isSamePerson(one, person)),
+  );
+}
+
+/** Gives each group its first spelling in the list, so that `Team 1` and `team1` are one group. */
+function withSameGroupNames(list: readonly Person[]): readonly Person[] {
+  const spellings = new Map<string, string>();
+  return list.map((person) => {
+    if (person.group === undefined) return person;
+    const key = person.group
+      .normalize('NFKC')
+      .toLowerCase()
+      .replace(/\s+/g, ' ')
+      .replace(/(?<!\d)\s|\s(?!\d)|\.$/g, '');
+    const group = spellings.get(key) ?? person.group;
+    spellings.set(key, group);
+    return { ...person, group };
+  });
+}
+
+/** The maximum size of a group that shares a submission. Platforms also call tutorial sections "groups". */
+export const GROUP_MAX = 5;
+
+/** The groups that are too large to share a submission. */
+export function tutorialsIn(list: readonly Person[]): readonly string[] {
+  const groups = new Set(list.flatMap(({ group }) => group ?? []));
+  return [...groups].filter(
+    (name) => list.filter(({ group }) => group === name).length > GROUP_MAX,
+  );
+}
+
+/** Adds the people who handed in nothing, and fills in everybody else's details from the class list. */
+export function withClassList(
+  submissions: readonly ClassSubmission[],
+  list: readonly Person[],
+): {
+  readonly submissions: readonly ClassSubmission[];
+  readonly partners: readonly string[];
+} {
+  const tutorials = tutorialsIn(list);
+  const inTeams = list.filter(({ group }) => group !== undefined && !tutorials.includes(group));
+  const numbers = new Set(
+    submissions.flatMap(({ people }) => people.flatMap(({ moodle }) => moodle ?? [])),
+  );
+  // Moodle numbers the participants of each assignment anew. The numbers of another assignment are useless.
+  const isOtherAssignment =
+    numbers.size > 0 && !list.some(({ moodle = '' }) => numbers.has(moodle));
+  const usable = (person: Person): Person =>
+    isOtherAssignment ? defined({ ...person, moodle: undefined }) : person;
+  const context = { list: list.map(usable), inTeams: inTeams.map(usable), submissions };
+  const filled = submissions.map((one) => ({ ...matched(one, context), exported: one.people }));
+  const known = withoutReplaced(filled, isListedAs);
+  const missing = context.list.filter(
+    (person) =>
+      !known.some(
+        ({ people, match }) => match !== 'none' && people.some((one) => isListedAs(one, person)),
+      ),
+  );
+  const candidates = missing.filter(({ group }) => inTeams.some((one) => one.group === group));
+  const shared = known.map((submission) =>
+    withPartners(submission, { known, missing: candidates }),
+  );
+  const people = new Set(shared.flatMap((submission) => submission.people));
+  const partners = missing.filter((person) => people.has(person));
+  const ids = new Set(known.map(({ id }) => id));
+  const absent = emptySubmissions(
+    missing.filter((person) => !people.has(person) && !ids.has(idOf(idFor(person)))),
+  );
+  const all = [...shared, ...absent].sort((one, other) => (one.id < other.id ? -1 : 1));
+  return { submissions: all, partners: partners.map(idFor) };
+}
+
+/** Returns a submission without attempts for each person. If two have the same id, the second gets a number. */
+function emptySubmissions(people: readonly Person[]): readonly ClassSubmission[] {
+  const ids = people.map((person) => idOf(idFor(person)));
+  return people.map((person, at) => {
+    const id = idOf(idFor(person));
+    const namesakes = ids.slice(0, at).filter((other) => other === id).length;
+    return {
+      id: namesakes === 0 ? id : `${id} (${namesakes + 1})`,
+      people: [person],
+      attempts: [],
+    };
+  });
+}
+
+/** True if the first record was filled in from the second, or if both share an id. */
+function isListedAs(one: Person, listed: Person): boolean {
+  return (
+    isSamePerson(one, listed) ||
+    PERSON_FIELDS.every((field) => (listed[field] ?? one[field]) === one[field])
+  );
+}
+
+interface MatchContext {
+  readonly list: readonly Person[];
+  /** The people on the list whose group is small enough to share a submission. */
+  readonly inTeams: readonly Person[];
+  readonly submissions: readonly ClassSubmission[];
+}
+
+/** Returns a submission with its people as the class list describes them. */
+function matched(
+  submission: ClassSubmission,
+  { list, inTeams, submissions }: MatchContext,
+): ClassSubmission {
+  const { id, people } = submission;
+  // Names that somebody typed, such as `ada+bob`.
+  const typed = id
+    .split(/[+&]|(?<![\p{L}\p{N}])and(?![\p{L}\p{N}])/u)
+    .map((name) => ({ name, person: defined({}) }));
+  const named = people.length === 0 ? typed : people.map((person) => ({ name: id, person }));
+  const matches = named.map(({ name, person }) => {
+    const { moodle } = person;
+    const possible = list.filter(
+      (one) => moodle === undefined || (one.moodle ?? moodle) === moodle,
+    );
+    return { person, listed: findPerson(name, person, possible) };
+  });
+  if (matches.every(({ listed }) => listed === undefined)) {
+    const members = inTeams.filter(({ group = '' }) => isNamed(submission, group));
+    return { ...submission, ...(members.length > 0 ? { people: members } : { match: 'none' }) };
+  }
+  const all = matches.map(({ person, listed }) => ({ ...person, ...listed }));
+  const filled = { ...submission, people: all.filter((person) => Object.keys(person).length > 0) };
+  return people.length === 0 && isDoubtful(filled, submissions)
+    ? { ...filled, match: 'partial' }
+    : filled;
+}
+
+/**
+ * Removes people from their earlier submissions if they have a new one. A doubtful match replaces nothing.
+ *
+ * @param isSame - Compares two people who were found on the class list.
+ */
+export function withoutReplaced(
+  all: readonly ClassSubmission[],
+  isSame = isSamePerson,
+): readonly ClassSubmission[] {
+  const current = all.filter(({ isEarlier, match }) => !isEarlier && match !== 'partial');
+  return all.flatMap((submission) => {
+    if (!submission.isEarlier || submission.match === 'partial') return submission;
+    const isReplaced = (person: Person): boolean =>
+      current.some(({ people }) =>
+        people.some((one) => (submission.match === 'none' ? isSamePerson : isSame)(one, person)),
+      );
+    if (!submission.people.some(isReplaced)) return submission;
+    const people = submission.people.filter((person) => !isReplaced(person));
+    return people.length === 0 ? [] : { ...submission, people, exported: people };
+  });
+}
+
+/** Words that students add to their names in the name of a file. */
+const USUAL_WORD =
+  /\d|^(.|and|raft|labs?|project|final|main|master|skeleton|submission|solution|copy|late)$/u;
+
+/** True if the name of a submission has only one word of a student's name, and a strange one, as in `Bob Jones`. */
+function isDoubtful({ id, people }: ClassSubmission, all: readonly ClassSubmission[]): boolean {
+  const isCommon = (word: string): boolean =>
+    all.filter((one) => contains(one.id, word)).length > 2;
+  const isStrange = (word: string): boolean => !USUAL_WORD.test(word) && !isCommon(word);
+  return (
+    people.some((person) => isWeakMatch(id, person)) && otherWordsIn(id, people).some(isStrange)
+  );
+}
+
+/** True for the names `lab-raft-red`, `Red` and, from Canvas, `red`, if the group is called `Red`. */
+function isNamed({ id, people }: ClassSubmission, group: string): boolean {
+  const letters = (text: string): string => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+  const [person] = people;
+  if (letters(person?.name ?? id) === letters(group)) return true;
+  // `Anna Red` from a platform is not in the group `Red`. A group called `2` would also match `lab-2-ada`.
+  return person === undefined && /\p{L}/u.test(group) && contains(id, group);
+}
+
+/** If this is a group's only submission, adds the members who handed in nothing. */
+function withPartners(
+  submission: ClassSubmission,
+  {
+    known,
+    missing,
+  }: { readonly known: readonly ClassSubmission[]; readonly missing: readonly Person[] },
+): ClassSubmission {
+  const partners = missing.filter(({ group }) => {
+    const ofGroup = known.filter(({ people }) => people.some((one) => one.group === group));
+    return ofGroup.length === 1 && ofGroup[0] === submission;
+  });
+  return { ...submission, people: [...submission.people, ...partners] };
+}
+
+/** Returns the name that this person's submission would have, so that a late submission keeps the same id. */
+export function idFor(person: Person): string {
+  const { name = '', canvas, moodle, student, login, email } = person;
+  // Canvas writes `Lovelace, Ada` as `lovelaceada`.
+  if (canvas !== undefined) return `${name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '')}_${canvas}`;
+  if (name !== '' && (moodle ?? student) !== undefined) return `${name}_${moodle ?? student}`;
+  return login ?? email ?? student ?? name;
+}

@@ -1,0 +1,130 @@
+/** The class-grading tasks that run in a reader (a sandboxed process): finding a Raft, and fingerprinting it. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Skill, skill } from '../../grade/reader/serve.ts';
+import {
+  type ErrorData,
+  errorData,
+  isRecord,
+  isText,
+  isTexts,
+  parseErrorData,
+  type Task,
+} from '../../grade/reader-messages.ts';
+import { fingerprintsOf } from '../similar/fingerprints.ts';
+import { fingerprintText } from '../similar/syntax-file.ts';
+import { checkedFiles, type HandedInFile } from './handed-in.ts';
+import { CODE_MAX } from './imported-files.ts';
+import { oldHashOf } from './old-hash.ts';
+import { type OpenedFiles, openFiles } from './open-files.ts';
+import { UnreadableError } from './unreadable.ts';
+
+interface OpenInput {
+  /** All files in the submission. The reader requests the ones that it needs by index. */
+  readonly files: readonly Pick<HandedInFile, 'path' | 'size'>[];
+  /** The folder to which requested files are copied, each named after its index. */
+  readonly folder: string;
+  /** See `findRaft`. */
+  readonly skeleton: readonly string[];
+  /** See `OpeningOptions`. */
+  readonly hasOldHash: boolean;
+}
+
+/** An {@link UnreadableError} as data. */
+interface Problem extends ErrorData {
+  readonly reason: string;
+}
+
+type OpenOutput = Pick<OpenedFiles, 'folder' | 'notes' | 'hasUnusedFiles' | 'hash'> & {
+  /** Names and contents. The contents are in base64. */
+  readonly code: readonly (readonly [name: string, content: string])[];
+  readonly problem: Problem | null;
+};
+
+export const OPEN: Task<OpenInput, OpenOutput> = {
+  name: 'open',
+  check(output) {
+    if (!isRecord(output)) return null;
+    const { folder, notes, hasUnusedFiles, hash, code } = output;
+    const problem = output['problem'] === null ? null : parseProblem(output['problem']);
+    const isRight =
+      isText(folder) &&
+      isTexts(notes) &&
+      typeof hasUnusedFiles === 'boolean' &&
+      isText(hash) &&
+      Array.isArray(code) &&
+      code.every(isCodeFile) &&
+      (problem !== null || output['problem'] === null);
+    return isRight ? { folder, notes, hasUnusedFiles, hash, code, problem } : null;
+  },
+};
+
+/** Validates a file from the reader. The grader writes it to disk, so its path must stay inside the folder. */
+function isCodeFile(file: unknown): file is OpenOutput['code'][number] {
+  if (!Array.isArray(file) || file.length !== 2) return false;
+  const [name, content] = file;
+  if (!isText(name) || !isText(content, 2 * CODE_MAX)) return false;
+  const [checked, ...others] = checkedFiles([{ path: name, size: 0, read: refuse }]);
+  return checked !== undefined && others.length === 0 && !name.includes('\\');
+}
+
+async function refuse(): Promise<never> {
+  throw new Error('only the name counts');
+}
+
+function parseProblem(value: unknown): Problem | null {
+  const data = parseErrorData(value);
+  if (data === null || !isRecord(value)) return null;
+  const { reason } = value;
+  return isText(reason) ? { ...data, reason } : null;
+}
+
+export function problemData(error: UnreadableError): Problem {
+  return { ...errorData(error), reason: error.reason };
+}
+
+export function problemFrom({ reason, text, where, verdict }: Problem): UnreadableError {
+  return new UnreadableError(reason, text, where, verdict);
+}
+
+const opening: Skill = skill(OPEN, async ({ files, folder, skeleton, hasOldHash }, want) => {
+  const handedIn = files.map((file, at): HandedInFile => {
+    const read = async (): Promise<Buffer> => {
+      const problem = await want(at);
+      if (problem !== null) throw problemFrom(problem as Problem);
+      return readFile(join(folder, `${at}`));
+    };
+    return { ...file, read };
+  });
+  const { code, problem, ...others } = await openFiles(async () => handedIn, new Set(skeleton));
+  const oldHash = hasOldHash ? await oldHashOf(handedIn) : null;
+  return {
+    ...others,
+    hash: oldHash ?? others.hash,
+    code: [...code].map(([name, content]) => [name, content.toString('base64')] as const),
+    problem: problem === null ? null : problemData(problem),
+  };
+});
+
+interface FingerprintsInput {
+  readonly folder: string;
+  /** See `contractFolder`. */
+  readonly contract: string;
+  /** See `skeletonRuns`. */
+  readonly skeleton: readonly string[];
+}
+
+/** The maximum number of fingerprints. The largest submission has fewer. */
+const FINGERPRINTS_MAX = 100_000;
+
+/** Returns the lines of syntax.txt. */
+export const TAKE_FINGERPRINTS: Task<FingerprintsInput, readonly string[]> = {
+  name: 'take fingerprints',
+  check: (output) => (isTexts(output, FINGERPRINTS_MAX) ? output : null),
+};
+
+const fingerprinting: Skill = skill(TAKE_FINGERPRINTS, async ({ folder, contract, skeleton }) =>
+  (await fingerprintsOf(folder, new Set(skeleton), { contract })).map(fingerprintText),
+);
+
+export const classSkills: readonly Skill[] = [opening, fingerprinting];

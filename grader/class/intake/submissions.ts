@@ -1,0 +1,211 @@
+/** The submissions of a class, in the layouts that course platforms export. */
+import { createHash } from 'node:crypto';
+import type { Person } from '../../report/formats/person.ts';
+import { visible } from '../../report/visible.ts';
+import { isIgnored } from '../../sandbox/paths.ts';
+import { isArchive, withoutEnding } from './archives.ts';
+import { attemptsOf, filesOf, type Part } from './attempts.ts';
+import { type ClassEntry, GRADESCOPE_METADATA, openClass } from './class-entries.ts';
+import { isText } from './code-files.ts';
+import { type ExportName, readExportNames } from './export-names.ts';
+import { type GradescopeSubmission, readGradescope } from './gradescope.ts';
+import type { HandedInFile } from './handed-in.ts';
+
+export interface ClassSubmission {
+  /** The name of the submission in all results. */
+  readonly id: string;
+  /** The people who handed it in together; empty if the submission was named by hand. */
+  readonly people: readonly Person[];
+  /** The people as the export names them. A regrade matches them again. Absent without a class list. */
+  readonly exported?: readonly Person[];
+  /** Absent without a class list, and if the list clearly names the people. */
+  readonly match?: DoubtfulMatch;
+  /** Set in a regrade, if the submission is from the earlier grading and not from the new export. */
+  readonly isEarlier?: true;
+  /** Oldest first; empty if nothing was handed in. */
+  readonly attempts: readonly Attempt[];
+}
+
+/** `none`: nobody on the class list matches. `partial`: somebody matches only a part of a name that was typed by hand. */
+export type DoubtfulMatch = 'none' | 'partial';
+
+export interface Attempt {
+  /** The time of the submission, if the export has it. Some platforms leave out the time zone. */
+  readonly submitted: string | null;
+  /** `null` if the platform does not say. */
+  readonly isLate: boolean | null;
+  files(): Promise<readonly HandedInFile[]>;
+}
+
+/** A class as it was handed in. */
+export interface HandedInClass {
+  /** Sorted by id. */
+  readonly submissions: readonly ClassSubmission[];
+  /** The names of files and folders that belong to no submission. */
+  readonly ignored: readonly string[];
+  /** Closes the archive with the submissions. */
+  close(): void;
+}
+
+/**
+ * Finds the submissions in a folder or archive. Several files from one person form one submission.
+ *
+ * @param earlier - The submissions of an earlier grading of this class.
+ */
+export async function findSubmissions(
+  path: string,
+  earlier: readonly ClassSubmission[] = [],
+): Promise<HandedInClass> {
+  const { entries, close } = await openClass(path);
+  const metadata = await metadataIn(entries);
+  // The other platforms put a number into the names.
+  const mayBeBlackboard = !earlier.some(
+    ({ id, people: [person] }) => person !== undefined && /_\d+$/.test(id) && id !== person.login,
+  );
+  const names = readExportNames(
+    entries.map(({ name }) => name),
+    mayBeBlackboard,
+  );
+  const blackboard = await blackboardLogins(entries, names);
+  const found = new Map<string, { readonly people: readonly Person[]; readonly parts: Part[] }>();
+  const ignored: string[] = [];
+  for (const entry of entries) {
+    if (entry.name === GRADESCOPE_METADATA) continue;
+    const about = describe(entry, { metadata, names, blackboard });
+    if (about === null) {
+      ignored.push(entry.name);
+      continue;
+    }
+    const same = found.get(about.id);
+    if (same === undefined) found.set(about.id, { people: about.people, parts: [about.part] });
+    else same.parts.push(about.part);
+  }
+  const logins = await loginsOf(entries, earlier);
+  const submissions = [...found].map(([id, { people, parts }]): ClassSubmission => {
+    const login = logins.get(id);
+    return {
+      id,
+      people: login === undefined ? people : [{ login }],
+      attempts: attemptsOf(parts).map((attempt) => ({
+        submitted: attempt[0]?.submitted ?? null,
+        isLate: attempt[0]?.isLate ?? null,
+        files: () => filesOf(attempt),
+      })),
+    };
+  });
+  submissions.sort((one, other) => (one.id < other.id ? -1 : 1));
+  return { submissions, ignored, close };
+}
+
+/**
+ * Returns the GitHub logins by repository name. GitHub Classroom names each repository with a common prefix and the
+ * login, as in `lab-raft-octocat`.
+ *
+ * @param earlier - Earlier submissions. Their repositories have the same prefix.
+ */
+async function loginsOf(
+  entries: readonly ClassEntry[],
+  earlier: readonly ClassSubmission[],
+): Promise<ReadonlyMap<string, string>> {
+  const names: string[] = [];
+  for (const { name, isFolder, open } of entries) {
+    if (!isFolder || isIgnored(name)) continue;
+    const inner = await open().catch(() => null);
+    if (inner?.entries.some((one) => one.name === '.git') === true) names.push(name);
+  }
+  const known = earlier.filter(({ id, people }) => id.endsWith(`-${people[0]?.login}`));
+  const [first = '', ...others] = [...names, ...known.map(({ id }) => id)];
+  let start = first.lastIndexOf('-') + 1;
+  while (start > 0 && !others.every((name) => name.startsWith(first.slice(0, start)))) {
+    start = first.slice(0, start - 1).lastIndexOf('-') + 1;
+  }
+  if (start === 0 || others.length === 0) return new Map();
+  return new Map(names.map((name) => [name, name.slice(start)]));
+}
+
+/** The maximum size of the text file of a Blackboard attempt, in bytes. It contains the student's comments. */
+const RECEIPT_MAX = 1_000_000;
+
+/**
+ * Returns the login for each Blackboard attempt. Reads it from the attempt's text file, which begins with `Name: Ada
+ * Lovelace (ada)`. In a file name, a login such as `a_l` cannot be separated from the assignment name.
+ */
+async function blackboardLogins(
+  entries: readonly ClassEntry[],
+  names: ReadonlyMap<string, ExportName>,
+): Promise<ReadonlyMap<string, string>> {
+  const logins = new Map<string, string>();
+  for (const { name, files } of entries) {
+    const attempt = names.get(name)?.attempt ?? null;
+    if (attempt === null || name !== `${attempt}.txt`) continue;
+    const [receipt] = await files().catch(() => []);
+    if (receipt === undefined || receipt.size > RECEIPT_MAX) continue;
+    const [first = ''] = `${await receipt.read().catch(() => '')}`.split('\n', 1);
+    const login = first.slice(first.lastIndexOf('(') + 1, first.lastIndexOf(')'));
+    if (attempt.includes(`_${login}_attempt_`)) logins.set(attempt, login);
+  }
+  return logins;
+}
+
+async function metadataIn(
+  entries: readonly ClassEntry[],
+): Promise<ReadonlyMap<string, GradescopeSubmission>> {
+  const [file] = (await entries.find(({ name }) => name === GRADESCOPE_METADATA)?.files()) ?? [];
+  return file === undefined ? new Map() : readGradescope((await file.read()).toString('utf8'));
+}
+
+/** The facts that an export has about its files and folders. */
+interface ExportFacts {
+  readonly metadata: ReadonlyMap<string, GradescopeSubmission>;
+  readonly names: ReadonlyMap<string, ExportName>;
+  /** See `blackboardLogins`. */
+  readonly blackboard: ReadonlyMap<string, string>;
+}
+
+/** Returns who handed in a file or folder; `null` if it is not a submission. */
+function describe(
+  entry: ClassEntry,
+  { metadata, names, blackboard }: ExportFacts,
+): { readonly id: string; readonly people: readonly Person[]; readonly part: Part } | null {
+  const { name, isFolder } = entry;
+  if (isIgnored(name)) return null;
+  const exported = names.get(name);
+  if (exported !== undefined) {
+    const { id, person, file, attempt, ...about } = exported;
+    const part = { entry, ...about, file: isFolder ? '' : file || name };
+    const login = blackboard.get(attempt ?? '');
+    if (login !== undefined) return { id: idOf(login), people: [{ login }], part };
+    return { id: idOf(id), people: [person], part };
+  }
+  if (!isFolder && !isArchive(name) && !isText(name)) return null;
+  const { people = [], submitted = null } = metadata.get(name) ?? {};
+  const [first] = people;
+  const number = first?.student ?? first?.email ?? name;
+  const id = first === undefined ? nameOf(entry) : `${namesOf(people)}_${number}`;
+  const part = { entry, file: isFolder ? '' : name, submitted, isLate: null };
+  return { id: idOf(id), people, part };
+}
+
+/** Returns `ada` for `ada`, `ada.zip` and `ada.ts`. */
+function nameOf({ name, isFolder }: ClassEntry): string {
+  return isFolder ? name : withoutEnding(name).replace(/\.m?[jt]s$/, '');
+}
+
+function namesOf(people: readonly Person[]): string {
+  return people.map(({ name = '' }) => name).join(' + ');
+}
+
+/** The maximum length of a name, in characters and in bytes. A file system accepts 255 bytes. */
+const ID_MAX = { characters: 100, bytes: 200 } as const;
+
+/** Makes a name that every file system accepts. */
+export function idOf(text: string): string {
+  const name = visible(text.normalize('NFC'))
+    .replace(/[/\\:*?"<>|\n]/g, '-')
+    .replace(/^\./, '-');
+  if (name.length <= ID_MAX.characters && Buffer.byteLength(name) <= ID_MAX.bytes) return name;
+  const hash = createHash('sha256').update(name).digest('hex');
+  const short = Buffer.from(name.slice(0, ID_MAX.characters)).subarray(0, ID_MAX.bytes);
+  // Truncation may have split the last character.
+  return `${short.toString('utf8').replace(/\uFFFD+$/, '')}-${hash.slice(0, 8)}`;
+}

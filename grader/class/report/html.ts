@@ -1,0 +1,154 @@
+/**
+ * HTML pages. Some of their content comes from students, so all text is escaped, and the pages forbid images,
+ * connections, and all scripts except one.
+ */
+import { createHash } from 'node:crypto';
+import { wellFormed } from '../../report/formats/text.ts';
+import { visible } from '../../report/visible.ts';
+
+/** Escapes a text for HTML, between tags or in a quoted attribute. Makes control characters visible. */
+export function htmlText(text: string): string {
+  return visible(text).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+}
+
+/** A link to a file of a submission, for a page in the results folder. */
+export function submissionLink(id: string, file: string, text: string): string {
+  const path = `submissions/${encodeURIComponent(wellFormed(id))}/${file}`;
+  return `<a href="${htmlText(path)}">${htmlText(text)}</a>`;
+}
+
+/** @param title - Plain text. The body is HTML. */
+export function page(title: string, body: readonly string[]): string {
+  const script = createHash('sha256').update(SCRIPT).digest('base64');
+  const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${script}'`;
+  return [
+    '<!doctype html>',
+    '<html lang="en">',
+    '<meta charset="utf-8">',
+    `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
+    '<meta name="viewport" content="width=device-width, initial-scale=1">',
+    `<title>${htmlText(title)}</title>`,
+    `<style>${STYLE}</style>`,
+    '<main>',
+    `<h1>${htmlText(title)}</h1>`,
+    ...body,
+    '</main>',
+    `<script>${SCRIPT}</script>`,
+    '</html>',
+    '',
+  ].join('\n');
+}
+
+/** Sorts tables by a column, and filters students by name. The page also works without this script. */
+const SCRIPT = `
+for (const head of document.querySelectorAll('table.sorted thead th')) {
+  const button = document.createElement('button');
+  button.append(...head.childNodes);
+  head.append(button);
+  button.addEventListener('click', () => {
+    const down = head.getAttribute('aria-sort') === 'descending';
+    for (const other of head.parentNode.children) other.removeAttribute('aria-sort');
+    head.setAttribute('aria-sort', down ? 'ascending' : 'descending');
+    const body = head.closest('table').tBodies[0];
+    const key = (row) => row.cells[head.cellIndex].textContent.trim();
+    const rows = [...body.rows].sort((a, b) => {
+      const order = key(a).localeCompare(key(b), undefined, { numeric: true });
+      return down ? order : -order;
+    });
+    body.append(...rows);
+  });
+}
+const search = document.querySelector('#search');
+if (search !== null) {
+  search.hidden = false;
+  const map = document.querySelector('table.map');
+  search.querySelector('input').addEventListener('input', ({ target }) => {
+    const wanted = target.value.trim().toLowerCase();
+    const isWanted = (text) => text.toLowerCase().includes(wanted);
+    for (const row of document.querySelectorAll('#grades tbody tr')) {
+      row.hidden = !isWanted(row.cells[0].textContent);
+    }
+    if (map === null) return;
+    const names = [...map.tHead.rows[0].cells].map((cell) => cell.textContent);
+    for (const row of map.rows) {
+      for (const cell of row.cells) {
+        if (cell.cellIndex > 1) cell.hidden = !isWanted(names[cell.cellIndex]);
+      }
+    }
+  });
+}
+`;
+
+const STYLE = `
+:root { color-scheme: light dark; --ink: #1d2129; --quiet: #5d6573; --paper: #ffffff; --card: #f6f7f9;
+  --line: #dde1e7; --link: #1f5fbf; --bar: #7ea3e6;
+  --pass: #d3ecd9; --part: #fbe5ab; --fail: #f4b9b1; --none: #e6e8ec; }
+@media (prefers-color-scheme: dark) {
+  :root { --ink: #e4e7ec; --quiet: #9aa3b2; --paper: #14171c; --card: #1c2027;
+    --line: #333a45; --link: #86b4ff; --bar: #4d78c4;
+    --pass: #1d4a2c; --part: #6a5315; --fail: #7d2e26; --none: #2b3039; }
+}
+* { box-sizing: border-box; }
+body { font: 15px/1.5 system-ui, sans-serif; color: var(--ink); background: var(--paper);
+  margin: 0 auto; padding: 2rem 1.5rem 4rem; max-width: 80rem; }
+h1 { font-size: 1.6rem; margin: 0; } h2 { font-size: 1.2rem; margin: 2.5rem 0 .6rem; }
+h3 { font-size: 1rem; margin: 1.4rem 0 .3rem; } p { margin: .3rem 0 .8rem; max-width: 50rem; }
+a { color: var(--link); } .quiet { color: var(--quiet); }
+nav { margin: .8rem 0; } nav a { margin-right: 1.2rem; white-space: nowrap; }
+.tiles { display: flex; flex-wrap: wrap; gap: .7rem; margin: 1.2rem 0; padding: 0; list-style: none; }
+.tiles li { background: var(--card); border: 1px solid var(--line); border-radius: .5rem; padding: .5rem 1rem; }
+.tiles b { display: block; font-size: 1.5rem; line-height: 1.3; font-variant-numeric: tabular-nums; }
+ul.plain { list-style: none; padding: 0; margin: 0; }
+ul.plain > li { border-top: 1px solid var(--line); padding: .45rem 0; }
+ul.plain > li:has(> div) { display: grid; grid-template-columns: 7rem 1fr; }
+table { border-collapse: collapse; } .wide { overflow: auto; }
+th, td { padding: .25rem .7rem; text-align: left; vertical-align: top; border-bottom: 1px solid var(--line); }
+tbody th { font-weight: normal; } td.n, .texts, #grades th, .spread th { white-space: nowrap; }
+#grades tr > :first-child { position: sticky; left: 0; background: var(--paper) padding-box; }
+.n { text-align: right; font-variant-numeric: tabular-nums; } td.bar { min-width: 6rem; } td.remark { color: var(--quiet); font-size: .85rem; min-width: 20rem; }
+thead th { font-size: .85rem; color: var(--quiet); font-weight: 600; vertical-align: bottom; }
+th button { font: inherit; color: inherit; background: none; border: 0; padding: 0; cursor: pointer; text-align: inherit; }
+th button:hover { text-decoration: underline; }
+th[aria-sort=ascending] button::after { content: " ▲"; } th[aria-sort=descending] button::after { content: " ▼"; }
+.spread td { width: 18rem; }
+.bar { background: linear-gradient(var(--bar), var(--bar)) no-repeat left bottom / var(--part-of-all) 4px; }
+#search input { font: inherit; padding: .3rem .6rem; width: min(22rem, 100%); color: inherit;
+  background: var(--card); border: 1px solid var(--line); border-radius: .4rem; }
+.map { border-collapse: separate; border-spacing: 1px; font-size: 12px; }
+div:has(> .map) { max-height: 85vh; border: 1px solid var(--line); border-radius: .4rem; }
+.map th, .map td { border: 0; padding: 0 .35rem; white-space: nowrap; }
+.map th { background: var(--paper); }
+.map td { min-width: 1.25rem; text-align: center; padding: 0; }
+.map td a { display: block; color: inherit; text-decoration: none; }
+.map td a:hover { outline: 2px solid var(--link); }
+.map tbody tr:hover th { color: var(--link); }
+.map thead th { position: sticky; top: 0; z-index: 1; padding: .3rem 0; }
+.map thead th:first-child { left: 0; z-index: 2; padding: .3rem; }
+.map thead a { writing-mode: vertical-rl; transform: rotate(180deg); max-height: 11rem; overflow: hidden;
+  text-overflow: ellipsis; color: inherit; text-decoration: none; }
+.map tbody th { position: sticky; left: 0; } .map tbody th.lab { font-weight: bold; padding-top: .6rem; }
+.map tr:target th { background: var(--part); }
+td.pass { font-size: 0; }
+.pass { background: var(--pass); } .part { background: var(--part); }
+.fail { background: var(--fail); } .none { background: var(--none); }
+.key { max-width: none; } .key b { display: inline-block; min-width: 1.4em; text-align: center; font-weight: normal; }
+.key span { margin-right: 1rem; white-space: nowrap; }
+section { border-top: 1px solid var(--line); padding: .8rem 0; scroll-margin-top: 1rem; }
+section:target { background: var(--card); }
+mark { display: block; color: inherit; background: var(--part); } mark a { color: inherit; }
+mark:target { outline: 3px solid var(--link); outline-offset: -3px; }
+.sides { display: grid; grid-template-columns: 1fr 1fr; gap: 1rem; }
+.sides section { height: 85vh; overflow: auto; } .sides pre { white-space: pre-wrap; overflow-wrap: anywhere; }
+.sides section > h2 { font-size: 1.2rem; margin: 0; } .sides pre, mark { padding: 0 .4rem; } mark { margin: 0 -.4rem; }
+@media (max-width: 50rem) { .sides { grid-template-columns: 1fr; } .sides section { height: 42vh; } }
+section > h2 { font-size: 1rem; margin: .6rem 0 .3rem; }
+pre { font: 13px/1.45 ui-monospace, monospace; overflow: auto; margin: .3rem 0; }
+code { background: var(--card); padding: 0 .25rem; overflow-wrap: anywhere; }
+summary { cursor: pointer; }
+@media (max-width: 50rem) {
+  body { padding: 1rem 1rem 3rem; } th, td { padding: .25rem .35rem; } td.bar { min-width: 4rem; }
+  ul.plain > li:has(> div) { display: block; } pre { white-space: pre-wrap; overflow-wrap: anywhere; }
+  .map tbody th span { display: none; } .map tbody th.lab { max-width: 0; overflow: visible; }
+}
+@media print { div:has(> .map), .wide { max-height: none; overflow: visible; border: 0; } #search { display: none; } }
+`;

@@ -1,0 +1,106 @@
+/**
+ * Fingerprints of submissions, which reveal copying even if names, comments and layout were changed.
+ *
+ * The fingerprints are hashes of runs, which here are sequences of syntax nodes. Only the smallest of every ten
+ * consecutive hashes is kept ("winnowing": Schleimer, Wilkerson, Aiken, 2003). This leaves few enough to store, and two
+ * submissions that share 35 nodes in a row always share a fingerprint.
+ */
+import { SubmissionError } from '../../run/submission-error.ts';
+import { type BundleOptions, bundle, scriptOf } from '../../sandbox/bundle.ts';
+import { type SyntaxRun, syntaxRuns } from '../../sandbox/code-fingerprint.ts';
+import type { CodeFingerprint } from './syntax-file.ts';
+import { type CodeText, textsIn } from './texts.ts';
+
+const WINDOW = 10;
+/**
+ * The length of a fingerprint, in hexadecimal digits. With eight, two submissions rarely share a fingerprint by chance.
+ */
+const DIGITS = 8;
+/** Once a fingerprint has this many lines, further occurrences of its code are not recorded. */
+const LINES_MAX = 500;
+
+/** Returns all runs of syntax nodes in the skeleton. Every submission has them, so they are no sign of copying. */
+export async function skeletonRuns(folder: string): Promise<ReadonlySet<string>> {
+  return new Set((await runsIn(folder)).flat().map(({ hash }) => hash));
+}
+
+/** Returns a submission's fingerprints, sorted by hash. Ignores code from the skeleton. */
+export async function fingerprintsOf(
+  folder: string,
+  skeleton: ReadonlySet<string>,
+  options: BundleOptions = {},
+): Promise<readonly CodeFingerprint[]> {
+  return chosenFrom(await runsIn(folder, options), skeleton);
+}
+
+/**
+ * Returns the fingerprints of one of the kit's Rafts in every form that students might obtain: source files, and
+ * minified bundles with and without the loop guard, as in lab 2T's panel.
+ */
+export async function fingerprintsOfKnown(
+  folder: string,
+  skeleton: ReadonlySet<string>,
+): Promise<readonly string[]> {
+  const { script } = await scriptOf(folder, { minify: true });
+  const { code } = await bundle(folder, { minify: true });
+  const files = (await textsIn(folder)).filter(({ path }) => !path.includes('.test.'));
+  const whole = [script, `export default ${code}`].map((text) => ({ text, linesBefore: 0 }));
+  return chosenFrom(await runsOf([...files, ...whole]), skeleton).map(({ hash }) => hash);
+}
+
+function chosenFrom(
+  files: readonly (readonly SyntaxRun[])[],
+  skeleton: ReadonlySet<string>,
+): readonly CodeFingerprint[] {
+  const chosen = new Map<string, Set<number>>();
+  for (const all of files) {
+    const runs = all.filter(({ hash }) => !skeleton.has(hash));
+    for (let at = 0; at === 0 || at + WINDOW <= runs.length; at += 1) {
+      const [least] = runs
+        .slice(at, at + WINDOW)
+        .sort((one, other) => (one.hash < other.hash ? -1 : 1));
+      if (least === undefined) continue;
+      const hash = least.hash.slice(0, DIGITS);
+      const lines = chosen.get(hash) ?? new Set();
+      chosen.set(hash, lines);
+      if (lines.size < LINES_MAX) for (const line of least.lines) lines.add(line);
+    }
+  }
+  return [...chosen]
+    .map(([hash, lines]) => ({ hash, lines: [...lines].sort((one, other) => one - other) }))
+    .sort((one, other) => (one.hash < other.hash ? -1 : 1));
+}
+
+/**
+ * Returns the runs of each file, and those of the bundle. A file can be written so that only the bundler can parse it,
+ * but the bundle is the code that is graded. Its runs have no lines.
+ *
+ * @returns No runs if the bundle cannot be parsed. The report then names the submission.
+ */
+async function runsIn(
+  folder: string,
+  options: BundleOptions = {},
+): Promise<readonly (readonly SyntaxRun[])[]> {
+  const files = await runsOf(await textsIn(folder));
+  const built = await scriptOf(folder, options).catch((error: unknown) => {
+    if (error instanceof SubmissionError) return null;
+    throw error;
+  });
+  if (built === null) return files;
+  const runs = await syntaxRuns(built.script).catch(() => []);
+  return runs.length === 0 ? [] : [...files, runs.map(({ hash }) => ({ hash, lines: [] }))];
+}
+
+/** Returns the runs of each text. A text that cannot be parsed has none. */
+async function runsOf(
+  texts: readonly Pick<CodeText, 'text' | 'linesBefore'>[],
+): Promise<readonly (readonly SyntaxRun[])[]> {
+  const files: (readonly SyntaxRun[])[] = [];
+  for (const { text, linesBefore } of texts) {
+    const runs = await syntaxRuns(text).catch(() => []);
+    files.push(
+      runs.map(({ hash, lines }) => ({ hash, lines: lines.map((line) => linesBefore + line) })),
+    );
+  }
+  return files;
+}

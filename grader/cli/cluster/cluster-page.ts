@@ -1,0 +1,71 @@
+/** The server for the page that shows a running cluster. */
+import { randomUUID } from 'node:crypto';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import { viewerFile } from '../../pages/viewer-files.ts';
+import { KeyClient } from '../../real/key-client.ts';
+import { type KeyOperation, withShortRequests } from '../../real/key-service.ts';
+import type { RealCluster } from '../../real/real-cluster.ts';
+import { answer, bodyOf, openStream, PageError, startPageServer } from '../common/page-server.ts';
+
+/** The timeout for a request to the key-value store, in milliseconds. An election takes far less time. */
+const ANSWER_MAX_MS = 10_000;
+/** A page that falls more than this many bytes behind is disconnected. */
+const UNREAD_MAX = 10_000_000;
+
+/**
+ * Serves the page on a free port.
+ *
+ * @param act - Carries out a command, such as `kill s1`.
+ */
+export function startClusterPage(
+  cluster: RealCluster,
+  act: (command: string) => Promise<unknown>,
+): Promise<Server> {
+  return startPageServer(0, async (request, response) => {
+    switch (`${request.method} ${request.url}`) {
+      case 'GET /':
+        answer(response, 200, 'text/html', await viewerFile('grader/viewer/cluster/cluster.tsx'));
+        break;
+      case 'GET /events':
+        sendEvents(cluster, response);
+        break;
+      case 'POST /commands':
+        await act(await bodyOf(request));
+        answer(response, 200, 'text/plain', '');
+        break;
+      default:
+        answer(response, 200, 'application/json', await askStore(cluster, request));
+    }
+  });
+}
+
+/** Sends the newest events and all that follow, as the lines of a trace. */
+function sendEvents({ live }: RealCluster, response: ServerResponse): void {
+  openStream(response);
+  const end = live.watch((lines) => {
+    const text = lines.map((line) => `data: ${JSON.stringify(line, withShortRequests)}\n`).join('');
+    // A page that lost its connection reconnects and continues with the newest events.
+    if (response.writableLength > UNREAD_MAX) response.destroy();
+    else response.write(`${text}\n`);
+  });
+  response.on('close', end);
+}
+
+/** Writes or reads a key, and returns the answer as JSON. */
+async function askStore(cluster: RealCluster, request: IncomingMessage): Promise<string> {
+  const operation = await operationOf(request);
+  const { servers } = cluster.run;
+  const client = new KeyClient(randomUUID(), () => servers.map((one) => cluster.addressOf(one)));
+  const found = await client.call(operation, AbortSignal.timeout(ANSWER_MAX_MS));
+  if (found !== undefined) return JSON.stringify(found);
+  throw new PageError(504, 'No answer within 10 s. Is there a leader with a majority?');
+}
+
+async function operationOf(request: IncomingMessage): Promise<KeyOperation> {
+  const [, name] = /^\/kv\/([^/?]+)$/.exec(request.url ?? '') ?? [];
+  if (name === undefined) throw new PageError(404, 'There is no such page.');
+  const key = decodeURIComponent(name);
+  if (request.method === 'GET') return { type: 'get', key };
+  if (request.method === 'PUT') return { type: 'put', key, value: await bodyOf(request) };
+  throw new PageError(405, 'Use GET or PUT.');
+}

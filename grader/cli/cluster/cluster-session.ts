@@ -1,0 +1,128 @@
+/** Runs real servers, executes the commands that the user types, and judges the run at the end. */
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { ReadMode } from '../../real/reads.ts';
+import { canPause, RealCluster } from '../../real/real-cluster.ts';
+import { addressOf } from '../common/page-server.ts';
+import { openInBrowser } from '../common/picture.ts';
+import { print } from '../common/terminal.ts';
+import { startClusterPage } from './cluster-page.ts';
+import { prepareSubmission, withDisks } from './prepare-submission.ts';
+import { reportRealRun } from './verdict.ts';
+
+export interface ClusterCommandOptions {
+  readonly servers: number;
+  readonly port?: number;
+  readonly reads: ReadMode;
+  /** Opens the page of the cluster in a browser. */
+  readonly open?: true;
+}
+
+const HELP = [
+  'Type a command here:',
+  '  kill s1     crash a server, as kill -9 does     start s1    start it again',
+  '  pause s1    stop its process for a while        resume s1   let it continue',
+  '  cut s1      partition it from the others        heal        end all partitions',
+  '  stop        stop all servers, and check the rules; Ctrl-C does the same',
+];
+
+/**
+ * Runs the servers until the user stops them.
+ *
+ * @param input - The commands, one per line.
+ * @returns The exit code: 1 if the Raft broke a rule.
+ */
+export async function runCluster(
+  folder: string,
+  { servers: size, open: opens, ...options }: ClusterCommandOptions,
+  input: NodeJS.ReadableStream,
+): Promise<0 | 1> {
+  const submission = await prepareSubmission(folder);
+  if (submission === null) return 1;
+  return withDisks(async (disks) => {
+    const cluster = await RealCluster.open({
+      ...{ ...submission, ...options, size, folder: disks, showsOutput: true, isWatched: true },
+      onEnd: (server, problem) =>
+        print([`${server} is down: ${problem}.`, `To start it again, type: start ${server}`]),
+    });
+    const act = async (command: string): Promise<void> => print(await obey(cluster, command));
+    const page = await startClusterPage(cluster, act);
+    const address = addressOf(page);
+    print([...introduction(cluster, address), ...HELP]);
+    if (opens) await openInBrowser(address);
+    await actUntilStopped(act, input);
+    page.close();
+    page.closeAllConnections();
+    return reportRealRun(await cluster.stop(), { folder, subject: submission.subject });
+  });
+}
+
+function introduction(cluster: RealCluster, page: string): readonly string[] {
+  const { servers } = cluster.run;
+  const address = cluster.addressOf(servers[0] ?? '');
+  return [
+    `Your Raft runs as ${servers.length} servers. Watch them in your browser: ${page}`,
+    'Or try them in another terminal:',
+    '',
+    `  curl -L -X PUT -d hello ${address}/kv/greeting`,
+    `  curl -L ${address}/kv/greeting`,
+    `  curl ${address}/status`,
+    '',
+    ...servers.map((server) => `  ${addressLine(cluster, server)}`),
+    '',
+  ];
+}
+
+/** `s1  http://127.0.0.1:8001  process 4711` */
+function addressLine(cluster: RealCluster, server: ServerId): string {
+  return `${server}  ${cluster.addressOf(server)}  process ${cluster.pidOf(server)}`;
+}
+
+async function actUntilStopped(
+  act: (command: string) => Promise<void>,
+  input: NodeJS.ReadableStream,
+): Promise<void> {
+  const stopping = new AbortController();
+  const stop = (): void => stopping.abort();
+  process.once('SIGINT', stop).once('SIGTERM', stop);
+  const { signal } = stopping;
+  for await (const line of createInterface({ input, signal })) {
+    if (line.trim() === 'stop') stop();
+    else if (!signal.aborted) await act(line.trim());
+  }
+  // Without a terminal, the input can end immediately. The servers then run until a signal arrives.
+  if (!signal.aborted) await once(signal, 'abort');
+  process.off('SIGINT', stop).off('SIGTERM', stop);
+}
+
+/** Carries out a command, such as `kill s1`. Returns lines that say what happened. */
+export async function obey(cluster: RealCluster, line: string): Promise<readonly string[]> {
+  const [name = '', server = ''] = line.split(/\s+/);
+  if (name === '') return [];
+  if (name === 'heal') {
+    cluster.heal();
+    return ['All servers are connected.'];
+  }
+  const command = COMMANDS.get(name);
+  if (command === undefined || !cluster.run.servers.includes(server)) return HELP;
+  if (['pause', 'resume'].includes(name) && !canPause()) {
+    return [`Windows cannot pause a process. To silence ${server}, type: cut ${server}`];
+  }
+  await command.run(cluster, server);
+  return [name === 'start' ? addressLine(cluster, server) : `${server} ${command.result}.`];
+}
+
+interface ServerCommand {
+  run(cluster: RealCluster, server: ServerId): void | Promise<void>;
+  /** The state of the server after the command. */
+  readonly result: string;
+}
+
+const COMMANDS: ReadonlyMap<string, ServerCommand> = new Map([
+  ['kill', { run: (cluster, server) => cluster.kill(server), result: 'is down' }],
+  ['start', { run: (cluster, server) => cluster.start(server), result: 'is up' }],
+  ['pause', { run: (cluster, server) => cluster.pause(server), result: 'is paused' }],
+  ['resume', { run: (cluster, server) => cluster.resume(server), result: 'continues' }],
+  ['cut', { run: (cluster, server) => cluster.isolate(server), result: 'is partitioned' }],
+] satisfies [string, ServerCommand][]);

@@ -1,0 +1,83 @@
+/** Judges what real servers did, and prints the result. */
+import { writeFile } from 'node:fs/promises';
+import { durability, safetyProperties } from '../../checkers/index.ts';
+import { quietly } from '../../grade/local/console.ts';
+import { describeFailedRun } from '../../grade/worker/describe-run.ts';
+import { withShortRequests } from '../../real/key-service.ts';
+import { judgeRealRun, type RealRun } from '../../real/recorded-run.ts';
+import { shellWord } from '../../report/replay-hint.ts';
+import { failureReport } from '../../report/terminal.ts';
+import { gradeScenario } from '../../run/points.ts';
+import type { Subject } from '../../run/subject.ts';
+import type { RunResult } from '../../run/verdict.ts';
+import { toLines, traceText } from '../../trace/file.ts';
+import type { Recorded } from '../../trace/lines.ts';
+import { savePicture, withPicture } from '../common/picture.ts';
+import { counted, paint, print } from '../common/terminal.ts';
+import { inProject } from '../places.ts';
+
+/** A failure on real servers is reported as a failed scenario worth 0 points. */
+const ABOUT = {
+  id: 'cluster',
+  name: 'real-servers',
+  title: 'Real servers follow the same rules as simulated ones',
+  kind: 'safety',
+  points: 0,
+} as const;
+
+/** The maximum length of a saved trace, in characters. Browsers cannot display a longer one. */
+const TRACE_MAX = 20_000_000;
+
+/** Prints the broken rule with the shortest run that breaks it, or that no rule was broken. Returns the exit code. */
+export async function reportRealRun(
+  real: RealRun,
+  { folder, subject }: { readonly folder: string; readonly subject: Subject },
+): Promise<0 | 1> {
+  const judged = { subject, properties: [...safetyProperties, durability] };
+  const result = quietly(() => judgeRealRun(real, judged));
+  const whole = traceOf(result);
+  const events = counted(result.events, 'event');
+  if (result.verdict === 'passed') {
+    print([`Your Raft broke no rule in ${events}.`]);
+    if (whole !== null) {
+      const traces = { shortest: null, whole: shown(whole) };
+      const about = { title: 'Real servers', story: '', specification: [], replay: null };
+      const picture = await savePicture({ ...about, traces }, inProject('out/cluster.html'));
+      print([`See the run in your browser: ${picture}`]);
+    }
+  } else {
+    const { steps, shorter } = describeFailedRun(result, judged);
+    const details = { scenario: gradeScenario(ABOUT, [result]), run: result, steps, replay: null };
+    const shortest = shorter === null ? null : shown(traceText(shorter));
+    const traces = { shortest, whole: whole === null ? null : shown(whole) };
+    print(failureReport(await withPicture(details, traces), paint));
+  }
+  if (whole === null) {
+    print(['The run is too long to save as a trace.']);
+  } else {
+    const trace = inProject('out/cluster.jsonl');
+    await writeFile(trace, `${whole}\n`);
+    print([`Play it again: npx raft-lab replay ${trace} ${shellWord(folder)}`]);
+  }
+  return result.verdict === 'passed' ? 0 : 1;
+}
+
+/** A trace as the picture shows it. */
+function shown(trace: string): string {
+  const lines = trace.split('\n');
+  return lines.map((line) => JSON.stringify(JSON.parse(line), withShortRequests)).join('\n');
+}
+
+/** The trace of the run, or `null` if it is too long. */
+function traceOf(result: RunResult): string | null {
+  if (result.recording === null) return null;
+  const { run, events }: Omit<Recorded, 'ended'> = result.recording;
+  const lines: string[] = [];
+  let length = 0;
+  for (const line of toLines(run, events, result)) {
+    length += line.length + 1;
+    if (length > TRACE_MAX) return null;
+    lines.push(line);
+  }
+  return lines.join('\n');
+}

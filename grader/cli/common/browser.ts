@@ -1,0 +1,27 @@
+/** An installed Chromium, for tests and measurements. */
+import { spawnSync } from 'node:child_process';
+import { type Browser, chromium } from 'playwright-core';
+import { UsageError } from '../command-line.ts';
+
+const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
+
+/**
+ * Returns the path of Chromium or Chrome, `undefined` if there is none. `RAFT_LAB_CHROMIUM` can name a different
+ * binary.
+ */
+export function findBrowser(): string | undefined {
+  for (const name of [process.env['RAFT_LAB_CHROMIUM'] ?? [], NAMES].flat()) {
+    const found = spawnSync('which', [name], { encoding: 'utf8' });
+    if (found.status === 0) return found.stdout.trim();
+  }
+  return undefined;
+}
+
+/** Starts Chromium without its own sandbox, which does not work in a container. */
+export async function openBrowser(): Promise<Browser> {
+  const executablePath = findBrowser();
+  if (executablePath === undefined) {
+    throw new UsageError('Chromium is not installed. On Debian: apt-get install chromium');
+  }
+  return chromium.launch({ executablePath, args: ['--no-sandbox'], timeout: 0 });
+}

@@ -1,0 +1,79 @@
+/** An HTTP server for a page in the user's browser. It answers only this machine. */
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { isFromHere } from '../../real/from-here.ts';
+
+/** The longest text that a page can send, in characters. */
+const BODY_MAX = 10_000_000;
+
+/** A failed request, with its HTTP status. The message says why. */
+export class PageError extends Error {
+  readonly status: number;
+
+  constructor(status: number, message: string) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/**
+ * Starts a server.
+ *
+ * @param port - 0 means any free port.
+ */
+export async function startPageServer(
+  port: number,
+  respond: (request: IncomingMessage, response: ServerResponse) => Promise<void>,
+): Promise<Server> {
+  const server = createServer((request, response) => {
+    if (!isFromHere(request)) {
+      answer(response, 403, 'text/plain', 'This page is only for this machine.');
+      return;
+    }
+    respond(request, response).catch((error: unknown) => {
+      const status = error instanceof PageError ? error.status : 500;
+      answer(response, status, 'text/plain', error instanceof Error ? error.message : `${error}`);
+    });
+  });
+  await new Promise<void>((resolve, reject) => {
+    server.once('error', reject).listen(port, '127.0.0.1', resolve);
+  });
+  return server;
+}
+
+/** The address for a browser. */
+export function addressOf(server: Server): string {
+  const { port } = server.address() as AddressInfo;
+  return `http://127.0.0.1:${port}/`;
+}
+
+export function answer(
+  response: ServerResponse,
+  status: number,
+  type: string,
+  content: string | Uint8Array,
+): void {
+  response.writeHead(status, {
+    // A browser compiles WebAssembly only if its type has no parameters.
+    'content-type': typeof content === 'string' ? `${type}; charset=utf-8` : type,
+    'cache-control': 'no-store',
+    'x-content-type-options': 'nosniff',
+  });
+  response.end(content);
+}
+
+/** Starts a stream of server-sent events. */
+export function openStream(response: ServerResponse): void {
+  response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' });
+  response.write('retry: 500\n\n');
+}
+
+/** The text that a page sends. */
+export async function bodyOf(request: IncomingMessage): Promise<string> {
+  let text = '';
+  for await (const part of request.setEncoding('utf8')) {
+    text += part;
+    if (text.length > BODY_MAX) throw new PageError(413, 'The text is too long.');
+  }
+  return text;
+}

@@ -1,0 +1,31 @@
+/** Saves failed runs as pictures. */
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join, relative } from 'node:path';
+import { recorderPage } from '../../pages/viewer-files.ts';
+import type { FailureDetails } from '../../report/failure-text.ts';
+import { type Flight, type FlightTraces, flightOf } from '../../viewer/recorder/flight.ts';
+import { inProject } from '../places.ts';
+
+/** Saves the picture of a failure in `out/`, and returns the failure with the picture's path. */
+export async function withPicture(
+  failure: FailureDetails,
+  traces: FlightTraces,
+): Promise<FailureDetails> {
+  if (traces.shortest === null && traces.whole === null) return failure;
+  const name = failure.scenario.id.replace(/\.json$/, '').replaceAll(/[^\w.]+/g, '-');
+  const picture = await savePicture(flightOf(failure, traces), inProject(`out/${name}.html`));
+  return { ...failure, picture };
+}
+
+/** Saves a page, and returns its path. */
+export async function savePicture(flight: Flight, file: string): Promise<string> {
+  await mkdir(dirname(file), { recursive: true });
+  await writeFile(file, await recorderPage(flight));
+  return relative('', join(file));
+}
+
+/** Opens a page in the browser. If there is no browser, does nothing; callers also print the address. */
+export async function openInBrowser(page: string): Promise<void> {
+  const { default: open } = await import('open');
+  await open(page).catch(() => {});
+}

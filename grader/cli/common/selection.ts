@@ -1,0 +1,72 @@
+/** The labs and scenarios that a command line selects. */
+import { labs } from '../../../labs/index.ts';
+import type { Lab } from '../../run/lab.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { UsageError } from '../command-line.ts';
+
+/** The ids on the command line. Without any, everything is selected. */
+export interface Selection {
+  readonly lab?: readonly string[];
+  readonly scenario?: readonly string[];
+}
+
+/** The selected labs with their selected scenarios. An unknown id is an error. */
+export function selectLabs({ lab = [], scenario: typed = [] }: Selection): readonly Lab[] {
+  const scenario = typed.map((id) => id.toUpperCase());
+  const ids = lab.map((id) => id.toUpperCase());
+  const unknown = ids.find((id) => labs.every((one) => one.id !== id));
+  if (unknown !== undefined) {
+    const known = labs.map(({ id }) => id).join(', ');
+    throw new UsageError(`There is no lab ${unknown}. Labs: ${known}.`);
+  }
+  const chosen = labs.filter(({ id }) => ids.length === 0 || ids.includes(id));
+  const missing = scenario.find((id) => scenarioOf(chosen, id) === undefined);
+  if (missing !== undefined) {
+    const known = chosen.map(({ id, scenarios }) => `${id}.1 to ${id}.${scenarios.length}`);
+    const where = ids.length === 0 ? '' : ` in lab ${ids.join(', ')}`;
+    throw new UsageError(
+      `There is no scenario ${missing}${where}. Scenarios: ${known.join(', ')}.`,
+    );
+  }
+  return withScenarios(chosen, ({ id }) => scenario.length === 0 || scenario.includes(id));
+}
+
+/**
+ * The scenarios of a lab, or of all labs, whose names contain a text. An id selects only itself: 2A.3 does not select
+ * 2A.30.
+ */
+export function selectByName(id: string | undefined, text = ''): readonly Lab[] {
+  const lab = id === undefined ? {} : { lab: [id] };
+  if (scenarioOf(labs, text.toUpperCase()) !== undefined)
+    return selectLabs({ ...lab, scenario: [text] });
+  const chosen = withScenarios(selectLabs(lab), (one) =>
+    `${one.id} ${one.name}: ${one.title}`.includes(text),
+  );
+  if (chosen.length > 0) return chosen;
+  throw new UsageError(`No scenario has "${text}" in its name. To see all, leave out --test.`);
+}
+
+/** The same labs without some of the rules that hold in every run. */
+export function withoutRules(from: readonly Lab[], rules: readonly string[]): readonly Lab[] {
+  const known = new Set(from.flatMap(({ properties }) => properties.map(({ id }) => id)));
+  const unknown = rules.find((rule) => !known.has(rule));
+  if (unknown !== undefined) {
+    const text = `There is no rule ${unknown} that holds in every run. Rules: ${[...known].join(', ')}.`;
+    throw new UsageError(text);
+  }
+  return from.map((lab) => ({
+    ...lab,
+    properties: lab.properties.filter(({ id }) => !rules.includes(id)),
+  }));
+}
+
+/** The scenario with this id. */
+export function scenarioOf(from: readonly Lab[], id: string): Scenario | undefined {
+  return from.flatMap(({ scenarios }) => scenarios).find((scenario) => scenario.id === id);
+}
+
+function withScenarios(from: readonly Lab[], wanted: (one: Scenario) => boolean): readonly Lab[] {
+  return from
+    .map((lab) => ({ ...lab, scenarios: lab.scenarios.filter(wanted) }))
+    .filter(({ scenarios }) => scenarios.length > 0);
+}

@@ -1,0 +1,53 @@
+/** Reads a trace file named on the command line. A sandboxed process checks it, because it may come from a student. */
+import { gunzipSync } from 'node:zlib';
+import { buildPrograms } from '../../grade/build.ts';
+import type { Task } from '../../grade/reader-messages.ts';
+import { Reader, ReaderEnded } from '../../grade/reader-process.ts';
+import { plainly } from '../../report/terminal.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import { jsonTextOf } from '../../trace/saved-json.ts';
+import { UsageError } from '../command-line.ts';
+import { read } from './files.ts';
+
+/** The maximum size of a trace, in megabytes. The reference's longest trace is under 10 MB. */
+const SIZE_MB = 100;
+/** The processor time limit per trace, in milliseconds. */
+const PROCESSOR_MS = 120_000;
+
+/** Returns the text of a trace file. Unpacks gzip files, such as the traces that `class grade` writes. */
+export async function readTraceText(path: string): Promise<string> {
+  const content = await read(path, ' To record a run: npx raft-lab grade <folder> --trace <file>');
+  const maxOutputLength = SIZE_MB * 1_000_000;
+  if (content.length > maxOutputLength) throw tooLarge(path);
+  const isCompressed = content[0] === 0x1f && content[1] === 0x8b;
+  try {
+    return jsonTextOf(isCompressed ? gunzipSync(content, { maxOutputLength }) : content);
+  } catch (error) {
+    if (error instanceof RangeError) throw tooLarge(path);
+    throw new UsageError(`${path} is damaged and cannot be unpacked. Record the run again.`);
+  }
+}
+
+/** Runs a task from `grade/trace-file.ts` in a sandboxed process. Error messages include the trace's `path`. */
+export async function inReader<Input, Output>(
+  path: string,
+  task: Task<Input, Output>,
+  input: Input,
+): Promise<Output> {
+  const { reader: program } = await buildPrograms();
+  const reader = new Reader({ program, sandbox: 'process', reads: [], processorMs: PROCESSOR_MS });
+  try {
+    return await reader.do(task, input);
+  } catch (error) {
+    if (error instanceof ReaderEnded) throw tooLarge(path);
+    if (error instanceof SubmissionError)
+      throw new UsageError(`${path}: ${plainly(error.message)}`);
+    throw error;
+  } finally {
+    reader.close();
+  }
+}
+
+function tooLarge(path: string): UsageError {
+  return new UsageError(`${path} takes too much time or memory to read. Record a shorter run.`);
+}

@@ -1,0 +1,42 @@
+/**
+ * `raft-lab` in autograders. Its command `grade` searches subfolders and archives for the Raft, as `class grade` does.
+ */
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { SEVERAL_RAFTS, skeletonFiles, usualRaft } from '../../class/intake/find-raft.ts';
+import { filesInFolder } from '../../class/intake/handed-in.ts';
+import { withOpen } from '../../class/intake/open-submission.ts';
+import { buildPrograms } from '../../grade/build.ts';
+import type { Grade } from '../../run/points.ts';
+import { emptyProgram, run } from '../command-line.ts';
+import { checkSubmission } from '../common/files.ts';
+import { addConvert } from '../convert.ts';
+import { addDoctor } from '../doctor.ts';
+import { addExplain } from '../explain.ts';
+import { addGrade } from '../grade.ts';
+import { type GradeOptions, gradeSubmission } from '../grade-submission.ts';
+import { inKit } from '../places.ts';
+import { addReplay } from '../replay.ts';
+
+async function findAndGrade(folder: string, options: GradeOptions): Promise<Grade> {
+  if (!existsSync(folder)) checkSubmission(folder);
+  const skeleton = await skeletonFiles(inKit('skeleton'));
+  const opening = { programs: await buildPrograms(), sandbox: options.sandbox, skeleton };
+  const files = () => filesInFolder(folder);
+  return withOpen({ files }, opening, async (found) => {
+    const usual = found.problem?.reason === SEVERAL_RAFTS ? usualRaft(await files()) : null;
+    if (usual === null) return gradeSubmission(folder, options, found);
+    // The student sees the result at once, so the Raft in the usual place can win over backups.
+    const notes = [`The submission has several Rafts. This is the grade of ${usual}.`];
+    const path = join(folder, dirname(usual));
+    return gradeSubmission(folder, options, { path, problem: null, notes });
+  });
+}
+
+const program = emptyProgram();
+addGrade(program, findAndGrade);
+addReplay(program);
+addExplain(program);
+addConvert(program);
+addDoctor(program);
+await run(program);

@@ -1,0 +1,6 @@
+/** The entry point of a worker process: the engine with all labs. */
+
+import { labs } from '../../../labs/index.ts';
+import { serve } from '../../grade/worker/serve.ts';
+
+serve(labs);

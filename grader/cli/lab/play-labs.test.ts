@@ -1,0 +1,224 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import openPage from 'open';
+import { afterAll, describe, expect, it, vi } from 'vitest';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { compiledOnce } from '../../conformance/spec-query.ts';
+import { readableSpec } from '../../conformance/spec-source.ts';
+import { scheduleText } from '../../explore/file.ts';
+import { scheduleWith } from '../../explore/testing.ts';
+import { mutants } from '../../mutants/mutants.ts';
+import { subjectWith } from '../../mutants/testing.ts';
+import { sample } from '../../testing.ts';
+import { flightIn } from '../../viewer/testing.ts';
+import { selectByName, selectLabs } from '../common/selection.ts';
+import { printed } from '../run.test-helper.ts';
+import { playEarlierLabs } from './earlier-labs.ts';
+import { type LabRun, playLabs } from './play-labs.ts';
+
+const specification = compiledOnce(await readableSpec());
+
+vi.mock('open', () => ({ default: vi.fn(async () => {}) }));
+
+/** A run of a whole lab on the reference, a mutant, or a variant. */
+async function runOf(lab: string, raft: string, change: Partial<LabRun> = {}): Promise<LabRun> {
+  return {
+    labs: selectByName(lab),
+    submission: { folder: 'skeleton', subject: await subjectWith(raft), specification },
+    isWhole: true,
+    past: [],
+    signal: new AbortController().signal,
+    ...change,
+  };
+}
+
+/** The output, with a line end at both ends. */
+async function outputOf(run: LabRun): Promise<string> {
+  const { text } = await printed(async () => ((await playLabs(run)) ? 0 : 1));
+  return `\n${text}`;
+}
+
+describe('a lab', () => {
+  it('ends with the most useful failure, the next step, and the points', async () => {
+    const labs = selectLabs({ scenario: ['2B.1', '2B.14', '2B.28', '2B.29', '2B.31'] });
+    const run = await runOf('2B', 'any-log-wins', { labs });
+    expect(await outputOf(run)).toMatchInlineSnapshot(`
+      "
+      Lab 2B Log replication — skeleton
+
+      2B.14 new-term-deletes-nothing: A new term alone deletes no entry
+        Rule broken: A vote goes only to a candidate whose log is at least as up to date as the voter's.
+        (§5.4.1, Figure 2 "RequestVote RPC, receiver 2"; up-to-date-votes)
+        Verdict: wrong: s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1
+        (index 3, term 1).
+        Seed 1 failed after 0.003 s of virtual time, in handleRequestVoteRequest on s1.
+        Passed with 0 of 3 seeds; failed with 1, 2, 3.
+        The shortest run that breaks this rule: 4 steps
+          #1: s1 starts
+          #2: s5 (played by the test) sends AppendEntriesRequest to s1 (term 1, prev 0, entries 1–3 of term 1,
+                  commit 0)
+          #3: s1 (follower, term 0) gets AppendEntriesRequest from s5 (term 1, prev 0, entries 1–3 of term 1,
+                  commit 0)
+              currentTerm: 0 → 1; leaderId: null → s5; log now 1–3 (new: entries 1–3 of term 1)
+              persists term 1, no vote, log 1–3; sends AppendEntriesResponse to s5 (term 1, success, match 3)
+          #4: s3 (played by the test) sends RequestVoteRequest to s1 (term 3, last entry 0)
+          #5: s1 (follower, term 1) gets RequestVoteRequest from s3 (term 3, last entry 0)
+              currentTerm: 1 → 3; votedFor: null → s3; leaderId: s5 → null
+              persists term 3, vote for s3, log 1–3; sends RequestVoteResponse to s3 (term 3, granted)
+          wrong: s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1 (index 3,
+                  term 1).
+        The servers at the end of this run:
+          server  role      term  vote  commitIndex  timers    log
+          s1      follower  3     s3    0            election  1–3 (terms 1, 1, 1)
+        About this scenario: A follower has acknowledged entries, and does not know that they are
+        committed. The old leader may have used its reply to commit them. Then the follower hears of new
+        terms: from a candidate with an empty log, from one that gets its vote, and from the heartbeat of
+        a new leader. A server that deletes its uncommitted entries in a new term (a bug of CCF, 2023)
+        loses entries that the leader has counted.
+        Play it again:
+          npx raft-lab grade skeleton --scenario 2B.14 --seed 1 --seeds 1 --trace trace.jsonl
+        See it in your browser: out/2B.14.html
+        1 more scenario fails with up-to-date-votes: 2B.28.
+
+      Next step, 2 of 5 in labs/2B/README.md:
+        2B.10 to 2B.26: your server is a follower.
+        To read about 2B.14: npx raft-lab hint 2B.14
+
+      3 of 5 scenarios passed. This is worth 6 of 10 points.
+      "
+    `);
+  });
+
+  it('has one line if everything passed', async () => {
+    const labs = selectLabs({ scenario: ['2A.1', '2A.3'] });
+    expect(await outputOf(await runOf('2A', 'reference', { labs }))).toBe(
+      '\nLab 2A Leader election — skeleton\n\n2 of 2 scenarios passed. This is worth 7 of 7 points.\n',
+    );
+  });
+
+  it('explains a single scenario, and opens its picture with the same explanation', async () => {
+    const labs = selectLabs({ scenario: ['2B.14'] });
+    const text = await outputOf(await runOf('2B', 'any-log-wins', { labs, open: true }));
+    expect(text).toContain('In terms of the specification');
+    const picture = 'out/2B.14.html';
+    expect(openPage).toHaveBeenCalledExactlyOnceWith(picture);
+    const { specification } = flightIn(readFileSync(picture, 'utf8')).about;
+    expect(specification.join('\n')).toContain('UpToDate');
+  });
+
+  const some = mutants.filter((_, at) => at % 25 === 0);
+  const killed = sample(some, 2).map(({ id, lab }) => [id, lab] as const);
+  it.each(killed)('fits on a screen if the Raft %s fails it', async (id, lab) => {
+    const lines = (await outputOf(await runOf(lab, id))).trim().split('\n');
+    expect(lines.at(-1)).toMatch(/scenarios passed\. .* points/);
+    // Two lines about earlier labs can follow, and two of --watch.
+    expect(lines.length).toBeLessThanOrEqual(46);
+  });
+});
+
+it('a lab says why the specification could not judge a scenario', async () => {
+  const labs = selectByName('2A', '2A.40');
+  const { submission, ...run } = await runOf('2A', 'reference', { labs, isWhole: false });
+  const missing = { ...submission, specification: () => null };
+  const text = await outputOf({ ...run, submission: missing });
+  expect(text).toContain('\n2A.40 was not judged, because the specification of the kit is missing');
+});
+
+describe('saved schedules', () => {
+  const temporary = mkdtempSync(join(tmpdir(), 'raft-lab-play-'));
+  const schedules = join(temporary, 'schedules');
+  mkdirSync(schedules);
+  afterAll(() => rmSync(temporary, { recursive: true }));
+
+  async function playedBy(raft: string): Promise<string> {
+    const submission = {
+      folder: temporary,
+      subject: await subjectWith(raft),
+      specification,
+    };
+    const labs = selectByName('2A', '2A.6');
+    const run = await runOf('2A', 'reference', { submission, labs, isWhole: false });
+    return (await outputOf(run)).replaceAll(temporary, 'skeleton');
+  }
+
+  it('are played first, and a failure looks like that of a scenario', async () => {
+    const asks = (from: ServerId) =>
+      ({
+        does: 'say',
+        message: {
+          type: 'RequestVoteRequest',
+          from,
+          to: 's1',
+          term: 1,
+          lastLogIndex: 0,
+          lastLogTerm: 0,
+        },
+      }) as const;
+    const arrives = (sentIn: number, from: ServerId) =>
+      ({
+        does: 'deliver',
+        message: { sentIn, type: 'RequestVoteRequest', from, to: 's1' },
+      }) as const;
+    const schedule = scheduleWith(asks('s2'), arrives(1, 's2'), asks('s3'), arrives(3, 's3'));
+    const text = scheduleText({ ...schedule, puppets: ['s2', 's3'] });
+    writeFileSync(join(schedules, 'two-votes.json'), text);
+    expect(await playedBy('reference')).toContain('\n1 saved schedule passed.\n');
+    expect(await playedBy('votes-for-everybody')).toMatchInlineSnapshot(`
+      "
+      Lab 2A Leader election — skeleton
+      0 of 1 saved schedule passed.
+
+      schedules/two-votes.json saved-run: A run that failed before must not fail again
+        Rule broken: Each server votes for at most one candidate in a given term. (§5.2;
+        one-vote-per-term)
+        Verdict: wrong: s1 voted for s3 in term 1, but had already voted for s2 in that term
+        The saved run that breaks this rule: 4 steps
+          #1: s1 starts
+          #2: s2 (played by the test) sends RequestVoteRequest to s1 (term 1, last entry 0)
+          #3: s1 (follower, term 0) gets RequestVoteRequest from s2 (term 1, last entry 0)
+              currentTerm: 0 → 1; votedFor: null → s2
+              persists term 1, vote for s2, log empty; sends RequestVoteResponse to s2 (term 1, granted)
+          #4: s3 (played by the test) sends RequestVoteRequest to s1 (term 1, last entry 0)
+          #5: s1 (follower, term 1) gets RequestVoteRequest from s3 (term 1, last entry 0)
+              votedFor: s2 → s3
+              persists term 1, vote for s3, log empty; sends RequestVoteResponse to s3 (term 1, granted)
+          wrong: s1 voted for s3 in term 1, but had already voted for s2 in that term. See #3.
+        The servers at the end of this run:
+          server  role      term  vote  commitIndex  timers    log
+          s1      follower  1     s3    0            election  empty
+        In terms of the specification:
+          The specification does not allow event 5, a step of s1:
+          HandleRequestVoteRequest: VoteFree is FALSE here, and s1 acts as if it were TRUE.
+            VoteFree: the server has not voted for another candidate in this term.
+            currentTerm[s1] = 1, votedFor[s1] = s2, m.term = 1, m.from = s3
+          Differences from the closest step that HandleRequestVoteRequest allows:
+            votedFor: expected s2, got s3
+            RequestVoteResponse to s3, voteGranted: expected FALSE, got TRUE
+        See it in your browser: out/schedules-two-votes.html
+
+      1 of 1 scenario passed.
+      "
+    `);
+  });
+
+  it('that cannot be read are named, and the lab goes on', async () => {
+    writeFileSync(join(schedules, 'broken.json'), '{');
+    expect(await playedBy('reference')).toMatch(
+      /^schedules\/broken\.json cannot be played: not valid JSON.*\n\n1 of 1 scenario passed\.\n$/m,
+    );
+  });
+});
+
+it('after a lab, the earlier ones are played, and a scenario that broke since is named', async () => {
+  const passedBefore = new Set<string>();
+  const play = async (raft: string) => {
+    const run = await runOf('2B', raft);
+    return (await printed(async () => Number(await playEarlierLabs(run, passedBefore)))).text;
+  };
+  expect(await play('lonely-server-waits')).toBe('2A: 38 of 40 passed; 2A.6, 2A.40 fail.\n');
+  expect(await play('reference')).toBe('2A: all scenarios still pass.\n');
+  expect(await play('lonely-server-waits')).toBe(
+    '2A: 38 of 40 passed; 2A.6, 2A.40 fail since your last change.\n',
+  );
+});

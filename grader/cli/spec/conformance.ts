@@ -1,0 +1,82 @@
+/** `raft-lab spec conformance`: compares each step of a Raft with the specification. */
+import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import type { ConformanceResult } from '../../conformance/compare.ts';
+import type { ConformanceModel } from '../../conformance/walk.ts';
+import { refuseOn } from '../command-line.ts';
+import { upTo } from '../common/options.ts';
+import { print } from '../common/terminal.ts';
+import { inKit } from '../places.ts';
+
+const MODELS: readonly ConformanceModel[] = ['Conflicts', 'Compacting', 'Joining'];
+
+export function addConformance(program: CommandUnknownOpts): void {
+  program
+    .command('conformance')
+    .description(
+      'Start a Raft in states from three TLA+ models, and compare its next steps with Raft.tla.',
+    )
+    .argument('[folder]', 'folder that contains raft.ts', inKit('reference'))
+    .addOption(new Option('--model <name...>', 'only these models').choices(MODELS).default(MODELS))
+    .option('--states <count>', 'states per model', upTo(10_000_000), 48_000)
+    .addOption(new Option('--part', 'send the result to the parent process').hideHelp())
+    .addHelpText('after', '\nExample:\n  npx raft-lab spec conformance skeleton --model Conflicts')
+    .action(async (folder, { model: models, states, part }) => {
+      const { resultOf, sendResult } = await import('../subcommand.ts');
+      if (part) {
+        return await sendResult(() =>
+          Promise.all(models.map((model) => compareOn(folder, model, states))),
+        );
+      }
+      const parts = await Promise.all(
+        models.map((model) => {
+          const options = ['--part', '--model', model, '--states', `${states}`];
+          return resultOf<Compared[]>(['spec', 'conformance', folder, ...options]);
+        }),
+      );
+      const all = parts.flat();
+      const steps = all.reduce((sum, { transitions }) => sum + transitions, 0);
+      print([
+        ...all.flatMap(({ lines }) => lines),
+        `Compared ${steps} steps with the specification.`,
+      ]);
+      process.exitCode = all.every(({ same }) => same) ? 0 : 1;
+    });
+}
+
+/** The result of the comparison for one model. */
+export interface Compared {
+  readonly lines: readonly string[];
+  readonly transitions: number;
+  /** True if the specification allows every step. */
+  readonly same: boolean;
+}
+
+async function compareOn(
+  folder: string,
+  model: ConformanceModel,
+  stateLimit: number,
+): Promise<Compared> {
+  const { handlersOf, walk } = await import('../../conformance/walk.ts');
+  const { SubmissionError } = await import('../../run/submission-error.ts');
+  const { bundle } = await import('../../sandbox/bundle.ts');
+  const { load } = await import('../../sandbox/load.ts');
+  const { checkSubmission } = await import('../common/files.ts');
+  checkSubmission(folder);
+  const raft = handlersOf(load(await bundle(folder).catch(refuseOn(SubmissionError))).boot());
+  const progress = (count: number): void => console.error(`  ${model}: ${count} states`);
+  const results = await walk({ raft }, { model, stateLimit, progress });
+  const [result] = results.values();
+  if (result === undefined) throw new Error(`${model} has no result`);
+  const { transitions, difference } = result;
+  return { lines: [`${model}:`, ...linesOf(result)], transitions, same: difference === null };
+}
+
+function linesOf(result: ConformanceResult): readonly string[] {
+  const { states, transitions, inputs, refused, handlerCalls, actions, choices } = result;
+  return [
+    `  ${transitions} steps from ${states} states: ${inputs} inputs, ${refused} of them without effect, ${handlerCalls} calls of handlers`,
+    ...[...actions].sort().map(([action, count]) => `  ${action}: ${count}`),
+    ...[...choices].map(([choice, count]) => `  never done: ${choice} (${count})`),
+    ...(result.difference === null ? [] : [result.difference.text]),
+  ];
+}

@@ -1,0 +1,102 @@
+/** The models and weakenings that a command line names. */
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import {
+  type Job,
+  modelJob,
+  modelNames,
+  readWeakenings,
+  usualModels,
+  type Weakening,
+  weakenedIn,
+  weakeningJob,
+} from '../../tla/tlc/models.ts';
+import { UsageError } from '../command-line.ts';
+
+/** A model, or a weakening of one. */
+export interface NamedModel {
+  /** As on the command line. */
+  readonly name: string;
+  /** The folder with its modules. */
+  readonly folder: string;
+  readonly job: Job;
+  readonly weakening: Weakening | null;
+  /**
+   * The property that a weakening must violate first; `null` for a plain model, or with `--model`, where any violation
+   * counts.
+   */
+  readonly violates: string | null;
+}
+
+export interface ModelSelection {
+  /** Selects all weakenings. */
+  readonly weakenings?: true;
+  /** The model in which to check the weakenings, instead of their own. */
+  readonly model?: string;
+}
+
+/**
+ * Finds models and weakenings by their names, and any other model by its file, `path/My.tla`. Without names it returns
+ * all weakenings, or all models but the largest.
+ */
+export async function findByName(
+  spec: string,
+  names: readonly string[],
+  { weakenings: all, model: other }: ModelSelection,
+): Promise<readonly NamedModel[]> {
+  if (names.length > 0 && !all && names.every(isFile)) return await Promise.all(names.map(ofFile));
+  if (!existsSync(join(spec, 'models'))) {
+    throw new UsageError(`${spec} contains no specification. Name its folder: --folder <folder>`);
+  }
+  const weakenings = existsSync(join(spec, 'weakenings')) ? await readWeakenings(spec) : [];
+  const models = await modelNames(spec);
+  const inModels = `Models: ${models.join(', ')}.`;
+  if (other !== undefined && !models.includes(other)) {
+    throw new UsageError(`There is no model ${other}. ${inModels}`);
+  }
+  const usual = all ? weakenings.map(({ name }) => name) : await usualModels(spec);
+  return await Promise.all(
+    (names.length === 0 || all ? usual : names).map(async (name): Promise<NamedModel> => {
+      if (isFile(name)) return await ofFile(name);
+      const weakening = weakenings.find((one) => one.name === name) ?? null;
+      if (weakening !== null) {
+        const change = other === undefined ? weakening : weakenedIn(other, weakening);
+        const violates = other === undefined ? weakening.violates : null;
+        return { name, folder: spec, job: await weakeningJob(spec, change), weakening, violates };
+      }
+      if (models.includes(name)) {
+        return { name, folder: spec, job: await modelJob(spec, name), weakening, violates: null };
+      }
+      throw new UsageError(
+        `There is no model or weakening ${name}. ${inModels} To check a module of your own, name its file: path/${name}.tla`,
+      );
+    }),
+  );
+}
+
+function isFile(name: string): boolean {
+  return name.endsWith('.tla');
+}
+
+/**
+ * Returns the model in a file. Its configuration is the .cfg file of the same name. A module with only assumptions
+ * needs none.
+ */
+async function ofFile(file: string): Promise<NamedModel> {
+  if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
+  const root = basename(file, '.tla');
+  const config = file.replace(/tla$/, 'cfg');
+  const isCalculator = !/^\s*VARIABLES?\b/m.test(await readFile(file, 'utf8'));
+  if (!existsSync(config) && !isCalculator) {
+    throw new UsageError(
+      `${file} has no configuration. Write ${config}, for example:\n  SPECIFICATION Spec\n  INVARIANT TypeOK`,
+    );
+  }
+  const job = {
+    name: root,
+    root,
+    config: existsSync(config) ? await readFile(config, 'utf8') : '',
+  };
+  return { name: file, folder: dirname(file), job, weakening: null, violates: null };
+}

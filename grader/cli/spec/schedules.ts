@@ -1,0 +1,59 @@
+/** Finds the counterexamples that the labs play. */
+import { writeFile } from 'node:fs/promises';
+import { counterexampleOf, counterexamplesText } from '../../conformance/schedule.ts';
+import { specStates } from '../../conformance/spec-state.ts';
+import type { Counterexample } from '../../run/schedule.ts';
+import { search } from '../../tla/check/search.ts';
+import { loadJob } from '../../tla/tlc/embedded.ts';
+import { type Weakening, weakeningJob } from '../../tla/tlc/models.ts';
+import { UsageError } from '../command-line.ts';
+import { counted, print } from '../common/terminal.ts';
+import type { SpecOptions } from './check-models.ts';
+import { findByName } from './model-names.ts';
+
+/**
+ * Prints or writes the schedules of weakenings: their shortest counterexamples. Without names it takes all weakenings.
+ */
+export async function writeSchedules(
+  names: readonly string[],
+  { out, ...options }: SpecOptions & { readonly out?: string },
+): Promise<0 | 1> {
+  if (options.simulate) throw new UsageError('--as-scenario needs a search. Leave out --simulate.');
+  const schedules: Counterexample[] = [];
+  const without: string[] = [];
+  const all = await findByName(
+    options.folder,
+    names,
+    names.length === 0 ? { weakenings: true } : {},
+  );
+  for (const { name, weakening } of all) {
+    if (weakening === null) throw new UsageError(`${name} is a model. Name a weakening.`);
+    const schedule = await scheduleFor(weakening, options);
+    if (schedule !== null) schedules.push(schedule);
+    else without.push(`${name} has no schedule: ${weakening.violates} is a liveness property.`);
+  }
+  const text = counterexamplesText(schedules);
+  if (out === undefined) print([text.trimEnd()]);
+  else {
+    await writeFile(out, text);
+    print([`Wrote ${counted(schedules.length, 'schedule')} to ${out}.`]);
+  }
+  print(without);
+  return without.length === 0 || names.length === 0 ? 0 : 1;
+}
+
+/**
+ * Searches a weakening for its shortest counterexample. Returns `null` if the weakening breaks a liveness property,
+ * because no finite run can show that something never happens.
+ */
+export async function scheduleFor(
+  weakening: Weakening,
+  { folder, states }: Pick<SpecOptions, 'folder' | 'states'>,
+): Promise<Counterexample | null> {
+  const model = await loadJob(folder, await weakeningJob(folder, weakening));
+  if (model.unchecked.includes(weakening.violates)) return null;
+  const { outcome, variables } = search(model, { stateLimit: states });
+  if (outcome.kind === 'error') throw outcome.error;
+  if ('trace' in outcome) return counterexampleOf(weakening, specStates(outcome.trace, variables));
+  throw new UsageError(`${weakening.name} breaks nothing in ${states} states. Raise --states.`);
+}

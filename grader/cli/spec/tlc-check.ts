@@ -1,0 +1,161 @@
+/** Checks models, weakenings and recorded runs with TLC. */
+import { join } from 'node:path';
+import { traceJob } from '../../conformance/trace-job.ts';
+import { VALIDATE_TRACE } from '../../grade/trace-file.ts';
+import type { StateCounts } from '../../tla/check/search.ts';
+import { type Coverage, coverageLines, coverageOf, mergeCoverage } from '../../tla/tlc/coverage.ts';
+import { runDistributed } from '../../tla/tlc/distributed.ts';
+import { findJar, NoTlc } from '../../tla/tlc/jar.ts';
+import { checksLiveness, type Job } from '../../tla/tlc/models.ts';
+import { runTlc, type TlcRun } from '../../tla/tlc/run.ts';
+import { readValue } from '../../tla/values/read.ts';
+import { readRecording } from '../../trace/lines.ts';
+import { refuseOn, UsageError } from '../command-line.ts';
+import { counted, paint, print } from '../common/terminal.ts';
+import { inReader, readTraceText } from '../common/trace-file.ts';
+import { inKit } from '../places.ts';
+import { describeCounterexample, isOfRaft } from './counterexample.ts';
+import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
+
+/** The options of `raft-lab spec tlc`. */
+export interface TlcOptions extends ModelSelection {
+  readonly workers: number;
+  readonly coverage?: true;
+  readonly simulate?: true;
+  readonly behaviours: number;
+  readonly distributed?: true;
+  readonly address: string;
+  readonly port: number;
+}
+
+type Check = (model: Pick<NamedModel, 'folder' | 'job'>) => Promise<TlcRun>;
+
+const SPEC = inKit('spec');
+const OUT = inKit('out/tlc');
+
+/** Finds TLC, or says how to get it. */
+export async function tlcJar(): Promise<string> {
+  return await findJar(process.env).catch(refuseOn(NoTlc));
+}
+
+/** Returns whether all models hold, and all weakenings break their properties. */
+export async function checkWithTlc(
+  names: readonly string[],
+  options: TlcOptions,
+): Promise<boolean> {
+  const all = await findByName(SPEC, names, options);
+  const coverage: Coverage[] = [];
+  const check = checkerFor(await tlcJar(), options, (one) => coverage.push(one));
+  let passed = true;
+  for (const one of all) {
+    const good = await checkOne(one, check, options);
+    passed &&= good;
+  }
+  if (options.coverage) print(coverageLines(mergeCoverage(coverage)));
+  return passed;
+}
+
+/** Returns whether the specification allows each step of a recorded run. */
+export async function checkTrace(file: string, options: TlcOptions): Promise<boolean> {
+  const text = await readTraceText(file);
+  await inReader(file, VALIDATE_TRACE, { text });
+  const { job, events } = await traceJob(readRecording(text));
+  const outcome = await checkerFor(await tlcJar(), options, () => {})({
+    folder: SPEC,
+    job,
+  });
+  const { ending } = outcome;
+  print([
+    `${verdict(ending.kind === 'holds')}  ${counted(events.length, 'step')}: ${figures(outcome)}`,
+  ]);
+  if (ending.kind === 'failed') print([ending.text]);
+  if (ending.kind === 'violated') {
+    print([`No action allows event ${events[ending.trace.length - 1]}.`]);
+  }
+  return ending.kind === 'holds';
+}
+
+function checkerFor(jar: string, options: TlcOptions, onCoverage: (of: Coverage) => void): Check {
+  const { workers, coverage = false, simulate, behaviours, address, port } = options;
+  const manner = { jar, workers, onProgress: printProgress };
+  return async ({ folder, job }) => {
+    if (!options.distributed) {
+      const walks = simulate ? { behaviours } : {};
+      const outcome = await runTlc(folder, OUT, job, { ...manner, ...walks, coverage });
+      if (coverage) onCoverage(coverageOf(outcome.output));
+      return outcome;
+    }
+    if (checksLiveness(job)) {
+      throw new UsageError(
+        `TLC cannot check liveness with --distributed. Check ${job.name} without that option.`,
+      );
+    }
+    const onNews = (news: string) => print([`      ${news}`]);
+    return await runDistributed(folder, OUT, job, { ...manner, address, port, onNews });
+  };
+}
+
+async function checkOne(
+  model: NamedModel,
+  check: Check,
+  { workers }: TlcOptions,
+): Promise<boolean> {
+  const { name, job, weakening, violates } = model;
+  const outcome = await check(model);
+  const { ending } = outcome;
+  // TLC does not name a property that is checked alone.
+  const alone = weakening?.checks === undefined ? undefined : violates;
+  const broken = ending.kind === 'violated' ? (alone ?? ending.property) : null;
+  const isExpected = broken !== null && broken === (violates ?? broken);
+  const passed = weakening === null ? ending.kind === 'holds' : isExpected;
+  const expected = violates === null || passed ? '' : `, expected: ${violates}`;
+  const result = broken === null ? '' : `${broken} does not hold${expected}; `;
+  print([`${verdict(passed)}  ${name}: ${result}${figures(outcome)}`]);
+  if (!passed || (weakening !== null && workers === 1)) await printCounterexample(job, outcome);
+  return passed;
+}
+
+async function printCounterexample(job: Job, { ending, output }: TlcRun): Promise<void> {
+  if (ending.kind === 'failed') print([output.slice(-2_000)]);
+  if (ending.kind !== 'violated') return;
+  if (!isOfRaft(Object.keys(ending.trace[0]?.variables ?? {}))) {
+    return print(ending.trace.flatMap(({ variables }, at) => stateLines(at, variables)));
+  }
+  const states = ending.trace.map(({ variables }) =>
+    Object.fromEntries(Object.entries(variables).map(([key, text]) => [key, readValue(text)])),
+  );
+  const file = join(OUT, job.name, 'counterexample.jsonl');
+  const broken = `${ending.property ?? 'A property'} does not hold.`;
+  print([...(await describeCounterexample({ name: job.name, states, broken }, file)), '']);
+}
+
+function stateLines(at: number, variables: Readonly<Record<string, string>>): string[] {
+  const values = Object.entries(variables).map(([name, value]) => `  ${name} = ${value}`);
+  return [`State ${at + 1}:`, ...values];
+}
+
+function verdict(good: boolean): string {
+  return good ? paint('green', 'pass') : paint('red', 'FAIL');
+}
+
+function figures({ counts, seconds, ending, distributed }: TlcRun): string {
+  const time = `${seconds.toFixed(1)} s`;
+  const trace = ending.kind === 'violated' ? ending.trace : [];
+  const length = distributed
+    ? ', with this last step'
+    : `, after ${counted(trace.length - 1, 'step')}`;
+  const steps = trace.length > 0 ? length : '';
+  if (counts === undefined) return time + steps;
+  const { generated, distinct, depth } = counts;
+  if (distinct === 0) return `${generated} states generated, ${time}${steps}`;
+  if (distributed) return `${distinct} distinct states, ${time}${steps}`;
+  return `${generated} states generated, ${distinct} distinct, depth ${depth}, ${time}${steps}`;
+}
+
+function printProgress({ generated, distinct, queued, depth }: StateCounts): void {
+  const states =
+    distinct === 0
+      ? `${generated} generated`
+      : `depth ${depth}: ${generated} generated, ${distinct} distinct, ${queued} to do`;
+  print([`      ${states}`]);
+}

@@ -1,6 +1,0 @@
-/** The entry point of a worker process: the engine with all labs. */
-
-import { labs } from '../../labs/index.ts';
-import { serve } from '../grade/worker.ts';
-
-serve(labs);

@@ -1,0 +1,52 @@
+import { expect, it, vi } from 'vitest';
+import { play } from '../../run/play.ts';
+import { idle, scenarioOf, subjectOf } from '../../run/testing.ts';
+import { freshState } from '../../trace/testing.ts';
+import { overheard, quietly } from './console.ts';
+
+const talking = subjectOf(
+  idle({
+    restart: (disk, { id }) => {
+      console.log('%s starts', id, { disk });
+      return { state: { ...freshState, ...disk }, effects: [] };
+    },
+    clientRequest: () => {
+      console.table([{ term: 1 }]);
+      throw new Error('up');
+    },
+  }),
+);
+
+it('the output of each step is kept with the number of its event', () => {
+  const log = vi.spyOn(console, 'log');
+  const scenario = scenarioOf((world) => {
+    world.record('a remark of the test');
+    world.propose('s2', 'x');
+  });
+  const [{ recording }, output] = overheard((listener) =>
+    play({ scenario, seed: 1, subject: talking, properties: [listener], record: true }),
+  );
+  expect(recording?.events.map(({ n, kind }) => [n, kind])).toEqual([
+    ...[1, 2, 3].map((n) => [n, 'step']),
+    [4, 'world'],
+    [5, 'fault'],
+  ]);
+  expect([...output.keys()]).toEqual([1, 2, 3, 5]);
+  expect(output.get(2)).toEqual(['s2 starts { disk: null }']);
+  expect(output.get(5)).toHaveLength(5);
+  expect(log).not.toHaveBeenCalled();
+  log.mockRestore();
+});
+
+it('quietly() drops the output, also after an error', () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  const fail = (): never => {
+    console.log('lost');
+    throw new Error('up');
+  };
+  expect(() => quietly(fail)).toThrow('up');
+  expect(log).not.toHaveBeenCalled();
+  console.log('heard');
+  expect(log).toHaveBeenCalledTimes(1);
+  log.mockRestore();
+});

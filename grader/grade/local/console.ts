@@ -1,0 +1,53 @@
+/** Captures or discards the console output of a submission that runs in this process. */
+import { Console } from 'node:console';
+import { Writable } from 'node:stream';
+import type { Property } from '../../checkers/property.ts';
+import type { ConsoleLines } from '../../report/console-lines.ts';
+
+/** Calls `run` and discards everything that it writes with `console`. */
+export function quietly<T>(run: () => T): T {
+  return withConsole(new Proxy(console, { get: () => () => {} }), run);
+}
+
+/**
+ * Collects what `run` writes with `console`.
+ *
+ * @param run - Plays a run. It must give the listener to the judge as the first property, because properties see each
+ *   event right after its handler has returned.
+ */
+export function overheard<T>(run: (listener: Property) => T): readonly [T, ConsoleLines] {
+  const lines = new Map<number, readonly string[]>();
+  let text = '';
+  const listener: Property = {
+    id: 'console',
+    sentence: '',
+    paper: '',
+    watch() {
+      lines.clear(); // A run may be tried several times.
+      return ({ n }) => {
+        if (text !== '') lines.set(n, text.replace(/\n$/, '').split('\n'));
+        text = '';
+        return null;
+      };
+    },
+  };
+  const stdout = new Writable({
+    decodeStrings: false,
+    write(written, _encoding, done) {
+      text += written;
+      done();
+    },
+  });
+  const result = withConsole(new Console({ stdout, colorMode: false }), () => run(listener));
+  return [result, lines];
+}
+
+function withConsole<T>(other: Console, run: () => T): T {
+  const { console } = globalThis;
+  globalThis.console = other;
+  try {
+    return run();
+  } finally {
+    globalThis.console = console;
+  }
+}

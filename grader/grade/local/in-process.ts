@@ -1,0 +1,89 @@
+/** Plays scenarios in this process, one after another, so that a student can attach a debugger. */
+import { judged } from '../../conformance/judged-scenario.ts';
+import { compiledOnce, type OpenSpecification } from '../../conformance/spec-query.ts';
+import { readableSpec } from '../../conformance/spec-source.ts';
+import type { FailureDetails } from '../../report/failure-text.ts';
+import type { Failure } from '../../report/failures.ts';
+import { replayHint } from '../../report/replay-hint.ts';
+import type { Lab } from '../../run/lab.ts';
+import { play } from '../../run/play.ts';
+import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import type { Subject } from '../../run/subject.ts';
+import { bundle } from '../../sandbox/bundle.ts';
+import { lockDown } from '../../sandbox/compartment.ts';
+import { load } from '../../sandbox/load.ts';
+import type { Recorded } from '../../trace/lines.ts';
+import { describeFailedRun } from '../worker/describe-run.ts';
+import { overheard, quietly } from './console.ts';
+
+export interface LoadedSubmission {
+  readonly folder: string;
+  readonly subject: Subject;
+  readonly specification: OpenSpecification;
+}
+
+/**
+ * Loads the submission in a folder.
+ *
+ * @param options - `confined` freezes the built-in objects of this process for good.
+ * @throws SubmissionError with a message for the student.
+ */
+export async function loadSubmission(
+  folder: string,
+  { confined = false }: { readonly confined?: boolean } = {},
+): Promise<LoadedSubmission> {
+  const bundled = await bundle(folder);
+  const specification = compiledOnce(await readableSpec());
+  if (confined) await lockDown();
+  return {
+    folder,
+    subject: quietly(() => load(bundled, { confined, copied: true })),
+    specification,
+  };
+}
+
+/** Plays a scenario and discards the submission's output. By default, it plays all seeds of the scenario. */
+export function playScenario(
+  lab: Lab,
+  scenario: Scenario,
+  { subject, specification }: Omit<LoadedSubmission, 'folder'>,
+  seeds = scenario.seeds,
+): ScenarioGrade {
+  const run = { ...judged(lab, scenario, specification), subject };
+  const results = quietly(() =>
+    Array.from({ length: seeds }, (_, at) => play({ ...run, seed: at + 1 })),
+  );
+  return gradeScenario(scenario, results);
+}
+
+/** A failure with everything that its report shows. */
+export interface DescribedFailure {
+  readonly details: FailureDetails;
+  /** The shortest run that fails in the same way, if there is one. */
+  readonly shorter: Recorded | null;
+  /** The original run; `null` for a saved schedule. */
+  readonly whole: Recorded | null;
+}
+
+/** Plays the failed run of a scenario again, and describes it. */
+export function describeFailure(
+  { scenario: grade, result: run }: Failure,
+  lab: Lab,
+  { folder, subject, specification }: LoadedSubmission,
+): DescribedFailure {
+  const found = lab.scenarios.find(({ id }) => id === grade.id);
+  if (found === undefined) throw new Error(`lab ${lab.id} has no scenario ${grade.id}`);
+  const { seed } = run;
+  const { scenario, properties } = judged(lab, found, specification);
+  const [result, output] = overheard((listener) =>
+    play({ scenario, seed, subject, properties: [listener, ...properties], record: true }),
+  );
+  const { steps, shorter } = describeFailedRun(result, { subject, properties }, { output });
+  const replay = replayHint(folder, run);
+  // The report shows one run, so the verdict text must come from that run.
+  const shown = { ...run, text: shorter?.ended?.text ?? run.text };
+  const details = { scenario: grade, run: shown, steps, about: scenario.story, replay };
+  const { recording } = result;
+  return { details, shorter, whole: recording === null ? null : { ...recording, ended: result } };
+}

@@ -1,0 +1,161 @@
+/** Starts a reader and gives it tasks. See `reader-messages.ts`. */
+
+import { cannotStart } from '../process/startup.ts';
+import {
+  ABORTED,
+  Child,
+  type ChildEnd,
+  ForeignMessage,
+  isWorthAnotherTry,
+  ProcessorTime,
+} from '../process/watched-process.ts';
+import { SubmissionError } from '../run/submission-error.ts';
+import { COMPILER_VARIABLE, checkCompiler, compilerPath } from '../sandbox/compiler.ts';
+import { launch } from '../sandbox/launch.ts';
+import { atLeast, type SandboxLevel } from '../sandbox/level.ts';
+import {
+  parseReaderMessage,
+  type ReaderMessage,
+  type Supplied,
+  type Task,
+} from './reader-messages.ts';
+
+/** The heap limit of the process, in megabytes. */
+const HEAP_MB = 512;
+/** The memory limit for the process and its compiler, in megabytes. The reference needs a tenth of it. */
+const MEMORY_MB = 1_024;
+/** The processor time for a task, in milliseconds. The reference needs a hundredth of it. */
+const PROCESSOR_MS = 10_000;
+
+export interface ReaderOptions {
+  /** The built program, see `buildPrograms`. */
+  readonly program: string;
+  /**
+   * The level of the sandbox. A reader always has at least level `process`, because it needs nothing that this level
+   * forbids.
+   */
+  readonly sandbox: SandboxLevel;
+  /** The files and folders that the reader may read. */
+  readonly reads: readonly string[];
+  /** The processor time for a task, in milliseconds; {@link PROCESSOR_MS} by default. */
+  readonly processorMs?: number;
+}
+
+/** Puts a file in the place where the reader looks for it. Returns `null`, or the reason why there is no such file. */
+export type Supply = (file: number) => Promise<Supplied['problem']>;
+
+/** The error of a reader that crashed, or that was killed for exceeding a limit. */
+export class ReaderEnded extends SubmissionError {}
+
+export class Reader {
+  readonly #options: ReaderOptions;
+  readonly #processorMs: number;
+  #child: Child | null = null;
+
+  constructor(options: ReaderOptions) {
+    this.#options = options;
+    this.#processorMs = options.processorMs ?? PROCESSOR_MS;
+  }
+
+  /**
+   * Does a task.
+   *
+   * @throws {@link SubmissionError} if the submission is to blame, including when the reader hangs or runs out of
+   *   memory.
+   * @throws InstallationError if the reader or the compiler cannot start.
+   * @throws Error for a bug in the kit, or if `supply` throws.
+   */
+  async do<Input, Output>(
+    task: Task<Input, Output>,
+    input: Input,
+    supply: Supply = refuse,
+  ): Promise<Output> {
+    const first = await this.#try(task, input, supply);
+    const isFinal = first.kind === 'done' || !isWorthAnotherTry(first);
+    const last = isFinal ? first : await this.#try(task, input, supply);
+    if (last.kind === 'done') return last.output;
+    if (last.why !== 'unstarted') throw new ReaderEnded(explain(last, this.#processorMs));
+    await checkCompiler();
+    throw cannotStart('the reader', this.#options.program, last.text);
+  }
+
+  close(): void {
+    this.#child?.kill();
+    this.#child = null;
+  }
+
+  async #try<Input, Output>(
+    task: Task<Input, Output>,
+    input: Input,
+    supply: Supply,
+  ): Promise<Done<Output> | ChildEnd> {
+    this.#child ??= this.#start();
+    const child = this.#child;
+    let fail: (error: unknown) => void = () => {};
+    const failure = new Promise<never>((_, reject) => {
+      fail = reject;
+    });
+    const receive = (value: unknown): Exclude<ReaderMessage, { kind: 'wants' }> | null => {
+      const message = parseReaderMessage(value);
+      if (message === null) throw new ForeignMessage();
+      if (message.kind !== 'wants') return message;
+      supply(message.file).then((problem) => child.send({ problem }), fail);
+      return null;
+    };
+    const request = { task: task.name, input };
+    const asked = child.ask(request, new ProcessorTime(this.#processorMs), receive);
+    try {
+      const answer = await Promise.race([asked, failure]);
+      if (answer.kind === 'refused') {
+        const { text, where, verdict } = answer.error;
+        throw new SubmissionError(text, where, verdict);
+      }
+      if (answer.kind === 'fault') throw new Error(answer.text);
+      const output = answer.kind === 'done' ? task.check(answer.output) : null;
+      if (output !== null) return { kind: 'done', output };
+      this.close();
+      return answer.kind === 'ended' ? answer : FOREIGN;
+    } catch (error) {
+      if (!(error instanceof SubmissionError)) this.close();
+      throw error;
+    }
+  }
+
+  #start(): Child {
+    const { program, sandbox, reads } = this.#options;
+    return new Child({
+      launch: launch(atLeast(sandbox, 'process') ? sandbox : 'process', {
+        ...{ engine: program, memoryMb: HEAP_MB, reads },
+        starts: { program: compilerPath(), variable: COMPILER_VARIABLE },
+      }),
+      first: {},
+      stdout: 'ignore',
+      memoryMb: MEMORY_MB,
+      // A reader sends no keep-alive messages. Each task has a time limit instead.
+      silentMs: Number.POSITIVE_INFINITY,
+    });
+  }
+}
+
+interface Done<Output> {
+  readonly kind: 'done';
+  readonly output: Output;
+}
+
+/** A reader whose output fails its check. */
+const FOREIGN: ChildEnd = { kind: 'ended', why: 'foreign', text: '', code: null };
+
+async function refuse(): Promise<never> {
+  throw new Error('this task needs no files');
+}
+
+/** Completes "the submission cannot be graded: ". */
+function explain({ why, code }: ChildEnd, processorMs: number): string {
+  if (why === 'memory' || code === ABORTED) {
+    return `the files take more than ${MEMORY_MB} MB of memory to read. Hand in only your Raft.`;
+  }
+  if (why === 'time') {
+    return `the files take more than ${processorMs / 1_000} s to read. Hand in only your Raft.`;
+  }
+  return 'the code makes the compiler crash.';
+}

@@ -1,0 +1,70 @@
+/** Describes a failed run using the shortest run that fails in the same way. */
+import { url } from 'node:inspector';
+import { type Judged, type PlayedSchedule, playSchedule } from '../../explore/player.ts';
+import { shortestRun } from '../../explore/shortest-run.ts';
+import { recordingOf } from '../../explore/shrink.ts';
+import type { ConsoleLines } from '../../report/console-lines.ts';
+import { describeLastSteps } from '../../report/last-steps.ts';
+import { serverTable } from '../../report/server-table.ts';
+import { describeShortRun } from '../../report/short-run.ts';
+import type { Schedule } from '../../run/schedule.ts';
+import { shortened } from '../../run/shortened.ts';
+import type { RunResult } from '../../run/verdict.ts';
+import type { Recorded } from '../../trace/lines.ts';
+import { LINES_MAX } from '../jobs.ts';
+import { overheard, quietly } from '../local/console.ts';
+
+export interface DescribedRun {
+  /** The steps, and the states of the servers after them. Each part has a heading. */
+  readonly steps: readonly string[];
+  /** The shorter run; `null` if `steps` shows the end of the original run. */
+  readonly shorter: Recorded | null;
+}
+
+export interface DescribeOptions {
+  /** The output of the submission in this run. */
+  readonly output?: ConsoleLines;
+  /** Called often, for a watchdog. */
+  alive?(): void;
+}
+
+export function describeFailedRun(
+  result: RunResult,
+  judged: Judged,
+  { output = new Map(), alive }: DescribeOptions = {},
+): DescribedRun {
+  // The search for the shortest run plays hundreds of runs, and would stop at each breakpoint of a debugger.
+  const isDebugged = url() !== undefined;
+  const shortest = isDebugged ? null : quietly(() => shortestRun(result, judged, alive));
+  const all = result.recording?.events ?? [];
+  if (shortest === null) {
+    const last = describeLastSteps(result.verdict, all, output);
+    return { steps: shortLines([...last, ...serverTable(all)]), shorter: null };
+  }
+  const { steps } = describeSchedule(shortest.schedule, judged);
+  return { steps: shortLines(steps), shorter: recordingOf(shortest) };
+}
+
+/** Limits the number and length of lines, because the submission controls both. */
+export function shortLines(lines: readonly string[]): readonly string[] {
+  return lines.slice(0, LINES_MAX).map((line) => shortened(line));
+}
+
+/**
+ * Plays a schedule, and describes its run. Returns no steps if the run passes.
+ *
+ * @param name - See `ShortRun`.
+ */
+export function describeSchedule(
+  schedule: Schedule,
+  { subject, properties }: Judged,
+  name?: string,
+): Omit<PlayedSchedule, 'steps'> & Pick<DescribedRun, 'steps'> {
+  const [{ events, ended }, output] = overheard((listener) =>
+    playSchedule(schedule, { subject, properties: [listener, ...properties] }),
+  );
+  if (ended === null) return { steps: [], events, ended };
+  const run = { steps: schedule.steps.length, events, ended };
+  const shown = describeShortRun(name === undefined ? run : { ...run, name }, output);
+  return { steps: [...shown, ...serverTable(events)], events, ended };
+}

@@ -1,0 +1,133 @@
+/** Mutants of lab 2B: what a leader sends, and how it handles responses. */
+import { change, mutantsOf } from '../mutant.ts';
+import { replication } from '../right/replication.ts';
+
+export const mutants2BSending = mutantsOf('2B', {
+  'heartbeats-carry-nothing': {
+    story: `A leader sends an entry only when it receives the command, and never with a heartbeat. If the message is
+      lost, the entry waits for the next command.`,
+    source: 'etcd-raft 85e68cf; 6.824, RPC without timeout',
+    edits: change.replication(
+      '[...replicateToAll(s, env), armHeartbeatTimer()]',
+      `[...replicateToAll(s, env).map((effect) => effect.type === 'send' ? { ...effect, message: { ...effect.message, entries: [] } } : effect), armHeartbeatTimer()]`,
+    ),
+  },
+  'hint-is-the-end': {
+    story: `A follower that rejects a request always asks for the entry just past the end of its log. If two logs have
+      the same length but different entries, the leader retries at the same index forever.`,
+    source: 'cubefs#2428; openraft 6d53aa12; CCF#2835',
+    edits: change.replication(
+      'conflictIndex: firstIndexOfRun(s, m.prevLogIndex), conflictTerm };',
+      'conflictIndex: lastIndex(s) + 1 };',
+    ),
+  },
+  'never-goes-back': {
+    story: `A leader ignores rejections. A follower with missing or conflicting entries never catches up.`,
+    source: '§5.3',
+    edits: change.replication('nextIndex >= oldNext', 'nextIndex >= 0'),
+  },
+  'retries-one-too-far-ahead': {
+    story: `After a rejection, a leader sets nextIndex two past its last entry of the conflicting term, instead of one.
+      The follower rejects at the same index again and again.`,
+    source: '§5.3, fast backup',
+    edits: change.replication('return lastOfTerm + 1;', 'return lastOfTerm + 2;'),
+  },
+  'sends-its-last-term': {
+    story: `prevLogTerm is the term of the leader’s last entry instead of the entry at prevLogIndex. A follower that is
+      behind rejects every request, or accepts entries that do not match.`,
+    source: 'Figure 2, AppendEntries, Arguments',
+    edits: change.replication('termAt(s, prevLogIndex)', 's.log.at(-1)?.term ?? 0'),
+  },
+  'commit-index-never-in-heartbeats': {
+    story: 'A message without entries has leaderCommit 0. Followers never apply the last command.',
+    source: 'common mistake',
+    edits: change.replication(
+      'leaderCommit: s.commitIndex,',
+      'leaderCommit: prevLogIndex < lastIndex(s) ? s.commitIndex : 0,',
+    ),
+  },
+  'sends-its-end-as-commit-index': {
+    story: `leaderCommit is the end of the leader’s log instead of its commitIndex. Followers apply entries that are not
+      committed.`,
+    source: 'Figure 2, AppendEntries, Arguments',
+    edits: change.replication('leaderCommit: s.commitIndex,', 'leaderCommit: lastIndex(s),'),
+  },
+  'needs-a-hint': {
+    story: `A leader goes back only if a rejection has a conflictIndex. Rejections as in Figure 2 have none, and the
+      leader repeats the same request forever.`,
+    source: '§5.3, the handout of lab 2B',
+    edits: change.replication('nextIndexOf(s, m.from) - 1', 'nextIndexOf(s, m.from)'),
+  },
+  'one-lost-request-is-the-last': {
+    story: `After a leader has sent entries to a follower, it sends only heartbeats until the follower acknowledges the
+      entries. After one lost request, the follower never gets another entry, unless an older reply is still on its way.`,
+    source: '6.824, RPC without timeout',
+    edits: [
+      change.replication(
+        'entries: entriesFrom(s, prevLogIndex + 1, entriesPerMessageMax),',
+        'entries: (s.sent[to] ?? 0) > matchIndexOf(s, to) ? [] : entriesFrom(s, prevLogIndex + 1, entriesPerMessageMax),',
+      ),
+      change.election('forEach(others, 0),', 'forEach(others, 0), sent: {},'),
+      change.replication(
+        '  return {\n    state: committed.state,\n    effects: [\n      persist(leader),',
+        `  const sent = peers(leader, env).map((peer) => {
+    const before = s.sent[peer] ?? 0;
+    return [peer, before > matchIndexOf(s, peer) ? before : index];
+  });
+  return {
+    state: { ...committed.state, sent: Object.fromEntries(sent) },
+    effects: [
+      persist(leader),`,
+      ),
+      change.replication(
+        '    matchIndex: { ...s.matchIndex, [m.from]: match },\n',
+        '    matchIndex: { ...s.matchIndex, [m.from]: match },\n    sent: { ...s.sent, [m.from]: 0 },\n',
+      ),
+    ],
+  },
+  'next-index-runs-ahead': {
+    story: `A leader raises nextIndex when it sends entries, and its heartbeats refer only to acknowledged entries, so
+      followers never reject them. A lost entry waits for the next command.`,
+    source: 'etcd-raft 85e68cf',
+    edits: [
+      ...replication.pipelining.edits,
+      change.replication(
+        '[...replicateToAll(s, env), armHeartbeatTimer()]',
+        `[...peers(s, env).map((peer) => {
+    const { message } = replicate({ ...s, nextIndex: { [peer]: matchIndexOf(s, peer) + 1 } }, peer, env);
+    return send({ ...message, entries: [] });
+  }), armHeartbeatTimer()]`,
+      ),
+    ],
+  },
+  'next-index-stays': {
+    story: `An acknowledgement raises matchIndex but not nextIndex, and the leader immediately resends everything from
+      nextIndex on. It sends the whole log again and again.`,
+    source: 'Figure 2, Leaders; 6.824 TestCount',
+    edits: [
+      change.replication('Math.max(oldNext, m.matchIndex + 1)', 'oldNext'),
+      change.replication(
+        'if (matchIndex === oldMatch) return { state: s, effects: [] };',
+        `if (matchIndex === oldMatch) {
+    const behind = lastIndex(s) >= nextIndex;
+    return { state: s, effects: behind ? [replicate(s, m.from, env)] : [] };
+  }`,
+      ),
+      change.replication(
+        'const leftBehind = lastIndex(s) >= oldNext + entriesPerMessageMax;',
+        'const leftBehind = lastIndex(s) >= nextIndex;',
+      ),
+    ],
+  },
+  'answers-acknowledgements': {
+    story: `A leader responds to each acknowledgement with the next heartbeat, to announce the commit. Each exchange
+      causes another one, and each heartbeat starts a new series.`,
+    source: '6.824 TestCount',
+    edits: change.replication(
+      'if (matchIndex === oldMatch) return { state: s, effects: [] };',
+      `if (matchIndex === oldMatch) {
+    return { state: s, effects: lastIndex(s) > 0 ? [replicate(s, m.from, env)] : [] };
+  }`,
+    ),
+  },
+});

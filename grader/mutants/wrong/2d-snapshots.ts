@@ -1,0 +1,185 @@
+/** Mutants of lab 2D: taking and installing snapshots. */
+import { change, mutantsOf } from '../mutant.ts';
+
+const INSTALL = 'termAt(s, lastIncludedIndex) === lastIncludedTerm';
+const IS_NEW = 'lastIncludedIndex > follower.commitIndex';
+const ANSWER = 'send(respond(next, m, env, lastIncludedIndex)),';
+
+export const mutants2DSnapshots = mutantsOf('2D', {
+  // Taking snapshots, and logs that start with one.
+  'keeps-the-log': {
+    story: 'A server ignores the snapshots that its service takes. Its log grows forever.',
+    source: '§7; 6.824 TestSnapshotSize',
+    edits: change.snapshot('mayReplace = isNew &&', 'mayReplace = isNew && index < 0 &&'),
+  },
+  'takes-what-is-not-applied': {
+    story: `A server accepts a snapshot of entries that it has not applied. The next leader may replace these entries,
+      but the snapshot keeps them.`,
+    source: '§7',
+    edits: [
+      change.snapshot('const isApplied = index <= s.lastApplied;', 'const isApplied = true;'),
+      change.snapshot('termAt(s, index)', 'termAt(s, index) ?? s.currentTerm'),
+    ],
+  },
+  'takes-older-snapshots': {
+    story: `A server accepts an older snapshot after a newer one. The entries between the two are lost.`,
+    source: '6.824 Snapshot',
+    edits: [
+      change.snapshot('const isNew = index > baseIndex(s);', 'const isNew = index > 0;'),
+      change.snapshot('termAt(s, index)', 'termAt(s, index) ?? s.currentTerm'),
+    ],
+  },
+  'drops-more-than-the-snapshot': {
+    story: `A server deletes its whole log when it takes a snapshot. Acknowledged entries after the snapshot are lost.`,
+    source: 'common mistake',
+    edits: change.snapshot('snapshot, log: entriesAfter(s, index)', 'snapshot, log: []'),
+  },
+  'current-term-in-the-snapshot': {
+    story: `lastIncludedTerm is the server’s current term instead of the term of the last included entry. Other servers
+      reject the next entry, or an older log looks newer than it is.`,
+    source: 'common mistake',
+    edits: change.snapshot(
+      'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm, servers, data };',
+      'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm: s.currentTerm, servers, data };',
+    ),
+  },
+  'next-term-in-the-snapshot': {
+    story: `lastIncludedTerm is one above the server’s current term. A log that ends with the snapshot looks newer than
+      a log that continues after it.`,
+    source: 'Figure 13; spec/weakenings, SnapshotOfThisTerm',
+    edits: change.snapshot(
+      'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm, servers, data };',
+      'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm: s.currentTerm + 1, servers, data };',
+    ),
+  },
+  'snapshot-not-persisted': {
+    story: `A server writes the shorter log to disk, but not the snapshot. After a restart, the start of its log is
+      missing.`,
+    source: 'redisraft#43',
+    edits: change.snapshot('persist(state)', 'persist({ ...state, snapshot: s.snapshot })'),
+  },
+  'no-index-without-a-log': {
+    story: `If the log is empty, the last index is 0, even if there is a snapshot. The server votes for candidates that
+      lack committed entries, and requests votes as if it had no entries.`,
+    source: 'willemt/raft',
+    edits: change.log('return baseIndex(s) +', 'return s.log.length === 0 ? 0 : baseIndex(s) +'),
+  },
+  'no-term-without-a-log': {
+    story: `The term before the first entry of the log is 0, even if there is a snapshot. A server that has only a
+      snapshot votes for candidates with older logs.`,
+    source: 'willemt/raft',
+    edits: change.log('s.snapshot === null ? 0 : s.snapshot.lastIncludedTerm', '0'),
+  },
+  'state-machine-starts-empty': {
+    story: `A restarted server does not give the snapshot to its state machine. The state machine applies the next
+      entries to an empty state.`,
+    source: 'Figure 13, receiver 8; 6.824 persister',
+    edits: change.restart('[] : [restore(saved.snapshot)]', '[] : []'),
+  },
+  'applies-from-the-beginning': {
+    story: `After a restart, lastApplied is 0, although the first entries are only in the snapshot. The server has no
+      entries to apply there, or applies other entries in their place.`,
+    source: '6.824, "apply out of order"',
+    edits: change.restart('lastApplied: baseIndex(saved),', 'lastApplied: 0,'),
+  },
+  'forgets-the-snapshot-at-restart': {
+    story: `A server writes no snapshot to disk while its log is empty. After a restart, the snapshot is lost.`,
+    source: '6.824 TestSnapshotInit',
+    edits: change.effects('snapshot: s.snapshot', 'snapshot: s.log.length > 0 ? s.snapshot : null'),
+  },
+
+  // Installing snapshots.
+  'never-installs': {
+    story: `A follower acknowledges a snapshot without installing it. The leader counts entries that the follower never
+      had.`,
+    source: 'Figure 13; spec/weakenings, NeverInstalls',
+    edits: change.snapshot(
+      'const isNew = lastIncludedIndex > follower.commitIndex;',
+      'const isNew = lastIncludedIndex > Infinity;',
+    ),
+  },
+  'installs-old-snapshots': {
+    story: 'A follower installs every snapshot. A late snapshot rolls the state machine back.',
+    source: 'etcd-raft f3e61d4; NuRaft#407',
+    edits: change.snapshot(IS_NEW, 'lastIncludedIndex > 0'),
+  },
+  'compares-with-its-own-snapshot': {
+    story: `A follower compares a new snapshot with its last snapshot instead of the entries that it has applied since.
+      A late snapshot rolls the state machine back.`,
+    source: 'NuRaft#407; 6.5840 CondInstallSnapshot',
+    edits: change.snapshot(IS_NEW, 'lastIncludedIndex > baseIndex(follower)'),
+  },
+  'drops-the-suffix': {
+    story: `A snapshot always replaces the whole log. The entries after it are lost, although the follower has
+      acknowledged them and the leader has counted them.`,
+    source: 'Figure 13, receiver 6',
+    edits: change.snapshot(INSTALL, 'lastIncludedTerm < 0'),
+  },
+  'keeps-a-conflicting-suffix': {
+    story: `A follower keeps the entries after a snapshot, even if its own entry at the last included index has a
+      different term. These entries come from an old leader and never followed the snapshot.`,
+    source: 'hashicorp/raft#697; openraft 674e78aa',
+    edits: change.snapshot(INSTALL, 'termAt(s, lastIncludedIndex) !== undefined'),
+  },
+  'installs-and-does-not-restore': {
+    story: `A follower stores a snapshot but does not give it to its state machine. The state machine applies the next
+      entries to an old state.`,
+    source: 'Figure 13, receiver 8',
+    edits: change.snapshot('...(isNew ? [restore(m.snapshot)] : []),', ''),
+  },
+  'restores-only-without-a-suffix': {
+    story: `If entries after the snapshot remain, a follower shortens its log but does not restore the state machine.
+      Entries that it had not applied yet are lost.`,
+    source: 'Figure 13, receiver 6, read literally',
+    edits: change.snapshot(
+      '...(isNew ? [restore(m.snapshot)] : []),',
+      '...(isNew && next.log.length === 0 ? [restore(m.snapshot)] : []),',
+    ),
+  },
+  'last-applied-stays-behind-the-snapshot': {
+    story: `Installing a snapshot does not raise lastApplied. The server then tries to apply entries that are no longer
+      in its log.`,
+    source: 'openraft eed681d5',
+    edits: change.snapshot('log, commitIndex, lastApplied: commitIndex', 'log, commitIndex'),
+  },
+  'installs-for-old-leaders': {
+    story: `A server does not check the term of InstallSnapshot. It follows a leader of an older term.`,
+    source: 'Figure 13, receiver 1',
+    edits: change.snapshot('m.term < s.currentTerm', 'm.term < 0'),
+  },
+  'snapshot-is-no-heartbeat': {
+    story: `A snapshot does not reset the election timer. A follower that gets large snapshots deposes its leader again
+      and again.`,
+    source: 'dissertation §5.1',
+    edits: change.snapshot('{ restart: true }', '{ restart: false }'),
+  },
+  'answers-before-it-stores': {
+    story: `A follower acknowledges a snapshot before the snapshot is on disk. After a crash in between, the leader
+      counts entries that are lost.`,
+    source: 'Figure 2, "Updated on stable storage before responding to RPCs"',
+    edits: [
+      change.snapshot(
+        '      ...persistIfChanged(state, next),\n      ...timersAfter(state, next, { restart: true }, env),',
+        `      ${ANSWER}\n      ...persistIfChanged(state, next),\n      ...timersAfter(state, next, { restart: true }, env),`,
+      ),
+      change.snapshot(
+        `[restore(m.snapshot)] : []),\n      ${ANSWER}`,
+        '[restore(m.snapshot)] : []),',
+      ),
+    ],
+  },
+  'answers-a-snapshot-with-its-own-end': {
+    story: `The response to a snapshot acknowledges the follower’s whole log. The leader counts entries after the
+      snapshot that may come from an old leader.`,
+    source: "Students' Guide",
+    edits: change.snapshot(
+      ANSWER,
+      'send(respond(next, m, env, baseIndex(next) + next.log.length)),',
+    ),
+  },
+  'candidate-ignores-snapshots': {
+    story: `Only followers handle snapshots. A candidate that gets nothing else from the new leader remains a candidate.`,
+    source: '§5.2',
+    edits: change.snapshot("if (s.role === 'leader') return", "if (s.role !== 'follower') return"),
+  },
+});

@@ -1,0 +1,198 @@
+/** Mutants of lab 2E: which configuration changes a leader accepts, and what happens to removed leaders. */
+import { believesItsMatchIndex, change, mutantsOf } from '../mutant.ts';
+
+const MAY_CHANGE = "s.role === 'leader' && isOneStep(current, servers) && !isUnderWay(s)";
+const ONE_STEP = 'eachOnce && next.length > 0 && added.length + removed.length === 1';
+const STEPS_DOWN = 'if (!belongs(committed.state, env)) return stepDown(committed); // lab 2E';
+
+export const mutants2EChanges = mutantsOf('2E', {
+  // Which changes a leader accepts.
+  'changes-before-its-own-entry': {
+    story: `A new leader accepts a configuration change before it has committed an entry of its term. An uncommitted
+      change from the previous leader can still take effect, and the two majorities need not overlap.`,
+    source: 'Ongaro, raft-dev 2015; copycat#23; braft#182; openraft#2051',
+    edits: change.membership(
+      'return termAt(s, s.commitIndex) === s.currentTerm;',
+      'return termAt(s, s.commitIndex) !== null;',
+    ),
+  },
+  'own-entry-need-not-be-committed': {
+    story: `A new leader appends an entry of its term and accepts a configuration change without waiting for the commit.
+      No other server has the entry, so it protects against nothing.`,
+    source: 'Ongaro, raft-dev 2015',
+    edits: change.membership('return termAt(s, s.commitIndex) ===', 'return lastTerm(s) ==='),
+  },
+  'second-change-under-way': {
+    story: `A leader accepts a configuration change while the last change is uncommitted. Two concurrent single-server
+      changes amount to a two-server change, and majorities need not overlap.`,
+    source: 'dissertation §4.1; etcd-raft 7975987',
+    edits: change.membership(MAY_CHANGE, MAY_CHANGE.replace(' && !isUnderWay(s)', '')),
+  },
+  'several-servers-at-once': {
+    story: `A leader accepts any configuration. When three servers become five, two of the old three and the other three
+      servers are both majorities.`,
+    source: 'dissertation §4.1, Figure 4.2',
+    edits: change.membership(ONE_STEP, ONE_STEP.replace('=== 1', '>= 1')),
+  },
+  'one-in-and-one-out': {
+    story: `A leader accepts a configuration of the same size in which one server replaces another. These are two
+      changes at once, and majorities need not overlap.`,
+    source: 'dissertation §4.1',
+    edits: change.membership(
+      ONE_STEP,
+      'eachOnce && next.length > 0 && Math.max(added.length, removed.length) === 1',
+    ),
+  },
+  'counts-a-name-twice': {
+    story: `A configuration can name a server twice, and the server counts twice. Two servers can be a majority of four
+      names.`,
+    source: 'willemt/raft; directed schedule E_dupMember',
+    edits: change.membership(ONE_STEP, ONE_STEP.replace('eachOnce && ', '')),
+  },
+  'members-as-text': {
+    story: `A leader joins the names in the new configuration into one string and searches it for substrings. It finds 0
+      in 10 and rejects the removal of server 0.`,
+    source: 'JavaScript',
+    edits: change.membership('!next.includes(server)', "!next.join(',').includes(server)"),
+  },
+  'removes-the-last-server': {
+    story: `A cluster of one accepts a configuration without servers. After that, nothing can be committed.`,
+    source: 'dissertation §4.1',
+    edits: change.membership(ONE_STEP, ONE_STEP.replace('next.length > 0 && ', '')),
+  },
+  'follower-takes-changes': {
+    story: `Every server appends a configuration change, even if it does not lead. Two logs have different entries of
+      the same term at the same index.`,
+    source: 'dissertation §4.1',
+    edits: change.membership(MAY_CHANGE, MAY_CHANGE.replace("s.role === 'leader' && ", '')),
+  },
+  'no-entry-of-its-own': {
+    story: `A leader that may not change the configuration yet rejects the change, but appends no entry of its term.
+      Without a client, it rejects every change forever.`,
+    source: 'Ongaro, raft-dev 2015; the handout of lab 2E',
+    edits: change.membership('appendNoop(s, env)', '{ state: s, effects: [] }'),
+  },
+  'leaves-a-change-open': {
+    story: `A new leader that finds an uncommitted configuration change in its log does nothing to commit it. Without a
+      client, the change is never committed, and the leader accepts no other.`,
+    source: 'dissertation §4.1; etcd#12136',
+    edits: change.membership('appendNoop(leader, env)', '{ state: leader, effects: [] }'),
+  },
+  'change-under-way-is-a-flag': {
+    story: `A server sets a flag for a configuration change in progress and clears it when it commits the change as
+      leader. If another leader replaces the entry, the flag stays set, and the server accepts no more changes.`,
+    source: 'etcd-raft e51bb3c; hashicorp/raft#696',
+    edits: [
+      change.membership(MAY_CHANGE, MAY_CHANGE.replace('isUnderWay(s)', '(s.changing === true)')),
+      change.replication(
+        'log: replaceFrom(s, index, [entry]) };',
+        "log: replaceFrom(s, index, [entry]), changing: payload.kind === 'config' || s.changing === true };",
+      ),
+      change.replication(
+        'const committed = commitTo(informed, commitIndexOfLeader(informed, env));',
+        `const moved = commitTo(informed, commitIndexOfLeader(informed, env));
+  const done = moved.effects.some(({ type, entry }) => type === 'apply' && entry.payload.kind === 'config');
+  const open = moved.state.changing === true && !done;
+  const committed = { ...moved, state: { ...moved.state, changing: open } };`,
+      ),
+    ],
+  },
+
+  // Removed leaders and added servers.
+  'removed-leader-goes-at-once': {
+    story: `A leader that removes itself steps down when it appends the change. No other server has the entry, and the
+      next leader does not know of the change.`,
+    source: 'dissertation §4.2.2',
+    edits: change.membership(
+      "  return append(leader, { kind: 'config', servers }, env);",
+      `  const step = append(leader, { kind: 'config', servers }, env);
+  if (servers.includes(env.id)) return step;
+  const follower = { ...step.state, role: 'follower', leaderId: null };
+  const effects = step.effects.filter(({ type }) => type !== 'send');
+  return { state: follower, effects: [...effects, { type: 'cancelTimer', timer: 'heartbeat' }] };`,
+    ),
+  },
+  'removed-leader-leads-on': {
+    story: `A leader that has removed itself continues to lead after the change is committed. When it is shut down, the
+      cluster has no leader.`,
+    source: '§6, dissertation §4.2.2',
+    edits: change.replication(STEPS_DOWN, ''),
+  },
+  'removed-server-never-stands': {
+    story: `A server that is not in its newest configuration never starts an election, even if that configuration is
+      uncommitted. In Figure 4.6 of the dissertation, no other server can win.`,
+    source: 'dissertation §4.2.2, Figure 4.6',
+    edits: change.configuration(
+      'return isMember || configurationAt(s, s.commitIndex, env).includes(env.id);',
+      'return isMember;',
+    ),
+  },
+  'everybody-stands': {
+    story: `A server starts elections even if it does not belong to the cluster. A server that is waiting to be added
+      raises its term again and again, and then deposes the leader with that term.`,
+    source: 'hashicorp/raft 1979b11',
+    edits: change.election(
+      "const mayStart = state.role !== 'leader' && belongs(state, env);",
+      "const mayStart = state.role !== 'leader';",
+    ),
+  },
+  'new-server-elects-itself': {
+    story: `A server without a configuration assumes a cluster of one. It becomes leader and commits entries of its own
+      before the leader of the cluster reaches it.`,
+    source: 'hashicorp/raft 1979b11',
+    edits: change.configuration(
+      'return s.snapshot?.servers ?? env.servers;',
+      'return s.snapshot?.servers ?? (env.servers.length > 0 ? env.servers : [env.id]);',
+    ),
+  },
+  'talks-to-the-first-servers': {
+    story: `A server sends entries and vote requests only to the servers of the first configuration. An added server
+      counts in majorities but gets no messages.`,
+    source: 'common mistake',
+    edits: change.configuration(
+      'return configuration(s, env).filter((server) => server !== env.id);',
+      'return env.servers.filter((server) => server !== env.id);',
+    ),
+  },
+  'new-server-counts-as-caught-up': {
+    story: `A leader assumes that an added server has its whole log. It commits the change with too few copies and never
+      sends the earlier entries to the new server.`,
+    source: 'dissertation §4.2.1',
+    edits: change.membership(
+      'matchIndex: { ...s.matchIndex, [server]: 0 },',
+      'matchIndex: { ...s.matchIndex, [server]: lastIndex(s) + 1 },',
+    ),
+  },
+  'never-goes-back-behind-a-match': {
+    story: `A leader ignores rejections of entries that a follower has acknowledged. If the follower was removed, lost
+      its log and was added again, one late acknowledgement keeps it from ever getting the first entries.`,
+    source: 'the reference of this kit, until a reviewer played it',
+    edits: believesItsMatchIndex,
+  },
+  'remembers-whom-it-removed': {
+    story: `A leader keeps the matchIndex of a removed server and uses it when the server is added again. The server
+      returns without its log and never gets the first entries.`,
+    source: 'etcd#21178',
+    edits: [
+      change.membership(
+        'const leader = added === undefined ? s : meet(s, added);',
+        'const leader = added === undefined || s.matchIndex[added] !== undefined ? s : meet(s, added);',
+      ),
+      believesItsMatchIndex,
+    ],
+  },
+  'removed-for-ever': {
+    story: `A leader sends no more messages to a server that it has removed, even if the server is added again.`,
+    source: 'common mistake; tombstones',
+    edits: [
+      change.replication(
+        'return peers(s, env).map((peer) => replicate(s, peer, env));',
+        'const gone = s.gone ?? [];\n  return peers(s, env).filter((peer) => !gone.includes(peer)).map((peer) => replicate(s, peer, env));',
+      ),
+      change.membership(
+        "  return append(leader, { kind: 'config', servers }, env);",
+        "  const left = current.filter((server) => !servers.includes(server));\n  const gone = [...(leader.gone ?? []), ...left];\n  return append({ ...leader, gone }, { kind: 'config', servers }, env);",
+      ),
+    ],
+  },
+});

@@ -1,0 +1,197 @@
+/** Mutants of lab 2E: which configuration counts, where it is stored, and which servers are heard. */
+import { change, mutantsOf } from '../mutant.ts';
+
+const NEWEST = 'return configurationAt(s, lastIndex(s), env);';
+const REACHED = 'const reached = configuration(s, env).map((server) =>';
+const ELECTED = 'isQuorum(candidate.votesGranted, configuration(s, env))';
+const STRANGERS = 'believesInLeader && isStranger';
+
+export const mutants2EMajorities = mutantsOf('2E', {
+  // Counting majorities.
+  'first-servers-count': {
+    story: `Majorities are counted among the servers of the first configuration. In a cluster that has grown from three
+      to five servers, two of the first three elect leaders and commit entries.`,
+    source: 'redisraft#17',
+    edits: [
+      change.commit(REACHED, 'const reached = env.servers.map((server) =>'),
+      change.election(ELECTED, ELECTED.replace('configuration(s, env)', 'env.servers')),
+    ],
+  },
+  'knows-the-first-servers-only': {
+    story: `A server stores a configuration change but does not use it. It sends entries only to the initial servers and
+      counts majorities only among them.`,
+    source: 'dissertation §4.1; spec/weakenings, UsesTheFirstServers',
+    edits: change.configuration(
+      "if (payload?.kind === 'config') return payload.servers;\n  return s.snapshot?.servers ?? env.servers;",
+      'return payload === null ? [] : env.servers;',
+    ),
+  },
+  'first-servers-elect': {
+    story: `Votes are counted among the initial servers, but copies of entries among the current servers. A server can
+      become leader without a majority of the current servers.`,
+    source: 'dissertation §4.1',
+    edits: change.election(ELECTED, ELECTED.replace('configuration(s, env)', 'env.servers')),
+  },
+  'first-servers-commit': {
+    story: `Copies of entries are counted among the initial servers, but votes among the current servers. A leader can
+      commit an entry without a majority of the current servers.`,
+    source: 'dissertation §4.1',
+    edits: change.commit(REACHED, 'const reached = env.servers.map((server) =>'),
+  },
+  'counts-from-the-commit-on': {
+    story: `A server uses a new configuration only when it is committed. A majority of the old configuration commits the
+      change.`,
+    source: 'dissertation §4.1; etcd#5004',
+    edits: change.configuration(NEWEST, 'return configurationAt(s, s.commitIndex, env);'),
+  },
+  'elects-by-the-committed-configuration': {
+    story: `Votes are counted in the last committed configuration. While the change from three to four servers is
+      uncommitted, two of the old three servers elect a leader.`,
+    source: 'dissertation §4.1',
+    edits: [
+      change.election(
+        ELECTED,
+        ELECTED.replace('configuration(s, env)', 'configurationAt(s, s.commitIndex, env)'),
+      ),
+      change.election('configuration, ', 'configuration, configurationAt, '),
+    ],
+  },
+  'commits-by-the-committed-configuration': {
+    story: `Copies of entries are counted in the last committed configuration. Two of the old three servers commit the
+      change to four servers.`,
+    source: 'dissertation §4.1',
+    edits: [
+      change.commit(
+        REACHED,
+        'const reached = configurationAt(s, s.commitIndex, env).map((server) =>',
+      ),
+      change.commit('import { configuration }', 'import { configurationAt }'),
+    ],
+  },
+  'removed-server-counts': {
+    story: `A leader counts the copies on all servers, even those outside the configuration. An entry can be committed
+      with one current server and one removed server.`,
+    source: 'hashicorp/raft ccea1b4',
+    edits: change.commit(
+      'const N = indexOfMajority(reached);',
+      'const all = [lastIndex(s), ...Object.values(s.matchIndex)].sort((a, b) => b - a);\n  const N = indexOfMajority(all.slice(0, reached.length));',
+    ),
+  },
+  'removed-leader-counts-itself': {
+    story: `A leader that removes itself counts its own copy. It commits the change when only one of the two remaining
+      servers has it, which is not a majority of the new configuration.`,
+    source: 'RedisLabs/raft#13',
+    edits: change.commit(
+      'const N = indexOfMajority(reached);',
+      'const isMember = configuration(s, env).includes(env.id);\n  const N = indexOfMajority(isMember ? reached : [...reached, lastIndex(s)].sort((a, b) => b - a).slice(0, reached.length));',
+    ),
+  },
+  'any-vote-counts': {
+    story: `A candidate that is not in its own configuration counts its own vote. It becomes leader with only one vote
+      from the three servers in the configuration.`,
+    source: 'dissertation §4.2.2',
+    edits: change.quorum(
+      'const inFavour = servers.filter((server) => supporters.includes(server)).length;',
+      'const inFavour = supporters.length;',
+    ),
+  },
+
+  // Storing the configuration.
+  'replaced-configuration-counts': {
+    story: `A server copies a new configuration to a field when it stores the entry. If another leader replaces the
+      entry, the field keeps the replaced configuration.`,
+    source: 'rafter#34; scylladb#30936',
+    edits: [
+      change.configuration(NEWEST, `return s.newest ?? configurationAt(s, lastIndex(s), env);`),
+      change.replication(
+        'return commitTo(log === s.log ? s : { ...s, log }, commitIndex);',
+        "const newest = m.entries.findLast(({ payload }) => payload.kind === 'config')?.payload.servers ?? s.newest ?? null;\n  return commitTo(log === s.log ? s : { ...s, log, newest }, commitIndex);",
+      ),
+      change.replication(
+        'log: replaceFrom(s, index, [entry]) };',
+        "log: replaceFrom(s, index, [entry]), newest: payload.kind === 'config' ? payload.servers : (s.newest ?? null) };",
+      ),
+      change.snapshot('lastApplied: commitIndex', 'lastApplied: commitIndex, newest: null'),
+    ],
+  },
+  'first-entry-is-no-configuration': {
+    story: `The search for the newest configuration ends one entry too early. It misses a configuration in the first
+      entry of the log or in the first entry after a snapshot.`,
+    source: 'common mistake',
+    edits: [
+      change.configuration('at > baseIndex(s) && entryAt', 'at > baseIndex(s) + 1 && entryAt'),
+      change.configuration(
+        'const payload = entryAt(s, configurationIndex(s, index))?.payload;',
+        'const at = configurationIndex(s, index);\n  const payload = at === baseIndex(s) + 1 ? undefined : entryAt(s, at)?.payload;',
+      ),
+    ],
+  },
+  'first-servers-in-the-snapshot': {
+    story: `A snapshot has the servers of the first configuration. After it has replaced the log, majorities are counted
+      among the initial servers.`,
+    source: 'openraft dba24036; dissertation §5.1',
+    edits: change.snapshot('configurationAt(s, index, env)', 'env.servers'),
+  },
+  'newest-servers-in-the-snapshot': {
+    story: `A snapshot has the servers of the newest configuration, even if that entry comes after the snapshot and is
+      uncommitted. If another leader replaces the entry, the snapshot keeps the wrong servers.`,
+    source: 'dissertation §5.1; etcd-raft, "ConfState of the applied index"',
+    edits: change.snapshot('s, index, env', 's, baseIndex(s) + s.log.length, env'),
+  },
+  'snapshot-changes-no-servers': {
+    story: `A follower that installs a snapshot keeps its own configuration. It counts removed servers and does not know
+      the new ones.`,
+    source: 'openraft 01e813a5',
+    edits: change.snapshot(
+      'const next = isNew ? install(follower, m.snapshot) : follower;',
+      'const servers = configurationAt(follower, baseIndex(follower) + follower.log.length, env);\n  const next = isNew ? install(follower, { ...m.snapshot, servers }) : follower;',
+    ),
+  },
+  'forgets-the-servers-of-the-snapshot': {
+    story: `If no entry of the log has a configuration, a server uses the first configuration instead of the one in the
+      snapshot. It counts majorities of the wrong servers.`,
+    source: 'openraft dba24036',
+    edits: change.configuration('s.snapshot?.servers ?? env.servers', 'env.servers'),
+  },
+
+  // Messages from servers outside the configuration.
+  'removed-server-deposes-leaders': {
+    story: `Servers handle every vote request. A removed server that does not know of its removal starts elections again
+      and again, and each time the leader steps down.`,
+    source: 'dissertation §4.2.3; nats#5331',
+    edits: change.configuration(STRANGERS, 'believesInLeader && isStranger && s === null'),
+  },
+  'takes-the-term-of-whom-it-disregards': {
+    story: `A server ignores the vote request of a removed server but adopts its term. The leader steps down all the
+      same.`,
+    source: 'dissertation §4.2.3, "does not update its term"',
+    edits: change.election(
+      'if (isDisregarded(state, m, env)) return { state, effects: [] }; // lab 2E',
+      'if (isDisregarded(state, m, env)) {\n    return { state: s, effects: [...persistIfChanged(state, s), ...timersAfter(state, s, { restart: false }, env)] };\n  }',
+    ),
+  },
+  'votes-for-no-stranger': {
+    story: `A server denies its vote to every candidate that is not in its configuration. A new server, or a leader that
+      has removed itself, may be the only one that can win.`,
+    source: 'dissertation §4.2.2',
+    edits: change.configuration(STRANGERS, 'believesInLeader ? isStranger : isStranger'),
+  },
+  'follows-no-stranger': {
+    story: `A server ignores AppendEntries from a leader that is not in its configuration. It never gets the entry with
+      the configuration that includes this leader.`,
+    source: 'dissertation §4.2.2',
+    edits: change.replication(
+      'const follower = followLeader(s, m.from);',
+      'if (!peers(s, env).includes(m.from)) return { state: s, effects: persistIfChanged(state, s) };\n  const follower = followLeader(s, m.from);',
+    ),
+  },
+  'believes-in-its-leader-for-ever': {
+    story: `A server never forgets the last leader that it heard from. It ignores the vote request of a server outside
+      its configuration, even if only that server can win.`,
+    source: 'dissertation §4.2.3',
+    edits: [
+      change.election("    role: 'candidate',\n    leaderId: null,", "    role: 'candidate',"),
+      change.term("null, role: 'follower', leaderId: null", "null, role: 'follower'"),
+    ],
+  },
+});

@@ -1,0 +1,177 @@
+/** Builds the playground of the specification: a folder of static files, which needs no server of its own. */
+import { readdir, readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { basename, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
+import { build } from 'esbuild';
+import { OPTIONS } from '../grade/build.ts';
+import { tlaParser } from '../tla/load.ts';
+import { type ModelChange, modelJob, readWeakenings, weaken } from '../tla/tlc/models.ts';
+import { definitionsIn, replacements } from '../viewer/spec/definitions.ts';
+import type { PreparedChange, SmallModel, SpecExamples } from '../viewer/spec/protocol.ts';
+
+const SPEC = fileURLToPath(new URL('../../spec', import.meta.url));
+const { resolve } = createRequire(import.meta.url);
+
+/** A model that a browser checks in seconds, with the weakenings that it exposes. */
+interface ModelForPage extends Omit<ModelChange, 'name' | 'breaks'> {
+  readonly title: string;
+  readonly weakenings: readonly string[];
+}
+
+/** Models of replication have too many states for a browser unless a guide fixes the order of their events. */
+const MODELS: readonly ModelForPage[] = [
+  {
+    title: 'Elections: 3 timeouts, 1 crash',
+    model: 'MCElection',
+    constants: {},
+    weakenings: [
+      ...['ForgetsItsVote', 'ForgetsItsTerm', 'VotesTwice', 'CountsOldVotes'],
+      ...['CountsRefusedVotes', 'LeadsOn', 'GoesBackInTime'],
+    ],
+  },
+  {
+    title: 'Elections: 4 servers',
+    model: 'MCFourServers',
+    constants: {},
+    weakenings: ['HalfIsEnough'],
+  },
+  {
+    title: 'Replication: 2 leaders, one after the other',
+    model: 'MCReplication',
+    guide: 'LongerIsNotNewer',
+    constants: {},
+    weakenings: [
+      ...['VotesBlindly', 'VotesByLength', 'ObeysOldLeaders', 'CandidateTakesRequests'],
+      ...['CommitsOldTerms', 'CountsWhatWasSent', 'TrustsNextIndex'],
+    ],
+  },
+  {
+    title: 'Figure 8',
+    model: 'MCFigure8',
+    constants: {},
+    checks: ['StateMachineSafety'],
+    weakenings: ['OverwritesTheCommitted'],
+  },
+  {
+    title: 'Snapshots: 1 leader, 1 snapshot',
+    model: 'MCSnapshot',
+    constants: { ElectionTimeouts: '1', MayStand: '{s1}' },
+    weakenings: ['NeverInstalls', 'SnapshotOfThisTerm'],
+  },
+  {
+    title: 'Membership: 1 leader, 3 changes',
+    model: 'MCMembership',
+    constants: { Server: '{s1, s2, s3}', InitialServers: '{s1, s2}', Changes: '3' },
+    weakenings: ['ChangesManyServers', 'ChangesWhileChanging', 'TrustsNewServers'],
+  },
+  {
+    title: 'Membership: 2 leaders, 2 changes',
+    model: 'MCMembership',
+    guide: 'TwoChanges',
+    constants: { InitialServers: '{s1, s2, s3, s4}' },
+    weakenings: ['ChangesBeforeItsTerm'],
+  },
+];
+
+/**
+ * Returns the files by name. They must be served from one folder, at any URL. `index.html` is the page.
+ */
+export async function buildSpecPlayground(): Promise<ReadonlyMap<string, string | Uint8Array>> {
+  const grammar = await readFile(resolve('@tlaplus/tree-sitter-tlaplus/tree-sitter-tlaplus.wasm'));
+  return new Map<string, string | Uint8Array>([
+    ['index.html', PAGE],
+    ...(await scripts()),
+    ['examples.json', JSON.stringify(await examples())],
+    ['modules.json', JSON.stringify(await parsedModules())],
+    ['web-tree-sitter.wasm', await readFile(resolve('web-tree-sitter/web-tree-sitter.wasm'))],
+    // Not every server compresses WebAssembly, and this is 5 MB of it.
+    ['grammar.bin', gzipSync(grammar, { level: 9 })],
+  ]);
+}
+
+/** The policy allows inline styles, because the editor adds its own. */
+const PAGE = `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'self'; style-src 'self' 'unsafe-inline'">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>Break a rule of Raft</title>
+<link rel="stylesheet" href="style.css">
+<script src="colours.js"></script>
+</head>
+<body>
+<div id="app"></div>
+<script type="module" src="spec-playground.js"></script>
+</body>
+</html>
+`;
+
+/**
+ * Bundles the page, its worker and its style. The parser is a file of its own, which the worker loads if it is needed.
+ */
+async function scripts(): Promise<readonly (readonly [name: string, text: string])[]> {
+  const { outputFiles } = await build({
+    absWorkingDir: OPTIONS.absWorkingDir,
+    entryPoints: {
+      'spec-playground': 'grader/viewer/spec/spec-playground.tsx',
+      'check-worker': 'grader/viewer/spec/check-worker.ts',
+      style: 'grader/viewer/spec/style.css',
+      colours: 'grader/viewer/colours.ts',
+    },
+    outdir: 'out',
+    bundle: true,
+    splitting: true,
+    minify: true,
+    write: false,
+    format: 'esm',
+    platform: 'browser',
+    // web-tree-sitter imports these modules only under Node.
+    external: ['fs/promises', 'module'],
+    target: 'es2022',
+    jsx: 'automatic',
+    jsxImportSource: 'preact',
+    logLevel: 'error',
+  });
+  return outputFiles.map(({ path, text }) => [basename(path), text]);
+}
+
+/** All modules that a model can extend, by name. */
+async function parsedModules(): Promise<Readonly<Record<string, unknown>>> {
+  const parse = await tlaParser();
+  const files = [SPEC, join(SPEC, 'models')].map(async (folder) =>
+    (await readdir(folder))
+      .filter((file) => file.endsWith('.tla'))
+      .map((file) => join(folder, file)),
+  );
+  const modules = (await Promise.all(files)).flat().map(async (path) => {
+    const module = parse(await readFile(path, 'utf8'), basename(path));
+    return [module.name, module] as const;
+  });
+  return Object.fromEntries(await Promise.all(modules));
+}
+
+async function examples(): Promise<SpecExamples> {
+  const all = await readWeakenings(SPEC);
+  const texts = definitionsIn(await readFile(join(SPEC, 'weakenings', 'Weakenings.tla'), 'utf8'));
+  const models = MODELS.map(async ({ title, weakenings: _, ...change }): Promise<SmallModel> => {
+    const { root, config } = await modelJob(SPEC, change.model);
+    return {
+      title,
+      root: change.guide === undefined ? root : 'Guides',
+      config: weaken(config, { name: title, breaks: {}, ...change }),
+    };
+  });
+  const changes = MODELS.flatMap(({ title, weakenings }) =>
+    weakenings.map((name): PreparedChange => {
+      const weakening = all.find((one) => one.name === name);
+      if (weakening === undefined) throw new Error(`there is no weakening ${name}`);
+      const { story, source, breaks } = weakening;
+      return { name, story, source, model: title, definitions: replacements(breaks, texts) };
+    }),
+  );
+  const raft = await readFile(join(SPEC, 'Raft.tla'), 'utf8');
+  return { raft, models: await Promise.all(models), changes };
+}

@@ -1,0 +1,102 @@
+/**
+ * The newest events of a running cluster, and the picture of them.
+ *
+ * The picture follows the cluster until the reader looks at an earlier event. Then it freezes.
+ */
+import { batch, computed, effect, signal } from '@preact/signals';
+import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import type { RunInfo } from '../../trace/event.ts';
+import { LineReader, type TraceLine } from '../../trace/lines.ts';
+import { RecentRun } from '../../trace/recent-run.ts';
+import { type Picture, pictureOf, serverAt } from '../drawing/picture.ts';
+import { RunView, type ShownRun } from '../drawing/run-view.ts';
+import { withoutStarts } from '../drawing/views.ts';
+
+/** A server at this moment. */
+export interface LiveServer {
+  readonly server: ServerId;
+  /** `null` while the server is down. */
+  readonly state: ServerState | null;
+  readonly isPaused: boolean;
+  /** True if the server can reach no other one. */
+  readonly isPartitioned: boolean;
+}
+
+/** The number of events in the picture. */
+const EVENTS_MAX = 300;
+
+const NO_RUN: RunInfo = {
+  ...{ scenario: 'cluster', seed: 1, attempt: 1 },
+  ...{ servers: [], puppets: [], initial: [] },
+};
+
+export class Live {
+  /** False after the cluster has stopped. */
+  readonly isConnected = signal(true);
+  readonly #newest = signal<ShownRun>(shown(new RecentRun(NO_RUN, EVENTS_MAX)));
+  /** The frozen picture; `null` while the view follows the cluster. */
+  readonly #held = signal<ShownRun | null>(null);
+  readonly runView = new RunView(computed(() => this.#held.value ?? this.#newest.value));
+  readonly isFollowing = computed(() => this.#held.value === null);
+  readonly servers = computed(() => serversOf(this.#newest.value.picture));
+  #recent = new RecentRun(NO_RUN, EVENTS_MAX);
+
+  constructor() {
+    effect(() => {
+      const { current, selection } = this.runView;
+      if (current.value !== (selection.value.moments.at(-1) ?? null)) this.hold();
+    });
+  }
+
+  /** Adds the lines of a trace. A header begins a new trace. */
+  receive(text: string): void {
+    for (const part of text.split('\n')) {
+      const line: TraceLine = JSON.parse(part);
+      if (line.kind === 'header') this.#recent = new RecentRun(line, EVENTS_MAX);
+      else if (line.kind !== 'end') this.#recent.add(line);
+    }
+    this.isConnected.value = true;
+    this.#newest.value = shown(this.#recent);
+  }
+
+  hold(): void {
+    this.#held.value = this.runView.selection.peek();
+  }
+
+  follow(): void {
+    batch(() => {
+      this.#held.value = null;
+      this.#newest.value = { ...this.#newest.value }; // The lanes scroll to the end of a new picture.
+      this.runView.show(this.#newest.value.moments.at(-1));
+    });
+  }
+}
+
+function shown(recent: RecentRun): ShownRun {
+  const reader = new LineReader();
+  for (const line of recent.lines) reader.add(line);
+  const picture = pictureOf(reader.recorded());
+  return { picture, moments: withoutStarts(picture.moments) };
+}
+
+function serversOf({ run, lanes, moments }: Picture): readonly LiveServer[] {
+  const paused = new Set<ServerId>();
+  let cut = new Set<string>();
+  for (const { event } of moments) {
+    if (event.kind === 'crash') paused.delete(event.server);
+    const change = event.kind === 'world' ? event.change : undefined;
+    if (change?.type === 'pause') paused.add(change.server);
+    else if (change?.type === 'resume') paused.delete(change.server);
+    else if (change?.type === 'links') cut = new Set(change.cut.map((link) => link.join(' ')));
+  }
+  return lanes.map((lane) => {
+    const { server } = lane;
+    const others = run.servers.filter((other) => other !== server);
+    return {
+      server,
+      state: serverAt(lane, Number.POSITIVE_INFINITY).state,
+      isPaused: paused.has(server),
+      isPartitioned: others.length > 0 && others.every((other) => cut.has(`${server} ${other}`)),
+    };
+  });
+}

@@ -1,0 +1,167 @@
+/** Positions the message arrows and their labels. */
+import type { Message, ServerState } from '../../../skeleton/contract/index.ts';
+import { arrowLabel } from './labels.ts';
+import {
+  type Column,
+  changesLog,
+  columnsOf,
+  LABEL_TOP,
+  type Layout,
+  LINE_HEIGHT,
+  rowOf,
+  SPACE,
+  widthOf,
+  xOf,
+} from './layout.ts';
+import { messageOf, type RunMoment } from './picture.ts';
+
+/** An arrow between two servers, in pixels. */
+export interface Arrow {
+  /** Unique among the arrows of a picture. */
+  readonly id: string;
+  /** The event at its end, or the last event of the picture. */
+  readonly column: Column;
+  readonly message: Message;
+  readonly from: Point;
+  readonly to: Point;
+  readonly isLost: boolean;
+  readonly text: string;
+  /** The middle of the text's baseline. */
+  readonly textAt: Point;
+}
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+interface Box extends Point {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Candidate label positions along an arrow, best first: 0 is the sender, 1 the receiver. */
+const TEXT_PLACES = [0.5, 0.62, 0.38, 0.68, 0.32, 0.74, 0.26, 0.8, 0.14, 0.88] as const;
+/** The cost of a label that overlaps a band, relative to one that overlaps another label. */
+const BAND_COST = 0.02;
+/** The fraction of the way to the receiver at which a lost message's arrow ends. */
+const LOST_AT = 0.7;
+/** The number of preceding events to check for label collisions when a part of the picture is drawn. */
+const NEIGHBOURS = 24;
+/** The width of an arrow that leaves the picture. */
+const LEAVING = 100;
+/** The maximum length of an arrow. If the sender is further away, the arrow does not start at it. */
+const LENGTH_MAX = 2400;
+
+/** The arrows that end in a part of the picture. Their labels also avoid the labels of preceding events. */
+export function arrowsOf(part: number, layout: Layout): readonly Arrow[] {
+  const own = columnsOf(layout, part);
+  const arrows = arrowsAt(columnsOf(layout, part, NEIGHBOURS), layout);
+  return arrows.filter(({ column }) => own.includes(column));
+}
+
+/**
+ * The arrows that end in these columns, and those that leave the last column of the picture. Their labels avoid each
+ * other and the event labels. If there is room, they also avoid the bands of the servers and the names above them.
+ */
+export function arrowsAt(columns: readonly Column[], layout: Layout): readonly Arrow[] {
+  const taken = columns.flatMap((column) => wordsOf(column, layout));
+  const bands = layout.rows.map(({ y }) => ({ x: 0, y: y - 24, width: layout.width, height: 34 }));
+  const last = columns.at(-1);
+  const isEnd = last !== undefined && last === layout.columns.at(-1);
+  const arrows = [
+    ...columns.flatMap((column) => arrowTo(column, layout)),
+    ...(isEnd ? arrowsFrom(last, layout) : []),
+  ];
+  return arrows.map(({ textPlaces, ...arrow }) => {
+    const costs = textPlaces.map((at) => {
+      const box = boxAround(at, arrow.text);
+      return covered(box, taken) + BAND_COST * covered(box, bands);
+    });
+    const textAt = textPlaces[costs.indexOf(Math.min(...costs))] ?? textPlaces[0];
+    taken.push(boxAround(textAt, arrow.text));
+    return { ...arrow, textAt };
+  });
+}
+
+/** An arrow with its candidate label positions, best first. */
+type OpenArrow = Omit<Arrow, 'textAt'> & { readonly textPlaces: readonly [Point, ...Point[]] };
+
+function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
+  const { moment, x } = column;
+  const message = messageOf(moment);
+  const sender = rowOf(layout, message?.from ?? null);
+  const receiver = rowOf(layout, moment.server);
+  if (message === null || sender === undefined || receiver === undefined) return [];
+  const start = moment.sender === null ? x - 40 : xOf(layout, moment.sender.event.n);
+  const from = { x: Math.max(start, x - LENGTH_MAX), y: sender.y };
+  const isLost = moment.event.kind === 'lost';
+  const end = { x, y: receiver.y };
+  const to = isLost ? between(from, end, LOST_AT) : end;
+  const text = arrowLabel(message, stateBefore(moment));
+  const [first, ...others] = TEXT_PLACES;
+  const textPlaces = [
+    between(from, to, first),
+    ...others.map((place) => between(from, to, place)),
+  ] as const;
+  return [{ id: `${moment.event.n}`, column, message, from, to, isLost, text, textPlaces }];
+}
+
+/** Arrows for the messages that the last event sends. They never arrive, but one of them may be the mistake. */
+function arrowsFrom(column: Column, layout: Layout): readonly OpenArrow[] {
+  const { moment, x } = column;
+  const { event, server } = moment;
+  const sender = rowOf(layout, server);
+  if (event.kind !== 'step' || sender === undefined) return [];
+  return event.effects.flatMap((effect, at) => {
+    const receiver = effect.type === 'send' ? rowOf(layout, effect.message.to) : undefined;
+    if (effect.type !== 'send' || receiver === undefined) return [];
+    const { message } = effect;
+    const from = { x, y: sender.y };
+    const to = between(from, { x: x + 2 * LEAVING, y: receiver.y }, 0.5);
+    const text = arrowLabel(message);
+    const beside = { x: to.x + 6 + widthOf(text) / 2, y: to.y + 4 };
+    const textPlaces = [
+      beside,
+      { ...beside, y: beside.y - 14 },
+      { ...beside, y: beside.y + 14 },
+    ] as const;
+    return [{ id: `sent ${at}`, column, message, from, to, isLost: false, text, textPlaces }];
+  });
+}
+
+/** Returns the receiver's state before the event. For a failed handler call, it comes from the previous step. */
+function stateBefore({ event, previous }: RunMoment): ServerState | null {
+  if (event.kind === 'step') return event.before;
+  return event.kind === 'fault' && previous?.event.kind === 'step' ? previous.event.state : null;
+}
+
+function between(from: Point, to: Point, place: number): Point {
+  return { x: from.x + (to.x - from.x) * place, y: from.y + (to.y - from.y) * place };
+}
+
+function boxAround({ x, y }: Point, text: string): Box {
+  const width = widthOf(text) + SPACE;
+  return { x: x - width / 2, y: y - 11, width, height: 13 };
+}
+
+/** The bounding box of the label under an event. */
+function wordsOf({ moment, label, x }: Column, layout: Layout): readonly Box[] {
+  const row = rowOf(layout, moment.server);
+  const lines = [...(label.cause === null ? [] : [label.cause]), ...label.did];
+  if (row === undefined || lines.length === 0) return [];
+  const width = Math.max(...lines.map(widthOf));
+  const height = lines.length * LINE_HEIGHT + (changesLog(moment.event) ? 18 : 0);
+  return [{ x: x - width / 2, y: row.y + LABEL_TOP - 11, width, height }];
+}
+
+/** The area of a box that others cover, rounded so that equal areas compare as equal. */
+function covered(box: Box, others: readonly Box[]): number {
+  let area = 0;
+  for (const { x, y, width, height } of others) {
+    const across = Math.min(box.x + box.width, x + width) - Math.max(box.x, x);
+    const down = Math.min(box.y + box.height, y + height) - Math.max(box.y, y);
+    if (across > 0 && down > 0) area += across * down;
+  }
+  return Math.round(area);
+}

@@ -1,0 +1,188 @@
+/** Short labels for the picture. `report/story.ts` has the full descriptions of events. */
+import type { Effect, Message, ServerState } from '../../../skeleton/contract/index.ts';
+import { worldText } from '../../report/world-text.ts';
+import { shortened } from '../../run/shortened.ts';
+import type { Input, StepEvent } from '../../trace/event.ts';
+import { lastIndex, snapshotIndex } from '../../trace/log.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
+import type { RunMoment } from './picture.ts';
+
+/** The words under an event. */
+export interface Label {
+  /** The event that happened to the server, if it was not a message. */
+  readonly cause: string | null;
+  /** The server's reactions to the event. */
+  readonly did: readonly string[];
+}
+
+const LENGTH_MAX = 22;
+
+export function labelOf({ event, previous }: RunMoment): Label {
+  switch (event.kind) {
+    case 'world':
+      return {
+        cause:
+          event.change?.type === 'weather'
+            ? 'delays or losses change'
+            : shortened(worldText(event), 34),
+        did: [],
+      };
+    case 'lost':
+    case 'puppet':
+      return { cause: null, did: [] };
+    case 'crash':
+      // A crash during a step is labelled on that step.
+      return { cause: null, did: ['crashes'] };
+    case 'fault':
+      return { cause: causeText(event.input), did: ['fails here'] };
+    case 'step':
+      return {
+        cause: event.input.type === 'restart' && previous === null ? null : causeText(event.input),
+        did: [...deedsOf(event), ...(event.crashed ? ['crashes'] : [])],
+      };
+  }
+}
+
+function causeText(input: Input): string | null {
+  switch (input.type) {
+    case 'deliver':
+      return null;
+    case 'electionTimeout':
+      return 'election timeout';
+    case 'heartbeatTimeout':
+      return 'heartbeat timeout';
+    case 'restart':
+      return 'restarts';
+    case 'clientRequest':
+      return shortened(`client: ${JSON.stringify(input.command)}`, LENGTH_MAX);
+    case 'takeSnapshot':
+      return `snapshot up to ${input.index}`;
+    case 'changeServers':
+      return shortened(`servers: ${input.servers.map(nameOf).join(', ')}`, 30);
+  }
+}
+
+function deedsOf(event: StepEvent): readonly string[] {
+  const { before, effects } = event;
+  if (before === null) return [];
+  return [...roleDeed(event), ...votesOf(effects), ...logDeeds(event), ...commitDeeds(event)];
+}
+
+/** The committed entries, and the applied ones if they differ. */
+function commitDeeds({ before, state, effects }: StepEvent): readonly string[] {
+  const commitIndex = before?.commitIndex ?? 0;
+  const committed =
+    state.commitIndex > commitIndex ? range(commitIndex + 1, state.commitIndex) : null;
+  const indexes = effects.flatMap((effect) => (effect.type === 'apply' ? [effect.index] : []));
+  const applied = indexes.length === 0 ? null : range(indexes[0] ?? 0, indexes.at(-1) ?? 0);
+  return [
+    ...(committed === null ? [] : [`commits ${committed}`]),
+    ...(applied === null || applied === committed ? [] : [`applies ${applied}`]),
+  ];
+}
+
+function roleDeed({ before, state }: StepEvent): readonly string[] {
+  const isNewTerm = before?.currentTerm !== state.currentTerm;
+  if (state.role === 'candidate') return isNewTerm ? ['starts election'] : [];
+  if (state.role === before?.role) return [];
+  return [state.role === 'leader' ? 'becomes leader' : 'steps down'];
+}
+
+function votesOf(effects: readonly Effect[]): readonly string[] {
+  return effects.flatMap((effect) => {
+    if (effect.type !== 'send' || effect.message.type !== 'RequestVoteResponse') return [];
+    const { to, voteGranted } = effect.message;
+    return [`${voteGranted ? 'votes for' : 'denies'} ${nameOf(to)}`];
+  });
+}
+
+function logDeeds({ before, state, changedFrom }: StepEvent): readonly string[] {
+  if (before === null) return [];
+  const snapshot = snapshotIndex(state);
+  const snapshots = snapshot > snapshotIndex(before) ? [`snapshot 1–${snapshot}`] : [];
+  if (changedFrom === null) return snapshots;
+  const [old, now] = [lastIndex(before), lastIndex(state)];
+  return [
+    ...snapshots,
+    ...(changedFrom <= old ? [`removes ${range(changedFrom, old)}`] : []),
+    ...(changedFrom <= now ? [`appends ${range(changedFrom, now)}`] : []),
+  ];
+}
+
+/**
+ * The label of a message's arrow. It includes the term if that differs from the receiver's, and `prevLogIndex` if the
+ * receiver's log extends past the end of an AppendEntries request.
+ */
+export function arrowLabel(message: Message, receiver: ServerState | null = null): string {
+  const term = receiver === null || receiver.currentTerm === message.term;
+  const isShort =
+    message.type === 'AppendEntriesRequest' &&
+    receiver !== null &&
+    message.prevLogIndex + message.entries.length < lastIndex(receiver);
+  return [
+    messageLabel(message),
+    ...(isShort ? [`prev ${message.prevLogIndex}`] : []),
+    ...(term ? [] : [`term ${message.term}`]),
+  ].join(message.type === 'RequestVoteRequest' ? ' ' : ', ');
+}
+
+function messageLabel(message: Message): string {
+  switch (message.type) {
+    case 'RequestVoteRequest':
+      return 'vote?';
+    case 'RequestVoteResponse':
+      return message.voteGranted ? 'vote' : 'no vote';
+    case 'AppendEntriesRequest': {
+      const { prevLogIndex, entries } = message;
+      return entries.length === 0
+        ? 'heartbeat'
+        : `append ${range(prevLogIndex + 1, prevLogIndex + entries.length)}`;
+    }
+    case 'AppendEntriesResponse':
+      return message.success ? `match ${message.matchIndex}` : 'rejects';
+    case 'InstallSnapshotRequest':
+      return `snapshot ${message.snapshot.lastIncludedIndex}`;
+    case 'InstallSnapshotResponse':
+      return `match ${message.matchIndex}`;
+    case 'Custom':
+      return shortened(message.name, LENGTH_MAX);
+  }
+}
+
+/** The colour of an arrow, as a CSS class. */
+export function arrowClass(message: Message): 'vote' | 'yes' | 'no' | 'entries' | 'idle' {
+  switch (message.type) {
+    case 'RequestVoteRequest':
+      return 'vote';
+    case 'RequestVoteResponse':
+      return message.voteGranted ? 'yes' : 'no';
+    case 'AppendEntriesRequest':
+      return message.entries.length === 0 ? 'idle' : 'entries';
+    case 'AppendEntriesResponse':
+      return message.success ? 'idle' : 'no';
+    default:
+      return 'entries';
+  }
+}
+
+/** `s1 │ s2, s3`: the groups of servers that can talk to each other, or `null` if all can. */
+export function partitionText(
+  servers: readonly string[],
+  cut: readonly (readonly [string, string])[],
+): string | null {
+  if (cut.length === 0) return null;
+  const isCut = new Set(cut.map((link) => link.join('\n')));
+  const talks = (one: string, other: string): boolean =>
+    !isCut.has(`${one}\n${other}`) && !isCut.has(`${other}\n${one}`);
+  const groups: string[][] = [];
+  for (const server of servers) {
+    const group = groups.find((members) => members.every((member) => talks(member, server)));
+    if (group === undefined) groups.push([server]);
+    else group.push(server);
+  }
+  return groups.length === 1 ? null : groups.map((group) => namesOf(group)).join(' │ ');
+}
+
+function range(from: number, to: number): string {
+  return from === to ? `${from}` : `${from}–${to}`;
+}

@@ -1,0 +1,188 @@
+/**
+ * The layout of the picture: a column for each event, a lane for each server.
+ *
+ * Columns are as wide as their labels, so that these never overlap. Distances say nothing about time.
+ */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { StepEvent, TraceEvent } from '../../trace/event.ts';
+import { type Label, labelOf } from './labels.ts';
+import { countWhile, type Lane, type Picture, type RunMoment } from './picture.ts';
+
+/** An event in the picture. Positions and sizes are in pixels. */
+export interface Column {
+  readonly moment: RunMoment;
+  readonly label: Label;
+  /** The middle of the column. */
+  readonly x: number;
+}
+
+/** A server in the picture. */
+export interface Row {
+  readonly lane: Lane;
+  /** The middle of its band. */
+  readonly y: number;
+  readonly top: number;
+  readonly height: number;
+  /** False if nothing happens to the server in this view. Its row is thin. */
+  readonly isBusy: boolean;
+}
+
+export interface Layout {
+  readonly columns: readonly Column[];
+  readonly rows: readonly Row[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The height of the row above the servers, which shows network changes. */
+export const NETWORK_HEIGHT = 30;
+export const LINE_HEIGHT = 14;
+/** From the middle of a band to the first line of a label. */
+export const LABEL_TOP = 28;
+const BAND_TOP = 32;
+const THIN_ROW = 30;
+const CHARACTER = 6.4;
+/** The space before the first event. */
+const MARGIN = 44;
+/** The space after the last event, for its messages and the names of the bands. */
+const END = 200;
+/** The space between two texts. */
+export const SPACE = 8;
+const GAP_MIN = 34;
+const GAP_MAX = 250;
+/** The picture is drawn in parts of this many columns, when they come into view. */
+const PART_LENGTH = 4;
+
+/** Returns the narrowest layout in which no label touches another. */
+export function layoutOf({ lanes }: Picture, moments: readonly RunMoment[]): Layout {
+  const labels = moments.map(labelOf);
+  const places = placesOf(labels);
+  const columns = moments.map((moment, at): Column => {
+    return { moment, label: labels[at] ?? { cause: null, did: [] }, x: places[at] ?? 0 };
+  });
+  const rows = rowsOf(lanes, columns);
+  const last = rows.at(-1);
+  return {
+    columns,
+    rows,
+    width: (places.at(-1) ?? 0) + END,
+    height: last === undefined ? NETWORK_HEIGHT : last.top + last.height,
+  };
+}
+
+/** The middle of each column. */
+function placesOf(labels: readonly Label[]): readonly number[] {
+  const halves = labels.map(halfOf);
+  const places: number[] = [];
+  let x = MARGIN;
+  for (const [at, half] of halves.entries()) {
+    const before = halves[at - 1];
+    x += before === undefined ? half : Math.max(GAP_MIN, before + half + 10);
+    places.push(x);
+  }
+  return places;
+}
+
+/** Half of the width of a label. */
+function halfOf({ cause, did }: Label): number {
+  return Math.max(...[cause ?? '', ...did].map(widthOf)) / 2;
+}
+
+/** Spreads the columns out if they do not fill the width of the screen. */
+export function filling(layout: Layout, room: number): Layout {
+  const { columns, width } = layout;
+  const gaps = columns.length - 1;
+  const length = width - END - (columns[0]?.x ?? 0);
+  const more = Math.min((room - width) / gaps, GAP_MAX - length / gaps);
+  if (gaps < 1 || more <= 0) return layout;
+  return {
+    ...layout,
+    columns: columns.map((column, at) => ({ ...column, x: column.x + more * at })),
+    width: width + more * gaps,
+  };
+}
+
+function rowsOf(lanes: readonly Lane[], columns: readonly Column[]): readonly Row[] {
+  const lines = new Map<ServerId, number>();
+  for (const { moment, label } of columns) {
+    const { server, event } = moment;
+    if (server === null) continue;
+    const height =
+      label.did.length + (label.cause === null ? 0 : 1) + (changesLog(event) ? 1.5 : 0);
+    lines.set(server, Math.max(lines.get(server) ?? 0, height));
+  }
+  let top = NETWORK_HEIGHT;
+  return lanes.map((lane) => {
+    const most = lines.get(lane.server);
+    const isBusy = most !== undefined;
+    const height = isBusy ? BAND_TOP + LABEL_TOP + most * LINE_HEIGHT : THIN_ROW;
+    const row: Row = { lane, top, height, isBusy, y: top + (isBusy ? BAND_TOP : THIN_ROW / 2) };
+    top += height;
+    return row;
+  });
+}
+
+/** The row of a server. */
+export function rowOf({ rows }: Layout, server: ServerId | null): Row | undefined {
+  return rows.find(({ lane }) => lane.server === server);
+}
+
+/** The width of a text in the picture. */
+export function widthOf({ length }: string): number {
+  return length * CHARACTER;
+}
+
+/** True if an event shows the end of the log under its label. */
+export function changesLog(event: TraceEvent): event is StepEvent {
+  return event.kind === 'step' && event.changedFrom !== null && event.before !== null;
+}
+
+/** The x position of event `n`. An event without a column is between its neighbours. */
+export function xOf({ columns, width }: Layout, n: number): number {
+  if (n === Number.POSITIVE_INFINITY) return width;
+  const at = countWhile(columns, ({ moment }) => moment.event.n <= n);
+  const before = columns[at - 1];
+  if (before === undefined) return 0;
+  const after = columns[at];
+  if (before.moment.event.n === n || after === undefined) return before.x;
+  return (before.x + after.x) / 2;
+}
+
+/**
+ * Finds the last gap between a server's labels that fits `text`. Returns its right edge, or `null` if there is none.
+ *
+ * @param stretch - The numbers of the events between which the text may be.
+ */
+export function spaceFor(
+  text: string,
+  server: ServerId,
+  stretch: { readonly from: number; readonly to: number },
+  layout: Layout,
+): number | null {
+  const width = widthOf(text);
+  let right = xOf(layout, stretch.to) - SPACE;
+  const columns = layout.columns.filter(
+    ({ moment: { event, server: own } }) =>
+      own === server && event.n >= stretch.from && event.n <= stretch.to,
+  );
+  for (const { label, x } of columns.reverse()) {
+    const half = halfOf(label);
+    if (half === 0) continue;
+    if (right - width - SPACE > x + half) return right;
+    right = Math.min(right, x - half - SPACE);
+  }
+  return right - width > xOf(layout, stretch.from) ? right : null;
+}
+
+/** The numbers of the parts that have columns between two x positions. */
+export function partsBetween({ columns }: Layout, from: number, to: number): readonly number[] {
+  const first = Math.floor(countWhile(columns, ({ x }) => x < from) / PART_LENGTH);
+  const end = Math.ceil(countWhile(columns, ({ x }) => x <= to) / PART_LENGTH);
+  return Array.from({ length: Math.max(0, end - first) }, (_, at) => first + at);
+}
+
+/** @param before - The number of columns before the part that are also returned. */
+export function columnsOf({ columns }: Layout, part: number, before = 0): readonly Column[] {
+  const first = part * PART_LENGTH;
+  return columns.slice(Math.max(0, first - before), first + PART_LENGTH);
+}

@@ -1,0 +1,213 @@
+/** A run as a picture: each event with its causes, and the role and term of each server at every moment. */
+import type {
+  Message,
+  PersistentState,
+  Role,
+  ServerId,
+  ServerState,
+} from '../../../skeleton/contract/index.ts';
+import { type Members, watchMembers } from '../../checkers/servers.ts';
+import type { Recording } from '../../run/verdict.ts';
+import type { RunInfo, TraceEvent } from '../../trace/event.ts';
+import { emptyDisk } from '../../trace/log.ts';
+import { Timers, type TimerTimes, willAct } from '../../trace/timers.ts';
+
+/** An event and the events that led to it. */
+export interface RunMoment {
+  readonly event: TraceEvent;
+  /** The server to which it happened; `null` for changes of the network. */
+  readonly server: ServerId | null;
+  /** The event that sent the message which arrives or is lost here. */
+  readonly sender: RunMoment | null;
+  /** The previous event of the same server. */
+  readonly previous: RunMoment | null;
+  /** The server's timers after the event. */
+  readonly armed: TimerTimes;
+}
+
+/** A stretch of a run in which a server has one role and one term. */
+export interface Band {
+  /** The number of its first event. */
+  readonly from: number;
+  readonly role: Role | 'down';
+  readonly term: number;
+}
+
+/** A stretch of a run in which a running member of the cluster lacks its timer, so that it never acts on its own. */
+export interface TimerGap {
+  readonly from: number;
+  /** The number of the event that ends it; infinite if the gap lasts to the end of the run. */
+  readonly to: number;
+}
+
+/** The life of one server. */
+export interface Lane {
+  readonly server: ServerId;
+  /** True if the scenario plays this server. */
+  readonly isPuppet: boolean;
+  readonly moments: readonly RunMoment[];
+  readonly bands: readonly Band[];
+  readonly gaps: readonly TimerGap[];
+}
+
+/** The event that broke a rule. */
+export interface FailedMoment {
+  readonly moment: RunMoment;
+  /** The earlier event that it contradicts. */
+  readonly since: RunMoment | null;
+  /** The description of the failure. */
+  readonly text: string;
+}
+
+export interface Picture {
+  readonly run: RunInfo;
+  readonly moments: readonly RunMoment[];
+  /** In the order of the servers' names. */
+  readonly lanes: readonly Lane[];
+  /** The longest time for which each timer is set, in milliseconds. Runs of a specification have no timers. */
+  readonly longestTimers: TimerTimes;
+}
+
+/** A server at one moment. */
+export interface ServerThen {
+  /** `null` while the server is down. */
+  readonly state: ServerState | null;
+  readonly disk: PersistentState;
+  readonly armed: TimerTimes;
+  /** The number of the event that left the server without its timer; `null` if the timer is set. */
+  readonly asleepSince: number | null;
+}
+
+/** Draws a run. */
+export function pictureOf({ run, events }: Recording): Picture {
+  const members = watchMembers(run);
+  const lanes = new Map(
+    run.servers.map((server) => [server, new LaneDrawer(server, run, members)]),
+  );
+  const moments: RunMoment[] = [];
+  const numbered = new Map<number, RunMoment>();
+  const timers = new Timers();
+  const longest = new Map<string, number>();
+  for (const event of events) {
+    const server = serverOf(event);
+    const lane = server === null ? undefined : lanes.get(server);
+    const sentAt = 'sentAt' in event ? event.sentAt : undefined;
+    const sender = sentAt === undefined ? null : (numbered.get(sentAt) ?? null);
+    const previous = lane?.moments.at(-1) ?? null;
+    timers.add(event);
+    const armed = server === null ? {} : timers.of(server);
+    const moment: RunMoment = { event, server, sender, previous, armed };
+    moments.push(moment);
+    numbered.set(event.n, moment);
+    lane?.add(moment);
+    for (const [timer, due] of Object.entries(armed)) {
+      longest.set(timer, Math.max(longest.get(timer) ?? 0, due - event.at));
+    }
+  }
+  const byName = [...lanes.values()].sort((one, other) =>
+    one.server.localeCompare(other.server, 'en', { numeric: true }),
+  );
+  const withGaps = longest.size > 0 ? byName : byName.map((lane) => ({ ...lane, gaps: [] }));
+  return { run, moments, lanes: withGaps, longestTimers: Object.fromEntries(longest) };
+}
+
+/** The server to which an event belongs; a lost message belongs to its receiver. */
+function serverOf(event: TraceEvent): ServerId | null {
+  if (event.kind === 'world') return null;
+  return event.kind === 'lost' ? event.message.to : event.server;
+}
+
+/** The message that arrives or is lost in an event. */
+export function messageOf({ event }: RunMoment): Message | null {
+  if (event.kind === 'lost') return event.message;
+  if (event.kind === 'puppet') return event.direction === 'hears' ? event.message : null;
+  if (event.kind === 'world' || event.kind === 'crash') return null;
+  return event.input.type === 'deliver' ? event.input.message : null;
+}
+
+/** Returns a server's state, disk and timers as of event `n`. */
+export function serverAt({ moments, gaps }: Lane, n: number): ServerThen {
+  const last = moments[countWhile(moments, (one) => one.event.n <= n) - 1] ?? null;
+  const gap = gaps[countWhile(gaps, ({ from }) => from <= n) - 1];
+  const timers = {
+    armed: last?.armed ?? {},
+    asleepSince: gap !== undefined && n < gap.to ? gap.from : null,
+  };
+  let state: ServerState | null | undefined;
+  for (let moment = last; moment !== null; moment = moment.previous) {
+    const { event } = moment;
+    if (event.kind === 'crash') state ??= null;
+    if (event.kind !== 'step') continue;
+    if (state === undefined) state = event.crashed ? null : event.state;
+    const persisted = event.effects.findLast((effect) => effect.type === 'persist');
+    if (persisted !== undefined) return { state, disk: persisted.state, ...timers };
+  }
+  return { state: state ?? null, disk: emptyDisk, ...timers };
+}
+
+/** The number of leading items that satisfy a condition, found by binary search. */
+export function countWhile<T>(items: readonly T[], isBefore: (item: T) => boolean): number {
+  let low = 0;
+  let high = items.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (isBefore(items[middle] as T)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+class LaneDrawer implements Lane {
+  readonly server: ServerId;
+  readonly isPuppet: boolean;
+  readonly moments: RunMoment[] = [];
+  readonly bands: Band[] = [];
+  readonly gaps: TimerGap[] = [];
+  readonly #members: Members;
+
+  constructor(server: ServerId, { puppets }: RunInfo, members: Members) {
+    this.server = server;
+    this.isPuppet = puppets.includes(server);
+    this.#members = members;
+  }
+
+  add(moment: RunMoment): void {
+    const { event, armed } = moment;
+    if (event.kind === 'lost') return;
+    this.moments.push(moment);
+    if (event.kind === 'crash') {
+      this.#endGap(event.n);
+      this.#becomes({ from: event.n, role: 'down', term: this.bands.at(-1)?.term ?? 0 });
+    } else if (event.kind === 'step') {
+      const { role, currentTerm: term } = event.state;
+      this.#becomes({ from: event.n, role, term });
+      this.#members.see(event);
+      // A server that waits to be added, or that was removed, starts no election.
+      const isMember = this.#members.of(event.state).includes(this.server);
+      if (!isMember || willAct(event.state, armed)) this.#endGap(event.n);
+      else if (this.gaps.at(-1)?.to !== Number.POSITIVE_INFINITY) {
+        this.gaps.push({ from: event.n, to: Number.POSITIVE_INFINITY });
+      }
+    }
+  }
+
+  #becomes(band: Band): void {
+    const last = this.bands.at(-1);
+    if (last?.role !== band.role || last.term !== band.term) this.bands.push(band);
+  }
+
+  #endGap(n: number): void {
+    const last = this.gaps.at(-1);
+    if (last?.to === Number.POSITIVE_INFINITY) this.gaps[this.gaps.length - 1] = { ...last, to: n };
+  }
+}
+
+/** The leader of the newest term; `null` if there is none. */
+export function leaderOf(
+  servers: readonly { readonly server: ServerId; readonly state: ServerState | null }[],
+): { readonly server: ServerId; readonly state: ServerState } | null {
+  const leaders = servers.flatMap(({ server, state }) =>
+    state?.role === 'leader' ? [{ server, state }] : [],
+  );
+  return leaders.sort((one, other) => other.state.currentTerm - one.state.currentTerm)[0] ?? null;
+}

@@ -1,0 +1,79 @@
+/** One event in words, with all fields of its message. */
+import type { Message } from '../../../skeleton/contract/index.ts';
+import { describeUntimed } from '../../report/story.ts';
+import { jsonText } from '../../report/words.ts';
+import { type FailedMoment, messageOf } from './picture.ts';
+import type { RunView } from './run-view.ts';
+
+/** The fields that the contract leaves optional. A missing one can be the bug. */
+const OPTIONAL: Partial<Record<Message['type'], readonly string[]>> = {
+  AppendEntriesResponse: ['conflictIndex', 'conflictTerm'],
+};
+
+/** The current event. */
+export function Step({
+  runView,
+  failure = null,
+}: {
+  readonly runView: RunView;
+  readonly failure?: FailedMoment | null;
+}) {
+  const moment = runView.current.value;
+  if (moment === null) return <section class="step" />;
+  const [heading = '', ...lines] = unwrapped(describeUntimed(moment.event));
+  const message = messageOf(moment);
+  return (
+    <section class="step">
+      <div aria-live="polite">
+        <h2>
+          <small>
+            {runView.place + 1} of {runView.selection.value.moments.length} · #{moment.event.n}
+          </small>{' '}
+          {heading.replace(/^#\d+: /, '')}
+        </h2>
+        {lines.map((line) => (
+          <p key={line}>{line}</p>
+        ))}
+        {moment === failure?.moment && failure.text !== '' && <p class="fault">✗ {failure.text}</p>}
+      </div>
+      {message !== null && <MessageFields message={message} />}
+    </section>
+  );
+}
+
+/** Rejoins lines that the report has wrapped. Continuation lines are indented by two levels. */
+function unwrapped(lines: readonly string[]): readonly string[] {
+  return lines.reduce<string[]>((texts, line) => {
+    const last = texts.at(-1);
+    if (line.startsWith('        ') && last !== undefined) {
+      texts[texts.length - 1] = `${last} ${line.trim()}`;
+    } else {
+      texts.push(line.trim());
+    }
+    return texts;
+  }, []);
+}
+
+function MessageFields({ message }: { readonly message: Message }) {
+  const { type, ...fields } = message;
+  const unset = (OPTIONAL[type] ?? []).filter((name) => !(name in fields));
+  return (
+    <details class="message">
+      <summary>All fields of the {type}</summary>
+      <dl>
+        {Object.entries(fields).map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{jsonText(value)}</dd>
+          </div>
+        ))}
+        {unset.map((name) => (
+          <div key={name} class="unset">
+            <dt>{name}</dt>
+            <dd>not set</dd>
+          </div>
+        ))}
+      </dl>
+    </details>
+  );
+}

@@ -1,0 +1,347 @@
+/**
+ * The state of the playground: a schedule that grows as the reader clicks, and the resulting run.
+ *
+ * The schedule determines the run. To undo a step, the playground removes it from the schedule and replays the others.
+ * When the code changes, it replays the whole schedule.
+ */
+import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { SentMessage } from '../../run/in-flight.ts';
+import type { Schedule } from '../../run/schedule.ts';
+import type { Bundle } from '../../sandbox/bundle.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { canonical } from '../../trace/json.ts';
+import { countWhile, type FailedMoment, pictureOf } from '../drawing/picture.ts';
+import { RunView } from '../drawing/run-view.ts';
+import { withoutStarts } from '../drawing/views.ts';
+import type {
+  NewStep,
+  PlayedSteps,
+  PlayFailure,
+  PlayRequest,
+  PlayResponse,
+  TimedSchedule,
+  TimedStep,
+} from './protocol.ts';
+
+/** Runs the servers: a Web Worker, which can be terminated. */
+export interface ServerRunner {
+  send(request: PlayRequest): void;
+  /** Terminates the worker and starts a new one. */
+  restart(): void;
+}
+
+/** Everything that the reader can change. */
+interface Situation {
+  readonly schedule: TimedSchedule;
+  readonly held: ReadonlySet<string>;
+}
+
+/** An action of the reader that is not a step of the schedule, such as adding a server. */
+interface GameChange {
+  /** The situation before the change. */
+  readonly before: Situation;
+  /** The schedule's length after the change. At this length, undo reverts the change instead of a step. */
+  readonly steps: number;
+}
+
+/** A step or a change that can be redone. */
+type Undone = TimedStep | (GameChange & { readonly after: Situation });
+
+export const SERVERS: readonly ServerId[] = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];
+
+/** Caps the time between two frames, in milliseconds. A background tab may get no frames for hours. */
+const FRAME_MAX = 250;
+
+export class Game {
+  readonly schedule = signal<TimedSchedule>(scheduleFor(3));
+  readonly events = signal<readonly TraceEvent[]>([]);
+  /** The messages that have not arrived yet. */
+  readonly waiting = signal<readonly SentMessage[]>([]);
+  /** Messages that have arrived, and can arrive again. */
+  readonly arrived = signal<readonly SentMessage[]>([]);
+  /** The keys of the messages that the reader is holding back. */
+  readonly held = signal<ReadonlySet<string>>(new Set());
+  readonly failure = signal<PlayFailure | null>(null);
+  readonly runView = new RunView(
+    computed(() => {
+      const { steps: _, ...run } = this.schedule.value;
+      const picture = pictureOf({ run, events: this.events.value });
+      return { picture, moments: withoutStarts(picture.moments) };
+    }),
+  );
+  /** The event that broke a rule. */
+  readonly failedMoment = computed((): FailedMoment | null => {
+    const { moments } = this.runView.selection.value.picture;
+    const moment = moments.at(-1);
+    const failure = this.failure.value;
+    if (failure === null || moment === undefined) return null;
+    const since = failure.since === null ? null : (moments[failure.since - 1] ?? null);
+    return { moment, since, text: failure.text };
+  });
+  /** The reason why the code cannot run. */
+  readonly problem = signal<string | null>(null);
+  /** The numbers of the events that the last code change affected. */
+  readonly changed = signal<ReadonlySet<number>>(new Set());
+  /** The servers on one side of the partition. */
+  readonly isolated = computed((): ReadonlySet<ServerId> => {
+    const isolated = new Set<ServerId>();
+    for (const step of this.schedule.value.steps) {
+      if (step.does === 'partition' && !isolated.delete(step.server)) isolated.add(step.server);
+    }
+    return isolated;
+  });
+  readonly isSearching = signal(false);
+  /** The answer to the last command of the reader. */
+  readonly message = signal('');
+  /** True while timers fire and messages arrive on their own. */
+  readonly isRunning = signal(false);
+  /** Virtual milliseconds per real millisecond. At 0.05, an election timeout of 200 ms takes 4 s. */
+  readonly speed = signal(0.05);
+  /** The virtual time of the selected event, in milliseconds. At the last event, it is the current time. */
+  readonly now: ReadonlySignal<number> = computed(() => {
+    const { event } = this.runView.current.value ?? {};
+    return event === undefined || event === this.events.value.at(-1) ? this.#now.value : event.at;
+  });
+  readonly canUndo = computed(
+    () => this.schedule.value.steps.length > 0 || this.#changes.value.length > 0,
+  );
+  readonly canRedo = computed(() => this.#undone.value.length > 0);
+  readonly #runner: ServerRunner;
+  readonly #now = signal(0);
+  readonly #changes = signal<readonly GameChange[]>([]);
+  readonly #undone = signal<readonly Undone[]>([]);
+  /** For each step, the total number of events once it has been taken. */
+  #ends: readonly number[] = [];
+  /** The events before the code changed, to be compared with the new ones. */
+  #old: readonly TraceEvent[] | null = null;
+  #searches = 0;
+  /** The requests without a response. */
+  #pending: PlayRequest['does'][] = [];
+  /** The last schedule that {@link follow} got. */
+  #followed: TimedSchedule | null = null;
+  /** The virtual time that has passed since the last request. */
+  #passed = 0;
+
+  constructor(runner: ServerRunner) {
+    this.#runner = runner;
+  }
+
+  /** Uses new code and plays the same steps on it. */
+  load(bundle: Bundle): void {
+    this.problem.value = null;
+    this.isSearching.value = false;
+    this.#old = this.events.value.length === 0 ? null : this.events.value;
+    this.#runner.restart();
+    this.#runner.send({ does: 'load', bundle });
+    this.#pending = [];
+    this.#playAll();
+  }
+
+  /** Starts again with another schedule. */
+  open(schedule: Schedule): void {
+    this.#change({ schedule, held: new Set() }, 0);
+  }
+
+  /** Starts a server that belongs to no configuration yet, and plays the same steps again. */
+  addServer(): void {
+    const { value } = this.schedule;
+    const added = SERVERS.filter((server) => !value.servers.includes(server)).slice(0, 1);
+    const schedule = { ...value, servers: [...value.servers, ...added] };
+    this.#change({ schedule, held: this.held.value }, value.steps.length);
+  }
+
+  /** Plays the same steps as another game. */
+  follow(schedule: TimedSchedule): void {
+    const { steps = [], servers } = this.#followed ?? {};
+    const isLonger =
+      servers === schedule.servers && steps.at(-1) === schedule.steps[steps.length - 1];
+    this.#followed = schedule;
+    if (isLonger) this.#send({ does: 'take', steps: schedule.steps.slice(steps.length) });
+    else this.#become({ schedule, held: this.held.value });
+  }
+
+  /** Takes one more step. */
+  take(step: NewStep): void {
+    this.#undone.value = [];
+    this.#send({ does: 'take', steps: [step] });
+  }
+
+  /** Gives a new command to a server. Its number also counts pending steps, which are not in the schedule yet. */
+  propose(server: ServerId): void {
+    const pending = this.#pending.filter((request) => request === 'take').length;
+    const command = `v${this.schedule.value.steps.length + pending + 1}`;
+    this.take({ does: 'clientRequest', server, command });
+  }
+
+  /** Undoes the last action, and stops time. */
+  undo(): void {
+    this.isRunning.value = false;
+    this.#back();
+    this.#playAll();
+  }
+
+  /** Undoes all steps after event `n`. */
+  returnTo(n: number): void {
+    this.isRunning.value = false;
+    const count = countWhile(this.#ends, (end) => end < n) + 1;
+    batch(() => {
+      while (this.schedule.value.steps.length > count) this.#back();
+    });
+    this.#playAll();
+  }
+
+  redo(): void {
+    const next = this.#undone.value.at(-1);
+    if (next === undefined) return;
+    this.#undone.value = this.#undone.value.slice(0, -1);
+    if ('before' in next) {
+      this.#changes.value = [...this.#changes.value, next];
+      this.#become(next.after);
+    } else {
+      this.#send({ does: 'take', steps: [next] });
+    }
+  }
+
+  /** Looks for a way to break the Raft, with a new seed each time. */
+  search(): void {
+    this.isSearching.value = true;
+    this.#searches += 1;
+    this.#runner.send({ does: 'search', seed: this.#searches });
+  }
+
+  /** Starts or stops time. After a failure, time stays stopped. */
+  toggleTime(): void {
+    this.isRunning.value = !this.isRunning.value && this.failure.value === null;
+  }
+
+  /** Lets time pass, in real milliseconds. */
+  pass(ms: number): void {
+    if (!this.isRunning.value || this.failure.value !== null) return;
+    this.#passed += Math.min(ms, FRAME_MAX) * this.speed.value;
+    if (this.#pending.length > 0) return;
+    this.#send({ does: 'pass', ms: this.#passed, held: this.held.value });
+    this.#passed = 0;
+  }
+
+  /** Holds a message back, or lets it go. */
+  toggleHold(key: string): void {
+    const held = new Set(this.held.value);
+    if (!held.delete(key)) held.add(key);
+    this.#remember(this.schedule.value.steps.length);
+    this.held.value = held;
+  }
+
+  receive(response: PlayResponse): void {
+    if (response.does === 'refused') {
+      this.problem.value = response.problem;
+      this.isSearching.value = false;
+    }
+    if (response.does === 'played') this.#show(response);
+    if (response.does !== 'searched') return;
+    const { found, extent } = response;
+    this.isSearching.value = false;
+    this.message.value = `${found === null ? 'No rule was broken' : 'This breaks a rule'}: ${extent}.`;
+    if (found !== null) this.open(found);
+  }
+
+  #show({ fromStart, steps, events, ends, now, waiting, arrived, failure }: PlayedSteps): void {
+    const request = this.#pending.shift();
+    // The response to a later request replaces this one.
+    if (this.#pending.includes('play')) return;
+    batch(() => {
+      this.#now.value = now;
+      if (!fromStart && steps.length === 0) return;
+      if (request === 'pass') this.#undone.value = [];
+      this.#ends = fromStart ? ends : [...this.#ends, ...ends];
+      const { value } = this.schedule;
+      this.schedule.value = { ...value, steps: fromStart ? steps : [...value.steps, ...steps] };
+      this.events.value = fromStart ? events : [...this.events.value, ...events];
+      this.failure.value = failure;
+      if (failure !== null) this.isRunning.value = false;
+      this.waiting.value = waiting;
+      this.arrived.value = arrived;
+      if (fromStart) this.changed.value = changesBetween(this.#old, events);
+      if (this.#old !== null) this.message.value = changesText(this.changed.value.size);
+      this.#old = null;
+    });
+  }
+
+  /** Removes the last step, or undoes the last change. */
+  #back(): void {
+    const { schedule, held } = this.#situation;
+    const { steps } = schedule;
+    const last = steps.at(-1);
+    const change = this.#changes.value.at(-1);
+    if (change?.steps === steps.length) {
+      this.#changes.value = this.#changes.value.slice(0, -1);
+      this.#undone.value = [...this.#undone.value, { ...change, after: { schedule, held } }];
+      this.schedule.value = change.before.schedule;
+      this.held.value = change.before.held;
+    } else if (last !== undefined) {
+      this.#undone.value = [...this.#undone.value, last];
+      this.schedule.value = { ...schedule, steps: steps.slice(0, -1) };
+    }
+  }
+
+  get #situation(): Situation {
+    return { schedule: this.schedule.value, held: this.held.value };
+  }
+
+  #change(after: Situation, steps: number): void {
+    this.#remember(steps);
+    this.#become(after);
+  }
+
+  /** Remembers the present situation, so that a change can be undone. */
+  #remember(steps: number): void {
+    this.#changes.value = [...this.#changes.value, { before: this.#situation, steps }];
+    this.#undone.value = [];
+  }
+
+  #become({ schedule, held }: Situation): void {
+    batch(() => {
+      this.schedule.value = schedule;
+      this.held.value = held;
+    });
+    this.#playAll();
+  }
+
+  #playAll(): void {
+    this.#send({ does: 'play', schedule: this.schedule.value });
+  }
+
+  #send(request: PlayRequest): void {
+    this.#pending.push(request.does);
+    this.#runner.send(request);
+  }
+}
+
+/** An empty schedule for servers s1, s2 and so on. */
+export function scheduleFor(count: number): Schedule {
+  const servers = SERVERS.slice(0, count);
+  const run = {
+    scenario: 'playground',
+    seed: 1,
+    attempt: 1,
+    servers,
+    puppets: [],
+    initial: servers,
+  };
+  return { ...run, steps: [] };
+}
+
+function changesText(count: number): string {
+  if (count === 0) return 'The new code behaves the same.';
+  return `The new code behaves differently at ${count === 1 ? 'one event' : `${count} events`}.`;
+}
+
+/** The events of the new run that differ from those of the old one. */
+function changesBetween(
+  old: readonly TraceEvent[] | null,
+  events: readonly TraceEvent[],
+): ReadonlySet<number> {
+  if (old === null) return new Set();
+  const changed = events.filter((event, at) => canonical(event) !== canonical(old[at] ?? null));
+  return new Set(changed.map(({ n }) => n));
+}

@@ -1,0 +1,68 @@
+/** Runs a cluster of the submission for the playground. It is a worker, so that the page can terminate it. */
+import { durability, safetyProperties } from '../../checkers/index.ts';
+import { RandomSearch } from '../../explore/search.ts';
+import type { FailedSchedule } from '../../explore/shrink.ts';
+import type { Subject } from '../../run/subject.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import type { PlayRequest, PlayResponse } from './protocol.ts';
+import { subjectOf } from './subject.ts';
+import { TimedPlayer } from './timed-player.ts';
+
+const properties = [...safetyProperties, durability];
+/** The longest search, in milliseconds. */
+const SEARCH_MAX = 6_000;
+
+let subject: Subject | null = null;
+let player: TimedPlayer | null = null;
+
+addEventListener('message', ({ data }: MessageEvent<PlayRequest>) => {
+  try {
+    const response = responseTo(data);
+    if (response !== null) postMessage(response);
+  } catch (error) {
+    if (!(error instanceof SubmissionError)) throw error;
+    postMessage({ does: 'refused', problem: error.message } satisfies PlayResponse);
+  }
+});
+
+function responseTo(request: PlayRequest): PlayResponse | null {
+  switch (request.does) {
+    case 'load':
+      subject = subjectOf(request.bundle);
+      return null;
+    case 'play': {
+      const { steps, ...run } = request.schedule;
+      player = new TimedPlayer(run, { subject: loaded(), properties });
+      for (const step of steps) player.take(step);
+      return player.report();
+    }
+    case 'take':
+      for (const step of request.steps) player?.take(step);
+      return player?.report() ?? null;
+    case 'pass':
+      player?.pass(request.ms, request.held);
+      return player?.report() ?? null;
+    case 'search':
+      return searched(request.seed);
+  }
+}
+
+/** Plays random schedules until one fails or time runs out. */
+function searched(seed: number): PlayResponse {
+  const search = new RandomSearch({
+    subject: loaded(),
+    properties,
+    lab: '2E',
+    harmOnly: false,
+    seed,
+  });
+  const end = performance.now() + SEARCH_MAX;
+  let found: FailedSchedule | null = null;
+  while (found === null && !search.isDone && performance.now() < end) found = search.advance();
+  return { does: 'searched', extent: search.progress, found: found?.schedule ?? null };
+}
+
+function loaded(): Subject {
+  if (subject === null) throw new Error('there is no code yet');
+  return subject;
+}

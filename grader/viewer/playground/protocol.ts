@@ -1,0 +1,72 @@
+/** The messages between the playground and the worker that runs the servers. */
+
+import type { Rule } from '../../checkers/property.ts';
+import type { SentMessage } from '../../run/in-flight.ts';
+import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
+import type { Verdict } from '../../run/verdict.ts';
+import type { Bundle } from '../../sandbox/bundle.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+
+/** A step without its id. */
+export type NewStep = ScheduleStep extends infer Step
+  ? Step extends ScheduleStep
+    ? Omit<Step, 'id'>
+    : never
+  : never;
+
+/** A step with its virtual time in milliseconds. Without a time, the step follows shortly after the one before. */
+export type TimedStep = ScheduleStep & { readonly at?: number };
+
+export interface TimedSchedule extends Schedule {
+  readonly steps: readonly TimedStep[];
+}
+
+export type PlayRequest =
+  /** Uses this code from now on. */
+  | { readonly does: 'load'; readonly bundle: Bundle }
+  /** Plays a schedule from the start. */
+  | { readonly does: 'play'; readonly schedule: TimedSchedule }
+  /** Takes more steps. */
+  | { readonly does: 'take'; readonly steps: readonly (NewStep | TimedStep)[] }
+  /** Lets time pass, in virtual milliseconds. The messages with the `held` keys do not arrive. */
+  | { readonly does: 'pass'; readonly ms: number; readonly held: ReadonlySet<string> }
+  /** Looks for a way to break the Raft. */
+  | { readonly does: 'search'; readonly seed: number };
+
+export type PlayResponse =
+  | PlayedSteps
+  /** The code cannot run. */
+  | { readonly does: 'refused'; readonly problem: string }
+  | {
+      readonly does: 'searched';
+      /** The extent of the search, in words. */
+      readonly extent: string;
+      /** `null` if no run failed. */
+      readonly found: Schedule | null;
+    };
+
+export interface PlayedSteps {
+  readonly does: 'played';
+  /** True if `events` starts at the beginning of the run. Otherwise it continues the previous response. */
+  readonly fromStart: boolean;
+  readonly steps: readonly TimedStep[];
+  readonly events: readonly TraceEvent[];
+  /** For each of these steps, the total number of events once it has been taken. */
+  readonly ends: readonly number[];
+  /** Virtual time in milliseconds. */
+  readonly now: number;
+  /** The messages that have not arrived yet. */
+  readonly waiting: readonly SentMessage[];
+  /** The newest messages that have arrived. They can arrive again. */
+  readonly arrived: readonly SentMessage[];
+  readonly failure: PlayFailure | null;
+}
+
+/** A broken rule, or an error in a handler. */
+export interface PlayFailure {
+  readonly verdict: Verdict;
+  readonly rule: Rule | null;
+  readonly text: string;
+  /** The number of the earlier event that contradicts the last one. */
+  readonly since: number | null;
+}

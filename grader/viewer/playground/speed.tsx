@@ -1,0 +1,38 @@
+/** The speed of the playground's time. */
+import type { Game } from './playground-state.ts';
+
+/** Virtual milliseconds per real millisecond. */
+const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50] as const;
+
+export function Speed({ game }: { readonly game: Game }) {
+  const speed = game.speed.value;
+  return (
+    <label class="speed">
+      Speed{' '}
+      <input
+        type="range"
+        max={SPEEDS.length - 1}
+        value={placeOf(speed)}
+        aria-valuetext={textOf(speed)}
+        onInput={({ currentTarget }) => {
+          changeSpeed(game, currentTarget.valueAsNumber - placeOf(speed));
+        }}
+      />
+      <span aria-hidden="true">{textOf(speed)}</span>
+    </label>
+  );
+}
+
+/** Makes time faster, or slower for a negative number. */
+export function changeSpeed({ speed }: Game, by: number): void {
+  speed.value = SPEEDS[placeOf(speed.value) + by] ?? speed.value;
+}
+
+function placeOf(speed: number): number {
+  return SPEEDS.findIndex((one) => one >= speed);
+}
+
+function textOf(speed: number): string {
+  if (speed === 1) return 'real time';
+  return speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed} ×`;
+}

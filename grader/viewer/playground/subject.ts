@@ -1,0 +1,26 @@
+/** Runs a bundled submission in a browser. */
+import type { Subject } from '../../run/subject.ts';
+import { unconfined } from '../../sandbox/built-ins.ts';
+import type { Bundle } from '../../sandbox/bundle.ts';
+import { explainError } from '../../sandbox/explain.ts';
+import { checkedRaft } from '../../sandbox/exported-raft.ts';
+import type { Guarded } from '../../sandbox/instrument.ts';
+
+/**
+ * Compiles a submission. Its code can do whatever the calling page or worker may do. So load a student's code only in a
+ * worker that cannot send requests.
+ *
+ * @throws {@link SubmissionError} if it exports no valid `raft`.
+ */
+export function subjectOf(submission: Bundle): Subject {
+  const { source, globals, bundle } = unconfined(submission);
+  // biome-ignore lint/security/noGlobalEval: this runs the student's own code in the student's own browser
+  const factory: () => Guarded = globalThis.eval(source).call(globals);
+  const boot = () => {
+    const { exports, beginCall, endCall } = factory();
+    endCall();
+    return { raft: checkedRaft(exports), beginCall, endCall };
+  };
+  boot();
+  return { boot, explain: (thrown) => explainError(thrown, bundle) };
+}

@@ -1,0 +1,128 @@
+/**
+ * The cluster of the playground. It takes the reader's steps, and while time runs, timers fire and messages arrive.
+ *
+ * A schedule has no times. This cluster assigns a time to each step, so that a replay has the same times.
+ */
+import { type Judged, Player } from '../../explore/player.ts';
+import { keyOf, type SentMessage } from '../../run/in-flight.ts';
+import { Stream } from '../../sim/random.ts';
+import type { RunInfo } from '../../trace/event.ts';
+import type { NewStep, PlayedSteps, TimedStep } from './protocol.ts';
+
+/** A message on its way. */
+interface TimedArrival {
+  readonly sent: SentMessage;
+  /** The virtual time in milliseconds. */
+  readonly at: number;
+}
+
+/** The delay of messages, in milliseconds. */
+const DELAY = [5, 25] as const;
+/** The largest number of steps between two reports. */
+const STEPS_MAX = 200;
+/** The number of messages that the reader can deliver again. */
+const ARRIVED_MAX = 50;
+
+export class TimedPlayer {
+  readonly #player: Player;
+  /** Virtual time in milliseconds. */
+  #now = 0;
+  #lastId = 0;
+  /** The messages that have not arrived, by their keys and in the order in which they were sent. */
+  readonly #arrivals = new Map<string, TimedArrival>();
+  readonly #random = new Stream('playground', 'delays');
+  /** The steps since the last report, and the total event count after each. */
+  #taken: { readonly step: TimedStep; readonly end: number }[] = [];
+  #reported = 0;
+
+  constructor(run: RunInfo, judged: Judged) {
+    this.#player = new Player(run, judged);
+    this.#expect();
+  }
+
+  /** Takes a step at its own time or, if it has none, 1 ms from now. */
+  take(step: NewStep | TimedStep): void {
+    const { at = this.#now + 1, id = this.#lastId + 1 } = step as Partial<TimedStep>;
+    const timed = { ...step, id, at } as TimedStep;
+    this.#lastId = id;
+    this.#player.take(timed, at);
+    this.#now = this.#player.now;
+    if ('message' in timed && timed.does !== 'say') this.#arrivals.delete(keyOf(timed.message));
+    this.#expect();
+    this.#taken.push({ step: timed, end: this.#player.events.length });
+  }
+
+  /**
+   * Lets time pass, in milliseconds.
+   *
+   * @param held - The keys of the messages that do not arrive.
+   */
+  pass(ms: number, held: ReadonlySet<string>): void {
+    const end = this.#now + ms;
+    for (let count = 0; count < STEPS_MAX && this.#player.ended === null; count++) {
+      const next = this.#next(held);
+      if (next === null || next.at > end) {
+        this.#now = end;
+        return;
+      }
+      this.take({ ...next, at: Math.max(next.at, this.#now) });
+    }
+  }
+
+  /** Everything that has happened since the last report. */
+  report(): PlayedSteps {
+    const { events, inFlight, ended } = this.#player;
+    const from = this.#reported;
+    this.#reported = events.length;
+    const taken = this.#taken.splice(0);
+    return {
+      does: 'played',
+      fromStart: from === 0,
+      steps: taken.map(({ step }) => step),
+      events: events.slice(from),
+      ends: taken.map(({ end }) => end),
+      now: this.#now,
+      waiting: [...this.#arrivals.values()].map(({ sent }) => sent),
+      arrived: inFlight.all
+        .filter(({ origin }) => !this.#arrivals.has(keyOf(origin)))
+        .slice(-ARRIVED_MAX),
+      failure:
+        ended === null
+          ? null
+          : {
+              verdict: ended.verdict,
+              rule: ended.blame.rule ?? null,
+              text: ended.message,
+              since: ended.blame.since ?? null,
+            },
+    };
+  }
+
+  /** Assigns an arrival time to each message that the last step sent. */
+  #expect(): void {
+    const [least, most] = DELAY;
+    for (const sent of this.#player.sent) {
+      const at = this.#now + least + this.#random.next() * (most - least);
+      this.#arrivals.set(keyOf(sent.origin), { sent, at });
+    }
+  }
+
+  /** The next step that happens on its own, or `null` if there is none. */
+  #next(held: ReadonlySet<string>): (NewStep & { readonly at: number }) | null {
+    let first: (NewStep & { readonly at: number }) | null = null;
+    const isFirst = (at: number): boolean => at < (first?.at ?? Number.POSITIVE_INFINITY);
+    const isDown = new Set<string>();
+    for (const { id: server, alarms, booted } of this.#player.machines) {
+      if (booted === null) isDown.add(server);
+      const [election, heartbeat] = [alarms.election.due / 1000, alarms.heartbeat.due / 1000];
+      if (isFirst(election)) first = { does: 'electionTimeout', server, at: election };
+      if (isFirst(heartbeat)) first = { does: 'heartbeatTimeout', server, at: heartbeat };
+    }
+    for (const [key, { sent, at }] of this.#arrivals) {
+      if (!isFirst(at) || held.has(key)) continue;
+      const { origin: message } = sent;
+      first = { does: isDown.has(message.to) ? 'lose' : 'deliver', message, at };
+    }
+    return first;
+  }
+}

@@ -1,0 +1,86 @@
+import type { Server } from 'node:http';
+import { fileURLToPath } from 'node:url';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { brokenRules, openPage, withBrowser } from '../../browser.test-helper.ts';
+import { openBrowser } from '../../cli/common/browser.ts';
+import { addressOf } from '../../cli/common/page-server.ts';
+import { startPlayServer } from '../../cli/play-server.ts';
+import { TEST_ALL } from '../../testing.ts';
+
+const REFERENCE = fileURLToPath(new URL('../../../reference', import.meta.url));
+/** More than the longest scene takes, in milliseconds. */
+const LONG = 60_000;
+
+withBrowser('stories', () => {
+  describe.runIf(TEST_ALL)('a story', () => {
+    let browser: Browser;
+    let server: Server;
+    beforeAll(async () => {
+      server = await startPlayServer(REFERENCE);
+      browser = await openBrowser();
+    });
+    afterAll(async () => {
+      await browser.close();
+      server.closeAllConnections();
+      server.close();
+    });
+
+    /** Opens a story on a page on which time stands still. */
+    async function openStory(title: string, options: BrowserContextOptions = {}): Promise<Page> {
+      const page = await openPage(browser, { ...options, bypassCSP: true });
+      await page.clock.install({ time: 0 });
+      await page.goto(addressOf(server));
+      // The page would end a worker that loads for an hour.
+      await page.getByRole('row', { name: 's1 follower 0' }).waitFor();
+      await page.clock.pauseAt(LONG * 60);
+      await click(page, 'Stories');
+      await page.getByRole('button', { name: title }).click();
+      await page.clock.runFor(100);
+      return page;
+    }
+    const click = (page: Page, name: string) =>
+      page.getByRole('button', { name, exact: true }).click();
+
+    it('plays itself until the reader pauses it', async () => {
+      const page = await openStory('Leader election');
+      await page.getByText('1 of 6').waitFor();
+      await page.clock.runFor(7_000);
+      await page.getByText('2 of 6').waitFor();
+      await click(page, 'Pause');
+      await page.clock.runFor(LONG);
+      await page.getByText('2 of 6').waitFor();
+      await click(page, 'Play');
+      await page.clock.runFor(LONG);
+      await page.getByRole('button', { name: 'End' }).waitFor();
+      await page.clock.resume();
+      expect(await brokenRules(page)).toEqual([]);
+    });
+
+    it('continues by hand after the newest event, in the middle of a scene', async () => {
+      const page = await openStory('A split vote');
+      await click(page, 'Next');
+      await page.getByText('2 of 5').waitFor();
+      await click(page, 'Continue by hand');
+      await page.getByRole('row', { name: 's3 follower 1 s1' }).waitFor();
+      await page.getByRole('row', { name: 's4 follower 0' }).waitFor();
+    });
+
+    it('continues by hand after the event that the reader has chosen', async () => {
+      const page = await openStory('Leader election');
+      await click(page, 'Pause');
+      for (let scene = 2; scene <= 4; scene += 1) await click(page, 'Next');
+      await page.getByText('4 of 6').waitFor();
+      await page.keyboard.press('ArrowLeft');
+      await click(page, 'Continue by hand');
+      await page.getByRole('row', { name: 's1 candidate 1 s1' }).waitFor();
+    });
+
+    it('does not start by itself for readers who prefer less motion', async () => {
+      const page = await openStory('Leader election', { reducedMotion: 'reduce' });
+      await page.clock.runFor(LONG);
+      await page.getByText('1 of 6').waitFor();
+      await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+    });
+  });
+});

@@ -1,0 +1,105 @@
+/** A guided tour that plays itself: the scene, and how much of it is on the screen. */
+import { computed, signal } from '@preact/signals';
+import type { Schedule } from '../../run/schedule.ts';
+import { readRecording } from '../../trace/lines.ts';
+import { countWhile, pictureOf } from '../drawing/picture.ts';
+import { RunView } from '../drawing/run-view.ts';
+import type { RecordedScene, RecordedStory } from '../stories/record.ts';
+
+/** The shortest time between two events, in milliseconds. */
+const PACE = 900;
+/** The time to notice a new text, and the reading time per character (200 words per minute), in milliseconds. */
+const FINDING = 1_000;
+const READING = 50;
+
+export class Tour {
+  readonly story: RecordedStory;
+  readonly runView: RunView;
+  /** True while the tour goes on by itself. */
+  readonly isPlaying = signal(!matchMedia('(prefers-reduced-motion: reduce)').matches);
+  /** The number of events of the whole story. */
+  readonly #length: number;
+  /** The number of events on the screen. */
+  readonly #shown = signal(0);
+  /** The current scene, from 0. */
+  readonly place = signal(0);
+  readonly scene = computed(() => this.story.scenes[this.place.value] as RecordedScene);
+  /** True at the end of the last scene. */
+  readonly isOver = computed(() => this.#shown.value >= this.#length);
+  /** The time between two events of this scene, chosen so that the reader has time to read the scene's text. */
+  #pace = PACE;
+  #waited = 0;
+
+  constructor(story: RecordedStory) {
+    this.story = story;
+    const { run, events } = readRecording(story.trace);
+    this.#length = events.length;
+    // Hides the events of quick scenes, which only set up the story.
+    const start = story.scenes.findLast(({ isQuick }) => isQuick === true)?.events;
+    const first = start ?? run.servers.length;
+    this.runView = new RunView(
+      computed(() => {
+        const picture = pictureOf({ run, events: events.slice(0, this.#shown.value) });
+        return { picture, moments: picture.moments.slice(first) };
+      }),
+    );
+    this.#begin(0, true);
+  }
+
+  /** Lets time pass, in milliseconds. The tour pauses when the reader looks at an earlier event. */
+  pass(ms: number): void {
+    if (this.#isBehind()) this.isPlaying.value = false;
+    if (!this.isPlaying.value) return;
+    this.#waited += ms;
+    if (this.#waited < this.#pace) return;
+    if (this.#shown.value < this.scene.value.events) this.#show(this.#shown.value + 1);
+    else this.#begin(this.place.value + 1);
+  }
+
+  /** Pauses, or resumes from the newest event. */
+  toggle(): void {
+    this.isPlaying.value = !this.isPlaying.value;
+    if (this.isPlaying.value) this.#show(this.#shown.value);
+  }
+
+  /** Shows the rest of the scene immediately, or begins the next one. */
+  next(): void {
+    const { events } = this.scene.value;
+    if (this.#shown.value < events) this.#show(events);
+    else this.#begin(this.place.value + 1, !this.isPlaying.value);
+  }
+
+  /** Goes back to the end of the previous scene. */
+  back(): void {
+    this.#begin(this.place.value - 1, true);
+  }
+
+  /** The steps up to the event that the reader looks at. */
+  soFar(): Schedule {
+    const { schedule, starts } = this.story;
+    const n = this.#isBehind() ? this.runView.current.value?.event.n : this.#shown.value;
+    const count = countWhile(starts, (start) => start < (n ?? 0));
+    return { ...schedule, steps: schedule.steps.slice(0, count) };
+  }
+
+  #isBehind(): boolean {
+    const { current, selection } = this.runView;
+    return current.value !== (selection.value.moments.at(-1) ?? null);
+  }
+
+  #begin(place: number, isWhole = false): void {
+    const scene = this.story.scenes[place];
+    if (scene === undefined) return;
+    const { text, events, isQuick = false } = scene;
+    const shown = isWhole || isQuick ? events : Math.min(this.#shown.value + 1, events);
+    this.#pace = Math.max(PACE, (FINDING + READING * text.length) / (events - shown + 1));
+    this.place.value = place;
+    this.#show(shown);
+  }
+
+  #show(count: number): void {
+    this.#waited = 0;
+    this.#shown.value = count;
+    this.runView.show(this.runView.selection.value.moments.at(-1));
+  }
+}

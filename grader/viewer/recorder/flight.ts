@@ -1,0 +1,44 @@
+/** The data of a flight recorder page. It contains none of the submission's code. */
+import type { FailureDetails } from '../../report/failure-text.ts';
+import type { TraceLine } from '../../trace/lines.ts';
+import type { StepRule } from '../spec/rules.ts';
+
+/** The longest run that a page contains, in events. Such a page takes about half a megabyte. */
+export const PICTURED_EVENTS = 20_000;
+
+export interface Flight {
+  /** The scenario and the seed: `2A.3 many-elections, seed 5`. */
+  readonly title: string;
+  /** The scenario's story. */
+  readonly story: string;
+  /** The failure in the terms of the specification. */
+  readonly specification: readonly string[];
+  /** The rules of `Raft.tla` that each event used, by event number. Present only for a model's counterexamples. */
+  readonly rules?: Readonly<Record<number, readonly StepRule[]>>;
+  /** The command that replays the run. */
+  readonly replay: string | null;
+  readonly traces: FlightTraces;
+}
+
+/** The runs of a page, as trace files. */
+export interface FlightTraces {
+  /** The shortest run that fails in the same way; `null` if there is none. */
+  readonly shortest: string | null;
+  /** The run itself; `null` if it was not recorded or is too long. */
+  readonly whole: string | null;
+}
+
+/** A {@link Flight} as the page gets it, with the lines of its traces. */
+export interface FlightData {
+  readonly about: Omit<Flight, 'traces'>;
+  readonly shortest: readonly TraceLine[] | null;
+  readonly whole: readonly TraceLine[] | null;
+}
+
+/** The page of a failure. It shows what the report says, and the runs. */
+export function flightOf(failure: FailureDetails, traces: FlightTraces): Flight {
+  const { scenario, run, about = '', specification = [], replay } = failure;
+  const seed = replay === null ? '' : `, seed ${run.seed}`;
+  const title = `${scenario.id} ${scenario.name}${seed}`;
+  return { title, story: about, specification, replay, traces };
+}
