@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it, vi } from 'vitest';
-import * as real from '../real/real-cluster.ts';
+import * as real from '../cluster/real-cluster.ts';
 import { runCluster } from './cluster/cluster-session.ts';
 import { type Printed, printed } from './run.test-helper.ts';
 

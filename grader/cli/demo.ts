@@ -40,7 +40,7 @@ export function addDemo(program: CommandUnknownOpts): void {
  * its picture.
  */
 async function pictureOfWrongRaft(): Promise<string> {
-  const { flightOfMutant, runOf } = await import('../book/chapters/runs.ts');
+  const { flightOfMutant, runOf } = await import('../site/chapters/runs.ts');
   const { mutants } = await import('../mutants/mutants.ts');
   const { savePicture } = await import('./common/picture.ts');
   const mutant = mutants.find(({ id }) => id === 'commits-older-terms-by-counting');

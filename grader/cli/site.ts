@@ -26,7 +26,7 @@ Examples:
   npx raft-lab site --for students --out ../raft-site`,
     )
     .action(async ({ out, for: readers, serve }) => {
-      const { makeSite } = await import('../book/make.ts');
+      const { makeSite } = await import('../site/make.ts');
       const { checkNewFolder } = await import('./common/files.ts');
       if (out === undefined) await rm(folder, { recursive: true, force: true });
       else checkNewFolder(out);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../skeleton/contract/index.ts';
-import { KeyClient } from '../real/key-client.ts';
-import type { KeyOperation } from '../real/key-service.ts';
-import { RealCluster } from '../real/real-cluster.ts';
-import type { RealCall } from '../real/torture.ts';
+import { KeyClient } from '../cluster/key-client.ts';
+import type { KeyOperation } from '../cluster/key-service.ts';
+import { RealCluster } from '../cluster/real-cluster.ts';
+import type { RealCall } from '../cluster/torture.ts';
 import { TEST_ALL } from '../testing.ts';
 import { prepareSubmission, withDisks } from './cluster/prepare-submission.ts';
 import { describeHistory, runTorture } from './cluster/torture-session.ts';

@@ -1,10 +1,10 @@
 /** The server for the page that shows a running cluster. */
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import { KeyClient } from '../../cluster/key-client.ts';
+import { type KeyOperation, withShortRequests } from '../../cluster/key-service.ts';
+import type { RealCluster } from '../../cluster/real-cluster.ts';
 import { viewerFile } from '../../pages/viewer-files.ts';
-import { KeyClient } from '../../real/key-client.ts';
-import { type KeyOperation, withShortRequests } from '../../real/key-service.ts';
-import type { RealCluster } from '../../real/real-cluster.ts';
 import { answer, bodyOf, openStream, PageError, startPageServer } from '../common/page-server.ts';
 
 /** The timeout for a request to the key-value store, in milliseconds. An election takes far less time. */

@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import type { ReadMode } from '../../real/reads.ts';
-import { canPause, RealCluster } from '../../real/real-cluster.ts';
+import type { ReadMode } from '../../cluster/reads.ts';
+import { canPause, RealCluster } from '../../cluster/real-cluster.ts';
 import { addressOf } from '../common/page-server.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { print } from '../common/terminal.ts';

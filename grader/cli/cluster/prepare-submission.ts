@@ -1,9 +1,9 @@
 /** Prepares a submission for real servers. */
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
+import type { RealClusterOptions } from '../../cluster/real-cluster.ts';
 import { persists, takesSnapshots } from '../../explore/newest-lab.ts';
 import { buildEngine } from '../../grade/build.ts';
 import { quietly } from '../../grade/local/console.ts';
-import type { RealClusterOptions } from '../../real/real-cluster.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { bundle } from '../../sandbox/bundle.ts';

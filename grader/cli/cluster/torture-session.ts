@@ -3,9 +3,9 @@
 import { type KvOperation, kvModel } from '../../../labs/kv.ts';
 import { describeMisfit, linearizability } from '../../../labs/linearizable.ts';
 import { checkLinearizable, type Linearizability } from '../../checkers/linearizability.ts';
-import type { ReadMode } from '../../real/reads.ts';
-import { RealCluster } from '../../real/real-cluster.ts';
-import { longestSilence, type RealCall, torture } from '../../real/torture.ts';
+import type { ReadMode } from '../../cluster/reads.ts';
+import { RealCluster } from '../../cluster/real-cluster.ts';
+import { longestSilence, type RealCall, torture } from '../../cluster/torture.ts';
 import { wrapText } from '../../report/terminal.ts';
 import { counted, print } from '../common/terminal.ts';
 import { prepareSubmission, withDisks } from './prepare-submission.ts';

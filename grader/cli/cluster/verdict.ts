@@ -1,10 +1,10 @@
 /** Judges what real servers did, and prints the result. */
 import { writeFile } from 'node:fs/promises';
 import { durability, safetyProperties } from '../../checkers/index.ts';
+import { withShortRequests } from '../../cluster/key-service.ts';
+import { judgeRealRun, type RealRun } from '../../cluster/recorded-run.ts';
 import { quietly } from '../../grade/local/console.ts';
 import { describeFailedRun } from '../../grade/worker/describe-run.ts';
-import { withShortRequests } from '../../real/key-service.ts';
-import { judgeRealRun, type RealRun } from '../../real/recorded-run.ts';
 import { shellWord } from '../../report/replay-hint.ts';
 import { failureReport } from '../../report/terminal.ts';
 import { gradeScenario } from '../../run/points.ts';

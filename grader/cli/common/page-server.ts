@@ -1,7 +1,7 @@
 /** An HTTP server for a page in the user's browser. It answers only this machine. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { isFromHere } from '../../real/from-here.ts';
+import { isFromHere } from '../../cluster/from-here.ts';
 
 /** The longest text that a page can send, in characters. */
 const BODY_MAX = 10_000_000;

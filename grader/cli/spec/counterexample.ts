@@ -5,7 +5,7 @@ import {
   flightOfCounterexample,
   recordCounterexample,
   type SpecCounterexample,
-} from '../../book/counterexample.ts';
+} from '../../site/counterexample.ts';
 import { savePicture } from '../common/picture.ts';
 
 /** True if the variables belong to a Raft model, whose states record the last step. */

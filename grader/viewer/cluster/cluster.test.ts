@@ -9,8 +9,8 @@ import { startClusterPage } from '../../cli/cluster/cluster-page.ts';
 import { obey } from '../../cli/cluster/cluster-session.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/common/page-server.ts';
+import { RealCluster } from '../../cluster/real-cluster.ts';
 import { buildEngine } from '../../grade/build.ts';
-import { RealCluster } from '../../real/real-cluster.ts';
 import { bundle } from '../../sandbox/bundle.ts';
 import { TEST_ALL } from '../../testing.ts';
 

@@ -77,7 +77,7 @@ export async function buildSite(out: string, { home, parts, hasApi }: Book): Pro
 async function addAssets(out: string): Promise<void> {
   await build({
     absWorkingDir: KIT,
-    entryPoints: { book: 'grader/book/style/book.css', viewer: 'grader/viewer/style.css' },
+    entryPoints: { book: 'grader/site/style/site.css', viewer: 'grader/viewer/style.css' },
     outdir: resolve(out, 'assets'),
     bundle: true,
     minify: true,

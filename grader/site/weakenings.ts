@@ -17,7 +17,7 @@ const STATES_MAX = 1_000_000;
 /** The specification, the checker, and the code that describes a counterexample. */
 const DEPENDENCIES = [
   ...['spec', 'grader/tla', 'grader/conformance', 'grader/trace', 'grader/report'],
-  'grader/book/counterexample.ts',
+  'grader/site/counterexample.ts',
 ];
 
 /**

@@ -17,7 +17,7 @@ import { changesOf } from './without.ts';
 const ENGINE = [
   ...['reference', 'labs', 'grader/mutants', 'grader/run', 'grader/sim', 'grader/checkers'],
   ...['grader/explore', 'grader/trace', 'grader/sandbox', 'skeleton/contract'],
-  ...['grader/book/chapters/runs.ts', 'docs/mutants.md'],
+  ...['grader/site/chapters/runs.ts', 'docs/mutants.md'],
 ];
 
 /** The source code of the reference, by file name. */
