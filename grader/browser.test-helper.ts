@@ -1,8 +1,8 @@
 /** Chromium for tests. */
 import axe from 'axe-core';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import { sample } from './all-cases.test-helper.ts';
 import { findBrowser } from './cli/common/browser.ts';
-import { sample } from './testing.ts';
 
 /**
  * Defines tests that need a browser. If there is none, prints a warning so that nobody assumes they passed.

@@ -3,10 +3,10 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
+import { TEST_ALL } from './all-cases.test-helper.ts';
 import { commandsOf } from './cli/command-line.ts';
 import { raftLab } from './cli/raft-lab.ts';
 import { tools } from './cli/tools.ts';
-import { TEST_ALL } from './testing.ts';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 const SELF = 'grader/style.test.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { appendEntries, entry, snapshotAt } from '../trace/testing.ts';
+import { appendEntries, entry, snapshotAt } from '../trace/events.test-helper.ts';
 import {
   applyOrder,
   durability,
@@ -24,7 +24,7 @@ import {
   send,
   TraceBuilder,
   vote,
-} from './testing.ts';
+} from './traces.test-helper.ts';
 
 /** Is broken at every event that it sees. */
 const touchy: Property = {

@@ -1,6 +1,6 @@
 /** The rules of §5.3 and Figure 13: changes of logs. */
 import { describe, expect, test } from 'vitest';
-import { entry, snapshotAt } from '../trace/testing.ts';
+import { entry, snapshotAt } from '../trace/events.test-helper.ts';
 import { leaderAppendOnly, logChanges, logMatching } from './index.ts';
 import {
   append,
@@ -13,7 +13,7 @@ import {
   send,
   TraceBuilder,
   vote,
-} from './testing.ts';
+} from './traces.test-helper.ts';
 
 describe('leader-append-only', () => {
   test('finds overwritten and deleted entries', () => {

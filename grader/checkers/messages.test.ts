@@ -10,7 +10,7 @@ import {
   send,
   TraceBuilder,
   vote,
-} from './testing.ts';
+} from './traces.test-helper.ts';
 
 describe('only-leaders-append', () => {
   test('finds a former leader that sends heartbeats in the newer term', () => {

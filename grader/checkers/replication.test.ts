@@ -1,7 +1,7 @@
 /** The rules of §5.3 and §7: the consistency check, acknowledgements, requests and snapshots. */
 import { describe, expect, test } from 'vitest';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { entry, snapshotAt } from '../trace/testing.ts';
+import { entry, snapshotAt } from '../trace/events.test-helper.ts';
 import { appendConsistency, honestAcks, honestRequests, snapshots } from './index.ts';
 import {
   append,
@@ -15,7 +15,7 @@ import {
   refused,
   send,
   TraceBuilder,
-} from './testing.ts';
+} from './traces.test-helper.ts';
 
 describe('append-consistency', () => {
   const start = () => new TraceBuilder().boot('n2', { currentTerm: 2, log: log(1, 1) });

@@ -2,10 +2,10 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { buildPrograms, type Programs } from '../grade/build.ts';
-import { TEST_ALL } from '../testing.ts';
 import { readTrace } from '../trace/file.ts';
-import { flightIn } from '../viewer/testing.ts';
+import { flightIn } from '../viewer/pictures.test-helper.ts';
 import { ClassError } from './class-error.ts';
 import { compare, type Grading } from './compare.ts';
 import { ResultsDirectory } from './directory.ts';

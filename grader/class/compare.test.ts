@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { gradeAll, gradeLab, gradeScenario } from '../run/points.ts';
-import { scenarioOf } from '../run/testing.ts';
+import { scenarioOf } from '../run/scenarios.test-helper.ts';
 import { resultWithoutRun, type Verdict } from '../run/verdict.ts';
 import { compare, type Grading } from './compare.ts';
 import type { StoredSubmission } from './directory.ts';

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { buildPrograms, type Programs } from '../grade/build.ts';
-import { TEST_ALL } from '../testing.ts';
 import { gradeClass } from './grade-class.ts';
 import { filesOf, gradingOf, newFolder, writeMutant } from './samples.test-helper.ts';
 

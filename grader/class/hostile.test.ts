@@ -2,8 +2,8 @@ import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } f
 import { dirname, join } from 'node:path';
 import { zipSync } from 'fflate';
 import { beforeAll, expect, it } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { buildPrograms, type Programs } from '../grade/build.ts';
-import { TEST_ALL } from '../testing.ts';
 import { ResultsDirectory } from './directory.ts';
 import { gradeClass } from './grade-class.ts';
 import { filesOf, folderOf, gradingOf, newFolder, writeMutant } from './samples.test-helper.ts';

@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { buildPrograms } from '../grade/build.ts';
 import type { Person } from '../report/formats/person.ts';
-import { TEST_ALL } from '../testing.ts';
 import { ResultsDirectory } from './directory.ts';
 import { type ClassGrading, gradeClass } from './grade-class.ts';
 import { findEverybody } from './intake/cohort.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, it } from 'vitest';
-import { TEST_ALL } from '../testing.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { filesOf, newFolder, SCENARIOS, writeClass, writeMutant } from './samples.test-helper.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));

@@ -2,8 +2,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import openPage from 'open';
 import { expect, it, vi } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { newFolder, writeBroken } from '../class/samples.test-helper.ts';
-import { TEST_ALL } from '../testing.ts';
 import { raftLab } from './run.test-helper.ts';
 
 vi.mock('open', () => ({ default: vi.fn(async () => {}) }));

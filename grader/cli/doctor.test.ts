@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { whyNot } from '../sandbox/launch.ts';
-import { TEST_ALL } from '../testing.ts';
 import { diagnose } from './doctor.ts';
 import { raftLab } from './run.test-helper.ts';
 

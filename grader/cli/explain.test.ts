@@ -2,12 +2,12 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { EXPLAINED_EVENTS, explained } from '../conformance/explained.ts';
 import type { Specification } from '../conformance/spec-query.ts';
 import { loadSpecification } from '../conformance/spec-source.ts';
 import { loadSubmission } from '../grade/local/in-process.ts';
-import { playOn, scenarioOf } from '../run/testing.ts';
-import { TEST_ALL } from '../testing.ts';
+import { playOn, scenarioOf } from '../run/scenarios.test-helper.ts';
 import { readTrace, toLines } from '../trace/file.ts';
 import { type Printed, raftLab } from './run.test-helper.ts';
 

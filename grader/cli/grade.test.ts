@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it, vi } from 'vitest';
+import { sample, TEST_ALL } from '../all-cases.test-helper.ts';
 import { writeMutant } from '../class/samples.test-helper.ts';
 import { EXPLAINED_EVENTS } from '../conformance/explained.ts';
 import { replayHint } from '../report/replay-hint.ts';
-import { raftText } from '../sandbox/testing.ts';
-import { sample, TEST_ALL } from '../testing.ts';
+import { raftText } from '../sandbox/submissions.test-helper.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import { readTrace } from '../trace/file.ts';
-import { freshState } from '../trace/testing.ts';
-import { flightIn } from '../viewer/testing.ts';
+import { flightIn } from '../viewer/pictures.test-helper.ts';
 import { ROOT } from './places.ts';
 import { type Printed, raftLab } from './run.test-helper.ts';
 

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
-import { TEST_ALL } from '../testing.ts';
 import { raftLab } from './run.test-helper.ts';
 
 // The worker of this installation is damaged.

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { TEST_ALL } from '../testing.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { keepingParse } from '../tla/kept.ts';
 import { tlaParser } from '../tla/load.ts';
 

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { readSchedule } from '../explore/file.ts';
-import { raftText, writeSubmission } from '../sandbox/testing.ts';
-import { TEST_ALL } from '../testing.ts';
-import { freshState } from '../trace/testing.ts';
+import { raftText, writeSubmission } from '../sandbox/submissions.test-helper.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import { raftLab } from './run.test-helper.ts';
 
 /** A server that becomes leader without votes. */

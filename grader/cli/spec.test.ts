@@ -10,10 +10,10 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { TEST_ALL } from '../testing.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { recordedIn } from '../trace/lines.ts';
 import { pictureOf } from '../viewer/drawing/picture.ts';
-import { flightIn } from '../viewer/testing.ts';
+import { flightIn } from '../viewer/pictures.test-helper.ts';
 import { ROOT } from './places.ts';
 import { raftLab } from './run.test-helper.ts';
 

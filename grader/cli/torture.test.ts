@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../skeleton/contract/index.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { KeyClient } from '../cluster/key-client.ts';
 import type { KeyOperation } from '../cluster/key-service.ts';
 import { RealCluster } from '../cluster/real-cluster.ts';
 import type { RealCall } from '../cluster/torture.ts';
-import { TEST_ALL } from '../testing.ts';
 import { prepareSubmission, withDisks } from './cluster/prepare-submission.ts';
 import { describeHistory, runTorture } from './cluster/torture-session.ts';
 import { printed } from './run.test-helper.ts';

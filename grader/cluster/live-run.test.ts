@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RunInfo, StepEvent } from '../trace/event.ts';
+import { appendEntries, step } from '../trace/events.test-helper.ts';
 import { LineWriter, type TraceLine } from '../trace/lines.ts';
-import { appendEntries, step } from '../trace/testing.ts';
 import { LiveRun } from './live-run.ts';
 import { clock } from './recorder.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { step } from '../trace/events.test-helper.ts';
 import { LineReader } from '../trace/lines.ts';
-import { step } from '../trace/testing.ts';
 import { Reporter } from './reporter.ts';
 
 it('leaves out steps while nobody reads, and goes on with the whole state', () => {

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { raft } from '../../reference/raft.ts';
 import type { Raft } from '../../skeleton/contract/index.ts';
-import { subjectWith } from '../mutants/testing.ts';
-import { sample } from '../testing.ts';
+import { sample } from '../all-cases.test-helper.ts';
+import { subjectWith } from '../mutants/rafts.test-helper.ts';
 import type { ConformanceResult } from './compare.ts';
 import { conformanceModels, handlersOf, walk } from './walk.ts';
 

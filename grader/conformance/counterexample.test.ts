@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { sample } from '../all-cases.test-helper.ts';
 import { describeEvent } from '../report/story.ts';
-import { sample } from '../testing.ts';
 import { search } from '../tla/check/search.ts';
 import { loadJob } from '../tla/tlc/embedded.ts';
 import { readWeakenings, weakeningJob } from '../tla/tlc/models.ts';

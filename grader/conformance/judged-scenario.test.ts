@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { raft } from '../../reference/raft.ts';
-import { subjectWith } from '../mutants/testing.ts';
+import { subjectWith } from '../mutants/rafts.test-helper.ts';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import { gradeLab, gradeScenario } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
+import { scenarioOf, subjectOf } from '../run/scenarios.test-helper.ts';
 import type { Subject } from '../run/subject.ts';
-import { scenarioOf, subjectOf } from '../run/testing.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { judged } from './judged-scenario.ts';
 import { compiledOnce, type SpecSource } from './spec-query.ts';

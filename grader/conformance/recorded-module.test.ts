@@ -7,7 +7,7 @@ import { labs } from '../../labs/index.ts';
 import { raft } from '../../reference/raft.ts';
 import type { Raft } from '../../skeleton/contract/index.ts';
 import { play } from '../run/play.ts';
-import { subjectOf } from '../run/testing.ts';
+import { subjectOf } from '../run/scenarios.test-helper.ts';
 import { runTlc } from '../tla/tlc/run.ts';
 import type { RecordedRun } from './run-reader.ts';
 import { traceJob } from './trace-job.ts';

@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { raft } from '../../reference/raft.ts';
-import { subjectWith } from '../mutants/testing.ts';
+import { sample, TEST_ALL } from '../all-cases.test-helper.ts';
+import { subjectWith } from '../mutants/rafts.test-helper.ts';
 import { describeEvent } from '../report/story.ts';
 import { play } from '../run/play.ts';
+import { subjectOf } from '../run/scenarios.test-helper.ts';
 import type { Subject } from '../run/subject.ts';
-import { subjectOf } from '../run/testing.ts';
-import { sample, TEST_ALL } from '../testing.ts';
 import { explanation } from './explanation.ts';
 import type { RecordedRun } from './run-reader.ts';
 import type { Specification } from './spec-query.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import type { Raft } from '../../skeleton/contract/index.ts';
-import { subjectWith } from '../mutants/testing.ts';
+import { subjectWith } from '../mutants/rafts.test-helper.ts';
+import { subjectOf } from '../run/scenarios.test-helper.ts';
 import type { ScheduleStep } from '../run/schedule.ts';
-import { subjectOf } from '../run/testing.ts';
-import { send, serverThat } from '../sim/testing.ts';
-import { freshState } from '../trace/testing.ts';
+import { send, serverThat } from '../sim/servers.test-helper.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import { ExhaustiveSearch, type SmallWorld } from './exhaustive.ts';
 import { type Judged, Player } from './player.ts';
 import type { BugSearchOptions } from './search.ts';

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Effect } from '../../skeleton/contract/index.ts';
+import { propertyOf, subjectOf } from '../run/scenarios.test-helper.ts';
 import type { MessageOrigin } from '../run/schedule.ts';
-import { propertyOf, subjectOf } from '../run/testing.ts';
-import { obedient, send, serverThat } from '../sim/testing.ts';
+import { obedient, send, serverThat } from '../sim/servers.test-helper.ts';
 import { type Judged, Player, playSchedule } from './player.ts';
-import { judgedReference, scheduleWith } from './testing.ts';
+import { judgedReference, scheduleWith } from './schedules.test-helper.ts';
 
 function origin(
   sentIn: number,

@@ -1,13 +1,13 @@
 import { beforeAll, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { subjectWith } from '../mutants/testing.ts';
+import { sample } from '../all-cases.test-helper.ts';
+import { subjectWith } from '../mutants/rafts.test-helper.ts';
 import { play } from '../run/play.ts';
 import type { Subject } from '../run/subject.ts';
-import { send, word } from '../sim/testing.ts';
-import { sample } from '../testing.ts';
+import { send, word } from '../sim/servers.test-helper.ts';
 import type { TraceEvent } from '../trace/event.ts';
+import { step } from '../trace/events.test-helper.ts';
 import { readTrace, toLines } from '../trace/file.ts';
-import { step } from '../trace/testing.ts';
 import { playSchedule } from './player.ts';
 import { scheduleOf } from './recorded.ts';
 import { renumbered } from './simplify.ts';

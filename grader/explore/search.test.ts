@@ -1,16 +1,16 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { sample } from '../all-cases.test-helper.ts';
 import { mutants } from '../mutants/mutants.ts';
-import { subjectWith } from '../mutants/testing.ts';
+import { subjectWith } from '../mutants/rafts.test-helper.ts';
 import { variants } from '../mutants/variants.ts';
 import type { Edit } from '../sandbox/bundle.ts';
-import { sample } from '../testing.ts';
 import { newestLab } from './newest-lab.ts';
 import type { Judged } from './player.ts';
 import { playSchedule } from './player.ts';
+import { judgedReference } from './schedules.test-helper.ts';
 import { harm, RandomSearch, type RandomSearchOptions } from './search.ts';
 import type { FailedSchedule } from './shrink.ts';
-import { judgedReference } from './testing.ts';
 
 /** Searches until a run is found, or this number of walks has passed. */
 function searchOf(options: RandomSearchOptions, walks: number): FailedSchedule | null {

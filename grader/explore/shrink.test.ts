@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { sample } from '../all-cases.test-helper.ts';
 import type { Property } from '../checkers/property.ts';
 import { failedRun } from '../mutants/failed-run.ts';
 import { mutants } from '../mutants/mutants.ts';
-import { subjectOf } from '../run/testing.ts';
-import { serverThat } from '../sim/testing.ts';
-import { sample } from '../testing.ts';
+import { subjectOf } from '../run/scenarios.test-helper.ts';
+import { serverThat } from '../sim/servers.test-helper.ts';
 import { type Judged, playSchedule } from './player.ts';
 import { scheduleOf } from './recorded.ts';
+import { judgedReference, scheduleWith } from './schedules.test-helper.ts';
 import { failureOf, shrink } from './shrink.ts';
-import { judgedReference, scheduleWith } from './testing.ts';
 
 /** A rule that is broken as soon as clients have proposed these commands in this order, with others between them. */
 function brokenBy(commands: readonly number[]): Property {

@@ -1,6 +1,6 @@
 /** Hostile submissions, and short ways to write them. */
-import { raftText } from '../sandbox/testing.ts';
-import { freshState } from '../trace/testing.ts';
+import { raftText } from '../sandbox/submissions.test-helper.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 
 export interface Attack {
   readonly id: string;

@@ -1,5 +1,5 @@
 /** Hostile submissions that run without success. */
-import { raftText } from '../sandbox/testing.ts';
+import { raftText } from '../sandbox/submissions.test-helper.ts';
 import { type Attack, boots, returns } from './attack.test-helper.ts';
 
 export const hostile: readonly Attack[] = [

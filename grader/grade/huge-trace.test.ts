@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { variants } from '../mutants/variants.ts';
 import { bundle, type Edit } from '../sandbox/bundle.ts';
-import { TEST_ALL } from '../testing.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
 import { Pool } from './pool.ts';

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, it } from 'vitest';
 import { labs as all } from '../../labs/index.ts';
-import { TEST_ALL } from '../testing.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { Session } from './session.ts';
 

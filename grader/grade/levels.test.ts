@@ -1,11 +1,11 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { sample, TEST_ALL } from '../all-cases.test-helper.ts';
 import { mutants } from '../mutants/mutants.ts';
 import { bundle, type Edit } from '../sandbox/bundle.ts';
 import { whyNot } from '../sandbox/launch.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
-import { sample, TEST_ALL } from '../testing.ts';
 import { buildEngine } from './build.ts';
 import type { JobReport, RunJob } from './jobs.ts';
 import { Pool } from './pool.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Lab } from '../run/lab.ts';
 import { gradeScenario, type ScenarioGrade } from '../run/points.ts';
+import { scenarioOf } from '../run/scenarios.test-helper.ts';
 import { seedsOf } from '../run/seeds.ts';
-import { scenarioOf } from '../run/testing.ts';
 import { resultWithoutRun } from '../run/verdict.ts';
 import { partialGrade } from './partial.ts';
 

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { sample } from '../all-cases.test-helper.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Grade } from '../run/points.ts';
-import { raftText, writeSubmission } from '../sandbox/testing.ts';
-import { sample } from '../testing.ts';
-import { freshState } from '../trace/testing.ts';
+import { raftText, writeSubmission } from '../sandbox/submissions.test-helper.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { Session } from './session.ts';
 

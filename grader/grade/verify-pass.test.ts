@@ -3,7 +3,13 @@ import type { Property } from '../checkers/property.ts';
 import { specSource } from '../conformance/spec-source.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Milestone } from '../run/scenario.ts';
-import { chatter, playOn, propertyOf, scenarioOf, subjectOf } from '../run/testing.ts';
+import {
+  chatter,
+  playOn,
+  propertyOf,
+  scenarioOf,
+  subjectOf,
+} from '../run/scenarios.test-helper.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { toLines } from '../trace/file.ts';
 import { CHECK_TRACE, traceChecking } from './trace-check.ts';

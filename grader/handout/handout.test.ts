@@ -15,12 +15,12 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { lab as lab2A } from '../../labs/2A/lab.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { type Printed, raftLab } from '../cli/run.test-helper.ts';
 import { buildPrograms } from '../grade/build.ts';
 import { Session } from '../grade/session.ts';
 import { resultsText } from '../report/results.ts';
 import { panelText, readPanel } from '../student-tests/panel.ts';
-import { TEST_ALL } from '../testing.ts';
 import { KIT } from './kit-files.ts';
 import { studentGuide } from './students.ts';
 

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import kit from '../../package.json' with { type: 'json' };
-import { TEST_ALL } from '../testing.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { readFiles, unzipped } from './files.ts';
 import { KIT, kitText } from './kit-files.ts';
 import { leaksIn } from './leaks.ts';

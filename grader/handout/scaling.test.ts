@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { TEST_ALL } from '../testing.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { KIT } from './kit-files.ts';
 
 interface Job {

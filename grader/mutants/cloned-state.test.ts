@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { raft } from '../../reference/raft.ts';
+import { sample } from '../all-cases.test-helper.ts';
 import { play } from '../run/play.ts';
-import { subjectOf } from '../run/testing.ts';
-import { sample } from '../testing.ts';
+import { subjectOf } from '../run/scenarios.test-helper.ts';
 
 /** The reference, but each handler returns a deep copy of its result. */
 const cloning = new Proxy(raft, {

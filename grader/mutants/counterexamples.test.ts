@@ -2,16 +2,16 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { allCounterexamples, REMARKS } from '../../labs/counterexamples.ts';
 import { labs } from '../../labs/index.ts';
+import { sample } from '../all-cases.test-helper.ts';
 import { scheduleFor } from '../cli/spec/schedules.ts';
 import { readSchedule } from '../explore/file.ts';
 import { play } from '../run/play.ts';
 import type { Counterexample } from '../run/schedule.ts';
 import type { Subject } from '../run/subject.ts';
 import type { RunResult } from '../run/verdict.ts';
-import { sample } from '../testing.ts';
 import type { Weakening } from '../tla/tlc/models.ts';
 import { safetyWeakenings } from '../tla/tlc/weakenings.test-helper.ts';
-import { subjectWith } from './testing.ts';
+import { subjectWith } from './rafts.test-helper.ts';
 import { variants } from './variants.ts';
 
 const SPEC = fileURLToPath(new URL('../../spec/', import.meta.url));

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { sample } from '../testing.ts';
+import { sample } from '../all-cases.test-helper.ts';
 import type { TestedRaft } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { codeOf, isMisjudged, mutationTest } from './mutation-test.ts';
+import { pageOf, rowsOf } from './rafts.test-helper.ts';
 import { resultLine } from './report.ts';
 import { testedRafts } from './tested-rafts.ts';
-import { pageOf, rowsOf } from './testing.ts';
 import { variants } from './variants.ts';
 
 /** The first three killers of each mutant on the page. If none kills it, all other scenarios are played. */

@@ -8,7 +8,7 @@ import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import { gradeScenario } from '../run/points.ts';
 import { mutants } from './mutants.ts';
-import { pageOf, rowsOf, subjectWith } from './testing.ts';
+import { pageOf, rowsOf, subjectWith } from './rafts.test-helper.ts';
 import { variants } from './variants.ts';
 
 /** The points table of a handout. */

@@ -3,12 +3,12 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { lab as lab2A } from '../../labs/2A/lab.ts';
 import { lab as lab2B } from '../../labs/2B/lab.ts';
+import { sample, TEST_ALL } from '../all-cases.test-helper.ts';
 import { buildEngine, buildFile } from '../grade/build.ts';
 import { play } from '../run/play.ts';
 import { load } from '../sandbox/load.ts';
 import { type Panel, panelText, readPanel } from '../student-tests/panel.ts';
 import { runStudentTests } from '../student-tests/run-tests.ts';
-import { sample, TEST_ALL } from '../testing.ts';
 import { makePanel } from './panel.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));

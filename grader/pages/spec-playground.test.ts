@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { sample, TEST_ALL } from '../all-cases.test-helper.ts';
 import { traceOf } from '../conformance/counterexample.ts';
 import { specStates } from '../conformance/spec-state.ts';
-import { sample, TEST_ALL } from '../testing.ts';
 import { compileModel } from '../tla/check/model.ts';
 import { type Report, search } from '../tla/check/search.ts';
 import { tlaParser } from '../tla/load.ts';

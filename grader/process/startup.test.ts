@@ -2,15 +2,15 @@ import { chmodSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { sample, TEST_ALL } from '../all-cases.test-helper.ts';
 import { RealCluster } from '../cluster/real-cluster.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
 import { buildPrograms, type Programs } from '../grade/build.ts';
 import { bundleIn, readerOf } from '../grade/bundle-task.ts';
 import { playTrial } from '../grade/trial.ts';
 import { InstallationError } from '../run/installation-error.ts';
-import { raftText, writeSubmission } from '../sandbox/testing.ts';
+import { raftText, writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { runStudentTests } from '../student-tests/run-tests.ts';
-import { sample, TEST_ALL } from '../testing.ts';
 import { temporaryFolder } from './cleanup.ts';
 
 let programs: Programs;

@@ -5,10 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { oneAmongPuppets } from '../../labs/clusters.ts';
 import { labs } from '../../labs/index.ts';
 import * as old from '../../labs/stage.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { ROOT } from '../cli/places.ts';
 import { raftLab } from '../cli/run.test-helper.ts';
 import { follow, loadSubmission, playScenario, type Scenario } from '../index.ts';
-import { TEST_ALL } from '../testing.ts';
 import { filesOfRelease, inventoryOf, RELEASES } from './releases.test-helper.ts';
 
 describe.each(RELEASES)('release %s', (version) => {

@@ -2,6 +2,7 @@ import { appendFileSync, readdirSync, readFileSync, rmSync, statSync } from 'nod
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { ROOT } from '../cli/places.ts';
 import { raftLab } from '../cli/run.test-helper.ts';
 import { readSchedule, scheduleText } from '../explore/file.ts';
@@ -9,7 +10,6 @@ import { formatsOfMany, formatsOfOne } from '../report/formats/index.ts';
 import { readResults } from '../report/formats/results.ts';
 import { surroundings } from '../report/formats/samples.test-helper.ts';
 import { resultsText } from '../report/results.ts';
-import { TEST_ALL } from '../testing.ts';
 import { readTrace } from '../trace/file.ts';
 import { filesOfRelease } from './releases.test-helper.ts';
 

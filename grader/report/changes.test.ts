@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { freshState, step } from '../trace/testing.ts';
+import { freshState, step } from '../trace/events.test-helper.ts';
 import { changesOf } from './changes.ts';
 
 it("names the changed part of a submission's own field", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect, ServerId } from '../../skeleton/contract/index.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { appendEntries, freshState, step } from '../trace/testing.ts';
+import { appendEntries, freshState, step } from '../trace/events.test-helper.ts';
 import { describeLastSteps } from './last-steps.ts';
 import { describeEvent, lastSteps } from './story.ts';
 

@@ -2,12 +2,12 @@ import { fileURLToPath } from 'node:url';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { buildPrograms, type Programs } from '../grade/build.ts';
 import { Session, type SessionOptions } from '../grade/session.ts';
 import { mutants } from '../mutants/mutants.ts';
 import type { Grade } from '../run/points.ts';
-import { writeSubmission } from '../sandbox/testing.ts';
-import { TEST_ALL } from '../testing.ts';
+import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import schema from './results.schema.json' with { type: 'json' };
 import { resultsText } from './results.ts';
 

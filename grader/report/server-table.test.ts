@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { entry, freshState, snapshotAt, step } from '../trace/events.test-helper.ts';
 import { emptyDisk } from '../trace/log.ts';
-import { entry, freshState, snapshotAt, step } from '../trace/testing.ts';
 import { serverTable } from './server-table.ts';
 
 it('shows the state of each running server, the disk of a crashed one, and the indexes of a leader', () => {

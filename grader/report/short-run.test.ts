@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { durability } from '../checkers/index.ts';
 import { RunEnded } from '../run/verdict.ts';
-import { entry, step } from '../trace/testing.ts';
+import { entry, step } from '../trace/events.test-helper.ts';
 import { describeShortRun } from './short-run.ts';
 
 const log = [entry(1)];

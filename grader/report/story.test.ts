@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect, Message, ServerId } from '../../skeleton/contract/index.ts';
-import { appendEntries, entry, snapshotAt, step } from '../trace/testing.ts';
+import { appendEntries, entry, snapshotAt, step } from '../trace/events.test-helper.ts';
 import { describeEvent } from './story.ts';
 
 function story(...events: readonly Parameters<typeof describeEvent>[0][]): string {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Effect } from '../../skeleton/contract/index.ts';
-import { step } from '../trace/testing.ts';
+import { step } from '../trace/events.test-helper.ts';
 import { sleepers } from './timers.ts';
 
 const set: Effect = { type: 'setTimer', timer: 'election', ms: 200 };

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Effect, PersistentState } from '../../skeleton/contract/index.ts';
+import { appendEntries, entry, step } from '../trace/events.test-helper.ts';
 import { emptyDisk } from '../trace/log.ts';
-import { appendEntries, entry, step } from '../trace/testing.ts';
 import { unpersisted } from './unpersisted.ts';
 
 const persist = (change: Partial<PersistentState>): Effect => {

@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { expect, it } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { openPage, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/common/browser.ts';
-import { TEST_ALL } from '../testing.ts';
 import { hashesOfRuns } from './every-scenario.test-helper.ts';
 
 /** All scenarios with up to three seeds, or one in forty with one. */

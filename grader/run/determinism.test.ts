@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { freshState } from '../trace/testing.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import { checkDeterminism } from './determinism.ts';
-import { chatter, idle, playOn, scenarioOf, subjectOf } from './testing.ts';
+import { chatter, idle, playOn, scenarioOf, subjectOf } from './scenarios.test-helper.ts';
 
 const quiet = scenarioOf((world) => world.run(500));
 

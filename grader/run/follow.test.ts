@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Message, Raft } from '../../skeleton/contract/index.ts';
-import { freshState } from '../trace/testing.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import type { World } from './scenario.ts';
+import { chatter, heardBy, idle, playOn, scenarioOf, subjectOf } from './scenarios.test-helper.ts';
 import type { ScheduleStep } from './schedule.ts';
-import { chatter, heardBy, idle, playOn, scenarioOf, subjectOf } from './testing.ts';
 
 /** Follows the steps on three servers. Returns the types of the lost messages, and the number of steps. */
 function followed(raft: Raft, steps: readonly ScheduleStep[], look: (world: World) => void) {

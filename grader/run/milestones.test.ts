@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect, Message } from '../../skeleton/contract/index.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { appendEntries, entry, type StepParts, snapshotAt, step } from '../trace/testing.ts';
+import {
+  appendEntries,
+  entry,
+  type StepParts,
+  snapshotAt,
+  step,
+} from '../trace/events.test-helper.ts';
 import { Milestones } from './milestones.ts';
 
 /** The milestones of a run with these events. */

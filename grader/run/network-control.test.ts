@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CALM } from '../sim/network.ts';
 import type { Scenario, World } from './scenario.ts';
-import { chatter, heardBy, playOn, scenarioOf, subjectOf } from './testing.ts';
+import { chatter, heardBy, playOn, scenarioOf, subjectOf } from './scenarios.test-helper.ts';
 
 /** Plays with servers that send a message to all others every 100 ms. The last messages arrive before the end. */
 function chat(play: Scenario['play'], change: Partial<Scenario> = {}): void {

@@ -1,10 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { loadSubmission } from '../grade/local/in-process.ts';
-import { raftText } from '../sandbox/testing.ts';
-import { freshState } from '../trace/testing.ts';
+import { raftText } from '../sandbox/submissions.test-helper.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import type { Milestone } from './scenario.ts';
-import { SubmissionError } from './submission-error.ts';
 import {
   chatter,
   idle,
@@ -13,7 +12,8 @@ import {
   scenarioOf,
   subjectOf,
   submissionOf,
-} from './testing.ts';
+} from './scenarios.test-helper.ts';
+import { SubmissionError } from './submission-error.ts';
 
 const SKELETON = fileURLToPath(new URL('../../skeleton/', import.meta.url));
 

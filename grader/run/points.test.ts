@@ -9,7 +9,7 @@ import {
   type ScenarioGrade,
   skipIfBasisFailed,
 } from './points.ts';
-import { propertyOf, scenarioOf } from './testing.ts';
+import { propertyOf, scenarioOf } from './scenarios.test-helper.ts';
 import { type RunResult, resultWithoutRun, type Verdict } from './verdict.ts';
 
 const rule = { id: 'sample-rule', sentence: 'A sample rule holds.', paper: '§0' };

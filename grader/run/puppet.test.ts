@@ -1,7 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { Custom, Raft, RequestVoteResponse } from '../../skeleton/contract/index.ts';
 import type { Scenario } from './scenario.ts';
-import { type ChatterState, chatter, heardBy, playOn, scenarioOf, subjectOf } from './testing.ts';
+import {
+  type ChatterState,
+  chatter,
+  heardBy,
+  playOn,
+  scenarioOf,
+  subjectOf,
+} from './scenarios.test-helper.ts';
 import type { RunResult } from './verdict.ts';
 
 const setup: Scenario['setup'] = () => ({ servers: ['s1', 'p'], puppets: ['p'] });

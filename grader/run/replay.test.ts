@@ -4,12 +4,12 @@ import type { Raft } from '../../skeleton/contract/index.ts';
 import { bundle, type Edit } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
 import type { StepEvent } from '../trace/event.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import { readTrace, toLines } from '../trace/file.ts';
 import { RunHash } from '../trace/hash.ts';
-import { freshState } from '../trace/testing.ts';
 import { replay } from './replay.ts';
+import { chatter, idle, playOn, scenarioOf, subjectOf } from './scenarios.test-helper.ts';
 import type { Subject } from './subject.ts';
-import { chatter, idle, playOn, scenarioOf, subjectOf } from './testing.ts';
 import type { Recording } from './verdict.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadSubmission } from '../grade/local/in-process.ts';
-import { playOn, scenarioOf } from './testing.ts';
+import { playOn, scenarioOf } from './scenarios.test-helper.ts';
 
 it('time does not go back if a condition runs past its own deadline', async () => {
   const { subject } = await loadSubmission('reference');

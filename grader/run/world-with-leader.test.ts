@@ -2,8 +2,8 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadSubmission } from '../grade/local/in-process.ts';
 import type { Scenario } from './scenario.ts';
+import { playOn, scenarioOf } from './scenarios.test-helper.ts';
 import type { Subject } from './subject.ts';
-import { playOn, scenarioOf } from './testing.ts';
 import type { RunResult } from './verdict.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));

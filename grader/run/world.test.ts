@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../skeleton/contract/index.ts';
-import { freshState } from '../trace/testing.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import type { Scenario, World } from './scenario.ts';
-import { chatter, heardBy, idle, playOn, scenarioOf, subjectOf } from './testing.ts';
+import { chatter, heardBy, idle, playOn, scenarioOf, subjectOf } from './scenarios.test-helper.ts';
 import type { RunResult } from './verdict.ts';
 
 /** Plays with servers that send messages to each other. The expectations are inside the play. */

@@ -4,7 +4,7 @@ import { NEWER_USES } from './built-ins.test-helper.ts';
 import { bundle } from './bundle.ts';
 import { explainError } from './explain.ts';
 import { load } from './load.ts';
-import { raftText, writeSubmission } from './testing.ts';
+import { raftText, writeSubmission } from './submissions.test-helper.ts';
 
 /** The value of an expression in a submission, or the explanation of its error. */
 async function evaluated(expression: string): Promise<unknown> {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { SubmissionError } from '../run/submission-error.ts';
 import { bundle } from './bundle.ts';
 import { load } from './load.ts';
-import { raftText, writeSubmission } from './testing.ts';
+import { raftText, writeSubmission } from './submissions.test-helper.ts';
 
 /** The error of a submission that cannot be bundled. */
 async function refusal(files: Readonly<Record<string, string>>): Promise<SubmissionError> {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { CONTRACT_FILES, checksumOf, contractNotes } from './contract.ts';
-import { raftText, writeSubmission } from './testing.ts';
+import { raftText, writeSubmission } from './submissions.test-helper.ts';
 
 const CONTRACT = fileURLToPath(new URL('../../skeleton/contract/', import.meta.url));
 

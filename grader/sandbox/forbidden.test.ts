@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SubmissionError } from '../run/submission-error.ts';
 import { bundle } from './bundle.ts';
 import { forbiddenUses } from './forbidden.ts';
-import { raftText, writeSubmission } from './testing.ts';
+import { raftText, writeSubmission } from './submissions.test-helper.ts';
 
 const names = (script: string): string[] => forbiddenUses(script).map(({ name }) => name);
 

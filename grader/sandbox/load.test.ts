@@ -4,7 +4,7 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { type Bundle, bundle } from './bundle.ts';
 import { explainError } from './explain.ts';
 import { type LoadedRaft, load } from './load.ts';
-import { raftText, writeSubmission } from './testing.ts';
+import { raftText, writeSubmission } from './submissions.test-helper.ts';
 
 async function bundled(
   raft: string,

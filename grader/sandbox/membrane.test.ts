@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Raft, Step } from '../../skeleton/contract/index.ts';
 import { BadStep, HandlerThrew } from '../sim/fault.ts';
 import { Machine } from '../sim/machine.ts';
-import { freshState } from '../trace/testing.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import { explainError } from './explain.ts';
 import { membraneAround } from './membrane.ts';
 

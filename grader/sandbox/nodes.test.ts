@@ -6,11 +6,11 @@ import { cp, readFile, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { sample } from '../testing.ts';
+import { sample } from '../all-cases.test-helper.ts';
 import { NAMES_IN_SIGHT, NEWER_USES } from './built-ins.test-helper.ts';
 import { bundle } from './bundle.ts';
 import { load } from './load.ts';
-import { raftText, writeSubmission } from './testing.ts';
+import { raftText, writeSubmission } from './submissions.test-helper.ts';
 
 const GIVEN = (process.env['RAFT_LAB_NODES'] ?? '').split(delimiter).filter((path) => path !== '');
 const NODES = GIVEN.length > 1 ? GIVEN : [process.execPath, ...GIVEN];

@@ -4,7 +4,7 @@ import type { Effect, ServerState, Step } from '../../skeleton/contract/index.ts
 import { Alarm } from './alarm.ts';
 import type { Cluster } from './cluster.ts';
 import type { Machine } from './machine.ts';
-import { inputsOf, obedient, order, pass, send, start } from './testing.ts';
+import { inputsOf, obedient, order, pass, send, start } from './servers.test-helper.ts';
 
 const set = (ms: number, timer: 'election' | 'heartbeat' = 'election'): Effect => ({
   type: 'setTimer',

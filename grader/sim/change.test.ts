@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LogEntry } from '../../skeleton/contract/index.ts';
+import { entry, firstDifference, snapshotAt } from '../trace/events.test-helper.ts';
 import { emptyDisk, type Log } from '../trace/log.ts';
-import { entry, firstDifference, snapshotAt } from '../trace/testing.ts';
 import { changedFrom } from './change.ts';
 
 function logOf(base: number, log: readonly LogEntry[]): Log {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect, PersistentState, Raft } from '../../skeleton/contract/index.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { entry, freshState } from '../trace/testing.ts';
+import { entry, freshState } from '../trace/events.test-helper.ts';
 import type { Cluster } from './cluster.ts';
 import type { Machine } from './machine.ts';
 import {
@@ -14,7 +14,7 @@ import {
   serverThat,
   start,
   stepsOf,
-} from './testing.ts';
+} from './servers.test-helper.ts';
 
 const entries = [entry(1, 'x'), entry(1, 'y')];
 const [x = never(), y = never()] = entries;

@@ -6,7 +6,7 @@ import type {
   ServerState,
 } from '../../skeleton/contract/index.ts';
 import type { Input } from '../trace/event.ts';
-import { entry, freshState } from '../trace/testing.ts';
+import { entry, freshState } from '../trace/events.test-helper.ts';
 import { BadStep, HandlerThrew } from './fault.ts';
 import {
   append,
@@ -19,7 +19,7 @@ import {
   running,
   serverThat,
   start,
-} from './testing.ts';
+} from './servers.test-helper.ts';
 
 const TIMEOUT: Input = { type: 'electionTimeout' };
 

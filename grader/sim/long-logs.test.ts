@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ServerState } from '../../skeleton/contract/index.ts';
-import { appendEntries, entry, freshState } from '../trace/testing.ts';
+import { appendEntries, entry, freshState } from '../trace/events.test-helper.ts';
+import { persist } from './servers.test-helper.ts';
 import { checkEffect, checkMessage, checkState } from './shape.ts';
-import { persist } from './testing.ts';
 
 describe('in a log of 10,000 entries, only changed entries are checked', () => {
   const long = Array.from({ length: 10_000 }, (_, at) => entry(4, at));

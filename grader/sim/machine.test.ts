@@ -6,7 +6,7 @@ import type {
   ServerState,
 } from '../../skeleton/contract/index.ts';
 import type { Input } from '../trace/event.ts';
-import { entry, freshState } from '../trace/testing.ts';
+import { entry, freshState } from '../trace/events.test-helper.ts';
 import { HandlerThrew, OutOfBudget } from './fault.ts';
 import { Machine } from './machine.ts';
 import {
@@ -21,7 +21,7 @@ import {
   send,
   serverThat,
   start,
-} from './testing.ts';
+} from './servers.test-helper.ts';
 
 const TIMEOUT: Input = { type: 'electionTimeout' };
 const log = [entry(1, 'x'), entry(1, 'y')];

@@ -3,7 +3,16 @@ import type { Message } from '../../skeleton/contract/index.ts';
 import type { TraceEvent, Weather } from '../trace/event.ts';
 import type { Cluster } from './cluster.ts';
 import { CALM } from './network.ts';
-import { lossesOf, obedient, order, pass, send, start, stepsOf, word } from './testing.ts';
+import {
+  lossesOf,
+  obedient,
+  order,
+  pass,
+  send,
+  start,
+  stepsOf,
+  word,
+} from './servers.test-helper.ts';
 
 /** Sends this many messages from n1 to n2 at once. */
 function say(cluster: Cluster, count: number, to = 'n2', from = 'n1'): void {

@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Weather } from '../trace/event.ts';
-import { freshState } from '../trace/testing.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import { CALM } from './network.ts';
 import { purposeOf, Stream, seedOf } from './random.ts';
-import { lossesOf, serverThat, start, word } from './testing.ts';
+import { lossesOf, serverThat, start, word } from './servers.test-helper.ts';
 
 const WORD = (1n << 64n) - 1n;
 

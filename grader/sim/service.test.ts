@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect, LogEntry, Snapshot } from '../../skeleton/contract/index.ts';
-import { entry } from '../trace/testing.ts';
+import { entry } from '../trace/events.test-helper.ts';
 import { HandlerThrew } from './fault.ts';
+import { inputsOf, obedient, order, pass, start, stepsOf } from './servers.test-helper.ts';
 import { Service, type ServicePlan, type StateMachine } from './service.ts';
-import { inputsOf, obedient, order, pass, start, stepsOf } from './testing.ts';
 
 /** The list of all commands. The answer is its length. */
 const list: StateMachine = {

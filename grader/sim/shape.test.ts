@@ -5,7 +5,7 @@ import type {
   PersistentState,
   ServerState,
 } from '../../skeleton/contract/index.ts';
-import { entry, freshState } from '../trace/testing.ts';
+import { entry, freshState } from '../trace/events.test-helper.ts';
 import { checkEffect, checkMessage, checkState } from './shape.ts';
 
 /** The message of the error, or `null` if there is none. */

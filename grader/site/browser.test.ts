@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page, Route } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { brokenRules, openPage, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/common/browser.ts';
 import { addressOf } from '../cli/common/page-server.ts';
 import { startSiteServer } from '../cli/site-server.ts';
-import { TEST_ALL } from '../testing.ts';
 import { makeSite } from './make.ts';
 
 /** The size of the first page with everything that it loads, in bytes after compression. */

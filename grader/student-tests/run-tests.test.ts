@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { buildEngine, buildFile } from '../grade/build.ts';
 import { bundle } from '../sandbox/bundle.ts';
-import { writeSubmission } from '../sandbox/testing.ts';
-import { TEST_ALL } from '../testing.ts';
+import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import type { Panel, PanelRaft } from './panel.ts';
 import { runStudentTests, type TestRun, type TestRunOptions } from './run-tests.ts';
 

@@ -1,11 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { RunEnding, RunInfo, TraceEvent } from './event.ts';
+import {
+  appendEntries,
+  entry,
+  freshState,
+  servers,
+  snapshotAt,
+  step,
+} from './events.test-helper.ts';
 import { readTrace, toLines } from './file.ts';
 import { RunHash } from './hash.ts';
 import { readRecording } from './lines.ts';
 import { emptyDisk } from './log.ts';
-import { appendEntries, entry, freshState, servers, snapshotAt, step } from './testing.ts';
 
 const run: RunInfo = {
   scenario: '2A.1',

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEntry } from '../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from './event.ts';
+import { entry, freshState, snapshotAt, step } from './events.test-helper.ts';
 import { RunHash } from './hash.ts';
-import { entry, freshState, snapshotAt, step } from './testing.ts';
 
 function hashOf(events: readonly TraceEvent[]): string {
   const hash = new RunHash();

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { entry, snapshotAt } from './events.test-helper.ts';
 import {
   emptyDisk,
   entriesBetween,
@@ -12,7 +13,6 @@ import {
   termAt,
   unknownTerm,
 } from './log.ts';
-import { entry, snapshotAt } from './testing.ts';
 
 const [a, b, c] = [entry(1, 'a'), entry(1, 'b'), entry(3, 'c')];
 

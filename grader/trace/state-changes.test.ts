@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { PersistentState } from '../../skeleton/contract/index.ts';
+import { entry, snapshotAt } from './events.test-helper.ts';
 import { SharedLogs, stateOfText, textOfState } from './state-changes.ts';
-import { entry, snapshotAt } from './testing.ts';
 
 /** Any disk, also one that no right Raft has. */
 const disks = fc

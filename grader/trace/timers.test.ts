@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Cluster } from '../sim/cluster.ts';
-import { obedient, order, pass, start } from '../sim/testing.ts';
+import { obedient, order, pass, start } from '../sim/servers.test-helper.ts';
 import type { TraceEvent } from './event.ts';
 import { Timers } from './timers.ts';
 

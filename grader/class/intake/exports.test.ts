@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { TEST_ALL } from '../../testing.ts';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { ClassError } from '../class-error.ts';
 import { newFolder } from '../samples.test-helper.ts';
 import { readClassList } from './class-list.ts';

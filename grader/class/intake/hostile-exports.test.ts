@@ -1,8 +1,8 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { buildPrograms } from '../../grade/build.ts';
-import { TEST_ALL } from '../../testing.ts';
 import { fileOf, read, zipped } from './exports.test-helper.ts';
 import { FILES_MAX } from './handed-in.ts';
 import { withOpen } from './open-submission.ts';

@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import { sample } from '../../all-cases.test-helper.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import { unplayable } from '../../report/formats/test-result.ts';
-import { sample } from '../../testing.ts';
 import { ResultsDirectory, type StoredSubmission } from '../directory.ts';
 import { gradeClass } from '../grade-class.ts';
 import { gradingOf, newFolder } from '../samples.test-helper.ts';

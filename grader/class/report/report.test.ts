@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { NASTY, perfect, sample, unloaded } from '../../report/formats/samples.test-helper.ts';
-import { TEST_ALL } from '../../testing.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Manifest } from '../manifest.ts';
 import { stored } from '../samples.test-helper.ts';

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { play } from '../../run/play.ts';
-import { idle, scenarioOf, subjectOf } from '../../run/testing.ts';
-import { freshState } from '../../trace/testing.ts';
+import { idle, scenarioOf, subjectOf } from '../../run/scenarios.test-helper.ts';
+import { freshState } from '../../trace/events.test-helper.ts';
 import { overheard, quietly } from './console.ts';
 
 const talking = subjectOf(

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { sample } from '../../all-cases.test-helper.ts';
 import { playSchedule } from '../../explore/player.ts';
 import { scheduleOf } from '../../explore/recorded.ts';
 import { failedRun } from '../../mutants/failed-run.ts';
 import { mutants } from '../../mutants/mutants.ts';
-import { subjectWith } from '../../mutants/testing.ts';
+import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import type { Subject } from '../../run/subject.ts';
-import { sample } from '../../testing.ts';
 import { describeFailedRun } from './describe-run.ts';
 
 async function failedRunOf(id: string) {

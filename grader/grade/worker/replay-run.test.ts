@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../../reference/raft.ts';
 import { play } from '../../run/play.ts';
-import { scenarioOf, subjectOf } from '../../run/testing.ts';
+import { scenarioOf, subjectOf } from '../../run/scenarios.test-helper.ts';
 import { replayRun } from './replay-run.ts';
 
 it('a replay reports each step, so the watchdog does not end a long one', () => {

@@ -11,7 +11,7 @@ import {
   skipIfBasisFailed,
 } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
-import { scenarioOf } from '../../run/testing.ts';
+import { scenarioOf } from '../../run/scenarios.test-helper.ts';
 import { type RunResult, resultWithoutRun, type Verdict } from '../../run/verdict.ts';
 import { resultsText } from '../results.ts';
 import { type Results, readResults } from './results.ts';

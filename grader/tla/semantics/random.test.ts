@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { TEST_ALL } from '../../testing.ts';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { evaluate } from '../model.test-helper.ts';
 
 /** An expression in TLA+ syntax, and its value according to a naive evaluator that is independent of the compiler. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { TEST_ALL } from '../../testing.ts';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { type SearchOptions, search } from '../check/search.ts';
 import { check, evaluate, modelOf, numbers } from '../model.test-helper.ts';
 import { show } from '../values/print.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sample } from '../../testing.ts';
+import { sample } from '../../all-cases.test-helper.ts';
 import { agreementCases, embeddedVerdict, readAgreement } from './agreement.ts';
 
 const { tlc, verdicts } = await readAgreement();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sample, TEST_ALL } from '../../testing.ts';
+import { sample, TEST_ALL } from '../../all-cases.test-helper.ts';
 import { search } from '../check/search.ts';
 import { loadJob } from './embedded.ts';
 import { modelJob, weakeningJob } from './models.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { sample } from '../../testing.ts';
+import { sample } from '../../all-cases.test-helper.ts';
 import { search } from '../check/search.ts';
 import { loadJob } from './embedded.ts';
 import { witnessJob } from './models.ts';

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { startClusterPage } from '../../cli/cluster/cluster-page.ts';
 import { obey } from '../../cli/cluster/cluster-session.ts';
@@ -12,7 +13,6 @@ import { addressOf } from '../../cli/common/page-server.ts';
 import { RealCluster } from '../../cluster/real-cluster.ts';
 import { buildEngine } from '../../grade/build.ts';
 import { bundle } from '../../sandbox/bundle.ts';
-import { TEST_ALL } from '../../testing.ts';
 
 withBrowser('the page of a running cluster', () => {
   describe.runIf(TEST_ALL)('the page of a running cluster', () => {

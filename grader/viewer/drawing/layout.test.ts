@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { pictureAfter } from '../pictures.test-helper.ts';
 import { beats, crashes, elects, proposes, replicates, restarts } from '../stories/story.ts';
-import { pictureAfter } from '../testing.ts';
 import { type Arrow, arrowsAt, arrowsOf } from './arrows.ts';
 import { labelOf, partitionText } from './labels.ts';
 import { filling, layoutOf, partsBetween, spaceFor, widthOf, xOf } from './layout.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { entry, snapshotAt } from '../../trace/events.test-helper.ts';
 import { type Log, termAt } from '../../trace/log.ts';
-import { entry, snapshotAt } from '../../trace/testing.ts';
 import { firstDifference } from './log-difference.ts';
 
 const logs: fc.Arbitrary<Log> = fc

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { pictureAfter } from '../pictures.test-helper.ts';
 import {
   arrives,
   crashes,
@@ -8,7 +9,6 @@ import {
   restarts,
   timesOut,
 } from '../stories/story.ts';
-import { pictureAfter } from '../testing.ts';
 import { serverAt } from './picture.ts';
 
 /** The numbers of the events that led directly to an event. */

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { pictureAfter } from '../pictures.test-helper.ts';
 import { arrives, beats, elects, proposes, replicates, timesOut } from '../stories/story.ts';
-import { pictureAfter } from '../testing.ts';
 import type { Picture } from './picture.ts';
 import { RunView } from './run-view.ts';
 import { momentsOf, type ViewName, withoutStarts } from './views.ts';

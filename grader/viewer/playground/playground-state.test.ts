@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import { judgedReference } from '../../explore/testing.ts';
+import { judgedReference } from '../../explore/schedules.test-helper.ts';
 import { keyOf } from '../../run/in-flight.ts';
 import type { MessageOrigin, ScheduleStep } from '../../run/schedule.ts';
 import { Game, scheduleFor } from './playground-state.ts';

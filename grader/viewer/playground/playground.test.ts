@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { brokenRules, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/common/page-server.ts';
 import { startPlayServer } from '../../cli/play-server.ts';
 import { readSchedule } from '../../explore/file.ts';
-import { TEST_ALL } from '../../testing.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-lab-play-'));
 const folder = join(root, 'reference');

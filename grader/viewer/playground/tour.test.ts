@@ -2,11 +2,11 @@ import type { Server } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { brokenRules, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/common/page-server.ts';
 import { startPlayServer } from '../../cli/play-server.ts';
-import { TEST_ALL } from '../../testing.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../../reference', import.meta.url));
 /** More than the longest scene takes, in milliseconds. */

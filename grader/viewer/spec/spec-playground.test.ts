@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/common/page-server.ts';
 import { inKit } from '../../cli/places.ts';
 import { startSiteServer } from '../../cli/site-server.ts';
 import { buildSpecPlayground } from '../../pages/spec-playground.ts';
-import { TEST_ALL } from '../../testing.ts';
 import { search } from '../../tla/check/search.ts';
 import { loadModel } from '../../tla/load.ts';
 

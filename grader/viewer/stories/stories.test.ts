@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { Judged } from '../../explore/player.ts';
-import { judgedReference } from '../../explore/testing.ts';
+import { judgedReference } from '../../explore/schedules.test-helper.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { pictureOf, serverAt } from '../drawing/picture.ts';
 import { stories } from './index.ts';

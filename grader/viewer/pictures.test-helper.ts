@@ -1,7 +1,7 @@
 /** Pictures for tests. */
 import { gunzipSync } from 'node:zlib';
+import { judgedReference } from '../explore/schedules.test-helper.ts';
 import { type FailedSchedule, recordingOf } from '../explore/shrink.ts';
-import { judgedReference } from '../explore/testing.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { traceText } from '../trace/file.ts';
 import { readRecording } from '../trace/lines.ts';

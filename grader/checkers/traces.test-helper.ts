@@ -16,7 +16,7 @@ import type {
   Snapshot,
 } from '../../skeleton/contract/index.ts';
 import type { Input, RunInfo, TraceEvent } from '../trace/event.ts';
-import { entry, firstDifference, freshState } from '../trace/testing.ts';
+import { entry, firstDifference, freshState } from '../trace/events.test-helper.ts';
 import { judge, type Violation } from './judge.ts';
 import type { Property } from './property.ts';
 

@@ -3,9 +3,9 @@ import type { Raft, ServerId, ServerState } from '../../skeleton/contract/index.
 import type { Property } from '../checkers/property.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
-import { writeSubmission } from '../sandbox/testing.ts';
-import { serverThat as idle } from '../sim/testing.ts';
-import { freshState } from '../trace/testing.ts';
+import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
+import { serverThat as idle } from '../sim/servers.test-helper.ts';
+import { freshState } from '../trace/events.test-helper.ts';
 import { type PlayOptions, play } from './play.ts';
 import type { Scenario, World } from './scenario.ts';
 import type { Subject } from './subject.ts';

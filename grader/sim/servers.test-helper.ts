@@ -12,7 +12,7 @@ import type {
   Step,
 } from '../../skeleton/contract/index.ts';
 import type { Input, LostEvent, RunInfo, StepEvent, TraceEvent } from '../trace/event.ts';
-import { appendEntries, entry, freshState } from '../trace/testing.ts';
+import { appendEntries, entry, freshState } from '../trace/events.test-helper.ts';
 import { Cluster, type ClusterOptions } from './cluster.ts';
 import { freezeJson } from './json.ts';
 import { type Booted, Machine } from './machine.ts';
