@@ -15,8 +15,8 @@ export default async function setup({ vitest }: TestProject): Promise<() => Prom
   for (const name of ['TMPDIR', 'TEMP', 'TMP']) process.env[name] = folder;
   // In watch mode the sources can change, so each test file builds the programs itself.
   if (!vitest.config.watch) {
-    const { player, reader } = await buildPrograms();
-    await copyFile(player, join(folder, builtName('grader/cli/entries/worker.ts')));
+    const { worker, reader } = await buildPrograms();
+    await copyFile(worker, join(folder, builtName('grader/cli/entries/worker.ts')));
     await copyFile(reader, join(folder, builtName('grader/cli/entries/reader.ts')));
     process.env['RAFT_LAB_BUILT'] = folder;
   }

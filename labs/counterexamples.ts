@@ -11,7 +11,7 @@ import { aLeader, inTurns } from './clusters.ts';
 import remarks from './counterexample-remarks.json' with { type: 'json' };
 import found from './counterexamples.json' with { type: 'json' };
 import { journal } from './journal.ts';
-import { scenarios, type Usual } from './scenarios.ts';
+import { type ScenarioDefaults, scenarios } from './scenarios.ts';
 
 /** The counterexamples for all labs, in the order of the weakenings. */
 export const allCounterexamples = found as readonly Counterexample[];
@@ -29,8 +29,8 @@ export function counterexamples({
 }: Pick<Scenario, 'id' | 'points' | 'sometimes'>): readonly Scenario[] {
   const own = allCounterexamples.filter(({ lab }) => id.startsWith(lab));
   const setup = (_random: Random, seed: number) => setupOf(inTurns(own, seed));
-  const usual: Usual = { kind: 'safety', seeds: own.length, setup, ...more };
-  return scenarios(usual, {
+  const defaults: ScenarioDefaults = { kind: 'safety', seeds: own.length, setup, ...more };
+  return scenarios(defaults, {
     [id]: {
       name: 'counterexamples',
       title: 'Servers break no rule in runs that expose known Raft bugs',

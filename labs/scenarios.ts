@@ -1,7 +1,7 @@
 /**
- * The format of scenarios: each file defines default values (`usual`), and then a table of scenarios.
+ * The format of scenarios: each file defines default values (`defaults`), and then a table of scenarios.
  *
- *     const usual: Usual = {
+ *     const defaults: ScenarioDefaults = {
  *       kind: 'safety',
  *       points: 3,
  *       seeds: 3,
@@ -9,7 +9,7 @@
  *       setup: oneAmongPuppets(3, 5),
  *     };
  *
- *     export const follower = scenarios(usual, {
+ *     export const follower = scenarios(defaults, {
  *       '2B.10': {
  *         name: 'late-append-deletes-nothing',
  *         title: 'Late requests with older entries delete nothing',
@@ -27,7 +27,7 @@
  *
  * `grader/run/scenario.ts` explains all fields (`Scenario`), and everything that a play can do (`World`).
  *
- * A scenario has only the fields that differ from the usual values. There are two kinds of plays. In
+ * A scenario has only the fields that differ from the defaults. There are two kinds of plays. In
  * `play(world) { … }`, every server runs the submission. In `play: amongPuppets((world, server, …) => { … })`, only one
  * server runs it, and the scenario plays the others (`stage.ts`, `puppets.ts`).
  *
@@ -41,17 +41,17 @@
 import type { Scenario } from '../grader/index.ts';
 
 /** The values that most scenarios of a file have. */
-export type Usual = Pick<Scenario, 'kind' | 'points' | 'seeds' | 'sometimes' | 'setup'>;
+export type ScenarioDefaults = Pick<Scenario, 'kind' | 'points' | 'seeds' | 'sometimes' | 'setup'>;
 
 /** A scenario without its id. Line breaks in its story count as spaces. */
-type ScenarioRow = Omit<Scenario, 'id' | keyof Usual> & Partial<Usual>;
+type ScenarioRow = Omit<Scenario, 'id' | keyof ScenarioDefaults> & Partial<ScenarioDefaults>;
 
-/** Builds scenarios from a table keyed by id. Omitted fields default to the values in `usual`. */
+/** Builds scenarios from a table keyed by id. Omitted fields take the values in `defaults`. */
 export function scenarios(
-  usual: Usual,
+  defaults: ScenarioDefaults,
   table: Readonly<Record<string, ScenarioRow>>,
 ): readonly Scenario[] {
   return Object.entries(table).map(([id, row]) => {
-    return { ...usual, ...row, id, story: row.story.replace(/\s+/g, ' ') };
+    return { ...defaults, ...row, id, story: row.story.replace(/\s+/g, ' ') };
   });
 }

@@ -1,7 +1,7 @@
 /** Each lab has one scenario that is checked against the TLA+ specification. */
 import type { Scenario } from '../grader/index.ts';
 import { inTurns } from './clusters.ts';
-import { scenarios, type Usual } from './scenarios.ts';
+import { type ScenarioDefaults, scenarios } from './scenarios.ts';
 
 /**
  * Returns a lab's `allowed-steps` scenario. Each seed replays one of the lab's other scenarios.
@@ -16,14 +16,14 @@ export function specified(
   const [lab] = id.split('.');
   const runs = numbers.map((number) => `${lab}.${number}`);
   const played = others.filter((scenario) => runs.includes(scenario.id));
-  const usual: Usual = {
+  const defaults: ScenarioDefaults = {
     kind: 'safety',
     points,
     seeds: played.length,
     sometimes: [],
     setup: (random, seed) => inTurns(played, seed).setup(random, seed),
   };
-  return scenarios(usual, {
+  return scenarios(defaults, {
     [id]: {
       name: 'allowed-steps',
       title: 'The specification allows every step of a server',

@@ -6,7 +6,7 @@ import { WorkQueue } from '../process/work-queue.ts';
 import { plainly } from '../report/terminal.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
-import { type ClassSource, findEverybody } from './intake/cohort.ts';
+import { type ClassSource, findCohort } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
 import { type OpeningOptions, withOpen } from './intake/open-submission.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
@@ -27,7 +27,7 @@ export interface ClassCheck extends ClassSource {
 export async function checkClass(check: ClassCheck): Promise<number> {
   const skeleton = await skeletonFiles(check.skeleton);
   const opener: OpeningOptions = { programs: check.programs, sandbox: CLASS_LEVEL, skeleton };
-  const { submissions, remarks, close } = await findEverybody(check);
+  const { submissions, remarks, close } = await findCohort(check);
   const queue = new WorkQueue({ size: check.jobs, open: () => null });
   try {
     const all = await queue.all(submissions, (one) => checkOne(one, opener));

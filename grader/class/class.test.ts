@@ -319,7 +319,11 @@ describe('a regrade', () => {
     const printed: string[] = [];
     const out = join(newFolder(), 'results');
     const again = gradingOf({
-      ...{ folder: changed, out, programs, kit, earlier: { from, only: 'latest' } },
+      folder: changed,
+      out,
+      programs,
+      kit,
+      earlier: { from, only: 'latest' },
       print: (line) => void printed.push(line),
     });
     expect(await gradeClass(again)).toMatchObject({ graded: 2, before: 4, faults: [] });

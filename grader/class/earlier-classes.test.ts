@@ -8,7 +8,11 @@ import { newFolder } from './samples.test-helper.ts';
 
 const manifest = manifestOf({
   kit: { version: '1', hash: 'k', node: 'v1' },
-  ...{ seedChoice: { firstSeed: 1 }, labs: [], sandbox: 'none', shard: null, regrade: null },
+  seedChoice: { firstSeed: 1 },
+  labs: [],
+  sandbox: 'none',
+  shard: null,
+  regrade: null,
 });
 
 it('results remember the earlier classes, unless a command names others', async () => {

@@ -58,7 +58,9 @@ export async function feedbackFiles(graded: GradedSubmission): Promise<Submissio
     if (trace === null) continue;
     files.set(traceName(result), trace);
     const failure = {
-      ...{ scenario, ...withSteps(result, descriptions), about: storyOf(labs, scenario.id) },
+      scenario,
+      ...withSteps(result, descriptions),
+      about: storyOf(labs, scenario.id),
       replay: replayHint(storedCode(grade), result),
       specification: described.explanation,
     };
@@ -126,7 +128,9 @@ function pageFor(
       }),
   );
   const failures = failed.map(({ scenario, result: run }) => ({
-    ...{ scenario, ...withSteps(run, descriptions), about: storyOf(labs, scenario.id) },
+    scenario,
+    ...withSteps(run, descriptions),
+    about: storyOf(labs, scenario.id),
     replay: replayHint(storedCode(grade), run),
     recording: recordings.get(scenario.id) ?? null,
   }));

@@ -12,7 +12,7 @@ import { ResultsDirectory, type SubmissionFiles, type SubmissionRecord } from '.
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { type GradingSettings, gradeOne, type KnownCode } from './grade-one.ts';
 import { isMachineFault } from './intake/code-files.ts';
-import { type ClassSource, type Everybody, findEverybody } from './intake/cohort.ts';
+import { type ClassSource, type Cohort, findCohort } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
 import { hashOf, NOTHING, type OpeningOptions } from './intake/open-submission.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
@@ -73,15 +73,15 @@ export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
   }
   const { earlier } = grading;
   const kept = earlier === null || earlier.isWholeClass ? [] : await submissionsOf(earlier.from);
-  const found = await findEverybody(grading, kept);
+  const found = await findCohort(grading, kept);
   try {
-    return await gradeEverybody(grading, found);
+    return await gradeCohort(grading, found);
   } finally {
     found.close();
   }
 }
 
-async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<ClassOutcome> {
+async function gradeCohort(grading: ClassGrading, found: Cohort): Promise<ClassOutcome> {
   const { out, print, shard, earlier } = grading;
   const submissions = shard === null ? found.submissions : shardOf(found.submissions, shard);
   const manifest = manifestOf({
@@ -126,7 +126,9 @@ async function gradeEverybody(grading: ClassGrading, found: Everybody): Promise<
   return {
     graded: waiting.length - faults.length,
     before: before + reused,
-    ...{ faults, unreadable, remarks: [...lines, ...found.remarks] },
+    faults,
+    unreadable,
+    remarks: [...lines, ...found.remarks],
   };
 }
 

@@ -58,7 +58,8 @@ export async function gradeOne(
     const { submitted = null, isLate = null } = attempt ?? {};
     const grade = async (open: OpenSubmission): Promise<GradedAttempt> => ({
       ...(await gradeAttempt(settings, { id, open, jobs, known })),
-      ...{ submitted, isLate },
+      submitted,
+      isLate,
     });
     const opener: OpeningOptions = { ...settings, skeleton: known.files };
     graded.push(await withOpen(attempt, opener, grade));
@@ -69,8 +70,13 @@ export async function gradeOne(
   const hash = graded.map((attempt) => attempt.hash).join('-');
   const { unreadable, submitted, isLate, fromReference, hasUnusedFiles } = best;
   const record: SubmissionRecord = {
-    ...{ hash, people, submitted, isLate, unreadable },
-    ...{ fromReference, hasUnusedFiles },
+    hash,
+    people,
+    submitted,
+    isLate,
+    unreadable,
+    fromReference,
+    hasUnusedFiles,
     ...(exported === undefined ? {} : { exported }),
     ...(match === undefined ? {} : { match }),
   };
@@ -97,7 +103,14 @@ async function gradeAttempt(
   const { id, open, jobs, known } = one;
   const { path: folder, reader, hash, problem, code, hasUnusedFiles } = open;
   const session = await Session.open({
-    ...{ folder, name: id, programs, reader, labs, seedChoice, sandbox, jobs },
+    folder,
+    name: id,
+    programs,
+    reader,
+    labs,
+    seedChoice,
+    sandbox,
+    jobs,
     ...(problem === null ? {} : { unreadable: problem }),
   });
   try {

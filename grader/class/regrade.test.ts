@@ -6,7 +6,7 @@ import { buildPrograms } from '../grade/build.ts';
 import type { Person } from '../report/formats/person.ts';
 import { ResultsDirectory } from './directory.ts';
 import { type ClassGrading, gradeClass } from './grade-class.ts';
-import { findEverybody } from './intake/cohort.ts';
+import { findCohort } from './intake/cohort.ts';
 import { fileOf } from './intake/exports.test-helper.ts';
 import { type Files, onDisk } from './intake/shapes.test-helper.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
@@ -95,7 +95,7 @@ async function found(
   earlier: readonly ClassSubmission[],
   list: readonly Person[] | null = null,
 ) {
-  const { submissions } = await findEverybody(
+  const { submissions } = await findCohort(
     { folder: onDisk(files), list, attempt: 'last' },
     earlier,
   );
@@ -149,7 +149,7 @@ it("a single late file from Canvas cannot replace another student's submission",
     earlierOne('ada_1', person),
     earlierOne('test_9', { name: 'test', canvas: '9' }),
   ];
-  const { submissions } = await findEverybody({ folder, list: null, attempt: 'last' }, earlier);
+  const { submissions } = await findCohort({ folder, list: null, attempt: 'last' }, earlier);
   expect(submissions.map(({ id }) => id)).toEqual(['ada_1', 'mal_2', 'test_9']);
 });
 

@@ -129,8 +129,13 @@ export function gradingOf(
 /** A stored submission that was named by hand. */
 export function stored(id: string, results: Results): StoredSubmission {
   const record = {
-    ...{ hash: '', people: [], submitted: null, isLate: null, unreadable: null },
-    ...{ fromReference: 0, hasUnusedFiles: false },
+    hash: '',
+    people: [],
+    submitted: null,
+    isLate: null,
+    unreadable: null,
+    fromReference: 0,
+    hasUnusedFiles: false,
   };
   return { ...record, id, fingerprints: [], results };
 }

@@ -1,4 +1,4 @@
-/** The commands of version 0.1.0, which were npm scripts, and what they are called now. */
+/** The commands and flags of earlier versions, and what they are called now. Those of 0.1.0 were npm scripts. */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
@@ -32,14 +32,16 @@ const ALIASES: ReadonlyMap<string, CommandAlias> = new Map(
     compare: { now: ['class', 'compare'] },
     gradebook: { now: ['class', 'gradebook'], translate: withOneList },
     ui: { now: ['lab', '--ui'] },
-    'test-lab': { now: ['lab', '2T'], translate: withFileFlag },
-    panel: { now: ['kit', 'panel'] },
+    'test-lab': { now: ['lab', '2T'], translate: (words) => withSubjects(withFileFlag(words)) },
+    panel: { now: ['kit', 'subjects'] },
     handout: { now: ['kit', 'students'], translate: with2T },
     gradescope: { now: ['kit', 'gradescope'] },
     exam: { now: ['mutants'] },
     tlc: { now: ['spec', 'tlc'] },
     conformance: { now: ['spec', 'conformance'] },
     agreement: { now: ['spec', 'agreement'] },
+    lab: { now: ['lab'], translate: withSubjects },
+    kit: { now: ['kit'], translate: withSubjects },
   }),
 );
 
@@ -90,6 +92,13 @@ function withFileFlag(words: Words): Words {
 function with2T(words: Words): Words {
   const others = words.filter((word) => word !== '--no-lab2t');
   return others.length < words.length ? others : ['--with', '2T', ...words];
+}
+
+/** The test subjects of lab 2T were called a panel: `kit panel` and `--panel`. */
+function withSubjects(words: Words): Words {
+  return words.map((word, at) =>
+    at === 0 && word === 'panel' ? 'subjects' : word.replace(/^--panel(?==|$)/, '--subjects'),
+  );
 }
 
 function isFlag(word: string, flag: string): boolean {

@@ -56,16 +56,16 @@ Examples:
 
 async function measureEngine(): Promise<void> {
   const { execa } = await import('execa');
-  const { buildEngine } = await import('../grade/build.ts');
+  const { buildProgram } = await import('../grade/build.ts');
   const { bundle } = await import('../sandbox/bundle.ts');
   const { measureLevels } = await import('./bench/levels.ts');
-  const script = await buildEngine('grader/cli/bench/measure.ts');
+  const script = await buildProgram('grader/cli/bench/measure.ts');
   const submission = join(dirname(script), 'reference.json');
   const bundled = await bundle(inKit('reference'));
   await writeFile(submission, JSON.stringify(bundled));
   print(['Measuring. Each figure is the median of several rounds.', '']);
   await execa(process.execPath, [script, submission], { stdio: 'inherit' });
-  const engine = await buildEngine('grader/cli/bench/pace.ts');
+  const engine = await buildProgram('grader/cli/bench/pace.ts');
   for await (const line of measureLevels(engine, bundled)) print([line]);
 }
 

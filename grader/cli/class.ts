@@ -128,7 +128,11 @@ that some cannot run and will get 0 points.`,
         return;
       }
       await gradeAll({
-        ...{ ...source, out, resume, sandbox, traces },
+        ...source,
+        out,
+        resume,
+        sandbox,
+        traces,
         ...(jobs === undefined ? {} : { jobs }),
         labs: selectLabs(selection),
         seedChoice: seedChoice(selection),
@@ -190,7 +194,11 @@ Examples:
       const from = await ResultsDirectory.open(results);
       const { sandbox } = from.manifest;
       await gradeAll({
-        ...{ folder, out, resume, sandbox, ...options },
+        folder,
+        out,
+        resume,
+        sandbox,
+        ...options,
         attempt: options.attempt ?? from.manifest.attempt ?? 'last',
         list: (await readList(roster)) ?? (await classListOf(from)),
         labs: await labsOf(from, selectLabs({})),

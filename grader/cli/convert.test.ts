@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { formatsOfMany, formatsOfOne } from '../report/formats/index.ts';
-import { sample, surroundings } from '../report/formats/samples.test-helper.ts';
+import { context, sample } from '../report/formats/samples.test-helper.ts';
 import { raftLab } from './run.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-convert-'));
@@ -18,7 +18,7 @@ function fileOf(name: string, text: string): string {
 
 describe('convert', () => {
   it.each([...formatsOfOne.keys()])('prints %s for one submission', async (to) => {
-    for (const [name, value] of Object.entries(surroundings.environment)) vi.stubEnv(name, value);
+    for (const [name, value] of Object.entries(context.environment)) vi.stubEnv(name, value);
     const { code, text } = await raftLab('convert', ada, '--to', to);
     expect(text).toMatch(/\S\n$/);
     expect(code).toBe(0);

@@ -41,7 +41,10 @@ export async function explainFolder(folder: string, options: ExplainOptions): Pr
   const { jobs } = options;
   const labs = selectLabs(options);
   const session = await Session.open({
-    ...{ folder, labs, programs: await buildPrograms(), seedChoice: seedChoice(options) },
+    folder,
+    labs,
+    programs: await buildPrograms(),
+    seedChoice: seedChoice(options),
     sandbox: 'process',
     runMs: RUN_MS,
     ...(jobs === undefined ? {} : { jobs }),

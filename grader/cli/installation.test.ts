@@ -8,9 +8,9 @@ import { raftLab } from './run.test-helper.ts';
 // The worker of this installation is damaged.
 vi.mock(import('../grade/build.ts'), async (original) => {
   const real = await original();
-  const player = join(temporaryFolder(), 'worker.mjs');
-  writeFileSync(player, 'function serve() {');
-  const programs = real.buildPrograms().then((built) => ({ ...built, player }));
+  const worker = join(temporaryFolder(), 'worker.mjs');
+  writeFileSync(worker, 'function serve() {');
+  const programs = real.buildPrograms().then((built) => ({ ...built, worker }));
   return { ...real, buildPrograms: () => programs };
 });
 

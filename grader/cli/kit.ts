@@ -13,7 +13,7 @@ export function addKit(program: CommandUnknownOpts): void {
   const group = program.command('kit').description("Make the students' folder or an autograder.");
   addStudents(group);
   addGradescope(group);
-  addPanel(group);
+  addSubjects(group);
 }
 
 function addGradescope(group: CommandUnknownOpts): void {
@@ -41,21 +41,21 @@ function addGradescope(group: CommandUnknownOpts): void {
     });
 }
 
-function addPanel(group: CommandUnknownOpts): void {
+function addSubjects(group: CommandUnknownOpts): void {
   group
-    .command('panel')
+    .command('subjects')
     .description('Write the Rafts of lab 2T to a file, so that the lab can run without reference/.')
     .argument('[file]', 'JSON file to write', inProject('out/panel.json'))
-    .addHelpText('after', '\nExample:\n  npx raft-lab kit panel panel.json')
+    .addHelpText('after', '\nExample:\n  npx raft-lab kit subjects subjects.json')
     .action(async (file) => {
-      if (IS_PACKAGE) throw needsClone('raft-lab kit panel');
-      const { makePanel } = await import('../mutants/panel.ts');
-      const { panelText } = await import('../student-tests/panel.ts');
-      const panel = await makePanel();
+      if (IS_PACKAGE) throw needsClone('raft-lab kit subjects');
+      const { makeSubjects } = await import('../mutants/test-subjects.ts');
+      const { subjectsText } = await import('../student-tests/test-subjects.ts');
+      const subjects = await makeSubjects();
       await mkdir(dirname(file), { recursive: true });
-      await writeFile(file, panelText(panel));
+      await writeFile(file, subjectsText(subjects));
       print([
-        `Wrote ${panel.rafts.length} Rafts to ${file}. To use them: npx raft-lab lab 2T --panel ${file}`,
+        `Wrote ${subjects.rafts.length} Rafts to ${file}. To use them: npx raft-lab lab 2T --subjects ${file}`,
       ]);
     });
 }

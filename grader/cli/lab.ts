@@ -4,7 +4,7 @@ import { UsageError } from './command-line.ts';
 import { jobsOption } from './common/options.ts';
 import { inProject, usualRaft } from './places.ts';
 
-const ONLY_2T = ['file', 'panel', 'raft', 'jobs'];
+const ONLY_2T = ['file', 'subjects', 'raft', 'jobs'];
 const NOT_2T = ['folder', 'watch', 'past', 'open', 'ui'];
 
 /** Opens labs in a browser, see `vitest-ui.ts`. */
@@ -26,7 +26,7 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     )
     .optionsGroup('Lab 2T, which runs your own scenarios on right and wrong Rafts:')
     .option('--file <file>', 'file with your scenarios', inProject('labs/2T/scenarios.ts'))
-    .option('--panel <file>', 'file with other Rafts')
+    .option('--subjects <file>', 'file with other Rafts')
     .option('--raft <id...>', 'test only these Rafts, and show the steps of each failed run')
     .addOption(jobsOption())
     .addHelpText(
@@ -43,7 +43,7 @@ Examples:
   npx raft-lab lab 2T
   npx raft-lab lab 2T --test T.2 --raft any-log-wins`,
     )
-    .action(async (id, { file, panel, raft, jobs, ui, ...options }, command) => {
+    .action(async (id, { file, subjects, raft, jobs, ui, ...options }, command) => {
       const is2T = id?.toUpperCase() === '2T';
       const wrong = (is2T ? NOT_2T : ONLY_2T).find(
         (name) => command.getOptionValueSource(name) === 'cli',
@@ -55,7 +55,7 @@ Examples:
         const { runOwnScenarios } = await import('./lab/own-scenarios.ts');
         const { test } = options;
         process.exitCode = await runOwnScenarios(file, {
-          ...(panel === undefined ? {} : { panel }),
+          ...(subjects === undefined ? {} : { subjects }),
           ...(test === undefined ? {} : { test }),
           ...(raft === undefined ? {} : { raft }),
           ...(jobs === undefined ? {} : { jobs }),

@@ -35,8 +35,12 @@ export async function replayOn(file: string, folder: string): Promise<0 | 1> {
   const text = await readTraceText(file);
   await inReader(file, VALIDATE_TRACE, { text });
   const session = await Session.open({
-    ...{ folder, programs: await buildPrograms(), labs: [], seedChoice: { firstSeed: 1 } },
-    ...{ sandbox: 'process', jobs: 1 },
+    folder,
+    programs: await buildPrograms(),
+    labs: [],
+    seedChoice: { firstSeed: 1 },
+    sandbox: 'process',
+    jobs: 1,
   });
   try {
     const { isSame, lines, result } = await session.replay(text);

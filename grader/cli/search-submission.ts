@@ -1,7 +1,7 @@
 /** Searches for a run that breaks a submission, and saves it as a test. */
 import { writeFile } from 'node:fs/promises';
 import { readSchedule } from '../explore/file.ts';
-import { buildEngine } from '../grade/build.ts';
+import { buildProgram } from '../grade/build.ts';
 import type { SearchJob, SearchReport, SearchState } from '../grade/jobs.ts';
 import { saveSchedule } from '../grade/local/saved-schedules.ts';
 import { WorkerProcess } from '../grade/worker-process.ts';
@@ -52,12 +52,14 @@ export async function searchSubmission(folder: string, options: SearchCommand): 
 
 /** Searches until a run fails or time runs out. */
 async function searchFor(seconds: number, first: SearchJob, code: Bundle): Promise<SearchReport> {
-  const engine = await buildEngine('grader/cli/entries/worker.ts');
+  const program = await buildProgram('grader/cli/entries/worker.ts');
   const rafts = { bundle: code, beside: null, sandbox: 'none' } as const;
   // No limit on processor time: --seconds limits the search.
   const time = new ProcessorTime(Number.POSITIVE_INFINITY);
   const worker = new WorkerProcess({
-    ...{ engine, rafts, time },
+    program,
+    rafts,
+    time,
     memoryMb: MEMORY_MB,
     silentMs: HUNG_MS,
   });

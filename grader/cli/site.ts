@@ -13,7 +13,7 @@ export function addSite(program: CommandUnknownOpts): void {
     .description('Build a website of the reference, and of all guides.')
     .option('--out <folder>', `new or empty folder (default: "${folder}", which it replaces)`)
     .addOption(
-      new Option('--for <readers>', 'who reads the site; "students" leaves out the solution')
+      new Option('--for <audience>', 'who reads the site; "students" leaves out the solution')
         .choices(['everybody', 'students'])
         .default('everybody' as const),
     )
@@ -25,7 +25,7 @@ Examples:
   npx raft-lab site --serve
   npx raft-lab site --for students --out ../raft-site`,
     )
-    .action(async ({ out, for: readers, serve }) => {
+    .action(async ({ out, for: audience, serve }) => {
       const { makeSite } = await import('../site/make.ts');
       const { checkNewFolder } = await import('./common/files.ts');
       if (out === undefined) await rm(folder, { recursive: true, force: true });
@@ -34,7 +34,7 @@ Examples:
       // As for `raft-lab spec`: inlining the checker's short functions costs V8 more time than it saves.
       setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
       const progress = new ProgressLine();
-      const leaks = await makeSite(site, readers, { onProgress: (text) => progress.show(text) });
+      const leaks = await makeSite(site, audience, { onProgress: (text) => progress.show(text) });
       progress.clear();
       print(leaks.map(({ file, what }) => `${file}: ${what}`));
       if (leaks.length > 0) {

@@ -33,7 +33,7 @@ export interface HostOptions {
 }
 
 /** Callbacks that receive a server's effects. They must not call back into the server with a new input. */
-export interface HostSurroundings {
+export interface HostServices {
   /** @param sentAt - See `Packet`. */
   send(message: Message, sentAt: number): void;
   apply(index: number, entry: LogEntry): void;
@@ -44,12 +44,12 @@ export interface HostSurroundings {
 
 export class Host {
   readonly #options: HostOptions;
-  readonly #around: HostSurroundings;
+  readonly #around: HostServices;
   readonly #machine: Machine;
   readonly #environment: Environment;
   readonly #timers = new Map<TimerName, NodeJS.Timeout>();
 
-  constructor(options: HostOptions, around: HostSurroundings) {
+  constructor(options: HostOptions, around: HostServices) {
     const { run, place, subject, journal, recorder } = options;
     const id = run.servers[place] ?? '';
     this.#options = options;

@@ -30,7 +30,9 @@ export class KeyClient {
       try {
         const attempt = AbortSignal.any([signal, AbortSignal.timeout(ATTEMPT_MS)]);
         const response = await fetch(`${address}${pathOf(operation)}`, {
-          ...{ method: METHODS[operation.type], headers, signal: attempt },
+          method: METHODS[operation.type],
+          headers,
+          signal: attempt,
           ...('value' in operation ? { body: operation.value } : {}),
         });
         const answer = (await response.json()) as Json;

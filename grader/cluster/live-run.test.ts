@@ -7,8 +7,12 @@ import { clock } from './recorder.ts';
 
 const servers = ['n1', 'n2'];
 const run: RunInfo = {
-  ...{ scenario: 'cluster', seed: 1, attempt: 1 },
-  ...{ servers, puppets: [], initial: servers },
+  scenario: 'cluster',
+  seed: 1,
+  attempt: 1,
+  servers,
+  puppets: [],
+  initial: servers,
 };
 
 it('puts the events of all servers in order, although their reports are not', async () => {

@@ -7,14 +7,12 @@ import { type ReadingServer, Reads } from './reads.ts';
 const request: KeyRequest = { operation: { type: 'get', key: 'a' }, session: null };
 const entry = { term: 2, payload: { kind: 'noop' } } as const;
 const leader = {
-  ...{
-    role: 'leader',
-    currentTerm: 2,
-    log: [entry],
-    snapshot: null,
-    commitIndex: 1,
-    lastApplied: 1,
-  },
+  role: 'leader',
+  currentTerm: 2,
+  log: [entry],
+  snapshot: null,
+  commitIndex: 1,
+  lastApplied: 1,
 } as unknown as ServerState;
 
 const response = (from: string, term = 2): Message => {
@@ -24,7 +22,10 @@ const response = (from: string, term = 2): Message => {
 /** The leader s1 of three servers. `state` can be replaced. */
 function server(state: ServerState = leader) {
   const reading = {
-    ...{ state, id: 's1', servers: ['s1', 's2', 's3'], heartbeats: 0 },
+    state,
+    id: 's1',
+    servers: ['s1', 's2', 's3'],
+    heartbeats: 0,
     sendHeartbeats() {
       reading.heartbeats += 1;
     },

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { durability, safetyProperties } from '../checkers/index.ts';
-import { buildEngine } from '../grade/build.ts';
+import { buildProgram } from '../grade/build.ts';
 import { codeOf } from '../mutants/mutation-test.ts';
 import { testedRaft } from '../mutants/tested-rafts.ts';
 import { replay } from '../run/replay.ts';
@@ -19,7 +19,7 @@ const root = mkdtempSync(join(tmpdir(), 'raft-real-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
 const properties = [...safetyProperties, durability];
-const program = await buildEngine('grader/cli/entries/server.ts');
+const program = await buildProgram('grader/cli/entries/server.ts');
 
 function open(code: Bundle, size = 3, onEnd = () => {}): Promise<RealCluster> {
   const folder = mkdtempSync(join(root, 'cluster-'));

@@ -242,9 +242,14 @@ export class RealCluster {
     const own = join(folder, server);
     mkdirSync(own, { recursive: true });
     return {
-      ...{ run: this.run, place, folder: own, token: this.#token, slowness: SLOWNESS },
+      run: this.run,
+      place,
+      folder: own,
+      token: this.#token,
+      slowness: SLOWNESS,
       snapshotEvery: hasSnapshots ? snapshotEvery : null,
-      ...{ readMode, reports },
+      readMode,
+      reports,
       ports: this.#ports.get(server) ?? { raft: 0, http: port === undefined ? 0 : port + place },
     };
   }

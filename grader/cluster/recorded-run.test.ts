@@ -13,8 +13,12 @@ afterAll(() => rmSync(root, { recursive: true }));
 const subject = load(await bundle('reference'));
 const servers = ['s1'];
 const run: RunInfo = {
-  ...{ scenario: 'cluster', seed: 1, attempt: 1 },
-  ...{ servers, puppets: [], initial: servers },
+  scenario: 'cluster',
+  seed: 1,
+  attempt: 1,
+  servers,
+  puppets: [],
+  initial: servers,
 };
 
 /** The run of a server that is alone, from the lines of its recording. */

@@ -126,7 +126,8 @@ function startServer(
   );
   const requests = new Requests(host);
   const reads = new Reads({
-    ...{ id, servers: run.servers },
+    id,
+    servers: run.servers,
     get state() {
       return host.state;
     },

@@ -13,11 +13,11 @@ import {
 import { counted } from '../report/words.ts';
 import type { Schedule } from '../run/schedule.ts';
 import { Stream } from '../sim/random.ts';
-import { habitsOf } from './habits.ts';
 import { type Judged, Player } from './player.ts';
 import { type FailedSchedule, failureOf, shrink } from './shrink.ts';
 import { withPlainNames } from './simplify.ts';
 import { walk } from './walk.ts';
+import { walkProfileOf } from './walk-profile.ts';
 
 /** A search that goes on for as long as its caller wants. */
 export interface Search {
@@ -85,11 +85,11 @@ export class RandomSearch implements Search {
     const { lab, seed, harmOnly } = this.#options;
     const attempt = ++this.#walks;
     const random = new Stream(`${seed}`, `walk ${attempt}`);
-    const habits = habitsOf(lab, random);
-    const { servers, initial } = habits;
+    const profile = walkProfileOf(lab, random);
+    const { servers, initial } = profile;
     const run = { scenario: SCENARIO, seed, attempt, servers, puppets: [], initial };
     const player = new Player(run, this.#options);
-    const steps = walk({ player, habits, random, avoided: this.unwritten });
+    const steps = walk({ player, profile, random, avoided: this.unwritten });
     this.steps += steps.length;
     const { ended } = player;
     if (ended?.verdict === 'not written yet') this.unwritten.add(ended.blame.handler ?? '');

@@ -7,8 +7,8 @@ import { handlerOfMessage } from '../sim/fault.ts';
 import type { Machine } from '../sim/machine.ts';
 import type { Stream } from '../sim/random.ts';
 import { lastIndex } from '../trace/log.ts';
-import type { HabitAction, Habits } from './habits.ts';
 import type { Player } from './player.ts';
+import type { WalkAction, WalkProfile } from './walk-profile.ts';
 
 /** Commands that are easily mistaken for something else, or for a missing value. */
 const ODD_COMMANDS: readonly Json[] = [
@@ -50,7 +50,7 @@ export function walk(options: RandomWalkOptions): readonly ScheduleStep[] {
 
 export interface RandomWalkOptions {
   readonly player: Player;
-  readonly habits: Habits;
+  readonly profile: WalkProfile;
   readonly random: Stream;
   /** Handlers that must not be called, by their names. */
   readonly avoided: ReadonlySet<string>;
@@ -58,10 +58,10 @@ export interface RandomWalkOptions {
 
 class RandomWalk {
   readonly #player: Player;
-  readonly #habits: Habits;
+  readonly #profile: WalkProfile;
   readonly #random: Stream;
   readonly #avoided: ReadonlySet<string>;
-  readonly #actions: readonly (readonly [HabitAction, number])[];
+  readonly #actions: readonly (readonly [WalkAction, number])[];
   /** Messages that arrive soon. */
   readonly #waiting: SentMessage[] = [];
   /** Messages that were lost or have arrived. They can still arrive much later. */
@@ -70,16 +70,16 @@ class RandomWalk {
   #side: readonly ServerId[] = [];
   #commands = 0;
 
-  constructor({ player, habits, random, avoided }: RandomWalkOptions) {
+  constructor({ player, profile, random, avoided }: RandomWalkOptions) {
     this.#player = player;
-    this.#habits = habits;
+    this.#profile = profile;
     this.#random = random;
     this.#avoided = avoided;
-    this.#actions = [...habits.actions].filter(([action]) => !avoided.has(action));
+    this.#actions = [...profile.actions].filter(([action]) => !avoided.has(action));
   }
 
   steps(): readonly ScheduleStep[] {
-    const { length } = this.#habits;
+    const { length } = this.#profile;
     const steps: ScheduleStep[] = [];
     this.#send();
     for (let id = 1; id <= length * ATTEMPTS && steps.length < length; id++) {
@@ -101,13 +101,13 @@ class RandomWalk {
     for (const sent of this.#player.sent) {
       const { from, to, type } = sent.origin;
       if (this.#avoided.has(handlerOfMessage(type))) continue;
-      const isLost = !this.#areLinked(from, to) || this.#random.chance(this.#habits.loss);
+      const isLost = !this.#areLinked(from, to) || this.#random.chance(this.#profile.loss);
       (isLost ? this.#late : this.#waiting).push(sent);
     }
   }
 
   #next(id: number): NetworkStep | ServerStep {
-    const { hurry, partition, servers } = this.#habits;
+    const { hurry, partition, servers } = this.#profile;
     const random = this.#random;
     if (this.#waiting.length > 0 && !random.chance(hurry)) return this.#arrival(id, this.#waiting);
     if (this.#late.length > 0 && random.chance(LATE)) return this.#arrival(id, this.#late);
@@ -142,7 +142,7 @@ class RandomWalk {
     return { id, does: 'electionTimeout', server };
   }
 
-  #request(id: number, does: HabitAction, machine: Machine): ServerStep {
+  #request(id: number, does: WalkAction, machine: Machine): ServerStep {
     const server = machine.id;
     if (does === 'clientRequest') return { id, does, server, command: this.#command() };
     if (does === 'changeServers') return { id, does, server, servers: this.#change(machine) };
@@ -150,7 +150,7 @@ class RandomWalk {
   }
 
   /** Draws an action, weighted by frequency. */
-  #draw(): HabitAction {
+  #draw(): WalkAction {
     const sum = this.#actions.reduce((total, [, frequency]) => total + frequency, 0);
     let left = this.#random.next() * sum;
     const drawn = this.#actions.find(([, frequency]) => {
@@ -161,13 +161,13 @@ class RandomWalk {
   }
 
   #command(): Json {
-    const isOdd = this.#habits.hasOddCommands && this.#random.chance(0.5);
+    const isOdd = this.#profile.hasOddCommands && this.#random.chance(0.5);
     return isOdd ? this.#random.pick(ODD_COMMANDS) : `c${++this.#commands}`;
   }
 
   /** Draws a new configuration. It usually adds or removes one server. */
   #change({ state }: Machine): readonly ServerId[] {
-    const { servers, initial } = this.#habits;
+    const { servers, initial } = this.#profile;
     const random = this.#random;
     const isOdd = state === null || random.chance(ODD_CHANGE);
     if (isOdd) return servers.filter(() => random.chance(0.5));
@@ -177,7 +177,7 @@ class RandomWalk {
   }
 
   #withCrash(step: NetworkStep | ServerStep): ScheduleStep {
-    const { crash } = this.#habits;
+    const { crash } = this.#profile;
     if (crash === 0 || !this.#random.chance(crash)) return step;
     return { ...step, crashAfter: this.#random.int(0, EFFECTS_MAX) };
   }

@@ -17,7 +17,7 @@ import { checkCompiler } from '../sandbox/compiler.ts';
 /** The paths of the built programs that process submissions, and the specification that they need. */
 export interface Programs {
   /** Runs the submission. */
-  readonly player: string;
+  readonly worker: string;
   /** Reads the submission's files, see `reader-messages.ts`. */
   readonly reader: string;
   /** `null` if it is missing or damaged. */
@@ -34,10 +34,10 @@ export interface Built {
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
 export async function buildPrograms(): Promise<Programs> {
-  const [player = '', reader = ''] = await Promise.all(
-    ['grader/cli/entries/worker.ts', 'grader/cli/entries/reader.ts'].map(buildEngine),
+  const [worker = '', reader = ''] = await Promise.all(
+    ['grader/cli/entries/worker.ts', 'grader/cli/entries/reader.ts'].map(buildProgram),
   );
-  return { player, reader, specification: await readableSpec() };
+  return { worker, reader, specification: await readableSpec() };
 }
 
 /**
@@ -47,7 +47,7 @@ export async function buildPrograms(): Promise<Programs> {
  * @param entry - The file, relative to the kit's root.
  * @returns The path of the built file, which exists until this process ends.
  */
-export async function buildEngine(entry: string): Promise<string> {
+export async function buildProgram(entry: string): Promise<string> {
   const name = builtName(entry);
   const beside = fileURLToPath(new URL(name, import.meta.url));
   // The folder with the current build of the commands, if `raft-lab.mjs` could make one.
@@ -67,7 +67,7 @@ export function builtName(entry: string): string {
 /** Builds a file with everything that it imports. On a build error, it prints the error and throws. */
 export async function buildFile(entry: string): Promise<Built> {
   await checkCompiler();
-  const outfile = join(temporaryFolder(), 'engine.mjs');
+  const outfile = join(temporaryFolder(), 'program.mjs');
   const { metafile } = await build({
     ...OPTIONS,
     // Not the path, because esbuild reads an entry point with `*` as a pattern.

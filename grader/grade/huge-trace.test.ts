@@ -51,7 +51,7 @@ async function verified(edits: readonly Edit[], wanted = '2A.4'): Promise<readon
   if (lab === undefined) throw new Error('there is no lab');
   const rafts = { bundle: await bundle(REFERENCE, { edits }), beside: null };
   const pool = new Pool({
-    engine: programs.player,
+    program: programs.worker,
     rafts: { ...rafts, sandbox: 'process' },
     size: 1,
   });

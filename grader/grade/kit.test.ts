@@ -20,7 +20,8 @@ beforeAll(async () => {
 
 it('the hash covers the code that finds, compiles, plays, judges and scores a Raft', () => {
   const deciding =
-    `class/archives class/attempts class/find-raft class/open-submission sandbox/instrument
+    `class/intake/archives class/intake/attempts class/intake/find-raft class/intake/open-submission
+    sandbox/instrument
     sandbox/forbidden sim/network checkers/election-safety conformance/trace-check run/points run/seeds
     grade/kill-limit grade/verify-pass ../labs/index ../skeleton/contract/raft`.split(/\s+/);
   const files = code.files.map((file) => join(file));
@@ -29,7 +30,7 @@ it('the hash covers the code that finds, compiles, plays, judges and scores a Ra
 
 it('the hash covers no pages, reports, commands or tests', () => {
   const other =
-    /^grader\/(book|viewer|report|handout|mutants|real|cli\/(?!worker|reader))|\.test|page|^reference/;
+    /^grader\/(site|viewer|report|handout|mutants|cluster|cli\/(?!entries\/(worker|reader)))|\.test|page|^reference/;
   expect(code.files.filter((file) => other.test(file))).toEqual([]);
 });
 

@@ -6,16 +6,16 @@ import { mutants } from '../mutants/mutants.ts';
 import { bundle, type Edit } from '../sandbox/bundle.ts';
 import { whyNot } from '../sandbox/launch.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
-import { buildEngine } from './build.ts';
+import { buildProgram } from './build.ts';
 import type { JobReport, RunJob } from './jobs.ts';
 import { Pool } from './pool.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 
-let engine = '';
+let program = '';
 const pools: Pool[] = [];
 beforeAll(async () => {
-  engine = await buildEngine('grader/cli/entries/worker.ts');
+  program = await buildProgram('grader/cli/entries/worker.ts');
 });
 afterAll(() => {
   for (const pool of pools) pool.close();
@@ -23,7 +23,7 @@ afterAll(() => {
 
 async function poolOf(edits: readonly Edit[], sandbox: SandboxLevel): Promise<Pool> {
   const made = await bundle(REFERENCE, { edits });
-  const pool = new Pool({ engine, rafts: { bundle: made, beside: null, sandbox }, size: 1 });
+  const pool = new Pool({ program, rafts: { bundle: made, beside: null, sandbox }, size: 1 });
   pools.push(pool);
   return pool;
 }

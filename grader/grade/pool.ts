@@ -20,8 +20,8 @@ const MEMORY_MB = 1_024;
 const PROCESSOR_MS = 900_000;
 
 export interface PoolOptions {
-  /** The built engine that the processes run, see `build.ts`. */
-  readonly engine: string;
+  /** The built program that the processes run, see `build.ts`. */
+  readonly program: string;
   readonly rafts: Rafts;
   /** See `WorkerStart`. */
   readonly specification?: SpecSource | null;

@@ -32,7 +32,7 @@ export interface ReaderRequest {
 }
 
 /** The answer to `wants`. */
-export interface Supplied {
+export interface ProvidedFile {
   /** `null` when the file is in its place, or the reason why there is no such file. */
   readonly problem: object | null;
 }

@@ -3,20 +3,20 @@
 import { cannotStart } from '../process/startup.ts';
 import {
   ABORTED,
-  Child,
-  type ChildEnd,
   ForeignMessage,
   isWorthAnotherTry,
+  type ProcessEnd,
   ProcessorTime,
+  WatchedProcess,
 } from '../process/watched-process.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { COMPILER_VARIABLE, checkCompiler, compilerPath } from '../sandbox/compiler.ts';
 import { launch } from '../sandbox/launch.ts';
 import { atLeast, type SandboxLevel } from '../sandbox/level.ts';
 import {
+  type ProvidedFile,
   parseReaderMessage,
   type ReaderMessage,
-  type Supplied,
   type Task,
 } from './reader-messages.ts';
 
@@ -42,7 +42,7 @@ export interface ReaderOptions {
 }
 
 /** Puts a file in the place where the reader looks for it. Returns `null`, or the reason why there is no such file. */
-export type Supply = (file: number) => Promise<Supplied['problem']>;
+export type FileProvider = (file: number) => Promise<ProvidedFile['problem']>;
 
 /** The error of a reader that crashed, or that was killed for exceeding a limit. */
 export class ReaderEnded extends SubmissionError {}
@@ -50,7 +50,7 @@ export class ReaderEnded extends SubmissionError {}
 export class Reader {
   readonly #options: ReaderOptions;
   readonly #processorMs: number;
-  #child: Child | null = null;
+  #child: WatchedProcess | null = null;
 
   constructor(options: ReaderOptions) {
     this.#options = options;
@@ -63,16 +63,16 @@ export class Reader {
    * @throws {@link SubmissionError} if the submission is to blame, including when the reader hangs or runs out of
    *   memory.
    * @throws InstallationError if the reader or the compiler cannot start.
-   * @throws Error for a bug in the kit, or if `supply` throws.
+   * @throws Error for a bug in the kit, or if `provide` throws.
    */
   async do<Input, Output>(
     task: Task<Input, Output>,
     input: Input,
-    supply: Supply = refuse,
+    provide: FileProvider = refuse,
   ): Promise<Output> {
-    const first = await this.#try(task, input, supply);
+    const first = await this.#try(task, input, provide);
     const isFinal = first.kind === 'done' || !isWorthAnotherTry(first);
-    const last = isFinal ? first : await this.#try(task, input, supply);
+    const last = isFinal ? first : await this.#try(task, input, provide);
     if (last.kind === 'done') return last.output;
     if (last.why !== 'unstarted') throw new ReaderEnded(explain(last, this.#processorMs));
     await checkCompiler();
@@ -87,8 +87,8 @@ export class Reader {
   async #try<Input, Output>(
     task: Task<Input, Output>,
     input: Input,
-    supply: Supply,
-  ): Promise<Done<Output> | ChildEnd> {
+    provide: FileProvider,
+  ): Promise<Done<Output> | ProcessEnd> {
     this.#child ??= this.#start();
     const child = this.#child;
     let fail: (error: unknown) => void = () => {};
@@ -99,7 +99,7 @@ export class Reader {
       const message = parseReaderMessage(value);
       if (message === null) throw new ForeignMessage();
       if (message.kind !== 'wants') return message;
-      supply(message.file).then((problem) => child.send({ problem }), fail);
+      provide(message.file).then((problem) => child.send({ problem }), fail);
       return null;
     };
     const request = { task: task.name, input };
@@ -121,11 +121,13 @@ export class Reader {
     }
   }
 
-  #start(): Child {
+  #start(): WatchedProcess {
     const { program, sandbox, reads } = this.#options;
-    return new Child({
+    return new WatchedProcess({
       launch: launch(atLeast(sandbox, 'process') ? sandbox : 'process', {
-        ...{ engine: program, memoryMb: HEAP_MB, reads },
+        program: program,
+        memoryMb: HEAP_MB,
+        reads,
         starts: { program: compilerPath(), variable: COMPILER_VARIABLE },
       }),
       first: {},
@@ -143,14 +145,14 @@ interface Done<Output> {
 }
 
 /** A reader whose output fails its check. */
-const FOREIGN: ChildEnd = { kind: 'ended', why: 'foreign', text: '', code: null };
+const FOREIGN: ProcessEnd = { kind: 'ended', why: 'foreign', text: '', code: null };
 
 async function refuse(): Promise<never> {
   throw new Error('this task needs no files');
 }
 
 /** Completes "the submission cannot be graded: ". */
-function explain({ why, code }: ChildEnd, processorMs: number): string {
+function explain({ why, code }: ProcessEnd, processorMs: number): string {
   if (why === 'memory' || code === ABORTED) {
     return `the files take more than ${MEMORY_MB} MB of memory to read. Hand in only your Raft.`;
   }

@@ -213,7 +213,7 @@ function poolOf(options: SessionOptions, bundle: Bundle): Pool {
   const scenarios = labs.flatMap((lab) => lab.scenarios);
   const runs = scenarios.flatMap((scenario) => seedsOf(scenario, seedChoice)).length;
   return new Pool({
-    engine: programs.player,
+    program: programs.worker,
     rafts: { bundle, beside, sandbox },
     specification: programs.specification,
     size: options.jobs ?? defaultJobs(),

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const SOURCE = /\.(m?[jt]s|json|tla|cfg)$/;
-const TEST = /[.]test[.]ts$|test-helper|(^|\/)testing[.]ts$/;
+const TEST = /[.]test[.]ts$|test-helper/;
 
 /**
  * Lists the given files, and the code and data in the given folders. Leaves out tests.

@@ -9,7 +9,7 @@ import type { Milestone } from '../run/scenario.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { TraceError, TraceParser } from '../trace/file.ts';
 import { isRecord } from '../trace/json.ts';
-import { type Skill, skill } from './reader/serve.ts';
+import { handlerOf, type TaskHandler } from './reader/serve.ts';
 import { isText, type Task } from './reader-messages.ts';
 
 /** A milestone that a trace does not show. */
@@ -63,7 +63,12 @@ class TraceJudge {
     const { property, text = '', since = null } = this.#violation ?? {};
     const { reached } = this.#milestones;
     return {
-      ...{ scenario, seed, events: this.#events, broken: property?.id ?? null, text, since },
+      scenario,
+      seed,
+      events: this.#events,
+      broken: property?.id ?? null,
+      text,
+      since,
       isWhole: this.#judged.scenario.sometimes.every((one) => one === UNSEEN || reached.has(one)),
     };
   }
@@ -100,9 +105,9 @@ export const CHECK_TRACE: Task<PieceToCheck, { readonly facts: TraceFacts | null
 };
 
 /** @param labs - All labs. */
-export function traceChecking(labs: readonly Lab[]): Skill {
+export function traceChecking(labs: readonly Lab[]): TaskHandler {
   let current: TraceJudge | 'invalid' | null = null;
-  return skill(CHECK_TRACE, async (input) => {
+  return handlerOf(CHECK_TRACE, async (input) => {
     const isEnd = input.piece === '';
     const judge = current ?? new TraceJudge(judgedIn(labs, input));
     current = isEnd ? null : judge;

@@ -12,7 +12,7 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { readTrace, type Trace, TraceError } from '../trace/file.ts';
 import { isRecord } from '../trace/json.ts';
 import { LINES_MAX } from './jobs.ts';
-import { type Skill, skill } from './reader/serve.ts';
+import { handlerOf, type TaskHandler } from './reader/serve.ts';
 import { isTexts, type Task } from './reader-messages.ts';
 import { shortLines } from './worker/describe-run.ts';
 import { actionLines } from './worker/explain-run.ts';
@@ -38,12 +38,12 @@ export const EXPLAIN_TRACE: Task<
   },
 };
 
-export const traceFileSkills: readonly Skill[] = [
-  skill(VALIDATE_TRACE, async ({ text }) => {
+export const traceFileHandlers: readonly TaskHandler[] = [
+  handlerOf(VALIDATE_TRACE, async ({ text }) => {
     validTrace(text);
     return true;
   }),
-  skill(EXPLAIN_TRACE, async ({ text, specification }) => {
+  handlerOf(EXPLAIN_TRACE, async ({ text, specification }) => {
     const trace = validTrace(text);
     const findings = checkTrace(new Specification(specification), trace);
     const isAllowed = findings.forbidden === null;

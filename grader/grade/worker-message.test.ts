@@ -4,8 +4,13 @@ import { type SearchJob, searchReportOf, TRACE_MAX } from './jobs.ts';
 import { parseWorkerMessage } from './worker-message.ts';
 
 const job: SearchJob = {
-  ...{ kind: 'search', scenario: 'search', seed: 1, turns: 0 },
-  ...{ lab: null, harmOnly: false, isExhaustive: false },
+  kind: 'search',
+  scenario: 'search',
+  seed: 1,
+  turns: 0,
+  lab: null,
+  harmOnly: false,
+  isExhaustive: false,
 };
 
 it.each(['schedule', 'shortTrace'])('the %s of a search may be as long as a trace', (field) => {

@@ -19,10 +19,10 @@ async function poolOf(
   sandbox: SandboxLevel,
   limits: Pick<PoolOptions, 'memoryMb' | 'processorMs' | 'runMs'> = {},
 ): Promise<Pool> {
-  const engine = join(await mkdtemp(join(tmpdir(), 'raft-engine-')), 'engine.mjs');
-  await writeFile(engine, `(await import('node:fs')).writeSync(3, '${READY}');\n${script}`);
+  const program = join(await mkdtemp(join(tmpdir(), 'raft-program-')), 'program.mjs');
+  await writeFile(program, `(await import('node:fs')).writeSync(3, '${READY}');\n${script}`);
   const rafts = { bundle, beside: null, sandbox };
-  return new Pool({ engine, rafts, size: 1, silentMs: 3_000, ...limits });
+  return new Pool({ program, rafts, size: 1, silentMs: 3_000, ...limits });
 }
 
 /** The verdict and the text of a run. */

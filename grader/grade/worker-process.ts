@@ -16,12 +16,12 @@ import type { SpecSource } from '../conformance/spec-query.ts';
 import { cannotStart } from '../process/startup.ts';
 import {
   ABORTED,
-  Child,
-  type ChildEnd,
   ForeignMessage,
   isWorthAnotherTry,
+  type ProcessEnd,
   ProcessorTime,
   signalOf,
+  WatchedProcess,
 } from '../process/watched-process.ts';
 import { launch } from '../sandbox/launch.ts';
 import {
@@ -47,8 +47,8 @@ const RUN_MS = 30_000;
 const BESIDE_HEAP_MB = 512;
 
 export interface WorkerProcessOptions {
-  /** The built engine, see `build.ts`. */
-  readonly engine: string;
+  /** The built program, see `build.ts`. */
+  readonly program: string;
   readonly rafts: Rafts;
   /** See {@link WorkerStart}. */
   readonly specification?: SpecSource | null;
@@ -64,7 +64,7 @@ export interface WorkerProcessOptions {
 
 export class WorkerProcess {
   readonly #options: WorkerProcessOptions;
-  #child: Child | null = null;
+  #child: WatchedProcess | null = null;
 
   constructor(options: WorkerProcessOptions) {
     this.#options = options;
@@ -101,11 +101,11 @@ export class WorkerProcess {
   }
 
   #reportOf(job: RunJob, end: LostWorker): JobReport {
-    const { engine, memoryMb, time, runMs = RUN_MS } = this.#options;
+    const { program, memoryMb, time, runMs = RUN_MS } = this.#options;
     const signal = signalOf(end);
     switch (end.why) {
       case 'unstarted':
-        throw cannotStart('a worker', engine, end.text);
+        throw cannotStart('a worker', program, end.text);
       case 'fault':
         throw new Error(end.text);
       case 'silent':
@@ -149,11 +149,11 @@ export class WorkerProcess {
     return { ...answer, handler };
   }
 
-  #start(announce: boolean): Child {
-    const { engine, rafts, specification = null, memoryMb, silentMs = SILENT_MS } = this.#options;
+  #start(announce: boolean): WatchedProcess {
+    const { program, rafts, specification = null, memoryMb, silentMs = SILENT_MS } = this.#options;
     const start: Omit<WorkerStart, 'token'> = { rafts, specification };
-    return new Child({
-      launch: launch(rafts.sandbox, { engine, memoryMb }),
+    return new WatchedProcess({
+      launch: launch(rafts.sandbox, { program, memoryMb }),
       first: start,
       stdout: rafts.sandbox === 'none' ? 'inherit' : 'ignore',
       memoryMb: memoryMb + BESIDE_HEAP_MB,
@@ -164,7 +164,7 @@ export class WorkerProcess {
 }
 
 /** How a worker ended, and the last handler that it announced. */
-interface LostWorker extends ChildEnd {
+interface LostWorker extends ProcessEnd {
   readonly handler: string | null;
 }
 

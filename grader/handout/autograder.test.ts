@@ -336,8 +336,13 @@ describe('the action for GitHub', () => {
         cwd: source,
         reject: false,
         env: {
-          ...{ FOLDER: folder, LABS: '2A', SALT: salt, RUNNER_TEMP: root },
-          ...{ GITHUB_OUTPUT: output, GITHUB_STEP_SUMMARY: summary, PATH },
+          FOLDER: folder,
+          LABS: '2A',
+          SALT: salt,
+          RUNNER_TEMP: root,
+          GITHUB_OUTPUT: output,
+          GITHUB_STEP_SUMMARY: summary,
+          PATH,
         },
       },
     );

@@ -92,8 +92,8 @@ export async function minified(name: string, options: BuildOptions): Promise<Bun
     write: false,
     metafile: true,
     minify: true,
-    // The panel is made from the reference, which students do not have. Their specification is already parsed.
-    external: ['../mutants/panel.ts', 'web-tree-sitter'],
+    // The test subjects are made from the reference, which students do not have. Their specification is already parsed.
+    external: ['*/mutants/test-subjects.ts', 'web-tree-sitter'],
     plugins: name === READER ? [] : [installed],
   });
   const inputs = Object.keys(metafile.inputs);

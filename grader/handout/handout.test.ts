@@ -20,7 +20,7 @@ import { type Printed, raftLab } from '../cli/run.test-helper.ts';
 import { buildPrograms } from '../grade/build.ts';
 import { Session } from '../grade/session.ts';
 import { resultsText } from '../report/results.ts';
-import { panelText, readPanel } from '../student-tests/panel.ts';
+import { readSubjects, subjectsText } from '../student-tests/test-subjects.ts';
 import { KIT } from './kit-files.ts';
 import { studentGuide } from './students.ts';
 
@@ -350,11 +350,16 @@ describe("in the students' folder", () => {
     expect(lines).toContain('Note: contract/data.ts was changed.');
   });
 
-  it('lab 2T runs scenarios on the panel', async () => {
-    const panel = readPanel(text('labs/2T/panel.json'));
-    const rafts = panel?.rafts.filter(({ id }) => ['reference', 'half-is-a-majority'].includes(id));
-    expect(panel?.rafts).toHaveLength(30);
-    writeFileSync(join(out, 'labs/2T/panel.json'), panelText({ version: 1, rafts: rafts ?? [] }));
+  it('lab 2T runs scenarios on the subjects', async () => {
+    const subjects = readSubjects(text('labs/2T/panel.json'));
+    const rafts = subjects?.rafts.filter(({ id }) =>
+      ['reference', 'half-is-a-majority'].includes(id),
+    );
+    expect(subjects?.rafts).toHaveLength(30);
+    writeFileSync(
+      join(out, 'labs/2T/panel.json'),
+      subjectsText({ version: 1, rafts: rafts ?? [] }),
+    );
     const { code, lines } = await run('lab', '2T');
     expect(lines).toMatch(/exposed +wrong half-is-a-majority, by T\.1/);
     expect(lines).toContain('Lab 2T: 100 of 100 points');

@@ -6,8 +6,8 @@ import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SPEC_FILE, specSource } from '../conformance/spec-source.ts';
 import { buildFile } from '../grade/build.ts';
-import { makePanel } from '../mutants/panel.ts';
-import { panelText } from '../student-tests/panel.ts';
+import { makeSubjects } from '../mutants/test-subjects.ts';
+import { subjectsText } from '../student-tests/test-subjects.ts';
 import { engineFiles } from './engine.ts';
 import { zipped } from './files.ts';
 import { KIT } from './kit-files.ts';
@@ -32,9 +32,9 @@ beforeAll(async () => {
   plant('grader/engine/mapped.mjs', 'export {};\n//# sourceMappingURL=mapped.mjs.map\n');
   plant('grader/engine/mapped.mjs.map', '{}');
   plant('labs/2T/scenarios.ts', `import { isQuorum } from '../../reference/quorum.ts';\n`);
-  const panel = panelText(await makePanel());
-  plant('labs/2T/panel.json', panel);
-  plant('labs/panel.json', panel);
+  const subjects = subjectsText(await makeSubjects());
+  plant('labs/2T/panel.json', subjects);
+  plant('labs/panel.json', subjects);
   const election = JSON.stringify({ text: kitText('reference/election.ts') });
   plant('docs/packed.json.gz', gzipSync(election));
   const spec = await specSource();
@@ -106,7 +106,7 @@ describe('these are leaks:', () => {
     }
   });
 
-  it('the panel of lab 2T outside its own file, minified, in JSON, or with loop counters', () => {
+  it('the test subjects of lab 2T outside their own file, minified, in JSON, or with loop counters', () => {
     expect(foundIn('labs/panel.json')).toContain('code of reference/election.ts');
   });
 
@@ -152,7 +152,7 @@ describe('these are no leaks:', () => {
     expect(foundIn(`grader/engine/${SPEC_FILE}`)).toEqual([]);
   });
 
-  it('the panel of lab 2T in its own file', () => {
+  it('the test subjects of lab 2T in their own file', () => {
     expect(foundIn('labs/2T/panel.json')).toEqual([]);
   });
 });
@@ -172,7 +172,7 @@ describe('the engine is not built if', () => {
   it('it contains the mutants, for example through the command for lab 2T', async () => {
     const { inputs } = await buildFile('grader/cli/lab/own-scenarios.ts');
     const secret = secretsAmong(inputs);
-    expect(secret).toContain('grader/mutants/panel.ts');
+    expect(secret).toContain('grader/mutants/test-subjects.ts');
     expect(secretsAmong(['reference/log.ts', 'grader/run/play.ts'])).toEqual(['reference/log.ts']);
   });
 });

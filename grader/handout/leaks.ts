@@ -13,7 +13,7 @@ export interface Leak {
 }
 
 /** The Rafts of lab 2T: the only file that may contain the reference, minified and without names. */
-const PANEL = 'labs/2T/panel.json';
+const SUBJECTS = 'labs/2T/panel.json';
 const SECRETS = SECRET_FOLDERS.join('|');
 const SECRET_PATH = new RegExp(`(^|/)(\\.git|${SECRETS})/|\\.(map|test\\.ts)$`);
 /** The minimum length of a JSON string that is searched for code. */
@@ -55,8 +55,8 @@ export async function leaksAmong(files: Files, kit: string): Promise<readonly Le
     const copied = secrets.files.get(text);
     const key = `${extname(name)} ${text}`;
     const sources =
-      file === PANEL ? [] : (searched.get(key) ?? (await sourcesOf(name, text, secrets)));
-    if (file !== PANEL) searched.set(key, sources);
+      file === SUBJECTS ? [] : (searched.get(key) ?? (await sourcesOf(name, text, secrets)));
+    if (file !== SUBJECTS) searched.set(key, sources);
     const found = [
       ...(SECRET_PATH.test(file) ? ['a file that no student gets'] : []),
       ...(copied === undefined ? [] : [`a copy of ${copied}`]),
@@ -136,7 +136,7 @@ function codeLines(text: string): readonly string[] {
     .filter((line) => /\w/.test(line));
 }
 
-/** Returns the text of a page as a reader sees it, because highlighted code is full of tags. */
+/** Returns the text of a page as a user sees it, because highlighted code is full of tags. */
 function visibleText(html: string): string {
   return html
     .replace(/<br ?\/?>/g, '\n')

@@ -191,7 +191,7 @@ describe.runIf(TEST_ALL)('the package', () => {
     'site --serve',
     'mutants',
     'demo',
-    'kit panel',
+    'kit subjects',
     'init other --with 2T',
   ])('says that `%s` needs the clone', async (line) => {
     const { code, text } = await run(local.folder, [local.bin, ...line.split(' ')]);

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { panelText } from '../student-tests/panel.ts';
+import { subjectsText } from '../student-tests/test-subjects.ts';
 import { ALL_PROGRAMS, ENGINE, engineFiles } from './engine.ts';
 import { type Files, jsonText, unzipped, writeFiles } from './files.ts';
 import { kitFiles, kitSkeleton, kitText } from './kit-files.ts';
@@ -42,7 +42,8 @@ const COPIED_FOR_2T = [
 
 /** The scenarios that students write for lab 2T. */
 const OWN_SCENARIOS = 'labs/2T/scenarios.ts';
-const PANEL = 'labs/2T/panel.json';
+/** The test subjects. The file keeps its first name, because students' repositories have it. */
+const SUBJECTS = 'labs/2T/panel.json';
 
 export interface HandoutOptions {
   /** Includes lab 2T with its thirty Rafts as minified code. Only a clone can do that. */
@@ -51,7 +52,7 @@ export interface HandoutOptions {
 
 /** True if a students' folder already has lab 2T. */
 export function hasLab2T(out: string): boolean {
-  return existsSync(join(out, PANEL));
+  return existsSync(join(out, SUBJECTS));
 }
 
 /** Writes the students' folder. If it already exists, replaces everything except the files that students edit. */
@@ -89,11 +90,11 @@ export async function studentFiles({ lab2T }: HandoutOptions): Promise<Files> {
 }
 
 async function filesOfLab2T(): Promise<Files> {
-  const { makePanel } = await import('../mutants/panel.ts');
+  const { makeSubjects } = await import('../mutants/test-subjects.ts');
   return new Map([
     ...(await kitFiles([...COPIED_FOR_2T, OWN_SCENARIOS])),
     ...(await scenarioTypes()),
-    [PANEL, panelText(await makePanel())],
+    [SUBJECTS, subjectsText(await makeSubjects())],
   ]);
 }
 

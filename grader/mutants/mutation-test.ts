@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import type { LabId } from '../../skeleton/contract/index.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
-import { buildEngine } from '../grade/build.ts';
+import { buildProgram } from '../grade/build.ts';
 import { defaultJobs } from '../process/capacity.ts';
 import { WorkQueue } from '../process/work-queue.ts';
 import { type Bundle, type BundleOptions, bundle, type Edit } from '../sandbox/bundle.ts';
@@ -50,11 +50,11 @@ export async function mutationTest(
   options: MutationTestOptions,
 ): Promise<readonly MutationResult[]> {
   const { rafts, jobs = defaultJobs() } = options;
-  const engine = await buildEngine('grader/mutants/worker.ts');
+  const program = await buildProgram('grader/mutants/worker.ts');
   const specification = await readableSpec();
   const queue = new WorkQueue({
     size: jobs,
-    open: () => new Worker(engine, { workerData: specification }),
+    open: () => new Worker(program, { workerData: specification }),
     close: (worker) => worker.terminate(),
   });
   const testOne = async (raft: TestedRaft, worker: Worker): Promise<MutationResult> => {

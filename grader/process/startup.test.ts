@@ -46,7 +46,7 @@ const bundle = { name: 'x', code: '', sourceMap: '', insertions: [] };
 
 describe.each(sample(DAMAGES, 1))('a program that is %s is no verdict', (_, text, reason) => {
   it.each([
-    ['player', 'a worker'],
+    ['worker', 'a worker'],
     ['reader', 'the reader'],
   ])('the %s', async (program, part) => {
     const broken = { ...programs, [program]: fileWith(text) };
@@ -62,20 +62,20 @@ describe.each(sample(DAMAGES, 1))('a program that is %s is no verdict', (_, text
   });
 
   it('a worker of lab 2T', async () => {
-    const options = { panel: { version: 1, rafts: [] }, tests: '', source: '' } as const;
-    const refusal = await refusalOf(runStudentTests({ ...options, engine: fileWith(text) }));
+    const options = { subjects: { version: 1, rafts: [] }, tests: '', source: '' } as const;
+    const refusal = await refusalOf(runStudentTests({ ...options, program: fileWith(text) }));
     expect(refusal).toContain('a worker cannot start');
   });
 });
 
 it.runIf(TEST_ALL)('a worker that fails to start once gets a second try', async () => {
-  const player = fileWith(`
+  const worker = fileWith(`
     import { existsSync, writeFileSync } from 'node:fs';
     const mark = import.meta.filename + '.tried';
     if (!existsSync(mark)) { writeFileSync(mark, ''); process.exit(1); }
-    await import('./engine.mjs');`);
-  writeFileSync(join(player, '../engine.mjs'), readFileSync(programs.player));
-  const trial = playTrial(labs, { programs: { ...programs, player }, sandbox: 'ses' });
+    await import('./program.mjs');`);
+  writeFileSync(join(worker, '../program.mjs'), readFileSync(programs.worker));
+  const trial = playTrial(labs, { programs: { ...programs, worker }, sandbox: 'ses' });
   await expect(trial).resolves.toBeUndefined();
 });
 

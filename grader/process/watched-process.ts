@@ -17,7 +17,7 @@ import { FrameReader, frameOf, newToken, READY } from './frames.ts';
 import { Startup } from './startup.ts';
 import { usageOf } from './usage.ts';
 
-export interface ChildOptions {
+export interface WatchOptions {
   readonly launch: Launch;
   /** The first frame, without the token. */
   readonly first: object;
@@ -30,7 +30,7 @@ export interface ChildOptions {
 }
 
 /** How a process ended without answering. */
-export interface ChildEnd {
+export interface ProcessEnd {
   readonly kind: 'ended';
   /**
    * `silent`, `memory` and `time`: it was killed at that limit. `foreign`: it wrote something that is not a message.
@@ -53,7 +53,7 @@ export class ForeignMessage extends Error {}
  * Returns the signal with which the system ended a process; `null` if it ended in another way. V8 aborts a process
  * whose heap is full, so that signal does not count.
  */
-export function signalOf({ why, code }: ChildEnd): string | null {
+export function signalOf({ why, code }: ProcessEnd): string | null {
   if (why !== 'gone' || code === null || code === ABORTED) return null;
   const signals = Object.entries(constants.signals);
   return signals.find(([, number]) => code === 128 + number)?.[0] ?? null;
@@ -66,14 +66,14 @@ export const ABORTED = 134;
  * True if a process may have ended through no fault of the submission: its machine slept, or had too little memory for
  * all processes. Then the grader tries again, once.
  */
-export function isWorthAnotherTry(end: ChildEnd): boolean {
+export function isWorthAnotherTry(end: ProcessEnd): boolean {
   return end.why === 'silent' || end.why === 'unstarted' || signalOf(end) !== null;
 }
 
 /**
  * Handles a message. Returns the answer to the request, or `null` while there is none.
  *
- * @throws ForeignMessage for a message that the engine does not send.
+ * @throws ForeignMessage for a message that the program does not send.
  */
 export type Receiver<Answer> = (message: unknown) => Answer | null;
 
@@ -117,11 +117,11 @@ const STDERR_MAX = 100_000;
 interface Question {
   readonly time: ProcessorTime;
   receive(message: unknown): void;
-  end(end: ChildEnd): void;
+  end(end: ProcessEnd): void;
 }
 
-export class Child {
-  readonly #options: ChildOptions;
+export class WatchedProcess {
+  readonly #options: WatchOptions;
   readonly #process: ChildProcess;
   readonly #startup: Startup;
   readonly #token = newToken();
@@ -129,13 +129,13 @@ export class Child {
   readonly #looks: NodeJS.Timeout;
   #question: Question | null = null;
   /** Set if the process ended between two requests. It is the answer to the next request. */
-  #ended: ChildEnd | null = null;
+  #ended: ProcessEnd | null = null;
   #processorMs = 0;
   /** The processor time since the last message, or since the memory last grew. */
   #silentMs = 0;
   #memoryMb = 0;
 
-  constructor(options: ChildOptions) {
+  constructor(options: WatchOptions) {
     this.#options = options;
     const { launch, stdout, first } = options;
     this.#process = start(launch, { stdio: ['pipe', stdout, 'pipe', 'pipe'] });
@@ -159,10 +159,10 @@ export class Child {
     request: object,
     time: ProcessorTime,
     receive: Receiver<Answer>,
-  ): Promise<Answer | ChildEnd> {
+  ): Promise<Answer | ProcessEnd> {
     if (this.#ended !== null) return Promise.resolve(this.#ended);
     return new Promise((resolve) => {
-      const settle = (answer: Answer | ChildEnd): void => {
+      const settle = (answer: Answer | ProcessEnd): void => {
         this.#question = null;
         resolve(answer);
       };
@@ -232,7 +232,7 @@ export class Child {
     else if (this.#silentMs > silentMs) this.#end('silent');
   }
 
-  #end(why: ChildEnd['why'], text = '', code: number | null = null): void {
+  #end(why: ProcessEnd['why'], text = '', code: number | null = null): void {
     clearInterval(this.#looks);
     this.#ended ??= { kind: 'ended', why: this.#startup.isReady ? why : 'unstarted', text, code };
     this.#question?.end(this.#ended);

@@ -61,7 +61,7 @@ it.each([
   ['handout --out o', 'kit students --with 2T --out o'],
   ['handout --no-lab2t --out o', 'kit students --out o'],
   ['test-lab --jobs 2', 'lab 2T --jobs 2'],
-  ['test-lab --panel p.json mine.ts', 'lab 2T --panel p.json --file mine.ts'],
+  ['test-lab --panel p.json mine.ts', 'lab 2T --subjects p.json --file mine.ts'],
   ['test-lab .', 'lab 2T --file scenarios.ts'],
   ['ui 2A', 'lab --ui 2A'],
 ])('%s means %s', (old, now) => {

@@ -8,7 +8,7 @@ import { raftLab } from '../cli/run.test-helper.ts';
 import { readSchedule, scheduleText } from '../explore/file.ts';
 import { formatsOfMany, formatsOfOne } from '../report/formats/index.ts';
 import { readResults } from '../report/formats/results.ts';
-import { surroundings } from '../report/formats/samples.test-helper.ts';
+import { context } from '../report/formats/samples.test-helper.ts';
 import { resultsText } from '../report/results.ts';
 import { readTrace } from '../trace/file.ts';
 import { filesOfRelease } from './releases.test-helper.ts';
@@ -48,9 +48,9 @@ describe.each([
 
   it('results are converted to every format', () => {
     const results = readResults(text(at('grade.json')));
-    for (const format of formatsOfOne.values()) expect(format(results, surroundings)).not.toBe('');
+    for (const format of formatsOfOne.values()) expect(format(results, context)).not.toBe('');
     for (const format of formatsOfMany.values()) {
-      expect(format([results], surroundings)).toContain(`,${bob}`);
+      expect(format([results], context)).toContain(`,${bob}`);
     }
   });
 

@@ -29,16 +29,14 @@ it('words each change that a scenario can make', async () => {
     fileURLToPath(new URL('../../reference/', import.meta.url)),
   );
   const scenario: Scenario = {
-    ...{
-      id: 'T.1',
-      name: '',
-      title: '',
-      story: '',
-      kind: 'safety',
-      points: 1,
-      seeds: 1,
-      sometimes: [],
-    },
+    id: 'T.1',
+    name: '',
+    title: '',
+    story: '',
+    kind: 'safety',
+    points: 1,
+    seeds: 1,
+    sometimes: [],
     setup: () => ({ servers: ['s1', 's2', '0'] }),
     play: changeEverything,
   };

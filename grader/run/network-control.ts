@@ -1,7 +1,7 @@
 /**
  * The network as a scenario controls it: with server names and partitions. The trace records every change.
  *
- * The hash of a run includes these texts, so they must not change. `report/world-text.ts` rewords them for readers.
+ * The hash of a run includes these texts, so they must not change. `report/world-text.ts` rewords them for users.
  */
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import type { Cluster } from '../sim/cluster.ts';

@@ -9,34 +9,34 @@ import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { launch, whyNot } from './launch.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from './level.ts';
 
-let engine = '';
+let program = '';
 beforeAll(async () => {
-  engine = join(await realpath(await mkdtemp(join(tmpdir(), 'raft-engine-'))), 'engine.mjs');
-  await writeFile(engine, '');
+  program = join(await realpath(await mkdtemp(join(tmpdir(), 'raft-program-'))), 'program.mjs');
+  await writeFile(program, '');
 });
 
 describe('the command of a level', () => {
-  it.each(SANDBOX_LEVELS)('%s: starts the engine with a limited heap', (level) => {
-    const { args } = launch(level, { engine, memoryMb: 123 });
-    expect(args.at(-1)).toBe(engine);
+  it.each(SANDBOX_LEVELS)('%s: starts the program with a limited heap', (level) => {
+    const { args } = launch(level, { program, memoryMb: 123 });
+    expect(args.at(-1)).toBe(program);
     expect(args).toContain('--max-old-space-size=123');
   });
 
   it('has an empty environment and restricted permissions from level process on', () => {
     const [none, process, os] = (['none', 'process', 'os'] as const).map((level) =>
-      launch(level, { engine, memoryMb: 64 }),
+      launch(level, { program, memoryMb: 64 }),
     );
     expect(none?.env).not.toEqual({});
     expect(none?.args.join(' ')).not.toContain('permission');
     expect(process?.env).toEqual({});
     for (const { args = [] } of [process ?? {}, os ?? {}]) {
       expect(args.filter((arg) => /permission$/.test(arg))).toHaveLength(1);
-      expect(args).toContain(`--allow-fs-read=${engine}`);
+      expect(args).toContain(`--allow-fs-read=${program}`);
     }
   });
 
   it('hides the network, other processes and all other files at level os', () => {
-    const { command, args } = launch('os', { engine, memoryMb: 64 });
+    const { command, args } = launch('os', { program, memoryMb: 64 });
     const shown = args.filter((_, at) => /^--ro-bind(-try)?$/.test(args[at - 1] ?? ''));
     const system = ['/usr', '/lib', '/lib32', '/lib64', '/bin'];
     expect(command).toBe('bwrap');
@@ -44,7 +44,7 @@ describe('the command of a level', () => {
     expect(shown.filter((path) => !/\.so(\.|$)/.test(path))).toEqual([
       ...system,
       realpathSync(process.execPath),
-      engine,
+      program,
     ]);
     expect(args).toContain('--unshare-all');
     expect(args.indexOf('prlimit')).toBeGreaterThan(args.indexOf('--'));
@@ -104,7 +104,7 @@ async function reached(level: SandboxLevel): Promise<string[]> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
-  const { command, args, env } = launch(level, { engine: file, memoryMb: 64 });
+  const { command, args, env } = launch(level, { program: file, memoryMb: 64 });
   const free = args.filter((arg) => !/permission$|^--allow-/.test(arg));
   try {
     const input = [port, process.pid, secret, folder].join('\n');

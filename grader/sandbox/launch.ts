@@ -15,7 +15,7 @@ export interface Launch {
 
 export interface LaunchOptions {
   /** The built program. */
-  readonly engine: string;
+  readonly program: string;
   /** The heap limit of the process, in megabytes. */
   readonly memoryMb: number;
   /** Other files and folders that the process may read. */
@@ -38,9 +38,9 @@ const FOR_VARIED_RUNS = '--no-turbo-inlining';
 
 export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   const { memoryMb, reads = [], starts } = options;
-  const engine = realFolder(options.engine);
+  const program = realFolder(options.program);
   const env = starts === undefined ? {} : { [starts.variable]: starts.program };
-  const files = [engine, ...reads, ...Object.values(env)];
+  const files = [program, ...reads, ...Object.values(env)];
   const permissions = [
     ...[permissionFlag(), '--no-warnings', ...readPermissions(files)],
     ...(starts === undefined ? [] : ['--allow-child-process']),
@@ -54,7 +54,7 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   ];
   const node: Launch = {
     command: process.execPath,
-    args: [...flags, engine],
+    args: [...flags, program],
     env: atLeast(level, 'process') ? env : { ...process.env, RAFT_LAB_SALT: undefined, ...env },
   };
   return level === 'os' ? confined(node, { files, memoryMb }) : node;
@@ -134,7 +134,7 @@ export function whyNot(level: SandboxLevel): string | null {
   if (missing.length > 0) {
     return `${missing.join(' and ')} cannot be run; install ${missing.map((name) => PACKAGES[name]).join(' and ')}, or use --sandbox process`;
   }
-  const { command, args, env } = launch('os', { engine: process.execPath, memoryMb: 64 });
+  const { command, args, env } = launch('os', { program: process.execPath, memoryMb: 64 });
   const version = [...args.slice(0, args.lastIndexOf('--') + 2), '--version'];
   const ran = spawnSync(command, version, { env, encoding: 'utf8' });
   if (ran.status === 0) return null;

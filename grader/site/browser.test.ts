@@ -65,7 +65,7 @@ withBrowser('the site', () => {
     });
 
     it('continues a story by hand', async () => {
-      // The story waits for the reader.
+      // The story waits for the user.
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await open('stories/leader-election.html');
       const story = page.frameLocator('iframe');
@@ -109,7 +109,7 @@ withBrowser('the site', () => {
       await page.waitForURL(/stories\/snapshot-overtakes/);
     });
 
-    it.runIf(TEST_ALL)('finds a word that the reader typed before the index arrived', async () => {
+    it.runIf(TEST_ALL)('finds a word that the user typed before the index arrived', async () => {
       const slow = await openPage(browser);
       const index = new Promise<Route>((resolve) => slow.route('**/assets/search.js', resolve));
       await slow.clock.install();
@@ -124,7 +124,7 @@ withBrowser('the site', () => {
     });
 
     it.runIf(TEST_ALL)(
-      'loads the index for a reader who opens the search while the page loads',
+      'loads the index for a user who opens the search while the page loads',
       async () => {
         const slow = await openPage(browser);
         // Presses the key as soon as TypeDoc's script listens for it.

@@ -1,4 +1,4 @@
-/** Turns the pages of the book into TypeDoc documents. */
+/** Turns the pages of the site into TypeDoc documents. */
 import { dirname, join } from 'node:path';
 import {
   type CommentDisplayPart,
@@ -50,7 +50,7 @@ interface LinkTargets {
   readonly project: ProjectReflection;
 }
 
-/** Points Markdown links at the book's pages. A link to a file outside the book becomes plain text. */
+/** Points Markdown links at the site's pages. A link to a file outside the site becomes plain text. */
 function partsOf(text: string, { page, sources, project }: LinkTargets): CommentDisplayPart[] {
   const parts: CommentDisplayPart[] = [];
   let end = 0;

@@ -35,10 +35,10 @@ export function Frame({ title, main, aside, isWide, path, toRoot, parts }: Frame
         <link rel="expect" href="#main" {...{ blocking: 'render' }} />
         <link rel="stylesheet" href={`${toRoot}assets/style.css`} />
         <link rel="stylesheet" href={`${toRoot}assets/highlight.css`} />
-        <link rel="stylesheet" href={`${toRoot}assets/book.css`} />
+        <link rel="stylesheet" href={`${toRoot}assets/site.css`} />
         <script dangerouslySetInnerHTML={{ __html: CHOOSE_COLOURS }} />
         {/* The scripts run in this order. Ours must listen before TypeDoc's can open the search. */}
-        <script type="module" src={`${toRoot}assets/book.js`} />
+        <script type="module" src={`${toRoot}assets/site.js`} />
         <script defer src={`${toRoot}assets/main.js`} />
       </head>
       <body class={isWide ? 'wide' : ''}>

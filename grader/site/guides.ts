@@ -1,11 +1,11 @@
-/** The parts of the book that are Markdown files of the kit. */
+/** The parts of the site that are Markdown files of the kit. */
 import { readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { KIT, kitText } from '../handout/kit-files.ts';
 import type { BookPart, MarkdownPage } from './page.ts';
 
-/** The readers of a site. Students get no part of the solution. */
-export type Readers = 'everybody' | 'students';
+/** The users of a site. Students get no part of the solution. */
+export type SiteAudience = 'everybody' | 'students';
 
 interface Guides {
   readonly title: string;
@@ -47,8 +47,8 @@ const KIT_ITSELF: Guides = {
 
 const DECISIONS: Guides = { title: 'Decisions', path: 'decisions', files: ['docs/decisions'] };
 
-export function guidesFor(readers: Readers): Promise<readonly BookPart[]> {
-  const guides = readers === 'students' ? [LABS] : [LABS, TEACHING, KIT_ITSELF, DECISIONS];
+export function guidesFor(audience: SiteAudience): Promise<readonly BookPart[]> {
+  const guides = audience === 'students' ? [LABS] : [LABS, TEACHING, KIT_ITSELF, DECISIONS];
   return Promise.all(guides.map(partOf));
 }
 

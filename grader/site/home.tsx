@@ -1,9 +1,9 @@
 /** The home page. */
 import { SITE_NAME } from './frame.tsx';
-import type { Readers } from './guides.ts';
+import type { SiteAudience } from './guides.ts';
 import type { MadePage } from './page.ts';
 
-/** A card on the home page that links one kind of reader to a starting page. */
+/** A card on the home page that links one kind of user to a starting page. */
 interface Door {
   readonly title: string;
   readonly text: string;
@@ -20,7 +20,7 @@ const STORIES: Door = {
   text: 'The figures of the paper as runs: elections, lost leaders, and logs that disagree.',
   to: 'stories/leader-election',
 };
-const DOORS: Readonly<Record<Readers, readonly Door[]>> = {
+const DOORS: Readonly<Record<SiteAudience, readonly Door[]>> = {
   everybody: [
     {
       title: 'Understand it',
@@ -48,8 +48,8 @@ const DOORS: Readonly<Record<Readers, readonly Door[]>> = {
 const SENTENCE =
   'Raft keeps a replicated log alive while servers crash. See why each rule is there.';
 
-export function homeFor(readers: Readers): MadePage {
-  const isForStudents = readers === 'students';
+export function homeFor(audience: SiteAudience): MadePage {
+  const isForStudents = audience === 'students';
   return {
     path: 'index',
     title: SITE_NAME,
@@ -75,7 +75,7 @@ export function homeFor(readers: Readers): MadePage {
           )}
         </p>
         <ul class="doors">
-          {DOORS[readers].map(({ title, text, to }) => (
+          {DOORS[audience].map(({ title, text, to }) => (
             <li key={to}>
               <a href={`${to}.html`}>
                 <b>{title}</b>

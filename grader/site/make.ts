@@ -3,7 +3,7 @@
 import { KIT } from '../handout/kit-files.ts';
 import { type Leak, leaksIn } from '../handout/leaks.ts';
 import { reference } from './chapters/chapters.ts';
-import { guidesFor, type Readers } from './guides.ts';
+import { guidesFor, type SiteAudience } from './guides.ts';
 import { homeFor } from './home.tsx';
 import { buildSite } from './site.ts';
 import { specification } from './specification.tsx';
@@ -26,16 +26,16 @@ interface SiteOptions {
  */
 export async function makeSite(
   out: string,
-  readers: Readers,
+  audience: SiteAudience,
   { mutants, weakenings, hasApi = true, onProgress = () => {} }: SiteOptions = {},
 ): Promise<readonly Leak[]> {
-  const isForStudents = readers === 'students';
+  const isForStudents = audience === 'students';
   const parts = [
     ...(isForStudents ? [] : [await reference(out, onProgress, mutants)]),
-    await storiesFor(readers, out),
+    await storiesFor(audience, out),
     ...(isForStudents ? [] : [await specification(out, onProgress, weakenings)]),
-    ...(await guidesFor(readers)),
+    ...(await guidesFor(audience)),
   ];
-  await buildSite(out, { home: homeFor(readers), parts, hasApi: hasApi && !isForStudents });
+  await buildSite(out, { home: homeFor(audience), parts, hasApi: hasApi && !isForStudents });
   return isForStudents ? await leaksIn(out, KIT) : [];
 }

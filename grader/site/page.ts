@@ -1,4 +1,4 @@
-/** The pages of the book, before they are rendered. */
+/** The pages of the site, before they are rendered. */
 import type { VNode } from 'preact';
 
 export type BookPage = MarkdownPage | MadePage;
@@ -16,7 +16,7 @@ export interface MarkdownPage extends PageHead {
   readonly source: string;
 }
 
-/** A page that is generated for the book. */
+/** A page that is generated for the site. */
 export interface MadePage extends PageHead {
   /** The text for the search index. */
   readonly text: string;

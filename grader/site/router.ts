@@ -2,7 +2,7 @@
 import { type Application, type Reflection, StructureRouter } from 'typedoc';
 import type { BookPage } from './page.ts';
 
-/** Returns a router that puts the pages of the book at their paths, and the API into `api/`. */
+/** Returns a router that puts the pages of the site at their paths, and the API into `api/`. */
 export function routerFor(
   documents: ReadonlyMap<Reflection, BookPage>,
 ): new (

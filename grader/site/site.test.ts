@@ -11,7 +11,7 @@ import { makeSite } from './make.ts';
 import type { MadePage } from './page.ts';
 import { buildSite } from './site.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'raft-lab-book-'));
+const folder = mkdtempSync(join(tmpdir(), 'raft-lab-site-'));
 const everybody = join(folder, 'everybody');
 const students = join(folder, 'students');
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,4 +1,4 @@
-/** Builds the site of the book. TypeDoc is the generator, see docs/decisions/0018-book.md. */
+/** Builds the site. TypeDoc is the generator, see docs/decisions/0018-site.md. */
 import { writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
@@ -20,10 +20,10 @@ import { themeFor } from './theme.ts';
 
 /** The scripts of the site, and their sources. */
 const SCRIPTS = {
-  book: 'site.ts',
+  site: 'site.ts',
   colours: 'colours.ts',
   recorder: 'recorder.tsx',
-  player: 'site-player.tsx',
+  player: 'playground/site-player.tsx',
   worker: 'playground-worker.ts',
 };
 /** The languages in the code blocks of the kit. */
@@ -50,8 +50,8 @@ export async function buildSite(out: string, { home, parts, hasApi }: Book): Pro
       searchInDocuments: true,
       // Recordings are written before the pages that link to them.
       cleanOutputDir: false,
-      theme: 'book',
-      router: 'book',
+      theme: 'site',
+      router: 'site',
     },
     hasApi ? [new TypeDocReader(), new TSConfigReader()] : [],
   );
@@ -64,8 +64,8 @@ export async function buildSite(out: string, { home, parts, hasApi }: Book): Pro
     project,
     parts.flatMap(({ pages }) => pages),
   );
-  app.renderer.defineRouter('book', routerFor(documents));
-  app.renderer.defineTheme('book', themeFor({ home, parts, documents }));
+  app.renderer.defineRouter('site', routerFor(documents));
+  app.renderer.defineTheme('site', themeFor({ home, parts, documents }));
   await app.generateDocs(project, out);
   if (app.logger.hasErrors() || app.logger.hasWarnings()) {
     throw new Error('TypeDoc reported the problems above. Fix the pages that it names.');
@@ -77,7 +77,7 @@ export async function buildSite(out: string, { home, parts, hasApi }: Book): Pro
 async function addAssets(out: string): Promise<void> {
   await build({
     absWorkingDir: KIT,
-    entryPoints: { book: 'grader/site/style/site.css', viewer: 'grader/viewer/style.css' },
+    entryPoints: { site: 'grader/site/style/site.css', viewer: 'grader/viewer/style.css' },
     outdir: resolve(out, 'assets'),
     bundle: true,
     minify: true,

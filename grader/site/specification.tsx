@@ -58,7 +58,7 @@ function textOf(name: string, definitions: Definitions): string {
   return definition.text;
 }
 
-/** The page on which readers change a rule, and the files that it needs. */
+/** The page on which users change a rule, and the files that it needs. */
 async function playgroundPage(out: string): Promise<MadePage> {
   const folder = 'specification/playground';
   await mkdir(join(out, folder), { recursive: true });

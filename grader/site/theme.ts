@@ -26,7 +26,7 @@ export function themeFor({
 ) => DefaultTheme {
   return class extends DefaultTheme {
     override render(event: PageEvent): string {
-      if (!event.isReflectionEvent()) throw new Error(`${event.url} is not a page of the book`);
+      if (!event.isReflectionEvent()) throw new Error(`${event.url} is not a page of the site`);
       const page = event.url === 'index.html' ? home : documents.get(event.model);
       const path = event.url.replace(/\.html$/, '');
       const toRoot = '../'.repeat(path.split('/').length - 1);

@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
-import { buildEngine, buildFile } from '../grade/build.ts';
+import { buildFile, buildProgram } from '../grade/build.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
-import type { Panel, PanelRaft } from './panel.ts';
 import { runStudentTests, type TestRun, type TestRunOptions } from './run-tests.ts';
+import type { TestSubject, TestSubjects } from './test-subjects.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 
@@ -17,11 +17,11 @@ const silent = {
   replace: "setTimer('heartbeat', 100 * heartbeatIntervalMs)",
 };
 
-let engine = '';
-let panel: Panel = { version: 1, rafts: [] };
+let program = '';
+let subjects: TestSubjects = { version: 1, rafts: [] };
 
 beforeAll(async () => {
-  engine = await buildEngine('grader/student-tests/worker.ts');
+  program = await buildProgram('grader/student-tests/worker.ts');
   const right = { id: 'right', kind: 'right', story: 'Right.', bundle: await bundle(REFERENCE) };
   const wrong = {
     id: 'wrong',
@@ -29,7 +29,7 @@ beforeAll(async () => {
     story: 'Wrong.',
     bundle: await bundle(REFERENCE, { edits: [silent] }),
   };
-  panel = { version: 1, rafts: [right, wrong] as readonly PanelRaft[] };
+  subjects = { version: 1, rafts: [right, wrong] as readonly TestSubject[] };
 });
 
 /** The text of a scenario. */
@@ -59,7 +59,7 @@ async function runFiles(
 ): Promise<TestRun> {
   const source = join(await writeSubmission(files), 'mine.ts');
   const { path: tests } = await buildFile(source);
-  return runStudentTests({ panel, engine, tests, source, jobs: 2, ...change });
+  return runStudentTests({ subjects, program, tests, source, jobs: 2, ...change });
 }
 
 describe('a test run', () => {

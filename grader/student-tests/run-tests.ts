@@ -1,5 +1,5 @@
 /**
- * Runs a student's scenarios on every Raft of a panel.
+ * Runs a student's scenarios on every Raft of a subjects.
  *
  * A scenario that throws or does not end is set aside and counts for nothing. The number of threads affects neither
  * which scenarios are set aside nor which Raft the report names.
@@ -9,8 +9,8 @@ import { Worker } from 'node:worker_threads';
 import { defaultJobs } from '../process/capacity.ts';
 import { cannotStart } from '../process/startup.ts';
 import { WorkQueue } from '../process/work-queue.ts';
-import type { Panel, PanelRaft } from './panel.ts';
 import { UnusableFile } from './scenarios.ts';
+import type { TestSubject, TestSubjects } from './test-subjects.ts';
 import type {
   ScenarioName,
   ScenarioResult,
@@ -20,9 +20,9 @@ import type {
 } from './worker-messages.ts';
 
 export interface TestRunOptions {
-  readonly panel: Panel;
+  readonly subjects: TestSubjects;
   /** The built `grader/student-tests/worker.ts`. */
-  readonly engine: string;
+  readonly program: string;
   /** The built file with the student's scenarios. */
   readonly tests: string;
   /** The file from which `tests` was built. Errors name its lines. */
@@ -41,7 +41,7 @@ export interface TestRunOptions {
 export interface SetAside extends ScenarioName {
   /** Describes the error or the endless loop. */
   readonly text: string;
-  /** The id of the first Raft, in the order of the panel, on which this happened. */
+  /** The id of the first Raft, in the order of the subjects, on which this happened. */
   readonly raft: string;
 }
 
@@ -54,24 +54,24 @@ export type Rejection = { readonly scenario: ScenarioName } & Omit<
 export interface TestRun {
   readonly scenarios: readonly ScenarioName[];
   readonly setAside: readonly SetAside[];
-  /** In the order of the panel. */
-  readonly rafts: readonly TestedPanelRaft[];
+  /** In the order of the subjects. */
+  readonly rafts: readonly TestedSubject[];
 }
 
-/** A Raft of the panel and the scenarios that reject it, excluding scenarios that were set aside. */
-export interface TestedPanelRaft {
-  readonly raft: PanelRaft;
+/** A Raft of the subjects and the scenarios that reject it, excluding scenarios that were set aside. */
+export interface TestedSubject {
+  readonly raft: TestSubject;
   readonly rejections: readonly Rejection[];
 }
 
-/** The default `silentMs`: a hundred times longer than any handler in the panel takes. */
+/** The default `silentMs`: a hundred times longer than any handler in the subjects takes. */
 const SILENT_MS = 20_000;
 /** The number of times that the watchdog checks the thread within `silentMs`. */
 const LOOKS = 20;
 
 /** @throws {@link UnusableFile} if the file has no scenarios that can be played. */
 export async function runStudentTests(options: TestRunOptions): Promise<TestRun> {
-  const { panel, test = '', jobs: size = defaultJobs() } = options;
+  const { subjects, test = '', jobs: size = defaultJobs() } = options;
   const workers = new WorkQueue({
     size,
     open: () => new ScenarioWorker(options),
@@ -84,7 +84,7 @@ export async function runStudentTests(options: TestRunOptions): Promise<TestRun>
     const chosen =
       exact.length > 0 ? exact : scenarios.filter(({ id, name }) => `${id} ${name}`.includes(test));
     if (chosen.length === 0) throw new UnusableFile(`no scenario has "${test}" in its name`);
-    return testRunOf(panel, chosen, await playAll(panel, { scenarios, chosen }, workers));
+    return testRunOf(subjects, chosen, await playAll(subjects, { scenarios, chosen }, workers));
   } finally {
     await workers.close();
   }
@@ -92,13 +92,13 @@ export async function runStudentTests(options: TestRunOptions): Promise<TestRun>
 
 interface Played {
   readonly scenario: ScenarioName;
-  readonly raft: PanelRaft;
+  readonly raft: TestSubject;
   readonly result: ScenarioResult;
 }
 
 /** Plays each scenario on each Raft. A scenario with a bug is not played on the remaining Rafts. */
 async function playAll(
-  { rafts }: Panel,
+  { rafts }: TestSubjects,
   { scenarios, chosen }: Record<'scenarios' | 'chosen', readonly ScenarioName[]>,
   workers: WorkQueue<ScenarioWorker>,
 ): Promise<readonly Played[]> {
@@ -116,14 +116,14 @@ async function playAll(
 }
 
 /** Treats a scenario as endless if it exhausts the event or message budget on a right Raft. */
-function endlessIsBroken(result: ScenarioResult, { kind }: PanelRaft): ScenarioResult {
+function endlessIsBroken(result: ScenarioResult, { kind }: TestSubject): ScenarioResult {
   const endless = result.kind === 'rejects' && result.verdict === 'out of budget';
   if (!endless || kind === 'wrong') return result;
   return { kind: 'broken', text: `does not end: ${result.text}` };
 }
 
 function testRunOf(
-  panel: Panel,
+  subjects: TestSubjects,
   scenarios: readonly ScenarioName[],
   played: readonly Played[],
 ): TestRun {
@@ -137,7 +137,7 @@ function testRunOf(
     const { kind: _, ...rejection } = result;
     return [{ raft, rejection: { scenario, ...rejection } }];
   });
-  const rafts = panel.rafts.map((raft) => {
+  const rafts = subjects.rafts.map((raft) => {
     const own = rejections.filter((one) => one.raft === raft);
     return { raft, rejections: own.map(({ rejection }) => rejection) };
   });
@@ -156,12 +156,12 @@ class ScenarioWorker {
 
   /** Starts the thread and returns the scenarios in the file. */
   async open(): Promise<readonly ScenarioName[]> {
-    const { tests, source, panel, engine, isDetailed = false } = this.#options;
+    const { tests, source, subjects, program, isDetailed = false } = this.#options;
     const beacon = new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT);
-    const bundles = panel.rafts.map(({ bundle }) => bundle);
+    const bundles = subjects.rafts.map(({ bundle }) => bundle);
     const data: WorkerData = { tests, source, bundles, beacon, isDetailed };
     this.#beacon = new Int32Array(beacon);
-    const worker = new Worker(engine, { workerData: data, execArgv: ['--enable-source-maps'] });
+    const worker = new Worker(program, { workerData: data, execArgv: ['--enable-source-maps'] });
     this.#worker = worker;
     worker.on('error', () => {}); // #answer handles it
     worker.on('exit', () => {
@@ -171,7 +171,7 @@ class ScenarioWorker {
     if (typeof answer === 'string') {
       // The thread sets the beacon before it loads the student's file.
       if (this.#beacon[0] === 0)
-        throw cannotStart('a worker', engine, `it ${answer.split('\n')[0]}`);
+        throw cannotStart('a worker', program, `it ${answer.split('\n')[0]}`);
       throw new UnusableFile(`it ${answer} while it loads`);
     }
     if (answer.kind === 'unusable') throw new UnusableFile(answer.text);

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { Painter } from '../report/terminal.ts';
-import type { PanelRaft } from './panel.ts';
-import type { Rejection, TestedPanelRaft } from './run-tests.ts';
+import type { Rejection, TestedSubject } from './run-tests.ts';
 import { scoreLines, scoreOf, testRunLines } from './score.ts';
+import type { TestSubject } from './test-subjects.ts';
 
 const T1 = { id: 'T.1', name: 'first' };
 const T2 = { id: 'T.2', name: 'second' };
 
 function tested(
   id: string,
-  kind: PanelRaft['kind'],
+  kind: TestSubject['kind'],
   ...by: readonly (typeof T1)[]
-): TestedPanelRaft {
+): TestedSubject {
   const bundle = { name: id, code: '', sourceMap: '', insertions: [] };
   const rejections = by.map((scenario): Rejection => {
     return { scenario, seed: 3, verdict: 'wrong', rule: 'a-rule', text: 'seen', steps: [] };

@@ -1,6 +1,6 @@
 /** The points of a test run, and the lines that report it. */
 import type { Painter } from '../report/terminal.ts';
-import type { Rejection, TestedPanelRaft, TestRun } from './run-tests.ts';
+import type { Rejection, TestedSubject, TestRun } from './run-tests.ts';
 
 /** The points that each rejected right Raft costs. */
 const REJECTION_COSTS = 10;
@@ -41,7 +41,7 @@ export function scoreLines(run: TestRun, paint: Painter): string[] {
   ];
 }
 
-function isRejected({ rejections }: TestedPanelRaft): boolean {
+function isRejected({ rejections }: TestedSubject): boolean {
   return rejections.length > 0;
 }
 
@@ -50,7 +50,7 @@ const WORDS = {
   right: { passed: 'accepted', failed: 'REJECTED' },
 } as const;
 
-function raftLines({ raft, rejections }: TestedPanelRaft, paint: Painter): string[] {
+function raftLines({ raft, rejections }: TestedSubject, paint: Painter): string[] {
   const [first] = rejections;
   const expected = (raft.kind === 'wrong') === (first !== undefined);
   const word = WORDS[raft.kind][first === undefined ? 'passed' : 'failed'];

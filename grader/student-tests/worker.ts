@@ -1,5 +1,5 @@
 /**
- * A worker thread that plays a student's scenarios on the Rafts of a panel.
+ * A worker thread that plays a student's scenarios on the test subjects.
  *
  * It checks no properties. A scenario finds only the faults that it explicitly tests for.
  */

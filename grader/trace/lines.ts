@@ -78,7 +78,12 @@ export class LineWriter {
     const text = textOfState(before, state);
     this.#states.set(server, state);
     return {
-      ...{ kind, n, at, server, input, sentAt },
+      kind,
+      n,
+      at,
+      server,
+      input,
+      sentAt,
       ...text,
       effects: event.effects.map((effect) => this.#effectLine(server, effect)),
       ...(changedFrom === startOfChange(text) ? {} : { changedFrom }),
@@ -131,8 +136,17 @@ export class LineReader {
     const effects = line.effects.map((effect) => this.#effectOf(server, effect));
     const { changedFrom = startOfChange(line) } = line;
     return {
-      ...{ kind, n, at, server, input, sentAt },
-      ...{ before, state, effects, changedFrom, crashed },
+      kind,
+      n,
+      at,
+      server,
+      input,
+      sentAt,
+      before,
+      state,
+      effects,
+      changedFrom,
+      crashed,
     };
   }
 

@@ -46,8 +46,12 @@ it.each(['2C.1', '2D.5'])('leaves all servers of %s as they are', async (id) => 
 
 it('keeps a partition and a pause until they end', () => {
   const run: RunInfo = {
-    ...{ scenario: 'cluster', seed: 1, attempt: 1 },
-    ...{ servers: ['s1', 's2'], puppets: [], initial: ['s1', 's2'] },
+    scenario: 'cluster',
+    seed: 1,
+    attempt: 1,
+    servers: ['s1', 's2'],
+    puppets: [],
+    initial: ['s1', 's2'],
   };
   const changes: readonly WorldChange[] = [
     { type: 'links', cut: [['s1', 's2']] },

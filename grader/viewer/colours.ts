@@ -1,4 +1,4 @@
-/** Gives a page of the viewer the colours that the reader chose for the site. */
+/** Gives a page of the viewer the colours that the user chose for the site. */
 
 /** The `localStorage` key under which TypeDoc stores the choice. */
 const CHOICE = 'tsd-theme';
@@ -9,5 +9,5 @@ function choose(): void {
 }
 
 choose();
-// This page is in an iframe, and the reader chooses the colours in the parent page.
+// This page is in an iframe, and the user chooses the colours in the parent page.
 addEventListener('storage', choose);

@@ -1,4 +1,4 @@
-/** The script of the book's pages. All of them can be read without it. */
+/** The script of the site's pages. All of them can be read without it. */
 
 /** Loads the search index on first use, because it is the largest file on the site. */
 function loadSearchIndex(): void {

@@ -4,7 +4,7 @@
  */
 import type { World } from '../../grader/index.ts';
 import { cluster, take, without } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { leaderHint, leaderStays, majorityElects, splitVotesAreRare } from './rules.ts';
 import { agreement, mustKeepLeader, type Reign, settled } from './stage.ts';
 
@@ -18,7 +18,7 @@ function mustKeepAndKnowLeader(world: World, reign: Reign, ms: number): void {
   }
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 3,
   seeds: 5,
@@ -26,7 +26,7 @@ const usual: Usual = {
   setup: cluster(5),
 };
 
-export const elections = scenarios(usual, {
+export const elections = scenarios(defaults, {
   '2A.1': {
     name: 'initial-election',
     title: 'Three servers elect a leader, and an idle cluster keeps it',

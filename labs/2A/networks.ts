@@ -4,7 +4,7 @@
  */
 import type { World } from '../../grader/index.ts';
 import { aLeader, cluster, replaceLeader, without } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { messageBudget } from './rules.ts';
 import { agreement, mustKeepLeader, settled } from './stage.ts';
 
@@ -42,7 +42,7 @@ function cutLinks(world: World): void {
   random.pick(choices)();
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 2,
   seeds: 5,
@@ -50,7 +50,7 @@ const usual: Usual = {
   setup: cluster(3),
 };
 
-export const networks = scenarios(usual, {
+export const networks = scenarios(defaults, {
   '2A.30': {
     name: 'one-way-links',
     title:

@@ -1,7 +1,7 @@
 /** One real server is a candidate, and puppets vote. It must count the right votes, and needs a majority. */
 import { oneAmongPuppets, QUIET } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, DEADLINE, type RealServer } from '../stage.ts';
 import { candidatesBeginTerms, majorityElects, timeoutsAreRandom } from './rules.ts';
 import { follows, startsElection } from './stage.ts';
@@ -39,7 +39,7 @@ function mustWaitAtRandom(server: RealServer): void {
   world.wrong(timeoutsAreRandom, seen);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 2,
   seeds: 3,
@@ -47,7 +47,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(5),
 };
 
-export const puppetCounting = scenarios(usual, {
+export const puppetCounting = scenarios(defaults, {
   '2A.16': {
     name: 'a-majority-and-not-one-less',
     title:

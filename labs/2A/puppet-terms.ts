@@ -1,7 +1,7 @@
 /** One real server receives requests and replies of older and newer terms. */
 import { oneAmongPuppets, take } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import {
   ALL_HEARD,
   amongPuppets,
@@ -63,7 +63,7 @@ function mustNameLeader(server: RealServer, ms: number): void {
   });
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 3,
@@ -71,7 +71,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(5),
 };
 
-export const puppetTerms = scenarios(usual, {
+export const puppetTerms = scenarios(defaults, {
   '2A.20': {
     name: 'candidate-meets-leader',
     title: 'A candidate that hears the leader of its term follows it',

@@ -1,11 +1,11 @@
 /** One real server votes, and puppets are the candidates. It must grant and deny the right votes. */
 import { oneAmongPuppets, QUIET } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets } from '../stage.ts';
 import { freeVoteIsGranted } from './rules.ts';
 import { mustStayLeader, startsElection, votesFor } from './stage.ts';
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 3,
@@ -13,7 +13,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(3),
 };
 
-export const puppetVotes = scenarios(usual, {
+export const puppetVotes = scenarios(defaults, {
   '2A.11': {
     name: 'one-vote-per-term',
     title: 'A server votes for one candidate per term, even if requests are late or repeated',

@@ -3,7 +3,7 @@ import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { awkwardCluster, cluster, take, without } from '../clusters.ts';
 import { Puppet } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { majorityElects } from './rules.ts';
 import { agreement, mustKeepLeader, settled } from './stage.ts';
 
@@ -35,7 +35,7 @@ function evenCluster(world: World): void {
   settled(world, without(world, leader));
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 5,
@@ -43,7 +43,7 @@ const usual: Usual = {
   setup: cluster(4),
 };
 
-export const sizes = scenarios(usual, {
+export const sizes = scenarios(defaults, {
   '2A.6': {
     name: 'cluster-of-one',
     title: 'The only server of a cluster becomes its leader',

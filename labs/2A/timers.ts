@@ -6,12 +6,12 @@
  */
 import { oneAmongPuppets } from '../clusters.ts';
 import { heartbeatsAreRegular } from '../rules.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending } from '../stage.ts';
 import { votingResetsTimer } from './rules.ts';
 import { follows, mustFollow, mustStayLeader, votesFor } from './stage.ts';
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 2,
   seeds: 3,
@@ -19,7 +19,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(5),
 };
 
-export const timers = scenarios(usual, {
+export const timers = scenarios(defaults, {
   '2A.25': {
     name: 'heartbeats-keep-the-peace',
     title: 'A follower that hears its leader never starts an election',

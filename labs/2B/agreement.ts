@@ -20,7 +20,7 @@ import {
   take,
   without,
 } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { majorityCommits } from './rules.ts';
 
 /** Commands with a common prefix. */
@@ -49,7 +49,7 @@ export function mustNotApply(
   });
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 2,
   seeds: 5,
@@ -57,7 +57,7 @@ const usual: Usual = {
   setup: cluster(3),
 };
 
-export const agreement = scenarios(usual, {
+export const agreement = scenarios(defaults, {
   '2B.1': {
     name: 'basic-agree',
     title: 'All servers apply three commands, even if no other command follows the last one',

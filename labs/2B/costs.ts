@@ -1,7 +1,7 @@
 /** The number of messages and bytes that commands take. */
 import type { Random, Setup } from '../../grader/index.ts';
 import { aLeader, allAgree, cluster } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { byteBudget, messageBudget } from './rules.ts';
 
 /** Three servers in a network in which each message takes one or two milliseconds. */
@@ -9,7 +9,7 @@ export function fastCluster(random: Random): Setup {
   return { ...cluster(3)(random), weather: { delay: [1, 2] } };
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'efficiency',
   points: 1,
   seeds: 3,
@@ -17,7 +17,7 @@ const usual: Usual = {
   setup: cluster(3),
 };
 
-export const costs = scenarios(usual, {
+export const costs = scenarios(defaults, {
   '2B.48': {
     name: 'message-count',
     title: 'A burst of twelve commands takes few messages per command and follower',

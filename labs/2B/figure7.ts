@@ -7,7 +7,7 @@
 import type { LogEntry } from '../../skeleton/contract/index.ts';
 import { oneAmongPuppets, take } from '../clusters.ts';
 import { logOf, type Puppet } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, type RealServer, sameLog } from '../stage.ts';
 
 /** The log of the leader of term 8. */
@@ -67,7 +67,7 @@ function mustBeRepaired(server: RealServer, leader: Puppet): void {
   server.mustHaveLogOf(leader);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 1,
   seeds: 3,
@@ -92,7 +92,7 @@ function followerOf(name: keyof typeof LOGS, differs: string) {
   };
 }
 
-export const figure7 = scenarios(usual, {
+export const figure7 = scenarios(defaults, {
   '2B.21': { ...followerOf('a', 'lacks the last entry'), sometimes: ['applied'] },
   '2B.22': { ...followerOf('b', 'lacks six entries'), sometimes: ['applied'] },
   '2B.23': followerOf('c', 'has one extra entry of term 6'),

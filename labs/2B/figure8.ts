@@ -4,7 +4,7 @@
  */
 import { accepts, hasApplied, oneAmongPuppets, take } from '../clusters.ts';
 import { logOf } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, comes, isAppend, Limits, type RealServer, sameLog } from '../stage.ts';
 import { leaderStays, ownTermCommits } from './rules.ts';
 
@@ -47,7 +47,7 @@ function reachesStepC(server: RealServer, limits: Limits): StepC {
   return { index, allowNewEntries };
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 2,
   seeds: 4,
@@ -55,7 +55,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(3, 5),
 };
 
-export const newLeaders = scenarios(usual, {
+export const newLeaders = scenarios(defaults, {
   '2B.37': {
     name: 'figure-8',
     title: 'A leader does not commit entries of older terms by counting replicas',

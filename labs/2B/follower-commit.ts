@@ -5,7 +5,7 @@
 import type { AppendEntriesResponse } from '../../skeleton/contract/index.ts';
 import { oneAmongPuppets } from '../clusters.ts';
 import { type Append, logOf, type Puppet } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, expectWhileSending, type RealServer } from '../stage.ts';
 import { matchIndexAsShown, onlyCommittedIsApplied } from './rules.ts';
 
@@ -40,7 +40,7 @@ function isForThree({ success, matchIndex }: AppendEntriesResponse): boolean {
 
 type LogStretch = Pick<Append, 'prevLogIndex' | 'count'>;
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 2,
   seeds: 3,
@@ -48,7 +48,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(5),
 };
 
-export const followerCommits = scenarios(usual, {
+export const followerCommits = scenarios(defaults, {
   '2B.17': {
     name: 'old-tail-is-not-committed',
     title: 'A follower commits only entries that a request has shown to match the leader’s log',

@@ -6,7 +6,7 @@
  */
 import { oneAmongPuppets, QUIET } from '../clusters.ts';
 import { logOf } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, type RealServer } from '../stage.ts';
 import { leaderIsHeard, matchIndexAsShown, onlyLeadersAccept } from './rules.ts';
 
@@ -17,7 +17,7 @@ function mustReject(server: RealServer): void {
   world.wrong(onlyLeadersAccept, `${id} is ${role} of term ${currentTerm}, and accepts a command`);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 2,
   seeds: 3,
@@ -25,7 +25,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(5),
 };
 
-export const follower = scenarios(usual, {
+export const follower = scenarios(defaults, {
   '2B.10': {
     name: 'late-append-deletes-nothing',
     title: 'Late requests with older entries, or with none, delete nothing',

@@ -5,7 +5,7 @@
  */
 import { nameOf, type World } from '../../grader/index.ts';
 import { accepts, awkwardCluster, firstIsReal, oneAmongPuppets } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, comes, Limits, type RealServer } from '../stage.ts';
 import { majorityCommits } from './rules.ts';
 
@@ -63,7 +63,7 @@ function leadsTwice(isLate: boolean): (world: World) => void {
   });
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 2,
   seeds: 4,
@@ -71,7 +71,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(3, 5),
 };
 
-export const leader = scenarios(usual, {
+export const leader = scenarios(defaults, {
   '2B.31': {
     name: 'exactly-a-majority',
     title: 'A leader commits an entry once a majority, counting the leader, has it, and not before',
@@ -80,7 +80,7 @@ export const leader = scenarios(usual, {
       commit it without waiting for the others. This finds counts that are off by one, that leave out the leader or that
       count replies instead of servers, and majorities of n/2.`,
     seeds: 8,
-    sometimes: [...usual.sometimes, 'duplicated'],
+    sometimes: [...defaults.sometimes, 'duplicated'],
     setup: oneAmongPuppets(3, 4, 4, 5, 6, 7),
     play: amongPuppets((world, server) => {
       for (const { id } of server.peers) world.network.linkWeather(id, server.id, { duplicate: 1 });
@@ -228,7 +228,7 @@ export const leader = scenarios(usual, {
       must commit only what a majority has, and in the end all logs must be equal.`,
     points: 1,
     seeds: 6,
-    sometimes: [...usual.sometimes, 'duplicated'],
+    sometimes: [...defaults.sometimes, 'duplicated'],
     setup: oneAmongPuppets(3, 4, 5),
     play: amongPuppets((world, server) => {
       const end = server.leadsWithEqualLogs();

@@ -3,7 +3,7 @@ import type { Proposal, World } from '../../grader/index.ts';
 import type { Json } from '../../skeleton/contract/index.ts';
 import { aLeader, allAgree, cluster, oneAmongPuppets } from '../clusters.ts';
 import { heartbeatsAreRegular } from '../rules.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, OFTEN } from '../stage.ts';
 import { commandsAreData, loadDeposesNobody } from './rules.ts';
 
@@ -43,7 +43,7 @@ function brief(command: Json): string {
   return text.length <= 60 ? text : `${text.slice(0, 59)}…`;
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 1,
   seeds: 3,
@@ -51,7 +51,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(3, 5),
 };
 
-export const load = scenarios(usual, {
+export const load = scenarios(defaults, {
   '2B.61': {
     name: 'steady-load',
     title: 'A leader remains leader while a command arrives every ten milliseconds',

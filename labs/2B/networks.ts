@@ -11,7 +11,7 @@ import {
   take,
   without,
 } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 
 /** An upper bound on message delays in this file, in milliseconds. */
 const ALL_ARRIVED = 2_500;
@@ -50,7 +50,7 @@ function cutLinks(world: World): void {
   random.pick(choices)();
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 1,
   seeds: 4,
@@ -58,7 +58,7 @@ const usual: Usual = {
   setup: cluster(5),
 };
 
-export const networks = scenarios(usual, {
+export const networks = scenarios(defaults, {
   '2B.51': {
     name: 'mute-leader',
     title: 'A leader whose messages are lost is replaced, and nobody applies its new command',

@@ -13,7 +13,7 @@ import {
   take,
   without,
 } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { comes, isAppend } from '../stage.ts';
 import { mustNotApply } from './agreement.ts';
 import { fastCluster } from './costs.ts';
@@ -72,7 +72,7 @@ function mustSendAgain(
   );
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 1,
   seeds: 3,
@@ -80,7 +80,7 @@ const usual: Usual = {
   setup: cluster(3),
 };
 
-export const progress = scenarios(usual, {
+export const progress = scenarios(defaults, {
   '2B.42': {
     name: 'one-server-and-two',
     title: 'A server commits alone in a cluster of one, but not in a cluster of two',

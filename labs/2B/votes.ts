@@ -5,7 +5,7 @@
 import type { LogEntry } from '../../skeleton/contract/index.ts';
 import { oneAmongPuppets, QUIET, take } from '../clusters.ts';
 import { logOf, type Puppet } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, type RealServer } from '../stage.ts';
 import { requestNamesLastEntry } from './rules.ts';
 
@@ -27,7 +27,7 @@ function getsVote(server: RealServer, candidate: Puppet, log: readonly LogEntry[
   return candidate.hasVote();
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 2,
   seeds: 3,
@@ -35,7 +35,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(5),
 };
 
-export const votes = scenarios(usual, {
+export const votes = scenarios(defaults, {
   '2B.28': {
     name: 'refuses-older-logs',
     title: 'A server denies its vote to candidates whose logs are less up-to-date than its own',

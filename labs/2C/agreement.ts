@@ -6,7 +6,7 @@
  * replaced even if all servers were down in between.
  */
 import { aLeader, allAgree, anyCluster, cluster, hasApplied, take, without } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { allHaveApplied, crashAll, powerCycle, restart, restartAll, upServers } from './stage.ts';
 
 function ordersOf<T>(items: readonly T[]): T[][] {
@@ -29,7 +29,7 @@ const ODD_COMMANDS = [
   '2026-01-01T00:00:00.000Z',
 ] as const;
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 4,
@@ -37,7 +37,7 @@ const usual: Usual = {
   setup: cluster(3),
 };
 
-export const agreement = scenarios(usual, {
+export const agreement = scenarios(defaults, {
   '2C.1': {
     name: 'persist-1',
     title: 'No command is lost when all servers, the leader, or a follower crash and restart',

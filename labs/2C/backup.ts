@@ -13,7 +13,7 @@ import {
 } from '../clusters.ts';
 import { CONFLICTS, countRejections, proposeMany, REJECTIONS_MAX } from '../fast-backup.ts';
 import { fastBackup } from '../rules.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { crashAll, powerCycle, restart, restartAll } from './stage.ts';
 
 /** The leader restarts, and one of these servers becomes leader of a newer term. */
@@ -57,7 +57,7 @@ function mustNeedFewRejections(world: World, { count, ownTerm }: Conflict): void
   world.wrong(fastBackup, seen);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 1,
   seeds: 3,
@@ -65,7 +65,7 @@ const usual: Usual = {
   setup: cluster(3),
 };
 
-const efficiency: Usual = {
+const efficiency: ScenarioDefaults = {
   kind: 'efficiency',
   points: 2,
   seeds: 3,
@@ -73,7 +73,7 @@ const efficiency: Usual = {
   setup: (random) => ({ ...cluster(3)(random), weather: { loss: random.pick([0, 0.1]) } }),
 };
 
-export const backup = scenarios(usual, {
+export const backup = scenarios(defaults, {
   '2C.34': {
     ...efficiency,
     name: 'fast-backup',
@@ -93,7 +93,7 @@ export const backup = scenarios(usual, {
     title: 'A server that missed 100 commands gets them, although one message in five is lost',
     story: `A server is down while 100 commands are committed. When it restarts, requests and replies are lost,
       duplicated and late. It must still have the whole log within 20 seconds.`,
-    sometimes: [...usual.sometimes, 'lost', 'duplicated'],
+    sometimes: [...defaults.sometimes, 'lost', 'duplicated'],
     setup: anyCluster(3, 5),
     play(world) {
       world.agree('all');

@@ -6,7 +6,7 @@
  */
 import { oneAmongPuppets, QUIET, take } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, comes, type RealServer, sameLog } from '../stage.ts';
 import { freeVoteIsGranted } from './rules.ts';
 import {
@@ -86,7 +86,7 @@ const REQUESTS = [
   { lacks: 0, adds: 1, prevLogIndex: () => 0 }, // the whole log
 ];
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 3,
@@ -94,7 +94,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(3, 5),
 };
 
-export const boundaries = scenarios(usual, {
+export const boundaries = scenarios(defaults, {
   '2C.15': {
     name: 'crash-in-an-election',
     title: 'A candidate that crashes at any point in its election does not vote for a rival',
@@ -186,7 +186,7 @@ export const boundaries = scenarios(usual, {
       first stores its shortened log, and then the new entries, its disk has neither the old nor the new entries in
       between.`,
     points: 4,
-    sometimes: [...usual.sometimes, 'truncated', 'refused'],
+    sometimes: [...defaults.sometimes, 'truncated', 'refused'],
     setup: oneAmongPuppets(5),
     play: amongPuppets((world, server) => {
       for (const { lacks, adds, prevLogIndex } of REQUESTS) {

@@ -1,7 +1,7 @@
 /** Clusters in which servers crash and restart all the time, while clients send commands. */
 import type { World } from '../../grader/index.ts';
 import { allAgree, anyCluster, cluster, hasApplied, without } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { allHaveApplied, crashAll, powerCycle, restart, restartAll, upServers } from './stage.ts';
 
 /** Three clients send commands to any server that accepts them. Returns the commands that were applied somewhere. */
@@ -96,7 +96,7 @@ function allRecover(world: World): void {
   restartAll(world);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 4,
@@ -104,7 +104,7 @@ const usual: Usual = {
   setup: cluster(5),
 };
 
-export const churns = scenarios(usual, {
+export const churns = scenarios(defaults, {
   '2C.12': {
     name: 'churn',
     title: 'No applied command is lost while servers are partitioned, crash and restart',
@@ -119,7 +119,7 @@ export const churns = scenarios(usual, {
       'No applied command is lost even if the network also loses, duplicates and delays messages',
     story: `As in 2C.12, servers crash and restart. Messages are lost, duplicated or late. So a server that forgot a
       promise in its crash may get an old message that makes it break the promise.`,
-    sometimes: [...usual.sometimes, 'lost', 'duplicated'],
+    sometimes: [...defaults.sometimes, 'lost', 'duplicated'],
     setup: (random) => ({
       ...cluster(5)(random),
       weather: { loss: 0.1, duplicate: 0.1, delay: [1, 27], late: 0.05, lateDelay: [100, 1_500] },

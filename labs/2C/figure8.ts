@@ -8,7 +8,7 @@ import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { accepts, aLeader, allAgree, cluster, downServers, take, without } from '../clusters.ts';
 import { waitForDisk } from '../disk.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { comes, endOf, isAppend } from '../stage.ts';
 import { ownTermCommits } from './rules.ts';
 import { allHaveApplied, restart, restartAll, upServers } from './stage.ts';
@@ -76,7 +76,7 @@ function isPartitioned(world: World, server: ServerId): boolean {
   return without(world, server).every((other) => !world.network.linked(server, other));
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 5,
@@ -84,7 +84,7 @@ const usual: Usual = {
   setup: cluster(5),
 };
 
-export const figure8 = scenarios(usual, {
+export const figure8 = scenarios(defaults, {
   '2C.8': {
     name: 'figure-8-d',
     title: 'An entry of an older term on three of five disks is not committed, and can be replaced',

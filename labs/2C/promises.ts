@@ -2,7 +2,7 @@
 import { nameOf } from '../../grader/index.ts';
 import { awkwardCluster, firstIsReal, oneAmongPuppets, take } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, Limits, type RealServer } from '../stage.ts';
 import { freeVoteIsGranted, promisesSurvive, replacedStaysReplaced } from './rules.ts';
 import {
@@ -65,7 +65,7 @@ const WAYS_TO_LEARN: readonly ((puppet: Puppet, term: number, server: RealServer
   },
 ];
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 4,
@@ -73,7 +73,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(5),
 };
 
-export const promises = scenarios(usual, {
+export const promises = scenarios(defaults, {
   '2C.23': {
     name: 'vote-survives',
     title: 'After a restart, a server denies its vote to another candidate of the same term',

@@ -10,7 +10,7 @@ import {
   QUIET,
 } from '../clusters.ts';
 import { journal } from '../journal.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, comes, isAppend, type RealServer } from '../stage.ts';
 import { startsAsFollower } from './rules.ts';
 import { crashAll, followsWithEqualLogs, powerCycle, restartAll } from './stage.ts';
@@ -66,7 +66,7 @@ function oneCrashesIn(world: World, handler: string, effects: number): boolean {
   return isDone();
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 4,
@@ -74,7 +74,7 @@ const usual: Usual = {
   setup: oneAmongPuppets(3, 5),
 };
 
-export const restarts = scenarios(usual, {
+export const restarts = scenarios(defaults, {
   '2C.30': {
     name: 'applies-again-in-order',
     title: 'A restarted server applies nothing until it hears a leader, and then starts at index 1',

@@ -4,7 +4,7 @@
  */
 import type { World } from '../../grader/index.ts';
 import { aLeader, without } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { agreeOn, allServicesAgree, burst, compacting, requireShortLogs } from './stage.ts';
 
 /** One of three servers is away until the others have discarded entries that it needs. Then it must get a snapshot. */
@@ -28,12 +28,12 @@ function oneNeedsSnapshot(away: 'partitioned' | 'crashed'): (world: World) => vo
   };
 }
 
-const compactingUnderLoss: Usual['setup'] = (random) => ({
+const compactingUnderLoss: ScenarioDefaults['setup'] = (random) => ({
   ...compacting(3)(random),
   weather: { loss: 0.1, delay: [0, 27] },
 });
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 2,
   seeds: 3,
@@ -41,7 +41,7 @@ const usual: Usual = {
   setup: compacting(3),
 };
 
-export const agreement = scenarios(usual, {
+export const agreement = scenarios(defaults, {
   '2D.1': {
     name: 'snapshot-basic',
     title:

@@ -2,7 +2,7 @@
 
 import { commandsOf, type Puppet } from '../puppets.ts';
 import { diskIsWhole } from '../rules.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, type RealServer } from '../stage.ts';
 import { sameState, suffixStays } from './rules.ts';
 import { applies, mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
@@ -32,7 +32,7 @@ function restartIfDown(server: RealServer, leader: Puppet): void {
   world.wrong(sameState, seen);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 3,
@@ -40,7 +40,7 @@ const usual: Usual = {
   setup: oneWithService(3, 5),
 };
 
-export const crashes = scenarios(usual, {
+export const crashes = scenarios(defaults, {
   '2D.28': {
     name: 'crash-while-installing',
     title: 'A server recovers from a crash at any moment while it installs a snapshot',

@@ -1,7 +1,7 @@
 /** The last entry in a snapshot, and the first one after it. */
 import { snapshotIndex } from '../../grader/index.ts';
 import { aLeader, without } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, comes } from '../stage.ts';
 import { acceptSnapshot, mustBringUpToDate, mustSendSnapshot } from './leader.ts';
 import { snapshotOnlyWhenGone } from './rules.ts';
@@ -13,7 +13,7 @@ import {
   oneWithService,
 } from './stage.ts';
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 2,
   seeds: 3,
@@ -21,7 +21,7 @@ const usual: Usual = {
   setup: oneWithService(3, 5),
 };
 
-export const edges = scenarios(usual, {
+export const edges = scenarios(defaults, {
   '2D.32': {
     name: 'reply-ends-with-the-snapshot',
     title: 'The reply to a snapshot acknowledges no entry after the snapshot',

@@ -7,7 +7,7 @@
 import type { Snapshot } from '../../skeleton/contract/index.ts';
 import { QUIET } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, type RealServer } from '../stage.ts';
 import {
   conflictGoes,
@@ -60,7 +60,7 @@ function mustHintBehindSnapshot(server: RealServer, leader: Puppet, prevLogIndex
   }
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 3,
@@ -68,7 +68,7 @@ const usual: Usual = {
   setup: oneWithService(3, 5),
 };
 
-export const follower = scenarios(usual, {
+export const follower = scenarios(defaults, {
   '2D.9': {
     name: 'snapshot-instead-of-a-log',
     title: 'A server with an empty log installs a snapshot, and then stores the entries after it',

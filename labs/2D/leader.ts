@@ -7,7 +7,7 @@
 import type { InstallSnapshotRequest, LogEntry } from '../../skeleton/contract/index.ts';
 import { QUIET } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, comes, DEADLINE, type RealServer } from '../stage.ts';
 import { oldLeaderInstallsNothing, snapshotIsWhole } from './rules.ts';
 import { mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
@@ -59,7 +59,7 @@ export function mustBringUpToDate(server: RealServer, puppet: Puppet): void {
   world.expect(`${puppet.id} gets all entries after the snapshot`, () => puppet.lastIndex >= end);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 4,
@@ -67,7 +67,7 @@ const usual: Usual = {
   setup: oneWithService(3, 5),
 };
 
-export const leader = scenarios(usual, {
+export const leader = scenarios(defaults, {
   '2D.23': {
     name: 'leader-sends-its-snapshot',
     title:

@@ -5,7 +5,7 @@ import { aLeader, aLeaderAmong, cluster, replaceLeader, without } from '../clust
 import { CONFLICTS, countRejections, proposeMany, REJECTIONS_MAX } from '../fast-backup.ts';
 import { journal } from '../journal.ts';
 import { fastBackup } from '../rules.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets } from '../stage.ts';
 import { suffixStays } from './rules.ts';
 import { allServicesAgree, applies, mustHaveJournalOf, oneWithService } from './stage.ts';
@@ -18,7 +18,7 @@ function nextLeader(world: World, among = world.servers): ServerId {
   return aLeaderAmong(world, among, currentTerm);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 1,
   seeds: 3,
@@ -26,7 +26,7 @@ const usual: Usual = {
   setup: oneWithService(3, 5),
 };
 
-export const longLogs = scenarios(usual, {
+export const longLogs = scenarios(defaults, {
   '2D.49': {
     name: 'long-suffix-stays',
     title: 'A server keeps all entries after a snapshot, even if there are hundreds',

@@ -3,7 +3,7 @@ import { snapshotIndex } from '../../grader/index.ts';
 import type { LogEntry, Snapshot } from '../../skeleton/contract/index.ts';
 import { QUIET } from '../clusters.ts';
 import { logOf } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, DEADLINE, expectWhileSending, OFTEN } from '../stage.ts';
 import {
   acceptSnapshot,
@@ -16,7 +16,7 @@ import { applies, mustHaveInstalled, mustHaveJournalOf, oneWithService } from '.
 /** More entries than a 32-bit integer can count. */
 const LONG_AGO = 5_000_000_000;
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 1,
   seeds: 3,
@@ -24,7 +24,7 @@ const usual: Usual = {
   setup: oneWithService(3, 5),
 };
 
-export const requests = scenarios(usual, {
+export const requests = scenarios(defaults, {
   '2D.39': {
     name: 'silence-after-a-snapshot',
     title: 'A server whose leader falls silent after a snapshot starts an election',

@@ -1,7 +1,7 @@
 /** A server that hears from no leader starts an election, whatever its last input was. */
 import { inTurns, QUIET } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, OFTEN, type RealServer } from '../stage.ts';
 import { oneWithService } from './stage.ts';
 
@@ -71,7 +71,7 @@ const LAST: Readonly<Record<string, (server: RealServer, peer: Puppet, empty: Pu
   },
 };
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 1,
   seeds: ROLES.length * Object.keys(LAST).length,
@@ -79,7 +79,7 @@ const usual: Usual = {
   setup: oneWithService(5),
 };
 
-export const silence = scenarios(usual, {
+export const silence = scenarios(defaults, {
   '2D.48': {
     name: 'silence-after-anything',
     title: 'A server that hears from no leader starts an election, whatever its last input was',

@@ -6,7 +6,7 @@ import { Clients } from '../clients.ts';
 import { anyCluster, downServers, without } from '../clusters.ts';
 import { kv } from '../kv.ts';
 import { linearizable } from '../linearizable.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { allServicesAgree } from './stage.ts';
 
 /** An upper bound on message delays in this file, in milliseconds. */
@@ -71,7 +71,7 @@ function allRecover(world: World): void {
   for (const server of downServers(world)) world.restart(server);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 4,
   seeds: 10,
@@ -79,7 +79,7 @@ const usual: Usual = {
   setup: storeWithFailures,
 };
 
-export const swarms = scenarios(usual, {
+export const swarms = scenarios(defaults, {
   '2D.31': {
     name: 'swarm',
     title:

@@ -5,7 +5,7 @@ import { snapshotIndex } from '../../grader/index.ts';
 import { aLeader, without } from '../clusters.ts';
 import { EVERY_SINGLE, EVERY_TENTH } from '../journal.ts';
 import { heartbeatsAreRegular } from '../rules.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, type RealServer } from '../stage.ts';
 import { onlyAppliedIsTaken } from './rules.ts';
 import {
@@ -27,7 +27,7 @@ function mustTake(server: RealServer, index: number): void {
   world.expect(what, () => snapshotIndex(server.state) === index);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 3,
@@ -35,7 +35,7 @@ const usual: Usual = {
   setup: oneWithService(3, 5),
 };
 
-export const taking = scenarios(usual, {
+export const taking = scenarios(defaults, {
   '2D.18': {
     name: 'not-applied-is-not-taken',
     title: 'A server ignores a snapshot of entries that it has not applied',

@@ -1,6 +1,6 @@
 /** One real server that does not lead: which configuration it uses, and which leaders it accepts. */
 import { inTurns, QUIET, take } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, OFTEN } from '../stage.ts';
 import { newestCounts, newServersWait, onlyLeadersChange, unknownLeaderIsHeard } from './rules.ts';
 import {
@@ -12,7 +12,7 @@ import {
   withService,
 } from './stage.ts';
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 3,
   seeds: 6,
@@ -20,7 +20,7 @@ const usual: Usual = {
   setup: oneInClusterOf(3, 1),
 };
 
-export const follower = scenarios(usual, {
+export const follower = scenarios(defaults, {
   '2E.15': {
     name: 'uncommitted-configuration-counts',
     title: 'A candidate needs a majority of the latest configuration in its log, committed or not',

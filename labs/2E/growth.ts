@@ -5,7 +5,7 @@ import { Clients } from '../clients.ts';
 import { awkwardCluster, take, without } from '../clusters.ts';
 import { kv } from '../kv.ts';
 import { linearizable } from '../linearizable.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { DEADLINE } from '../stage.ts';
 import { newestCounts, removedLeaderStepsDown } from './rules.ts';
 import {
@@ -45,7 +45,7 @@ function mustLeaveUnderLoad(world: World, leader: ServerId): void {
   world.expect(`${leader}, which has removed itself, steps down while commands arrive`, hasLeft, 0);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 3,
   seeds: 4,
@@ -53,7 +53,7 @@ const usual: Usual = {
   setup: clusterOf(3),
 };
 
-export const growth = scenarios(usual, {
+export const growth = scenarios(defaults, {
   '2E.1': {
     name: 'add-one',
     title: 'A cluster of three adds a fourth server, which gets the whole log',

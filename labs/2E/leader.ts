@@ -2,7 +2,7 @@
 import type { Rule } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { inTurns, take } from '../clusters.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, OFTEN, type RealServer } from '../stage.ts';
 import {
   newestCounts,
@@ -70,7 +70,7 @@ function mustCommitFirst(server: RealServer, servers: readonly ServerId[]): void
   mustAccept(server.world, server.id, servers);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 6,
@@ -78,7 +78,7 @@ const usual: Usual = {
   setup: oneInClusterOf(3, 1),
 };
 
-export const leader = scenarios(usual, {
+export const leader = scenarios(defaults, {
   '2E.8': {
     name: 'added-server-counts-at-once',
     title: 'A leader uses a new configuration for majorities as soon as the entry is in its log',

@@ -3,7 +3,7 @@ import type { Random, Setup } from '../../grader/index.ts';
 import { QUIET, take } from '../clusters.ts';
 import { journal } from '../journal.ts';
 import { heartbeatsAreRegular } from '../rules.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, comes, expectWhileSending } from '../stage.ts';
 import { newestCounts } from './rules.ts';
 import {
@@ -26,7 +26,7 @@ function waitsForPuppets(random: Random): Setup {
   return { servers, initial: others, puppets: others, service: { machine: journal } };
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 2,
   seeds: 3,
@@ -34,7 +34,7 @@ const usual: Usual = {
   setup: waitsForPuppets,
 };
 
-export const returning = scenarios(usual, {
+export const returning = scenarios(defaults, {
   '2E.27': {
     name: 'changes-again',
     title: 'A leader whose change was replaced accepts a change when it leads again',

@@ -1,7 +1,7 @@
 /** The servers in the snapshots that a new server takes, and in those that a leader sends. */
 import { snapshotIndex } from '../../grader/index.ts';
 import type { ServerId, Snapshot } from '../../skeleton/contract/index.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, type RealServer } from '../stage.ts';
 import { snapshotHasItsServers } from './rules.ts';
 import { config, oneInClusterOf, show, withService } from './stage.ts';
@@ -18,7 +18,7 @@ function mustName(
   world.wrong(snapshotHasItsServers, seen);
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 1,
   seeds: 3,
@@ -29,7 +29,7 @@ const usual: Usual = {
   },
 };
 
-export const snapshots = scenarios(usual, {
+export const snapshots = scenarios(defaults, {
   '2E.43': {
     name: 'snapshots-of-a-new-server',
     title: 'Each snapshot that a new server takes or sends has the configuration at its last index',

@@ -5,7 +5,7 @@ import { Clients } from '../clients.ts';
 import { cluster } from '../clusters.ts';
 import { kv } from '../kv.ts';
 import { linearizable } from '../linearizable.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { latestConfig, leaderAmong, waitForLeader } from './stage.ts';
 
 /** The first configuration: one to five of the servers. The others wait to be added. */
@@ -67,7 +67,7 @@ function repair(world: World, how: 'some' | 'all'): void {
   if (how === 'all' || random.chance(0.6)) network.heal();
 }
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'safety',
   points: 3,
   seeds: 10,
@@ -75,7 +75,7 @@ const usual: Usual = {
   setup: changingStore,
 };
 
-export const swarms = scenarios(usual, {
+export const swarms = scenarios(defaults, {
   '2E.26': {
     name: 'swarm',
     title:

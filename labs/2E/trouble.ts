@@ -7,7 +7,7 @@ import type { ServerId } from '../../skeleton/contract/index.ts';
 import { hasApplied, inTurns, QUIET, take, without } from '../clusters.ts';
 import { waitForDisk } from '../disk.ts';
 import { EVERY_SINGLE } from '../journal.ts';
-import { scenarios, type Usual } from '../scenarios.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { isAppend } from '../stage.ts';
 import { newestCounts, removedDisruptNothing } from './rules.ts';
 import {
@@ -84,7 +84,7 @@ const LEADS_AGAIN = [
   'restarted',
 ] as const;
 
-const usual: Usual = {
+const defaults: ScenarioDefaults = {
   kind: 'liveness',
   points: 3,
   seeds: 6,
@@ -92,7 +92,7 @@ const usual: Usual = {
   setup: clusterOf(3),
 };
 
-export const trouble = scenarios(usual, {
+export const trouble = scenarios(defaults, {
   '2E.19': {
     name: 'the-bug-of-2015',
     title: 'No committed entry is lost when two successive leaders are asked for different changes',

@@ -63,7 +63,9 @@ describe('a gradebook', () => {
       readAll: async () => [submission('amesann_11', [ames]), submission('team', team)],
     };
     const students = await readGradebook({
-      ...{ gradings: [grading as ResultsDirectory], audience: 'staff', safetyCap: 70 },
+      gradings: [grading as ResultsDirectory],
+      audience: 'staff',
+      safetyCap: 70,
       policy: { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, daysMax: 5 },
       due: '2026-11-30T23:59:00Z',
       times: [readClassList(Buffer.from(list), '')],

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { readClassList } from './class-list.ts';
-import { findEverybody } from './cohort.ts';
+import { findCohort } from './cohort.ts';
 import { type Files, onDisk, raft, under, zip } from './shapes.test-helper.ts';
 
 /** Returns the logins of each submission with the number of its attempts, and the remarks. */
 async function loginsIn(files: Files, csv: string) {
   const list = readClassList(Buffer.from(csv), 'list.csv').map(({ person }) => person);
-  const found = await findEverybody({ folder: onDisk(files), list, attempt: 'last' });
+  const found = await findCohort({ folder: onDisk(files), list, attempt: 'last' });
   found.close();
   const logins = Object.fromEntries(
     found.submissions.map(({ id, people, attempts }) => [
@@ -128,7 +128,7 @@ it('two submissions of one student are named before the grading', async () => {
 it('the worksheet of another assignment does not change a participant number', async () => {
   const folder = onDisk(under('Bo Li_202_assignsubmission_file_', raft('b')));
   const list = [{ name: 'Bo Li', moodle: '102' }];
-  const { submissions, close } = await findEverybody({ folder, list, attempt: 'last' });
+  const { submissions, close } = await findCohort({ folder, list, attempt: 'last' });
   close();
   expect(submissions.map(({ people }) => people)).toEqual([[{ name: 'Bo Li', moodle: '202' }]]);
 });

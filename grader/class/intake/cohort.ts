@@ -24,7 +24,7 @@ export interface ClassSource {
   readonly attempt: 'last' | 'best';
 }
 
-export interface Everybody {
+export interface Cohort {
   /** Sorted by id. */
   readonly submissions: readonly ClassSubmission[];
   /** Lines about ignored files, and about submissions from people who are not on the class list. */
@@ -37,10 +37,10 @@ export interface Everybody {
  * @param earlier - The submissions of an earlier grading. Each stays, unless its students have a new one.
  * @throws ClassError if there are no submissions.
  */
-export async function findEverybody(
+export async function findCohort(
   source: ClassSource,
   earlier: readonly ClassSubmission[] = [],
-): Promise<Everybody> {
+): Promise<Cohort> {
   const { folder, attempt } = source;
   const list = source.list === null ? null : tidied(source.list);
   const { submissions: found, ignored, close } = await findSubmissions(folder, earlier);

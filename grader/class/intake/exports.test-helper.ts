@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strToU8 } from 'fflate';
 import { newFolder } from '../samples.test-helper.ts';
-import { type ClassSource, findEverybody } from './cohort.ts';
+import { type ClassSource, findCohort } from './cohort.ts';
 import { openFiles } from './open-files.ts';
 import { type Files, zip } from './shapes.test-helper.ts';
 
@@ -19,8 +19,10 @@ export function zipped(name: string, files: Files): string {
 
 /** Describes each submission: who handed it in, when, and the Raft or the problem of each attempt. */
 export async function read(folder: string, change: Partial<ClassSource> = {}) {
-  const { submissions, remarks, close } = await findEverybody({
-    ...{ folder, list: null, attempt: 'last' },
+  const { submissions, remarks, close } = await findCohort({
+    folder,
+    list: null,
+    attempt: 'last',
     ...change,
   });
   const all: unknown[] = [];

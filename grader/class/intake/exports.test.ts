@@ -6,7 +6,7 @@ import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { ClassError } from '../class-error.ts';
 import { newFolder } from '../samples.test-helper.ts';
 import { readClassList } from './class-list.ts';
-import { findEverybody } from './cohort.ts';
+import { findCohort } from './cohort.ts';
 import { fileOf, read, zipped } from './exports.test-helper.ts';
 import { findRaft, skeletonFiles } from './find-raft.ts';
 import { filesInFolder } from './handed-in.ts';
@@ -113,7 +113,7 @@ it('a packed class can contain other files, and submissions without a Raft', asy
 
 it('a file that Canvas has renamed with a UUID can be imported', async () => {
   const name = 'ada_1_10_log-3f2b8c1e-9a4d-4e6f-8b7a-1c2d3e4f5a6b.ts';
-  const { submissions } = await findEverybody({
+  const { submissions } = await findCohort({
     folder: onDisk(fileOf(name, '')),
     list: null,
     attempt: 'last',
@@ -128,7 +128,7 @@ it('a file with a UUID from Canvas is the last attempt', async () => {
     ...fileOf('ada_1_10_raft-7.ts', ''),
     ...fileOf(`ada_1_11_${newest}`, ''),
   });
-  const { submissions } = await findEverybody({ folder, list: null, attempt: 'last' });
+  const { submissions } = await findCohort({ folder, list: null, attempt: 'last' });
   const files = await submissions[0]?.attempts[0]?.files();
   expect(files?.map(({ path }) => path)).toEqual([newest, 'raft.ts']);
 });
@@ -159,10 +159,10 @@ describe('an export of', () => {
   it('Canvas has several files for some people', async () => {
     const files = {
       ...fileOf('lovelaceada_12345_67890_log.ts', 'x'),
-      ...{ 'lovelaceada_12345_67891_raft-1.ts': raft('a')['raft.ts'] },
-      ...{ 'nguyenthi_LATE_12346_67892_windows.zip': zip(under('a\\b', raft('n'))) },
+      'lovelaceada_12345_67891_raft-1.ts': raft('a')['raft.ts'],
+      'nguyenthi_LATE_12346_67892_windows.zip': zip(under('a\\b', raft('n'))),
       ...fileOf('okafor_12347_text.html', 'Sorry.'),
-      ...{ 'anon_Ab3dE_67893_raft.zip': zip(raft('x')) },
+      'anon_Ab3dE_67893_raft.zip': zip(raft('x')),
     } as Files;
     expect((await read(zipped('submissions.zip', files))).all).toEqual([
       { id: 'anon_Ab3dE', people: [{ name: 'anon_Ab3dE' }], isLate: false, rafts: ['x'] },
@@ -293,7 +293,10 @@ describe('an export of', () => {
     const submitted = '2026-11-30T22:15:00';
     expect(all).toEqual(
       ['a_smith', 'b_smith'].map((login) => ({
-        ...{ id: login, people: [{ login }], submitted, rafts: [login] },
+        id: login,
+        people: [{ login }],
+        submitted,
+        rafts: [login],
       })),
     );
   });
@@ -309,12 +312,16 @@ describe('an export of', () => {
     expect((await read(onDisk(files))).all).toEqual([
       { id: 'Ada Lovelace_12345', people: [{ name: 'Ada Lovelace' }], rafts: ['a'] },
       {
-        ...{ id: 'Bo Li_12345', people: [{ name: 'Bo Li' }] },
-        ...{ submitted: '2026-12-01T09:15:00', rafts: ['new'] },
+        id: 'Bo Li_12345',
+        people: [{ name: 'Bo Li' }],
+        submitted: '2026-12-01T09:15:00',
+        rafts: ['new'],
       },
       {
-        ...{ id: 'Cleo_12345', people: [{ name: 'Cleo' }] },
-        ...{ submitted: '2026-11-30T00:05:00', rafts: ['c'] },
+        id: 'Cleo_12345',
+        people: [{ name: 'Cleo' }],
+        submitted: '2026-11-30T00:05:00',
+        rafts: ['c'],
       },
     ]);
   });

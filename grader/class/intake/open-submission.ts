@@ -3,7 +3,7 @@ import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Programs } from '../../grade/build.ts';
 import { readerOf } from '../../grade/bundle-task.ts';
-import type { Reader, Supply } from '../../grade/reader-process.ts';
+import type { FileProvider, Reader } from '../../grade/reader-process.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { SandboxLevel } from '../../sandbox/level.ts';
@@ -81,7 +81,7 @@ async function open(
     const all = await attempt.files();
     const files = all.map(({ path, size }) => ({ path, size }));
     const input = { files, folder, skeleton: [...skeleton], hasOldHash: one.hasOldHash };
-    const { problem, ...others } = await reader.do(OPEN, input, supplyOf(all, folder));
+    const { problem, ...others } = await reader.do(OPEN, input, providerOf(all, folder));
     const code = new Map<string, Buffer>();
     for (const [name, content] of others.code) {
       const bytes = Buffer.from(content, 'base64');
@@ -114,7 +114,7 @@ const TOO_MUCH = 'files that take too long to read';
 const SUPPLY_MAX = 400_000_000;
 
 /** Returns a function that copies a file into the folder. The copy is named after the file's index. */
-function supplyOf(files: readonly HandedInFile[], folder: string): Supply {
+function providerOf(files: readonly HandedInFile[], folder: string): FileProvider {
   let bytes = 0;
   return async (at) => {
     const file = files[at];

@@ -1,7 +1,7 @@
 /** The class-grading tasks that run in a reader (a sandboxed process): finding a Raft, and fingerprinting it. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Skill, skill } from '../../grade/reader/serve.ts';
+import { handlerOf, type TaskHandler } from '../../grade/reader/serve.ts';
 import {
   type ErrorData,
   errorData,
@@ -87,24 +87,27 @@ export function problemFrom({ reason, text, where, verdict }: Problem): Unreadab
   return new UnreadableError(reason, text, where, verdict);
 }
 
-const opening: Skill = skill(OPEN, async ({ files, folder, skeleton, hasOldHash }, want) => {
-  const handedIn = files.map((file, at): HandedInFile => {
-    const read = async (): Promise<Buffer> => {
-      const problem = await want(at);
-      if (problem !== null) throw problemFrom(problem as Problem);
-      return readFile(join(folder, `${at}`));
+const opening: TaskHandler = handlerOf(
+  OPEN,
+  async ({ files, folder, skeleton, hasOldHash }, requestFile) => {
+    const handedIn = files.map((file, at): HandedInFile => {
+      const read = async (): Promise<Buffer> => {
+        const problem = await requestFile(at);
+        if (problem !== null) throw problemFrom(problem as Problem);
+        return readFile(join(folder, `${at}`));
+      };
+      return { ...file, read };
+    });
+    const { code, problem, ...others } = await openFiles(async () => handedIn, new Set(skeleton));
+    const oldHash = hasOldHash ? await oldHashOf(handedIn) : null;
+    return {
+      ...others,
+      hash: oldHash ?? others.hash,
+      code: [...code].map(([name, content]) => [name, content.toString('base64')] as const),
+      problem: problem === null ? null : problemData(problem),
     };
-    return { ...file, read };
-  });
-  const { code, problem, ...others } = await openFiles(async () => handedIn, new Set(skeleton));
-  const oldHash = hasOldHash ? await oldHashOf(handedIn) : null;
-  return {
-    ...others,
-    hash: oldHash ?? others.hash,
-    code: [...code].map(([name, content]) => [name, content.toString('base64')] as const),
-    problem: problem === null ? null : problemData(problem),
-  };
-});
+  },
+);
 
 interface FingerprintsInput {
   readonly folder: string;
@@ -123,8 +126,10 @@ export const TAKE_FINGERPRINTS: Task<FingerprintsInput, readonly string[]> = {
   check: (output) => (isTexts(output, FINGERPRINTS_MAX) ? output : null),
 };
 
-const fingerprinting: Skill = skill(TAKE_FINGERPRINTS, async ({ folder, contract, skeleton }) =>
-  (await fingerprintsOf(folder, new Set(skeleton), { contract })).map(fingerprintText),
+const fingerprinting: TaskHandler = handlerOf(
+  TAKE_FINGERPRINTS,
+  async ({ folder, contract, skeleton }) =>
+    (await fingerprintsOf(folder, new Set(skeleton), { contract })).map(fingerprintText),
 );
 
-export const classSkills: readonly Skill[] = [opening, fingerprinting];
+export const classHandlers: readonly TaskHandler[] = [opening, fingerprinting];

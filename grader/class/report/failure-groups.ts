@@ -47,8 +47,11 @@ function groupsOf(lab: LabGrade['id'], all: readonly StoredSubmission[]): readon
       const key = JSON.stringify([name, handler, verdict === 'no progress' ? scenario.id : '']);
       const sentence = rule === null ? '' : `${rule.sentence} (${rule.paper})`;
       const reason = reasons.get(key) ?? {
-        ...{ name, sentence, handlers: new Set(handler === null ? [] : [handler]) },
-        ...{ scenarios: new Set(), members: new Set() },
+        name,
+        sentence,
+        handlers: new Set(handler === null ? [] : [handler]),
+        scenarios: new Set(),
+        members: new Set(),
       };
       reasons.set(key, reason);
       reason.scenarios.add(scenario.id);

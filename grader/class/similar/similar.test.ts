@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { type TransformOptions, transformSync } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../../all-cases.test-helper.ts';
-import { makePanel } from '../../mutants/panel.ts';
+import { makeSubjects } from '../../mutants/test-subjects.ts';
 import { scriptOf } from '../../sandbox/bundle.ts';
 import { newFolder } from '../samples.test-helper.ts';
 import * as fingerprints from './fingerprints.ts';
@@ -107,10 +107,10 @@ describe('fingerprints', () => {
   });
 
   it.runIf(TEST_ALL)(
-    'find the reference in a Raft of lab 2T that was taken out of the panel',
+    'find the reference in a Raft of lab 2T that was taken out of the test subjects',
     async () => {
       const known = new Set(await fingerprintsOfKnown(REFERENCE, skeleton));
-      const { rafts } = await makePanel();
+      const { rafts } = await makeSubjects();
       const taken = ['reference', 'pre-vote', 'longest-log-wins'].map(async (id) => {
         const code = rafts.find((raft) => raft.id === id)?.bundle.code ?? '';
         const folder = newFolder();

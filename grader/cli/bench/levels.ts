@@ -10,12 +10,12 @@ const ROUNDS = 5;
 const MEMORY_MB = 1_024;
 
 /** Measures all levels that work here. Yields one line for each level but `none`. */
-export async function* measureLevels(engine: string, bundle: Bundle): AsyncGenerator<string> {
+export async function* measureLevels(program: string, bundle: Bundle): AsyncGenerator<string> {
   const levels = SANDBOX_LEVELS.filter((level) => whyNot(level) === null);
   const rounds: ReadonlyMap<SandboxLevel, Pace>[] = [];
   for (let round = 0; round < ROUNDS; round++) {
     const paces = new Map<SandboxLevel, Pace>();
-    for (const level of levels) paces.set(level, await paceAt(level, engine, bundle));
+    for (const level of levels) paces.set(level, await paceAt(level, program, bundle));
     rounds.push(paces);
   }
   const ratio = (level: SandboxLevel, time: keyof Pace): string => {
@@ -29,8 +29,8 @@ export async function* measureLevels(engine: string, bundle: Bundle): AsyncGener
   }
 }
 
-async function paceAt(level: SandboxLevel, engine: string, bundle: Bundle): Promise<Pace> {
-  const { command, args, env } = launch(level, { engine, memoryMb: MEMORY_MB });
+async function paceAt(level: SandboxLevel, program: string, bundle: Bundle): Promise<Pace> {
+  const { command, args, env } = launch(level, { program, memoryMb: MEMORY_MB });
   const order: Order = { bundle, confined: atLeast(level, 'ses') };
   const { stdout } = await execa(command, args, {
     env: { ...env },

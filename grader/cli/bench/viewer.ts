@@ -106,8 +106,12 @@ async function processorTimeOf(page: Page): Promise<() => Promise<number>> {
 async function longRun(length: number): Promise<string> {
   const servers = ['s1', 's2', 's3', 's4', 's5'];
   const run: RunInfo = {
-    ...{ scenario: 'bench', seed: 1, attempt: 1 },
-    ...{ servers, puppets: [], initial: servers },
+    scenario: 'bench',
+    seed: 1,
+    attempt: 1,
+    servers,
+    puppets: [],
+    initial: servers,
   };
   const reference = load(await bundle(inKit('reference')));
   const events: TraceEvent[] = [];

@@ -42,7 +42,12 @@ export async function runCluster(
   if (submission === null) return 1;
   return withDisks(async (disks) => {
     const cluster = await RealCluster.open({
-      ...{ ...submission, ...options, size, folder: disks, showsOutput: true, isWatched: true },
+      ...submission,
+      ...options,
+      size,
+      folder: disks,
+      showsOutput: true,
+      isWatched: true,
       onEnd: (server, problem) =>
         print([`${server} is down: ${problem}.`, `To start it again, type: start ${server}`]),
     });

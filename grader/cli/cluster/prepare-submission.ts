@@ -2,7 +2,7 @@
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import type { RealClusterOptions } from '../../cluster/real-cluster.ts';
 import { persists, takesSnapshots } from '../../explore/newest-lab.ts';
-import { buildEngine } from '../../grade/build.ts';
+import { buildProgram } from '../../grade/build.ts';
 import { quietly } from '../../grade/local/console.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
@@ -28,7 +28,7 @@ export async function prepareSubmission(folder: string): Promise<RealSubmission 
       print([`The Raft in ${folder} never writes to its disk. First do labs 2A, 2B and 2C.`]);
       return null;
     }
-    const program = await buildEngine('grader/cli/entries/server.ts');
+    const program = await buildProgram('grader/cli/entries/server.ts');
     return { code, subject, program, hasSnapshots: quietly(() => takesSnapshots({ subject })) };
   } catch (error) {
     if (!(error instanceof SubmissionError)) throw error;

@@ -35,7 +35,11 @@ export async function runTorture(
   if (submission === null) return 1;
   return withDisks(async (disks) => {
     const cluster = await RealCluster.open({
-      ...{ ...submission, ...options, size, folder: disks, snapshotEvery: SNAPSHOT_EVERY },
+      ...submission,
+      ...options,
+      size,
+      folder: disks,
+      snapshotEvery: SNAPSHOT_EVERY,
       onEnd: (server, problem) => print([`${server} is down: ${problem}.`]),
     });
     print([`Clients use ${counted(size, 'server')} for ${seconds} s. Faults:`]);

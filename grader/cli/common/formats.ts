@@ -5,7 +5,7 @@ import { readEarlierSubmissions } from '../../report/formats/earlier.ts';
 import { formatsOfMany, formatsOfOne } from '../../report/formats/index.ts';
 import type { Person } from '../../report/formats/person.ts';
 import { type Results, ResultsError } from '../../report/formats/results.ts';
-import type { Surroundings } from '../../report/formats/test-result.ts';
+import type { FormatContext } from '../../report/formats/test-result.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 
 /** The format and its audience. */
@@ -15,7 +15,7 @@ export interface Conversion {
   readonly audience: Audience;
   /** The submission's folder in the replay commands. */
   readonly folder?: string;
-  /** See `Surroundings`. */
+  /** See `FormatContext`. */
   readonly people?: ReadonlyMap<string, readonly Person[]>;
   /** Remarks on submissions, by their names. */
   readonly notes?: ReadonlyMap<string, string>;
@@ -38,14 +38,14 @@ export function convert(all: readonly Results[], conversion: Conversion): string
   }
 }
 
-function documentOf(to: string, all: readonly Results[], surroundings: Surroundings): string {
+function documentOf(to: string, all: readonly Results[], context: FormatContext): string {
   const many = formatsOfMany.get(to);
-  if (many !== undefined) return many(all, surroundings);
+  if (many !== undefined) return many(all, context);
   if (all.length > 1) {
     const formats = [...formatsOfMany.keys()].join(' and ');
     throw new UsageError(`${to} takes the results of one submission. For a class: ${formats}.`);
   }
-  return all.map((results) => formatsOfOne.get(to)?.(results, surroundings)).join('');
+  return all.map((results) => formatsOfOne.get(to)?.(results, context)).join('');
 }
 
 /** Reads the file about earlier submissions. On Gradescope, the environment variable has its path. */

@@ -69,7 +69,7 @@ export const formatOption = (about: string) =>
 export const audienceOption = () =>
   new Option(
     '--audience <who>',
-    'reader of the file: a student, a student after the due date, or staff',
+    'audience of the file: a student, a student after the due date, or staff',
   )
     .choices(AUDIENCES)
     .default('student' as const);

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { makePanel } from '../../mutants/panel.ts';
-import { panelText } from '../../student-tests/panel.ts';
+import { makeSubjects } from '../../mutants/test-subjects.ts';
+import { subjectsText } from '../../student-tests/test-subjects.ts';
 import { ROOT } from '../places.ts';
 import { type Printed, raftLab } from '../run.test-helper.ts';
 
@@ -13,15 +13,15 @@ afterAll(() => rmSync(folder, { recursive: true }));
 /** One right Raft and one wrong one, to save time. */
 const small = join(folder, 'panel.json');
 beforeAll(async () => {
-  const { rafts } = await makePanel();
+  const { rafts } = await makeSubjects();
   const few = rafts.filter(({ id }) => ['reference', 'one-heartbeat-only'].includes(id));
-  writeFileSync(small, panelText({ version: 1, rafts: few }));
+  writeFileSync(small, subjectsText({ version: 1, rafts: few }));
 });
 
-function lab2T(text: string, panel = small, ...others: readonly string[]): Promise<Printed> {
+function lab2T(text: string, subjects = small, ...others: readonly string[]): Promise<Printed> {
   const file = join(folder, 'scenarios.ts');
   writeFileSync(file, text);
-  return raftLab('lab', '2T', '--file', file, '--panel', panel, ...others);
+  return raftLab('lab', '2T', '--file', file, '--subjects', subjects, ...others);
 }
 
 const SCENARIO = `{ id: 'T.1', name: 'one', seeds: 1, sometimes: [], setup: () => ({ servers: ['a', 'b'] }),
@@ -70,6 +70,6 @@ describe('lab 2T', () => {
     const none = join(folder, 'none.json');
     writeFileSync(none, '{}');
     const { text } = await lab2T('', none);
-    expect(text).toContain('contains no Rafts. To make the file: npx raft-lab kit panel');
+    expect(text).toContain('contains no Rafts. To make the file: npx raft-lab kit subjects');
   });
 });

@@ -33,7 +33,11 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
     const submission = await loadOrExplain(folder);
     if (submission === null) return false;
     const run: LabRun = {
-      ...{ labs, submission, isWhole, past, signal },
+      labs,
+      submission,
+      isWhole,
+      past,
+      signal,
       ...(open === undefined ? {} : { open }),
       ...(changed === undefined ? {} : { changed }),
     };

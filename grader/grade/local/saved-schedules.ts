@@ -63,7 +63,10 @@ function playSaved(file: string, schedule: Schedule, judged: Judged): DescribedF
   const { server = null, handler = null, rule = null } = ended.blame;
   const run = {
     ...resultWithoutRun({ scenario: file, seed: 1 }, ended.verdict, ended.message),
-    ...{ server, handler, rule, events: events.length },
+    server,
+    handler,
+    rule,
+    events: events.length,
   };
   const about = {
     id: file,

@@ -245,7 +245,11 @@ function explainJob(
   const spec = specification();
   if (scenario === undefined || spec === null) throw new Error(`cannot explain ${job.scenario}`);
   const { recording, ...result } = play({
-    ...{ scenario, seed: job.seed, subject, properties: [], record: true },
+    scenario,
+    seed: job.seed,
+    subject,
+    properties: [],
+    record: true,
     calling,
   });
   const run = recording === null ? NOTHING_EXPLAINED : explainRun(spec, recording, alive);

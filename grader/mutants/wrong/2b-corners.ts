@@ -134,7 +134,7 @@ export const mutants2BCorners = mutantsOf('2B', {
       ),
       change.replication(
         '    ...s,\n    nextIndex: { ...s.nextIndex, [m.from]: nextIndex },',
-        '    ...{ ...s, open: { ...s.open, [m.from]: Math.max(0, (s.open[m.from] ?? 0) - 1) } },\n    nextIndex: { ...s.nextIndex, [m.from]: nextIndex },',
+        '    ...s, open: { ...s.open, [m.from]: Math.max(0, (s.open[m.from] ?? 0) - 1) },\n    nextIndex: { ...s.nextIndex, [m.from]: nextIndex },',
       ),
     ],
   },

@@ -1,4 +1,4 @@
-/** The readers of results. */
+/** The audience of results. */
 import type { Results } from './results.ts';
 
 /** A student before the due date, a student after it, and the staff; see `redact.ts`. */

@@ -4,13 +4,13 @@
  * The problems in the Autolab assessment must be named after the labs, such as `2A`.
  */
 import type { Results } from './results.ts';
-import { type Surroundings, testResultsOfLab, titleOf } from './test-result.ts';
+import { type FormatContext, testResultsOfLab, titleOf } from './test-result.ts';
 
-export function autolab(results: Results, surroundings: Surroundings): string {
+export function autolab(results: Results, context: FormatContext): string {
   const stages = results.labs.map((lab) => [
     `Lab ${lab.id}`,
     Object.fromEntries(
-      testResultsOfLab(lab, surroundings).map((test) => {
+      testResultsOfLab(lab, context).map((test) => {
         const passed = test.status === 'passed';
         const hint = test.text;
         return [titleOf(test), passed ? { passed } : { passed, hint }];

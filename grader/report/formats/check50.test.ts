@@ -1,13 +1,6 @@
 import { expect, it } from 'vitest';
 import { check50 } from './check50.ts';
-import {
-  complaints,
-  fields,
-  perfect,
-  REPLAY,
-  sample,
-  surroundings,
-} from './samples.test-helper.ts';
+import { complaints, context, fields, perfect, REPLAY, sample } from './samples.test-helper.ts';
 
 const string = { type: 'string' };
 const stringOrNull = { anyOf: [string, { type: 'null' }] };
@@ -32,12 +25,12 @@ const schema = fields({
 
 it('has the published fields', () => {
   for (const results of [sample(), perfect()]) {
-    expect(complaints(schema, JSON.parse(check50(results, surroundings)))).toEqual([]);
+    expect(complaints(schema, JSON.parse(check50(results, context)))).toEqual([]);
   }
 });
 
 it('skips scenarios that were not judged, and names their dependency', () => {
-  const { results } = JSON.parse(check50(sample(), surroundings));
+  const { results } = JSON.parse(check50(sample(), context));
   expect(results.map(({ passed }: { passed: boolean | null }) => passed)).toEqual([
     false,
     null,
@@ -53,7 +46,7 @@ it('skips scenarios that were not judged, and names their dependency', () => {
 });
 
 it('has separate fields for the error and for help', () => {
-  const { results } = JSON.parse(check50(sample(), surroundings));
+  const { results } = JSON.parse(check50(sample(), context));
   expect(results[2].cause).toEqual({
     rationale: 'wrong: one-vote (§5.2): what was seen',
     help: `A server votes once in a term. (§5.2) Play it again: ${REPLAY}`,

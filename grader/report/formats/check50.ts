@@ -5,14 +5,20 @@
  * points, so they are in `data`.
  */
 import type { Results } from './results.ts';
-import { dataOf, type Surroundings, type TestResult, testResults, titleOf } from './test-result.ts';
+import {
+  dataOf,
+  type FormatContext,
+  type TestResult,
+  testResults,
+  titleOf,
+} from './test-result.ts';
 import { jsonDocument } from './text.ts';
 
 /** The version of check50 with this format. */
 const FORMAT = '3.0.0';
 
-export function check50(results: Results, surroundings: Surroundings): string {
-  const tests = testResults(results, surroundings);
+export function check50(results: Results, context: FormatContext): string {
+  const tests = testResults(results, context);
   return jsonDocument({
     slug: 'raft-lab-kit',
     results: tests.map((test) => checkOf(test, tests)),

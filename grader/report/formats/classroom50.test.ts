@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { classroom50 } from './classroom50.ts';
-import { complaints, fields, sample, surroundings } from './samples.test-helper.ts';
+import { complaints, context, fields, sample } from './samples.test-helper.ts';
 
 const string = { type: 'string' };
 const whole = { type: 'integer', minimum: 0 };
@@ -30,7 +30,7 @@ const schema = fields({
 });
 
 it('has the published fields, and scores in tenths of a point', () => {
-  const document = JSON.parse(classroom50(sample(), surroundings));
+  const document = JSON.parse(classroom50(sample(), context));
   expect(complaints(schema, document)).toEqual([]);
   expect(document).toMatchObject({ score: 75, 'max-score': 195, usernames: ['ada'] });
   expect(document.tests[3]).toEqual({
@@ -44,8 +44,8 @@ it('has the published fields, and scores in tenths of a point', () => {
 });
 
 it('names the missing variables', () => {
-  const environment = { ...surroundings.environment, USERNAME: undefined, COMMIT_URL: '' };
-  expect(() => classroom50(sample(), { ...surroundings, environment })).toThrow(
+  const environment = { ...context.environment, USERNAME: undefined, COMMIT_URL: '' };
+  expect(() => classroom50(sample(), { ...context, environment })).toThrow(
     'environment variables are missing: USERNAME, COMMIT_URL',
   );
 });

@@ -4,7 +4,7 @@
  * Its scores must be integers, so every score is in tenths of a point.
  */
 import { type Results, ResultsError } from './results.ts';
-import { type Surroundings, testResults, titleOf } from './test-result.ts';
+import { type FormatContext, testResults, titleOf } from './test-result.ts';
 import { jsonDocument } from './text.ts';
 
 /** The environment variables that classroom50's workflow sets. */
@@ -18,14 +18,14 @@ const NEEDED = [
   'REVIEW_URL',
 ] as const;
 
-export function classroom50(results: Results, surroundings: Surroundings): string {
-  const missing = NEEDED.filter((name) => (surroundings.environment[name] ?? '') === '');
+export function classroom50(results: Results, context: FormatContext): string {
+  const missing = NEEDED.filter((name) => (context.environment[name] ?? '') === '');
   if (missing.length > 0) {
     throw new ResultsError(
       `environment variables are missing: ${missing.join(', ')}; run it in a classroom50 workflow`,
     );
   }
-  const value = (name: (typeof NEEDED)[number]): string => surroundings.environment[name] ?? '';
+  const value = (name: (typeof NEEDED)[number]): string => context.environment[name] ?? '';
   return jsonDocument({
     schema: 'classroom50/result/v1',
     classroom: value('CLASSROOM'),
@@ -37,10 +37,10 @@ export function classroom50(results: Results, surroundings: Surroundings): strin
     commit: value('COMMIT_URL'),
     release: value('RELEASE_URL'),
     review: value('REVIEW_URL'),
-    datetime: surroundings.now,
+    datetime: context.now,
     score: tenths(results.earned),
     'max-score': tenths(results.points),
-    tests: testResults(results, surroundings).map((test) => ({
+    tests: testResults(results, context).map((test) => ({
       'test-name': titleOf(test),
       passed: test.status === 'passed',
       score: tenths(test.scenario.earned),

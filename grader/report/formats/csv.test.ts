@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { canvas, csv, moodle } from './csv.ts';
 import type { Results } from './results.ts';
-import { CAPPED, NASTY, perfect, REPLAY, sample, surroundings } from './samples.test-helper.ts';
+import { CAPPED, context, NASTY, perfect, REPLAY, sample } from './samples.test-helper.ts';
 
 /** Parses CSV by RFC 4180. */
 function readCsv(text: string): string[][] {
@@ -36,7 +36,7 @@ describe('canvas', () => {
 });
 
 describe('moodle', () => {
-  const [header, ada, other] = readCsv(moodle([sample(), bob], surroundings));
+  const [header, ada, other] = readCsv(moodle([sample(), bob], context));
 
   it('has a grade and feedback for each lab', () => {
     expect(header).toEqual([

@@ -7,7 +7,7 @@ import type { LabGrade } from '../../run/points.ts';
 import { capText } from '../failure-text.ts';
 import type { Person } from './person.ts';
 import { labOf, type Results, ResultsError } from './results.ts';
-import { type Surroundings, testResultsOfLab } from './test-result.ts';
+import { type FormatContext, testResultsOfLab } from './test-result.ts';
 
 /**
  * Returns a file for Canvas's "Import Grades": five columns about the student, then the labs. The second row has the
@@ -15,7 +15,7 @@ import { type Surroundings, testResultsOfLab } from './test-result.ts';
  */
 export function canvas(
   all: readonly Results[],
-  { people }: Pick<Surroundings, 'people'> = {},
+  { people }: Pick<FormatContext, 'people'> = {},
 ): string {
   const labs = labsOf(all);
   return csv([
@@ -36,7 +36,7 @@ export function canvas(
  * Returns a file for Moodle's "Import from CSV": the user, then a grade and feedback for each lab. The import asks for
  * each column's meaning.
  */
-export function moodle(all: readonly Results[], surroundings: Surroundings): string {
+export function moodle(all: readonly Results[], context: FormatContext): string {
   const labs = labsOf(all);
   return csv([
     ['Username', ...labs.flatMap((lab) => [columnOf(lab), `${columnOf(lab)} (Feedback)`])],
@@ -44,11 +44,9 @@ export function moodle(all: readonly Results[], surroundings: Surroundings): str
       const { submission } = results;
       const grades = labs.flatMap(({ id }) => {
         const lab = labOf(results, id);
-        return lab === undefined
-          ? ['', '']
-          : [lab.earned, feedbackOf(lab, submission, surroundings)];
+        return lab === undefined ? ['', ''] : [lab.earned, feedbackOf(lab, submission, context)];
       });
-      return peopleOf(submission, surroundings.people).map(({ login = submission }) => [
+      return peopleOf(submission, context.people).map(({ login = submission }) => [
         login,
         ...grades,
       ]);
@@ -57,7 +55,7 @@ export function moodle(all: readonly Results[], surroundings: Surroundings): str
 }
 
 /** Returns the people behind a submission. If nobody is known, the name of the submission counts as a login name. */
-function peopleOf(submission: string, people: Surroundings['people']): readonly Person[] {
+function peopleOf(submission: string, people: FormatContext['people']): readonly Person[] {
   const known = (people?.get(submission) ?? []).filter((one) => Object.keys(one).length > 0);
   return known.length === 0 ? [{ login: submission }] : known;
 }
@@ -100,14 +98,14 @@ function columnOf({ id, title }: LabGrade): string {
 }
 
 /** One line each: the note, the cap, the failures, and the number of scenarios that were not judged. */
-function feedbackOf(lab: LabGrade, submission: string, surroundings: Surroundings): string {
-  const tests = testResultsOfLab(lab, surroundings);
+function feedbackOf(lab: LabGrade, submission: string, context: FormatContext): string {
+  const tests = testResultsOfLab(lab, context);
   const failed = tests.filter(({ status }) => status === 'failed');
   const unjudged = tests.filter(({ status }) => status === 'not judged').length;
   const lines = failed.map(({ scenario, reason, replay }) => {
     return `${scenario.id} ${scenario.name} ${scenario.earned}/${scenario.points}: ${reason} ${replay ?? ''}`;
   });
-  const note = surroundings.notes?.get(submission) ?? '';
+  const note = context.notes?.get(submission) ?? '';
   return [note, capText(lab), ...lines, unjudged === 0 ? '' : `${unjudged} not judged`]
     .filter((line) => line !== '')
     .join('\n');

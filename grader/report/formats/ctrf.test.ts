@@ -1,13 +1,6 @@
 import { expect, it } from 'vitest';
 import { ctrf } from './ctrf.ts';
-import {
-  complaints,
-  fields,
-  perfect,
-  REPLAY,
-  sample,
-  surroundings,
-} from './samples.test-helper.ts';
+import { complaints, context, fields, perfect, REPLAY, sample } from './samples.test-helper.ts';
 
 const string = { type: 'string' };
 const text = { type: 'string', minLength: 1 };
@@ -56,13 +49,13 @@ const schema = fields({
 
 it('has the published fields', () => {
   for (const results of [sample(), perfect()]) {
-    expect(complaints(schema, JSON.parse(ctrf(results, surroundings)))).toEqual([]);
+    expect(complaints(schema, JSON.parse(ctrf(results, context)))).toEqual([]);
   }
 });
 
 it('counts passed, failed and skipped tests', () => {
-  const { summary, tests } = JSON.parse(ctrf(sample(), surroundings)).results;
-  const start = Date.parse(surroundings.now);
+  const { summary, tests } = JSON.parse(ctrf(sample(), context)).results;
+  const start = Date.parse(context.now);
   expect(summary).toMatchObject({ tests: 6, passed: 3, failed: 2, skipped: 1, suites: 2, start });
   expect(tests[1]).toMatchObject({ status: 'skipped', rawStatus: 'not judged' });
   expect(tests[2].extra).toEqual({

@@ -5,7 +5,13 @@
  * of the conversion.
  */
 import type { Results } from './results.ts';
-import { dataOf, type Surroundings, type TestResult, testResults, titleOf } from './test-result.ts';
+import {
+  dataOf,
+  type FormatContext,
+  type TestResult,
+  testResults,
+  titleOf,
+} from './test-result.ts';
 import { jsonDocument } from './text.ts';
 
 const STATUS = {
@@ -14,14 +20,14 @@ const STATUS = {
   'not judged': 'skipped',
 } as const;
 
-export function ctrf(results: Results, surroundings: Surroundings): string {
-  const tests = testResults(results, surroundings).map(testOf);
+export function ctrf(results: Results, context: FormatContext): string {
+  const tests = testResults(results, context).map(testOf);
   const count = (wanted: string): number => tests.filter(({ status }) => status === wanted).length;
-  const now = Date.parse(surroundings.now);
+  const now = Date.parse(context.now);
   return jsonDocument({
     reportFormat: 'CTRF',
     specVersion: '0.0.0',
-    timestamp: surroundings.now,
+    timestamp: context.now,
     generatedBy: 'raft-lab-kit',
     results: {
       tool: { name: 'raft-lab-kit' },

@@ -3,11 +3,11 @@ import { expect, it } from 'vitest';
 import { exercism } from './exercism.ts';
 import {
   complaints,
+  context,
   fields,
   perfect,
   REPLAY,
   sample,
-  surroundings,
   unloaded,
 } from './samples.test-helper.ts';
 
@@ -33,21 +33,21 @@ const schema = fields({
 
 it('has the published fields', () => {
   for (const results of [sample(), perfect(), unloaded()]) {
-    expect(complaints(schema, JSON.parse(exercism(results, surroundings)))).toEqual([]);
+    expect(complaints(schema, JSON.parse(exercism(results, context)))).toEqual([]);
   }
 });
 
 it('has a status for each scenario and for all, and the lab as the task', () => {
-  const document = JSON.parse(exercism(sample(), surroundings));
+  const document = JSON.parse(exercism(sample(), context));
   expect(document).toMatchObject({ status: 'fail', message: null });
   expect(document.tests[1].message).toBe('not judged, because 2A.1 initial-election failed');
   expect(document.tests[2]).toMatchObject({ status: 'fail', test_code: REPLAY, task_id: 1 });
   expect(document.tests[5]).toMatchObject({ status: 'pass', message: null, task_id: 2 });
-  expect(JSON.parse(exercism(perfect(), surroundings)).status).toBe('pass');
+  expect(JSON.parse(exercism(perfect(), context)).status).toBe('pass');
 });
 
 it('has only the error if the submission cannot be loaded', () => {
-  const document = JSON.parse(exercism(unloaded('🙂'.repeat(100_000)), surroundings));
+  const document = JSON.parse(exercism(unloaded('🙂'.repeat(100_000)), context));
   expect(document).toMatchObject({ status: 'error', tests: [] });
   expect(Buffer.byteLength(document.message)).toBeLessThanOrEqual(65_535);
 });

@@ -1,7 +1,7 @@
 /** Exercism: `results.json` of a test runner, version 3. It has no points and shows only the first failure. */
 import type { Results } from './results.ts';
 import {
-  type Surroundings,
+  type FormatContext,
   type TestResult,
   testResults,
   titleOf,
@@ -15,13 +15,13 @@ const TEST_MESSAGE_LENGTH_MAX = 2_000;
 /** The maximum size of a character in UTF-8, in bytes. */
 const BYTES_OF_A_CHARACTER_MAX = 4;
 
-export function exercism(results: Results, surroundings: Surroundings): string {
+export function exercism(results: Results, context: FormatContext): string {
   const error = unplayable(results);
   if (error !== null) {
     const message = atMost(Math.floor(MESSAGE_LENGTH_MAX / BYTES_OF_A_CHARACTER_MAX), error);
     return jsonDocument({ version: 3, status: 'error', message, tests: [] });
   }
-  const tests = testResults(results, surroundings);
+  const tests = testResults(results, context);
   const passed = tests.every(({ status }) => status === 'passed');
   return jsonDocument({
     version: 3,

@@ -5,12 +5,12 @@ import type { Results } from './results.ts';
 import {
   CAPPED,
   complaints,
+  context,
   fields,
   NASTY,
   perfect,
   REPLAY,
   sample,
-  surroundings,
   unloaded,
 } from './samples.test-helper.ts';
 
@@ -39,7 +39,7 @@ const schema = fields({
 });
 
 function decoded(results: Results) {
-  const text = githubClassroom(results, surroundings);
+  const text = githubClassroom(results, context);
   expect(text).toMatch(/^[A-Za-z0-9+/]+=*\n$/);
   return JSON.parse(Buffer.from(text, 'base64').toString('utf8'));
 }

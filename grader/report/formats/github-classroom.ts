@@ -6,9 +6,9 @@
 import { earnedBy, type LabGrade } from '../../run/points.ts';
 import { capText } from '../failure-text.ts';
 import type { Results } from './results.ts';
-import { type Surroundings, testResults, titleOf, unplayable } from './test-result.ts';
+import { type FormatContext, testResults, titleOf, unplayable } from './test-result.ts';
 
-export function githubClassroom(results: Results, surroundings: Surroundings): string {
+export function githubClassroom(results: Results, context: FormatContext): string {
   const complete = results.earned === results.points;
   const stopped = unplayable(results) !== null;
   const document = {
@@ -16,7 +16,7 @@ export function githubClassroom(results: Results, surroundings: Surroundings): s
     status: stopped ? 'error' : complete ? 'pass' : 'fail',
     max_score: results.points,
     tests: [
-      ...testResults(results, surroundings).map((test) => ({
+      ...testResults(results, context).map((test) => ({
         name: titleOf(test),
         status: stopped ? 'error' : test.status === 'passed' ? 'pass' : 'fail',
         score: test.scenario.earned,

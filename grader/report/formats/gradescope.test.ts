@@ -5,13 +5,13 @@ import type { Results } from './results.ts';
 import {
   CAPPED,
   complaints,
+  context,
   fields,
   perfect,
   REPLAY,
   sample,
-  surroundings,
 } from './samples.test-helper.ts';
-import type { Surroundings } from './test-result.ts';
+import type { FormatContext } from './test-result.ts';
 
 const visibility = { enum: ['visible', 'hidden', 'after_due_date', 'after_published'] };
 const format = { enum: ['text', 'simple_format', 'html', 'md', 'ansi'] };
@@ -63,27 +63,27 @@ const schema = {
   ),
 };
 
-const withLeaderboard: Surroundings = { ...surroundings, environment: { LEADERBOARD: '1' } };
+const withLeaderboard: FormatContext = { ...context, environment: { LEADERBOARD: '1' } };
 const previous = [
   { submission_time: '2026-11-02T10:00:00Z', score: 12, results: {} },
   { submission_time: '2026-11-01T10:00:00Z', score: '3.5', results: {} },
   { submission_time: '2026-11-03T10:00:00Z', results: {} },
 ];
-const withEarlier: Surroundings = {
-  ...surroundings,
+const withEarlier: FormatContext = {
+  ...context,
   earlier: readEarlierSubmissions(JSON.stringify({ id: 7, previous_submissions: previous })),
 };
 
 it('has the published fields', () => {
   for (const results of [sample(), perfect()]) {
-    for (const around of [surroundings, withLeaderboard, withEarlier]) {
+    for (const around of [context, withLeaderboard, withEarlier]) {
       expect(complaints(schema, JSON.parse(gradescope(results, around)))).toEqual([]);
     }
   }
 });
 
 it('has a score for each scenario, and their sum', () => {
-  const document = JSON.parse(gradescope(sample(), surroundings));
+  const document = JSON.parse(gradescope(sample(), context));
   expect(document.score).toBe(7.5);
   expect(document.output).toContain(`Lab 2A Leader election: 6 of 18 points\n  ${CAPPED}\n`);
   const tests: { number: string; status: string; score: number; max_score: number }[] =
@@ -101,15 +101,15 @@ it('has a score for each scenario, and their sum', () => {
 });
 
 it('has rule, paper, seed and replay command', () => {
-  const [, , test] = JSON.parse(gradescope(sample(), surroundings)).tests;
+  const [, , test] = JSON.parse(gradescope(sample(), context)).tests;
   expect(test.output).toContain(`Play it again:\n  ${REPLAY}`);
   expect(test.extra_data).toMatchObject({ rule: 'one-vote', paper: '§5.2', seed: 2 });
 });
 
 it('has a leaderboard only on request, with messages only for submissions with all points', () => {
-  const boardOf = (results: Results, around: Surroundings): unknown =>
+  const boardOf = (results: Results, around: FormatContext): unknown =>
     JSON.parse(gradescope(results, around)).leaderboard;
-  expect(boardOf(sample(), surroundings)).toBeUndefined();
+  expect(boardOf(sample(), context)).toBeUndefined();
   const points = { name: 'Points', order: 'desc' };
   const messages = { name: 'Messages', order: 'asc' };
   expect(boardOf(sample(), withLeaderboard)).toEqual([
@@ -127,12 +127,12 @@ it('has a leaderboard only on request, with messages only for submissions with a
 });
 
 it('names the best earlier submission, and ignores invalid metadata', () => {
-  const outputOf = (around: Surroundings): string =>
+  const outputOf = (around: FormatContext): string =>
     JSON.parse(gradescope(sample(), around)).output;
   expect(outputOf(withEarlier)).toContain(
     '2 earlier submissions. The best one had 12 points, on 2026-11-02T10:00:00Z.',
   );
-  expect(outputOf(surroundings)).not.toContain('earlier');
+  expect(outputOf(context)).not.toContain('earlier');
   for (const text of ['', '{}', '[', '{"previous_submissions": [{"score": 1}]}']) {
     expect(readEarlierSubmissions(text)).toEqual([]);
   }

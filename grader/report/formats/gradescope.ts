@@ -12,7 +12,7 @@ import { type Audience, isHidden } from './audience.ts';
 import { redactFor } from './redact.ts';
 import type { Results } from './results.ts';
 import {
-  type Surroundings,
+  type FormatContext,
   type TestResult,
   testResults,
   titleOf,
@@ -20,26 +20,24 @@ import {
 } from './test-result.ts';
 import { jsonDocument } from './text.ts';
 
-export function gradescope(results: Results, surroundings: Surroundings): string {
+export function gradescope(results: Results, context: FormatContext): string {
   return jsonDocument({
     score: results.earned,
     output: [
       ...sums(redactFor('student', results)),
       ...problemOf(results),
-      ...[surroundings.notes?.get(results.submission) ?? ''].filter((note) => note !== ''),
-      ...before(surroundings),
+      ...[context.notes?.get(results.submission) ?? ''].filter((note) => note !== ''),
+      ...before(context),
     ].join('\n'),
     output_format: 'text',
     test_output_format: 'text',
     visibility: 'visible',
     stdout_visibility: 'hidden',
     extra_data: { version: results.version, firstSeed: results.firstSeed },
-    ...(surroundings.environment['LEADERBOARD'] === '1'
-      ? { leaderboard: leaderboard(results) }
-      : {}),
-    tests: testResults(results, surroundings).map((test) => ({
+    ...(context.environment['LEADERBOARD'] === '1' ? { leaderboard: leaderboard(results) } : {}),
+    tests: testResults(results, context).map((test) => ({
       ...testOf(test),
-      visibility: isHidden(results) ? VISIBILITY[surroundings.audience] : 'visible',
+      visibility: isHidden(results) ? VISIBILITY[context.audience] : 'visible',
     })),
   });
 }
@@ -68,7 +66,7 @@ function problemOf(results: Results): string[] {
 }
 
 /** The best earlier score, because students can choose on the platform which submission counts. */
-function before({ earlier = [] }: Surroundings): string[] {
+function before({ earlier = [] }: FormatContext): string[] {
   const [first, ...others] = earlier;
   if (first === undefined) return [];
   const best = others.reduce((one, other) => (other.score >= one.score ? other : one), first);

@@ -13,11 +13,11 @@ import type { Results } from './results.ts';
 import { sarif } from './sarif.ts';
 import { stepSummary } from './step-summary.ts';
 import { tap } from './tap.ts';
-import type { Surroundings } from './test-result.ts';
+import type { FormatContext } from './test-result.ts';
 
-type SubmissionFormat = (results: Results, surroundings: Surroundings) => string;
+type SubmissionFormat = (results: Results, context: FormatContext) => string;
 
-type ClassFormat = (all: readonly Results[], surroundings: Surroundings) => string;
+type ClassFormat = (all: readonly Results[], context: FormatContext) => string;
 
 /** The formats for one submission, by their names on the command line. */
 export const formatsOfOne: ReadonlyMap<string, SubmissionFormat> = new Map(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { junit } from './junit.ts';
-import { NASTY, perfect, REPLAY, sample, surroundings, unloaded } from './samples.test-helper.ts';
+import { context, NASTY, perfect, REPLAY, sample, unloaded } from './samples.test-helper.ts';
 import { type Element, readXml } from './xml.test-helper.ts';
 
 /** The elements of junit-10.xsd with their children and attributes. */
@@ -41,12 +41,12 @@ const ending = (testcase: Element | undefined): Element | undefined =>
 describe('junit', () => {
   it('is well-formed, with the published elements and attributes', () => {
     for (const results of [sample(), sample({ text: NASTY }), perfect(), unloaded(NASTY)]) {
-      check(readXml(junit(results, surroundings)));
+      check(readXml(junit(results, context)));
     }
   });
 
   it('counts failed and skipped tests', () => {
-    const root = readXml(junit(sample(), surroundings));
+    const root = readXml(junit(sample(), context));
     expect(root.attributes).toMatchObject({ tests: '6', failures: '2', errors: '0', skipped: '1' });
     expect(root.children[0]?.attributes).toMatchObject({
       name: 'Lab 2A Leader election',
@@ -56,7 +56,7 @@ describe('junit', () => {
   });
 
   it('has the result of each scenario', () => {
-    const all = cases(readXml(junit(sample(), surroundings)));
+    const all = cases(readXml(junit(sample(), context)));
     expect(all.map((testcase) => ending(testcase)?.attributes['type'])).toEqual([
       'no progress',
       undefined,
@@ -71,7 +71,7 @@ describe('junit', () => {
   });
 
   it('has points, seed, replay command, rule and paper as properties', () => {
-    const [, , third] = cases(readXml(junit(sample(), surroundings)));
+    const [, , third] = cases(readXml(junit(sample(), context)));
     const properties = third?.children[0]?.children.map(({ attributes }) => attributes);
     expect(properties).toEqual([
       { name: 'points', value: '4' },
@@ -84,7 +84,7 @@ describe('junit', () => {
   });
 
   it('keeps every text that XML can hold', () => {
-    const [first] = cases(readXml(junit(sample({ text: NASTY }), surroundings)));
+    const [first] = cases(readXml(junit(sample({ text: NASTY }), context)));
     const seen = NASTY.replace('\0\u001b\ud800', '\ufffd\ufffd\ufffd');
     expect(ending(first)?.attributes['message']).toBe(`no progress: ${seen}`);
   });

@@ -8,7 +8,7 @@ import { capText } from '../failure-text.ts';
 import type { Results } from './results.ts';
 import {
   dataOf,
-  type Surroundings,
+  type FormatContext,
   type TestResult,
   type TestStatus,
   testResultsOfLab,
@@ -16,19 +16,19 @@ import {
 } from './test-result.ts';
 import { xmlText } from './text.ts';
 
-export function junit(results: Results, surroundings: Surroundings): string {
-  const suites = results.labs.map((lab) => ({ lab, cases: testResultsOfLab(lab, surroundings) }));
+export function junit(results: Results, context: FormatContext): string {
+  const suites = results.labs.map((lab) => ({ lab, cases: testResultsOfLab(lab, context) }));
   const all = suites.flatMap(({ cases }) => cases);
   const lines = [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites${attributes({ name: results.submission, ...counts(all) })}>`,
-    ...suites.flatMap(({ lab, cases }) => suiteLines(lab, cases, surroundings)),
+    ...suites.flatMap(({ lab, cases }) => suiteLines(lab, cases, context)),
     '</testsuites>',
   ];
   return `${lines.join('\n')}\n`;
 }
 
-function suiteLines(lab: LabGrade, cases: readonly TestResult[], { now }: Surroundings): string[] {
+function suiteLines(lab: LabGrade, cases: readonly TestResult[], { now }: FormatContext): string[] {
   const name = `Lab ${lab.id} ${lab.title}`;
   const remark = capText(lab);
   const timestamp = now.slice(0, '2000-01-01T00:00:00'.length);

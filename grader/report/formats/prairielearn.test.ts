@@ -3,11 +3,11 @@ import { prairielearn } from './prairielearn.ts';
 import {
   CAPPED,
   complaints,
+  context,
   fields,
   perfect,
   REPLAY,
   sample,
-  surroundings,
   unloaded,
 } from './samples.test-helper.ts';
 
@@ -39,22 +39,22 @@ const schema = fields(
 
 it('has the published fields', () => {
   for (const results of [sample(), perfect(), unloaded()]) {
-    expect(complaints(schema, JSON.parse(prairielearn(results, surroundings)))).toEqual([]);
+    expect(complaints(schema, JSON.parse(prairielearn(results, context)))).toEqual([]);
   }
 });
 
 it('has a score from 0 to 1, and points for each scenario', () => {
-  const document = JSON.parse(prairielearn(sample(), surroundings));
+  const document = JSON.parse(prairielearn(sample(), context));
   expect(document.score).toBeCloseTo(7.5 / 19.5);
   expect(document.message).toBe(`7.5 of 19.5 points\n${CAPPED}`);
   expect(document.tests[2].output).toContain(REPLAY);
   expect(document.tests[3]).toMatchObject({ points: 3, max_points: 3 });
   expect(document.tests[1].message).toBe('not judged, because 2A.1 initial-election failed');
-  expect(JSON.parse(prairielearn(perfect(), surroundings)).score).toBe(1);
+  expect(JSON.parse(prairielearn(perfect(), context)).score).toBe(1);
 });
 
 it('marks a submission that cannot be loaded as not gradable', () => {
-  expect(JSON.parse(prairielearn(unloaded('a syntax error'), surroundings))).toEqual({
+  expect(JSON.parse(prairielearn(unloaded('a syntax error'), context))).toEqual({
     gradable: false,
     score: 0,
     format_errors: ['a syntax error'],
@@ -62,6 +62,6 @@ it('marks a submission that cannot be loaded as not gradable', () => {
 });
 
 it('stays below 1 MB with texts of any length', () => {
-  const document = prairielearn(sample({ text: '🙂'.repeat(1_000_000) }), surroundings);
+  const document = prairielearn(sample({ text: '🙂'.repeat(1_000_000) }), context);
   expect(document.length).toBeLessThan(100_000);
 });

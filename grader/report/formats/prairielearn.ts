@@ -5,14 +5,14 @@
  */
 import { capText } from '../failure-text.ts';
 import type { Results } from './results.ts';
-import { type Surroundings, testResults, titleOf, unplayable } from './test-result.ts';
+import { type FormatContext, testResults, titleOf, unplayable } from './test-result.ts';
 import { atMost, jsonDocument } from './text.ts';
 
 /** PrairieLearn rejects documents over 1 MB. These limits keep ours well below that. */
 const OUTPUT_LENGTH_MAX = 2_000;
 const ERROR_LENGTH_MAX = 10_000;
 
-export function prairielearn(results: Results, surroundings: Surroundings): string {
+export function prairielearn(results: Results, context: FormatContext): string {
   const error = unplayable(results);
   if (error !== null) {
     return jsonDocument({
@@ -27,7 +27,7 @@ export function prairielearn(results: Results, surroundings: Surroundings): stri
     message: [`${results.earned} of ${results.points} points`, ...results.labs.map(capText)]
       .filter((line) => line !== '')
       .join('\n'),
-    tests: testResults(results, surroundings).map((test) => ({
+    tests: testResults(results, context).map((test) => ({
       name: titleOf(test),
       description: test.scenario.title,
       points: test.scenario.earned,

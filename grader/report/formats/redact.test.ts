@@ -5,7 +5,7 @@ import { gradescope } from './gradescope.ts';
 import { formatsOfMany, formatsOfOne } from './index.ts';
 import { redactFor } from './redact.ts';
 import { type Results, readResults } from './results.ts';
-import { sample, surroundings, unloaded } from './samples.test-helper.ts';
+import { context, sample, unloaded } from './samples.test-helper.ts';
 import { unplayable } from './test-result.ts';
 
 /** The one seed that students may see after the due date, and the others. */
@@ -45,7 +45,7 @@ const formats = [...formatsOfOne.keys(), ...formatsOfMany.keys()];
 /** Writes results in a format. */
 function written(format: string, audience: Audience, results: Results): string {
   const shown = redactFor(audience, results);
-  const around = { ...surroundings, audience };
+  const around = { ...context, audience };
   const text =
     formatsOfOne.get(format)?.(shown, around) ?? formatsOfMany.get(format)?.([shown], around) ?? '';
   expect(text).not.toBe('');
@@ -143,7 +143,7 @@ describe('Gradescope', () => {
   it('shows the points of each lab to everybody', () => {
     for (const audience of AUDIENCES) {
       const document = JSON.parse(
-        gradescope(redactFor(audience, record), { ...surroundings, audience }),
+        gradescope(redactFor(audience, record), { ...context, audience }),
       );
       expect(document.output).toContain('Lab 2B Log replication: 1.5 of 1.5 points');
       for (const secret of secrets) expect(document.output).not.toContain(secret);

@@ -15,9 +15,9 @@ import { scenarioOf } from '../../run/scenarios.test-helper.ts';
 import { type RunResult, resultWithoutRun, type Verdict } from '../../run/verdict.ts';
 import { resultsText } from '../results.ts';
 import { type Results, readResults } from './results.ts';
-import type { Surroundings } from './test-result.ts';
+import type { FormatContext } from './test-result.ts';
 
-export const surroundings: Surroundings = {
+export const context: FormatContext = {
   folder: 'skeleton',
   now: '2026-01-02T03:04:05.678Z',
   audience: 'student',

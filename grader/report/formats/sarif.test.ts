@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ScenarioGrade } from '../../run/points.ts';
 import type { Verdict } from '../../run/verdict.ts';
 import type { Results } from './results.ts';
-import { complaints, fields, perfect, sample, surroundings } from './samples.test-helper.ts';
+import { complaints, context, fields, perfect, sample } from './samples.test-helper.ts';
 import { sarif } from './sarif.ts';
 
 const text = { type: 'string', minLength: 1 };
@@ -45,7 +45,7 @@ interface Document {
 }
 
 function findingsOf(results: Results): readonly object[] {
-  const document = sarif(results, surroundings);
+  const document = sarif(results, context);
   expect(complaints(schema, JSON.parse(document))).toEqual([]);
   return (JSON.parse(document) as Document).runs[0]?.results ?? [];
 }

@@ -5,7 +5,7 @@
  * `raft.ts:12: message`.
  */
 import type { Results } from './results.ts';
-import { type Surroundings, unplayable } from './test-result.ts';
+import { type FormatContext, unplayable } from './test-result.ts';
 import { jsonDocument, wellFormed } from './text.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/os/schemas/sarif-schema-2.1.0.json';
@@ -15,7 +15,7 @@ const RULES = {
   crashed: 'The submission cannot be loaded.',
 } as const;
 
-export function sarif(results: Results, { folder }: Surroundings): string {
+export function sarif(results: Results, { folder }: FormatContext): string {
   const rules = Object.entries(RULES).map(([id, text]) => ({ id, shortDescription: { text } }));
   const driver = { name: 'raft-lab-kit', version: `${results.version}`, rules };
   const run = {

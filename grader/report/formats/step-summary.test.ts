@@ -1,10 +1,10 @@
 import { Buffer } from 'node:buffer';
 import { expect, it } from 'vitest';
-import { CAPPED, NASTY, perfect, REPLAY, sample, surroundings } from './samples.test-helper.ts';
+import { CAPPED, context, NASTY, perfect, REPLAY, sample } from './samples.test-helper.ts';
 import { stepSummary } from './step-summary.ts';
 
 it('has a table for each lab', () => {
-  const lines = stepSummary(sample(), surroundings).split('\n');
+  const lines = stepSummary(sample(), context).split('\n');
   expect(lines.slice(0, 14)).toEqual([
     '## ada: 7.5 of 19.5 points',
     '',
@@ -21,17 +21,17 @@ it('has a table for each lab', () => {
     '| ✅ | 2A.5 few-messages | 2/2 | 2/2 | passed |',
     '',
   ]);
-  expect(stepSummary(perfect(), surroundings)).not.toContain('<details>');
+  expect(stepSummary(perfect(), context)).not.toContain('<details>');
 });
 
 it('has each failure with its replay command', () => {
-  const text = stepSummary(sample(), surroundings);
+  const text = stepSummary(sample(), context);
   expect(text.match(/<details>/g)).toHaveLength(2);
   expect(text).toContain(REPLAY);
 });
 
 it('escapes the texts of a submission', () => {
-  const text = stepSummary(sample({ text: NASTY, submission: '<a>|`*_[' }), surroundings);
+  const text = stepSummary(sample({ text: NASTY, submission: '<a>|`*_[' }), context);
   expect(text.split('\n')[0]).toBe('## &#60;a&#62;&#124;&#96;&#42;&#95;&#91;: 7.5 of 19.5 points');
   const tags = new Set(text.match(/<[^>]*>/g));
   expect([...tags].sort()).toEqual(
@@ -41,7 +41,7 @@ it('escapes the texts of a submission', () => {
 });
 
 it('stays below 1 MiB', () => {
-  const text = stepSummary(sample({ text: '🙂'.repeat(1_000_000) }), surroundings);
+  const text = stepSummary(sample({ text: '🙂'.repeat(1_000_000) }), context);
   expect(Buffer.byteLength(text)).toBeLessThan(1024 * 1024);
   expect(text).toMatch(/There are more failures in the results\.\n$/);
 });

@@ -2,7 +2,7 @@
 import type { LabGrade } from '../../run/points.ts';
 import { capText } from '../failure-text.ts';
 import type { Results } from './results.ts';
-import { type Surroundings, type TestResult, testResultsOfLab, titleOf } from './test-result.ts';
+import { type FormatContext, type TestResult, testResultsOfLab, titleOf } from './test-result.ts';
 import { wellFormed } from './text.ts';
 
 /** GitHub drops a summary over 1 MiB, and a character takes up to four bytes. */
@@ -10,14 +10,14 @@ const LENGTH_MAX = 250_000;
 
 const SIGN = { passed: '✅', failed: '❌', 'not judged': '⏭️' } as const;
 
-export function stepSummary(results: Results, surroundings: Surroundings): string {
+export function stepSummary(results: Results, context: FormatContext): string {
   const head = [
     `## ${inline(results.submission)}: ${results.earned} of ${results.points} points`,
-    ...results.labs.flatMap((lab) => tableLines(lab, surroundings)),
+    ...results.labs.flatMap((lab) => tableLines(lab, context)),
   ].join('\n');
   let text = `${head}\n`;
   for (const lab of results.labs) {
-    for (const test of testResultsOfLab(lab, surroundings)) {
+    for (const test of testResultsOfLab(lab, context)) {
       if (test.status !== 'failed') continue;
       const next = details(test);
       if (text.length + next.length > LENGTH_MAX)
@@ -28,7 +28,7 @@ export function stepSummary(results: Results, surroundings: Surroundings): strin
   return text;
 }
 
-function tableLines(lab: LabGrade, surroundings: Surroundings): string[] {
+function tableLines(lab: LabGrade, context: FormatContext): string[] {
   const cap = capText(lab);
   return [
     '',
@@ -37,7 +37,7 @@ function tableLines(lab: LabGrade, surroundings: Surroundings): string[] {
     '',
     '|   | Scenario | Points | Seeds | Verdict |',
     '| - | -------- | -----: | ----: | ------- |',
-    ...testResultsOfLab(lab, surroundings).map(rowOf),
+    ...testResultsOfLab(lab, context).map(rowOf),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NASTY, REPLAY, sample, surroundings } from './samples.test-helper.ts';
+import { context, NASTY, REPLAY, sample } from './samples.test-helper.ts';
 import { tap } from './tap.ts';
 
 interface Point {
@@ -37,7 +37,7 @@ function readTap(text: string): Point[] {
 }
 
 it('has a test point for each scenario, with its points in YAML', () => {
-  const points = readTap(tap(sample(), surroundings));
+  const points = readTap(tap(sample(), context));
   expect(points.map(({ ok }) => ok)).toEqual([false, true, false, true, true, true]);
   expect(points.map(({ skip }) => skip)).toEqual([
     null,
@@ -60,7 +60,7 @@ it('has a test point for each scenario, with its points in YAML', () => {
 });
 
 it('stays valid with any text of a submission', () => {
-  const text = tap(sample({ text: NASTY }), surroundings);
+  const text = tap(sample({ text: NASTY }), context);
   const points = readTap(text);
   expect(points.length).toBe(6);
   expect(points[0]?.values['message']).toContain(NASTY);
@@ -76,13 +76,13 @@ it('escapes the number sign and the backslash in descriptions', () => {
   if (lab === undefined || scenario === undefined) throw new Error('the sample has a scenario');
   const title = 'a \\ b # SKIP\nnot ok 2';
   const changed = { ...results, labs: [{ ...lab, scenarios: [{ ...scenario, title }] }] };
-  expect(tap(changed, surroundings)).toContain(
+  expect(tap(changed, context)).toContain(
     '\nnot ok 1 - 2A.1 initial-election: a \\\\ b \\# SKIP not ok 2\n',
   );
 });
 
 it('skips everything if no scenario was graded', () => {
-  expect(tap({ ...sample(), labs: [] }, surroundings)).toBe(
+  expect(tap({ ...sample(), labs: [] }, context)).toBe(
     'TAP version 14\n1..0 # SKIP no scenario was graded\n',
   );
 });

@@ -4,11 +4,17 @@
  * The values in these blocks are JSON, which is also YAML.
  */
 import type { Results } from './results.ts';
-import { dataOf, type Surroundings, type TestResult, testResults, titleOf } from './test-result.ts';
+import {
+  dataOf,
+  type FormatContext,
+  type TestResult,
+  testResults,
+  titleOf,
+} from './test-result.ts';
 import { wellFormed } from './text.ts';
 
-export function tap(results: Results, surroundings: Surroundings): string {
-  const tests = testResults(results, surroundings);
+export function tap(results: Results, context: FormatContext): string {
+  const tests = testResults(results, context);
   const plan = tests.length === 0 ? '1..0 # SKIP no scenario was graded' : `1..${tests.length}`;
   const lines = ['TAP version 14', plan, ...tests.flatMap((test, at) => testLines(test, at + 1))];
   return `${lines.join('\n')}\n`;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { perfect, REPLAY, sample, surroundings, unloaded } from './samples.test-helper.ts';
+import { context, perfect, REPLAY, sample, unloaded } from './samples.test-helper.ts';
 import { testResults, titleOf, unplayable } from './test-result.ts';
 
-const tests = testResults(sample(), surroundings);
+const tests = testResults(sample(), context);
 const by = (id: string) => tests.find(({ scenario }) => scenario.id === id);
 
 describe('a test result', () => {
@@ -35,7 +35,7 @@ describe('a test result', () => {
   });
 
   it('quotes a folder with odd characters in the replay command', () => {
-    const [first] = testResults(sample(), { ...surroundings, folder: "ada's raft" });
+    const [first] = testResults(sample(), { ...context, folder: "ada's raft" });
     expect(first?.replay).toContain("grade 'ada'\\''s raft' --scenario 2A.1");
   });
 });

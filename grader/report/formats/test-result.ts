@@ -11,14 +11,14 @@ import type { Person } from './person.ts';
 import type { Results } from './results.ts';
 
 /** Everything that a format needs besides the results. Formats read no clock and no environment. */
-export interface Surroundings {
+export interface FormatContext {
   /** The submission's folder, as replay commands show it. */
   readonly folder: string;
   /** The time of writing, in ISO 8601 and UTC. */
   readonly now: string;
   /** The environment variables in which a platform names the student. */
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** The readers of the document. The results are already redacted for them. */
+  /** The audience of the document. The results are already redacted for it. */
   readonly audience: Audience;
   /** The people behind each submission, by its name, if they are known. */
   readonly people?: ReadonlyMap<string, readonly Person[]>;
@@ -52,11 +52,11 @@ export interface TestResult {
 }
 
 /** All scenarios of all labs, in order. */
-export function testResults(results: Results, surroundings: Surroundings): TestResult[] {
-  return results.labs.flatMap((lab) => testResultsOfLab(lab, surroundings));
+export function testResults(results: Results, context: FormatContext): TestResult[] {
+  return results.labs.flatMap((lab) => testResultsOfLab(lab, context));
 }
 
-export function testResultsOfLab(lab: LabGrade, { folder }: Surroundings): TestResult[] {
+export function testResultsOfLab(lab: LabGrade, { folder }: FormatContext): TestResult[] {
   return lab.scenarios.map((scenario) => {
     const status = statusOf(scenario);
     const run = scenario.violation ?? scenario.failure;

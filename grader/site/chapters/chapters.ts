@@ -48,7 +48,8 @@ export async function reference(
       return { ...made, address };
     };
     all.push({
-      ...{ mutant, changes: changesOf(mutant, texts) },
+      mutant,
+      changes: changesOf(mutant, texts),
       run: await record(mutant.id, run),
       loss: loss && (await record(`${mutant.id}-loss`, loss)),
     });

@@ -37,7 +37,10 @@ async function shared(job: Job) {
   const out = await mkdtemp(join(tmpdir(), 'raft-lab-kit-'));
   const news: string[] = [];
   const outcome = await runDistributed('spec', out, job, {
-    ...{ jar, workers: 2, address: '127.0.0.1', port: await freePort() },
+    jar,
+    workers: 2,
+    address: '127.0.0.1',
+    port: await freePort(),
     onNews: (each) => news.push(each),
   });
   await rm(out, { recursive: true });

@@ -53,7 +53,10 @@ describe('the output of TLC', () => {
     const states =
       'Progress(-1) at 12:00: 6059 states generated, -1 distinct states found, -1 states left on queue.';
     expect(countsOf(said(2209, states))).toEqual({
-      ...{ generated: 6059, distinct: 0, queued: 0, depth: 0 },
+      generated: 6059,
+      distinct: 0,
+      queued: 0,
+      depth: 0,
     });
   });
 

@@ -10,7 +10,7 @@ import { Step } from '../drawing/step.tsx';
 import { KeyForm, type KeyStore } from './key-form.tsx';
 import type { Live, LiveServer } from './live.ts';
 
-/** The picture stops following the cluster when the reader scrolls back by more than this many pixels. */
+/** The picture stops following the cluster when the user scrolls back by more than this many pixels. */
 const END = 200;
 
 export function ClusterView({

@@ -11,7 +11,7 @@ import { obey } from '../../cli/cluster/cluster-session.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/common/page-server.ts';
 import { RealCluster } from '../../cluster/real-cluster.ts';
-import { buildEngine } from '../../grade/build.ts';
+import { buildProgram } from '../../grade/build.ts';
 import { bundle } from '../../sandbox/bundle.ts';
 
 withBrowser('the page of a running cluster', () => {
@@ -23,8 +23,11 @@ withBrowser('the page of a running cluster', () => {
     let page: Page;
     beforeAll(async () => {
       cluster = await RealCluster.open({
-        ...{ code: await bundle('reference'), size: 3, folder, hasSnapshots: true },
-        program: await buildEngine('grader/cli/entries/server.ts'),
+        code: await bundle('reference'),
+        size: 3,
+        folder,
+        hasSnapshots: true,
+        program: await buildProgram('grader/cli/entries/server.ts'),
         isWatched: true,
       });
       server = await startClusterPage(cluster, (command) => obey(cluster, command));
@@ -78,7 +81,7 @@ withBrowser('the page of a running cluster', () => {
       await page.getByRole('button', { name: 'Connect all', disabled: true }).waitFor();
     });
 
-    it('holds still while the reader looks at an earlier event', async () => {
+    it('holds still while the user looks at an earlier event', async () => {
       await page.keyboard.press('ArrowLeft');
       await button('Follow the cluster');
       const step = page.getByRole('heading', { level: 2 });
@@ -91,7 +94,7 @@ withBrowser('the page of a running cluster', () => {
       await page.getByRole('row', { name: / x=2/ }).first().waitFor();
     });
 
-    it('holds still while the reader scrolls back', async () => {
+    it('holds still while the user scrolls back', async () => {
       const lanes = page.locator('.scroller');
       const end = await lanes.evaluate((element) => element.scrollLeft);
       expect(end).toBeGreaterThan(0);

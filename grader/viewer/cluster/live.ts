@@ -1,7 +1,7 @@
 /**
  * The newest events of a running cluster, and the picture of them.
  *
- * The picture follows the cluster until the reader looks at an earlier event. Then it freezes.
+ * The picture follows the cluster until the user looks at an earlier event. Then it freezes.
  */
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
@@ -26,8 +26,12 @@ export interface LiveServer {
 const EVENTS_MAX = 300;
 
 const NO_RUN: RunInfo = {
-  ...{ scenario: 'cluster', seed: 1, attempt: 1 },
-  ...{ servers: [], puppets: [], initial: [] },
+  scenario: 'cluster',
+  seed: 1,
+  attempt: 1,
+  servers: [],
+  puppets: [],
+  initial: [],
 };
 
 export class Live {

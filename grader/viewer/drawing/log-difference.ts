@@ -1,7 +1,7 @@
 /**
  * Finds where two logs diverge.
  *
- * The page compares all logs whenever the reader moves, and a log can have thousands of entries. To save time, this
+ * The page compares all logs whenever the user moves, and a log can have thousands of entries. To save time, this
  * module checks only the few indexes at which the term changes or a log ends.
  */
 import type { LogEntry } from '../../../skeleton/contract/index.ts';

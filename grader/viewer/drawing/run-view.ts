@@ -1,4 +1,4 @@
-/** The events on the screen, and the one that the reader looks at. */
+/** The events on the screen, and the one that the user looks at. */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import { describeUntimed } from '../../report/story.ts';
 import { filling, type Layout, layoutOf, xOf } from './layout.ts';
@@ -20,7 +20,7 @@ export class RunView {
   readonly left = signal(0);
   readonly selection: ReadonlySignal<ShownRun>;
   readonly layout: ReadonlySignal<Layout>;
-  /** The event that the reader looks at. */
+  /** The event that the user looks at. */
   readonly current: ReadonlySignal<RunMoment | null>;
   /** The virtual time of this event in milliseconds. */
   readonly now = computed(() => this.current.value?.event.at ?? 0);

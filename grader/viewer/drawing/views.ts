@@ -29,7 +29,7 @@ function causesOf(moment: RunMoment): ReadonlySet<RunMoment> {
   return causes;
 }
 
-/** Leaves out the first start of each server, which tells the reader nothing. */
+/** Leaves out the first start of each server, which tells the user nothing. */
 export function withoutStarts(moments: readonly RunMoment[]): readonly RunMoment[] {
   const first = moments.findIndex(({ event, previous }) => {
     return event.kind !== 'step' || event.input.type !== 'restart' || previous !== null;

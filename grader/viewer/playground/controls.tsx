@@ -1,49 +1,59 @@
 /** The playground's controls for the whole cluster. */
-import { type Game, SERVERS, scheduleFor } from './playground-state.ts';
+import { type PlaygroundState, SERVERS, scheduleFor } from './playground-state.ts';
 import { Speed } from './speed.tsx';
 
 export function Controls({
-  game,
+  playground,
   onSave,
   onStories,
   onHelp,
 }: {
-  readonly game: Game;
+  readonly playground: PlaygroundState;
   readonly onSave: (() => void) | null;
   onStories(): void;
   onHelp(): void;
 }) {
-  const schedule = game.schedule.value;
-  const current = game.runView.current.value;
-  const isPast = current !== null && current !== game.runView.selection.value.moments.at(-1);
+  const schedule = playground.schedule.value;
+  const current = playground.runView.current.value;
+  const isPast = current !== null && current !== playground.runView.selection.value.moments.at(-1);
   return (
     <div class="bar">
       <div class="choices">
-        <button type="button" disabled={!game.canUndo.value} onClick={() => game.undo()}>
+        <button
+          type="button"
+          disabled={!playground.canUndo.value}
+          onClick={() => playground.undo()}
+        >
           ↶ Undo
         </button>
-        <button type="button" disabled={!game.canRedo.value} onClick={() => game.redo()}>
+        <button
+          type="button"
+          disabled={!playground.canRedo.value}
+          onClick={() => playground.redo()}
+        >
           ↷ Redo
         </button>
         {isPast && (
-          <button type="button" onClick={() => game.returnTo(current.event.n)}>
+          <button type="button" onClick={() => playground.returnTo(current.event.n)}>
             Go back to this event
           </button>
         )}
         <button
           type="button"
           class="main"
-          disabled={game.failure.value !== null}
-          onClick={() => game.toggleTime()}
+          disabled={playground.failure.value !== null}
+          onClick={() => playground.toggleTime()}
         >
-          {game.isRunning.value ? 'Stop time' : 'Let time run'}
+          {playground.isRunning.value ? 'Stop time' : 'Let time run'}
         </button>
-        <Speed game={game} />
+        <Speed playground={playground} />
         <label>
           Servers{' '}
           <select
             value={schedule.servers.length}
-            onChange={({ currentTarget }) => game.open(scheduleFor(Number(currentTarget.value)))}
+            onChange={({ currentTarget }) =>
+              playground.open(scheduleFor(Number(currentTarget.value)))
+            }
           >
             {SERVERS.map((_, at) => (
               <option key={SERVERS[at]} value={at + 1}>
@@ -56,15 +66,19 @@ export function Controls({
           type="button"
           disabled={schedule.servers.length >= SERVERS.length}
           title="Starts a server that the leader can add to the cluster"
-          onClick={() => game.addServer()}
+          onClick={() => playground.addServer()}
         >
           New server
         </button>
       </div>
       <div class="choices">
-        <output>{game.message.value}</output>
-        <button type="button" disabled={game.isSearching.value} onClick={() => game.search()}>
-          {game.isSearching.value ? 'Searching…' : 'Find a way to break it'}
+        <output>{playground.message.value}</output>
+        <button
+          type="button"
+          disabled={playground.isSearching.value}
+          onClick={() => playground.search()}
+        >
+          {playground.isSearching.value ? 'Searching…' : 'Find a way to break it'}
         </button>
         {onSave !== null && (
           <button type="button" disabled={schedule.steps.length === 0} onClick={onSave}>

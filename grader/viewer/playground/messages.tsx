@@ -1,36 +1,36 @@
-/** The messages in flight. The reader decides what happens to each. */
+/** The messages in flight. The user decides what happens to each. */
 import type { SentMessage } from '../../run/in-flight.ts';
 import { keyOf } from '../../run/in-flight.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { arrowClass, arrowLabel } from '../drawing/labels.ts';
-import type { Game } from './playground-state.ts';
+import type { PlaygroundState } from './playground-state.ts';
 
 /** The number of messages that are always visible. The newest come first, because they matter most for progress. */
 const SHOWN = 12;
 
-export function Messages({ game }: { readonly game: Game }) {
-  const waiting = game.waiting.value.toReversed();
-  const arrived = game.arrived.value.toReversed();
+export function Messages({ playground }: { readonly playground: PlaygroundState }) {
+  const waiting = playground.waiting.value.toReversed();
+  const arrived = playground.arrived.value.toReversed();
   return (
     <section class="messages" aria-label="Messages">
       <h2>In flight</h2>
-      {waiting.length === 0 && <p>{nothingInFlight(game)}</p>}
-      <List game={game} messages={waiting.slice(0, SHOWN)} />
-      <More name="Older messages" game={game} messages={waiting.slice(SHOWN)} />
-      <More name="Deliver a message again" game={game} messages={arrived} />
+      {waiting.length === 0 && <p>{nothingInFlight(playground)}</p>}
+      <List playground={playground} messages={waiting.slice(0, SHOWN)} />
+      <More name="Older messages" playground={playground} messages={waiting.slice(SHOWN)} />
+      <More name="Deliver a message again" playground={playground} messages={arrived} />
     </section>
   );
 }
 
-function nothingInFlight(game: Game): string {
-  const isLoading = game.runView.selection.value.moments.length === 0;
+function nothingInFlight(playground: PlaygroundState): string {
+  const isLoading = playground.runView.selection.value.moments.length === 0;
   return isLoading
     ? 'Your Raft is loading.'
     : 'No message is on its way. Let time run, or choose what a server does.';
 }
 
 interface ListProps {
-  readonly game: Game;
+  readonly playground: PlaygroundState;
   readonly messages: readonly SentMessage[];
 }
 
@@ -47,18 +47,18 @@ function More({ name, ...list }: ListProps & { readonly name: string }) {
   );
 }
 
-function List({ game, messages }: ListProps) {
+function List({ playground, messages }: ListProps) {
   return (
     <ul>
       {messages.map((sent) => (
         <li key={keyOf(sent.origin)} class={arrowClass(sent.message)}>
-          <Deliver game={game} sent={sent} />
-          {game.waiting.value.includes(sent) && <Hold game={game} sent={sent} />}
+          <Deliver playground={playground} sent={sent} />
+          {playground.waiting.value.includes(sent) && <Hold playground={playground} sent={sent} />}
           <button
             type="button"
             aria-label={`Lose: ${nameOfMessage(sent)}`}
             title="Lose"
-            onClick={() => game.take({ does: 'lose', message: sent.origin })}
+            onClick={() => playground.take({ does: 'lose', message: sent.origin })}
           >
             ×
           </button>
@@ -68,23 +68,38 @@ function List({ game, messages }: ListProps) {
   );
 }
 
-function Deliver({ game, sent }: { readonly game: Game; readonly sent: SentMessage }) {
+function Deliver({
+  playground,
+  sent,
+}: {
+  readonly playground: PlaygroundState;
+  readonly sent: SentMessage;
+}) {
   return (
-    <button type="button" onClick={() => game.take({ does: 'deliver', message: sent.origin })}>
+    <button
+      type="button"
+      onClick={() => playground.take({ does: 'deliver', message: sent.origin })}
+    >
       {nameOfMessage(sent)}
     </button>
   );
 }
 
 /** Holds a message back while time runs. */
-function Hold({ game, sent }: { readonly game: Game; readonly sent: SentMessage }) {
+function Hold({
+  playground,
+  sent,
+}: {
+  readonly playground: PlaygroundState;
+  readonly sent: SentMessage;
+}) {
   const key = keyOf(sent.origin);
   return (
     <button
       type="button"
       aria-label={`Hold: ${nameOfMessage(sent)}`}
-      aria-pressed={game.held.value.has(key)}
-      onClick={() => game.toggleHold(key)}
+      aria-pressed={playground.held.value.has(key)}
+      onClick={() => playground.toggleHold(key)}
     >
       Hold
     </button>

@@ -1,4 +1,4 @@
-/** A cluster of the reader's own Raft, driven by hand. */
+/** A cluster of the user's own Raft, driven by hand. */
 import { useEffect, useRef } from 'preact/hooks';
 import { everyFrame } from '../drawing/frames.ts';
 import { Help } from '../drawing/help.tsx';
@@ -8,67 +8,69 @@ import { Servers } from '../drawing/servers.tsx';
 import { Step } from '../drawing/step.tsx';
 import { Controls } from './controls.tsx';
 import { Messages } from './messages.tsx';
-import type { Game } from './playground-state.ts';
+import type { PlaygroundState } from './playground-state.ts';
 import type { TimedSchedule } from './protocol.ts';
 import { ServerActions } from './server-actions.tsx';
 import { changeSpeed } from './speed.tsx';
 
 export function PlayView({
   title,
-  game,
+  playground,
   beside,
   onSave,
   onStories,
 }: {
   /** The heading while no rule is broken. */
   readonly title: string;
-  readonly game: Game;
+  readonly playground: PlaygroundState;
   /** Another Raft that gets the same steps. */
-  readonly beside: Game | null;
+  readonly beside: PlaygroundState | null;
   /** Saves a schedule as a test, and returns what happened. */
   readonly onSave: ((schedule: TimedSchedule) => Promise<string>) | null;
   onStories(): void;
 }) {
-  const { runView } = game;
+  const { runView } = playground;
   const help = useRef<HTMLDialogElement>(null);
   const showHelp = (): void => help.current?.showModal();
-  useEffect(() => onKey((event) => playByKey(game, event, showHelp)), [game]);
-  useEffect(() => everyFrame((ms) => game.pass(ms)), [game]);
+  useEffect(() => onKey((event) => playByKey(playground, event, showHelp)), [playground]);
+  useEffect(() => everyFrame((ms) => playground.pass(ms)), [playground]);
   const { picture } = runView.selection.value;
-  const failure = game.failedMoment.value;
-  const isFine = failure === null && game.problem.value === null;
+  const failure = playground.failedMoment.value;
+  const isFine = failure === null && playground.problem.value === null;
   return (
     <>
       <header class={isFine ? 'fine' : undefined}>
-        <Heading title={title} game={game} />
+        <Heading title={title} playground={playground} />
         <Controls
-          game={game}
+          playground={playground}
           onStories={onStories}
           onHelp={showHelp}
           onSave={
             onSave === null
               ? null
               : async () => {
-                  game.message.value = await onSave(game.schedule.value);
+                  playground.message.value = await onSave(playground.schedule.value);
                 }
           }
         />
       </header>
       <main>
-        <Lanes runView={runView} failure={failure} changed={game.changed.value} />
+        <Lanes runView={runView} failure={failure} changed={playground.changed.value} />
         {beside !== null && (
           <section aria-label="The other Raft">
             <h2 class="beside">The other Raft, with the same steps</h2>
             <Lanes runView={beside.runView} failure={beside.failedMoment.value} />
           </section>
         )}
-        <Messages game={game} />
+        <Messages playground={playground} />
         <div class="below play">
           <Servers
             runView={runView}
-            now={game.now}
+            now={playground.now}
             entriesMax={6}
-            actions={(server) => <ServerActions game={game} server={server} picture={picture} />}
+            actions={(server) => (
+              <ServerActions playground={playground} server={server} picture={picture} />
+            )}
           />
           <Step runView={runView} failure={failure} />
         </div>
@@ -78,9 +80,15 @@ export function PlayView({
   );
 }
 
-function Heading({ title, game }: { readonly title: string; readonly game: Game }) {
-  const problem = game.problem.value;
-  const failure = game.failure.value;
+function Heading({
+  title,
+  playground,
+}: {
+  readonly title: string;
+  readonly playground: PlaygroundState;
+}) {
+  const problem = playground.problem.value;
+  const failure = playground.failure.value;
   if (problem !== null) return <h1>✗ {problem}</h1>;
   if (failure === null) return <h1>{title}</h1>;
   if (failure.verdict === 'not written yet') return <h1>Not written yet: {failure.text}</h1>;
@@ -104,25 +112,29 @@ const KEYS = [
   ['?', 'this help'],
 ] as const;
 
-function playByKey(game: Game, event: KeyboardEvent, showHelp: () => void): boolean {
+function playByKey(
+  playground: PlaygroundState,
+  event: KeyboardEvent,
+  showHelp: () => void,
+): boolean {
   switch (event.key.toLowerCase()) {
     case 'z':
-      game.undo();
+      playground.undo();
       return true;
     case 'y':
-      game.redo();
+      playground.redo();
       return true;
     case 'p':
-      game.toggleTime();
+      playground.toggleTime();
       return true;
     case '+':
     case '-':
-      changeSpeed(game, event.key === '+' ? 1 : -1);
+      changeSpeed(playground, event.key === '+' ? 1 : -1);
       return true;
     case '?':
       showHelp();
       return true;
     default:
-      return moveByKey(game.runView, event);
+      return moveByKey(playground.runView, event);
   }
 }

@@ -1,9 +1,9 @@
-/** The playground: a cluster that the reader drives by hand, and stories that the reader can take over. */
+/** The playground: a cluster that the user drives by hand, and stories that the user can take over. */
 import { type Signal, signal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { RecordedStory } from '../stories/record.ts';
 import { PlayView } from './play-view.tsx';
-import type { Game } from './playground-state.ts';
+import type { PlaygroundState } from './playground-state.ts';
 import type { TimedSchedule } from './protocol.ts';
 import { StoryList } from './story-list.tsx';
 import { Tour } from './tour.ts';
@@ -18,9 +18,9 @@ export interface PlaygroundProps {
   /** The heading while no rule is broken. */
   readonly title: string;
   /** `null` if the page has no Raft, and only tells stories. */
-  readonly game: Game | null;
+  readonly playground: PlaygroundState | null;
   /** Another Raft that gets the same steps. */
-  readonly beside: Signal<Game | null>;
+  readonly beside: Signal<PlaygroundState | null>;
   readonly first?: PlaygroundView;
   loadStories(): Promise<readonly RecordedStory[]>;
   /** Saves a schedule as a test, and returns what happened. */
@@ -29,7 +29,7 @@ export interface PlaygroundProps {
 
 export function Playground({
   title,
-  game,
+  playground,
   beside,
   first = { does: 'play' },
   loadStories,
@@ -45,11 +45,11 @@ export function Playground({
   const { value } = view;
   switch (value.does) {
     case 'play':
-      if (game === null) return null;
+      if (playground === null) return null;
       return (
         <PlayView
           title={title}
-          game={game}
+          playground={playground}
           beside={beside.value}
           onSave={save}
           onStories={choose}
@@ -62,7 +62,7 @@ export function Playground({
           onChoose={(story) => {
             view.value = { does: 'tell', tour: new Tour(story) };
           }}
-          onClose={game === null ? null : play}
+          onClose={playground === null ? null : play}
         />
       );
     case 'tell':
@@ -71,10 +71,10 @@ export function Playground({
           tour={value.tour}
           onEnd={choose}
           onTakeOver={
-            game === null
+            playground === null
               ? null
               : (schedule) => {
-                  game.open(schedule);
+                  playground.open(schedule);
                   play();
                 }
           }

@@ -1,5 +1,5 @@
 /**
- * The state of the playground: a schedule that grows as the reader clicks, and the resulting run.
+ * The state of the playground: a schedule that grows as the user clicks, and the resulting run.
  *
  * The schedule determines the run. To undo a step, the playground removes it from the schedule and replays the others.
  * When the code changes, it replays the whole schedule.
@@ -31,14 +31,14 @@ export interface ServerRunner {
   restart(): void;
 }
 
-/** Everything that the reader can change. */
+/** Everything that the user can change. */
 interface Situation {
   readonly schedule: TimedSchedule;
   readonly held: ReadonlySet<string>;
 }
 
-/** An action of the reader that is not a step of the schedule, such as adding a server. */
-interface GameChange {
+/** An action of the user that is not a step of the schedule, such as adding a server. */
+interface PlaygroundChange {
   /** The situation before the change. */
   readonly before: Situation;
   /** The schedule's length after the change. At this length, undo reverts the change instead of a step. */
@@ -46,21 +46,21 @@ interface GameChange {
 }
 
 /** A step or a change that can be redone. */
-type Undone = TimedStep | (GameChange & { readonly after: Situation });
+type Undone = TimedStep | (PlaygroundChange & { readonly after: Situation });
 
 export const SERVERS: readonly ServerId[] = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];
 
 /** Caps the time between two frames, in milliseconds. A background tab may get no frames for hours. */
 const FRAME_MAX = 250;
 
-export class Game {
+export class PlaygroundState {
   readonly schedule = signal<TimedSchedule>(scheduleFor(3));
   readonly events = signal<readonly TraceEvent[]>([]);
   /** The messages that have not arrived yet. */
   readonly waiting = signal<readonly SentMessage[]>([]);
   /** Messages that have arrived, and can arrive again. */
   readonly arrived = signal<readonly SentMessage[]>([]);
-  /** The keys of the messages that the reader is holding back. */
+  /** The keys of the messages that the user is holding back. */
   readonly held = signal<ReadonlySet<string>>(new Set());
   readonly failure = signal<PlayFailure | null>(null);
   readonly runView = new RunView(
@@ -92,7 +92,7 @@ export class Game {
     return isolated;
   });
   readonly isSearching = signal(false);
-  /** The answer to the last command of the reader. */
+  /** The answer to the last command of the user. */
   readonly message = signal('');
   /** True while timers fire and messages arrive on their own. */
   readonly isRunning = signal(false);
@@ -109,7 +109,7 @@ export class Game {
   readonly canRedo = computed(() => this.#undone.value.length > 0);
   readonly #runner: ServerRunner;
   readonly #now = signal(0);
-  readonly #changes = signal<readonly GameChange[]>([]);
+  readonly #changes = signal<readonly PlaygroundChange[]>([]);
   readonly #undone = signal<readonly Undone[]>([]);
   /** For each step, the total number of events once it has been taken. */
   #ends: readonly number[] = [];
@@ -151,7 +151,7 @@ export class Game {
     this.#change({ schedule, held: this.held.value }, value.steps.length);
   }
 
-  /** Plays the same steps as another game. */
+  /** Plays the same steps as another playground. */
   follow(schedule: TimedSchedule): void {
     const { steps = [], servers } = this.#followed ?? {};
     const isLonger =

@@ -1,20 +1,20 @@
-/** The page of `raft-lab play`: the playground with the reader's own Raft. */
+/** The page of `raft-lab play`: the playground with the user's own Raft. */
 import { signal } from '@preact/signals';
 import { render } from 'preact';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import type { RecordedStory } from '../stories/record.ts';
 import { Playground } from './playground-app.tsx';
-import type { Game } from './playground-state.ts';
+import type { PlaygroundState } from './playground-state.ts';
 import type { TimedSchedule } from './protocol.ts';
-import { newGame } from './worker-runner.ts';
+import { newPlayground } from './worker-runner.ts';
 
 /** The bundled submission, or the reason why bundling failed. */
 type CodeVersion = { readonly bundle: Bundle } | { readonly problem: string };
 
 const WORKER = '/worker.js';
-const game = newGame(WORKER);
+const playground = newPlayground(WORKER);
 /** Another Raft that gets the same steps. */
-const beside = signal<Game | null>(null);
+const beside = signal<PlaygroundState | null>(null);
 let stories: readonly RecordedStory[] | null = null;
 
 async function loadStories(): Promise<readonly RecordedStory[]> {
@@ -31,16 +31,16 @@ async function save(played: TimedSchedule): Promise<string> {
 
 async function loadCode(): Promise<void> {
   const code: CodeVersion = await (await fetch('/code')).json();
-  if ('problem' in code) game.problem.value = code.problem;
-  else game.load(code.bundle);
+  if ('problem' in code) playground.problem.value = code.problem;
+  else playground.load(code.bundle);
 }
 
 async function loadOther(): Promise<void> {
   const code: CodeVersion | null = await (await fetch('/beside')).json();
   if (code === null || 'problem' in code) return;
-  const other = newGame(WORKER);
+  const other = newPlayground(WORKER);
   other.load(code.bundle);
-  game.schedule.subscribe((schedule) => other.follow(schedule));
+  playground.schedule.subscribe((schedule) => other.follow(schedule));
   beside.value = other;
 }
 
@@ -50,7 +50,7 @@ void loadOther();
 render(
   <Playground
     title="Your Raft, step by step"
-    game={game}
+    playground={playground}
     beside={beside}
     loadStories={loadStories}
     save={save}

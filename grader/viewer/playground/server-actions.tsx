@@ -4,34 +4,34 @@ import { configurationAt } from '../../checkers/servers.ts';
 import { lastIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { leaderOf, type Picture, serverAt } from '../drawing/picture.ts';
-import type { Game } from './playground-state.ts';
+import type { PlaygroundState } from './playground-state.ts';
 import type { NewStep } from './protocol.ts';
 
 export function ServerActions({
-  game,
+  playground,
   server,
   picture,
 }: {
-  readonly game: Game;
+  readonly playground: PlaygroundState;
   readonly server: ServerId;
   readonly picture: Picture;
 }) {
   const lane = picture.lanes.find((one) => one.server === server);
   if (lane === undefined) return null;
   const { state, armed } = serverAt(lane, Number.POSITIVE_INFINITY);
-  const isIsolated = game.isolated.value.has(server);
+  const isIsolated = playground.isolated.value.has(server);
   const button = (name: string, onClick: () => void, isPossible: boolean) => (
     <button
       type="button"
       aria-label={`${name}: ${nameOf(server)}`}
-      disabled={!isPossible || game.failure.value !== null}
+      disabled={!isPossible || playground.failure.value !== null}
       onClick={onClick}
     >
       {name}
     </button>
   );
   const act = (name: string, step: NewStep, isPossible: boolean) =>
-    button(name, () => game.take(step), isPossible);
+    button(name, () => playground.take(step), isPossible);
   const leader = leaderOf(
     picture.lanes.map((lane) => ({
       server: lane.server,
@@ -45,7 +45,7 @@ export function ServerActions({
     <span class="actions">
       {act('Time out', { does: 'electionTimeout', server }, armed.election !== undefined)}
       {act('Heartbeat', { does: 'heartbeatTimeout', server }, armed.heartbeat !== undefined)}
-      {button('Propose', () => game.propose(server), state !== null)}
+      {button('Propose', () => playground.propose(server), state !== null)}
       {act('Snapshot', { does: 'takeSnapshot', server, behind: 0 }, (state?.lastApplied ?? 0) > 0)}
       {state === null
         ? act('Restart', { does: 'restart', server }, true)
@@ -59,8 +59,8 @@ export function ServerActions({
         type="button"
         aria-pressed={isIsolated}
         aria-label={`Partition: ${nameOf(server)}`}
-        disabled={game.failure.value !== null}
-        onClick={() => game.take({ does: 'partition', server })}
+        disabled={playground.failure.value !== null}
+        onClick={() => playground.take({ does: 'partition', server })}
       >
         Partition
       </button>

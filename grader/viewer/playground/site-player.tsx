@@ -4,9 +4,9 @@ import { render } from 'preact';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import type { RecordedStory } from '../stories/record.ts';
 import { Playground, type PlaygroundView } from './playground-app.tsx';
-import type { Game } from './playground-state.ts';
+import type { PlaygroundState } from './playground-state.ts';
 import { Tour } from './tour.ts';
-import { newGame } from './worker-runner.ts';
+import { newPlayground } from './worker-runner.ts';
 
 /** The data of the page. */
 export interface SitePlay {
@@ -16,10 +16,10 @@ export interface SitePlay {
 }
 
 const { stories, code }: SitePlay = await (await fetch('assets/play.json')).json();
-const game = code === null ? null : newGame('assets/worker.js');
-if (code !== null) game?.load(code);
+const playground = code === null ? null : newPlayground('assets/worker.js');
+if (code !== null) playground?.load(code);
 
-/** The story that comes before the reader takes over, so that the cluster has a leader and a log. */
+/** The story that comes before the user takes over, so that the cluster has a leader and a log. */
 const BEGINNING = 'log-replication';
 /** Time stops after this many events, so that an unattended page does not compute for hours. */
 const EVENTS_ALONE = 400;
@@ -28,25 +28,25 @@ const EVENTS_ALONE = 400;
 function firstView(): PlaygroundView {
   const story = stories.find(({ id }) => id === location.hash.slice(1));
   if (story !== undefined) return { does: 'tell', tour: new Tour(story) };
-  if (game === null) return { does: 'choose', stories };
+  if (playground === null) return { does: 'choose', stories };
   const beginning = stories.find(({ id }) => id === BEGINNING);
-  if (beginning !== undefined) game.open(beginning.schedule);
-  game.isRunning.value = true;
-  restUntilUsed(game);
+  if (beginning !== undefined) playground.open(beginning.schedule);
+  playground.isRunning.value = true;
+  restUntilUsed(playground);
   return { does: 'play' };
 }
 
-/** Stops time after a while. The next step of the reader starts it again. */
-function restUntilUsed(game: Game): void {
+/** Stops time after a while. The next step of the user starts it again. */
+function restUntilUsed(playground: PlaygroundState): void {
   let stoppedAt: number | null = null;
   const dispose = effect(() => {
-    const { length } = game.schedule.value.steps;
+    const { length } = playground.schedule.value.steps;
     if (stoppedAt === null) {
-      if (game.events.value.length < EVENTS_ALONE || !game.isRunning.peek()) return;
+      if (playground.events.value.length < EVENTS_ALONE || !playground.isRunning.peek()) return;
       stoppedAt = length;
-      game.isRunning.value = false;
+      playground.isRunning.value = false;
     } else if (length > stoppedAt) {
-      game.isRunning.value = true;
+      playground.isRunning.value = true;
       queueMicrotask(() => dispose());
     }
   });
@@ -56,7 +56,7 @@ document.body.classList.toggle('framed', self !== top);
 render(
   <Playground
     title="A Raft cluster"
-    game={game}
+    playground={playground}
     beside={signal(null)}
     first={firstView()}
     loadStories={async () => stories}

@@ -1,11 +1,11 @@
 /** The speed of the playground's time. */
-import type { Game } from './playground-state.ts';
+import type { PlaygroundState } from './playground-state.ts';
 
 /** Virtual milliseconds per real millisecond. */
 const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50] as const;
 
-export function Speed({ game }: { readonly game: Game }) {
-  const speed = game.speed.value;
+export function Speed({ playground }: { readonly playground: PlaygroundState }) {
+  const speed = playground.speed.value;
   return (
     <label class="speed">
       Speed{' '}
@@ -15,7 +15,7 @@ export function Speed({ game }: { readonly game: Game }) {
         value={placeOf(speed)}
         aria-valuetext={textOf(speed)}
         onInput={({ currentTarget }) => {
-          changeSpeed(game, currentTarget.valueAsNumber - placeOf(speed));
+          changeSpeed(playground, currentTarget.valueAsNumber - placeOf(speed));
         }}
       />
       <span aria-hidden="true">{textOf(speed)}</span>
@@ -24,7 +24,7 @@ export function Speed({ game }: { readonly game: Game }) {
 }
 
 /** Makes time faster, or slower for a negative number. */
-export function changeSpeed({ speed }: Game, by: number): void {
+export function changeSpeed({ speed }: PlaygroundState, by: number): void {
   speed.value = SPEEDS[placeOf(speed.value) + by] ?? speed.value;
 }
 

@@ -1,5 +1,5 @@
 /**
- * The cluster of the playground. It takes the reader's steps, and while time runs, timers fire and messages arrive.
+ * The cluster of the playground. It takes the user's steps, and while time runs, timers fire and messages arrive.
  *
  * A schedule has no times. This cluster assigns a time to each step, so that a replay has the same times.
  */
@@ -20,7 +20,7 @@ interface TimedArrival {
 const DELAY = [5, 25] as const;
 /** The largest number of steps between two reports. */
 const STEPS_MAX = 200;
-/** The number of messages that the reader can deliver again. */
+/** The number of messages that the user can deliver again. */
 const ARRIVED_MAX = 50;
 
 export class TimedPlayer {

@@ -14,7 +14,7 @@ export function TourView({
   onEnd,
 }: {
   readonly tour: Tour;
-  /** Replays the steps so far on the page's Raft, for the reader to continue; `null` if the page has no Raft. */
+  /** Replays the steps so far on the page's Raft, for the user to continue; `null` if the page has no Raft. */
   readonly onTakeOver: ((schedule: Schedule) => void) | null;
   onEnd(): void;
 }) {

@@ -42,7 +42,7 @@ withBrowser('stories', () => {
     const click = (page: Page, name: string) =>
       page.getByRole('button', { name, exact: true }).click();
 
-    it('plays itself until the reader pauses it', async () => {
+    it('plays itself until the user pauses it', async () => {
       const page = await openStory('Leader election');
       await page.getByText('1 of 6').waitFor();
       await page.clock.runFor(7_000);
@@ -66,7 +66,7 @@ withBrowser('stories', () => {
       await page.getByRole('row', { name: 's4 follower 0' }).waitFor();
     });
 
-    it('continues by hand after the event that the reader has chosen', async () => {
+    it('continues by hand after the event that the user has chosen', async () => {
       const page = await openStory('Leader election');
       await click(page, 'Pause');
       for (let scene = 2; scene <= 4; scene += 1) await click(page, 'Next');
@@ -76,7 +76,7 @@ withBrowser('stories', () => {
       await page.getByRole('row', { name: 's1 candidate 1 s1' }).waitFor();
     });
 
-    it('does not start by itself for readers who prefer less motion', async () => {
+    it('does not start by itself for users who prefer less motion', async () => {
       const page = await openStory('Leader election', { reducedMotion: 'reduce' });
       await page.clock.runFor(LONG);
       await page.getByText('1 of 6').waitFor();

@@ -26,7 +26,7 @@ export class Tour {
   readonly scene = computed(() => this.story.scenes[this.place.value] as RecordedScene);
   /** True at the end of the last scene. */
   readonly isOver = computed(() => this.#shown.value >= this.#length);
-  /** The time between two events of this scene, chosen so that the reader has time to read the scene's text. */
+  /** The time between two events of this scene, chosen so that the user has time to read the scene's text. */
   #pace = PACE;
   #waited = 0;
 
@@ -46,7 +46,7 @@ export class Tour {
     this.#begin(0, true);
   }
 
-  /** Lets time pass, in milliseconds. The tour pauses when the reader looks at an earlier event. */
+  /** Lets time pass, in milliseconds. The tour pauses when the user looks at an earlier event. */
   pass(ms: number): void {
     if (this.#isBehind()) this.isPlaying.value = false;
     if (!this.isPlaying.value) return;
@@ -74,7 +74,7 @@ export class Tour {
     this.#begin(this.place.value - 1, true);
   }
 
-  /** The steps up to the event that the reader looks at. */
+  /** The steps up to the event that the user looks at. */
   soFar(): Schedule {
     const { schedule, starts } = this.story;
     const n = this.#isBehind() ? this.runView.current.value?.event.n : this.#shown.value;

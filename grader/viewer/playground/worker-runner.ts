@@ -1,16 +1,16 @@
 /** Runs the servers of the playground in a Web Worker. */
-import { Game, type ServerRunner } from './playground-state.ts';
+import { PlaygroundState, type ServerRunner } from './playground-state.ts';
 import type { PlayRequest, PlayResponse } from './protocol.ts';
 
 /** The request timeout, in milliseconds. A slower worker is assumed to be stuck or running out of memory. */
 const RESPONSE_MAX = 10_000;
 
-/** Creates a game whose servers run in a worker. `address` is the URL of the worker's script. */
-export function newGame(address: string): Game {
+/** Creates a playground whose servers run in a worker. `address` is the URL of the worker's script. */
+export function newPlayground(address: string): PlaygroundState {
   const runner = new WorkerRunner(address);
-  const game = new Game(runner);
-  runner.onResponse = (response) => game.receive(response);
-  return game;
+  const playground = new PlaygroundState(runner);
+  runner.onResponse = (response) => playground.receive(response);
+  return playground;
 }
 
 export class WorkerRunner implements ServerRunner {

@@ -25,7 +25,7 @@ interface Film {
   readonly picture: Picture;
 }
 
-/** A view that the reader can select: a run, and how much of it to show. */
+/** A view that the user can select: a run, and how much of it to show. */
 interface Choice {
   readonly name: string;
   readonly film: Film;

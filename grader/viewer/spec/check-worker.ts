@@ -45,7 +45,7 @@ async function compiled({ raft, model }: CheckRequest, modules: Modules): Promis
   return compileModel(root, parseConfig(model.config, `${model.root}.cfg`), library);
 }
 
-/** Loads the parser, which is the largest part of the playground, and parses the reader's text. */
+/** Loads the parser, which is the largest part of the playground, and parses the user's text. */
 async function parsed(raft: string): Promise<Module> {
   const packed = (await beside('grammar.bin')).body;
   const grammar = new Response(packed?.pipeThrough(new DecompressionStream('gzip')));

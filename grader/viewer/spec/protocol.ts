@@ -19,7 +19,7 @@ export interface SmallModel {
   readonly config: string;
 }
 
-/** A mistake that the reader can choose: a weakening of the specification. */
+/** A mistake that the user can choose: a weakening of the specification. */
 export interface PreparedChange {
   readonly name: string;
   readonly story: string;

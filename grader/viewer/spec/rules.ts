@@ -7,7 +7,7 @@ export interface TextsOfRaft {
   readonly original: string;
   /** The text that was checked. */
   readonly checked: string;
-  /** The text that the reader sees. Line numbers refer to this text. */
+  /** The text that the user sees. Line numbers refer to this text. */
   readonly read: string;
 }
 

@@ -1,4 +1,4 @@
-/** The editor for `Raft.tla`. It marks errors, and the lines that the reader has changed. */
+/** The editor for `Raft.tla`. It marks errors, and the lines that the user has changed. */
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { lintKeymap, setDiagnostics } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';

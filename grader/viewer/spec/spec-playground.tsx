@@ -1,4 +1,4 @@
-/** The page on which the reader changes a rule of `Raft.tla` and sees what breaks. */
+/** The page on which the user changes a rule of `Raft.tla` and sees what breaks. */
 import { useSignal } from '@preact/signals';
 import { render } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';

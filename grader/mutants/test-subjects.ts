@@ -1,10 +1,10 @@
 /**
- * The panel of lab 2T: some public mutants and variants, as minified code.
+ * The test subjects of lab 2T: some public mutants and variants, as minified code.
  *
  * A scenario can expose each of the wrong Rafts by itself, without the properties of the grader. Each of the right
- * ones is correct in every lab. `panel.test.ts` checks both.
+ * ones is correct in every lab. `test-subjects.test.ts` checks both.
  */
-import type { Panel, PanelRaft } from '../student-tests/panel.ts';
+import type { TestSubject, TestSubjects } from '../student-tests/test-subjects.ts';
 import { codeOf } from './mutation-test.ts';
 import { testedRaft } from './tested-rafts.ts';
 
@@ -49,11 +49,11 @@ const WRONG = [
 /** A source map without sources, because students must not see how the reference is organized. */
 const NO_MAP = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
 
-export async function makePanel(): Promise<Panel> {
-  const rafts = [...RIGHT, ...WRONG].map(async (id): Promise<PanelRaft> => {
+export async function makeSubjects(): Promise<TestSubjects> {
+  const rafts = [...RIGHT, ...WRONG].map(async (id): Promise<TestSubject> => {
     const raft = testedRaft(id);
     const code = await codeOf(raft, { minify: true });
-    const bundle = { ...code, name: 'panel', sourceMap: NO_MAP, insertions: [] };
+    const bundle = { ...code, name: 'subjects', sourceMap: NO_MAP, insertions: [] };
     return { id, kind: raft.kind === 'mutant' ? 'wrong' : 'right', story: raft.story, bundle };
   });
   return { version: 1, rafts: await Promise.all(rafts) };

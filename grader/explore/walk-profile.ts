@@ -1,25 +1,25 @@
 /**
- * The habits of a random walk: its cluster, and how often each kind of step happens.
+ * The profile of a random walk: its cluster, and how often each kind of step happens.
  *
- * Each walk has different habits. Some bugs need many crashes, and others need a long log and no crashes. Average
- * habits would find neither.
+ * Each walk has a different profile. Some bugs need many crashes, and others need a long log and no crashes. An average
+ * profile would find neither.
  */
 import type { LabId, ServerId } from '../../skeleton/contract/index.ts';
 import type { ServerStep } from '../run/schedule.ts';
 import type { Stream } from '../sim/random.ts';
 
 /** A step other than the arrival of a message. */
-export type HabitAction = Exclude<ServerStep['does'], 'crash' | 'partition'>;
+export type WalkAction = Exclude<ServerStep['does'], 'crash' | 'partition'>;
 
 /** All probabilities are for one step. */
-export interface Habits {
+export interface WalkProfile {
   readonly servers: readonly ServerId[];
   /** The first configuration. The other servers wait to be added. */
   readonly initial: readonly ServerId[];
   /** The number of steps after which the walk ends. */
   readonly length: number;
   /** The frequency of each action, relative to the others. */
-  readonly actions: ReadonlyMap<HabitAction, number>;
+  readonly actions: ReadonlyMap<WalkAction, number>;
   /** The probability of an action while messages are still in flight. */
   readonly hurry: number;
   /** The probability that a message is lost or very late. */
@@ -41,8 +41,8 @@ const NAMES = ['s1', 's2', 's3', 's4', 's5', 's6'];
  */
 const ODD_NAMES = ['0', '10', '2', 'n2', 'null', '1'];
 
-/** Draws habits for the steps that a Raft of this lab must handle. */
-export function habitsOf(lab: LabId, random: Stream): Habits {
+/** Draws a profile for the steps that a Raft of this lab must handle. */
+export function walkProfileOf(lab: LabId, random: Stream): WalkProfile {
   const names = random.chance(0.9) ? NAMES : random.shuffle(ODD_NAMES);
   const servers = names.slice(0, random.pick(SIZES));
   const waiting = lab >= '2E' ? random.int(0, servers.length - 1) : 0;
@@ -53,7 +53,7 @@ export function habitsOf(lab: LabId, random: Stream): Habits {
     servers,
     initial: servers.slice(0, servers.length - waiting),
     length: random.pick([60, 120, 240]),
-    actions: new Map<HabitAction, number>([
+    actions: new Map<WalkAction, number>([
       ['electionTimeout', often(2)],
       ['heartbeatTimeout', often(8)],
       ['clientRequest', lab >= '2B' ? often(15) : 0],

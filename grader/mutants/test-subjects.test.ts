@@ -4,28 +4,28 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { lab as lab2A } from '../../labs/2A/lab.ts';
 import { lab as lab2B } from '../../labs/2B/lab.ts';
 import { sample, TEST_ALL } from '../all-cases.test-helper.ts';
-import { buildEngine, buildFile } from '../grade/build.ts';
+import { buildFile, buildProgram } from '../grade/build.ts';
 import { play } from '../run/play.ts';
 import { load } from '../sandbox/load.ts';
-import { type Panel, panelText, readPanel } from '../student-tests/panel.ts';
 import { runStudentTests } from '../student-tests/run-tests.ts';
-import { makePanel } from './panel.ts';
+import { readSubjects, subjectsText, type TestSubjects } from '../student-tests/test-subjects.ts';
+import { makeSubjects } from './test-subjects.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 const EXAMPLE = fileURLToPath(new URL('../../labs/2T/scenarios.ts', import.meta.url));
 
-let panel: Panel = { version: 1, rafts: [] };
+let subjects: TestSubjects = { version: 1, rafts: [] };
 
 beforeAll(async () => {
-  panel = await makePanel();
+  subjects = await makeSubjects();
 });
 
-function ofKind(kind: 'right' | 'wrong'): Panel['rafts'] {
-  return panel.rafts.filter((raft) => raft.kind === kind);
+function ofKind(kind: 'right' | 'wrong'): TestSubjects['rafts'] {
+  return subjects.rafts.filter((raft) => raft.kind === kind);
 }
 
 /** The first scenario of labs 2A and 2B that fails on a Raft without the properties of the grader. */
-function exposedBy({ bundle }: Panel['rafts'][number]): string | null {
+function exposedBy({ bundle }: TestSubjects['rafts'][number]): string | null {
   const subject = load(bundle);
   for (const scenario of [...lab2B.scenarios, ...lab2A.scenarios]) {
     for (let seed = 1; seed <= scenario.seeds; seed += 1) {
@@ -36,17 +36,17 @@ function exposedBy({ bundle }: Panel['rafts'][number]): string | null {
   return null;
 }
 
-describe('the panel', () => {
+describe('the subjects', () => {
   it('is one file that can be read again', () => {
-    expect(readPanel(panelText(panel))).toEqual(panel);
-    expect(readPanel('{"version":2,"rafts":[{}]}')).toBe(null);
-    expect(readPanel('no JSON')).toBe(null);
+    expect(readSubjects(subjectsText(subjects))).toEqual(subjects);
+    expect(readSubjects('{"version":2,"rafts":[{}]}')).toBe(null);
+    expect(readSubjects('no JSON')).toBe(null);
   });
 
   it('has enough right Rafts that a scenario that rejects everything earns nothing', () => {
     expect(ofKind('right').length).toBe(10);
     expect(ofKind('wrong').length).toBe(20);
-    expect(new Set(panel.rafts.map(({ id }) => id)).size).toBe(30);
+    expect(new Set(subjects.rafts.map(({ id }) => id)).size).toBe(30);
   });
 
   it('has no line, no comment and no function name of the reference', () => {
@@ -55,10 +55,12 @@ describe('the panel', () => {
       .map((file) => readFileSync(`${REFERENCE}/${file}`, 'utf8'))
       .join('\n');
     const names = [...text.matchAll(/^(?:export )?function (\w+)/gm)].map(([, name = '']) => name);
-    const handlers = new Set(Object.keys(load(panel.rafts[0]?.bundle ?? emptyBundle).boot().raft));
+    const handlers = new Set(
+      Object.keys(load(subjects.rafts[0]?.bundle ?? emptyBundle).boot().raft),
+    );
     const own = names.filter((name) => !handlers.has(name));
     expect(own.length).toBeGreaterThan(40);
-    for (const { bundle } of panel.rafts) {
+    for (const { bundle } of subjects.rafts) {
       expect(bundle.code.trim().split('\n').length).toBeLessThan(5);
       expect(bundle.sourceMap).not.toMatch(/reference|\.ts/);
       expect(own.filter((name) => new RegExp(`\\b${name}\\(`).test(bundle.code))).toEqual([]);
@@ -73,9 +75,9 @@ describe('the panel', () => {
 
 describe('the example', () => {
   it.runIf(TEST_ALL)('exposes some wrong Rafts and rejects no right one', async () => {
-    const engine = await buildEngine('grader/student-tests/worker.ts');
+    const program = await buildProgram('grader/student-tests/worker.ts');
     const { path: tests } = await buildFile(EXAMPLE);
-    const options = { panel, engine, tests, source: EXAMPLE };
+    const options = { subjects, program, tests, source: EXAMPLE };
     const { rafts, setAside } = await runStudentTests(options);
     expect(setAside).toEqual([]);
     const rejected = rafts.filter(({ rejections }) => rejections.length > 0);
