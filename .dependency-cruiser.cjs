@@ -22,22 +22,49 @@ const LAYERS = {
   tla: [],
   conformance: ['trace', 'sim', 'checkers', 'run', 'explore', 'tla'],
   sandbox: ['run'],
-  viewer: [
-    ...['trace', 'sim', 'checkers', 'run', 'report', 'explore', 'tla', 'conformance', 'sandbox'],
+  process: ['run', 'report', 'sandbox'],
+  viewer: ['trace', 'sim', 'checkers', 'run', 'report', 'explore', 'tla', 'conformance', 'sandbox'],
+  grade: ['trace', 'checkers', 'run', 'report', 'explore', 'conformance', 'sandbox', 'process'],
+  pages: ['checkers', 'run', 'tla', 'conformance', 'sandbox', 'viewer', 'grade'],
+  cluster: ['trace', 'sim', 'checkers', 'run', 'report', 'explore', 'sandbox', 'process'],
+  class: [
+    'trace',
+    'run',
+    'report',
+    'conformance',
+    'sandbox',
+    'process',
+    'viewer',
+    'grade',
+    'pages',
   ],
-  grade: [
-    ...['trace', 'checkers', 'run', 'report', 'explore', 'tla', 'conformance', 'sandbox', 'viewer'],
+  'student-tests': ['trace', 'run', 'report', 'sandbox', 'process'],
+  mutants: ['run', 'conformance', 'sandbox', 'process', 'grade', 'student-tests'],
+  handout: [
+    'conformance',
+    'sandbox',
+    'process',
+    'grade',
+    'pages',
+    'class',
+    'student-tests',
+    'mutants',
   ],
-  real: ['trace', 'sim', 'checkers', 'run', 'report', 'explore', 'sandbox', 'grade'],
-  class: ['trace', 'run', 'report', 'conformance', 'sandbox', 'viewer', 'grade'],
-  'student-tests': ['trace', 'run', 'report', 'sandbox', 'grade'],
+  site: [
+    'trace',
+    'run',
+    'report',
+    'explore',
+    'tla',
+    'conformance',
+    'sandbox',
+    'viewer',
+    'grade',
+    'pages',
+    'mutants',
+    'handout',
+  ],
   releases: ['run', 'report', 'grade'],
-  mutants: ['run', 'sandbox', 'grade', 'student-tests', 'conformance'],
-  handout: ['conformance', 'sandbox', 'grade', 'class', 'student-tests', 'mutants'],
-  book: [
-    ...['trace', 'run', 'report', 'explore', 'tla', 'conformance', 'sandbox', 'viewer'],
-    ...['grade', 'mutants', 'handout'],
-  ],
   cli: ['[^/]+'],
 };
 
@@ -54,11 +81,18 @@ const BROWSER_SAFE = [
 /** The files of the TLA+ checker that read modules from the disk, and run TLC. */
 const TLA_WITH_FILES = '^grader/tla/(load[.]ts|kept[.]ts|tlc/)';
 
+/** The code of a reader, the process that parses a submission's files. */
+const READER_SIDE = '^grader/(grade/reader/|class/intake/reader-handlers[.]ts)';
+/** The code that runs in the same process as a submission, or as the parsers of its files. */
+const UNTRUSTED = ['^grader/grade/(worker|local)/', '^grader/sandbox/load[.]ts', READER_SIDE];
+/** The code that starts those processes, checks their messages and assigns grades. */
+const TRUSTED = ['^grader/grade/[^/]+$', '^grader/(process|class)/'];
+
 const layers = Object.entries(LAYERS).map(([folder, below]) => ({
   name: `layer-${folder}`,
   comment: `grader/${folder} may import ${below.length === 0 ? 'no other folder' : below.join(', ')} of the engine, and the contract. Move the code, or pass what it needs as an argument.`,
   severity: 'error',
-  from: { path: `^grader/${folder}/`, pathNot: `${tests}|/testing[.]ts$` },
+  from: { path: `^grader/${folder}/`, pathNot: tests },
   to: {
     path: '^(grader|labs|reference|skeleton)/',
     pathNot: [
@@ -73,11 +107,19 @@ module.exports = {
   forbidden: [
     ...layers,
     {
+      name: 'trust-boundary',
+      comment:
+        'This code assigns grades, so nothing that it imports may run a submission or serve a reader. Send a job to a worker, or a task to a reader.',
+      severity: 'error',
+      from: { path: TRUSTED, pathNot: [tests, READER_SIDE] },
+      to: { path: UNTRUSTED, reachable: true },
+    },
+    {
       name: 'browser-safe',
       comment:
         'This code also runs in a browser, so it uses nothing from Node. Pass files, processes and time in from grader/grade or grader/cli.',
       severity: 'error',
-      from: { path: BROWSER_SAFE, pathNot: [tests, '/testing[.]ts$', TLA_WITH_FILES] },
+      from: { path: BROWSER_SAFE, pathNot: [tests, TLA_WITH_FILES] },
       to: { dependencyTypes: ['core'] },
     },
     {
@@ -92,7 +134,7 @@ module.exports = {
       comment:
         'The reference, and a variant with its own folder, import only the contract and their own files.',
       severity: 'error',
-      from: { path: '^(reference|grader/mutants/[^/]+)/', pathNot: tests },
+      from: { path: '^(reference|grader/mutants/(?!wrong/|right/)[^/]+)/', pathNot: tests },
       to: { pathNot: ['^$1/', contract] },
     },
     {
@@ -158,7 +200,7 @@ module.exports = {
       severity: 'error',
       // The skeleton has helpers ready that students need later.
       // The pages of the site load their scripts by their names.
-      from: { orphan: true, pathNot: ['^skeleton/', '^grader/viewer/(book|colours)[.]ts$'] },
+      from: { orphan: true, pathNot: ['^skeleton/', '^grader/viewer/(site|colours)[.]ts$'] },
       to: {},
     },
     {

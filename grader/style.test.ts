@@ -14,6 +14,7 @@ const SELF = 'grader/style.test.ts';
 const MADE = /^(node_modules|dist|out|results|coverage|docs\/api|\.git|package-lock\.json$)/;
 const TEXT = /\.(ts|cjs|mjs|json|md|tla|cfg|sh|txt|yml)$|^\.ci\//;
 const FOLDER_LEVELS_MAX = 3;
+const SOURCES_MAX = 35;
 
 describe('the code passes', () => {
   // The others take long and seldom find anything. `npm run check` and CI run all of them.
@@ -56,6 +57,13 @@ describe('the files are tidy', () => {
   it(`no folders deeper than ${FOLDER_LEVELS_MAX} levels`, () => {
     const deep = files.filter((path) => path.split('/').length - 1 > FOLDER_LEVELS_MAX);
     expect(deep).toEqual([]);
+  });
+
+  it(`no folder of the grader has more than ${SOURCES_MAX} source files`, () => {
+    const sources = files.filter((path) => /^grader\/.*(?<!\.test)\.(tsx?|[cm]js|css)$/.test(path));
+    const folders = sources.map((path) => dirname(path));
+    const count = (folder: string) => folders.filter((one) => one === folder).length;
+    expect([...new Set(folders)].filter((folder) => count(folder) > SOURCES_MAX)).toEqual([]);
   });
 
   it('file names are in kebab case, except for names that other tools require', () => {

@@ -37,7 +37,7 @@ export const UNHASHED = [
   'grader/explore/',
   'grader/grade/worker/replay-run.ts',
   'grader/grade/worker/searching.ts',
-  'grader/grade/trace-file.ts',
+  'grader/grade/reader/trace-files.ts',
   // They find similar code.
   'grader/class/similar/fingerprints.ts',
   'grader/class/similar/similar.ts',

@@ -23,13 +23,18 @@ import type { Bundle, Edit } from '../sandbox/bundle.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
 import type { Programs } from './build.ts';
 import { type Bundled, bundleIn, readerOf } from './bundle-task.ts';
-import { type JobReport, type RunDescription, type RunJob, reportOf } from './jobs.ts';
+import {
+  type ExplainedRun,
+  type JobReport,
+  type ReplayedRun,
+  type RunDescription,
+  type RunJob,
+  reportOf,
+} from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
 import { Pool } from './pool.ts';
 import type { Reader } from './reader-process.ts';
 import { verifyPass } from './verify-pass.ts';
-import type { ExplainedRun } from './worker/explain-run.ts';
-import type { ReplayedRun } from './worker/replay-run.ts';
 
 export interface SessionOptions {
   /** The folder with the submission's `raft.ts`. */

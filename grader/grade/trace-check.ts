@@ -1,19 +1,9 @@
-/** Checks the trace of a passed run in a process in which no submission runs. */
+/** The reader task that checks the trace of a passed run. */
 
-import { type Violation, watchAll } from '../checkers/judge.ts';
-import { type JudgedScenario, judged } from '../conformance/judged-scenario.ts';
-import { compiledOnce, type SpecSource } from '../conformance/spec-query.ts';
-import type { Lab } from '../run/lab.ts';
-import { Milestones } from '../run/milestones.ts';
-import type { Milestone } from '../run/scenario.ts';
+import type { SpecSource } from '../conformance/spec-query.ts';
 import type { RunResult } from '../run/verdict.ts';
-import { TraceError, TraceParser } from '../trace/file.ts';
 import { isRecord } from '../trace/json.ts';
-import { handlerOf, type TaskHandler } from './reader/serve.ts';
 import { isText, type Task } from './reader-messages.ts';
-
-/** A milestone that a trace does not show. */
-const UNSEEN: Milestone = 'duplicated';
 
 /** The facts about a trace that matter for a passed run. */
 export type TraceFacts = Pick<RunResult, 'scenario' | 'seed' | 'events' | 'since'> & {
@@ -25,56 +15,7 @@ export type TraceFacts = Pick<RunResult, 'scenario' | 'seed' | 'events' | 'since
   readonly isWhole: boolean;
 };
 
-/**
- * Judges a trace while its pieces arrive, because the whole trace may not fit into memory. The trace's hash is ignored:
- * a forger could compute it too.
- */
-class TraceJudge {
-  readonly #judged: JudgedScenario;
-  readonly #parser = new TraceParser();
-  readonly #milestones = new Milestones();
-  #watch: ReturnType<typeof watchAll> | null = null;
-  #violation: Violation | null = null;
-  #events = 0;
-  /** The start of a line that continues in the next piece. */
-  #rest = '';
-
-  constructor(judgedScenario: JudgedScenario) {
-    this.#judged = judgedScenario;
-  }
-
-  add(piece: string): void {
-    const [first, ...others] = piece.split('\n');
-    const lines = [this.#rest + first, ...others];
-    this.#rest = lines.pop() ?? '';
-    for (const line of lines) {
-      const event = this.#parser.add(line);
-      if (event === null) continue;
-      this.#watch ??= watchAll(this.#judged.properties, this.#parser.run);
-      this.#violation ??= this.#watch(event);
-      this.#milestones.observe(event);
-      this.#events = event.n;
-    }
-  }
-
-  finish(): TraceFacts {
-    if (this.#rest !== '') this.add('\n');
-    const { scenario, seed } = this.#parser.finish().run;
-    const { property, text = '', since = null } = this.#violation ?? {};
-    const { reached } = this.#milestones;
-    return {
-      scenario,
-      seed,
-      events: this.#events,
-      broken: property?.id ?? null,
-      text,
-      since,
-      isWhole: this.#judged.scenario.sometimes.every((one) => one === UNSEEN || reached.has(one)),
-    };
-  }
-}
-
-interface PieceToCheck {
+export interface PieceToCheck {
   /** The id of the scenario of the passed run. */
   readonly scenario: string;
   /** The next piece of the trace; an empty piece marks the end. */
@@ -103,33 +44,3 @@ export const CHECK_TRACE: Task<PieceToCheck, { readonly facts: TraceFacts | null
     return isRight ? { facts: { scenario, seed, events, broken, text, since, isWhole } } : null;
   },
 };
-
-/** @param labs - All labs. */
-export function traceChecking(labs: readonly Lab[]): TaskHandler {
-  let current: TraceJudge | 'invalid' | null = null;
-  return handlerOf(CHECK_TRACE, async (input) => {
-    const isEnd = input.piece === '';
-    const judge = current ?? new TraceJudge(judgedIn(labs, input));
-    current = isEnd ? null : judge;
-    if (judge === 'invalid') return { facts: null };
-    try {
-      judge.add(input.piece);
-      return { facts: isEnd ? judge.finish() : null };
-    } catch (error) {
-      if (!(error instanceof TraceError)) throw error;
-      if (!isEnd) current = 'invalid';
-      return { facts: null };
-    }
-  });
-}
-
-function judgedIn(
-  labs: readonly Lab[],
-  { scenario: id, specification = null }: PieceToCheck,
-): JudgedScenario {
-  for (const lab of labs) {
-    const scenario = lab.scenarios.find((one) => one.id === id);
-    if (scenario !== undefined) return judged(lab, scenario, compiledOnce(specification));
-  }
-  throw new Error(`no scenario ${id}`);
-}

@@ -12,7 +12,8 @@ import {
 } from '../run/scenarios.test-helper.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { toLines } from '../trace/file.ts';
-import { CHECK_TRACE, traceChecking } from './trace-check.ts';
+import { traceChecking } from './reader/trace-judge.ts';
+import { CHECK_TRACE } from './trace-check.ts';
 import { compared } from './verify-pass.ts';
 
 const quiet = scenarioOf((world) => world.run(500));

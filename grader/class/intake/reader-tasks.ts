@@ -1,7 +1,3 @@
-/** The class-grading tasks that run in a reader (a sandboxed process): finding a Raft, and fingerprinting it. */
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { handlerOf, type TaskHandler } from '../../grade/reader/serve.ts';
 import {
   type ErrorData,
   errorData,
@@ -11,12 +7,9 @@ import {
   parseErrorData,
   type Task,
 } from '../../grade/reader-messages.ts';
-import { fingerprintsOf } from '../similar/fingerprints.ts';
-import { fingerprintText } from '../similar/syntax-file.ts';
 import { checkedFiles, type HandedInFile } from './handed-in.ts';
 import { CODE_MAX } from './imported-files.ts';
-import { oldHashOf } from './old-hash.ts';
-import { type OpenedFiles, openFiles } from './open-files.ts';
+import type { OpenedFiles } from './open-files.ts';
 import { UnreadableError } from './unreadable.ts';
 
 interface OpenInput {
@@ -31,7 +24,7 @@ interface OpenInput {
 }
 
 /** An {@link UnreadableError} as data. */
-interface Problem extends ErrorData {
+export interface Problem extends ErrorData {
   readonly reason: string;
 }
 
@@ -87,28 +80,6 @@ export function problemFrom({ reason, text, where, verdict }: Problem): Unreadab
   return new UnreadableError(reason, text, where, verdict);
 }
 
-const opening: TaskHandler = handlerOf(
-  OPEN,
-  async ({ files, folder, skeleton, hasOldHash }, requestFile) => {
-    const handedIn = files.map((file, at): HandedInFile => {
-      const read = async (): Promise<Buffer> => {
-        const problem = await requestFile(at);
-        if (problem !== null) throw problemFrom(problem as Problem);
-        return readFile(join(folder, `${at}`));
-      };
-      return { ...file, read };
-    });
-    const { code, problem, ...others } = await openFiles(async () => handedIn, new Set(skeleton));
-    const oldHash = hasOldHash ? await oldHashOf(handedIn) : null;
-    return {
-      ...others,
-      hash: oldHash ?? others.hash,
-      code: [...code].map(([name, content]) => [name, content.toString('base64')] as const),
-      problem: problem === null ? null : problemData(problem),
-    };
-  },
-);
-
 interface FingerprintsInput {
   readonly folder: string;
   /** See `contractFolder`. */
@@ -125,11 +96,3 @@ export const TAKE_FINGERPRINTS: Task<FingerprintsInput, readonly string[]> = {
   name: 'take fingerprints',
   check: (output) => (isTexts(output, FINGERPRINTS_MAX) ? output : null),
 };
-
-const fingerprinting: TaskHandler = handlerOf(
-  TAKE_FINGERPRINTS,
-  async ({ folder, contract, skeleton }) =>
-    (await fingerprintsOf(folder, new Set(skeleton), { contract })).map(fingerprintText),
-);
-
-export const classHandlers: readonly TaskHandler[] = [opening, fingerprinting];

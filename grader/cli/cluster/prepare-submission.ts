@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import type { RealClusterOptions } from '../../cluster/real-cluster.ts';
 import { persists, takesSnapshots } from '../../explore/newest-lab.ts';
 import { buildProgram } from '../../grade/build.ts';
-import { quietly } from '../../grade/local/console.ts';
+import { quietly } from '../../grade/worker/console.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { bundle } from '../../sandbox/bundle.ts';

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { durability, safetyProperties } from '../../checkers/index.ts';
 import { withShortRequests } from '../../cluster/key-service.ts';
 import { judgeRealRun, type RealRun } from '../../cluster/recorded-run.ts';
-import { quietly } from '../../grade/local/console.ts';
+import { quietly } from '../../grade/worker/console.ts';
 import { describeFailedRun } from '../../grade/worker/describe-run.ts';
 import { shellWord } from '../../report/replay-hint.ts';
 import { failureReport } from '../../report/terminal.ts';

@@ -14,8 +14,8 @@ import { bundle } from '../../sandbox/bundle.ts';
 import { lockDown } from '../../sandbox/compartment.ts';
 import { load } from '../../sandbox/load.ts';
 import type { Recorded } from '../../trace/lines.ts';
+import { overheard, quietly } from '../worker/console.ts';
 import { describeFailedRun } from '../worker/describe-run.ts';
-import { overheard, quietly } from './console.ts';
 
 export interface LoadedSubmission {
   readonly folder: string;

@@ -8,11 +8,10 @@ import { describeLastSteps } from '../../report/last-steps.ts';
 import { serverTable } from '../../report/server-table.ts';
 import { describeShortRun } from '../../report/short-run.ts';
 import type { Schedule } from '../../run/schedule.ts';
-import { shortened } from '../../run/shortened.ts';
 import type { RunResult } from '../../run/verdict.ts';
 import type { Recorded } from '../../trace/lines.ts';
-import { LINES_MAX } from '../jobs.ts';
-import { overheard, quietly } from '../local/console.ts';
+import { shortLines } from '../jobs.ts';
+import { overheard, quietly } from './console.ts';
 
 export interface DescribedRun {
   /** The steps, and the states of the servers after them. Each part has a heading. */
@@ -43,11 +42,6 @@ export function describeFailedRun(
   }
   const { steps } = describeSchedule(shortest.schedule, judged);
   return { steps: shortLines(steps), shorter: recordingOf(shortest) };
-}
-
-/** Limits the number and length of lines, because the submission controls both. */
-export function shortLines(lines: readonly string[]): readonly string[] {
-  return lines.slice(0, LINES_MAX).map((line) => shortened(line));
 }
 
 /**

@@ -3,12 +3,7 @@ import { describeEvent } from '../../report/story.ts';
 import { type Divergence, type ReplayListener, replay } from '../../run/replay.ts';
 import type { Subject } from '../../run/subject.ts';
 import type { Recording } from '../../run/verdict.ts';
-
-export interface ReplayedRun {
-  readonly isSame: boolean;
-  /** The hash of the run, or the first event that differs. */
-  readonly lines: readonly string[];
-}
+import type { ReplayedRun } from '../jobs.ts';
 
 /** @param calling - Called before each step, for a watchdog. */
 export function replayRun(

@@ -28,6 +28,7 @@ import {
   type JobReport,
   type JobRequest,
   type NEXT_PIECE,
+  NOTHING_EXPLAINED,
   PIECE_MAX,
   type ReplayJob,
   type RunDescription,
@@ -37,13 +38,14 @@ import {
   type SearchReport,
   type StreamedRun,
   searchReportOf,
+  shortLines,
   TRACE_MAX,
   type TracePiece,
   type WorkerMessage,
   type WorkerStart,
 } from '../jobs.ts';
-import { describeFailedRun, shortLines } from './describe-run.ts';
-import { explainRun, NOTHING_EXPLAINED } from './explain-run.ts';
+import { describeFailedRun } from './describe-run.ts';
+import { explainRun } from './explain-run.ts';
 import { replayRun } from './replay-run.ts';
 import { Searching, type Signals } from './searching.ts';
 

@@ -1,0 +1,10 @@
+/** Compiles a submission. */
+import { bundle } from '../../sandbox/bundle.ts';
+import { contractNotes } from '../../sandbox/contract.ts';
+import { BUNDLE } from '../bundle-task.ts';
+import { handlerOf, type TaskHandler } from './serve.ts';
+
+export const bundling: TaskHandler = handlerOf(BUNDLE, async ({ folder, ...options }) => ({
+  bundle: await bundle(folder, options),
+  notes: await contractNotes(folder),
+}));
