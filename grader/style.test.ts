@@ -5,8 +5,8 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
 import { TEST_ALL } from './all-cases.test-helper.ts';
 import { commandsOf } from './cli/command-line.ts';
+import { tools } from './cli/common/tools.ts';
 import { raftLab } from './cli/raft-lab.ts';
-import { tools } from './cli/tools.ts';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 const SELF = 'grader/style.test.ts';

@@ -7,7 +7,7 @@ export function addCheck(program: CommandUnknownOpts): void {
     .command('check', { hidden: true }) // npm run check
     .description('Check types, format, imports and unused code.')
     .action(async () => {
-      const { tools } = await import('./tools.ts');
+      const { tools } = await import('./common/tools.ts');
       for (const tool of tools) {
         const { passed, output } = await tool.run();
         print([`${passed ? paint('green', 'pass') : paint('red', 'FAIL')}  ${tool.name}`]);

@@ -10,7 +10,7 @@ export function addDemo(program: CommandUnknownOpts): void {
     .command('demo', { hidden: true }) // npm run demo
     .description('Grade the reference and the empty skeleton.')
     .action(async () => {
-      const { gradeSubmission } = await import('./grade-submission.ts');
+      const { gradeSubmission } = await import('./submission/grade-submission.ts');
       console.log(
         'Grading two Rafts on a simulated network: the reference, then the skeleton in lab 2A.\n',
       );

@@ -30,7 +30,7 @@ Examples:
 Exit code: 0 if the specification allows all steps, otherwise 1.`,
     )
     .action(async (run, options) => {
-      const { explainFolder, explainTrace } = await import('./explain-runs.ts');
+      const { explainFolder, explainTrace } = await import('./submission/explain-runs.ts');
       const isFolder = statSync(run, { throwIfNoEntry: false })?.isDirectory();
       process.exitCode = await (isFolder ? explainFolder(run, options) : explainTrace(run));
     });

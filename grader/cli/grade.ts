@@ -15,12 +15,12 @@ import {
   seedsOption,
   upTo,
 } from './common/options.ts';
-import type { GradeOptions } from './grade-submission.ts';
+import type { GradeOptions } from './submission/grade-submission.ts';
 
 type GradeFolder = (folder: string, options: GradeOptions) => Promise<Grade>;
 
 const inFolder: GradeFolder = async (folder, options) =>
-  (await import('./grade-submission.ts')).gradeSubmission(folder, options);
+  (await import('./submission/grade-submission.ts')).gradeSubmission(folder, options);
 
 /** @param grade - Grades the folder that the command line names. */
 export function addGrade(program: CommandUnknownOpts, grade = inFolder): void {

@@ -24,8 +24,8 @@ Examples:
     )
     .action(async (folder, options) => {
       const { checkSubmission } = await import('./common/files.ts');
-      const { addressOf } = await import('./common/page-server.ts');
-      const { startPlayServer } = await import('./play-server.ts');
+      const { addressOf } = await import('./servers/page-server.ts');
+      const { startPlayServer } = await import('./servers/play-server.ts');
       const { checkCompiler } = await import('../sandbox/compiler.ts');
       checkSubmission(folder);
       await checkCompiler();

@@ -44,8 +44,8 @@ Examples:
       }
       print([`The site is ${site}. Its first page is index.html.`]);
       if (serve !== true) return;
-      const { addressOf } = await import('./common/page-server.ts');
-      const { startSiteServer } = await import('./site-server.ts');
+      const { addressOf } = await import('./servers/page-server.ts');
+      const { startSiteServer } = await import('./servers/site-server.ts');
       print([`It is at ${addressOf(await startSiteServer(site))} — to stop, press Ctrl-C.`]);
     });
 }

@@ -8,8 +8,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { brokenRules, openPage, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/common/browser.ts';
-import { addressOf } from '../cli/common/page-server.ts';
-import { startSiteServer } from '../cli/site-server.ts';
+import { addressOf } from '../cli/servers/page-server.ts';
+import { startSiteServer } from '../cli/servers/site-server.ts';
 import { makeSite } from './make.ts';
 
 /** The size of the first page with everything that it loads, in bytes after compression. */

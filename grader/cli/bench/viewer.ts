@@ -18,9 +18,9 @@ import type { RunInfo, TraceEvent } from '../../trace/event.ts';
 import { traceText } from '../../trace/file.ts';
 import type { FlightTraces } from '../../viewer/recorder/flight.ts';
 import { openBrowser } from '../common/browser.ts';
-import { addressOf } from '../common/page-server.ts';
 import { inKit } from '../places.ts';
-import { startPlayServer } from '../play-server.ts';
+import { addressOf } from '../servers/page-server.ts';
+import { startPlayServer } from '../servers/play-server.ts';
 import { type Measured, SPREAD_HEADING, spreadLine } from './spread.ts';
 
 /** The lengths of the runs that are opened, in events. */

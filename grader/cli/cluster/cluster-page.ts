@@ -5,7 +5,7 @@ import { KeyClient } from '../../cluster/key-client.ts';
 import { type KeyOperation, withShortRequests } from '../../cluster/key-service.ts';
 import type { RealCluster } from '../../cluster/real-cluster.ts';
 import { viewerFile } from '../../pages/viewer-files.ts';
-import { answer, bodyOf, openStream, PageError, startPageServer } from '../common/page-server.ts';
+import { answer, bodyOf, openStream, PageError, startPageServer } from '../servers/page-server.ts';
 
 /** The timeout for a request to the key-value store, in milliseconds. An election takes far less time. */
 const ANSWER_MAX_MS = 10_000;

@@ -14,9 +14,9 @@ import { addConvert } from '../convert.ts';
 import { addDoctor } from '../doctor.ts';
 import { addExplain } from '../explain.ts';
 import { addGrade } from '../grade.ts';
-import { type GradeOptions, gradeSubmission } from '../grade-submission.ts';
 import { inKit } from '../places.ts';
 import { addReplay } from '../replay.ts';
+import { type GradeOptions, gradeSubmission } from '../submission/grade-submission.ts';
 
 async function findAndGrade(folder: string, options: GradeOptions): Promise<Grade> {
   if (!existsSync(folder)) checkSubmission(folder);

@@ -9,7 +9,7 @@ import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.
 import { startClusterPage } from '../../cli/cluster/cluster-page.ts';
 import { obey } from '../../cli/cluster/cluster-session.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
-import { addressOf } from '../../cli/common/page-server.ts';
+import { addressOf } from '../../cli/servers/page-server.ts';
 import { RealCluster } from '../../cluster/real-cluster.ts';
 import { buildProgram } from '../../grade/build.ts';
 import { bundle } from '../../sandbox/bundle.ts';

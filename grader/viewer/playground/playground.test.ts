@@ -8,8 +8,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { brokenRules, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
-import { addressOf } from '../../cli/common/page-server.ts';
-import { startPlayServer } from '../../cli/play-server.ts';
+import { addressOf } from '../../cli/servers/page-server.ts';
+import { startPlayServer } from '../../cli/servers/play-server.ts';
 import { readSchedule } from '../../explore/file.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-lab-play-'));

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { brokenRules, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
-import { addressOf } from '../../cli/common/page-server.ts';
-import { startPlayServer } from '../../cli/play-server.ts';
+import { addressOf } from '../../cli/servers/page-server.ts';
+import { startPlayServer } from '../../cli/servers/play-server.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../../reference', import.meta.url));
 /** More than the longest scene takes, in milliseconds. */

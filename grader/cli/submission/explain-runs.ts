@@ -1,20 +1,20 @@
 /** Compares recorded runs with the specification. */
-import { specSource } from '../conformance/spec-source.ts';
-import { buildPrograms } from '../grade/build.ts';
-import type { ExplainedRun } from '../grade/jobs.ts';
-import { type SeedExplanation, Session } from '../grade/session.ts';
-import { EXPLAIN_TRACE } from '../grade/trace-file.ts';
-import { actionLines, countLines } from '../report/action-lines.ts';
-import { visible } from '../report/visible.ts';
-import type { Scenario } from '../run/scenario.ts';
-import { seedsOf } from '../run/seeds.ts';
-import { SubmissionError } from '../run/submission-error.ts';
-import { refuseOn } from './command-line.ts';
-import { checkSubmission } from './common/files.ts';
-import { type SeedOptions, seedChoice } from './common/options.ts';
-import { type Selection, selectLabs } from './common/selection.ts';
-import { counted, print } from './common/terminal.ts';
-import { inReader, readTraceText } from './common/trace-file.ts';
+import { specSource } from '../../conformance/spec-source.ts';
+import { buildPrograms } from '../../grade/build.ts';
+import type { ExplainedRun } from '../../grade/jobs.ts';
+import { type SeedExplanation, Session } from '../../grade/session.ts';
+import { EXPLAIN_TRACE } from '../../grade/trace-file.ts';
+import { actionLines, countLines } from '../../report/action-lines.ts';
+import { visible } from '../../report/visible.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { seedsOf } from '../../run/seeds.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import { refuseOn } from '../command-line.ts';
+import { checkSubmission } from '../common/files.ts';
+import { type SeedOptions, seedChoice } from '../common/options.ts';
+import { type Selection, selectLabs } from '../common/selection.ts';
+import { counted, print } from '../common/terminal.ts';
+import { inReader, readTraceText } from '../common/trace-file.ts';
 
 export interface ExplainOptions extends Selection, SeedOptions {
   readonly jobs?: number;

@@ -1,13 +1,13 @@
 /** The server for the playground. */
 import { watch } from 'node:fs';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import { readSchedule, ScheduleError } from '../explore/file.ts';
-import { saveSchedule } from '../grade/local/saved-schedules.ts';
-import { recordedStories } from '../pages/recorded-stories.ts';
-import { viewerFile } from '../pages/viewer-files.ts';
-import { SubmissionError } from '../run/submission-error.ts';
-import { bundle } from '../sandbox/bundle.ts';
-import { answer, bodyOf, openStream, PageError, startPageServer } from './common/page-server.ts';
+import { readSchedule, ScheduleError } from '../../explore/file.ts';
+import { saveSchedule } from '../../grade/local/saved-schedules.ts';
+import { recordedStories } from '../../pages/recorded-stories.ts';
+import { viewerFile } from '../../pages/viewer-files.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import { bundle } from '../../sandbox/bundle.ts';
+import { answer, bodyOf, openStream, PageError, startPageServer } from './page-server.ts';
 
 /** The debounce delay before the page gets new code, in milliseconds. Editors save a file in several steps. */
 const QUIET_MS = 30;

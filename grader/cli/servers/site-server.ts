@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Server } from 'node:http';
 import { extname, join } from 'node:path';
-import { answer, startPageServer } from './common/page-server.ts';
+import { answer, startPageServer } from './page-server.ts';
 
 const TYPES: ReadonlyMap<string, string> = new Map([
   ['.bin', 'application/octet-stream'],
