@@ -4,7 +4,7 @@ import { actionsOf, disagreements, headsOf, type NamingTexts } from './names-agr
 
 const texts: NamingTexts = {
   spec: read('spec/Raft.tla'),
-  readme: read('spec/README.md'),
+  table: read('spec/names.md'),
   contract: read('skeleton/contract/raft.ts'),
   chapters: chaptersOf('reference'),
 };
@@ -37,7 +37,7 @@ describe('specification, contract, reference and table of names', () => {
 });
 
 /** Changes one name everywhere in one text. */
-function renamed(text: 'spec' | 'readme' | 'contract', from: string, to: string): NamingTexts {
+function renamed(text: 'spec' | 'table' | 'contract', from: string, to: string): NamingTexts {
   return { ...texts, [text]: texts[text].replaceAll(from, to) };
 }
 
@@ -60,7 +60,7 @@ describe('a changed name is found', () => {
 
   it('for every action, in the table of names', () => {
     for (const action of actionsOf(texts.spec)) {
-      const found = disagreements(renamed('readme', `\`${action}(`, `\`Other${action}(`));
+      const found = disagreements(renamed('table', `\`${action}(`, `\`Other${action}(`));
       expect(found, action).toHaveLength(2);
     }
   });

@@ -8,8 +8,8 @@
 export interface NamingTexts {
   /** `spec/Raft.tla`. */
   readonly spec: string;
-  /** `spec/README.md`, with the table of names. */
-  readonly readme: string;
+  /** `spec/names.md`, with the table of names. */
+  readonly table: string;
   /** `skeleton/contract/raft.ts`. */
   readonly contract: string;
   /** The files of a Raft, by name. */
@@ -28,7 +28,7 @@ export function disagreements(texts: NamingTexts): string[] {
   const handlers = handlersOf(texts.contract);
   return [
     ...ofContract(actions, { heads, handlers }),
-    ...ofReadme(texts.readme, { heads, actions }),
+    ...ofTable(texts.table, { heads, actions }),
     ...ofChapters(texts.chapters, { heads, handlers }),
   ];
 }
@@ -93,9 +93,9 @@ function ofContract(
 }
 
 /** Checks that the table has one row for each action, with its handler, and no other rows. */
-function ofReadme(readme: string, { heads, actions }: Omit<NameLists, 'handlers'>): string[] {
+function ofTable(table: string, { heads, actions }: Omit<NameLists, 'handlers'>): string[] {
   const rows = new Map(
-    [...readme.matchAll(/^\| `(\w+\([^`|]*\))`\s*\| ([^|]*?)\s*\|/gm)].map(
+    [...table.matchAll(/^\| `(\w+\([^`|]*\))`\s*\| ([^|]*?)\s*\|/gm)].map(
       ([, head = '', name = '']) => [head, name],
     ),
   );

@@ -13,6 +13,18 @@ import { type WeakeningCard, withoutPage } from './without-page.tsx';
 
 const MODULES = ['Raft', 'RaftProperties'];
 
+/** The look-up pages, in the order of the table in `spec/README.md`. */
+const LOOK_UP_PAGES = [
+  'spec/names.md',
+  'spec/models.md',
+  'spec/weakenings.md',
+  'spec/conformance.md',
+  'spec/tlc.md',
+  'docs/tla-checker.md',
+  'spec/vacuity.md',
+  'spec/ongaro.md',
+];
+
 /** Builds the pages with all weakenings, or the first `limit`, and writes their counterexamples into the site. */
 export async function specification(
   out: string,
@@ -44,10 +56,10 @@ export async function specification(
     title: 'Specification',
     pages: [
       { ...(await markdownPage('specification', 'spec/README.md')), path: 'specification/guide' },
-      await markdownPage('specification', 'docs/tla-checker.md'),
       await playgroundPage(out),
       withoutPage(cards),
       ...modules.map(modulePage),
+      ...(await Promise.all(LOOK_UP_PAGES.map((source) => markdownPage('specification', source)))),
     ],
   };
 }
