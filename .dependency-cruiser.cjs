@@ -69,7 +69,7 @@ const LAYERS = {
 };
 
 /** Programs bring labs, engine and submissions together. All other folders are given labs as data. */
-const PROGRAMS = ['mutants', 'cli'];
+const PROGRAMS = ['mutants', 'handout', 'site', 'cli'];
 
 /** Code that runs in a browser as well. The viewer and the playgrounds use exactly this code. */
 const BROWSER_SAFE = [

@@ -31,7 +31,10 @@ export function suite(lab: Lab): void {
         if (failure === undefined) expect.fail(briefly(grade));
         const { shorter, whole, details } = describeFailure(failure, lab, submission);
         const broken = brokenRule(scenario, failure.result);
-        const specification = explained(submission.specification(), shorter ?? whole, { broken });
+        const specification = explained(submission.specification(), shorter ?? whole, {
+          broken,
+          labs: [lab],
+        });
         expect.fail(failureReport({ ...details, specification }, (_, text) => text).join('\n'));
       });
     }

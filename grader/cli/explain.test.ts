@@ -2,6 +2,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { labs } from '../../labs/index.ts';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { EXPLAINED_EVENTS, explained } from '../conformance/explained.ts';
 import type { Specification } from '../conformance/spec-query.ts';
@@ -72,7 +73,7 @@ describe('the report of a failed run', () => {
   const broken = null;
 
   it('has the explanation', () => {
-    const text = explained(specification, readTrace(traces.wrong), { broken }).join('\n');
+    const text = explained(specification, readTrace(traces.wrong), { broken, labs }).join('\n');
     expect(text).toContain('ElectionTimeout: ');
     expect(text).toContain('OwnVote: a candidate votes for itself.');
   });
@@ -80,7 +81,7 @@ describe('the report of a failed run', () => {
   it('says if the specification does not have the broken rule', () => {
     const right = readTrace(traces.right);
     const told = (rule: string, kind: 'safety' | 'liveness' | 'efficiency') =>
-      explained(specification, right, { broken: { rule, kind } })[1];
+      explained(specification, right, { broken: { rule, kind }, labs })[1];
     expect(told('leader-stays', 'liveness')).toBe(
       'leader-stays is a rule of the labs and not of Raft.tla, which says what may happen, but not what must happen.',
     );
@@ -92,10 +93,10 @@ describe('the report of a failed run', () => {
 
   it('has no explanation without a run or a specification, or if the run is too long', () => {
     const { run, events } = readTrace(traces.wrong);
-    expect(explained(specification, null, { broken })).toEqual([]);
-    expect(explained(null, { run, events }, { broken })).toEqual([]);
+    expect(explained(specification, null, { broken, labs })).toEqual([]);
+    expect(explained(null, { run, events }, { broken, labs })).toEqual([]);
     const times = Math.ceil(EXPLAINED_EVENTS / events.length) + 1;
     const long = Array.from({ length: times }, () => events).flat();
-    expect(explained(specification, { run, events: long }, { broken })).toEqual([]);
+    expect(explained(specification, { run, events: long }, { broken, labs })).toEqual([]);
   });
 });

@@ -27,7 +27,7 @@ async function hintLines(lab: Lab, scenario: Scenario): Promise<readonly string[
   const { Stream } = await import('../sim/random.ts');
   const { id, name, title, story, sometimes, points, kind } = scenario;
   const { servers, puppets = [] } = scenario.setup(new Stream(id, 'hint'), 1);
-  const step = firstStepFor(lab.id, [id]);
+  const step = firstStepFor(lab, [id]);
   const handout = handoutOf(lab.id);
   const needs = sometimes.map((milestone) => milestoneClauses[milestone]);
   return [

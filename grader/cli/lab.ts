@@ -15,7 +15,7 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
   program
     .command('lab')
     .description('Play the scenarios of a lab on your Raft.')
-    .argument('[lab]', '2A, 2B, 2C, 2D, 2E or 2T (default: all except 2T)')
+    .argument('[lab]', 'such as 2A (default: all except 2T)')
     .option('--watch', 'play again after each change')
     .option('--test <text>', 'only scenarios with this text in id, name or title, such as 2A.3')
     .option('--past <rule...>', 'do not judge these rules, to see what else fails')

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { labs } from '../../labs/index.ts';
 import { sample } from '../all-cases.test-helper.ts';
 import { describeEvent } from '../report/story.ts';
 import { search } from '../tla/check/search.ts';
@@ -97,7 +98,9 @@ describe('a counterexample of the specification', () => {
     'of %s differs from the specification in the broken rule',
     async (name) => {
       const broken = Object.keys(weakenings.find((row) => row.name === name)?.breaks ?? {});
-      const { forbidden } = checkTrace(await loadSpecification(), await counterexampleOf(name));
+      const { forbidden } = checkTrace(await loadSpecification(), await counterexampleOf(name), {
+        labs,
+      });
       expect(forbidden?.overrides.map((override) => override.name)).toEqual(broken);
     },
   );

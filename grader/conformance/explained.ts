@@ -2,7 +2,7 @@
 import { explanation } from './explanation.ts';
 import type { RecordedRun } from './run-reader.ts';
 import type { Specification } from './spec-query.ts';
-import { checkTrace } from './trace-check.ts';
+import { checkTrace, type TraceCheckOptions } from './trace-check.ts';
 import type { BrokenRule } from './unspecified.ts';
 
 /** The longest run that a report explains, in events. The command `explain` has no limit. */
@@ -12,16 +12,15 @@ export const EXPLAINED_EVENTS = 3_000;
  * Explains a failed run. Returns no lines if an error occurs, since points do not depend on the explanation.
  *
  * @param specification - `null` if it cannot be read.
- * @param alive - Called before each event, for a watchdog.
  */
 export function explained(
   specification: Specification | null,
   run: RecordedRun | null,
-  { broken, alive }: { readonly broken: BrokenRule | null; alive?(): void },
+  { broken, ...options }: TraceCheckOptions & { readonly broken: BrokenRule | null },
 ): readonly string[] {
   if (specification === null || run === null || run.events.length > EXPLAINED_EVENTS) return [];
   try {
-    return explanation(checkTrace(specification, run, alive), () => [], broken);
+    return explanation(checkTrace(specification, run, options), () => [], broken);
   } catch {
     return [];
   }

@@ -25,11 +25,11 @@ export interface JudgedScenario {
  * misses the goals of the scenario.
  */
 export function judged(
-  { properties }: Lab,
+  lab: Lab,
   scenario: Scenario,
   specification: OpenSpecification,
 ): JudgedScenario {
-  if (!scenario.isSpecified) return { scenario, properties };
+  if (!scenario.isSpecified) return { scenario, properties: lab.properties };
   const play: Scenario['play'] = (world) => {
     try {
       scenario.play(world);
@@ -37,7 +37,7 @@ export function judged(
       if (!isMissedGoal(error)) throw error;
     }
   };
-  return { scenario: { ...scenario, play }, properties: [allowedSteps(specification)] };
+  return { scenario: { ...scenario, play }, properties: [allowedSteps(lab, specification)] };
 }
 
 const RULE = {
@@ -68,7 +68,7 @@ function forbiddenBy(check: StepWatch, event: TraceEvent): ForbiddenStep | null 
 }
 
 /** Steps beyond the specification, such as those of a pre-vote, do not break this property. */
-function allowedSteps(open: OpenSpecification): Property {
+function allowedSteps(lab: Lab, open: OpenSpecification): Property {
   return {
     ...RULE,
     watch(run) {
@@ -78,7 +78,7 @@ function allowedSteps(open: OpenSpecification): Property {
         if (specification === null) {
           throw new RunEnded('not judged', MISSING);
         }
-        check ??= watchSteps(specification, { run, events: [] });
+        check ??= watchSteps(specification, { run, events: [] }, [lab]);
         const forbidden = forbiddenBy(check, event);
         return forbidden === null ? null : forbiddenText(forbidden);
       };

@@ -1,8 +1,9 @@
 /** Turns a counterexample of the specification into a schedule, for any Raft. */
-import type { LabId } from '../../skeleton/contract/index.ts';
+
 import { scheduleText } from '../explore/file.ts';
 import { scheduleOf } from '../explore/recorded.ts';
 import { renumbered } from '../explore/simplify.ts';
+import { type Feature, firstLabWith, type Lab } from '../run/lab.ts';
 import type { Counterexample, ScheduleStep } from '../run/schedule.ts';
 import type { Weakening } from '../tla/tlc/models.ts';
 import { traceOf } from './counterexample.ts';
@@ -16,6 +17,7 @@ import type { SpecState } from './spec-state.ts';
 export function counterexampleOf(
   { name, story, source, violates }: Weakening,
   states: readonly SpecState[],
+  labs: readonly Lab[],
 ): Counterexample {
   const whole = scheduleOf(traceOf(name, states));
   // Crash steps are redundant: restarting a running server crashes it first.
@@ -23,17 +25,17 @@ export function counterexampleOf(
   const named = JSON.stringify([whole.initial, steps]);
   const servers = whole.servers.filter((server) => named.includes(JSON.stringify(server)));
   const schedule = renumbered({ ...whole, servers, steps });
-  return { name, lab: labOf(steps), story, source, violates, schedule };
+  const features = steps.flatMap(({ does }) => FEATURE_OF[does] ?? []);
+  return { name, lab: firstLabWith(labs, features).id, story, source, violates, schedule };
 }
 
-/** The first lab in which a submission handles all these steps. */
-function labOf(steps: readonly ScheduleStep[]): LabId {
-  const kinds = new Set(steps.map(({ does }) => does));
-  if (kinds.has('changeServers')) return '2E';
-  if (kinds.has('takeSnapshot')) return '2D';
-  if (kinds.has('restart')) return '2C';
-  return kinds.has('clientRequest') ? '2B' : '2A';
-}
+/** The features that a Raft needs for each kind of step. */
+const FEATURE_OF: Readonly<Partial<Record<ScheduleStep['does'], Feature>>> = {
+  clientRequest: 'replication',
+  restart: 'crashes',
+  takeSnapshot: 'snapshots',
+  changeServers: 'membership',
+};
 
 /** The text of a file of counterexamples, with a line for each step. */
 export function counterexamplesText(all: readonly Counterexample[]): string {

@@ -113,7 +113,7 @@ describe('the runs of the reference', () => {
       labs.flatMap(({ scenarios }) => scenarios),
       10,
     )) {
-      const findings = checkTrace(spec, recorded(id, subject));
+      const findings = checkTrace(spec, recorded(id, subject), { labs });
       if (findings.forbidden !== null) forbidden.push(`${id}: ${textOf(findings)}`);
       for (const [name, n] of findings.actions) actions.set(name, (actions.get(name) ?? 0) + n);
       for (const what of findings.beyond.keys()) others.add(what);
@@ -134,19 +134,21 @@ describe('the runs of the reference', () => {
 describe('the run of a mutant', () => {
   it.each(sample(Object.entries(explained), 5))('%s', async (id, [scenario, action, operator]) => {
     const run = recorded(scenario, await subjectWith(id));
-    const { forbidden } = checkTrace(spec, run);
+    const { forbidden } = checkTrace(spec, run, { labs });
     expect(forbidden?.action).toBe(action);
     expect(forbidden?.overrides.map(({ name }) => name)).toContain(operator);
     expect(forbidden?.event.n).toBeLessThanOrEqual(run.events.at(-1)?.n ?? 0);
   });
 
   it.each(Object.entries(different))('%s', async (id, [scenario, says]) => {
-    expect(textOf(checkTrace(spec, recorded(scenario, await subjectWith(id))))).toContain(says);
+    expect(textOf(checkTrace(spec, recorded(scenario, await subjectWith(id)), { labs }))).toContain(
+      says,
+    );
   });
 
   it('has a readable explanation', async () => {
     const run = recorded('2A.12', await subjectWith('votes-for-everybody'));
-    expect(`${textOf(checkTrace(spec, run))}\n`).toBe(`\
+    expect(`${textOf(checkTrace(spec, run, { labs }))}\n`).toBe(`\
 The specification does not allow event 6, a step of s3:
   #6 at 210.826 ms: s3 (candidate, term 1) gets RequestVoteRequest from s2 (term 1, last entry 0)
       votedFor: s3 → s2
@@ -163,7 +165,7 @@ Differences from the closest step that HandleRequestVoteRequest allows:
 
   it('names the last step if it is not in the specification', async () => {
     const run = recorded('2A.23', await subjectWith('deaf-to-a-newer-leader'));
-    const text = textOf(checkTrace(spec, run));
+    const text = textOf(checkTrace(spec, run, { labs }));
     expect(text).toContain('The specification forbids none of the 7 steps.');
     expect(text).toContain('This includes the last step, event 16: it ignores its input.');
     expect(text).toContain('HandleAppendEntriesRequest: s1 does not follow UpdateTerm.');
@@ -172,7 +174,7 @@ Differences from the closest step that HandleRequestVoteRequest allows:
 
 describe('the run of a variant', () => {
   it.each(sample(Object.entries(beyond), 4))('%s', async (id, [scenario, what]) => {
-    const findings = checkTrace(spec, recorded(scenario, await subjectWith(id)));
+    const findings = checkTrace(spec, recorded(scenario, await subjectWith(id)), { labs });
     expect(findings.forbidden === null ? '' : textOf(findings)).toBe('');
     if (what !== null) expect([...findings.beyond.keys()]).toContain(what);
   });

@@ -4,6 +4,7 @@
  * Each step is checked in isolation, against its server's previous state. So the first forbidden step is the one in
  * which a server made the mistake, and not the later one in which the mistake did harm.
  */
+import { hasFeature, type Lab } from '../run/lab.ts';
 import type { StepEvent, TraceEvent } from '../trace/event.ts';
 import { diagnose, explainingOverrides, type StepDiagnosis } from './diagnosis.ts';
 import { type RecordedRun, RunReader } from './run-reader.ts';
@@ -77,10 +78,15 @@ interface CheckedStep {
 export type StepWatch = (event: TraceEvent) => CheckedStep | null;
 
 /** Starts checking a run. Call the returned function with every event, in order. */
-export function watchSteps(spec: Specification, recorded: RecordedRun): StepWatch {
+export function watchSteps(
+  spec: Specification,
+  recorded: RecordedRun,
+  labs: readonly Lab[],
+): StepWatch {
   const reader = new RunReader(recorded);
-  // No server restarts before lab 2C, so the disks do not matter in 2A and 2B.
-  const disksCount = !/^2[AB]\./.test(recorded.run.scenario);
+  // The disks do not matter in a lab without crashes. They do in a run that belongs to no lab.
+  const lab = labs.find(({ id }) => recorded.run.scenario.startsWith(`${id}.`));
+  const disksCount = lab === undefined || hasFeature(lab, 'crashes');
   let isOver = false;
   return (event) => {
     isOver ||= !isInReach(event);
@@ -95,17 +101,20 @@ export function watchSteps(spec: Specification, recorded: RecordedRun): StepWatc
   };
 }
 
-/**
- * Checks a run up to the first forbidden step.
- *
- * @param alive - Called before each event, for a watchdog.
- */
+export interface TraceCheckOptions {
+  /** The labs to which the run may belong. */
+  readonly labs: readonly Lab[];
+  /** Called before each event, for a watchdog. */
+  readonly alive?: (() => void) | undefined;
+}
+
+/** Checks a run up to the first forbidden step. */
 export function checkTrace(
   spec: Specification,
   recorded: RecordedRun,
-  alive?: () => void,
+  { labs, alive }: TraceCheckOptions,
 ): TraceFindings {
-  const check = watchSteps(spec, recorded);
+  const check = watchSteps(spec, recorded, labs);
   const actions = new Map<string, number>();
   const beyond = new Map<string, BeyondCount>();
   let steps = 0;

@@ -13,8 +13,9 @@ import type { FailedSchedule } from './shrink.ts';
 import { WorldSearch } from './worlds.ts';
 
 async function optionsFor(raft: string, lab = '2C'): Promise<BugSearchOptions> {
-  const { id, properties } = labs.find((one) => one.id === lab) ?? expect.fail(`no lab ${lab}`);
-  return { subject: await subjectWith(raft), properties, lab: id, harmOnly: false };
+  const { features = [], properties } =
+    labs.find((one) => one.id === lab) ?? expect.fail(`no lab ${lab}`);
+  return { subject: await subjectWith(raft), properties, features, harmOnly: false };
 }
 
 function failureIn(search: ExhaustiveSearch): FailedSchedule | null {

@@ -1,5 +1,6 @@
 /** Finds the newest lab for which a student has written code. */
-import type { LabId, ServerId } from '../../skeleton/contract/index.ts';
+import type { ServerId } from '../../skeleton/contract/index.ts';
+import { FEATURES, type Feature, firstLabWith, type Lab } from '../run/lab.ts';
 import type { ServerStep } from '../run/schedule.ts';
 import { type Judged, Player } from './player.ts';
 
@@ -18,12 +19,15 @@ const election: ServerStep = { id: 1, does: 'electionTimeout', server };
 type Unjudged = Omit<Judged, 'properties'>;
 
 /** The newest lab for which a Raft has code: a handler that is not a stub, or a first `persist`. */
-export function newestLab(raft: Unjudged): LabId {
-  if (isWritten(raft, { id: 2, does: 'changeServers', server, servers: [server] })) return '2E';
-  if (takesSnapshots(raft)) return '2D';
-  if (persists(raft)) return '2C';
-  if (isWritten(raft, { id: 2, does: 'clientRequest', server, command: 'c1' })) return '2B';
-  return '2A';
+export function newestLab(labs: readonly Lab[], raft: Unjudged): Lab {
+  const isBegun: Readonly<Record<Feature, () => boolean>> = {
+    replication: () => isWritten(raft, { id: 2, does: 'clientRequest', server, command: 'c1' }),
+    crashes: () => persists(raft),
+    snapshots: () => takesSnapshots(raft),
+    membership: () => isWritten(raft, { id: 2, does: 'changeServers', server, servers: [server] }),
+  };
+  const newest = FEATURES.findLast((feature) => isBegun[feature]());
+  return firstLabWith(labs, newest === undefined ? [] : [newest]);
 }
 
 /** True if a Raft has code for lab 2D. */

@@ -1,9 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { sample } from '../all-cases.test-helper.ts';
+import { labsOf } from '../mutants/labs.ts';
 import { mutants } from '../mutants/mutants.ts';
 import { subjectWith } from '../mutants/rafts.test-helper.ts';
 import { variants } from '../mutants/variants.ts';
+import { FEATURES } from '../run/lab.ts';
 import type { Edit } from '../sandbox/bundle.ts';
 import { newestLab } from './newest-lab.ts';
 import type { Judged } from './player.ts';
@@ -23,8 +25,9 @@ function searchOf(options: RandomSearchOptions, walks: number): FailedSchedule |
 }
 
 async function optionsFor(raft: string, lab: string): Promise<RandomSearchOptions> {
-  const { id, properties } = labs.find((one) => one.id === lab) ?? expect.fail(`no lab ${lab}`);
-  return { subject: await subjectWith(raft), properties, lab: id, harmOnly: false, seed: 1 };
+  const { features = [], properties } =
+    labs.find((one) => one.id === lab) ?? expect.fail(`no lab ${lab}`);
+  return { subject: await subjectWith(raft), properties, features, harmOnly: false, seed: 1 };
 }
 
 /** Each breaks a rule without the help of scripted servers. */
@@ -53,7 +56,7 @@ describe('a random search', () => {
     expect(playSchedule(schedule, reference).ended).toBeNull();
   });
 
-  it.each(sample(variants, 3).map(({ id, labs: ids = ['2E'] }) => [id, ids.at(-1) ?? '']))(
+  it.each(sample(variants, 3).map((variant) => [variant.id, labsOf(variant).at(-1)?.id ?? '']))(
     'finds nothing in %s',
     async (id, lab) => {
       const failed = searchOf(await optionsFor(id, lab), 20);
@@ -111,16 +114,16 @@ describe('a Raft that is not finished', () => {
   });
 
   it('is searched without the handlers that are not written', () => {
-    const search = new RandomSearch({ ...before2D, lab: '2E', harmOnly: false, seed: 1 });
+    const search = new RandomSearch({ ...before2D, features: FEATURES, harmOnly: false, seed: 1 });
     for (let walk = 1; walk <= 20; walk++) expect(search.advance()).toBeNull();
     expect([...search.unwritten].sort()).toEqual(['changeServers', 'takeSnapshot']);
     expect(search.isDone).toBe(false);
   });
 
   it('has a newest lab', async () => {
-    expect(newestLab(await judgedReference())).toBe('2E');
-    expect(newestLab(await referenceBefore('2E'))).toBe('2D');
-    expect(newestLab(before2D)).toBe('2C');
-    expect(newestLab(await referenceBefore('2B'))).toBe('2C');
+    expect(newestLab(labs, await judgedReference()).id).toBe('2E');
+    expect(newestLab(labs, await referenceBefore('2E')).id).toBe('2D');
+    expect(newestLab(labs, before2D).id).toBe('2C');
+    expect(newestLab(labs, await referenceBefore('2B')).id).toBe('2C');
   });
 });

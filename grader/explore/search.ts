@@ -3,7 +3,7 @@
  *
  * The seed decides everything. The caller decides when the search is over.
  */
-import type { LabId } from '../../skeleton/contract/index.ts';
+
 import {
   electionSafety,
   leaderCompleteness,
@@ -11,6 +11,7 @@ import {
   stateMachineSafety,
 } from '../checkers/index.ts';
 import { counted } from '../report/words.ts';
+import type { Feature } from '../run/lab.ts';
 import type { Schedule } from '../run/schedule.ts';
 import { Stream } from '../sim/random.ts';
 import { type Judged, Player } from './player.ts';
@@ -34,8 +35,8 @@ export interface Search {
 }
 
 export interface BugSearchOptions extends Judged {
-  /** The search takes only steps that a Raft of this lab must handle. */
-  readonly lab: LabId;
+  /** The search takes only steps that a Raft with these features must handle. */
+  readonly features: readonly Feature[];
   /** True if errors in handlers do not count. Used together with the {@link harm} properties. */
   readonly harmOnly: boolean;
 }
@@ -82,10 +83,10 @@ export class RandomSearch implements Search {
   }
 
   advance(): FailedSchedule | null {
-    const { lab, seed, harmOnly } = this.#options;
+    const { features, seed, harmOnly } = this.#options;
     const attempt = ++this.#walks;
     const random = new Stream(`${seed}`, `walk ${attempt}`);
-    const profile = walkProfileOf(lab, random);
+    const profile = walkProfileOf(features, random);
     const { servers, initial } = profile;
     const run = { scenario: SCENARIO, seed, attempt, servers, puppets: [], initial };
     const player = new Player(run, this.#options);

@@ -4,7 +4,8 @@
  * Each walk has a different profile. Some bugs need many crashes, and others need a long log and no crashes. An average
  * profile would find neither.
  */
-import type { LabId, ServerId } from '../../skeleton/contract/index.ts';
+import type { ServerId } from '../../skeleton/contract/index.ts';
+import type { Feature } from '../run/lab.ts';
 import type { ServerStep } from '../run/schedule.ts';
 import type { Stream } from '../sim/random.ts';
 
@@ -41,14 +42,15 @@ const NAMES = ['s1', 's2', 's3', 's4', 's5', 's6'];
  */
 const ODD_NAMES = ['0', '10', '2', 'n2', 'null', '1'];
 
-/** Draws a profile for the steps that a Raft of this lab must handle. */
-export function walkProfileOf(lab: LabId, random: Stream): WalkProfile {
+/** Draws a profile for the steps that a Raft with these features must handle. */
+export function walkProfileOf(features: readonly Feature[], random: Stream): WalkProfile {
+  const has = (feature: Feature): boolean => features.includes(feature);
   const names = random.chance(0.9) ? NAMES : random.shuffle(ODD_NAMES);
   const servers = names.slice(0, random.pick(SIZES));
-  const waiting = lab >= '2E' ? random.int(0, servers.length - 1) : 0;
+  const waiting = has('membership') ? random.int(0, servers.length - 1) : 0;
   const often = (frequency: number): number => frequency * random.pick([0.3, 1, 1, 3]);
-  const sometimes = (since: LabId, frequency: number): number =>
-    lab >= since ? frequency * random.pick([0, 0.3, 1, 3]) : 0;
+  const sometimes = (feature: Feature, frequency: number): number =>
+    has(feature) ? frequency * random.pick([0, 0.3, 1, 3]) : 0;
   return {
     servers,
     initial: servers.slice(0, servers.length - waiting),
@@ -56,15 +58,15 @@ export function walkProfileOf(lab: LabId, random: Stream): WalkProfile {
     actions: new Map<WalkAction, number>([
       ['electionTimeout', often(2)],
       ['heartbeatTimeout', often(8)],
-      ['clientRequest', lab >= '2B' ? often(15) : 0],
-      ['restart', sometimes('2C', 2)],
-      ['takeSnapshot', sometimes('2D', 5)],
-      ['changeServers', sometimes('2E', 5)],
+      ['clientRequest', has('replication') ? often(15) : 0],
+      ['restart', sometimes('crashes', 2)],
+      ['takeSnapshot', sometimes('snapshots', 5)],
+      ['changeServers', sometimes('membership', 5)],
     ]),
     hurry: random.pick([0.02, 0.1, 0.3]),
     loss: random.pick([0, 0.1, 0.3]),
     partition: random.pick([0, 0.2, 0.6]),
-    crash: lab >= '2C' ? random.pick([0, 0.01, 0.05]) : 0,
+    crash: has('crashes') ? random.pick([0, 0.01, 0.05]) : 0,
     hasOddCommands: random.chance(0.2),
   };
 }

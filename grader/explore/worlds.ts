@@ -1,6 +1,7 @@
 /** Tries all schedules of small worlds, one world after another. */
-import type { LabId } from '../../skeleton/contract/index.ts';
+
 import { counted } from '../report/words.ts';
+import type { Feature } from '../run/lab.ts';
 import { ExhaustiveSearch, type SmallWorld } from './exhaustive.ts';
 import type { BugSearchOptions, Search } from './search.ts';
 import { type FailedSchedule, shrink } from './shrink.ts';
@@ -34,7 +35,7 @@ export class WorldSearch implements Search {
 
   constructor(options: BugSearchOptions) {
     this.#options = options;
-    this.#worlds = worldsOf(options.lab);
+    this.#worlds = worldsOf(options.features);
     this.#begin();
   }
 
@@ -86,12 +87,12 @@ export class WorldSearch implements Search {
   }
 }
 
-/** The worlds without the steps of later labs. */
-function worldsOf(lab: LabId): SmallWorld[] {
+/** The worlds without the steps of other features. */
+function worldsOf(features: readonly Feature[]): SmallWorld[] {
   const worlds = WORLDS.map((world) => ({
     ...world,
-    commands: lab >= '2B' ? world.commands : 0,
-    restarts: lab >= '2C' ? world.restarts : 0,
+    commands: features.includes('replication') ? world.commands : 0,
+    restarts: features.includes('crashes') ? world.restarts : 0,
   }));
   return [...new Map(worlds.map((world) => [limitsOf(world), world])).values()];
 }

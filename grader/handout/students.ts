@@ -2,34 +2,27 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { labs } from '../../labs/index.ts';
 import { subjectsText } from '../student-tests/test-subjects.ts';
 import { ALL_PROGRAMS, ENGINE, engineFiles } from './engine.ts';
 import { type Files, jsonText, unzipped, writeFiles } from './files.ts';
-import { kitFiles, kitSkeleton, kitText } from './kit-files.ts';
+import { KIT, kitFiles, kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
 import { scenarioTypes } from './types.ts';
 
 /** The handouts, and the pages and schemas that they and the help refer to. */
-export const STUDENT_PAGES = [
+export const STUDENT_PAGES: readonly string[] = [
   'LICENSE',
   'docs/changes.md',
   'docs/glossary.md',
-  'docs/images/2A.png',
-  'docs/images/2B.png',
-  'docs/images/2C.png',
-  'docs/images/2D.png',
-  'docs/images/2E.png',
   'docs/real-cluster.md',
   'docs/trace-format.md',
   'grader/report/results.schema.json',
   'grader/trace/trace.schema.json',
-  'labs/2A/README.md',
-  'labs/2B/README.md',
-  'labs/2C/README.md',
-  'labs/2D/README.md',
-  'labs/2E/README.md',
-] as const;
+  ...labs.map(({ id }) => `labs/${id}/README.md`),
+  ...labs.map(({ id }) => `docs/images/${id}.png`).filter((path) => existsSync(join(KIT, path))),
+];
 /** Files for the scenarios of lab 2T. */
 const COPIED_FOR_2T = [
   'labs/2T/README.md',

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { allCounterexamples, REMARKS } from '../../labs/counterexamples.ts';
+import { allCounterexamples } from '../../labs/counterexamples.ts';
 import { labs } from '../../labs/index.ts';
 import { sample } from '../all-cases.test-helper.ts';
 import { scheduleFor } from '../cli/spec/schedules.ts';
@@ -11,6 +11,7 @@ import type { Subject } from '../run/subject.ts';
 import type { RunResult } from '../run/verdict.ts';
 import type { Weakening } from '../tla/tlc/models.ts';
 import { safetyWeakenings } from '../tla/tlc/weakenings.test-helper.ts';
+import { labsOf } from './labs.ts';
 import { subjectWith } from './rafts.test-helper.ts';
 import { variants } from './variants.ts';
 
@@ -144,7 +145,7 @@ describe('the reference', () => {
     const total = one.schedule.steps.length;
     const taken = total - (impossible[one.name] ?? 0);
     expect(remarks?.slice(0, 2)).toEqual([
-      `${one.name}: ${REMARKS[one.name] ?? one.story}`,
+      `${one.name}: ${one.story}`,
       `${taken} of ${total} steps took place`,
     ]);
   });
@@ -170,9 +171,12 @@ describe('the mutant with the same bug', () => {
 });
 
 describe('the variants', () => {
-  it.each(sample(variants, 5))('pass all schedules: $id', async ({ id, labs: correctIn }) => {
+  it.each(sample(variants, 5))('pass all schedules: $id', async (variant) => {
+    const { id } = variant;
     const subject = await subjectWith(id);
-    const own = allCounterexamples.filter(({ lab }) => correctIn?.includes(lab) ?? true);
+    const own = allCounterexamples.filter(({ lab }) =>
+      labsOf(variant).some((one) => one.id === lab),
+    );
     const failed = own.filter((one) => played(one, subject).verdict !== 'passed');
     expect(failed.map(({ name }) => name)).toEqual([]);
   });

@@ -1,12 +1,12 @@
 /** Finds a run in which a mutant breaks a property, to test and measure the code that explains failures. */
 import { readFileSync } from 'node:fs';
-import { labs } from '../../labs/index.ts';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import type { Subject } from '../run/subject.ts';
 import type { Recording, RunResult } from '../run/verdict.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
+import { labOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
 
@@ -37,8 +37,7 @@ export async function clearestRun(mutant: Mutant): Promise<FailedRun | null> {
 
 /** The first failed run of each scenario that kills the mutant, cheapest scenario first. */
 function* failedRuns(mutant: Mutant, code: Bundle): Generator<FailedRun> {
-  const lab = labs.find(({ id }) => id === mutant.lab);
-  if (lab === undefined) throw new Error(`there is no lab ${mutant.lab}`);
+  const lab = labOf(mutant);
   const { properties, scenarios } = lab;
   const subject = load(code);
   for (const id of killersOf(mutant)) {

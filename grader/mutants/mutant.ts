@@ -6,6 +6,7 @@
  * design.
  */
 import type { LabId } from '../../skeleton/contract/index.ts';
+import type { Feature } from '../run/lab.ts';
 import type { Edit } from '../sandbox/bundle.ts';
 
 interface EditedRaft {
@@ -34,8 +35,8 @@ export interface Mutant extends EditedRaft {
 /** A correct Raft that differs from the reference. */
 export interface Variant extends EditedRaft {
   readonly kind: 'variant';
-  /** The labs for which it is correct. Default: all labs. */
-  readonly labs?: readonly LabId[];
+  /** It is correct only for the labs without this feature. By default, it is correct for all labs. */
+  readonly lacks?: Feature;
   /** The folder of a Raft that is written from scratch, next to this file. Default: the reference. */
   readonly folder?: string;
 }

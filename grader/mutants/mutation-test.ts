@@ -14,6 +14,7 @@ import { defaultJobs } from '../process/capacity.ts';
 import { WorkQueue } from '../process/work-queue.ts';
 import { type Bundle, type BundleOptions, bundle, type Edit } from '../sandbox/bundle.ts';
 import { type GradingPlan, type GradingResult, isFirmlyFound } from './gradings.ts';
+import { labsOf } from './labs.ts';
 import { type TestedRaft, withoutAssertions } from './mutant.ts';
 import { combined } from './right/combined.ts';
 
@@ -112,7 +113,9 @@ async function planFor(raft: TestedRaft, options: MutationTestOptions): Promise<
 /** A mutant plays its own lab, and a variant every lab for which it is correct. */
 function labsFor(raft: TestedRaft, labs: readonly LabId[]): readonly LabId[] {
   if (raft.kind === 'mutant') return [raft.lab];
-  return labs.filter((lab) => raft.labs?.includes(lab) ?? true);
+  return labsOf(raft)
+    .map(({ id }) => id)
+    .filter((id) => labs.includes(id));
 }
 
 function ask(worker: Worker, plan: GradingPlan): Promise<readonly GradingResult[]> {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { isNamed, steps } from '../../labs/steps.ts';
+import { isNamed } from '../../labs/steps.ts';
 import { describeFailure } from '../grade/local/in-process.ts';
 import { failuresOf } from '../report/failures.ts';
 import { failureReport } from '../report/terminal.ts';
@@ -47,15 +47,18 @@ describe('the handout', () => {
   });
 });
 
-it.each(labs)('the handout of lab $id has the order of work that `lab` follows', ({ id }) => {
-  const [, order = ''] = pageOf(`labs/${id}/README.md`).split('\n## Suggested order\n\n');
-  const lines = steps[id].map((text, at) => `${at + 1}. ${text}\n`);
-  expect(order.startsWith(`${lines.join('')}\n`)).toBe(true);
-});
+it.each(labs)(
+  'the handout of lab $id has the order of work that `lab` follows',
+  ({ id, steps = [] }) => {
+    const [, order = ''] = pageOf(`labs/${id}/README.md`).split('\n## Suggested order\n\n');
+    const lines = steps.map((text, at) => `${at + 1}. ${text}\n`);
+    expect(order.startsWith(`${lines.join('')}\n`)).toBe(true);
+  },
+);
 
 it('each step of a handout but the last names scenarios of its lab', () => {
-  for (const { id, scenarios } of labs) {
-    const texts = steps[id].slice(0, -1);
+  for (const { steps = [], scenarios } of labs) {
+    const texts = steps.slice(0, -1);
     expect(texts.filter((text) => !scenarios.some((one) => isNamed(text, one.id)))).toEqual([]);
   }
 });

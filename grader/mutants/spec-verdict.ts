@@ -35,7 +35,12 @@ export async function specVerdict(
   if (recording === null) throw new Error(`${scenario.id} was not recorded`);
   const why = unspecified({ rule: failure.rule ?? '', kind: scenario.kind });
   const brokenAt = recording.events.at(-1)?.n ?? 0;
-  return { id: raft.id, failure, brokenAt, ...verdictOf(checkTrace(spec, recording), why) };
+  return {
+    id: raft.id,
+    failure,
+    brokenAt,
+    ...verdictOf(checkTrace(spec, recording, { labs }), why),
+  };
 }
 
 /** The cheapest run that breaks a property, or else a rule of its scenario. */

@@ -13,7 +13,7 @@ const fromScratch = variantsOf({
   least: {
     story: `The smallest Raft that Figure 2 and §7 allow, written from scratch. A leader sends everything after
       matchIndex, and every handler writes the whole state to disk.`,
-    labs: ['2A', '2B', '2C', '2D'],
+    lacks: 'membership',
     folder: 'least',
     edits: [],
   },

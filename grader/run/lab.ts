@@ -3,14 +3,36 @@ import type { LabId } from '../../skeleton/contract/index.ts';
 import type { Property } from '../checkers/property.ts';
 import type { Scenario } from './scenario.ts';
 
+/** A part of Raft beyond leader election. */
+export type Feature = 'replication' | 'crashes' | 'snapshots' | 'membership';
+
+/** All features, in the order in which a course adds them. */
+export const FEATURES: readonly Feature[] = ['replication', 'crashes', 'snapshots', 'membership'];
+
 export interface Lab {
+  /** Digits and capital letters, such as `2A`. The ids of its scenarios are `2A.1`, `2A.2` and so on. */
   readonly id: LabId;
   /** `Leader election` */
   readonly title: string;
+  /** The features that a Raft of this lab must have; none by default. Searches take only the steps of these. */
+  readonly features?: readonly Feature[];
+  /** The steps that the handout suggests. The last one names no scenarios, and covers all remaining ones. */
+  readonly steps?: readonly string[];
   /** The properties that must hold in this lab. Durability, for example, is not required before lab 2C. */
   readonly properties: readonly Property[];
   /** Basic scenarios of this lab and earlier ones. If one of them fails with every seed, the others are not judged. */
   readonly basis: readonly string[];
   /** In the order of the report. Their points add up to 100. */
   readonly scenarios: readonly Scenario[];
+}
+
+export function hasFeature({ features = [] }: Pick<Lab, 'features'>, feature: Feature): boolean {
+  return features.includes(feature);
+}
+
+/** The first lab that has all these features. */
+export function firstLabWith(labs: readonly Lab[], features: readonly Feature[]): Lab {
+  const lab = labs.find((one) => features.every((feature) => hasFeature(one, feature)));
+  if (lab === undefined) throw new Error(`no lab has ${features.join(' and ')}`);
+  return lab;
 }

@@ -1,6 +1,7 @@
 /** The parts of the site that are Markdown files of the kit. */
 import { readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { labs } from '../../labs/index.ts';
 import { KIT, kitText } from '../handout/kit-files.ts';
 import type { BookPart, MarkdownPage } from './page.ts';
 
@@ -20,7 +21,8 @@ const LABS: Guides = {
   path: 'labs',
   files: [
     'docs/student-guide.md',
-    ...['2A', '2B', '2C', '2D', '2E', '2T'].map((lab) => `labs/${lab}/README.md`),
+    ...labs.map(({ id }) => `labs/${id}/README.md`),
+    'labs/2T/README.md',
     'docs/glossary.md',
     'docs/real-cluster.md',
     'docs/trace-format.md',

@@ -1,5 +1,5 @@
 /** Lab 2B: log replication (§5.3, §5.4). */
-import { type Lab, type Scenario, safetyProperties } from '../../grader/index.ts';
+import { type Feature, type Lab, type Scenario, safetyProperties } from '../../grader/index.ts';
 import { counterexamples } from '../counterexamples.ts';
 import { specified } from '../specified.ts';
 import { agreement } from './agreement.ts';
@@ -14,6 +14,8 @@ import { networks } from './networks.ts';
 import { progress } from './progress.ts';
 import { votes } from './votes.ts';
 
+const features: readonly Feature[] = ['replication'];
+
 const scenarios: readonly Scenario[] = [
   ...agreement,
   ...follower,
@@ -26,12 +28,23 @@ const scenarios: readonly Scenario[] = [
   ...load,
   ...costs,
   ...networks,
-  ...counterexamples({ id: '2B.55', points: 3, sometimes: ['elected', 'committed', 'applied'] }),
+  ...counterexamples(
+    { id: '2B.55', points: 3, sometimes: ['elected', 'committed', 'applied'] },
+    features,
+  ),
 ];
 
 export const lab: Lab = {
   id: '2B',
   title: 'Log replication',
+  features,
+  steps: [
+    '2B.1: three or five of your servers agree on three commands.',
+    '2B.10 to 2B.26: your server is a follower.',
+    '2B.28 to 2B.30: your server votes only for logs that are up to date.',
+    '2B.31 to 2B.41: your server is the leader.',
+    'All others, in the order of the table below.',
+  ],
   basis: ['2A.1', '2B.1'],
   properties: safetyProperties,
   scenarios: [

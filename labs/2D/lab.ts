@@ -1,5 +1,11 @@
 /** Lab 2D: snapshots (§7). */
-import { durability, type Lab, type Scenario, safetyProperties } from '../../grader/index.ts';
+import {
+  durability,
+  type Feature,
+  type Lab,
+  type Scenario,
+  safetyProperties,
+} from '../../grader/index.ts';
 import { counterexamples } from '../counterexamples.ts';
 import { specified } from '../specified.ts';
 import { agreement } from './agreement.ts';
@@ -13,6 +19,8 @@ import { silence } from './silence.ts';
 import { swarms } from './swarm.ts';
 import { taking } from './taking.ts';
 
+const features: readonly Feature[] = ['replication', 'crashes', 'snapshots'];
+
 const scenarios: readonly Scenario[] = [
   ...agreement,
   ...follower,
@@ -24,12 +32,23 @@ const scenarios: readonly Scenario[] = [
   ...requests,
   ...longLogs,
   ...silence,
-  ...counterexamples({ id: '2D.35', points: 2, sometimes: ['elected', 'committed', 'applied'] }),
+  ...counterexamples(
+    { id: '2D.35', points: 2, sometimes: ['elected', 'committed', 'applied'] },
+    features,
+  ),
 ];
 
 export const lab: Lab = {
   id: '2D',
   title: 'Snapshots',
+  features,
+  steps: [
+    '2D.18 and 2D.19: your server takes snapshots.',
+    '2D.9 to 2D.17: your server is a follower.',
+    '2D.23 to 2D.27: your server is the leader.',
+    '2D.32 to 2D.34: the last entry in a snapshot, and the first one after it.',
+    'All others, in the order of the table below.',
+  ],
   basis: ['2A.1', '2B.1', '2C.1', '2D.1'],
   properties: [...safetyProperties, durability],
   scenarios: [

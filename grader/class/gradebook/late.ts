@@ -12,7 +12,7 @@ import type { Student, StudentLab } from './students.ts';
 
 const DAYS = { type: 'number', minimum: 0 } as const;
 
-const BY_LAB = { type: 'object', propertyNames: { pattern: '^[0-9][A-Z]$' } } as const;
+const BY_LAB = { type: 'object', propertyNames: { pattern: '^[0-9A-Z]+$' } } as const;
 
 const POLICY = {
   version: { const: 1 },

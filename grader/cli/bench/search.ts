@@ -1,15 +1,16 @@
 /** Measures `raft-lab search`: the wrong Rafts that it finds in a few seconds, its false alarms, and its speed. */
 import { labs } from '../../../labs/index.ts';
-import type { LabId } from '../../../skeleton/contract/index.ts';
 import { ExhaustiveSearch, type SmallWorld } from '../../explore/exhaustive.ts';
 import { type BugSearchOptions, harm, RandomSearch } from '../../explore/search.ts';
 import type { FailedSchedule } from '../../explore/shrink.ts';
 import { failedRun } from '../../mutants/failed-run.ts';
+import { labsOf } from '../../mutants/labs.ts';
 import type { TestedRaft } from '../../mutants/mutant.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
 import { testedRaft } from '../../mutants/tested-rafts.ts';
 import { variants } from '../../mutants/variants.ts';
+import { firstLabWith, type Lab } from '../../run/lab.ts';
 import { load } from '../../sandbox/load.ts';
 import { longestLine, type Measured, SPREAD_HEADING, spreadLine, timed } from './spread.ts';
 
@@ -18,6 +19,7 @@ const LIMIT = 5;
 /** The number of random walks between checks of the time limit. */
 const WALKS = 5;
 const FIGURE_8 = 'commits-older-terms-by-counting';
+const WITH_CRASHES = firstLabWith(labs, ['crashes']);
 const SEEDS = 8;
 const WORLD: SmallWorld = { servers: 3, terms: 2, commands: 0, restarts: 0 };
 
@@ -26,12 +28,14 @@ export async function* measureSearch(seconds: number): AsyncGenerator<string> {
   yield* proveReference();
   yield* findFigure8();
   yield* searchRightRafts(seconds);
-  for (const { id } of labs) yield* findMutants(id);
+  for (const lab of labs) yield* findMutants(lab);
 }
 
-async function optionsFor(raft: TestedRaft, lab: LabId): Promise<BugSearchOptions> {
-  const properties = labs.find(({ id }) => id === lab)?.properties ?? [];
-  return { subject: load(await codeOf(raft)), properties, lab, harmOnly: false };
+async function optionsFor(
+  raft: TestedRaft,
+  { properties, features = [] }: Lab,
+): Promise<BugSearchOptions> {
+  return { subject: load(await codeOf(raft)), properties, features, harmOnly: false };
 }
 
 /** Searches for up to `limit` seconds of processor time. */
@@ -55,10 +59,10 @@ function searchFor(
   return { failed, time };
 }
 
-async function* findMutants(lab: LabId): AsyncGenerator<string> {
+async function* findMutants(lab: Lab): AsyncGenerator<string> {
   const times: Measured[] = [];
   const missed: string[] = [];
-  for (const mutant of mutants.filter((one) => one.lab === lab)) {
+  for (const mutant of mutants.filter((one) => one.lab === lab.id)) {
     if ((await failedRun(mutant)) === null) continue;
     const search = new RandomSearch({ ...(await optionsFor(mutant, lab)), seed: 1 });
     const { failed, time } = searchFor(LIMIT, search);
@@ -66,7 +70,7 @@ async function* findMutants(lab: LabId): AsyncGenerator<string> {
     else times.push({ name: mutant.id, value: time });
   }
   const count = times.length + missed.length;
-  yield `Lab ${lab}: ${times.length} of ${count} mutants that break a property are found within ${LIMIT} s of processor time.`;
+  yield `Lab ${lab.id}: ${times.length} of ${count} mutants that break a property are found within ${LIMIT} s of processor time.`;
   yield SPREAD_HEADING;
   yield spreadLine('seconds of processor time, with the search for the shortest run', times, 2);
   yield `The slowest: ${longestLine(times, 2)}`;
@@ -76,7 +80,7 @@ async function* findMutants(lab: LabId): AsyncGenerator<string> {
 async function* searchRightRafts(seconds: number): AsyncGenerator<string> {
   let [alarms, steps, spent] = [0, 0, 0];
   for (const variant of variants) {
-    const lab = variant.labs?.at(-1) ?? '2E';
+    const lab = labsOf(variant).at(-1) ?? WITH_CRASHES;
     const search = new RandomSearch({ ...(await optionsFor(variant, lab)), seed: 1 });
     const { failed, time } = searchFor(seconds / variants.length, search);
     steps += search.steps;
@@ -90,7 +94,7 @@ async function* searchRightRafts(seconds: number): AsyncGenerator<string> {
 }
 
 async function* findFigure8(): AsyncGenerator<string> {
-  const options = { ...(await optionsFor(testedRaft(FIGURE_8), '2C')), properties: harm };
+  const options = { ...(await optionsFor(testedRaft(FIGURE_8), WITH_CRASHES)), properties: harm };
   const times: Measured[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
     const search = new RandomSearch({ ...options, harmOnly: true, seed });
@@ -103,7 +107,10 @@ async function* findFigure8(): AsyncGenerator<string> {
 }
 
 async function* proveReference(): AsyncGenerator<string> {
-  const search = new ExhaustiveSearch(WORLD, await optionsFor(testedRaft('reference'), '2C'));
+  const search = new ExhaustiveSearch(
+    WORLD,
+    await optionsFor(testedRaft('reference'), WITH_CRASHES),
+  );
   const [, time] = timed(() => {
     while (!search.isDone) search.advance();
   });

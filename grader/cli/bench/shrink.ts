@@ -3,6 +3,7 @@ import { playSchedule } from '../../explore/player.ts';
 import { shortestRun } from '../../explore/shortest-run.ts';
 import type { FailedSchedule } from '../../explore/shrink.ts';
 import { failedRun } from '../../mutants/failed-run.ts';
+import { labOf, labsOf } from '../../mutants/labs.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
@@ -53,7 +54,7 @@ async function* judgeRightRafts(all: readonly ShortRunOf[]): AsyncGenerator<stri
   for (const variant of variants) {
     const subject = load(await codeOf(variant));
     for (const { mutant, properties, shortest } of all) {
-      if (variant.labs?.includes(mutant.lab) === false) continue;
+      if (!labsOf(variant).includes(labOf(mutant))) continue;
       const { ended } = playSchedule(shortest.schedule, { subject, properties });
       played += 1;
       if (ended === null) continue;

@@ -6,4 +6,4 @@ import { serveReader } from '../../grade/reader/serve.ts';
 import { traceFileHandlers } from '../../grade/reader/trace-files.ts';
 import { traceChecking } from '../../grade/reader/trace-judge.ts';
 
-await serveReader([bundling, traceChecking(labs), ...traceFileHandlers, ...classHandlers]);
+await serveReader([bundling, traceChecking(labs), ...traceFileHandlers(labs), ...classHandlers]);

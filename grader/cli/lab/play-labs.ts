@@ -115,7 +115,7 @@ async function screenOf(
   const { labs, submission, isWhole } = run;
   const all = [...saved.failed.map(({ details }) => details.scenario), ...grades];
   const failed = grades.filter(({ verdict }) => verdict !== 'passed').map(({ id }) => id);
-  const step = isWhole ? firstStepFor(lab.id, failed) : null;
+  const step = isWhole ? firstStepFor(lab, failed) : null;
   const failures = distinct(failuresOf(all));
   const first = mostUseful(failures, step);
   const screen = {
@@ -156,7 +156,10 @@ async function detailsOf(
     describeFailure(failure, lab, submission);
   const { shorter, whole } = failed;
   const broken = brokenRule(scenario, result);
-  const explanation = explained(submission.specification(), shorter ?? whole, { broken });
+  const explanation = explained(submission.specification(), shorter ?? whole, {
+    broken,
+    labs: [lab],
+  });
   const { specification, ...told } = await withPicture(
     { ...failed.details, specification: explanation },
     {

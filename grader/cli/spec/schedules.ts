@@ -1,5 +1,6 @@
 /** Finds the counterexamples that the labs play. */
 import { writeFile } from 'node:fs/promises';
+import { labs } from '../../../labs/index.ts';
 import { counterexampleOf, counterexamplesText } from '../../conformance/schedule.ts';
 import { specStates } from '../../conformance/spec-state.ts';
 import type { Counterexample } from '../../run/schedule.ts';
@@ -54,6 +55,7 @@ export async function scheduleFor(
   if (model.unchecked.includes(weakening.violates)) return null;
   const { outcome, variables } = search(model, { stateLimit: states });
   if (outcome.kind === 'error') throw outcome.error;
-  if ('trace' in outcome) return counterexampleOf(weakening, specStates(outcome.trace, variables));
+  if ('trace' in outcome)
+    return counterexampleOf(weakening, specStates(outcome.trace, variables), labs);
   throw new UsageError(`${weakening.name} breaks nothing in ${states} states. Raise --states.`);
 }

@@ -4,20 +4,21 @@ import { Specification } from '../../conformance/spec-query.ts';
 import { checkTrace } from '../../conformance/trace-check.ts';
 import { actionLines } from '../../report/action-lines.ts';
 import { describeEvent } from '../../report/story.ts';
+import type { Lab } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { readTrace, type Trace, TraceError } from '../../trace/file.ts';
 import { shortLines } from '../jobs.ts';
 import { EXPLAIN_TRACE, VALIDATE_TRACE } from '../trace-file.ts';
 import { handlerOf, type TaskHandler } from './serve.ts';
 
-export const traceFileHandlers: readonly TaskHandler[] = [
+export const traceFileHandlers = (labs: readonly Lab[]): readonly TaskHandler[] => [
   handlerOf(VALIDATE_TRACE, async ({ text }) => {
     validTrace(text);
     return true;
   }),
   handlerOf(EXPLAIN_TRACE, async ({ text, specification }) => {
     const trace = validTrace(text);
-    const findings = checkTrace(new Specification(specification), trace);
+    const findings = checkTrace(new Specification(specification), trace, { labs });
     const isAllowed = findings.forbidden === null;
     const actions = isAllowed ? actionLines(Object.fromEntries(findings.actions)) : [];
     const isFault = isAllowed && trace.events.at(-1)?.kind === 'fault';

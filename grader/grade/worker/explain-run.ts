@@ -1,18 +1,17 @@
 /** Compares a recorded run with the specification, for `raft-lab explain`. */
 import { explanation } from '../../conformance/explanation.ts';
 import type { Specification } from '../../conformance/spec-query.ts';
-import { checkTrace } from '../../conformance/trace-check.ts';
+import { checkTrace, type TraceCheckOptions } from '../../conformance/trace-check.ts';
 import { describeEvent } from '../../report/story.ts';
 import type { Recording } from '../../run/verdict.ts';
 import type { ExplainedRun } from '../jobs.ts';
 
-/** @param alive - Called before each event, for a watchdog. */
 export function explainRun(
   specification: Specification,
   recording: Recording,
-  alive: () => void,
+  options: TraceCheckOptions,
 ): ExplainedRun {
-  const findings = checkTrace(specification, recording, alive);
+  const findings = checkTrace(specification, recording, options);
   const { steps, forbidden, actions, beyond } = findings;
   return {
     steps,

@@ -254,7 +254,7 @@ function explainJob(
     record: true,
     calling,
   });
-  const run = recording === null ? NOTHING_EXPLAINED : explainRun(spec, recording, alive);
+  const run = recording === null ? NOTHING_EXPLAINED : explainRun(spec, recording, { labs, alive });
   const forbidden = shortLines(run.forbidden);
   return { kind: 'explained', result: { ...result, recording: null }, ...run, forbidden };
 }
@@ -320,6 +320,7 @@ function describeJob(
       ? []
       : explained(specification(), shorter ?? recording, {
           broken: brokenRule(scenario, result),
+          labs: stage.labs,
           alive,
         });
   return {

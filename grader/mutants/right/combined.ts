@@ -49,13 +49,13 @@ export const combined = variantsOf({
   'slow-in-everything': {
     story: `Commands and retries wait for heartbeats, a rejection goes back by one entry, and entries are applied late.
       This is the slowest Raft that passes labs 2A and 2B.`,
-    labs: ['2A', '2B'],
+    lacks: 'crashes',
     edits: editsOf('only-with-heartbeats', 'one-back-at-a-time', 'patient-backup', 'applies-later'),
   },
   'back-by-one-with-rare-heartbeats': {
     story: `Retries wait for heartbeats, a rejection goes back by one entry, and heartbeats are as rare as the handout
       allows.`,
-    labs: ['2A', '2B'],
+    lacks: 'crashes',
     edits: editsOf('wide-timers', 'one-back-at-a-time', 'patient-backup'),
   },
   'catches-up-entry-by-entry': {

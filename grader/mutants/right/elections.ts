@@ -122,7 +122,7 @@ export function unused(env: Environment): SetTimer {`,
   'alone-without-heartbeats': {
     story: `A leader that is alone in its cluster starts no heartbeat timer, because it has nobody to send to. The
       variant is not for lab 2E, where servers can be added.`,
-    labs: ['2A', '2B', '2C', '2D'],
+    lacks: 'membership',
     edits: change.election(
       '...replicateToAll(leader, env), armHeartbeatTimer()]',
       '...replicateToAll(leader, env), ...(others.length === 0 ? [] : [armHeartbeatTimer()])]',
@@ -211,7 +211,7 @@ export function unused(env: Environment): SetTimer {`,
   'names-nobody': {
     story: `leaderId is always null. It is a hint, and null is always correct. The variant is not for lab 2E, where the
       reference uses leaderId to ignore removed servers.`,
-    labs: ['2A', '2B', '2C', '2D'],
+    lacks: 'membership',
     edits: [
       change.election('leaderId: env.id,', 'leaderId: null,'),
       change.replication('s.leaderId === leaderId', 'leaderId !== null'),
@@ -287,7 +287,7 @@ export function unused(env: Environment): SetTimer {`,
   'elections-only': {
     story: `A submission for lab 2A: it has heartbeats, but no entries, no commands, no comparison of logs, and nothing
       on disk.`,
-    labs: ['2A'],
+    lacks: 'replication',
     edits: [
       change.replication(
         "  if (s.role !== 'leader') return { state: s, effects: [rejected(s.leaderId)] };",

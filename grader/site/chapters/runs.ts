@@ -3,6 +3,7 @@ import { losses, RandomSearch } from '../../explore/search.ts';
 import { shortestRun } from '../../explore/shortest-run.ts';
 import { type FailedSchedule, recordingOf } from '../../explore/shrink.ts';
 import { clearestRun } from '../../mutants/failed-run.ts';
+import { labOf } from '../../mutants/labs.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
 import { endingOf } from '../../run/verdict.ts';
@@ -52,8 +53,8 @@ export async function lossOf(
   const search = new RandomSearch({
     subject: load(await codeOf(mutant)),
     properties: losses,
-    // Lab 2A has no data to lose.
-    lab: mutant.lab === '2A' ? '2B' : mutant.lab,
+    // Without replication, there is no data to lose.
+    features: ['replication', ...(labOf(mutant).features ?? [])],
     harmOnly: true,
     seed: 1,
   });

@@ -2,6 +2,7 @@
 import { durability, safetyProperties } from '../../checkers/index.ts';
 import { RandomSearch } from '../../explore/search.ts';
 import type { FailedSchedule } from '../../explore/shrink.ts';
+import { FEATURES } from '../../run/lab.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { PlayRequest, PlayResponse } from './protocol.ts';
@@ -52,7 +53,7 @@ function searched(seed: number): PlayResponse {
   const search = new RandomSearch({
     subject: loaded(),
     properties,
-    lab: '2E',
+    features: FEATURES,
     harmOnly: false,
     seed,
   });
