@@ -3,11 +3,11 @@ import { defineConfig } from 'vitest/config';
 /** `npm test` runs the labs on the reference, `npx raft-lab lab --ui` on the student's folder. */
 const submission = process.env['RAFT_LAB_SUBMISSION'] ?? 'reference';
 
-/**
- * Test files share a process, which halves the time to load them. A test that hangs ends after an hour. No other test needs
- * as long, even on a busy machine.
- */
-const shared = { testTimeout: 3_600_000, hookTimeout: 3_600_000, isolate: false };
+/** A test that hangs ends after five minutes. Under `test:all`, a few slow tests set a longer limit themselves. */
+const TIMEOUT_MS = 300_000;
+
+/** Test files share a process, which halves the time to load them. */
+const shared = { testTimeout: TIMEOUT_MS, hookTimeout: TIMEOUT_MS, isolate: false };
 
 export default defineConfig(({ mode }) => ({
   test: {

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { openBrowser } from '../../grader/cli/common/browser.ts';
+import { wrongRaftLines } from '../../grader/cli/submission/demo-run.ts';
 import { shortestRun } from '../../grader/explore/shortest-run.ts';
 import { recordingOf } from '../../grader/explore/shrink.ts';
 import { failedRun } from '../../grader/mutants/failed-run.ts';
@@ -40,18 +41,29 @@ async function pageFor(id: string): Promise<string> {
   });
 }
 
+/** The path of the page that the demo writes. The README shows it. */
+async function demoPage(): Promise<string> {
+  const [, path] = /(\S+\.html)$/.exec((await wrongRaftLines())?.at(-1) ?? '') ?? [];
+  if (path === undefined) throw new Error('the demo has no picture');
+  return path;
+}
+
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-pictures-'));
 const browser = await openBrowser();
+const pages = new Map([['demo', await demoPage()]]);
 for (const [lab, id] of Object.entries(RAFTS)) {
   const file = join(folder, `${lab}.html`);
   writeFileSync(file, await pageFor(id));
+  pages.set(lab, file);
+}
+for (const [name, file] of pages) {
   const page = await browser.newPage({ viewport: { width: WIDTH, height: 600 } });
   await page.goto(pathToFileURL(file).href);
   await page.getByRole('heading', { level: 1 }).waitFor();
   const bottom = await page.locator('.below').boundingBox();
   const height = Math.ceil((bottom?.y ?? 0) + (bottom?.height ?? 0));
   await page.screenshot({
-    path: fileURLToPath(new URL(`${lab}.png`, import.meta.url)),
+    path: fileURLToPath(new URL(`${name}.png`, import.meta.url)),
     fullPage: true,
     clip: { x: 0, y: 0, width: WIDTH, height },
   });

@@ -1,25 +1,34 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
-import { filesOf, newFolder, SCENARIOS, writeClass, writeMutant } from './samples.test-helper.ts';
+import { buildPrograms } from '../grade/build.ts';
+import { gradeClass } from './grade-class.ts';
+import {
+  filesOf,
+  gradingOf,
+  newFolder,
+  SCENARIOS,
+  writeBroken,
+  writeClass,
+  writeMutant,
+} from './samples.test-helper.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
-let folder = '';
-let whole: Readonly<Record<string, string>> = {};
-beforeAll(async () => {
-  folder = writeClass();
-  for (const id of ['fay', 'gus', 'hal'])
-    writeMutant(folder, { id, mutant: 'votes-for-everybody' });
+it('a resumed grading grades only the missing submissions, and gives the same files', async () => {
   const out = join(newFolder(), 'results');
-  const { code } = await grade(out, null);
-  expect(code).toBe(0);
-  whole = filesOf(out);
+  const grading = gradingOf({ folder: writeBroken(), out, programs: await buildPrograms() });
+  await gradeClass(grading);
+  const whole = filesOf(out);
+  renameSync(join(out, 'submissions/two'), join(out, 'submissions/.unfinished-two'));
+  rmSync(join(out, 'grades.csv'));
+  expect(await gradeClass({ ...grading, resume: true })).toMatchObject({ graded: 1, before: 1 });
+  expect(filesOf(out)).toEqual(whole);
 });
 
 /** The moment to kill a grading: some milliseconds after some lines of output. */
@@ -30,7 +39,7 @@ interface Moment {
 
 /** Grades with the command line, and kills the process at a moment, if there is one. No temporary file may be left. */
 async function grade(
-  out: string,
+  { folder, out }: { readonly folder: string; readonly out: string },
   moment: Moment | null,
 ): Promise<{ readonly code: number | null; readonly graded: readonly string[] }> {
   const args = [
@@ -73,6 +82,12 @@ async function grade(
 it.runIf(TEST_ALL)(
   'a grading that is killed at random moments and resumed loses nothing and repeats nothing',
   async () => {
+    const folder = writeClass();
+    for (const id of ['fay', 'gus', 'hal'])
+      writeMutant(folder, { id, mutant: 'votes-for-everybody' });
+    const uninterrupted = join(newFolder(), 'results');
+    expect((await grade({ folder, out: uninterrupted }, null)).code).toBe(0);
+    const whole = filesOf(uninterrupted);
     const out = join(newFolder(), 'results');
     const random = (most: number): number => Math.floor(Math.random() * most);
     const lines = [0, 1, 1, 2, 2, 2];
@@ -81,9 +96,9 @@ it.runIf(TEST_ALL)(
     );
     const graded: string[] = [];
     for (const moment of moments) {
-      graded.push(...(await grade(out, moment)).graded);
+      graded.push(...(await grade({ folder, out }, moment)).graded);
     }
-    const last = await grade(out, null);
+    const last = await grade({ folder, out }, null);
     graded.push(...last.graded);
     const context = JSON.stringify(moments);
     expect(last.code, context).toBe(0);

@@ -88,6 +88,14 @@ export async function run(
     } else if (error instanceof Error && 'code' in error && DISK.has(error.code)) {
       console.error(`error: ${DISK.get(error.code)} (${error.message})`);
       process.exitCode = 1;
+    } else if (
+      error instanceof Error &&
+      'code' in error &&
+      'path' in error &&
+      PATH.has(error.code)
+    ) {
+      console.error(`error: Cannot use ${error.path}: ${PATH.get(error.code)}`);
+      process.exitCode = 2;
     } else {
       throw error;
     }
@@ -99,6 +107,14 @@ const DISK: ReadonlyMap<unknown, string> = new Map([
   ['ENOSPC', 'The disk is full. Free some space and try again.'],
   ['EDQUOT', 'Your disk quota is used up. Delete some files and try again.'],
   ['EROFS', 'The disk is read-only. Name a folder on another one.'],
+]);
+
+/** Messages for a file or folder that the user must mend, by error code. */
+const PATH: ReadonlyMap<unknown, string> = new Map([
+  ['EACCES', 'permission denied. Change its permissions, or work in another folder.'],
+  ['EPERM', 'permission denied. Change its permissions, or work in another folder.'],
+  ['ENOTDIR', 'a part of this path is a file. Name another folder.'],
+  ['EEXIST', 'a file of this name is in the way. Move it, or work in another folder.'],
 ]);
 
 /** Ends this process quietly when a reader such as `head` has closed the output. */

@@ -1,6 +1,8 @@
 /** `raft-lab lab`: plays the scenarios of a lab on a student's Raft. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { IS_PACKAGE } from '../handout/prebuilt.ts';
 import { UsageError } from './command-line.ts';
+import { needsClone } from './common/clone-only.ts';
 import { jobsOption } from './common/options.ts';
 import { inProject, usualRaft } from './places.ts';
 
@@ -65,7 +67,8 @@ Examples:
       const { selectByName } = await import('./common/selection.ts');
       const { checkSubmission } = await import('./common/files.ts');
       if (ui && openLabs === undefined) {
-        throw new UsageError('--ui works only in a clone of the kit. Use --watch or --open.');
+        if (IS_PACKAGE) throw needsClone('--ui');
+        throw new UsageError("The students' folder has no --ui. Use --watch or --open.");
       }
       const labs = selectByName(id, options.test);
       checkSubmission(options.folder);

@@ -5,11 +5,12 @@
  * output has no comments, types, formatting or unused functions, so these do not change the hash.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import type { SpecSource } from '../conformance/spec-query.ts';
+import { checksumOf } from '../sandbox/contract.ts';
 
 /** The code that finds, compiles, plays and scores a submission. */
 const ENTRY_POINTS = [
@@ -53,6 +54,8 @@ export const UNHASHED = [
 export interface GradingCode {
   /** All code of the kit that decides a grade, as one script. */
   readonly script: string;
+  /** The checksums of the skeleton's stubs. An untouched skeleton beside a Raft does not count as a second Raft. */
+  readonly skeleton: readonly string[];
   /** The files in the script, relative to the root. */
   readonly files: readonly string[];
   /** The installed packages that the script needs, directly or not, such as `ses@2.3.0`. */
@@ -60,9 +63,12 @@ export interface GradingCode {
 }
 
 /** Returns a SHA-256 in hexadecimal. */
-export function kitHash({ script, packages }: GradingCode, specification: SpecSource): string {
+export function kitHash(
+  { script, skeleton, packages }: GradingCode,
+  specification: SpecSource,
+): string {
   // The fields `at` are positions in the specification's files. A new comment would move them.
-  const text = JSON.stringify([script, packages, specification], (key, value: unknown) =>
+  const text = JSON.stringify([script, skeleton, packages, specification], (key, value: unknown) =>
     key === 'at' ? undefined : value,
   );
   return createHash('sha256').update(text).digest('hex');
@@ -90,10 +96,20 @@ export async function gradingCode(folder: string): Promise<GradingCode> {
   const [{ imports = [], inputs = {} } = {}] = Object.values(metafile.outputs);
   const names = imports.flatMap(({ path }) => (isBuiltin(path) ? [] : (PACKAGE.exec(path) ?? [])));
   return {
-    script: outputFiles.map(({ text }) => text).join(''),
+    script: outputFiles.map(({ text }) => text.replace(PROSE, '')).join(''),
+    skeleton: skeletonChecksums(join(root, 'skeleton')),
     files: Object.keys(inputs),
     packages: [...installed(names, root)].sort(),
   };
+}
+
+const TEXT = /`(?:[^`\\]|\\.)*`|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/s.source;
+/** The titles and stories of scenarios, and the steps of handouts, as the bundler prints them. */
+const PROSE = new RegExp(`\\b(?:title|story):(?:${TEXT})|\\bsteps:\\[(?:(?:${TEXT}),?)+\\]`, 'gs');
+
+function skeletonChecksums(folder: string): readonly string[] {
+  const names = readdirSync(folder).filter((name) => name.endsWith('.ts'));
+  return names.map((name) => checksumOf(readFileSync(join(folder, name), 'utf8'))).sort();
 }
 
 /** The name of the package in an import, such as `@noble/hashes` in `@noble/hashes/sha2.js`. */

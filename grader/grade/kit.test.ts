@@ -84,6 +84,18 @@ describe.runIf(TEST_ALL)('in a copy of the kit', () => {
     expect(await hashAfter(files, edit)).toBe(kitHash(code, specification));
   });
 
+  it('titles, stories and the steps of a handout do not change the hash', async () => {
+    const edit = (text: string): string =>
+      text.replaceAll(/(story: `|title: '|steps: \[\s+')/g, '$1Reworded. ');
+    const hash = await hashAfter(['labs/2A/elections.ts', 'labs/2A/lab.ts'], edit);
+    expect(hash).toBe(kitHash(code, specification));
+  });
+
+  it('the code of the skeleton changes the hash', async () => {
+    const hash = await hashAfter(['skeleton/log.ts'], (text) => `${text}export const one = 1;`);
+    expect(hash).not.toBe(kitHash(code, specification));
+  });
+
   it('every unhashed file exists, and does not change the hash', async () => {
     const files = [...UNHASHED.filter((path) => path.endsWith('.ts')), 'grader/report/visible.ts'];
     const hash = await hashAfter(files, (text) => `${text}\nconsole.log();`);

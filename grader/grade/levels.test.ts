@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { sample, TEST_ALL } from '../all-cases.test-helper.ts';
+import { sample } from '../all-cases.test-helper.ts';
 import { mutants } from '../mutants/mutants.ts';
 import { bundle, type Edit } from '../sandbox/bundle.ts';
 import { whyNot } from '../sandbox/launch.ts';
@@ -28,11 +28,16 @@ async function poolOf(edits: readonly Edit[], sandbox: SandboxLevel): Promise<Po
   return pool;
 }
 
-/** Every tenth scenario of every lab. */
-const jobs: readonly RunJob[] = labs.flatMap(({ scenarios }) =>
-  sample(scenarios, 2)
-    .filter((_, at) => !TEST_ALL || at % 10 === 0)
-    .map(({ id }, at): RunJob => ({ kind: 'describe', scenario: id, seed: at + 1, traceUpTo: 0 })),
+/** Every tenth scenario of every lab; in `npm test`, only the first. */
+const jobs: readonly RunJob[] = sample(
+  labs.flatMap(({ scenarios }) =>
+    scenarios
+      .filter((_, at) => at % 10 === 0)
+      .map(
+        ({ id }, at): RunJob => ({ kind: 'describe', scenario: id, seed: at + 1, traceUpTo: 0 }),
+      ),
+  ),
+  1,
 );
 
 async function reportsAt(edits: readonly Edit[], level: SandboxLevel): Promise<JobReport[]> {
@@ -49,7 +54,7 @@ describe('the same code gives the same verdicts, texts, steps and trace hashes a
     { id: 'reference', edits: [] as readonly Edit[] },
     ...mutants.filter((_, at) => at % Math.ceil(mutants.length / 3) === 0),
   ];
-  it.runIf(TEST_ALL).each(subjects)('$id', async ({ edits }) => {
+  it.each(sample(subjects, 1))('$id', async ({ edits }) => {
     const [none = [], ...others] = await Promise.all(
       levels.map((level) => reportsAt(edits, level)),
     );

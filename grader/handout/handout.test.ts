@@ -39,7 +39,7 @@ beforeAll(async () => {
     }
   }
   mkdirSync(join(out, 'node_modules/.bin'));
-  await execa({ cwd: out })`tar -xf grader/engine/raft-lab.tar -C node_modules`;
+  await execa({ cwd: out })`tar -xzf grader/engine/raft-lab.tgz -C node_modules`;
   renameSync(join(out, 'node_modules/package'), join(out, 'node_modules/raft-lab'));
   symlinkSync('../raft-lab/raft-lab.mjs', join(out, 'node_modules/.bin/raft-lab'));
   cpSync(join(KIT, 'reference'), join(out, 'solution'), { recursive: true });

@@ -6,11 +6,12 @@
  */
 import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
+import { gzipSync } from 'fflate';
 import { pack } from 'tar-stream';
 import { COMMAND, ENGINE } from './engine.ts';
 import { jsonText } from './files.ts';
 
-export const LAUNCHER = `${ENGINE}/raft-lab.tar`;
+export const LAUNCHER = `${ENGINE}/raft-lab.tgz`;
 
 const MANIFEST = { version: '1.0.0', license: 'MIT', bin: { 'raft-lab': 'raft-lab.mjs' } };
 
@@ -31,7 +32,8 @@ export async function launcher(): Promise<{ readonly archive: Buffer; readonly l
   packing.entry({ name: 'package/package.json', mtime }, manifest);
   packing.entry({ name: 'package/raft-lab.mjs', mtime, mode: 0o755 }, PROGRAM);
   packing.finalize();
-  const archive = await buffer(packing);
+  // Not the gzip of Node.js, whose bytes depend on its version.
+  const archive = Buffer.from(gzipSync(await buffer(packing), { mtime: 0 }));
   const integrity = `sha512-${createHash('sha512').update(archive).digest('base64')}`;
   const { version, ...others } = MANIFEST;
   return { archive, locked: { version, resolved: `file:${LAUNCHER}`, integrity, ...others } };

@@ -191,6 +191,7 @@ describe.runIf(TEST_ALL)('the package', () => {
     'site --serve',
     'mutants',
     'demo',
+    'lab 2A --ui',
     'kit subjects',
     'init other --with 2T',
   ])('says that `%s` needs the clone', async (line) => {
@@ -225,6 +226,40 @@ describe.runIf(TEST_ALL)('the package', () => {
       'nodenext',
       'all.mts',
       ...files,
+    ]);
+  });
+
+  it('plays a file of lab 2T that imports the scenario API', async () => {
+    const { folder, bin } = local;
+    await must(folder, [...inClone, 'kit', 'subjects', 'subjects.json']);
+    const example = await kitText('labs/2T/scenarios.ts');
+    const imports = example.replaceAll(
+      /'\.\.\/(clusters|\.\.\/grader\/index)\.ts'/g,
+      "'raft-lab-kit/scenario'",
+    );
+    writeFileSync(join(folder, 'mine.ts'), imports);
+    const options = [
+      '--file',
+      'mine.ts',
+      '--subjects',
+      'subjects.json',
+      '--raft',
+      'half-is-a-majority',
+    ];
+    expect(await must(folder, [bin, 'lab', '2T', ...options])).toMatch(
+      /exposed +wrong half-is-a-majority/,
+    );
+  });
+
+  it('grades where no picture can be saved', async () => {
+    const folder = join(top, 'blocked');
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'out'), 'not a folder');
+    expect(await graded(folder, [local.bin], wrong)).toEqual(expected[1]);
+    const { code, text } = await run(folder, [local.bin, 'init', 'out/labs']);
+    expect([code, text]).toEqual([
+      2,
+      expect.stringMatching(/^error: Cannot use out\/labs.*is a file/),
     ]);
   });
 

@@ -2,6 +2,7 @@
  * The package that npm installs: the command and the library as built files, and everything that the command would
  * otherwise make from the sources. It has no part of the solution, so students may have it.
  */
+import { OPTIONS } from '../grade/build.ts';
 import { autograderFiles } from './autograder.ts';
 import { ALL_PROGRAMS, type Bundles, ENGINE, engineFiles, minified } from './engine.ts';
 import { below, type Files, zipped } from './files.ts';
@@ -45,6 +46,8 @@ async function library(modules: readonly string[]): Promise<Bundles> {
   const { files, inputs } = await minified('the library', {
     entryPoints,
     splitting: true,
+    // A user's bundle can contain this code and the same banner, so this one declares other names.
+    banner: { js: OPTIONS.banner.js.replaceAll('$createRequire', '$libraryRequire') },
     outdir: '.',
     outExtension: { '.js': '.mjs' },
     chunkNames: `${ENGINE}/library-[hash]`,

@@ -74,7 +74,7 @@ export async function studentFiles({ lab2T }: HandoutOptions): Promise<Files> {
     })),
     ...(await packageFiles({ name: 'raft-labs', packages, scripts })),
     ['README.md', await studentGuide({ lab2T })],
-    ['.gitignore', 'node_modules/\nout/\n*.jsonl\npnpm-lock.yaml\n'],
+    ['.gitignore', 'node_modules/\nout/\n*.jsonl\npnpm-lock.yaml\n!raft-lab.tgz\n'],
     // Without this file, pnpm warns or stops. esbuild works without its installation script.
     ['pnpm-workspace.yaml', "packages: ['.']\nallowBuilds:\n  esbuild: false\n"],
     ['tsconfig.json', await tsconfig()],

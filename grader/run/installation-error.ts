@@ -20,7 +20,7 @@ export function damaged(part: string): (error: unknown) => never {
 /** How a program ended. The result of `spawnSync` has these fields. */
 export interface ProgramEnd {
   /** Set if the system could not start it. */
-  readonly error?: NodeJS.ErrnoException | undefined;
+  readonly error?: (Error & { readonly code?: string | undefined }) | undefined;
   readonly status?: number | null;
   readonly signal?: string | null;
   readonly stderr?: string | null;

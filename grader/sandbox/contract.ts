@@ -13,7 +13,7 @@ import { readSource } from './source.ts';
 const handedOut: ReadonlyMap<string, string> = new Map(Object.entries(checksums));
 
 /** The checksum of `raft.ts` in 0.3.2, whose `LabId` listed the labs. Students who still have it changed nothing. */
-const EARLIER = 'e58d52aa62d46fbd5756021b4bfa93d12af0a9bce8569753044895f3ad11435a';
+export const EARLIER_CHECKSUM = 'e58d52aa62d46fbd5756021b4bfa93d12af0a9bce8569753044895f3ad11435a';
 
 export const CONTRACT_FILES: readonly string[] = [...handedOut.keys()];
 
@@ -31,7 +31,7 @@ export async function contractNotes(folder: string): Promise<readonly string[]> 
     const path = await realpath(join(root, 'contract', file)).catch(() => null);
     if (path === null) continue;
     const { text } = isInside(root, path) ? await readSource(path) : {};
-    if (text !== undefined && [checksum, EARLIER].includes(checksumOf(text))) continue;
+    if (text !== undefined && [checksum, EARLIER_CHECKSUM].includes(checksumOf(text))) continue;
     notes.push(
       `contract/${file} was changed. The grader uses the original; restore the file and check your types again.`,
     );

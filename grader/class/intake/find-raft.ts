@@ -1,6 +1,6 @@
 /** Finds the Raft in the files that somebody handed in, including nested folders and archives. */
 import { posix } from 'node:path';
-import { checksumOf } from '../../sandbox/contract.ts';
+import { checksumOf, EARLIER_CHECKSUM } from '../../sandbox/contract.ts';
 import { FILE_MAX } from '../../sandbox/source.ts';
 import { filesInArchive, isArchive } from './archives.ts';
 import { isCode } from './code-files.ts';
@@ -25,11 +25,14 @@ type Candidate = Omit<FoundRaft, 'hasUnusedFiles'>;
 
 const MAIN_FILE = 'raft.ts';
 
-/** Returns the checksums of the skeleton's files. */
+/** Returns the checksums of the skeleton's files, as any release handed them out. */
 export async function skeletonFiles(folder: string): Promise<ReadonlySet<string>> {
   const files = (await filesInFolder(folder)).filter(({ path }) => isCode(path));
   const contents = await Promise.all(files.map((file) => file.read()));
-  return new Set(contents.map((content) => checksumOf(content.toString('utf8'))));
+  return new Set([
+    EARLIER_CHECKSUM,
+    ...contents.map((content) => checksumOf(content.toString('utf8'))),
+  ]);
 }
 
 /**

@@ -13,8 +13,15 @@ export async function withPicture(
 ): Promise<FailureDetails> {
   if (traces.shortest === null && traces.whole === null) return failure;
   const name = failure.scenario.id.replace(/\.json$/, '').replaceAll(/[^\w.]+/g, '-');
-  const picture = await savePicture(flightOf(failure, traces), inProject(`out/${name}.html`));
-  return { ...failure, picture };
+  const file = inProject(`out/${name}.html`);
+  try {
+    return { ...failure, picture: await savePicture(flightOf(failure, traces), file) };
+  } catch (error) {
+    // The report matters more than its picture. Errors of the system name their call.
+    if (!(error instanceof Error && 'syscall' in error)) throw error;
+    console.error(`Note: the picture cannot be saved as ${file} (${error.message}).`);
+    return failure;
+  }
 }
 
 /** Saves a page, and returns its path. */

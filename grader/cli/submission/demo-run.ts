@@ -1,0 +1,88 @@
+/** The demo, which fits on one screen. */
+import { mkdir, writeFile } from 'node:fs/promises';
+import { labs } from '../../../labs/index.ts';
+import { describeFailure, playScenario } from '../../grade/local/in-process.ts';
+import { mutants } from '../../mutants/mutants.ts';
+import { codeOf } from '../../mutants/mutation-test.ts';
+import { failuresOf } from '../../report/failures.ts';
+import { resultsText } from '../../report/results.ts';
+import { failureReport, totals, wrapText } from '../../report/terminal.ts';
+import { load } from '../../sandbox/load.ts';
+import { traceText } from '../../trace/file.ts';
+import type { Recorded } from '../../trace/lines.ts';
+import { withPicture } from '../common/picture.ts';
+import { selectLabs } from '../common/selection.ts';
+import { paint, print } from '../common/terminal.ts';
+import { gradeFolder } from '../library.ts';
+import { inKit } from '../places.ts';
+
+/** A wrong Raft, and a scenario that finds its bug in a few steps. */
+const WRONG = { mutant: 'votes-before-it-persists', scenario: '2C.1' };
+
+const COLUMNS = 100;
+const DOTS_MAX = 80;
+
+const NEXT = [
+  'Next:',
+  '  npx raft-lab lab 2A --watch    write your own Raft in skeleton/',
+  '  npx raft-lab play reference    drive a cluster in your browser',
+  '  npx raft-lab site --serve      read the reference beside the paper and the specification',
+];
+
+/** Returns true if the reference has all points and the wrong Raft fails. */
+export async function runDemo(): Promise<boolean> {
+  const isRight = await showReference();
+  const failure = await wrongRaftLines();
+  print(['', ...(failure ?? ['The wrong Raft passed. This is a bug in the kit.']), '', ...NEXT]);
+  return isRight && failure !== null;
+}
+
+async function showReference(): Promise<boolean> {
+  const { length } = labs.flatMap(({ scenarios }) => scenarios);
+  print([`Grading the reference Raft: ${length} scenarios on a simulated unreliable network.`]);
+  process.stdout.write('  ');
+  let done = 0;
+  const grade = await gradeFolder(inKit('reference'), {
+    // One line that grows works in a terminal and in a log.
+    onScenario: () => {
+      if (++done % Math.ceil(length / DOTS_MAX) === 0) process.stdout.write('.');
+    },
+  });
+  process.stdout.write('
+');
+  print(totals(grade, paint).map((line) => `  ${line}`));
+  await mkdir(inKit('out'), { recursive: true });
+  await writeFile(inKit('out/reference.json'), resultsText(grade));
+  return grade.earned === grade.points;
+}
+
+/** The failure report of the wrong Raft; `null` if it passes. */
+export async function wrongRaftLines(): Promise<readonly string[] | null> {
+  const mutant = mutants.find(({ id }) => id === WRONG.mutant);
+  const [lab] = selectLabs({ scenario: [WRONG.scenario] });
+  const [scenario] = lab?.scenarios ?? [];
+  if (mutant === undefined || lab === undefined || scenario === undefined) return null;
+  const subject = load(await codeOf(mutant));
+  const submission = { folder: mutant.id, subject, specification: () => null };
+  const [failure] = failuresOf([playScenario(lab, scenario, submission, 1)]);
+  if (failure === undefined) return null;
+  const { details, shorter, whole } = describeFailure(failure, lab, submission);
+  // The wrong Raft has no folder, so no command can play it again.
+  const { about: _story, ...told } = { ...details, replay: null };
+  const report = await withPicture(told, { shortest: textOf(shorter), whole: textOf(whole) });
+  return [
+    ...wrapText(`Now the same Raft with one bug. ${mutant.story}`),
+    '',
+    ...failureReport(report, paint).flatMap(fitted),
+  ];
+}
+
+/** Breaks a long line of a step between its effects. */
+function fitted(line: string): readonly string[] {
+  const indent = /^ */.exec(line)?.[0] ?? '';
+  return line.length <= COLUMNS ? [line] : line.replace('; ', `\n${indent}`).split('\n');
+}
+
+function textOf(run: Recorded | null): string | null {
+  return run === null ? null : traceText(run);
+}
