@@ -48,8 +48,7 @@ async function showReference(): Promise<boolean> {
       if (++done % Math.ceil(length / DOTS_MAX) === 0) process.stdout.write('.');
     },
   });
-  process.stdout.write('
-');
+  process.stdout.write('\n');
   print(totals(grade, paint).map((line) => `  ${line}`));
   await mkdir(inKit('out'), { recursive: true });
   await writeFile(inKit('out/reference.json'), resultsText(grade));
