@@ -157,6 +157,24 @@ describe('the documents are true', () => {
     expect(broken).toEqual([]);
   });
 
+  it('every source file that the pages for contributors name exists', () => {
+    const files = filesOf('.').map((path) => `/${path}`);
+    const missing = ['docs/architecture.md', 'docs/contributing.md'].flatMap((page) => {
+      const named = [...readFileSync(join(ROOT, page), 'utf8').matchAll(/`([\w/.-]+\.tsx?)`/g)];
+      return named
+        .map(([, path = '']) => path)
+        .filter((path) => !path.includes('9Z') && !files.some((file) => file.endsWith(`/${path}`)));
+    });
+    expect(missing).toEqual([]);
+  });
+
+  it('the README is short, and lists every page of the manual', () => {
+    const text = readFileSync(join(ROOT, 'README.md'), 'utf8');
+    const pages = filesOf('docs').filter((path) => /^docs\/(?!decisions\/\d).*\.md$/.test(path));
+    expect(pages.filter((page) => !text.includes(`](${page})`))).toEqual([]);
+    expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(150);
+  });
+
   it('every command exists, in pages and in sources', () => {
     const { scripts } = packageFile();
     const commands = commandsOf(raftLab());
