@@ -1,4 +1,4 @@
-/** Mutants of lab 2A: terms, and the roles that belong to them. */
+/** Mutants of lab 2A: terms, and the role and the known leader that belong to a term. */
 import { change, mutantsOf } from '../mutant.ts';
 
 /** The head of a handler, up to the line that adopts a higher term. */
@@ -127,5 +127,25 @@ export const mutants2ATerms = mutantsOf('2A', {
       number, and the server ignores it.`,
     source: 'bit operations in JavaScript',
     edits: change.term('m.term > s.currentTerm ?', '(m.term | 0) > (s.currentTerm | 0) ?'),
+  },
+  'names-whom-it-voted-for': {
+    story: `A server sets leaderId to the candidate that it voted for. It sends clients to a server that may have lost
+      the election.`,
+    source: 'the contract, `leaderId`',
+    edits: change.election('votedFor: m.from', 'votedFor: m.from, leaderId: m.from'),
+  },
+  'leader-outlives-its-term': {
+    story: 'A newer term does not clear leaderId. A deposed leader sends its clients to itself.',
+    source: 'the contract, `leaderId`',
+    edits: change.term("null, role: 'follower', leaderId: null", "null, role: 'follower'"),
+  },
+  'stands-in-a-term-that-has-a-leader': {
+    story: `A server that has not voted in its current term starts an election in that term instead of the next one. The
+      term may already have a leader, for which the other servers have voted.`,
+    source: 'Figure 2, Candidates',
+    edits: change.election(
+      'currentTerm: state.currentTerm + 1,',
+      'currentTerm: state.currentTerm > 0 && state.votedFor === null ? state.currentTerm : state.currentTerm + 1,',
+    ),
   },
 });

@@ -1,6 +1,8 @@
 /** Mutants of lab 2A: who votes for whom, and how votes are counted. */
 import { change, mutantsOf } from '../mutant.ts';
 
+const MAJORITY = 'Math.floor(servers / 2) + 1';
+
 export const mutants2AVotes = mutantsOf('2A', {
   'votes-for-everybody': {
     story: `A server grants its vote even if it has already voted in that term. Two candidates in the same term both get
@@ -141,5 +143,43 @@ export const mutants2AVotes = mutantsOf('2A', {
       change.election('s.votedFor === m.from', "s.votedFor === '0' || s.votedFor === m.from"),
       change.election('grant && s.votedFor === null ?', 'grant && s.votedFor !== m.from ?'),
     ],
+  },
+  'keeps-the-votes-of-the-last-election': {
+    story: `A candidate that starts another election keeps the votes from the previous one. It becomes leader with votes
+      that were granted in another term.`,
+    source: 'Figure 2, Candidates',
+    edits: change.election(
+      'votesGranted: [env.id],',
+      'votesGranted: [env.id, ...state.votesGranted.filter((id) => id !== env.id)],',
+    ),
+  },
+  'one-refusal-ends-the-candidacy': {
+    story: `A candidate gives up after the first denied vote. One server that has voted for another candidate or has a
+      newer log is enough to stop an election.`,
+    source: '§5.2; nebula#2297',
+    edits: change.election(
+      '  if (!counts) {\n',
+      `  if (s.role === 'candidate' && thisTerm && !m.voteGranted) {
+    return { state: { ...s, role: 'follower' }, effects: [] };
+  }
+  if (!counts) {
+`,
+    ),
+  },
+  'yields-to-a-rival': {
+    story: `A candidate becomes a follower when another candidate of the same term requests its vote. It ignores the
+      votes that arrive later, and the other candidate does not get them either.`,
+    source: '§5.2',
+    edits: change.election(
+      'const next = grant && s.votedFor === null ? { ...s, votedFor: m.from } : s;',
+      `const chosen = grant && s.votedFor === null ? { ...s, votedFor: m.from } : s;
+  const next = thisTerm && s.role === 'candidate' ? { ...chosen, role: 'follower' } : chosen;`,
+    ),
+  },
+  'three-of-six-elect': {
+    story: `Majorities come from a table in which the majority of six servers is three. A cluster of six can elect two
+      leaders in one term. All other sizes are correct.`,
+    source: '§5.2',
+    edits: change.quorum(MAJORITY, '[1, 1, 2, 2, 3, 3, 3, 4][servers] ?? 5'),
   },
 });

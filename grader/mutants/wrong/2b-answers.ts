@@ -1,4 +1,4 @@
-/** Mutants of lab 2B: log positions mistaken for acknowledgements, and inexact acknowledgements. */
+/** Mutants of lab 2B: log positions mistaken for acknowledgements, and inexact or missing acknowledgements. */
 import { change, mutantsOf } from '../mutant.ts';
 
 const ACKNOWLEDGES = '  const matchIndex = m.prevLogIndex + m.entries.length;';
@@ -81,6 +81,24 @@ export const mutants2BAnswers = mutantsOf('2B', {
     edits: change.election(
       'const logOk = isUpToDate(',
       "const logOk = state.role === 'leader' || isUpToDate(",
+    ),
+  },
+  'heartbeat-shows-nothing': {
+    story: `A follower returns matchIndex 0 for an empty request, although the request has shown that the logs match up
+      to prevLogIndex. A leader that relies on this response never learns that its entries arrived.`,
+    source: 'the contract, `matchIndex`',
+    edits: change.replication(
+      '  const matchIndex = m.prevLogIndex + m.entries.length;',
+      '  const matchIndex = m.entries.length === 0 ? 0 : m.prevLogIndex + m.entries.length;',
+    ),
+  },
+  'same-request-gets-no-answer': {
+    story: `A follower does not respond to a request if it already has all entries of the request. If the first response
+      was lost and no other follower is up, the entry is never committed.`,
+    source: '§5.5, "RPCs are idempotent"',
+    edits: change.replication(
+      '      send(response),\n',
+      '      ...(logOk && m.entries.length > 0 && stored.state.log === s.log ? [] : [send(response)]),\n',
     ),
   },
 });

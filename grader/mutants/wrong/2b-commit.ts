@@ -145,4 +145,25 @@ export const mutants2BCommit = mutantsOf('2B', {
       change.commit("import { indexOfMajority } from './quorum.ts';\n", ''),
     ],
   },
+  'commits-only-its-whole-log': {
+    story: `A leader commits only when a majority has its whole log. While commands arrive fast enough, it commits
+      nothing.`,
+    source: '§5.3',
+    edits: change.commit('isNew && ownTerm ? N :', 'isNew && ownTerm && N === lastIndex(s) ? N :'),
+  },
+  'three-of-six-commit': {
+    story: `A leader of six servers commits an entry that only three of them have. A majority of six is four. All other
+      sizes are correct.`,
+    source: '§5.3',
+    edits: change.quorum(
+      'descending[majority(reached.length) - 1] ?? 0;',
+      'descending[([1, 1, 2, 2, 3, 3, 3, 4][reached.length] ?? 5) - 1] ?? 0;',
+    ),
+  },
+  'own-entry-need-not-be-replicated': {
+    story: `A leader commits older entries as soon as its own log has an entry of its term, even if no other server has
+      that entry. Another leader can still overwrite the older entries.`,
+    source: '§5.4.2, Figure 8',
+    edits: change.commit('termAt(s, N) ===', 'termAt(s, lastIndex(s)) ==='),
+  },
 });

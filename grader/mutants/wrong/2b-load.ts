@@ -120,4 +120,14 @@ ${APPENDS}`,
       ),
     ],
   },
+  'inherited-entries-fill-the-window': {
+    story: `A leader rejects commands while 100 entries are uncommitted. A new leader that inherits 100 such entries
+      never commits them, because that requires an entry from its own term.`,
+    source: 'etcd#10167, etcd#10199',
+    edits: change.replication(
+      "  return append(s, { kind: 'command', command }, env);",
+      `  if (lastIndex(s) - s.commitIndex >= 100) return { state: s, effects: [rejected(env.id)] };
+  return append(s, { kind: 'command', command }, env);`,
+    ),
+  },
 });

@@ -1,5 +1,6 @@
 /** Mutants of lab 2B: what followers store, and which logs can win an election. */
 import { change, mutantsOf } from '../mutant.ts';
+import { elections } from '../right/elections.ts';
 
 const STORE = 'complete ? s.log : replaceFrom(s, firstMissing, m.entries.slice(present))';
 const LOG_OK = 'const logOk = agreesAt(follower, { index: m.prevLogIndex, term: m.prevLogTerm });';
@@ -204,6 +205,45 @@ export const mutants2BLog = mutantsOf('2B', {
     edits: change.election(
       "...candidate,\n    role: 'leader',",
       "...candidate,\n    log: candidate.log.map((entry) => ({ ...entry, term: candidate.currentTerm })),\n    role: 'leader',",
+    ),
+  },
+  'lengths-as-text': {
+    story: `A voter compares the lengths of logs as strings, so 9 counts as more than 10. A server with ten entries
+      votes for a server with nine, and a committed entry is lost.`,
+    source: 'JavaScript',
+    edits: change.log('last.index >= lastIndex(s);', 'String(last.index) >= String(lastIndex(s));'),
+  },
+  'term-and-index-in-one-number': {
+    story: `A voter compares logs by term * 1000 + index. A long log of an older term wins, and committed entries are
+      lost.`,
+    source: '§5.4.1',
+    edits: change.log(
+      'return laterTerm || (sameTerm && notShorter);',
+      'return last.term * 1000 + last.index >= lastTerm(s) * 1000 + lastIndex(s);',
+    ),
+  },
+  'pre-votes-of-old-terms-are-dropped': {
+    story: `A server responds to a pre-vote only if it grants it, and a pre-vote changes no term. If one server has the
+      longer log and the others have the newer term, neither side learns of the other, and no server wins.`,
+    source: 'etcd#8501, etcd#8243; openraft#1796',
+    edits: [
+      ...elections['pre-vote'].edits,
+      change.election(
+        "  if (m.name === 'PreVoteRequest') {\n",
+        `  if (m.name === 'PreVoteRequest') {
+    const fits = isUpToDate({ term: m.body.lastLogTerm, index: m.body.lastLogIndex }, state);
+    if (m.term < state.currentTerm || !fits) return { state, effects: [] };
+`,
+      ),
+    ],
+  },
+  'refuses-below-its-commit-index': {
+    story: `A follower rejects every request that starts before its commitIndex. If a response was lost, the leader can
+      only send such a request again, and nothing commits.`,
+    source: 'Figure 2, AppendEntries 2',
+    edits: change.replication(
+      'const logOk = agreesAt(follower, {',
+      'const logOk = m.prevLogIndex >= follower.commitIndex && agreesAt(follower, {',
     ),
   },
 });

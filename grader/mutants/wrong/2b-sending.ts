@@ -2,6 +2,8 @@
 import { change, mutantsOf } from '../mutant.ts';
 import { replication } from '../right/replication.ts';
 
+const LEADER_STARTS = 'matchIndex: forEach(others, 0),';
+
 export const mutants2BSending = mutantsOf('2B', {
   'heartbeats-carry-nothing': {
     story: `A leader sends an entry only when it receives the command, and never with a heartbeat. If the message is
@@ -128,6 +130,103 @@ export const mutants2BSending = mutantsOf('2B', {
       `if (matchIndex === oldMatch) {
     return { state: s, effects: lastIndex(s) > 0 ? [replicate(s, m.from, env)] : [] };
   }`,
+    ),
+  },
+  'each-answer-brings-more': {
+    story: `A leader sends more entries after every acknowledgement from a follower that is behind, even if the
+      acknowledgement is a duplicate. A network that duplicates messages multiplies these exchanges until nothing else
+      gets through.`,
+    source: '§5.3; a student’s Raft modelled on etcd, without its limit on messages in flight',
+    edits: change.replication(
+      'if (matchIndex === oldMatch) return { state: s, effects: [] };',
+      `if (matchIndex === oldMatch) {
+    return { state: s, effects: lastIndex(s) > matchIndex ? [replicate(s, m.from, env)] : [] };
+  }`,
+    ),
+  },
+  'next-index-falls-below-one': {
+    story: `Each rejection without a hint lowers nextIndex by one, without a lower limit. After duplicated rejections,
+      nextIndex is below 1, and the leader sends an invalid request.`,
+    source: '§5.3',
+    edits: change.replication('Math.max(matched + 1, retryIndex(s, m));', 'retryIndex(s, m);'),
+  },
+  'window-leaks': {
+    story: `A leader allows 64 outstanding requests per follower, and a request whose response was lost stays
+      outstanding forever. After 64 lost responses, the follower gets no more entries.`,
+    source: 'etcd#2544, the review',
+    edits: [
+      change.election(LEADER_STARTS, `${LEADER_STARTS}\n    open: {},`),
+      change.replication(
+        '  return { state: s, effects: [...replicateToAll(s, env)',
+        `  const open = Object.fromEntries(
+    peers(s, env).map((peer) => [peer, (s.open[peer] ?? 0) + (nextIndexOf(s, peer) <= lastIndex(s) ? 1 : 0)]),
+  );
+  return { state: { ...s, open }, effects: [...replicateToAll(s, env)`,
+      ),
+      change.replication(
+        'entries: entriesFrom(s, prevLogIndex + 1, entriesPerMessageMax),',
+        'entries: (s.open[to] ?? 0) >= 64 ? [] : entriesFrom(s, prevLogIndex + 1, entriesPerMessageMax),',
+      ),
+      change.replication(
+        '  const informed: ServerState = {',
+        '  const informed: ServerState = {\n    open: { ...s.open, [m.from]: Math.max(0, (s.open[m.from] ?? 0) - 1) },',
+      ),
+      change.replication(
+        '    ...s,\n    nextIndex: { ...s.nextIndex, [m.from]: nextIndex },',
+        '    ...s, open: { ...s.open, [m.from]: Math.max(0, (s.open[m.from] ?? 0) - 1) },\n    nextIndex: { ...s.nextIndex, [m.from]: nextIndex },',
+      ),
+    ],
+  },
+  'reaches-back-sixty-four-entries': {
+    story: `A leader sends only the last 64 entries of its log. A follower that is further behind rejects them
+      forever.`,
+    source: 'ring buffers',
+    edits: change.replication(
+      'const prevLogIndex = nextIndexOf(s, to) - 1;',
+      'const prevLogIndex = Math.max(nextIndexOf(s, to) - 1, lastIndex(s) - entriesPerMessageMax);',
+    ),
+  },
+  'reaches-back-a-thousand-entries': {
+    story: `A leader sends only the last 1,000 entries of its log. A server that starts with an empty disk never gets
+      the log of a cluster with more entries.`,
+    source: 'ring buffers',
+    edits: change.replication(
+      'const prevLogIndex = nextIndexOf(s, to) - 1;',
+      'const prevLogIndex = Math.max(nextIndexOf(s, to) - 1, lastIndex(s) - 1_000);',
+    ),
+  },
+  'gives-up-after-a-hundred-lost-requests': {
+    story: `A leader counts the heartbeats since the last new acknowledgement from a follower that lacks entries. After
+      100 of them, it sends only empty requests. A follower that was down for several seconds never gets the entries.`,
+    source: 'flow control; §5.3, "retries AppendEntries RPCs indefinitely"',
+    edits: [
+      change.replication(
+        '  return { state: s, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };',
+        `  const tries = { ...s.tries };
+  for (const peer of peers(s, env)) if (matchIndexOf(s, peer) < lastIndex(s)) tries[peer] = (tries[peer] ?? 0) + 1;
+  return { state: { ...s, tries }, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };`,
+      ),
+      change.replication(
+        'entries: entriesFrom(s, prevLogIndex + 1, entriesPerMessageMax),',
+        'entries: s.tries?.[to] > 100 ? [] : entriesFrom(s, prevLogIndex + 1, entriesPerMessageMax),',
+      ),
+      change.replication(
+        'const informed: ServerState = {\n    ...s,',
+        'const informed: ServerState = {\n    ...s,\n    tries: { ...s.tries, [m.from]: 0 },',
+      ),
+    ],
+  },
+  'gives-up-after-two-hundred-rejections': {
+    story: `A leader ignores a follower that has rejected 200 requests. Without hints, a follower that lacks more than
+      200 entries never gets them.`,
+    source: 'limits on retries; §5.3',
+    edits: change.replication(
+      '  const oldNext = nextIndexOf(s, m.from);\n  const matched',
+      `  const rejections = (s.rejections?.[m.from] ?? 0) + 1;
+  if (rejections > 200) return { state: s, effects: [] };
+  s = { ...s, rejections: { ...s.rejections, [m.from]: rejections } };
+  const oldNext = nextIndexOf(s, m.from);
+  const matched`,
     ),
   },
 });

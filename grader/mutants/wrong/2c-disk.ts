@@ -116,6 +116,12 @@ export const mutants2CDisk = mutantsOf('2C', {
     source: 'eliben/raft 0ae7b34; abrange.dev',
     edits: change.replication('    ...persistIfChanged(state, s),\n', ''),
   },
+  'alone-it-stores-no-term': {
+    story: `The only server in a cluster becomes leader without storing its term and its vote. After a restart, its term
+      is lower, and it leads the same term again.`,
+    source: 'the handout of lab 2C',
+    edits: change.election('[...effects, ...elected.effects]', 'elected.effects'),
+  },
 
   // Written too late.
   'asks-before-it-persists': {

@@ -1,4 +1,4 @@
-/** Mutants of lab 2D: indexes in a log that starts after a snapshot, and what is written together. */
+/** Mutants of lab 2D: indexes in a log that starts after a snapshot, the disk, terms, votes and responses. */
 import { change, mutantsOf } from '../mutant.ts';
 
 const TAKEN = '{ ...s, snapshot, log: entriesAfter(s, index) }';
@@ -55,6 +55,57 @@ export const mutants2DLog = mutantsOf('2D', {
       'const swallowed = baseIndex(s) - m.prevLogIndex;\n  const log = swallowed > 0 ? m.entries.slice(swallowed) : complete ? s.log : replaceFrom(s, firstMissing, m.entries.slice(present));',
     ),
   },
+  'second-snapshot-cuts-too-much': {
+    story: `A server cuts its log at the index of the snapshot, as if the log started at index 1. The first snapshot is
+      correct. The second one deletes entries that a majority needs.`,
+    source: 'spec/weakenings, CutsAsIfItWereTheFirst',
+    edits: change.snapshot('log: entriesAfter(s, index)', 'log: s.log.slice(index)'),
+  },
+  'voter-counts-entries-after-its-snapshot': {
+    story: `A voter compares the last index of a candidate with the number of entries after its own snapshot. A server
+      without the last committed entry becomes leader.`,
+    source: 'spec/weakenings, ForgetsTheLengthOfItsSnapshot',
+    edits: change.log(
+      'const notShorter = last.index >= lastIndex(s);',
+      'const notShorter = last.index >= s.log.length;',
+    ),
+  },
+  'refuses-under-the-snapshot': {
+    story: `A follower rejects a request that starts before its snapshot. The leader cannot know that the follower has
+      these entries, and tries the same request forever.`,
+    source: 'scylladb#9552',
+    edits: change.log(
+      'return place.index < baseIndex(s) || termAt(s, place.index) === place.term;',
+      'return termAt(s, place.index) === place.term;',
+    ),
+  },
+  'skipped-entries-count-for-the-commit': {
+    story: `A follower raises prevLogIndex to the end of its snapshot, but still counts the skipped entries when it
+      computes the index of the last new entry. It commits entries from an old leader.`,
+    source: 'Figure 2, AppendEntries 5',
+    edits: change.replication(
+      'const lastNewEntry = m.prevLogIndex + m.entries.length;',
+      'const lastNewEntry = Math.min(baseIndex(s) + log.length, Math.max(m.prevLogIndex, baseIndex(s)) + m.entries.length);',
+    ),
+  },
+  'indexes-in-thirty-two-bits': {
+    story: `A server stores the last index of its snapshot as a 32-bit integer. After two billion entries, the index
+      becomes negative.`,
+    source: 'bit operations in JavaScript',
+    edits: change.log(
+      'return s.snapshot === null ? 0 : s.snapshot.lastIncludedIndex;',
+      'return s.snapshot === null ? 0 : s.snapshot.lastIncludedIndex | 0;',
+    ),
+  },
+  'walks-through-its-whole-history': {
+    story: `A server scans all indexes from 1 whenever it commits. After years of operation, each step takes longer than
+      an election.`,
+    source: '§7',
+    edits: change.commit(
+      'for (let index = s.lastApplied + 1; index <= commitIndex; index += 1) {',
+      'for (let index = 1; index <= commitIndex; index += 1) {\n    if (index <= s.lastApplied) continue;',
+    ),
+  },
 
   // The disk.
   'installed-snapshot-not-persisted': {
@@ -86,6 +137,36 @@ export const mutants2DLog = mutantsOf('2D', {
       can move lastApplied backward.`,
     source: 'Figure 2, "State"; 6.824, "apply out of order"',
     edits: change.restart('commitIndex: baseIndex(saved),', 'commitIndex: 0,'),
+  },
+  'takes-the-snapshot-without-the-vote': {
+    story: `A server that takes a snapshot writes its state to disk without the vote. After a crash, it votes again in
+      the same term.`,
+    source: 'Figure 2, State',
+    edits: change.snapshot('[persist(state)]', '[persist({ ...state, votedFor: null })]'),
+  },
+  'installs-the-snapshot-without-the-vote': {
+    story: `A server that installs a leader’s snapshot writes its state to disk without the vote. After a crash, it
+      votes again in the same term.`,
+    source: 'Figure 2, State',
+    edits: change.snapshot(
+      '      ...persistIfChanged(state, next),\n',
+      '      ...persistIfChanged(state, next).map(() => persist(isNew ? { ...next, votedFor: null } : next)),\n',
+    ),
+  },
+  'term-of-a-snapshot-answer-not-persisted': {
+    story: `A leader learns a newer term from the response to a snapshot and does not write it to disk. It then sends
+      messages in that term, and a crash makes it forget the term.`,
+    source: 'Figure 2, State',
+    edits: change.snapshot('    ...persistIfChanged(state, s),\n', ''),
+  },
+  'snapshot-persisted-before-term': {
+    story: `A follower persists a snapshot first and the new term afterwards. After a crash in between, it acknowledges
+      entries from a deposed leader, because its snapshot covers their indexes.`,
+    source: 'Figure 2, State',
+    edits: change.snapshot(
+      '...persistIfChanged(state, next),',
+      '...(isNew ? [persist({ ...state, snapshot: next.snapshot, log: next.log })] : []), ...persistIfChanged(state, next),',
+    ),
   },
 
   // Terms, votes and responses.

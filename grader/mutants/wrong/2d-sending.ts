@@ -1,4 +1,4 @@
-/** Mutants of lab 2D: when a leader sends its snapshot, and how it handles the response. */
+/** Mutants of lab 2D: when a leader sends its snapshot, and what it then believes about the follower. */
 import { change, mutantsOf } from '../mutant.ts';
 
 export const mutants2DSending = mutantsOf('2D', {
@@ -67,6 +67,50 @@ export const mutants2DSending = mutantsOf('2D', {
     edits: change.replication(
       'return peers(s, env).map((peer) => replicate(s, peer, env));',
       "const all = peers(s, env).map((peer) => replicate(s, peer, env));\n  const snapshot = all.findIndex((effect) => effect.type === 'send' && effect.message.type === 'InstallSnapshotRequest');\n  return snapshot === -1 ? all : all.slice(0, snapshot + 1);",
+    ),
+  },
+  'idle-leader-sends-snapshots': {
+    story: `A leader with an empty log sends its snapshot with each heartbeat, even to followers that already have it.`,
+    source: '§7',
+    edits: change.replication(
+      'const isGone = nextIndexOf(s, to) <= baseIndex(s);',
+      'const isGone = nextIndexOf(s, to) <= baseIndex(s) || s.log.length === 0;',
+    ),
+  },
+  'far-behind-means-snapshot': {
+    story: `A leader sends its snapshot to every follower that lacks more than ten entries, even if the snapshot has
+      none of them. The follower never catches up.`,
+    source: '§7',
+    edits: change.replication(
+      'const isGone = nextIndexOf(s, to) <= baseIndex(s);',
+      'const isGone = nextIndexOf(s, to) <= baseIndex(s) || nextIndexOf(s, to) + 10 <= lastIndex(s);',
+    ),
+  },
+  'gives-up-on-a-snapshot': {
+    story: `A leader stops sending its snapshot to a follower after 100 heartbeats. A follower that was down for longer
+      never gets it.`,
+    source: '§7; §5.3, "retries AppendEntries RPCs indefinitely"',
+    edits: [
+      change.replication(
+        '  return { state: s, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };',
+        `  const tries = { ...s.tries };
+  for (const peer of peers(s, env)) tries[peer] = nextIndexOf(s, peer) <= baseIndex(s) ? (tries[peer] ?? 0) + 1 : 0;
+  return { state: { ...s, tries }, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };`,
+      ),
+      change.replication(
+        'if (snapshot !== null && isGone) {',
+        "if (snapshot !== null && isGone) {\n    if (s.tries?.[to] > 100) return { type: 'note', text: 'the follower is down' };",
+      ),
+    ],
+  },
+  'own-snapshot-raises-match-index': {
+    story: `A leader that takes a snapshot raises matchIndex for each follower whose nextIndex is beyond the snapshot.
+      But a new leader’s nextIndex is only a guess. If it is wrong, the leader ignores the follower’s rejections
+      forever.`,
+    source: 'Figure 2, State',
+    edits: change.snapshot(
+      '{ ...s, snapshot, log: entriesAfter(s, index) }',
+      '{ ...s, snapshot, log: entriesAfter(s, index), matchIndex: Object.fromEntries(Object.entries(s.matchIndex).map(([k, v]) => [k, (s.nextIndex[k] ?? 0) > index ? Math.max(v, index) : v])) }',
     ),
   },
 });

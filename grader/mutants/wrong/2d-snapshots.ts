@@ -87,6 +87,43 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     source: '6.824 TestSnapshotInit',
     edits: change.effects('snapshot: s.snapshot', 'snapshot: s.log.length > 0 ? s.snapshot : null'),
   },
+  'no-snapshot-while-one-is-under-way': {
+    story: `A leader takes no snapshot while a follower has not installed the last one. While one server is down, the
+      leader’s log grows.`,
+    source: 'the handout of lab 2D',
+    edits: change.snapshot(
+      'const isApplied = index <= s.lastApplied;',
+      "const installing = s.role === 'leader' && Object.values(s.nextIndex).some((next) => next <= baseIndex(s));\n  const isApplied = index <= s.lastApplied && !installing;",
+    ),
+  },
+  'moves-the-log-to-an-archive': {
+    story: `A server moves the entries that a snapshot replaces to another field on disk. That field grows forever.`,
+    source: '§7',
+    edits: [
+      change.effects(
+        '    snapshot: s.snapshot,\n',
+        '    snapshot: s.snapshot,\n    archive: s.archive ?? [],\n',
+      ),
+      change.snapshot(
+        'snapshot, log: entriesAfter(s, index) };',
+        'snapshot, log: entriesAfter(s, index), archive: [...(s.archive ?? []), ...s.log.slice(0, index - baseIndex(s))] };',
+      ),
+    ],
+  },
+  'snapshot-keeps-one-batch': {
+    story: `A server that takes a snapshot keeps only as many later entries as fit in one request. It loses
+      acknowledged entries.`,
+    source: '§7',
+    edits: change.snapshot(
+      'log: entriesAfter(s, index)',
+      'log: entriesAfter(s, index).slice(0, 64)',
+    ),
+  },
+  'candidate-takes-no-snapshot': {
+    story: `A candidate ignores the snapshots from its service, and keeps the entries that they cover.`,
+    source: 'the handout of lab 2D',
+    edits: change.snapshot('servers.length > 0', "servers.length > 0 && s.role !== 'candidate'"),
+  },
 
   // Installing snapshots.
   'never-installs': {
@@ -181,5 +218,75 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `Only followers handle snapshots. A candidate that gets nothing else from the new leader remains a candidate.`,
     source: '§5.2',
     edits: change.snapshot("if (s.role === 'leader') return", "if (s.role !== 'follower') return"),
+  },
+  'known-snapshot-leaves-a-candidate': {
+    story: `A candidate follows the sender of a snapshot only if it installs the snapshot. Otherwise it remains a
+      candidate, although it hears the leader of its term.`,
+    source: '§5.2',
+    edits: change.snapshot(
+      'install(follower, m.snapshot) : follower',
+      'install(follower, m.snapshot) : s',
+    ),
+  },
+  'installs-only-longer-snapshots': {
+    story: `A follower installs a snapshot only if the snapshot extends beyond its own log. It keeps entries from an old
+      leader, and acknowledges the snapshot.`,
+    source: 'spec/weakenings, InstallsOnlyLongerSnapshots',
+    edits: change.snapshot(
+      'const isNew = lastIncludedIndex > follower.commitIndex;',
+      'const isNew = lastIncludedIndex > baseIndex(follower) + follower.log.length;',
+    ),
+  },
+  'takes-part-of-a-snapshot-for-all': {
+    story: `A follower keeps the entries after a snapshot if its own entry at the last included index has the same term
+      or a later one. An entry of a later term was never committed, and no other server has the entries after it.`,
+    source: 'Figure 8; Figure 13, receiver 6',
+    edits: change.snapshot(
+      'const retains = termAt(s, lastIncludedIndex) === lastIncludedTerm;',
+      'const retains = termAt(s, lastIncludedIndex) !== undefined && termAt(s, lastIncludedIndex) >= lastIncludedTerm;',
+    ),
+  },
+  'last-term-decides-about-a-snapshot': {
+    story: `A follower keeps the entries after a snapshot only if its last entry has the term of the snapshot. If it has
+      acknowledged entries of a later term, it deletes them.`,
+    source: 'Figure 13, receiver 6',
+    edits: change.snapshot(
+      'const retains = termAt(s, lastIncludedIndex) === lastIncludedTerm;',
+      'const retains = termAt(s, lastIncludedIndex) !== undefined && s.log.at(-1)?.term === lastIncludedTerm;',
+    ),
+  },
+  'current-term-decides-about-a-snapshot': {
+    story: `A follower compares its entry at the last included index with the term of the leader instead of
+      lastIncludedTerm. After an election, each snapshot deletes entries that the follower has acknowledged.`,
+    source: 'Figure 13, receiver 6',
+    edits: change.snapshot(
+      'const retains = termAt(s, lastIncludedIndex) === lastIncludedTerm;',
+      'const retains = termAt(s, lastIncludedIndex) === s.currentTerm;',
+    ),
+  },
+  'install-keeps-one-batch': {
+    story: `A follower whose log matches a snapshot keeps only as many later entries as fit in one request. It loses
+      acknowledged entries.`,
+    source: 'Figure 13, receiver 6',
+    edits: change.snapshot(
+      'entriesAfter(s, lastIncludedIndex)',
+      'entriesAfter(s, lastIncludedIndex).slice(0, 64)',
+    ),
+  },
+  'last-term-outlives-the-log': {
+    story: `A server remembers the term of its last entry, and does not forget it when a snapshot replaces the log. Its
+      vote requests then have a wrong lastLogTerm.`,
+    source: 'caches; §5.4.1',
+    edits: [
+      change.replication(
+        'log === s.log ? s : { ...s, log }',
+        'log === s.log ? s : { ...s, log, endTerm: log.at(-1)?.term }',
+      ),
+      change.replication(
+        'log: replaceFrom(s, index, [entry]) }',
+        'log: replaceFrom(s, index, [entry]), endTerm: s.currentTerm }',
+      ),
+      change.election('lastLogTerm: lastTerm(s),', 'lastLogTerm: s.endTerm ?? lastTerm(s),'),
+    ],
   },
 });

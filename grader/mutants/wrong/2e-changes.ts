@@ -1,5 +1,6 @@
-/** Mutants of lab 2E: which configuration changes a leader accepts, and what happens to removed leaders. */
+/** Mutants of lab 2E: which configuration changes a leader accepts, and what happens to removed and added servers. */
 import { believesItsMatchIndex, change, mutantsOf } from '../mutant.ts';
+import { membership } from '../right/membership.ts';
 
 const MAY_CHANGE = "s.role === 'leader' && isOneStep(current, servers) && !isUnderWay(s)";
 const ONE_STEP = 'eachOnce && next.length > 0 && added.length + removed.length === 1';
@@ -94,6 +95,44 @@ export const mutants2EChanges = mutantsOf('2E', {
   const done = moved.effects.some(({ type, entry }) => type === 'apply' && entry.payload.kind === 'config');
   const open = moved.state.changing === true && !done;
   const committed = { ...moved, state: { ...moved.state, changing: open } };`,
+      ),
+    ],
+  },
+  'changes-in-a-quiet-moment': {
+    story: `A leader accepts a configuration change only when its whole log is committed. While clients send commands,
+      it accepts none.`,
+    source: 'dissertation §4.1',
+    edits: change.membership('return configurationIndex(s, lastIndex(s))', 'return lastIndex(s)'),
+  },
+  'newcomer-must-have-everything': {
+    story: `A leader adds a server only when that server has the whole log. While clients send commands, this never
+      happens.`,
+    source: 'dissertation §4.2.1',
+    edits: [
+      ...membership['catches-up-first'].edits,
+      change.membership(
+        '(s.matchIndex[added] ?? 0) < s.commitIndex;',
+        '(s.matchIndex[added] ?? 0) < lastIndex(s);',
+      ),
+    ],
+  },
+  'takes-the-same-servers-again': {
+    story: 'A leader accepts and appends a configuration that changes nothing.',
+    source: 'the handout of lab 2E',
+    edits: change.membership(
+      'added.length + removed.length === 1;',
+      'added.length + removed.length <= 1;',
+    ),
+  },
+  'proves-itself-once': {
+    story: `A leader checks only before its first change that it has committed an entry of its term. When it leads again
+      in a later term, an uncommitted change from another leader can still take effect.`,
+    source: 'Ongaro, "bug in single-server membership changes", raft-dev 2015',
+    edits: [
+      change.membership('if (!hasCommitted(s))', 'if (s.isProven !== true && !hasCommitted(s))'),
+      change.membership(
+        'const leader = added === undefined ? s : meet(s, added);',
+        'const leader = { ...(added === undefined ? s : meet(s, added)), isProven: true };',
       ),
     ],
   },
@@ -194,5 +233,83 @@ export const mutants2EChanges = mutantsOf('2E', {
         "  const left = current.filter((server) => !servers.includes(server));\n  const gone = [...(leader.gone ?? []), ...left];\n  return append({ ...leader, gone }, { kind: 'config', servers }, env);",
       ),
     ],
+  },
+  'removed-leader-retires': {
+    story: `A leader that has removed itself ignores every later AppendEntries, even after it is added again.`,
+    source: 'dissertation §4.2.2',
+    edits: [
+      change.commit('leaderId: null', 'leaderId: null, retired: true'),
+      change.replication(
+        "  const s = updateTerm(state, m);\n  assert(m.term <= s.currentTerm, 'updateTerm runs first');\n\n  const fromOldLeader",
+        '  if (state.retired === true) return { state, effects: [] };\n  const s = updateTerm(state, m);\n\n  const fromOldLeader',
+      ),
+    ],
+  },
+  'removed-leader-waits-for-all-commands': {
+    story: `A removed leader steps down only when its whole log is committed. While clients send commands, it never
+      does.`,
+    source: 'dissertation §4.2.2',
+    edits: change.replication(
+      'if (!belongs(committed.state, env))',
+      'if (!belongs(committed.state, env) && committed.state.commitIndex === lastIndex(s))',
+    ),
+  },
+  'only-first-servers-complete-their-removal': {
+    story: `A server whose removal is uncommitted starts elections only if env.servers names it. A server that was
+      added later starts none, even if only it can win.`,
+    source: 'dissertation §4.2.2',
+    edits: change.configuration(
+      'configurationAt(s, s.commitIndex, env).includes(env.id)',
+      '(configurationIndex(s, lastIndex(s)) > s.commitIndex && env.servers.includes(env.id))',
+    ),
+  },
+  'removed-server-denies-votes': {
+    story: `A server denies all votes once its removal is committed. If it is added again and the leader crashes, the
+      others may never get a majority.`,
+    source: 'dissertation §4.1',
+    edits: change.election(
+      'thisTerm && voteFree && logOk',
+      'thisTerm && voteFree && logOk && (configuration(s, env).length === 0 || belongs(s, env))',
+    ),
+  },
+  'returned-server-keeps-its-match-index': {
+    story: `A leader lowers nextIndex for a server that has lost its log, but not matchIndex. It ignores the
+      acknowledgement of the first batch as old, and sends that batch forever.`,
+    source: 'the handout of lab 2E',
+    edits: change.replication(
+      'Math.min(matchIndexOf(s, m.from), nextIndex - 1)',
+      'matchIndexOf(s, m.from)',
+    ),
+  },
+  'waiting-server-hears-its-leader-for-ever': {
+    story: `A server that is waiting to be added never forgets the last leader that it heard from, so it ignores all
+      candidates. It already counts in majorities, and the other servers need its vote when the leader fails.`,
+    source: 'dissertation §4.2.3',
+    edits: change.election('state: withoutLeader(state), effects: []', 'state, effects: []'),
+  },
+  'waiting-server-votes-for-nobody': {
+    story: `A server without a configuration ignores vote requests. It already counts in majorities, and the other
+      servers may need its vote.`,
+    source: 'the handout of lab 2E',
+    edits: change.election(
+      'if (isDisregarded(state, m, env)) return { state, effects: [] }; // lab 2E',
+      'if (isDisregarded(state, m, env) || configuration(state, env).length === 0) return { state, effects: [] };',
+    ),
+  },
+  'waiting-server-crashes-when-asked': {
+    story: `A server that knows no configuration crashes when an administrator asks it for a change.`,
+    source: 'openraft#1242, openraft#1244',
+    edits: change.membership(
+      '  const current = configuration(s, env);\n',
+      "  const current = configuration(s, env);\n  if (current.length === 0) throw new Error('called unwrap on a None value');\n",
+    ),
+  },
+  'waiting-server-crashes-at-a-command': {
+    story: 'A server that knows no configuration crashes when a client sends it a command.',
+    source: 'openraft#1242',
+    edits: change.replication(
+      "  if (s.role !== 'leader') return { state: s, effects: [rejected(s.leaderId)] };",
+      "  if (env.servers.length === 0 && s.log.length === 0 && s.snapshot === null) throw new Error('no members');\n  if (s.role !== 'leader') return { state: s, effects: [rejected(s.leaderId)] };",
+    ),
   },
 });

@@ -95,6 +95,38 @@ export const mutants2EMajorities = mutantsOf('2E', {
       'const inFavour = supporters.length;',
     ),
   },
+  'followers-by-place': {
+    story: `A leader stores matchIndex by the position of a server in the configuration. When it removes a server, the
+      next one gets a matchIndex that it never reached.`,
+    source: 'arrays; §5.3',
+    edits: change.membership(
+      "  return append(leader, { kind: 'config', servers }, env);",
+      `  const moved = (known) => Object.fromEntries(servers.map((id, place) => [id, known[current[place]] ?? known[id] ?? 0]));
+  const shifted = added === undefined ? { ...leader, matchIndex: moved(leader.matchIndex) } : leader;
+  return append(shifted, { kind: 'config', servers }, env);`,
+    ),
+  },
+  'alone-it-adds-without-asking': {
+    story: `The leader of a one-server cluster adds a second server and commits the change immediately, because it is a
+      majority of the old configuration. The new server does not have the entry.`,
+    source: 'dissertation §4.1',
+    edits: change.replication(
+      'commitTo(leader, commitIndexOfLeader(leader, env));',
+      'commitTo(leader, peers(s, env).length === 0 ? index : commitIndexOfLeader(leader, env));',
+    ),
+  },
+  'commit-stops-at-a-configuration': {
+    story: `A leader commits only up to a new configuration, and the rest with the next acknowledgement. A command that
+      was acknowledged together with the change waits until another command comes.`,
+    source: 'Figure 2, Leaders',
+    edits: [
+      change.commit('import { configuration }', 'import { configuration, configurationIndex }'),
+      change.commit(
+        'const N = indexOfMajority(reached);',
+        'const at = configurationIndex(s, lastIndex(s));\n  const stops = at > s.commitIndex && termAt(s, at) === s.currentTerm;\n  const N = Math.min(indexOfMajority(reached), stops ? at : Infinity);',
+      ),
+    ],
+  },
 
   // Storing the configuration.
   'replaced-configuration-counts': {
@@ -152,6 +184,26 @@ export const mutants2EMajorities = mutantsOf('2E', {
       snapshot. It counts majorities of the wrong servers.`,
     source: 'openraft dba24036',
     edits: change.configuration('s.snapshot?.servers ?? env.servers', 'env.servers'),
+  },
+  'replaced-configuration-stays-in-the-cache': {
+    story: `A server caches the position of its newest configuration entry. If a command overwrites that entry, the
+      server finds no configuration there and misses the committed one before it. It falls back to the initial servers,
+      and the cluster can have two leaders.`,
+    source: 'caches; dissertation §4.1',
+    edits: change.log('else if (before < kept)', 'else if (before <= kept)'),
+  },
+  'remembers-servers-by-the-last-index': {
+    story: `A server caches its configuration, keyed by the last index of its log. If another leader replaces the
+      configuration and the log has the same length again, the replaced configuration still counts.`,
+    source: 'caches; dissertation §4.1',
+    edits: change.configuration(
+      '  return configurationAt(s, lastIndex(s), env);\n}',
+      `  const servers = known.get(lastIndex(s)) ?? configurationAt(s, lastIndex(s), env);
+  known.set(lastIndex(s), servers);
+  return servers;
+}
+const known = new Map<number, readonly ServerId[]>();`,
+    ),
   },
 
   // Messages from servers outside the configuration.

@@ -1,0 +1,108 @@
+/** Mutants of lab 2E: snapshots in a cluster whose configuration changes. */
+import { change, mutantsOf } from '../mutant.ts';
+
+export const mutants2ESnapshots = mutantsOf('2E', {
+  'snapshot-of-itself-only': {
+    story: `A leader that started as a one-server cluster lists only itself in its snapshots. A new server that installs
+      one believes that the cluster has a single member, and so does the leader after a restart.`,
+    source: 'caches; dissertation §4.1',
+    edits: change.snapshot(
+      'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm, servers, data };',
+      'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm, servers: env.servers.length === 1 ? env.servers : servers, data };',
+    ),
+  },
+  'sends-snapshot-with-latest-servers': {
+    story: `A leader sends its snapshot with its latest configuration. The follower uses this configuration, even if a
+      later leader replaces it.`,
+    source: '§7',
+    edits: [
+      change.replication('import { belongs, ', 'import { belongs, configuration, '),
+      change.replication(
+        'to, term, snapshot });',
+        'to, term, snapshot: { ...snapshot, servers: configuration(s, env) } });',
+      ),
+    ],
+  },
+  'no-snapshot-without-itself': {
+    story: `A server takes a snapshot only if it is in the configuration at that index. A new server keeps all entries
+      while it catches up.`,
+    source: 'the handout of lab 2D',
+    edits: change.snapshot('servers.length > 0', 'servers.includes(env.id)'),
+  },
+  'snapshot-before-any-configuration': {
+    story: `A new server takes a snapshot at an index for which it knows no configuration. The snapshot has no servers,
+      and a member that installs it starts no election.`,
+    source: 'the handout of lab 2E',
+    edits: change.snapshot(' && servers.length > 0', ''),
+  },
+  'snapshot-hides-the-committed-configuration': {
+    story: `A leader that removes itself looks for the last committed configuration only in its log. If that is in the
+      snapshot, the leader starts no election after a crash. Nobody else can win one, because that server has the
+      longest log.`,
+    source: 'dissertation §4.2.2',
+    edits: change.configuration(
+      'configurationAt(s, s.commitIndex, env).includes(env.id);',
+      '(s.snapshot === null || configurationIndex(s, s.commitIndex) > baseIndex(s)) && configurationAt(s, s.commitIndex, env).includes(env.id);',
+    ),
+  },
+  'snapshot-hides-the-later-configuration': {
+    story: `A server that replaces the start of its log with a snapshot forgets that the remaining entries include a
+      configuration. It uses the older configuration in the snapshot.`,
+    source: 'caches; dissertation §4.1',
+    edits: change.log(
+      'return entriesFrom(s, index + 1, s.log.length);',
+      'const rest = entriesFrom(s, index + 1, s.log.length);\n  lastConfigurations.set(rest, -1);\n  return rest;',
+    ),
+  },
+  'matching-snapshot-keeps-old-servers': {
+    story: `A follower whose log matches a snapshot keeps the servers of its previous snapshot. It forgets the changes
+      in between, and counts majorities among the wrong servers.`,
+    source: 'Figure 13, receiver 8',
+    edits: change.snapshot(
+      'return { ...s, snapshot, log, commitIndex',
+      'return { ...s, snapshot: retains && s.snapshot ? { ...snapshot, servers: s.snapshot.servers } : snapshot, log, commitIndex',
+    ),
+  },
+  'snapshot-counts-as-own-commit': {
+    story: `A new leader accepts a change immediately if its last committed entry is in its snapshot. It has not
+      committed an entry of its own term.`,
+    source: 'Ongaro, raft-dev 2015',
+    edits: change.membership(
+      'return termAt(s, s.commitIndex) === s.currentTerm;',
+      'return s.commitIndex === s.snapshot?.lastIncludedIndex || termAt(s, s.commitIndex) === s.currentTerm;',
+    ),
+  },
+  'alone-in-its-snapshot': {
+    story: `A candidate wins at once if it is the only server in its snapshot. If the cluster has grown since, it
+      leads without a majority.`,
+    source: 'dissertation §4.1',
+    edits: change.election(
+      'isQuorum(candidate.votesGranted, servers);',
+      'isQuorum(candidate.votesGranted, servers) || isQuorum(candidate.votesGranted, state.snapshot?.servers ?? []);',
+    ),
+  },
+  'listens-to-servers-of-its-snapshot': {
+    story: `A server handles the vote requests of all servers in its snapshot. A server that was removed since then
+      deposes the leader.`,
+    source: 'dissertation §4.2.3',
+    edits: change.configuration(
+      '!configuration(s, env).includes(m.from)',
+      '!configuration(s, env).includes(m.from) && !s.snapshot?.servers.includes(m.from)',
+    ),
+  },
+  'snapshot-sets-no-leader': {
+    story: `A snapshot does not set leaderId. A follower that gets only snapshots adopts the term of a removed server,
+      and its next reply deposes the leader.`,
+    source: 'dissertation §4.2.3',
+    edits: change.snapshot('followLeader(s, m.from);', "{ ...s, role: 'follower' };"),
+  },
+  'ignores-snapshot-of-unknown-leader': {
+    story: `A server ignores the snapshot of a leader that is not in its configuration. It never catches up if that
+      snapshot covers the entry that added the leader.`,
+    source: 'dissertation §4.1',
+    edits: change.snapshot(
+      'const follower = followLeader',
+      'const known = configurationAt(s, Infinity, env);\n  if (known.length > 0 && !known.includes(m.from)) return { state, effects: [] };\n  const follower = followLeader',
+    ),
+  },
+});
