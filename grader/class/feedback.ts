@@ -23,7 +23,8 @@ import type { Grade } from '../run/points.ts';
 import type { RunVerdict } from '../run/verdict.ts';
 import { flightOf, PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
 import type { SubmissionFiles } from './directory.ts';
-import { FAILURES_PAGE, failuresPage } from './report/failures-page.ts';
+import { failuresPage } from './report/failures-page.tsx';
+import { FAILURES_PAGE } from './report/report-data.ts';
 
 /** The number of failures that a text describes. Students fix one at a time. */
 const DESCRIBED = 3;

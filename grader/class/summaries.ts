@@ -7,9 +7,10 @@ import { unplayable } from '../report/formats/test-result.ts';
 import { type ResultsDirectory, type StoredSubmission, submissionFolder } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { type Hours, hoursIn } from './report/hours.ts';
-import { reportHtml } from './report/report.ts';
-import { withDistinctNames } from './report/report-data.ts';
-import { type ComparedCode, sideBySide } from './report/side-by-side.ts';
+import { reportHtml } from './report/report.tsx';
+import { labsOf, withDistinctNames } from './report/report-data.ts';
+import type { ComparedCode } from './report/shared-parts.ts';
+import { sideBySide } from './report/side-by-side.tsx';
 import { nameWithClass, type ReportedCode, similarCode } from './report/similar-code.ts';
 import type { SimilarPair } from './similar/similar.ts';
 import { readFingerprints } from './similar/syntax-file.ts';
@@ -39,8 +40,10 @@ export async function writeSummaries(
   }
   const shown = withDistinctNames(all);
   const similar = similarCode(shown, earlier);
+  const labs = labsOf(all).map(({ id }) => id);
   const hours: Hours[] = [];
-  for (const { id } of all) hours.push(hoursIn((await directory.textOf(id, 'code/raft.ts')) ?? ''));
+  for (const { id } of all)
+    hours.push(hoursIn((await directory.textOf(id, 'code/raft.ts')) ?? '', labs));
   await rememberEarlierClasses(directory, earlierClasses);
   await directory.writeSummary('grades.csv', gradesCsv(all));
   await directory.writeSummary(

@@ -94,6 +94,8 @@ export const OPTIONS = {
   platform: 'node',
   format: 'esm',
   target: 'node20',
+  jsx: 'automatic',
+  jsxImportSource: 'preact',
   logLevel: 'error',
   banner: {
     js: "import { createRequire as $createRequire } from 'node:module'; const require = $createRequire(import.meta.url);",

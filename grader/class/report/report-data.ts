@@ -1,9 +1,30 @@
 /** Facts about submissions that several parts of a class report use. */
+import { capText } from '../../report/failure-text.ts';
 import type { Person } from '../../report/formats/person.ts';
 import { unplayable } from '../../report/formats/test-result.ts';
 import type { LabGrade } from '../../run/points.ts';
 import type { StoredSubmission } from '../directory.ts';
-import { isSamePerson } from '../intake/people.ts';
+import { findPerson, isSamePerson } from '../intake/people.ts';
+
+/** The page with all failures of a submission, in its folder. */
+export const FAILURES_PAGE = 'failures.html';
+
+/** An earlier grading of the same class, used to show progress since then. */
+export interface EarlierResults {
+  /** The name of its folder. */
+  readonly name: string;
+  readonly all: readonly StoredSubmission[];
+}
+
+/** Returns the submission of the same student in an earlier grading. */
+export function earlierSubmission(
+  { id, people: [person = {}] }: StoredSubmission,
+  { all }: EarlierResults,
+): StoredSubmission | undefined {
+  const people = all.map((other) => ({ ...other.people[0] }));
+  const known = findPerson(id, person, people);
+  return all.find((other, at) => other.id === id || people[at] === known);
+}
 
 /** Returns the labs of the first submission. They are the same for the whole class. */
 export function labsOf(all: readonly StoredSubmission[]): readonly LabGrade[] {
@@ -47,6 +68,32 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
     hasUnusedFiles && results.earned < results.points && 'another version of a file was not graded',
   ];
   return concerns.filter((concern) => typeof concern === 'string');
+}
+
+/** Groups the submissions by their concerns, largest group first. */
+export function byConcern(
+  all: readonly StoredSubmission[],
+): readonly (readonly [concern: string, members: readonly StoredSubmission[]])[] {
+  const groups = new Map<string, StoredSubmission[]>();
+  for (const one of all) {
+    for (const concern of concernsOf(one))
+      groups.set(concern, [...(groups.get(concern) ?? []), one]);
+  }
+  return [...groups].sort(([, one], [, other]) => other.length - one.length);
+}
+
+/** Returns the remark beside a grade: the concerns, and the reason for a cap. */
+export function remarkOf(one: StoredSubmission): string {
+  return [...concernsOf(one), capRemark(one.results.labs)].filter(Boolean).join('; ');
+}
+
+/** Returns `Capped, because 2A.3 and 2B.2 broke a safety rule.`; empty if no lab lost points to the safety cap. */
+function capRemark(labs: readonly LabGrade[]): string {
+  const scenarios = labs.flatMap((lab) =>
+    capText(lab) === '' ? [] : ((lab.cap ?? lab.forfeit)?.scenario ?? []),
+  );
+  if (scenarios.length === 0) return '';
+  return `Capped, because ${new Intl.ListFormat('en').format(scenarios)} broke a safety rule.`;
 }
 
 /** Returns the reason why a submission has no regular grade, or `null`. */

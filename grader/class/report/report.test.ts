@@ -9,8 +9,8 @@ import type { StoredSubmission } from '../directory.ts';
 import type { Manifest } from '../manifest.ts';
 import { stored } from '../samples.test-helper.ts';
 import { failureGroups } from './failure-groups.ts';
-import { htmlText } from './html.ts';
-import { reportHtml } from './report.ts';
+import { renderPage } from './page.tsx';
+import { reportHtml } from './report.tsx';
 import { withDistinctNames } from './report-data.ts';
 import { similarCode } from './similar-code.ts';
 
@@ -85,14 +85,16 @@ describe('the report of a class', () => {
     const html = reportHtml(manifest, all);
     const link = (id: string, to: string, text: string): string =>
       `<a href="submissions/${id}/failures.html${to}">${text}</a>`;
-    expect(html).toContain(`<th>${link('ada', '', 'ada')}<th>${link('bob', '', 'bob')}</thead>`);
-    const rows = html.split('\n').filter((line) => line.startsWith('<tr id="2A.'));
-    const half = (id: string): string =>
-      `<td class="part">${link(id, '#2A.3', 'W').replace('<a ', '<a title="one-vote, 1 of 2 seeds passed" ')}`;
-    expect(rows[2]).toBe(
-      `<tr id="2A.3"><th scope="row">2A.3 <span>one-vote</span><td class="n">0${half('ada')}${half('bob')}`,
+    expect(html).toContain(
+      `<th>${link('ada', '', 'ada')}</th><th>${link('bob', '', 'bob')}</th></tr></thead>`,
     );
-    expect(rows[4]).toContain('<td class="pass">passed<td class="pass">passed');
+    const rows = html.match(/<tr id="2A\..*?<\/tr>/g) ?? [];
+    const half = (id: string): string =>
+      `<td class="part">${link(id, '#2A.3', 'W').replace('<a ', '<a title="one-vote, 1 of 2 seeds passed" ')}</td>`;
+    expect(rows[2]).toBe(
+      `<tr id="2A.3"><th scope="row">2A.3 <span>one-vote</span></th><td class="n">0</td>${half('ada')}${half('bob')}</tr>`,
+    );
+    expect(rows[4]).toContain('<td class="pass">passed</td><td class="pass">passed</td>');
     expect(html).toContain('href="submissions/ada/student.txt"');
   });
 
@@ -101,7 +103,7 @@ describe('the report of a class', () => {
       ...all,
       { ...stored('gus', unloaded('no raft.ts found.')), unreadable: 'no raft.ts' },
     ]);
-    const lines = html.split('\n').filter((line) => line.startsWith('<li><b>1 × '));
+    const lines = html.match(/<li><b>1 × .*?<\/li>/g) ?? [];
     expect(lines.map((line) => line.replace(/<[^>]*>/g, ''))).toEqual([
       '1 × cannot run: unexpected end of file: eve',
       '1 × no raft.ts: gus',
@@ -111,11 +113,11 @@ describe('the report of a class', () => {
   it('shows the progress since earlier gradings', () => {
     const before = { name: 'first', all: [stored('ada', perfect())] };
     const html = reportHtml(manifest, all, { before: [before] });
-    expect(html).toContain('<th>student<th class="n">first<th class="n">now');
+    expect(html).toContain('<th>student</th><th class="n">first</th><th class="n">now');
     expect(html).toMatch(
-      />ada<\/a><td class="n">100 %<td class="n bar" style="--part-of-all:38%">38 %/,
+      />ada<\/a><\/th><td class="n">100 %<\/td><td class="n bar" style="--part-of-all:38%">38 %/,
     );
-    expect(html).toMatch(/>bob<\/a><td class="n"><td class="n bar"/);
+    expect(html).toMatch(/>bob<\/a><\/th><td class="n"><\/td><td class="n bar"/);
   });
 
   it('names submissions with similar code', () => {
@@ -174,10 +176,11 @@ describe('the report of a class', () => {
   });
 
   it('makes control characters, half surrogate pairs and changes of direction visible', () => {
+    const htmlText = (text: string) => /<\/h1>(.*)<\/main>/s.exec(renderPage('', text))?.[1];
     expect(htmlText('a\u0000b\u001b\ud800\u202e\nc é 🙂')).toBe(
       'a\ufffdb\ufffd\ufffd\ufffd\nc é 🙂',
     );
-    expect(htmlText('<&>"\'')).toBe('&#60;&#38;&#62;&#34;&#39;');
+    expect(htmlText('<&>"\'')).toBe("&lt;&amp;>&quot;'");
   });
 });
 

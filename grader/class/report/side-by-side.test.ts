@@ -7,7 +7,8 @@ import { openBrowser } from '../../cli/common/browser.ts';
 import { folderOf, newFolder } from '../samples.test-helper.ts';
 import { fingerprintsOf } from '../similar/fingerprints.ts';
 import { textsIn } from '../similar/texts.ts';
-import { type ComparedCode, sideBySide } from './side-by-side.ts';
+import type { ComparedCode } from './shared-parts.ts';
+import { sideBySide } from './side-by-side.tsx';
 
 const HOSTILE = `</pre></mark><script>alert(1)</script><img src=x onerror=alert(1)>`;
 
@@ -60,7 +61,7 @@ it('shows all code if an older kit stored no line numbers, and says so', async (
 });
 
 it('escapes the code and the names of students', () => {
-  expect(text).toContain('// &#60;/pre&#62;&#60;/mark&#62;&#60;script&#62;');
+  expect(text).toContain('// &lt;/pre>&lt;/mark>&lt;script>');
   expect(html.match(/<script/g)).toHaveLength(1);
   expect(html).not.toContain('<img');
 });

@@ -1,0 +1,140 @@
+/**
+ * The parts of a class report that a teacher shows in class: the hardest scenarios, and common mistakes. They name
+ * nobody.
+ */
+import { counted } from '../../report/words.ts';
+import type { LabGrade } from '../../run/points.ts';
+import { BarCell, type ClassProps, Separated } from './elements.tsx';
+import { type FailureGroup, type FailureReason, failureGroups } from './failure-groups.ts';
+import { labsOf } from './report-data.ts';
+import { hardestScenarios } from './statistics.ts';
+
+export function Hardest({ all }: ClassProps) {
+  const rows = hardestScenarios(all).map(({ id, name, title, percent }) => (
+    <tr>
+      <th scope="row">
+        <a href={`#${id}`}>
+          {id} {name}
+        </a>
+      </th>
+      <BarCell percent={percent} />
+      <td>{title}</td>
+    </tr>
+  ));
+  return (
+    <>
+      <h2 id="hardest">The hardest scenarios</h2>
+      {rows.length === 0 ? (
+        <p>Everybody passed all scenarios. Submissions that need attention are left out.</p>
+      ) : (
+        <table>
+          <thead>
+            <tr>
+              <th>scenario</th>
+              <th class="n">passed by</th>
+              <th>what happens</th>
+            </tr>
+          </thead>
+          <tbody>{rows}</tbody>
+        </table>
+      )}
+    </>
+  );
+}
+
+export function Mistakes({ all }: ClassProps) {
+  const groups = failureGroups(all);
+  const labs = labsOf(all)
+    .map((lab) => ({ lab, groups: groups.filter((group) => group.lab === lab.id) }))
+    .filter((one) => one.groups.length > 0);
+  return (
+    <>
+      <h2 id="mistakes">Mistakes</h2>
+      <p>
+        {labs.length === 0
+          ? 'Nobody failed a scenario.'
+          : 'This part names nobody, so you can show it in class. Mistakes made by the same students are grouped, because they often have one cause.'}
+      </p>
+      {labs.map((one) => (
+        <LabMistakes {...one} />
+      ))}
+    </>
+  );
+}
+
+interface MistakesProps {
+  readonly lab: LabGrade;
+  readonly groups: readonly FailureGroup[];
+}
+
+function LabMistakes({ lab, groups }: MistakesProps) {
+  const single = groups.filter(({ members }) => members.size === 1);
+  return (
+    <>
+      <h3>
+        Lab {lab.id} {lab.title}
+      </h3>
+      <GroupList lab={lab} groups={groups.filter(({ members }) => members.size > 1)} />
+      {single.length > 0 && (
+        <details>
+          <summary>Only one submission each: {single.length}</summary>
+          <GroupList lab={lab} groups={single} />
+        </details>
+      )}
+    </>
+  );
+}
+
+function GroupList({ lab, groups }: MistakesProps) {
+  return (
+    <ul class="plain">
+      {groups.map(({ members, reasons }) => (
+        <li>
+          <b>{counted(members.size, 'student')}</b>
+          <div>
+            <Separated by={<br />}>
+              {reasons.map((reason) => (
+                <Reason lab={lab} reason={reason} />
+              ))}
+            </Separated>
+          </div>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const SCENARIOS_SHOWN = 6;
+
+function Reason({ lab, reason }: { readonly lab: LabGrade; readonly reason: FailureReason }) {
+  const { name, handlers, scenarios } = reason;
+  const shown = [...scenarios].slice(0, SCENARIOS_SHOWN);
+  const rest = scenarios.size - shown.length;
+  return (
+    <>
+      <strong>{name}</strong>
+      {handlers.size > 0 && ' in '}
+      <Separated by=", ">
+        {[...handlers].map((handler) => (
+          <code>{handler}</code>
+        ))}
+      </Separated>
+      {expectation(reason, lab)}{' '}
+      <span class="quiet">
+        <Separated by=" ">
+          {shown.map((id) => (
+            <a href={`#${id}`}>{id}</a>
+          ))}
+        </Separated>
+        {rest > 0 && ` and ${rest} more`}
+      </span>
+    </>
+  );
+}
+
+/** Returns the broken rule. If there is none and only one scenario failed, its title says what was expected. */
+function expectation({ sentence, scenarios }: FailureReason, lab: LabGrade): string {
+  if (sentence !== '') return `: ${sentence}`;
+  const failed = lab.scenarios.find(({ id }) => scenarios.has(id));
+  return failed === undefined || scenarios.size > 1 ? '' : `. Expected: ${failed.title}.`;
+}

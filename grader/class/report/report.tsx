@@ -1,0 +1,105 @@
+/** The HTML report of a class. It is for the staff, because it names students and seeds. */
+import type { StoredSubmission } from '../directory.ts';
+import type { Manifest } from '../manifest.ts';
+import { type ClassProps, Separated, SubmissionLink } from './elements.tsx';
+import { HeatMap } from './heat-map.tsx';
+import type { Hours } from './hours.ts';
+import { Hardest, Mistakes } from './lessons.tsx';
+import { renderPage } from './page.tsx';
+import { byConcern, concernsOf, type EarlierResults, percentOf, problemOf } from './report-data.ts';
+import { type SimilarCode, similarCode } from './similar-code.ts';
+import { SimilarSection } from './similar-section.tsx';
+import { median } from './statistics.ts';
+import { Grades, HoursTable, Points } from './tables.tsx';
+
+/** The parts of a report that need other results or other pages. */
+export interface OtherResults {
+  readonly before?: readonly EarlierResults[];
+  readonly similar?: SimilarCode;
+  readonly hours?: readonly Hours[];
+}
+
+export function reportHtml(
+  manifest: Manifest,
+  all: readonly StoredSubmission[],
+  { before = [], similar = similarCode(all), hours = [] }: OtherResults = {},
+): string {
+  // A submission that cannot run says nothing about a scenario's difficulty.
+  const played = all.filter((one) => problemOf(one) === null);
+  return renderPage(
+    'Class report',
+    <>
+      <nav>
+        <Separated by=" ">
+          <a href="#grades">Grades</a>
+          <a href="#points">Points</a>
+          <a href="#hardest">Hardest scenarios</a>
+          <a href="#mistakes">Mistakes</a>
+          <a href="#scenarios">Scenarios</a>
+          <a href="#similar">Similar code</a>
+        </Separated>
+      </nav>
+      <Tiles all={all} />
+      <Attention all={all} />
+      <Grades all={all} before={before} />
+      <Points all={all} />
+      <HoursTable hours={hours} />
+      <Hardest all={played} />
+      <Mistakes all={all} />
+      <HeatMap all={played} />
+      <SimilarSection {...similar} />
+      <Settings {...manifest} />
+    </>,
+  );
+}
+
+function Tiles({ all }: ClassProps) {
+  const tiles = [
+    [all.length, all.length === 1 ? 'submission' : 'submissions'],
+    [`${median(all.map(percentOf))} %`, 'median score'],
+    [all.filter(({ results }) => results.earned === results.points).length, 'with all points'],
+    [all.filter((one) => concernsOf(one).length > 0).length, 'need attention'],
+  ];
+  return (
+    <ul class="tiles">
+      {tiles.map(([value, text]) => (
+        <li>
+          <b>{value}</b>
+          {text}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Attention({ all }: ClassProps) {
+  const groups = byConcern(all);
+  if (groups.length === 0) return null;
+  return (
+    <>
+      <h2 id="attention">Needs attention</h2>
+      <ul class="plain">
+        {groups.map(([concern, members]) => (
+          <li>
+            <b>{`${members.length} × ${concern}`}</b>:{' '}
+            <Separated by=", ">
+              {members.map((one) => (
+                <SubmissionLink to={one} />
+              ))}
+            </Separated>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function Settings({ kit, kitHash, node, firstSeed, seeds, shard }: Manifest) {
+  const parts = [
+    `Graded with kit ${kit} (${kitHash.slice(0, 12)}) and Node.js ${node}`,
+    firstSeed === null ? 'Seeds chosen by a salt' : `First seed: ${firstSeed}`,
+    `Seeds per scenario: ${seeds ?? 'default'}`,
+    ...(shard === null ? [] : [`Shard ${shard.index} of ${shard.of}`]),
+  ];
+  return <p class="quiet">{parts.join('. ')}.</p>;
+}

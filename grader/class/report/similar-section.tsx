@@ -1,0 +1,112 @@
+/** The part of a class report about submissions with similar code. */
+import { counted } from '../../report/words.ts';
+import type { StoredSubmission } from '../directory.ts';
+import type { SimilarPair } from '../similar/similar.ts';
+import { type ClassProps, Separated, SubmissionLink } from './elements.tsx';
+import {
+  type ListedGroup,
+  nameWithClass,
+  type ReportedCode,
+  type SimilarCode,
+} from './similar-code.ts';
+
+export function SimilarSection({
+  ofReference,
+  ofEarlier,
+  groups,
+  pairs,
+  notCompared,
+  old,
+}: SimilarCode) {
+  return (
+    <>
+      <h2 id="similar">Similar code</h2>
+      <p>
+        {pairs.length === 0
+          ? 'No two submissions have similar code.'
+          : 'The percentage shows how much code is shared. Names, comments, layout and the code of the skeleton do not count. Each pair links to the two submissions side by side. Read both before you draw a conclusion.'}
+      </p>
+      <ul class="plain">
+        {ofReference.length > 0 && <CopiesOfReference all={ofReference} />}
+        {ofEarlier.map((pair) => (
+          <li>
+            <b>Similar to an earlier class</b> <PairLink pair={pair} pairs={pairs} />
+          </li>
+        ))}
+        {groups.map((group) => (
+          <Group {...group} pairs={pairs} />
+        ))}
+      </ul>
+      {notCompared.length > 0 && (
+        <p>
+          Not compared, because there is too little code that can be read:{' '}
+          <CodeLinks all={notCompared} />.
+        </p>
+      )}
+      {old > 0 && (
+        <p>
+          Version 0.1.0 of the kit graded {counted(old, 'submission')}, and stored no code. Such
+          submissions are compared only with each other. To compare them with newer ones, grade them
+          again.
+        </p>
+      )}
+    </>
+  );
+}
+
+function CopiesOfReference({ all }: ClassProps) {
+  return (
+    <li>
+      <b>Similar to the reference or a Raft of lab 2T</b>{' '}
+      <Separated by=", ">
+        {all.map((one) => (
+          <>
+            <CodeLink to={one} /> {one.fromReference} %
+          </>
+        ))}
+      </Separated>
+    </li>
+  );
+}
+
+function Group({ members, listed, rest, pairs }: ListedGroup & Pick<SimilarCode, 'pairs'>) {
+  return (
+    <li>
+      <b>{counted(members.length, 'submission')}</b> <CodeLinks all={members} />
+      <br />
+      <Separated by="; ">
+        {listed.map((pair) => (
+          <PairLink pair={pair} pairs={pairs} />
+        ))}
+        {rest > 0 && `${rest} more`}
+      </Separated>
+    </li>
+  );
+}
+
+interface PairLinkProps extends Pick<SimilarCode, 'pairs'> {
+  readonly pair: SimilarPair<ReportedCode>;
+}
+
+function PairLink({ pair, pairs }: PairLinkProps) {
+  const names = `${nameWithClass(pair.one)} and ${nameWithClass(pair.other)}`;
+  return (
+    <>
+      <a href={`similar/${pairs.indexOf(pair) + 1}.html`}>{names}</a> {pair.percent} %
+    </>
+  );
+}
+
+function CodeLinks({ all }: ClassProps) {
+  return (
+    <Separated by=", ">
+      {all.map((one) => (
+        <CodeLink to={one} />
+      ))}
+    </Separated>
+  );
+}
+
+function CodeLink({ to }: { readonly to: StoredSubmission }) {
+  return <SubmissionLink to={to} file={to.isOld ? '' : 'code/'} />;
+}

@@ -1,0 +1,93 @@
+/** The figures of a class: points by lab, the spread of grades, and the hardest scenarios. */
+import { labOf } from '../../report/formats/results.ts';
+import type { ScenarioGrade } from '../../run/points.ts';
+import type { StoredSubmission } from '../directory.ts';
+import { labsOf, percentOf } from './report-data.ts';
+
+/** Returns the points of each lab, and what the class earned. */
+export function pointsByLab(all: readonly StoredSubmission[]): readonly LabFigures[] {
+  return labsOf(all).map(({ id, title, points }) => {
+    const earned = all.map(({ results }) => labOf(results, id)?.earned ?? 0);
+    const full = earned.filter((one) => one === points).length;
+    return { name: `${id} ${title}`, points, mean: mean(earned), median: median(earned), full };
+  });
+}
+
+interface LabFigures {
+  readonly name: string;
+  readonly points: number;
+  readonly mean: number;
+  readonly median: number;
+  /** The number of submissions with all points. */
+  readonly full: number;
+}
+
+/** Returns the number of submissions in each range of grades. */
+export function histogram(all: readonly StoredSubmission[]): readonly GradeRange[] {
+  const percents = all.map(percentOf);
+  return RANGES.map(([from, to, name]) => {
+    const count = percents.filter((percent) => percent >= from && percent < to).length;
+    return { name, count, percent: Math.round((100 * count) / Math.max(1, all.length)) };
+  });
+}
+
+interface GradeRange {
+  readonly name: string;
+  readonly count: number;
+  /** The count as a share of the class. */
+  readonly percent: number;
+}
+
+const RANGES: readonly (readonly [from: number, to: number, name: string])[] = [
+  [100, 101, '100 %'],
+  [90, 100, '90 to 99 %'],
+  [75, 90, '75 to 89 %'],
+  [50, 75, '50 to 74 %'],
+  [25, 50, '25 to 49 %'],
+  [0, 25, 'below 25 %'],
+];
+
+const HARDEST = 10;
+
+/** Returns the scenarios that the fewest submissions passed, hardest first. */
+export function hardestScenarios(all: readonly StoredSubmission[]): readonly PassRate[] {
+  return labsOf(all)
+    .flatMap((lab) => lab.scenarios)
+    .map(({ id, name, title }) => {
+      const percent = Math.round((100 * passesIn(id, all)) / all.length);
+      return { id, name, title, percent };
+    })
+    .filter(({ percent }) => percent < 100)
+    .sort((one, other) => one.percent - other.percent)
+    .slice(0, HARDEST);
+}
+
+interface PassRate extends Pick<ScenarioGrade, 'id' | 'name' | 'title'> {
+  readonly percent: number;
+}
+
+/** Returns the grade of each submission in a scenario. */
+export function gradesIn(
+  scenario: string,
+  all: readonly StoredSubmission[],
+): readonly (ScenarioGrade | undefined)[] {
+  return all.map(({ results }) =>
+    results.labs.map((lab) => lab.scenarios.find(({ id }) => id === scenario)).find(Boolean),
+  );
+}
+
+/** Returns the number of submissions that passed a scenario. */
+export function passesIn(scenario: string, all: readonly StoredSubmission[]): number {
+  return gradesIn(scenario, all).filter((grade) => grade?.verdict === 'passed').length;
+}
+
+function mean(numbers: readonly number[]): number {
+  const sum = numbers.reduce((total, one) => total + one, 0);
+  return Math.round((10 * sum) / Math.max(1, numbers.length)) / 10;
+}
+
+export function median(numbers: readonly number[]): number {
+  const sorted = [...numbers].sort((one, other) => one - other);
+  const middle = sorted.slice((sorted.length - 1) >> 1, (sorted.length >> 1) + 1);
+  return mean(middle);
+}

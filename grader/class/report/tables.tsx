@@ -1,0 +1,161 @@
+/** The tables of a class report with grades, points and hours. */
+import { AUDIENCES } from '../../report/formats/audience.ts';
+import { labOf } from '../../report/formats/results.ts';
+import type { LabGrade } from '../../run/points.ts';
+import type { StoredSubmission } from '../directory.ts';
+import {
+  BarCell,
+  type ClassProps,
+  NumberCells,
+  NumberHeads,
+  Separated,
+  SubmissionLink,
+} from './elements.tsx';
+import { type Hours, hoursByLab } from './hours.ts';
+import {
+  type EarlierResults,
+  earlierSubmission,
+  labsOf,
+  percentOf,
+  remarkOf,
+} from './report-data.ts';
+import { histogram, pointsByLab } from './statistics.ts';
+
+export function Grades({
+  all,
+  before,
+}: ClassProps & { readonly before: readonly EarlierResults[] }) {
+  const labs = labsOf(all);
+  const heads = [
+    ...before.map(({ name }) => name),
+    before.length === 0 ? 'total' : 'now',
+    ...labs.map(({ id, points }) => `${id} of ${points}`),
+  ];
+  return (
+    <>
+      <h2 id="grades-title">Grades</h2>
+      <p>
+        Each submission has three texts: <b>student</b> to send right away, <b>after</b> to send
+        after the due date, and <b>staff</b> for you.
+      </p>
+      <p id="search" hidden>
+        <label>
+          Find students <input type="search" />
+        </label>
+      </p>
+      <div class="wide">
+        <table class="sorted" id="grades">
+          <thead>
+            <tr>
+              <th>student</th>
+              <NumberHeads names={heads} />
+              <th>texts</th>
+              <th>remark</th>
+            </tr>
+          </thead>
+          <tbody>
+            {all.map((one) => (
+              <GradeRow one={one} labs={labs} before={before} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </>
+  );
+}
+
+interface GradeRowProps {
+  readonly one: StoredSubmission;
+  readonly labs: readonly LabGrade[];
+  readonly before: readonly EarlierResults[];
+}
+
+function GradeRow({ one, labs, before }: GradeRowProps) {
+  const progress = before
+    .map((grading) => earlierSubmission(one, grading))
+    .map((earlier) => (earlier === undefined ? '' : `${percentOf(earlier)} %`));
+  return (
+    <tr>
+      <th scope="row">
+        <SubmissionLink to={one} />
+      </th>
+      <NumberCells values={progress} />
+      <BarCell percent={percentOf(one)} />
+      <NumberCells values={labs.map(({ id }) => labOf(one.results, id)?.earned ?? '')} />
+      <td class="texts">
+        <Separated by=" ">
+          {AUDIENCES.map((audience) => (
+            <SubmissionLink to={one} file={`${audience}.txt`}>
+              {audience}
+            </SubmissionLink>
+          ))}
+        </Separated>
+      </td>
+      <td class="remark">{remarkOf(one)}</td>
+    </tr>
+  );
+}
+
+export function Points({ all }: ClassProps) {
+  return (
+    <>
+      <h2 id="points">Points</h2>
+      <LabTable
+        heads={['points', 'mean', 'median', 'with all points']}
+        rows={pointsByLab(all).map((lab) => [lab.name, lab.points, lab.mean, lab.median, lab.full])}
+      />
+      <h3>Submissions by their share of all points</h3>
+      <table class="spread">
+        <tbody>
+          {histogram(all).map(({ name, count, percent }) => (
+            <tr>
+              <th scope="row">{name}</th>
+              <BarCell percent={percent} text={`${count}`} />
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </>
+  );
+}
+
+/** An anonymous table; nothing if no student wrote down any hours. */
+export function HoursTable({ hours }: { readonly hours: readonly Hours[] }) {
+  const labs = hoursByLab(hours);
+  if (labs.length === 0) return null;
+  return (
+    <>
+      <h3>Hours that students wrote into raft.ts</h3>
+      <LabTable
+        heads={['answers', 'median', 'middle half']}
+        rows={labs.map((one) => [one.lab, one.answers, one.median, one.middleHalf.join(' to ')])}
+      />
+    </>
+  );
+}
+
+interface LabTableProps {
+  readonly heads: readonly string[];
+  readonly rows: readonly (readonly [lab: string, ...values: (number | string)[]])[];
+}
+
+function LabTable({ heads, rows }: LabTableProps) {
+  return (
+    <table>
+      <thead>
+        <tr>
+          <th>lab</th>
+          <NumberHeads names={heads} />
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(([lab, ...values]) => (
+          <tr>
+            <th scope="row">{lab}</th>
+            <NumberCells values={values} />
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
