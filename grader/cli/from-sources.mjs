@@ -34,7 +34,12 @@ const built = current() ?? (await build().catch(cannotBuild));
 /** @type {typeof import('./raft-lab.ts')} */
 const { raftLab, run } =
   built === null
-    ? await import('tsx/esm/api').then(({ tsImport }) => tsImport('./raft-lab.ts', import.meta.url))
+    ? await import('tsx/esm/api').then(({ tsImport }) =>
+        tsImport('./raft-lab.ts', {
+          parentURL: import.meta.url,
+          tsconfig: join(ROOT, 'tsconfig.json'),
+        }),
+      )
     : await import(pathToFileURL(join(CACHE, built, 'raft-lab.mjs')).href);
 if (built !== null) process.env['RAFT_LAB_BUILT'] = join(CACHE, built);
 await run(raftLab());

@@ -1,3 +1,8 @@
+/**
+ * Reader tasks for a trace file given on the command line.
+ *
+ * A student may have sent the file. Its lines contain only changes, so a small file can describe gigabytes of states.
+ */
 import type { SpecSource } from '../conformance/spec-query.ts';
 import { isRecord } from '../trace/json.ts';
 import { LINES_MAX } from './jobs.ts';

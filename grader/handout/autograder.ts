@@ -4,7 +4,7 @@
  * It does not contain the reference, so code that escapes the sandbox cannot read the solution.
  */
 import { engineFiles, GRADING_PROGRAMS } from './engine.ts';
-import { type Files, unzipped, zipped } from './files.ts';
+import { type FileMap, unzipped, zipped } from './files.ts';
 import { kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
@@ -35,7 +35,7 @@ const COPIED = {
 const SECONDS_LEFT = 30;
 
 /** One build serves all archives of this process. */
-let built: Promise<Files> | null = null;
+let built: Promise<FileMap> | null = null;
 
 /** Returns the archive. The same options give the same bytes. */
 export async function autograderZip(options: AutograderOptions): Promise<Uint8Array> {
@@ -44,7 +44,7 @@ export async function autograderZip(options: AutograderOptions): Promise<Uint8Ar
 }
 
 /** Makes all files but the settings from the sources. */
-export async function autograderFiles(): Promise<Files> {
+export async function autograderFiles(): Promise<FileMap> {
   const command = 'grader/cli/entries/autograder-kit.ts';
   const scripts = ['grade', 'convert', 'replay'];
   const files = new Map([

@@ -7,7 +7,7 @@ import { builtName, OPTIONS } from '../grade/build.ts';
 import { KIT_FILE, thisKit } from '../grade/kit.ts';
 import { recordedStories, STORIES_FILE } from '../pages/recorded-stories.ts';
 import { buildViewerFile, VIEWER_FILES, viewerFileName } from '../pages/viewer-files.ts';
-import { below, type Files } from './files.ts';
+import { below, type FileMap } from './files.ts';
 import { KIT } from './kit-files.ts';
 import { licensesOf } from './licenses.ts';
 import { secretsAmong } from './secrets.ts';
@@ -38,7 +38,7 @@ export const ALL_PROGRAMS = [
 
 /** Built files, and the source files in them. */
 export interface Bundles {
-  readonly files: Files;
+  readonly files: FileMap;
   readonly inputs: readonly string[];
 }
 
@@ -56,7 +56,7 @@ export interface EngineParts {
  *
  * @throws Error if a file would contain a part of the kit that no student may get.
  */
-export async function engineFiles({ command, programs, more }: EngineParts): Promise<Files> {
+export async function engineFiles({ command, programs, more }: EngineParts): Promise<FileMap> {
   const bundles = await Promise.all([
     minified(command, { entryPoints: [command], outfile: `${ENGINE}/commands.mjs` }),
     ...programs.map((entry) =>

@@ -4,9 +4,9 @@ import { dirname, join, relative, sep } from 'node:path';
 import { unzipSync, type Zippable, zipSync } from 'fflate';
 
 /** The contents by their paths, which have `/` on every system. */
-export type Files = ReadonlyMap<string, string | Uint8Array>;
+export type FileMap = ReadonlyMap<string, string | Uint8Array>;
 
-export async function writeFiles(folder: string, files: Files): Promise<void> {
+export async function writeFiles(folder: string, files: FileMap): Promise<void> {
   for (const [name, content] of files) {
     const path = join(folder, name);
     await mkdir(dirname(path), { recursive: true });
@@ -16,7 +16,7 @@ export async function writeFiles(folder: string, files: Files): Promise<void> {
 }
 
 /** Reads all files of {@link filesOf}. */
-export async function readFiles(folder: string): Promise<Files> {
+export async function readFiles(folder: string): Promise<FileMap> {
   const files = new Map<string, Uint8Array>();
   for (const path of await filesOf(folder)) files.set(path, await readFile(join(folder, path)));
   return files;
@@ -33,12 +33,12 @@ export async function filesOf(folder: string): Promise<readonly string[]> {
 }
 
 /** The same files in a subfolder. */
-export function below(folder: string, files: Files): Files {
+export function below(folder: string, files: FileMap): FileMap {
   return new Map([...files].map(([path, content]) => [`${folder}/${path}`, content]));
 }
 
 /** Returns a zip archive. The same files give the same bytes. */
-export function zipped(files: Files): Uint8Array {
+export function zipped(files: FileMap): Uint8Array {
   const archive: Zippable = {};
   for (const [path, content] of files) {
     const mode = isProgram(content) ? 0o100755 : 0o100644;
@@ -49,7 +49,7 @@ export function zipped(files: Files): Uint8Array {
   return zipSync(archive, { mtime: new Date(1980, 0, 1) });
 }
 
-export function unzipped(archive: Uint8Array): Files {
+export function unzipped(archive: Uint8Array): FileMap {
   return new Map(Object.entries(unzipSync(archive)));
 }
 

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Files, filesOf } from './files.ts';
+import { type FileMap, filesOf } from './files.ts';
 
 /** The root of the kit. */
 export const KIT = fileURLToPath(new URL('../../', import.meta.url)).replace(/[\\/]$/, '');
@@ -12,7 +12,7 @@ export async function kitText(path: string): Promise<string> {
   return (await readFile(join(KIT, path), 'utf8')).replaceAll('\r\n', '\n');
 }
 
-export async function kitFiles(paths: readonly string[]): Promise<Files> {
+export async function kitFiles(paths: readonly string[]): Promise<FileMap> {
   const files = new Map<string, string | Uint8Array>();
   for (const path of paths) {
     files.set(path, await (path.endsWith('.png') ? readFile(join(KIT, path)) : kitText(path)));
@@ -21,7 +21,7 @@ export async function kitFiles(paths: readonly string[]): Promise<Files> {
 }
 
 /** The skeleton with the contract. */
-export async function kitSkeleton(): Promise<Files> {
+export async function kitSkeleton(): Promise<FileMap> {
   const names = await filesOf(join(KIT, 'skeleton'));
   const sources = names.filter((name) => name.endsWith('.ts') && !name.includes('.test'));
   return kitFiles(sources.map((name) => `skeleton/${name}`));

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { hashedRuns, syntaxRuns } from '../sandbox/code-fingerprint.ts';
-import { below, type Files, filesOf, unzipped } from './files.ts';
+import { below, type FileMap, filesOf, unzipped } from './files.ts';
 import { SECRET_FOLDERS } from './secrets.ts';
 
 export interface Leak {
@@ -46,7 +46,7 @@ export async function leaksIn(
 }
 
 /** Searches files, and the files in the zip archives among them. */
-export async function leaksAmong(files: Files, kit: string): Promise<readonly Leak[]> {
+export async function leaksAmong(files: FileMap, kit: string): Promise<readonly Leak[]> {
   const secrets = await secretsOf(kit);
   // A package has the same engine in several archives.
   const searched = new Map<string, readonly string[]>();
@@ -69,7 +69,7 @@ export async function leaksAmong(files: Files, kit: string): Promise<readonly Le
 }
 
 /** Unpacks compressed files. `name` is the path without `.gz`. */
-function* textsOf(files: Files): Generator<{ file: string; name: string; text: string }> {
+function* textsOf(files: FileMap): Generator<{ file: string; name: string; text: string }> {
   for (const [file, content] of files) {
     const bytes = Buffer.from(content);
     if (file.endsWith('.zip')) yield* textsOf(below(file, unzipped(bytes)));

@@ -5,7 +5,7 @@
 import { OPTIONS } from '../grade/build.ts';
 import { autograderFiles } from './autograder.ts';
 import { ALL_PROGRAMS, type Bundles, ENGINE, engineFiles, minified } from './engine.ts';
-import { below, type Files, zipped } from './files.ts';
+import { below, type FileMap, zipped } from './files.ts';
 import { referenceFingerprints } from './fingerprints.ts';
 import { kitFiles, kitSkeleton, kitText } from './kit-files.ts';
 import { PREBUILT } from './prebuilt.ts';
@@ -23,7 +23,7 @@ const INSTRUCTOR_PAGES = [
 ];
 
 /** Returns the content of `dist/`. It has the layout of a students' folder, so the same code runs in both. */
-export async function packageContent(): Promise<Files> {
+export async function packageContent(): Promise<FileMap> {
   // The documented modules are the library.
   const { entryPoints }: { readonly entryPoints: readonly string[] } = JSON.parse(
     await kitText('typedoc.json'),

@@ -5,7 +5,7 @@
  * folder needs no network.
  */
 import { COMMAND } from './engine.ts';
-import { type Files, jsonText } from './files.ts';
+import { type FileMap, jsonText } from './files.ts';
 import { kitText } from './kit-files.ts';
 import { LAUNCHER, launcher } from './launcher.ts';
 
@@ -39,7 +39,7 @@ export interface FolderPackage {
 }
 
 /** Returns package.json, the lock file, the package of the command, and Git's rule for line ends. */
-export async function packageFiles({ name, packages, scripts }: FolderPackage): Promise<Files> {
+export async function packageFiles({ name, packages, scripts }: FolderPackage): Promise<FileMap> {
   const kit: PackageFile = JSON.parse(await kitText('package.json'));
   const lock: LockFile = JSON.parse(await kitText('package-lock.json'));
   const { archive, locked } = await launcher();

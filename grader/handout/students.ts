@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { labs } from '../../labs/index.ts';
 import { subjectsText } from '../student-tests/test-subjects.ts';
 import { ALL_PROGRAMS, ENGINE, engineFiles } from './engine.ts';
-import { type Files, jsonText, unzipped, writeFiles } from './files.ts';
+import { type FileMap, jsonText, unzipped, writeFiles } from './files.ts';
 import { KIT, kitFiles, kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
@@ -61,7 +61,7 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
 }
 
 /** Makes the files of the students' folder from the sources. */
-export async function studentFiles({ lab2T }: HandoutOptions): Promise<Files> {
+export async function studentFiles({ lab2T }: HandoutOptions): Promise<FileMap> {
   const scripts = ['lab', 'grade', 'replay', ...(lab2T ? ['test-lab'] : [])];
   // TypeScript is for the student: `npx tsc --noEmit`, and the same version in every editor.
   const packages = ['esbuild', '@typescript/native'];
@@ -82,7 +82,7 @@ export async function studentFiles({ lab2T }: HandoutOptions): Promise<Files> {
   ]);
 }
 
-async function filesOfLab2T(): Promise<Files> {
+async function filesOfLab2T(): Promise<FileMap> {
   const { makeSubjects } = await import('../mutants/test-subjects.ts');
   return new Map([
     ...(await kitFiles([...COPIED_FOR_2T, OWN_SCENARIOS])),

@@ -4,7 +4,7 @@
  */
 import { posix } from 'node:path';
 import { temporaryFolder } from '../process/cleanup.ts';
-import { type Files, readFiles } from './files.ts';
+import { type FileMap, readFiles } from './files.ts';
 import { KIT } from './kit-files.ts';
 
 /** The declarations for `grader/index.ts` in the students' folder. */
@@ -21,7 +21,7 @@ export type * from './run/scenario.ts';
  * Returns the types for scenarios of lab 2T. Each file has the same path as in the kit, so the copied files of `labs/`
  * work with their imports unchanged.
  */
-export async function scenarioTypes(): Promise<Files> {
+export async function scenarioTypes(): Promise<FileMap> {
   const all = await declarations(['grader/run/scenario.ts', 'grader/checkers/property.ts']);
   const files = new Map<string, string | Uint8Array>([['grader/index.ts', SCENARIO_TYPES]]);
   for (const [path, text] of all) {
@@ -31,7 +31,7 @@ export async function scenarioTypes(): Promise<Files> {
 }
 
 /** Returns the `.d.ts` files of these modules, and of the modules that their declarations import. */
-export async function declarations(modules: readonly string[]): Promise<Files> {
+export async function declarations(modules: readonly string[]): Promise<FileMap> {
   const { execa } = await import('execa');
   const outDir = temporaryFolder();
   await execa({ cwd: KIT, preferLocal: true })`tsc --ignoreConfig --declaration

@@ -1,11 +1,11 @@
 /** The steps of runs, counted by the actions of the specification. */
 
-type Counts = Readonly<Record<string, number>>;
+type ActionCounts = Readonly<Record<string, number>>;
 
-export function actionLines(actions: Counts): readonly string[] {
+export function actionLines(actions: ActionCounts): readonly string[] {
   return ['Steps by the action that allows them:', ...countLines(actions)];
 }
 
-export function countLines(counts: Counts): readonly string[] {
+export function countLines(counts: ActionCounts): readonly string[] {
   return Object.entries(counts).map(([name, count]) => `  ${name}: ${count}`);
 }

@@ -32,22 +32,28 @@ export interface LabScreen {
 /** @param most - The number of lines that fit on the screen. */
 export function screenLines(screen: LabScreen, most: number, paint: Painter): readonly string[] {
   const { saved, failure, next, result } = screen;
-  const brief = briefLines(screen, paint);
+  const brief = briefLines(screen, BRIEF_LINES, paint);
   const parts = [next, [result]];
   const used = [saved, brief, ...parts].reduce((sum, part) => sum + part.length + 1, 0);
   const report = failure === null ? [] : fittingReport(failure, most - used, paint);
-  return [saved, brief, report, ...parts]
+  // If the report cannot get any shorter, the other failures make room.
+  const room = Math.max(1, brief.length - Math.max(0, used + report.length - most));
+  return [saved, briefLines(screen, room, paint), report, ...parts]
     .filter((part) => part.length > 0)
     .flatMap((part, at) => (at === 0 && part === saved ? part : ['', ...part]));
 }
 
-function briefLines({ others, unwritten, command }: LabScreen, paint: Painter): readonly string[] {
+function briefLines(
+  { others, unwritten, command }: LabScreen,
+  most: number,
+  paint: Painter,
+): readonly string[] {
   const lines = [
     ...others.flatMap((failure) => failureLines(failure, paint)),
     ...stubLines(unwritten),
   ];
-  if (lines.length <= BRIEF_LINES) return lines;
-  const shown = lines.slice(0, BRIEF_LINES - 1);
+  if (lines.length <= most) return lines;
+  const shown = lines.slice(0, most - 1);
   return [...shown, `… ${lines.length - shown.length} more lines. To see them: ${command}`];
 }
 

@@ -1,3 +1,4 @@
+/** The class-grading tasks for a reader (a sandboxed process): finding a Raft, and fingerprinting it. */
 import {
   type ErrorData,
   errorData,

@@ -59,20 +59,20 @@ type SendToGrader = (message: WorkerMessage | TracePiece) => void;
 /** Serves jobs until standard input ends. */
 export function serve(labs: readonly Lab[]): void {
   const reader = new FrameReader(null);
-  let stage: Promise<Stage> | null = null;
+  let context: Promise<WorkerContext> | null = null;
   process.stdin.on('end', () => process.exit());
   process.stdin.on('data', (piece: Buffer) => {
     for (const frame of reader.read(piece)) {
-      if (stage === null) stage = openStage(labs, frame as WorkerStart);
-      else void stage.then((opened) => answer(opened, frame as JobRequest | typeof NEXT_PIECE));
+      if (context === null) context = openContext(labs, frame as WorkerStart);
+      else void context.then((opened) => answer(opened, frame as JobRequest | typeof NEXT_PIECE));
     }
   });
 }
 
-async function openStage(
+async function openContext(
   labs: readonly Lab[],
   { rafts, specification, token }: WorkerStart,
-): Promise<Stage> {
+): Promise<WorkerContext> {
   const send: SendToGrader = (message) => writeFrame(REPORTS, frameOf(token, message));
   const { bundle, beside, sandbox } = rafts;
   const confined = sandbox !== 'none';
@@ -95,34 +95,36 @@ async function openStage(
   }
 }
 
-function answer(stage: Stage, request: JobRequest | typeof NEXT_PIECE): void {
+function answer(context: WorkerContext, request: JobRequest | typeof NEXT_PIECE): void {
   try {
     if ('kind' in request) {
-      stage.send({ kind: 'piece', text: stage.pieces.next().value ?? '' });
+      context.send({ kind: 'piece', text: context.pieces.next().value ?? '' });
       return;
     }
     const { job, announce } = request;
-    const alive = signsOfLife(stage.send);
-    stage.send(reportOn(stage, job, { alive, calling: announce ? announced(stage.send) : alive }));
+    const alive = signsOfLife(context.send);
+    context.send(
+      reportOn(context, job, { alive, calling: announce ? announced(context.send) : alive }),
+    );
   } catch (error) {
-    stage.send(faultOf(error));
+    context.send(faultOf(error));
   }
 }
 
-function reportOn(stage: Stage, job: RunJob, watch: Watch): JobReport {
+function reportOn(context: WorkerContext, job: RunJob, watch: Watch): JobReport {
   switch (job.kind) {
     case 'play':
-      return playJob(stage, job, watch.calling);
+      return playJob(context, job, watch.calling);
     case 'record':
-      return recordJob(stage, job, watch.calling);
+      return recordJob(context, job, watch.calling);
     case 'describe':
-      return describeJob(stage, job, watch);
+      return describeJob(context, job, watch);
     case 'explain':
-      return explainJob(stage, job, watch);
+      return explainJob(context, job, watch);
     case 'replay':
-      return replayJob(stage, job, watch.calling);
+      return replayJob(context, job, watch.calling);
     case 'search':
-      return searchJob(stage, job, watch);
+      return searchJob(context, job, watch);
   }
 }
 
@@ -159,7 +161,7 @@ interface Watch {
 }
 
 /** Shared by all runs of this worker. */
-interface Stage {
+interface WorkerContext {
   readonly labs: readonly Lab[];
   /** The submission, or the error that prevents loading it. */
   readonly subject: Subject | SubmissionError;
@@ -192,7 +194,10 @@ function mixedSubject(
 /** A job that plays one scenario with one seed. */
 type SeedJob = Exclude<RunJob, SearchJob | ReplayJob>;
 
-function judgedIn({ labs, specification }: Stage, { scenario: wanted }: SeedJob): JudgedScenario {
+function judgedIn(
+  { labs, specification }: WorkerContext,
+  { scenario: wanted }: SeedJob,
+): JudgedScenario {
   for (const lab of labs) {
     const scenario = lab.scenarios.find(({ id }) => id === wanted);
     if (scenario !== undefined) return judged(lab, scenario, specification);
@@ -200,43 +205,43 @@ function judgedIn({ labs, specification }: Stage, { scenario: wanted }: SeedJob)
   throw new Error(`no scenario ${wanted}`);
 }
 
-function playOne(stage: Stage, job: SeedJob, calling: Calling): RunResult {
+function playOne(context: WorkerContext, job: SeedJob, calling: Calling): RunResult {
   const { seed } = job;
-  const { subject } = stage;
+  const { subject } = context;
   if (subject instanceof SubmissionError)
     return resultWithoutRun(job, subject.verdict, subject.message);
   const record = job.kind !== 'play' || job.checkDeterminism;
-  return play({ ...judgedIn(stage, job), seed, subject, record, calling });
+  return play({ ...judgedIn(context, job), seed, subject, record, calling });
 }
 
-function playJob(stage: Stage, job: SeedJob, calling: Calling): JobReport {
-  const result = playOne(stage, job, calling);
-  const { subject } = stage;
+function playJob(context: WorkerContext, job: SeedJob, calling: Calling): JobReport {
+  const result = playOne(context, job, calling);
+  const { subject } = context;
   if (subject instanceof SubmissionError) return { kind: 'played', result };
   return { kind: 'played', result: checkDeterminism(result, subject, { calling }) };
 }
 
-function searchJob(stage: Stage, job: SearchJob, signals: Signals): SearchReport {
-  const { labs, subject } = stage;
+function searchJob(context: WorkerContext, job: SearchJob, signals: Signals): SearchReport {
+  const { labs, subject } = context;
   if (subject instanceof SubmissionError) {
     return searchReportOf(resultWithoutRun(job, subject.verdict, subject.message));
   }
-  stage.searching ??= new Searching(job, { labs, subject }, signals);
-  return stage.searching.do(job, signals);
+  context.searching ??= new Searching(job, { labs, subject }, signals);
+  return context.searching.do(job, signals);
 }
 
 /** Records a run. The pieces of its trace are made when the grader asks for them. */
-function recordJob(stage: Stage, job: SeedJob, calling: Calling): StreamedRun {
-  const result = playOne(stage, job, calling);
+function recordJob(context: WorkerContext, job: SeedJob, calling: Calling): StreamedRun {
+  const result = playOne(context, job, calling);
   const { recording } = result;
   const { run, events = [] } = recording ?? {};
-  stage.pieces = piecesOf(run === undefined ? [] : toLines(run, events, result));
+  context.pieces = piecesOf(run === undefined ? [] : toLines(run, events, result));
   return { kind: 'recorded', result: { ...result, recording: null } };
 }
 
 /** Plays a run without judging it, and compares it with the specification. */
 function explainJob(
-  { labs, subject, specification }: Stage,
+  { labs, subject, specification }: WorkerContext,
   job: SeedJob,
   { calling, alive }: Watch,
 ): JobReport {
@@ -259,7 +264,7 @@ function explainJob(
   return { kind: 'explained', result: { ...result, recording: null }, ...run, forbidden };
 }
 
-function replayJob({ subject }: Stage, job: ReplayJob, calling: Calling): JobReport {
+function replayJob({ subject }: WorkerContext, job: ReplayJob, calling: Calling): JobReport {
   if (subject instanceof SubmissionError) {
     return reportOf(job, resultWithoutRun(job, subject.verdict, subject.message));
   }
@@ -301,16 +306,16 @@ function shortTraceOf({ run, events, ended }: Recorded, alive: () => void): stri
 }
 
 function describeJob(
-  stage: Stage,
+  context: WorkerContext,
   job: Extract<RunJob, { kind: 'describe' }>,
   { calling, alive }: Watch,
 ): RunDescription {
-  const result = playOne(stage, job, calling);
+  const result = playOne(context, job, calling);
   const { recording } = result;
   const events = recording?.events ?? [];
   const hasTrace = recording !== null && events.length <= job.traceUpTo;
-  const { subject, specification } = stage;
-  const { scenario, properties } = judgedIn(stage, job);
+  const { subject, specification } = context;
+  const { scenario, properties } = judgedIn(context, job);
   const { steps, shorter } =
     subject instanceof SubmissionError
       ? { steps: [], shorter: null }
@@ -320,7 +325,7 @@ function describeJob(
       ? []
       : explained(specification(), shorter ?? recording, {
           broken: brokenRule(scenario, result),
-          labs: stage.labs,
+          labs: context.labs,
           alive,
         });
   return {

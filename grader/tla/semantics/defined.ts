@@ -4,19 +4,19 @@
  */
 import type { Complaint, Place } from '../error.ts';
 import type { Bound, Definition, Expr, ExprOf } from '../syntax/ast.ts';
-import type { Applied } from './resolve.ts';
+import type { Application } from './resolve.ts';
 import type { Binding, Scope } from './scope.ts';
 
 type Refuse = (complaint: Complaint) => void;
 
 /** The complaint about an undefined name. */
-export function notDefined({ prefix, name, at }: Applied): Complaint {
+export function notDefined({ prefix, name, at }: Application): Complaint {
   const whole = [...prefix.map((part) => part.name), name].join('!');
   return { at, message: `${whole} is not defined here` };
 }
 
 /** The complaint about a call with too many or too few arguments. */
-export function wrongCount({ name, args, at }: Applied, count: number): Complaint {
+export function wrongCount({ name, args, at }: Application, count: number): Complaint {
   const message = `${name} takes ${count} argument${count === 1 ? '' : 's'}, but gets ${args.length}`;
   return { at, message };
 }
@@ -117,7 +117,7 @@ class NameCheck {
     this.visit(body, inner);
   }
 
-  #applied(expr: Applied, scope: Scope): void {
+  #applied(expr: Application, scope: Scope): void {
     const binding = lookUp(expr, scope);
     if (binding === null) this.#refuse(notDefined(expr));
     const count = binding === null ? null : countOf(binding);
@@ -128,7 +128,7 @@ class NameCheck {
   }
 }
 
-function lookUp({ prefix, name }: Applied, scope: Scope): Binding | null {
+function lookUp({ prefix, name }: Application, scope: Scope): Binding | null {
   let inner = scope;
   for (const part of prefix) {
     const binding = inner.find(part.name);

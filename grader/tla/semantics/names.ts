@@ -18,12 +18,12 @@ import {
 import { notDefined, wrongCount } from './defined.ts';
 import { remembered } from './memo.ts';
 import { callRoutine } from './recursion.ts';
-import { type Applied, argumentOf, enter, resolve } from './resolve.ts';
+import { type Application, argumentOf, enter, resolve } from './resolve.ts';
 import type { Binding, Operator, Thunk } from './scope.ts';
 import { sharedCall } from './sharing.ts';
 
 /** Compiles a name, or an operator and its arguments. */
-export function named(compiler: Compiler, expr: Applied, env: Env): Code {
+export function named(compiler: Compiler, expr: Application, env: Env): Code {
   const binding = resolve(compiler, expr, env);
   const { args, at, name } = expr;
   if (binding === null) return compiler.refuse(notDefined(expr));
@@ -117,7 +117,7 @@ function thunk(compiler: Compiler, binding: Thunk, env: Env): Code {
 
 /** An application of an operator, and its context. */
 interface Use {
-  readonly expr: Applied;
+  readonly expr: Application;
   readonly env: Env;
 }
 

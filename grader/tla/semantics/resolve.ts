@@ -3,10 +3,10 @@ import type { Expr, ExprOf, Param } from '../syntax/ast.ts';
 import type { Compiler, Env } from './code.ts';
 import type { Binding, Operator, Scope, Thunk } from './scope.ts';
 
-export type Applied = ExprOf<'apply'>;
+export type Application = ExprOf<'apply'>;
 
 /** Returns the binding of a name with its prefix; `null` if it is unknown. */
-export function resolve(compiler: Compiler, expr: Applied, env: Env): Binding | null {
+export function resolve(compiler: Compiler, expr: Application, env: Env): Binding | null {
   let { scope } = env;
   for (const { name, args } of expr.prefix) {
     const binding = scope.find(name);
