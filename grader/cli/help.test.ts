@@ -5,17 +5,42 @@ import { paint } from './common/terminal.ts';
 import { raftLab as program } from './raft-lab.ts';
 import { raftLab } from './run.test-helper.ts';
 
+/** The part of docs/cli.md above the help texts. */
+const INTRODUCTION = `# Commands
+
+This page is for anyone who looks up a command or an option. It has the output of \`--help\` for every command.
+[Installation](install.md#what-works-from-the-package) says which commands need the clone.
+
+<!-- Generated. After a change to a help text, run: npx vitest run grader/cli/help.test.ts -u -->
+
+## Exit codes
+
+| code | meaning                                                                                          |
+| ---: | ------------------------------------------------------------------------------------------------ |
+|    0 | The command succeeded. If it grades or checks one Raft or model, everything passed.              |
+|    1 | Points were lost, a check failed, a comparison found a difference, or the disk is full.          |
+|    2 | The command line or an input file is wrong, or the installation is damaged.                      |
+|    3 | Only \`class grade\` and \`class regrade\`: some submissions could not be read, and have 0 points.   |
+
+Lost points do not change the exit code of \`class grade\`. There, 1 means that a bug in the kit left somebody without a
+grade. The line "NOT GRADED" names them.
+`;
+
 describe('raft-lab', () => {
-  it('has the help texts of help.txt, without options at most 26 lines', async () => {
-    const texts: string[] = [];
+  it('has the help texts of docs/cli.md', async () => {
+    const sections: string[] = [];
     for (const name of commandsOf(program()).keys()) {
-      const { code, text } = await raftLab(...name.split(' ').slice(2), '--help');
+      const words = name.split(' ').slice(2);
+      const { code, text } = await raftLab(...words, '--help');
       expect(code).toBe(0);
-      texts.push(`$ ${name} --help\n${text}`);
+      sections.push(`## ${words.join(' ') || 'Overview'}\n\n\`\`\`\n${text}\`\`\`\n`);
     }
-    await expect(texts.join('\n')).toMatchFileSnapshot('help.txt');
+    await expect([INTRODUCTION, ...sections].join('\n')).toMatchFileSnapshot('../../docs/cli.md');
+  });
+
+  it('without arguments prints its help, in at most 26 lines', async () => {
     const { code, text } = await raftLab();
-    expect(texts[0]).toBe(`$ npx raft-lab --help\n${text}`);
+    expect(text).toBe((await raftLab('--help')).text);
     expect(text.split('\n').length).toBeLessThanOrEqual(26);
     expect(code).toBe(0);
   });
