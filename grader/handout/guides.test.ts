@@ -29,3 +29,45 @@ describe('docs/instructor-guide.md', () => {
     expect(rows).toEqual(expected);
   });
 });
+
+describe('docs/limits.md', () => {
+  const lines = page('limits.md').split('\n');
+
+  // The start of a row, the file and name of its constant, and the row's unit in that of the constant.
+  it.each([
+    ['loop iterations and function calls in', 'sandbox/instrument', 'TICKS_PER_CALL_MAX', 1],
+    ['loop iterations and function calls by', 'sim/machine', 'TURNS_PER_RUN', 1],
+    ['messages of one server', 'sim/cluster', 'MESSAGES_PER_SECOND', 1],
+    ['levels of nesting', 'sandbox/refused', 'DEEPEST', 1],
+    ['values in', 'sandbox/refused', 'VALUES_MAX', 1],
+    ["characters in a handler's", 'sandbox/refused', 'TEXT_MAX', 1],
+    ['trace of a run', 'grade/verify-pass', 'TRACE_MAX', 1e6],
+    ['processor time for one handler', 'grade/worker-process', 'SILENT_MS', 1e3],
+    ['processor time for one run', 'grade/worker-process', 'RUN_MS', 1e3],
+    ['heap of a worker', 'grade/pool', 'MEMORY_MB', 1],
+    ['memory of a worker', 'grade/worker-process', 'BESIDE_HEAP_MB', 1],
+    ['killed runs', 'grade/kill-limit', 'KILLS_MAX', 1],
+    ['one source file', 'sandbox/source', 'FILE_MAX', 1024],
+    ['levels of nested brackets', 'sandbox/source', 'NESTING_MAX', 1],
+    ['the bundled code', 'sandbox/bundle', 'OUTPUT_MAX', 1e6],
+    ['processor time for reading', 'grade/reader-process', 'PROCESSOR_MS', 1e3],
+    ['memory for reading', 'grade/reader-process', 'MEMORY_MB', 1],
+    ['one archive', 'class/intake/archives', 'BYTES_MAX', 1e6],
+    ['entries in a zip', 'class/intake/archives', 'ENTRIES_MAX', 1],
+    ['files and archives', 'class/intake/open-submission', 'SUPPLY_MAX', 1e6],
+    ['code of a Raft', 'class/intake/imported-files', 'CODE_MAX', 1e6],
+    ['files and folders', 'class/intake/handed-in', 'FILES_MAX', 1],
+    ['attempts', 'class/intake/attempts', 'ATTEMPTS_MAX', 1],
+    ['members of a group', 'class/intake/list-match', 'GROUP_MAX', 1],
+    ['states of one cluster', 'explore/worlds', 'STATES_MAX', 1],
+    ['one value in the store', 'cluster/api', 'VALUE_MAX', 1e6],
+  ])('has the value of the source for: %s', (row, file, name, unit) => {
+    const source = readFileSync(join(KIT, `grader/${file}.ts`), 'utf8');
+    const [, product = ''] = new RegExp(`const ${name} = ([\\d_ *]+);`).exec(source) ?? [];
+    const constant = product
+      .split('*')
+      .reduce((all, factor) => all * Number(factor.replaceAll('_', '')), 1);
+    const [, , cell = ''] = lines.find((line) => line.startsWith(`| ${row}`))?.split('|') ?? [];
+    expect(Number.parseInt(cell.replaceAll(',', ''), 10) * unit).toBe(constant);
+  });
+});

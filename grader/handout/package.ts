@@ -12,14 +12,26 @@ import { PREBUILT } from './prebuilt.ts';
 import { STUDENT_PAGES, studentFiles } from './students.ts';
 import { declarations } from './types.ts';
 
-/** The guides that the help of the instructors' commands refers to. */
+/** The guides that the help of the instructors' commands refers to, and their look-up pages. */
 const INSTRUCTOR_PAGES = [
+  'docs/autograders.md',
+  'docs/class-options.md',
+  'docs/cli.md',
+  'docs/gradebooks.md',
   'docs/grading-formats.md',
+  'docs/handing-out.md',
   'docs/install.md',
   'docs/instructor-guide.md',
+  'docs/late-days.md',
   'docs/library.md',
+  'docs/limits.md',
+  'docs/performance.md',
+  'docs/regrading.md',
+  'docs/results-folder.md',
   'docs/sandbox.md',
   'docs/scaling.md',
+  'docs/scoring.md',
+  'docs/submissions.md',
 ];
 
 /** Returns the content of `dist/`. It has the layout of a students' folder, so the same code runs in both. */

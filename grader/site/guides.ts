@@ -35,6 +35,15 @@ const TEACHING: Guides = {
   files: [
     'docs/instructor-guide.md',
     'docs/course',
+    'docs/handing-out.md',
+    'docs/scoring.md',
+    'docs/submissions.md',
+    'docs/class-options.md',
+    'docs/results-folder.md',
+    'docs/gradebooks.md',
+    'docs/late-days.md',
+    'docs/regrading.md',
+    'docs/autograders.md',
     'docs/grading-formats.md',
     'docs/sandbox.md',
     'docs/scaling.md',
@@ -44,7 +53,15 @@ const TEACHING: Guides = {
 const KIT_ITSELF: Guides = {
   title: 'The kit',
   path: 'kit',
-  files: ['README.md', 'docs/architecture.md', 'docs/contributing.md', 'docs/mutants.md'],
+  files: [
+    'README.md',
+    'docs/cli.md',
+    'docs/performance.md',
+    'docs/limits.md',
+    'docs/architecture.md',
+    'docs/contributing.md',
+    'docs/mutants.md',
+  ],
 };
 
 const DECISIONS: Guides = { title: 'Decisions', path: 'decisions', files: ['docs/decisions'] };
