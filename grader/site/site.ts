@@ -22,9 +22,9 @@ import { themeFor } from './theme.ts';
 const SCRIPTS = {
   site: 'site.ts',
   colours: 'colours.ts',
-  recorder: 'recorder.tsx',
+  recorder: 'recorder/recorder.tsx',
   player: 'playground/site-player.tsx',
-  worker: 'playground-worker.ts',
+  worker: 'playground/playground-worker.ts',
 };
 /** The languages in the code blocks of the kit. */
 const LANGUAGES = ['bash', 'css', 'html', 'json', 'jsonl', 'sh', 'ts', 'tsx', 'yaml'];
