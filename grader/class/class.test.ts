@@ -222,11 +222,6 @@ describe('a grading refuses', () => {
     expect(text).toContain('number of seeds (1 → chosen by each scenario)');
   });
 
-  it('to resume with another version of the kit, and says how to go on', async () => {
-    const text = await begin({ resume: true, kit: { version: '2', hash: 'other', node: 'v1' } });
-    expect(text).toMatch(/was graded with version 1 of the kit\. .* class regrade /);
-  });
-
   it('to resume after a submission changed', async () => {
     const changed = writeBroken();
     const out = await graded({ folder: changed });

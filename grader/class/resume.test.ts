@@ -29,6 +29,8 @@ it('a resumed grading grades only the missing submissions, and gives the same fi
   rmSync(join(out, 'grades.csv'));
   expect(await gradeClass({ ...grading, resume: true })).toMatchObject({ graded: 1, before: 1 });
   expect(filesOf(out)).toEqual(whole);
+  const newer = gradeClass({ ...grading, resume: true, kit: { ...grading.kit, version: '2' } });
+  await expect(newer).rejects.toThrow(/was graded with version 1 of the kit\. .* class regrade /);
 });
 
 /** The moment to kill a grading: some milliseconds after some lines of output. */

@@ -59,7 +59,7 @@ export async function buildProgram(entry: string): Promise<string> {
   throw new InstallationError(`${beside} is missing. ${REINSTALL}`);
 }
 
-/** The name of the built file in a handout: `grader-cli-worker.mjs` for `grader/cli/entries/worker.ts`. */
+/** The name of the built file in a handout: `grader-cli-entries-worker.mjs` for `grader/cli/entries/worker.ts`. */
 export function builtName(entry: string): string {
   return entry.replaceAll('/', '-').replace(/\.ts$/, '.mjs');
 }

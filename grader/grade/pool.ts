@@ -16,7 +16,7 @@ import { WorkerProcess } from './worker-process.ts';
 
 /** The default heap limit of a process, in megabytes. No scenario needs that much. */
 const MEMORY_MB = 1_024;
-/** The default processor time for all jobs together, in milliseconds. The reference needs 16 s for all labs. */
+/** The default processor time for all jobs together, in milliseconds. */
 const PROCESSOR_MS = 900_000;
 
 export interface PoolOptions {

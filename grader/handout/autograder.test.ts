@@ -134,16 +134,17 @@ describe('the archive', () => {
     expect(JSON.parse(gunzipSync(packed).toString())).toEqual(await specSource());
   });
 
-  it('needs one package', () => {
+  it('downloads one package', () => {
     const { dependencies } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'));
-    expect(Object.keys(dependencies)).toEqual(['esbuild']);
+    const own = 'file:grader/engine/raft-lab.tgz';
+    expect(dependencies).toEqual({ esbuild: expect.any(String), 'raft-lab': own });
   });
 
   it('has workers that need no other file, because the sandbox hides all others', () => {
     const engine = (name: string): string =>
       readFileSync(join(source, 'grader/engine', name), 'utf8');
-    expect(engine('raft-lab.mjs')).toContain('"esbuild"');
-    expect(engine('grader-cli-worker.mjs')).not.toContain('"esbuild"');
+    expect(engine('commands.mjs')).toContain('"esbuild"');
+    expect(engine('grader-cli-entries-worker.mjs')).not.toContain('"esbuild"');
   });
 
   it.runIf(TEST_ALL)('is the same each time, and its programs are executable', async () => {

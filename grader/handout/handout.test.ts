@@ -96,7 +96,7 @@ describe("the students' folder", () => {
   });
 
   it('has workers that need no other file', () => {
-    for (const name of ['grader-cli-worker.mjs', 'grader-student-tests-worker.mjs']) {
+    for (const name of ['grader-cli-entries-worker.mjs', 'grader-student-tests-worker.mjs']) {
       expect(text(`grader/engine/${name}`)).not.toContain('"esbuild"');
     }
   });
