@@ -20,7 +20,7 @@ export async function openPage(
   options: BrowserContextOptions = {},
 ): Promise<Page> {
   const page = await browser.newPage(options);
-  page.setDefaultTimeout(600_000);
+  page.setDefaultTimeout(240_000);
   return page;
 }
 

@@ -65,8 +65,8 @@ async function measureEngine(): Promise<void> {
   await writeFile(submission, JSON.stringify(bundled));
   print(['Measuring. Each figure is the median of several rounds.', '']);
   await execa(process.execPath, [script, submission], { stdio: 'inherit' });
-  const engine = await buildProgram('grader/cli/bench/pace.ts');
-  for await (const line of measureLevels(engine, bundled)) print([line]);
+  const program = await buildProgram('grader/cli/bench/pace.ts');
+  for await (const line of measureLevels(program, bundled)) print([line]);
 }
 
 async function measureWrites(): Promise<void> {

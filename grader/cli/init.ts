@@ -1,12 +1,13 @@
 /** `raft-lab init` and `raft-lab kit students`: write the students' folder. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../handout/prebuilt.ts';
+import { TESTING_LAB } from '../student-tests/scenarios.ts';
 import { needsClone } from './common/clone-only.ts';
 import { print } from './common/terminal.ts';
 
 const withOption = () =>
   new Option('--with <lab>', 'add lab 2T, which contains right Rafts as minified code').choices([
-    '2T',
+    TESTING_LAB,
   ] as const);
 
 const updateOption = () =>
@@ -48,7 +49,7 @@ Examples:
 
 async function makeStudentsFolder(
   out: string,
-  options: { readonly with?: '2T'; readonly update?: true },
+  options: { readonly with?: string; readonly update?: true },
 ): Promise<void> {
   const { hasLab2T, writeStudentsFolder } = await import('../handout/students.ts');
   const { checkNewFolder, checkStudentsFolder } = await import('./common/files.ts');

@@ -1,6 +1,7 @@
 /** `raft-lab lab`: plays the scenarios of a lab on a student's Raft. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../handout/prebuilt.ts';
+import { TESTING_LAB } from '../student-tests/scenarios.ts';
 import { UsageError } from './command-line.ts';
 import { needsClone } from './common/clone-only.ts';
 import { jobsOption } from './common/options.ts';
@@ -46,7 +47,7 @@ Examples:
   npx raft-lab lab 2T --test T.2 --raft any-log-wins`,
     )
     .action(async (id, { file, subjects, raft, jobs, ui, ...options }, command) => {
-      const is2T = id?.toUpperCase() === '2T';
+      const is2T = id?.toUpperCase() === TESTING_LAB;
       const wrong = (is2T ? NOT_2T : ONLY_2T).find(
         (name) => command.getOptionValueSource(name) === 'cli',
       );

@@ -54,7 +54,7 @@ describe('docs/limits.md', () => {
     ['memory for reading', 'grade/reader-process', 'MEMORY_MB', 1],
     ['one archive', 'class/intake/archives', 'BYTES_MAX', 1e6],
     ['entries in a zip', 'class/intake/archives', 'ENTRIES_MAX', 1],
-    ['files and archives', 'class/intake/open-submission', 'SUPPLY_MAX', 1e6],
+    ['files and archives', 'class/intake/open-submission', 'PROVIDED_MAX', 1e6],
     ['code of a Raft', 'class/intake/imported-files', 'CODE_MAX', 1e6],
     ['files and folders', 'class/intake/handed-in', 'FILES_MAX', 1],
     ['attempts', 'class/intake/attempts', 'ATTEMPTS_MAX', 1],

@@ -38,5 +38,5 @@ it.each([
   else grader.kill(signal);
   // The output ends when the last process has ended that can write to it.
   if (grader.stdout !== null) await text(grader.stdout);
-  await vi.waitFor(() => expect(existsSync(folder)).toBe(false), 3_600_000);
+  await vi.waitFor(() => expect(existsSync(folder)).toBe(false), 240_000);
 });

@@ -22,7 +22,7 @@ const FRAME_MAX = 32_000_000;
  */
 export const READY = Buffer.from('!');
 
-/** The pipe holds something that the engine did not write. */
+/** The pipe holds something that the worker did not write. */
 class ForeignFrame extends Error {}
 
 /** A random token, in hexadecimal. */

@@ -7,7 +7,7 @@ import {
   type ProjectReflection,
 } from 'typedoc';
 import { KIT, kitText } from '../handout/kit-files.ts';
-import type { BookPage } from './page.ts';
+import type { SitePage } from './page.ts';
 
 /** A link or a picture with a relative path. */
 const LINK = /(!?)\[([^\]]*)\]\((?!https?:)([^)#\s]+)(?:#([^)\s]+))?\)/g;
@@ -17,9 +17,9 @@ const PAGE_BOOST = 10;
 
 export async function addDocuments(
   project: ProjectReflection,
-  pages: readonly BookPage[],
-): Promise<ReadonlyMap<DocumentReflection, BookPage>> {
-  const documents = new Map<DocumentReflection, BookPage>();
+  pages: readonly SitePage[],
+): Promise<ReadonlyMap<DocumentReflection, SitePage>> {
+  const documents = new Map<DocumentReflection, SitePage>();
   for (const page of pages) {
     const document = new DocumentReflection(page.title, project, [], {});
     const path = 'source' in page ? normalizePath(join(KIT, page.source)) : undefined;

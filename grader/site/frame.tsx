@@ -1,6 +1,6 @@
 /** The frame around the content of each page: header, search, navigation. */
 import { createHash } from 'node:crypto';
-import type { BookPart, PageHead } from './page.ts';
+import type { PageHead, SitePart } from './page.ts';
 
 /** The rendered content of a page. */
 export interface FramedPage {
@@ -16,7 +16,7 @@ interface FrameProps extends FramedPage {
   /** The URL relative to the site's root, without `.html`. */
   readonly path: string;
   readonly toRoot: string;
-  readonly parts: readonly BookPart<PageHead>[];
+  readonly parts: readonly SitePart<PageHead>[];
 }
 
 export const SITE_NAME = 'Raft, rule by rule';
@@ -86,7 +86,7 @@ function Part({
   path,
   toRoot,
 }: {
-  readonly part: BookPart<PageHead>;
+  readonly part: SitePart<PageHead>;
   readonly path: string;
   readonly toRoot: string;
 }) {

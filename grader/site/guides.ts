@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { labs } from '../../labs/index.ts';
 import { KIT, kitText } from '../handout/kit-files.ts';
-import type { BookPart, MarkdownPage } from './page.ts';
+import type { MarkdownPage, SitePart } from './page.ts';
 
 /** The users of a site. Students get no part of the solution. */
 export type SiteAudience = 'everybody' | 'students';
@@ -66,12 +66,12 @@ const KIT_ITSELF: Guides = {
 
 const DECISIONS: Guides = { title: 'Decisions', path: 'decisions', files: ['docs/decisions'] };
 
-export function guidesFor(audience: SiteAudience): Promise<readonly BookPart[]> {
+export function guidesFor(audience: SiteAudience): Promise<readonly SitePart[]> {
   const guides = audience === 'students' ? [LABS] : [LABS, TEACHING, KIT_ITSELF, DECISIONS];
   return Promise.all(guides.map(partOf));
 }
 
-async function partOf({ title, path, files }: Guides): Promise<BookPart> {
+async function partOf({ title, path, files }: Guides): Promise<SitePart> {
   const sources = (await Promise.all(files.map(markdownIn))).flat();
   return { title, pages: await Promise.all(sources.map((source) => markdownPage(path, source))) };
 }

@@ -1,7 +1,7 @@
 /** The pages of the site, before they are rendered. */
 import type { VNode } from 'preact';
 
-export type BookPage = MarkdownPage | MadePage;
+export type SitePage = MarkdownPage | MadePage;
 
 /** A page in the navigation. */
 export interface PageHead {
@@ -34,7 +34,7 @@ export interface PageTools {
 }
 
 /** A part of the navigation. */
-export interface BookPart<Page extends PageHead = BookPage> {
+export interface SitePart<Page extends PageHead = SitePage> {
   readonly title: string;
   readonly pages: readonly Page[];
 }

@@ -1,10 +1,10 @@
 /** The addresses of the site's pages. */
 import { type Application, type Reflection, StructureRouter } from 'typedoc';
-import type { BookPage } from './page.ts';
+import type { SitePage } from './page.ts';
 
 /** Returns a router that puts the pages of the site at their paths, and the API into `api/`. */
 export function routerFor(
-  documents: ReadonlyMap<Reflection, BookPage>,
+  documents: ReadonlyMap<Reflection, SitePage>,
 ): new (
   application: Application,
 ) => StructureRouter {

@@ -14,7 +14,7 @@ import { KIT } from '../handout/kit-files.ts';
 import { buildViewerScript } from '../pages/viewer-files.ts';
 import { addDocuments } from './documents.ts';
 import { SITE_NAME } from './frame.tsx';
-import type { BookPart, MadePage } from './page.ts';
+import type { MadePage, SitePart } from './page.ts';
 import { routerFor } from './router.ts';
 import { themeFor } from './theme.ts';
 
@@ -29,15 +29,15 @@ const SCRIPTS = {
 /** The languages in the code blocks of the kit. */
 const LANGUAGES = ['bash', 'css', 'html', 'json', 'jsonl', 'sh', 'ts', 'tsx', 'yaml'];
 
-export interface Book {
+export interface SiteContent {
   readonly home: MadePage;
-  readonly parts: readonly BookPart[];
+  readonly parts: readonly SitePart[];
   /** True if the site includes the API reference, which takes several seconds to build. */
   readonly hasApi: boolean;
 }
 
 /** @throws Error if TypeDoc warns, for example about a link to a heading that does not exist. */
-export async function buildSite(out: string, { home, parts, hasApi }: Book): Promise<void> {
+export async function buildSite(out: string, { home, parts, hasApi }: SiteContent): Promise<void> {
   const app = await Application.bootstrap(
     {
       ...(hasApi ? { options: join(KIT, 'typedoc.json') } : { entryPoints: [] }),

@@ -6,7 +6,7 @@ import { readWeakenings } from '../tla/tlc/models.ts';
 import { type Definitions, definitionsIn } from '../viewer/spec/definitions.ts';
 import { flightOfCounterexample, SPEC } from './counterexample.ts';
 import { markdownPage } from './guides.ts';
-import type { BookPart, MadePage } from './page.ts';
+import type { MadePage, SitePart } from './page.ts';
 import { writeRecording } from './recordings.ts';
 import { counterexampleFor } from './weakenings.ts';
 import { type WeakeningCard, withoutPage } from './without-page.tsx';
@@ -30,7 +30,7 @@ export async function specification(
   out: string,
   onProgress: (text: string) => void,
   limit?: number,
-): Promise<BookPart> {
+): Promise<SitePart> {
   const weakenings = (await readWeakenings(SPEC)).slice(0, limit);
   const modules = await Promise.all(MODULES.map(moduleOf));
   const definitions = definitionsIn(modules.map(({ text }) => text).join('\n'));

@@ -7,11 +7,11 @@ import { bundle } from '../sandbox/bundle.ts';
 import type { SitePlay } from '../viewer/playground/site-player.tsx';
 import type { RecordedStory } from '../viewer/stories/record.ts';
 import type { SiteAudience } from './guides.ts';
-import type { BookPart, MadePage } from './page.ts';
+import type { MadePage, SitePart } from './page.ts';
 import { viewerPage } from './viewer-page.ts';
 
 /** Builds the pages and writes the playground into the site. The students' playground includes no Raft code. */
-export async function storiesFor(audience: SiteAudience, out: string): Promise<BookPart> {
+export async function storiesFor(audience: SiteAudience, out: string): Promise<SitePart> {
   const stories: readonly RecordedStory[] = JSON.parse(await recordedStories());
   const code = audience === 'students' ? null : await bundle(join(KIT, 'reference'));
   await mkdir(join(out, 'assets'), { recursive: true });

@@ -9,19 +9,19 @@ import {
   type Renderer,
 } from 'typedoc';
 import { Frame, type FramedPage } from './frame.tsx';
-import type { BookPage, BookPart, MadePage, PageHead } from './page.ts';
+import type { MadePage, PageHead, SitePage, SitePart } from './page.ts';
 
-export interface BookToRender {
+export interface SiteToRender {
   readonly home: MadePage;
-  readonly parts: readonly BookPart[];
-  readonly documents: ReadonlyMap<Reflection, BookPage>;
+  readonly parts: readonly SitePart[];
+  readonly documents: ReadonlyMap<Reflection, SitePage>;
 }
 
 export function themeFor({
   home,
   parts,
   documents,
-}: BookToRender): new (
+}: SiteToRender): new (
   renderer: Renderer,
 ) => DefaultTheme {
   return class extends DefaultTheme {
@@ -39,7 +39,7 @@ export function themeFor({
     }
 
     /** The modules of the kit that other code uses. */
-    #api({ children = [] }: ProjectReflection): readonly BookPart<PageHead>[] {
+    #api({ children = [] }: ProjectReflection): readonly SitePart<PageHead>[] {
       if (children.length === 0) return [];
       const modules = children.map((module) => {
         return { title: module.name, path: this.router.getFullUrl(module).replace(/\.html$/, '') };

@@ -1,5 +1,5 @@
 /**
- * Runs a student's scenarios on every Raft of a subjects.
+ * Runs a student's scenarios on every test subject.
  *
  * A scenario that throws or does not end is set aside and counts for nothing. The number of threads affects neither
  * which scenarios are set aside nor which Raft the report names.
@@ -58,13 +58,13 @@ export interface TestRun {
   readonly rafts: readonly TestedSubject[];
 }
 
-/** A Raft of the subjects and the scenarios that reject it, excluding scenarios that were set aside. */
+/** A test subject and the scenarios that reject it, excluding scenarios that were set aside. */
 export interface TestedSubject {
   readonly raft: TestSubject;
   readonly rejections: readonly Rejection[];
 }
 
-/** The default `silentMs`: a hundred times longer than any handler in the subjects takes. */
+/** The default `silentMs`: a hundred times longer than any handler of a test subject takes. */
 const SILENT_MS = 20_000;
 /** The number of times that the watchdog checks the thread within `silentMs`. */
 const LOOKS = 20;

@@ -1,6 +1,9 @@
 /** Checks a student's file of scenarios before anything is played. */
 import type { Scenario } from '../run/scenario.ts';
 
+/** The id of the lab in which students write scenarios. It is no `Lab`, because it has no scenarios of its own. */
+export const TESTING_LAB = '2T';
+
 /** The maximum number of seeds per scenario. More seeds take longer and show nothing new. */
 const SEEDS_MAX = 20;
 

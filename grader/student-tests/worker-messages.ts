@@ -8,7 +8,7 @@ export interface WorkerData {
   readonly tests: string;
   /** The file from which `tests` was built. Errors name its lines. */
   readonly source: string;
-  /** The code of every Raft of the subjects. */
+  /** The code of every test subject. */
   readonly bundles: readonly Bundle[];
   /** A 32-bit count of handler calls, which the watchdog reads. */
   readonly beacon: SharedArrayBuffer;

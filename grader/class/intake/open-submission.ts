@@ -111,7 +111,7 @@ export const NOTHING = 'nothing handed in';
 const TOO_MUCH = 'files that take too long to read';
 
 /** The maximum size of all files that a reader gets, in bytes. They are copied to the temporary folder. */
-const SUPPLY_MAX = 400_000_000;
+const PROVIDED_MAX = 400_000_000;
 
 /** Returns a function that copies a file into the folder. The copy is named after the file's index. */
 function providerOf(files: readonly HandedInFile[], folder: string): FileProvider {
@@ -122,8 +122,8 @@ function providerOf(files: readonly HandedInFile[], folder: string): FileProvide
     const to = join(folder, `${at}`);
     try {
       bytes += file.size;
-      if (bytes > SUPPLY_MAX) {
-        const text = `the files are larger than ${SUPPLY_MAX / 1e6} MB. Hand in only your Raft.`;
+      if (bytes > PROVIDED_MAX) {
+        const text = `the files are larger than ${PROVIDED_MAX / 1e6} MB. Hand in only your Raft.`;
         throw new UnreadableError('files that are too large', text);
       }
       if (file.place === undefined) await writeFile(to, await file.read());

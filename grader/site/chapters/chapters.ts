@@ -6,7 +6,7 @@ import { KIT, kitText } from '../../handout/kit-files.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
 import { kept } from '../kept.ts';
-import type { BookPart } from '../page.ts';
+import type { SitePart } from '../page.ts';
 import { writeRecording } from '../recordings.ts';
 import { chapterPage, type PublishedRun, type Without } from './chapter-page.tsx';
 import { flightOfMutant, lossOf, type MutantRun, runOf } from './runs.ts';
@@ -33,7 +33,7 @@ export async function reference(
   out: string,
   onProgress: (text: string) => void,
   limit?: number,
-): Promise<BookPart> {
+): Promise<SitePart> {
   const texts = await readReference();
   const specification = definitionsIn(await kitText('spec/Raft.tla'));
   const hash = await sourceHash(ENGINE);

@@ -1,7 +1,7 @@
 /**
  * The lanes of the servers: their roles and terms, and the messages between them.
  *
- * Only the visible part is drawn. Screen users get the same information from the step text and the server table.
+ * Only the visible part is drawn. Screen readers get the same information from the step text and the server table.
  */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { nameOf } from '../../trace/server-name.ts';
