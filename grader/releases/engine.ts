@@ -1,5 +1,5 @@
 /**
- * The functions of `grader/index.ts` in version 0.1.0 that need Node.js. New code uses the library.
+ * The functions of `grader/index.ts` in version 0.1.0 that need Node.js. They work in a clone; new code uses the library.
  *
  * Browsers load `grader/index.ts`, too. So these functions load their code only when they are called.
  */
@@ -53,7 +53,7 @@ export function serve(labs: readonly Lab[]): void {
 }
 
 function inNode(): Promise<{ load: typeof loadSubmission; serve: typeof serve }> {
-  // Bundlers do not follow a path in a variable.
-  const path = './engine-in-node.ts';
+  // Bundlers do not follow a computed path. A minifier would put a plain constant back into the import.
+  const path = ['./engine-in-node', 'ts'].join('.');
   return import(/* @vite-ignore */ path);
 }

@@ -15,7 +15,7 @@ import { readSchedule } from '../../explore/file.ts';
 const root = mkdtempSync(join(tmpdir(), 'raft-lab-play-'));
 const folder = join(root, 'reference');
 for (const part of ['reference', 'skeleton/contract']) {
-  cpSync(fileURLToPath(new URL(`../../${part}`, import.meta.url)), join(root, part), {
+  cpSync(fileURLToPath(new URL(`../../../${part}`, import.meta.url)), join(root, part), {
     recursive: true,
   });
 }
