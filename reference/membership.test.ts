@@ -250,6 +250,12 @@ describe('§4.2.2, removing the leader', () => {
     expect(raft.electionTimeout(two.state, world(4)).effects).toEqual([]);
   });
 
+  it('a restarted server whose addition and removal both look uncommitted starts an election', () => {
+    const restarted = server({ currentTerm: 2, log: [config(1, 'ab'), config(2, 'b')] });
+    const step = raft.electionTimeout(restarted, { ...world(2), servers: [] });
+    expect(receivers(step.effects, 'RequestVoteRequest')).toEqual(['b']);
+  });
+
   it('a removed leader does not wait until entries after its removal are committed', () => {
     const { state } = raft.clientRequest(leaving, 'x', world(4));
     const one = acknowledged(state, 'b', 4, 4).state;

@@ -8,7 +8,13 @@
  * Responses: a server responds exactly once to each command or configuration change. It either rejects the request or
  * accepts it with the new entry's index and term. It sends no other responses to clients.
  */
-import type { Effect, ServerId, ServerState, TimerName } from '../../skeleton/contract/index.ts';
+import type {
+  Effect,
+  LogEntry,
+  ServerId,
+  ServerState,
+  TimerName,
+} from '../../skeleton/contract/index.ts';
 import { entriesBetween, lastIndex } from '../trace/log.ts';
 import type { ServerIdentity } from './server.ts';
 
@@ -55,11 +61,13 @@ function timerOf(s: ServerState, identity: ServerIdentity): TimerName | null {
 /** `Belongs(i, s)` */
 function belongs(s: ServerState, { id, firstServers }: ServerIdentity): boolean {
   const first = s.snapshot?.servers ?? firstServers;
-  const upTo = (index: number): readonly ServerId[] => {
-    const entry = entriesBetween(s, 1, index).findLast(({ payload }) => payload.kind === 'config');
-    return entry?.payload.kind === 'config' ? entry.payload.servers : first;
-  };
-  return upTo(lastIndex(s)).includes(id) || upTo(s.commitIndex).includes(id);
+  const committed = entriesBetween(s, 1, s.commitIndex).flatMap(serversIn).at(-1) ?? first;
+  const uncommitted = entriesBetween(s, s.commitIndex + 1).flatMap(serversIn);
+  return [committed, ...uncommitted].some((servers) => servers.includes(id));
+}
+
+function serversIn({ payload }: LogEntry): (readonly ServerId[])[] {
+  return payload.kind === 'config' ? [payload.servers] : [];
 }
 
 /** The kind of entry that a client requests. */

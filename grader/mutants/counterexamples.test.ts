@@ -72,6 +72,7 @@ const twins: Readonly<Record<string, string>> = {
   LosesACommittedChange: 'changes-before-its-own-entry',
   UsesTheCommittedServers: 'commits-by-the-committed-configuration',
   UsesTheFirstServers: 'knows-the-first-servers-only',
+  ForgetsThatItWasAdded: 'restarted-newcomer-forgets-that-it-was-added',
   AppliesWhatWasSent: 'counts-what-was-sent',
 };
 

@@ -11,6 +11,7 @@ import { specified } from '../specified.ts';
 import { follower } from './follower.ts';
 import { growth } from './growth.ts';
 import { leader } from './leader.ts';
+import { leaving } from './leaving.ts';
 import { returning } from './returning.ts';
 import { snapshots } from './snapshots.ts';
 import { swarms } from './swarm.ts';
@@ -23,6 +24,7 @@ const scenarios: readonly Scenario[] = [
   ...leader,
   ...follower,
   ...trouble,
+  ...leaving,
   ...swarms,
   ...returning,
   ...snapshots,

@@ -4,8 +4,7 @@
  */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { hasApplied, inTurns, QUIET, take, without } from '../clusters.ts';
-import { waitForDisk } from '../disk.ts';
+import { inTurns, QUIET, take, without } from '../clusters.ts';
 import { EVERY_SINGLE } from '../journal.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { isAppend } from '../stage.ts';
@@ -37,30 +36,6 @@ function mustChangeAmong(
   });
 }
 
-/** The leader of two servers crashes before it has sent the change that removes it. Goal: the change is completed. */
-function goesTooEarly(takesSnapshot: boolean): (world: World) => void {
-  return (world) => {
-    const { servers, network } = world;
-    mustApply(world, servers, 'a');
-    const leader = waitForLeader(world);
-    const [other] = take(1, without(world, leader));
-    if (takesSnapshot) world.takeSnapshot(leader);
-    network.isolate(leader);
-    waitForDisk(world, leader, mustAccept(world, leader, [other]).index);
-    world.crash(leader);
-    network.heal();
-    world.run(50);
-    world.restart(leader);
-    world.expect(`${other} applies a command`, () => {
-      const open = leaderAmong(world, servers);
-      if (open !== undefined) world.propose(open, 'b');
-      world.run(50);
-      return hasApplied(world, other, 'b');
-    });
-    mustApply(world, [other], 'c');
-  };
-}
-
 /** Rule: the leader keeps its term for this time, although a removed server can reach all servers. */
 function mustKeepLeader(world: World, gone: ServerId, ms: number): void {
   const rest = without(world, gone);
@@ -74,15 +49,6 @@ function mustKeepLeader(world: World, gone: ServerId, ms: number): void {
     return `${leader} was leader of ${show(rest)} in term ${term}; since ${gone}, which was removed, is reachable again, it is ${role} in term ${currentTerm}`;
   });
 }
-
-const LEADS_AGAIN = [
-  'elected',
-  'reelected',
-  'committed',
-  'applied',
-  'crashed',
-  'restarted',
-] as const;
 
 const defaults: ScenarioDefaults = {
   kind: 'liveness',
@@ -279,31 +245,5 @@ export const trouble = scenarios(defaults, {
       world.crash(leader);
       mustApply(world, without(world, gone, leader), 'h');
     },
-  },
-  '2E.25': {
-    name: 'leader-goes-too-early',
-    title:
-      'A leader that crashes while it removes itself is elected again and completes the change',
-    story: `In a cluster of two, the leader appends the change that removes it, and crashes before it sends anything.
-      Its log is longer than that of the other server, so it must deny its vote, and the other server cannot win. The
-      removed server must start an election itself, win without counting its own vote, and replicate the change
-      (dissertation §4.2.2, Figure 4.6).`,
-    points: 2,
-    sometimes: LEADS_AGAIN,
-    setup: clusterOf(2),
-    play: goesTooEarly(false),
-  },
-  '2E.38': {
-    name: 'leader-goes-too-early-with-a-snapshot',
-    title:
-      'A former leader whose removal is uncommitted starts elections, even if it has a snapshot',
-    story: `As in 2E.25, but the leader has a snapshot of all entries before the change. The last committed
-      configuration is now in the snapshot. A server that looks for it only in its log believes that its removal is
-      complete. It starts no election, and nobody else can win one.`,
-    points: 1,
-    seeds: 3,
-    sometimes: [...LEADS_AGAIN, 'snapshotted'],
-    setup: withService(clusterOf(2)),
-    play: goesTooEarly(true),
   },
 });

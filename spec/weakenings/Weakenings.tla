@@ -192,4 +192,6 @@ StrangersToo(i, s) ==
 UsesTheCommittedServers(s) == ConfigurationAt(s, s.commitIndex)
 
 UsesTheFirstServers(s) == InitialServers
+
+ForgetsThatItWasAdded(i, s) == i \in Configuration(s) \/ i \in ConfigurationAt(s, s.commitIndex)
 =============================================================================

@@ -131,6 +131,8 @@ export function unused(env: Environment): SetTimer {`,
   'silent-refusals': {
     story: `A server does not respond to a request from an older term or to a vote request that it denies. The network
       could have lost these responses as well, and the sender learns the newer term from the next leader.`,
+    // A removed server with a newer term starts no election. Once it is added again, only its reply tells the leader.
+    lacks: 'membership',
     edits: [
       change.election(
         `      send({

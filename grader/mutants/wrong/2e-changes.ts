@@ -161,10 +161,7 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A server that is not in its newest configuration never starts an election, even if that configuration is
       uncommitted. In Figure 4.6 of the dissertation, no other server can win.`,
     source: 'dissertation §4.2.2, Figure 4.6',
-    edits: change.configuration(
-      'return isMember || configurationAt(s, s.commitIndex, env).includes(env.id);',
-      'return isMember;',
-    ),
+    edits: change.configuration('return isMember || wasMember(s, env);', 'return isMember;'),
   },
   'everybody-stands': {
     story: `A server starts elections even if it does not belong to the cluster. A server that is waiting to be added
@@ -259,8 +256,17 @@ export const mutants2EChanges = mutantsOf('2E', {
       added later starts none, even if only it can win.`,
     source: 'dissertation §4.2.2',
     edits: change.configuration(
-      'configurationAt(s, s.commitIndex, env).includes(env.id)',
-      '(configurationIndex(s, lastIndex(s)) > s.commitIndex && env.servers.includes(env.id))',
+      '|| wasMember(s, env)',
+      '|| (configurationIndex(s, lastIndex(s)) > s.commitIndex && env.servers.includes(env.id))',
+    ),
+  },
+  'restarted-newcomer-forgets-that-it-was-added': {
+    story: `A server starts elections only if it is in its newest or its last committed configuration. A server that was
+      added, removed itself and restarted is in neither, but only it can win.`,
+    source: 'dissertation §4.2.2',
+    edits: change.configuration(
+      '|| wasMember(s, env)',
+      '|| configurationAt(s, s.commitIndex, env).includes(env.id)',
     ),
   },
   'removed-server-denies-votes': {

@@ -41,8 +41,8 @@ export const mutants2ESnapshots = mutantsOf('2E', {
       longest log.`,
     source: 'dissertation §4.2.2',
     edits: change.configuration(
-      'configurationAt(s, s.commitIndex, env).includes(env.id);',
-      '(s.snapshot === null || configurationIndex(s, s.commitIndex) > baseIndex(s)) && configurationAt(s, s.commitIndex, env).includes(env.id);',
+      'if (configurationAt(s, s.commitIndex, env).includes(env.id))',
+      'if ((s.snapshot === null || configurationIndex(s, s.commitIndex) > baseIndex(s)) && configurationAt(s, s.commitIndex, env).includes(env.id))',
     ),
   },
   'snapshot-hides-the-later-configuration': {

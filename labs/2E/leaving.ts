@@ -1,0 +1,94 @@
+/** A leader that crashes while it removes itself (dissertation §4.2.2). */
+import type { World } from '../../grader/index.ts';
+import type { ServerId } from '../../skeleton/contract/index.ts';
+import { hasApplied, take } from '../clusters.ts';
+import { waitForDisk } from '../disk.ts';
+import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import {
+  clusterOf,
+  leaderAmong,
+  mustAccept,
+  mustApply,
+  mustChange,
+  waitForLeader,
+  withService,
+} from './stage.ts';
+
+/** The leader of two servers crashes before it has sent the change that removes it. Goal: the change is completed. */
+function goesTooEarly(
+  world: World,
+  two: readonly ServerId[],
+  { takesSnapshot = false } = {},
+): void {
+  const { network } = world;
+  mustApply(world, two, 'a');
+  const leader = waitForLeader(world, two);
+  const [other] = take(
+    1,
+    two.filter((server) => server !== leader),
+  );
+  if (takesSnapshot) world.takeSnapshot(leader);
+  network.isolate(leader);
+  waitForDisk(world, leader, mustAccept(world, leader, [other]).index);
+  world.crash(leader);
+  network.heal();
+  world.run(50);
+  world.restart(leader);
+  world.expect(`${other} applies a command`, () => {
+    const open = leaderAmong(world, two);
+    if (open !== undefined) world.propose(open, 'b');
+    world.run(50);
+    return hasApplied(world, other, 'b');
+  });
+  mustApply(world, [other], 'c');
+}
+
+const defaults: ScenarioDefaults = {
+  kind: 'liveness',
+  points: 1,
+  seeds: 6,
+  sometimes: ['elected', 'reelected', 'committed', 'applied', 'crashed', 'restarted'],
+  setup: clusterOf(2),
+};
+
+export const leaving = scenarios(defaults, {
+  '2E.25': {
+    name: 'leader-goes-too-early',
+    title:
+      'A leader that crashes while it removes itself is elected again and completes the change',
+    story: `In a cluster of two, the leader appends the change that removes it, and crashes before it sends anything.
+      Its log is longer than that of the other server, so it must deny its vote, and the other server cannot win. The
+      removed server must start an election itself, win without counting its own vote, and replicate the change
+      (dissertation §4.2.2, Figure 4.6).`,
+    play: (world) => goesTooEarly(world, world.servers),
+  },
+  '2E.38': {
+    name: 'leader-goes-too-early-with-a-snapshot',
+    title:
+      'A former leader whose removal is uncommitted starts elections, even if it has a snapshot',
+    story: `As in 2E.25, but the leader has a snapshot of all entries before the change. The last committed
+      configuration is now in the snapshot. A server that looks for it only in its log believes that its removal is
+      complete. It starts no election, and nobody else can win one.`,
+    seeds: 3,
+    sometimes: [...defaults.sometimes, 'snapshotted'],
+    setup: withService(clusterOf(2)),
+    play: (world) => goesTooEarly(world, world.servers, { takesSnapshot: true }),
+  },
+  '2E.44': {
+    name: 'newcomer-goes-too-early',
+    title: 'A server that was added, and crashes while it removes itself, is elected again',
+    story: `As in 2E.25, but both servers were added to the cluster, and its first server is gone. After its restart, the
+      former leader knows of no committed entry, and env.servers is empty. Only an older, uncommitted configuration in
+      its log contains it. It must start an election, because nobody else can win one.`,
+    seeds: 3,
+    setup: clusterOf(1, 2),
+    play(world) {
+      const [first, second, third] = take(3, world.servers);
+      mustChange(world, [first], [first, second]);
+      mustChange(world, [first, second], [first, second, third]);
+      mustChange(world, [first, second, third], [second, third]);
+      world.crash(first);
+      goesTooEarly(world, [second, third]);
+    },
+  },
+});
