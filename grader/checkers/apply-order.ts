@@ -7,7 +7,7 @@
 import type { Apply, Json, LogEntry, ServerId, Snapshot } from '../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from '../trace/event.ts';
 import { canonical } from '../trace/json.ts';
-import { entryAt } from '../trace/log.ts';
+import { entryAt, snapshotIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { sameEntry, showEntry } from './entry.ts';
 import { needs } from './event-mask.ts';
@@ -110,6 +110,12 @@ function outOfOrder(
   const { server, state, before } = event;
   const wrong = (why: string) =>
     `${nameOf(server)} applied ${showEntry(entry)} at index ${index}, but ${why}`;
+  const covered = snapshotIndex(state);
+  if (index === covered + 1 && last < covered) {
+    return wrong(
+      `its state machine does not have the snapshot up to index ${covered} yet. Return \`restore\` before any later \`apply\`.`,
+    );
+  }
   if (index !== last + 1) {
     const next = `the next index to apply is ${last + 1}`;
     return last === 0 ? wrong(`its state machine is empty: ${next}`) : { text: wrong(next), since };

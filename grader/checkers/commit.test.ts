@@ -264,6 +264,14 @@ describe('apply-order', () => {
     );
   });
 
+  test('says that a snapshot must be restored before later entries', () => {
+    const snapshot = { lastIncludedIndex: 2, lastIncludedTerm: 1, servers: ['n1'], data: null };
+    const trace = start().timeout('n1', { snapshot, log: [three] }, [apply(3, three)]);
+    expect(trace.verdict(applyOrder)).toBe(
+      'n1 applied "three" (term 1) at index 3, but its state machine does not have the snapshot up to index 2 yet. Return `restore` before any later `apply`.',
+    );
+  });
+
   test('finds entries that are not committed, not in the log, or not from a client', () => {
     expect(
       start(1)

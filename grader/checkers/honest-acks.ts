@@ -142,12 +142,20 @@ export const responseAnswersRequest: Property = {
         } else {
           continue;
         }
-        return `${nameOf(server)} sent ${nameOf(to)} ${showType(type)} of term ${term}, but ${nameOf(to)} sent it no such request`;
+        return `${nameOf(server)} sent ${nameOf(to)} ${showType(type)} of term ${term}, but ${unasked(message, requestsOf(server))}`;
       }
       return null;
     };
   },
 };
+
+/** Says why a response answers no request: there was none, or the response has too old a term. */
+function unasked({ type, to }: Message, { append, snapshot }: DeliveredRequests): string {
+  const terms = type === 'InstallSnapshotResponse' ? snapshot : append;
+  const lowest = type === 'RequestVoteResponse' ? undefined : terms.get(to);
+  if (lowest === undefined) return `${nameOf(to)} sent it no such request`;
+  return `the requests of ${nameOf(to)} have term ${lowest} or later. A response carries its sender's currentTerm.`;
+}
 
 function answers(response: Message, request: Message): boolean {
   return request.from === response.to && request.term <= response.term;

@@ -76,6 +76,15 @@ describe('response-answers-request', () => {
     );
   });
 
+  test('says that the term of a response is wrong', () => {
+    const trace = new TraceBuilder().deliver(append('n2>n1@3'), { currentTerm: 3 }, [
+      send(appended('n1>n2@1', 0)),
+    ]);
+    expect(trace.verdict(responseAnswersRequest)).toBe(
+      "n1 sent n2 an AppendEntriesResponse of term 1, but the requests of n2 have term 3 or later. A response carries its sender's currentTerm.",
+    );
+  });
+
   test('allows late, repeated and missing responses', () => {
     const trace = new TraceBuilder()
       .deliver(append('n2>n1@1'), { currentTerm: 1 })

@@ -49,3 +49,14 @@ it('shows one failure for each rule, and those without progress last', () => {
   const text = failureReport({ scenario, run, others, replay: null }, (_, line) => line);
   expect(text.at(-1)).toBe('  1 more scenario fails with one-vote: 2A.10.');
 });
+
+it("shows a plain rule before the specification's verdict, even if its run is longer", () => {
+  const [plain = expect.fail()] = failuresOf([brokenLater()]);
+  const rule = { id: 'allowed-steps', sentence: '', paper: '' };
+  const specified = {
+    ...plain,
+    result: { ...plain.result, rule, events: plain.result.events - 1 },
+  };
+  const ordered = distinct([specified, plain]).map(({ result }) => result.rule?.id);
+  expect(ordered).toEqual(['one-vote', 'allowed-steps']);
+});

@@ -25,8 +25,9 @@ export interface DistinctFailure extends Failure {
 }
 
 /**
- * Returns the shortest run for each broken rule, because one bug can make forty scenarios fail. "No progress" failures
- * come last, because a broken rule is often their cause.
+ * Returns the shortest run for each broken rule, because one bug can make forty scenarios fail. The specification's
+ * verdicts come after the plain rules, which are easier to read. "No progress" comes last, because a broken rule is often
+ * its cause.
  */
 export function distinct(failures: readonly Failure[]): readonly DistinctFailure[] {
   const causes = new Map<string, Failure[]>();
@@ -48,6 +49,10 @@ function shortestOf(failures: readonly Failure[]): DistinctFailure {
 }
 
 function bySeverity({ result: one }: Failure, { result: other }: Failure): number {
-  const isVague = ({ verdict }: RunVerdict): number => (verdict === 'no progress' ? 1 : 0);
-  return isVague(one) - isVague(other) || one.events - other.events;
+  return vagueness(one) - vagueness(other) || one.events - other.events;
+}
+
+function vagueness({ verdict, rule }: RunVerdict): number {
+  if (verdict === 'no progress') return 2;
+  return rule?.id === 'allowed-steps' ? 1 : 0;
 }

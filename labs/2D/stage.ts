@@ -102,7 +102,10 @@ export function mustHaveInstalled(server: RealServer, snapshot: Snapshot): void 
   );
   const found = JSON.stringify(world.service(id));
   if (server.state.lastApplied > lastIncludedIndex || found === JSON.stringify(data)) return;
-  world.wrong(sameState, `the state machine of ${id} is ${found} right after the snapshot`);
+  world.wrong(
+    sameState,
+    `the state machine of ${id} is ${found} right after the snapshot. Return \`restore\` in the step that installs it.`,
+  );
 }
 
 /** MIT allows 2000 bytes with a snapshot every ten entries; our entries are longer. */
