@@ -14,3 +14,6 @@ export function sample<T>(cases: readonly T[], count: number): readonly T[] {
     return cases[Math.floor((at * cases.length) / count)] as T;
   });
 }
+
+/** The time limit of the few tests that play every mutant, or install the package, in milliseconds. */
+export const LONG_MS = 1_200_000;

@@ -1,22 +1,23 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
+import { buildPrograms, builtName } from '../grade/build.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { raftLab } from './run.test-helper.ts';
 
 // The worker of this installation is damaged.
-vi.mock(import('../grade/build.ts'), async (original) => {
-  const real = await original();
-  const worker = join(temporaryFolder(), 'worker.mjs');
-  writeFileSync(worker, 'function serve() {');
-  const programs = real.buildPrograms().then((built) => ({ ...built, worker }));
-  return { ...real, buildPrograms: () => programs };
+const damaged = temporaryFolder();
+beforeAll(async () => {
+  const { reader } = await buildPrograms();
+  copyFileSync(reader, join(damaged, builtName('grader/cli/entries/reader.ts')));
+  writeFileSync(join(damaged, builtName('grader/cli/entries/worker.ts')), 'function serve() {');
 });
 
 let folder = '';
 beforeEach(() => {
   folder = temporaryFolder();
+  vi.stubEnv('RAFT_LAB_BUILT', damaged); // `raftLab` restores it.
 });
 
 async function expectRefusal(...args: readonly string[]): Promise<void> {

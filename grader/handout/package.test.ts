@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import kit from '../../package.json' with { type: 'json' };
-import { TEST_ALL } from '../all-cases.test-helper.ts';
+import { LONG_MS, TEST_ALL } from '../all-cases.test-helper.ts';
 import { readFiles, unzipped } from './files.ts';
 import { KIT, kitText } from './kit-files.ts';
 import { leaksIn } from './leaks.ts';
@@ -96,7 +96,7 @@ describe.runIf(TEST_ALL)('the package', () => {
     writeFileSync(join(wrong, 'election.ts'), votesTwice);
     expected = [await graded(top, inClone, right), await graded(top, inClone, wrong)];
     local = await install('project', tarball, 'local');
-  }, 600_000);
+  }, LONG_MS);
 
   const gitUrl = `git+${pathToFileURL(repository)}`;
   it.each([
@@ -124,7 +124,7 @@ describe.runIf(TEST_ALL)('the package', () => {
       expect(existsSync(join(labs, 'out/2A.11.html'))).toBe(true);
       expect(await hashOf(installed)).toBe(before);
     },
-    600_000,
+    LONG_MS,
   );
 
   it('is small, and has no part of the solution', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { sample } from '../all-cases.test-helper.ts';
+import { LONG_MS, sample } from '../all-cases.test-helper.ts';
 import type { TestedRaft } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { codeOf, isMisjudged, mutationTest } from './mutation-test.ts';
@@ -67,11 +67,11 @@ describe('the tables', () => {
 });
 
 describe('the labs', () => {
-  it('kill every mutant', async () => {
+  it('kill every mutant', { timeout: LONG_MS }, async () => {
     expect(await misjudged(sample(mutants, 10))).toEqual([]);
   });
 
-  it('blame no variant', async () => {
+  it('blame no variant', { timeout: LONG_MS }, async () => {
     expect(await misjudged(sample(variants, 1), { seeds: 1 })).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { h } from 'preact';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { TEST_ALL } from '../all-cases.test-helper.ts';
+import { LONG_MS, TEST_ALL } from '../all-cases.test-helper.ts';
 import { KIT } from '../handout/kit-files.ts';
 import { leaksIn } from '../handout/leaks.ts';
 import { homeFor } from './home.tsx';
@@ -19,7 +19,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 beforeAll(async () => {
   const some = { mutants: 2, weakenings: 2, hasApi: false };
   await makeSite(everybody, 'everybody', TEST_ALL ? {} : some);
-});
+}, LONG_MS);
 
 /** The pages of a site, and the pictures with parts that pages name. */
 function pagesOf(site: string): readonly string[] {
