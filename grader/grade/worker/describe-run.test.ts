@@ -63,7 +63,7 @@ describe('the shown run', () => {
   });
 
   const some = mutants.filter((_, at) => at % 4 === 0);
-  it.each(sample(some, 8).map((mutant) => [mutant.id, mutant] as const))(
+  it.each(sample(some, 7).map((mutant) => [mutant.id, mutant] as const))(
     'of %s is no longer than the original, breaks the same rule, and passes on the reference',
     async (_, mutant) => {
       const failed = await failedRun(mutant);

@@ -265,8 +265,8 @@ export const mutants2EChanges = mutantsOf('2E', {
       added, removed itself and restarted is in neither, but only it can win.`,
     source: 'dissertation §4.2.2',
     edits: change.configuration(
-      '|| wasMember(s, env)',
-      '|| configurationAt(s, s.commitIndex, env).includes(env.id)',
+      "payload.kind === 'config' && payload.servers.includes(env.id)",
+      'false',
     ),
   },
   'removed-server-denies-votes': {
