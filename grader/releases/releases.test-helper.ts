@@ -1,5 +1,5 @@
 /**
- * What each release offered, and files that it wrote.
+ * The commands and exports of each release, and files that it wrote.
  *
  * `<version>.json` lists the scripts, the commands with their arguments and flags, and the exports of the public modules.
  *
