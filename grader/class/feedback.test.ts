@@ -51,7 +51,7 @@ export const raft = Object.fromEntries(
 `;
 }
 
-it('failures with the same cause lead to the same recording', async () => {
+it.runIf(TEST_ALL)('failures with the same cause lead to the same recording', async () => {
   const files = await gradedFiles(['2A.11', '2A.12', '2A.13']);
   const traces = Object.keys(files).filter((name) => name.startsWith('traces/'));
   expect(traces).toEqual(['traces/2A.12-seed-1.jsonl.gz']);

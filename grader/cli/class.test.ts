@@ -54,30 +54,40 @@ it.runIf(TEST_ALL)(
   },
 );
 
-it('class grade --check looks at everybody, and its exit code says that some cannot be read', async () => {
-  const submissions = writeBroken();
-  writeFileSync(join(submissions, 'ben.7z'), Buffer.from('377abcaf271c', 'hex'));
-  writeFileSync(join(submissions, 'list.csv'), 'ben\none\nzoe\n');
-  writeFileSync(join(submissions, 'yes.ts'), 'export const raft = {};');
-  const list = join(submissions, 'list.csv');
-  const { code, text } = await raftLab('class', 'grade', submissions, '--check', '--roster', list);
-  expect(text.split('\n')).toEqual([
-    'yes: found raft.ts. yes.ts was graded as raft.ts.',
-    'ben: ben.7z: this is a .7z archive. Hand in a zip.',
-    expect.stringMatching(/^one: raft\.ts:1: /),
-    expect.stringMatching(/^two: raft\.ts:1: /),
-    'zoe: nothing was handed in.',
-    '',
-    '1 of 4 submissions could not be read: 1 × a .7z archive.',
-    'Handed in nothing: 1 (zoe).',
-    'Cannot run, and will get 0 points: one, two.',
-    'Ignored, because it is not a submission: list.csv.',
-    'Not on the class list: two, yes.',
-    'Ready to grade: 1 of 5.',
-    '',
-  ]);
-  expect(code).toBe(3);
-});
+it.runIf(TEST_ALL)(
+  'class grade --check looks at everybody, and its exit code says that some cannot be read',
+  async () => {
+    const submissions = writeBroken();
+    writeFileSync(join(submissions, 'ben.7z'), Buffer.from('377abcaf271c', 'hex'));
+    writeFileSync(join(submissions, 'list.csv'), 'ben\none\nzoe\n');
+    writeFileSync(join(submissions, 'yes.ts'), 'export const raft = {};');
+    const list = join(submissions, 'list.csv');
+    const { code, text } = await raftLab(
+      'class',
+      'grade',
+      submissions,
+      '--check',
+      '--roster',
+      list,
+    );
+    expect(text.split('\n')).toEqual([
+      'yes: found raft.ts. yes.ts was graded as raft.ts.',
+      'ben: ben.7z: this is a .7z archive. Hand in a zip.',
+      expect.stringMatching(/^one: raft\.ts:1: /),
+      expect.stringMatching(/^two: raft\.ts:1: /),
+      'zoe: nothing was handed in.',
+      '',
+      '1 of 4 submissions could not be read: 1 × a .7z archive.',
+      'Handed in nothing: 1 (zoe).',
+      'Cannot run, and will get 0 points: one, two.',
+      'Ignored, because it is not a submission: list.csv.',
+      'Not on the class list: two, yes.',
+      'Ready to grade: 1 of 5.',
+      '',
+    ]);
+    expect(code).toBe(3);
+  },
+);
 
 it('class grade --check ends with exit code 3 if a submission has a syntax error', async () => {
   const { code, text } = await raftLab('class', 'grade', writeBroken(), '--check');

@@ -51,21 +51,24 @@ it.runIf(TEST_ALL)('grade accepts harmless habits, and writes a valid trace', as
 });
 
 describe('grade explains a failure', () => {
-  it('with the rule, the shortest run, the specification, and a command for the shell', async () => {
-    writeMutant(folder, { id: "ada's raft", mutant: 'votes-for-everybody' });
-    const raft = join(folder, "ada's raft");
-    const { code, text } = await grade(raft, '2A.1', '2A.11');
-    const report = text.slice(text.indexOf('\n2A.11 '));
-    expect(report).toMatch(/\n {2}Rule broken: .* one-vote-per-term\)\n {2}Verdict: wrong: /s);
-    expect(report).toContain('\n  The shortest run that breaks this rule: 7 steps\n');
-    expect(report).toContain('\n  In terms of the specification:\n');
-    const command = replayHint(raft, { scenario: '2A.11', seed: 1 });
-    expect(report).toContain(`\n    ${command}\n`);
-    expect(report).not.toContain('more failed');
-    expect(code).toBe(1);
-  });
+  it.runIf(TEST_ALL)(
+    'with the rule, the shortest run, the specification, and a command for the shell',
+    async () => {
+      writeMutant(folder, { id: "ada's raft", mutant: 'votes-for-everybody' });
+      const raft = join(folder, "ada's raft");
+      const { code, text } = await grade(raft, '2A.1', '2A.11');
+      const report = text.slice(text.indexOf('\n2A.11 '));
+      expect(report).toMatch(/\n {2}Rule broken: .* one-vote-per-term\)\n {2}Verdict: wrong: /s);
+      expect(report).toContain('\n  The shortest run that breaks this rule: 7 steps\n');
+      expect(report).toContain('\n  In terms of the specification:\n');
+      const command = replayHint(raft, { scenario: '2A.11', seed: 1 });
+      expect(report).toContain(`\n    ${command}\n`);
+      expect(report).not.toContain('more failed');
+      expect(code).toBe(1);
+    },
+  );
 
-  it('of a nondeterministic Raft with the value that differs', async () => {
+  it.runIf(TEST_ALL)('of a nondeterministic Raft with the value that differs', async () => {
     const raft = wrapped(
       'counter',
       `
@@ -184,20 +187,23 @@ describe('grade explains a failure', () => {
   });
 });
 
-it('grade writes the results in the format of a platform, again after each scenario', async () => {
-  const json = join(folder, 'results.json');
-  const scores: number[] = [];
-  const options = ['--scenario', '2A.1', '2A.2', '2A.3', '--seeds', '1', '--to', 'gradescope'];
-  const args = ['grader/cli/raft-lab.mjs', 'grade', 'reference', ...options, '--json', json];
-  const grading = execa(process.execPath, args, { cwd: ROOT });
-  for await (const line of grading) {
-    if (line.startsWith('ok ')) scores.push(JSON.parse(readFileSync(json, 'utf8')).score);
-  }
-  // The command may be ahead of its reader.
-  expect(scores).toHaveLength(3);
-  expect([...scores].sort((a, b) => a - b)).toEqual(scores);
-  expect(JSON.parse(readFileSync(json, 'utf8')).score).toBe(10);
-});
+it.runIf(TEST_ALL)(
+  'grade writes the results in the format of a platform, again after each scenario',
+  async () => {
+    const json = join(folder, 'results.json');
+    const scores: number[] = [];
+    const options = ['--scenario', '2A.1', '2A.2', '2A.3', '--seeds', '1', '--to', 'gradescope'];
+    const args = ['grader/cli/raft-lab.mjs', 'grade', 'reference', ...options, '--json', json];
+    const grading = execa(process.execPath, args, { cwd: ROOT });
+    for await (const line of grading) {
+      if (line.startsWith('ok ')) scores.push(JSON.parse(readFileSync(json, 'utf8')).score);
+    }
+    // The command may be ahead of its reader.
+    expect(scores).toHaveLength(3);
+    expect([...scores].sort((a, b) => a - b)).toEqual(scores);
+    expect(JSON.parse(readFileSync(json, 'utf8')).score).toBe(10);
+  },
+);
 
 describe('grade --trace', () => {
   const record = (to: string): Promise<Printed> => grade('reference', '2A.1', '--trace', to);

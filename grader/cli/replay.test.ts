@@ -47,22 +47,25 @@ function replay(folder: string): Promise<Printed> {
 }
 
 describe('replay', () => {
-  it('prints the hash if the Raft is the same', async () => {
+  it.runIf(TEST_ALL)('prints the hash if the Raft is the same', async () => {
     const { code, text } = await replay('reference');
     expect(text).toMatch(new RegExp(`^All ${events} events are the same\\. Hash: [0-9a-f]{64}\n$`));
     expect(code).toBe(0);
   });
 
-  it('prints the event, the field and both values of the first difference', async () => {
-    const state = JSON.stringify(freshState);
-    const raft = await raftThat(
-      `({ state: ${state}, effects: [{ type: 'setTimer', timer: 'election', ms: 7 }] })`,
-    );
-    const { code, text } = await replay(raft);
-    expect(text).toMatch(/^Event 1 differs\. Recorded:\n {2}#1 at 0 ms: s1 starts/);
-    expect(text).toMatch(/\nNow: effects\[0\]\.ms is 7\. It was \d+(\.\d+)?\.\n$/);
-    expect(code).toBe(1);
-  });
+  it.runIf(TEST_ALL)(
+    'prints the event, the field and both values of the first difference',
+    async () => {
+      const state = JSON.stringify(freshState);
+      const raft = await raftThat(
+        `({ state: ${state}, effects: [{ type: 'setTimer', timer: 'election', ms: 7 }] })`,
+      );
+      const { code, text } = await replay(raft);
+      expect(text).toMatch(/^Event 1 differs\. Recorded:\n {2}#1 at 0 ms: s1 starts/);
+      expect(text).toMatch(/\nNow: effects\[0\]\.ms is 7\. It was \d+(\.\d+)?\.\n$/);
+      expect(code).toBe(1);
+    },
+  );
 
   it.runIf(TEST_ALL)('prints the verdict if a handler is missing, or the whole Raft', async () => {
     const { code, text } = await replay('skeleton');
@@ -72,7 +75,7 @@ describe('replay', () => {
     expect((await replay(broken)).text).toContain('cannot be replayed. raft.ts:1: ');
   });
 
-  it('confines the submission', async () => {
+  it.runIf(TEST_ALL)('confines the submission', async () => {
     const raft = await raftThat(`([] as any).constructor.constructor('return process')().exit(7)`);
     const args = ['grader/cli/raft-lab.mjs', 'replay', trace, raft];
     const { exitCode, stdout } = await execa(process.execPath, args, { cwd: ROOT, reject: false });

@@ -17,7 +17,7 @@ const USURPER = raftText({
 );
 
 describe('search', () => {
-  it('saves a run once, and says so', async () => {
+  it.runIf(TEST_ALL)('saves a run once, and says so', async () => {
     const folder = await writeSubmission({ 'raft.ts': USURPER });
     const search = () => raftLab('search', folder, '--lab', '2a');
     const { code, text } = await search();

@@ -185,7 +185,7 @@ describe('spec --simulate', () => {
 describe('spec conformance', () => {
   const few = ['--model', 'Conflicts', '--states', '40'];
 
-  it('counts the compared steps by action', async () => {
+  it.runIf(TEST_ALL)('counts the compared steps by action', async () => {
     const { code, text } = await raftLab('spec', 'conformance', 'reference', ...few);
     expect(text).toMatch(/^Conflicts:\n {2}\d+ steps from \d+ states: \d+ inputs, \d+ of them /);
     expect(text).toMatch(/^ {2}ElectionTimeout: \d+$/m);

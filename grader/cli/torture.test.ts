@@ -46,7 +46,7 @@ describe('raft-lab torture', () => {
     expect(isCorrect).toBe(false);
   });
 
-  it('finds a value that a replaced leader read from its memory', async () => {
+  it.runIf(TEST_ALL)('finds a value that a replaced leader read from its memory', async () => {
     const submission = await prepareSubmission('reference');
     if (submission === null) expect.fail('the reference must run');
     const history = await withDisks(async (folder) => {

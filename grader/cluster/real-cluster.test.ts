@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { durability, safetyProperties } from '../checkers/index.ts';
 import { buildProgram } from '../grade/build.ts';
 import { codeOf } from '../mutants/mutation-test.ts';
@@ -31,7 +32,7 @@ function clientOf(cluster: RealCluster): KeyClient {
 }
 
 describe('a cluster of real servers', () => {
-  it('executes each write once, although its leaders are killed', async () => {
+  it.runIf(TEST_ALL)('executes each write once, although its leaders are killed', async () => {
     const code = await bundle('reference');
     const cluster = await open(code);
     const client = clientOf(cluster);
@@ -85,7 +86,7 @@ describe('a cluster of real servers', () => {
     expect(result).toMatchObject({ verdict: 'crashed', text: problem });
   });
 
-  it('loses nothing when all servers are killed', async () => {
+  it.runIf(TEST_ALL)('loses nothing when all servers are killed', async () => {
     const cluster = await open(await bundle('reference'), 1);
     const client = clientOf(cluster);
     const { signal } = new AbortController();

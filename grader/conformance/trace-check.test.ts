@@ -104,7 +104,7 @@ function textOf(findings: TraceFindings): string {
 }
 
 describe('the runs of the reference', () => {
-  it('are allowed, in every scenario of every lab', () => {
+  it.runIf(TEST_ALL)('are allowed, in every scenario of every lab', () => {
     const actions = new Map<string, number>();
     const others = new Set<string>();
     const forbidden: string[] = [];

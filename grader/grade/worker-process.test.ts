@@ -167,10 +167,13 @@ describe('a process is killed', () => {
     expect(await endsOf(script, { runs: 2, runMs: 500 })).toEqual([end, end]);
   });
 
-  it('if the submission has used up its processor time, and no further run is played', async () => {
-    const end = 'out of budget: the submission has used up its 1 s of processor time';
-    expect(await endsOf(script, { runs: 2, processorMs: 1_000 })).toEqual([end, end]);
-  });
+  it.runIf(TEST_ALL)(
+    'if the submission has used up its processor time, and no further run is played',
+    async () => {
+      const end = 'out of budget: the submission has used up its 1 s of processor time';
+      expect(await endsOf(script, { runs: 2, processorMs: 1_000 })).toEqual([end, end]);
+    },
+  );
 });
 
 it('a run that had to be killed is not played again to describe it', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { LONG_MS, sample } from '../all-cases.test-helper.ts';
+import { LONG_MS, sample, TEST_ALL } from '../all-cases.test-helper.ts';
 import type { TestedRaft } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { codeOf, isMisjudged, mutationTest } from './mutation-test.ts';
@@ -71,7 +71,7 @@ describe('the labs', () => {
     expect(await misjudged(sample(mutants, 10))).toEqual([]);
   });
 
-  it('blame no variant', { timeout: LONG_MS }, async () => {
+  it.runIf(TEST_ALL)('blame no variant', { timeout: LONG_MS }, async () => {
     expect(await misjudged(sample(variants, 1), { seeds: 1 })).toEqual([]);
   });
 });

@@ -33,22 +33,25 @@ describe('the examples of the playground', () => {
     return search(model, { stateLimit: STATES_MAX });
   };
 
-  it('are small models, in which all properties hold', () => {
+  it.runIf(TEST_ALL)('are small models, in which all properties hold', () => {
     // The browser's test checks the first model.
     for (const model of TEST_ALL ? examples.models : examples.models.slice(1, 2)) {
       expect(check(examples.raft, model).outcome, model.title).toEqual({ kind: 'holds' });
     }
   });
 
-  it('are changes that break a property, with a run that the viewer can draw', () => {
-    for (const change of sample(examples.changes, 3)) {
-      const model = examples.models.find(({ title }) => title === change.model);
-      if (model === undefined) expect.fail(`there is no model ${change.model}`);
-      const text = changedText(examples.raft, change.definitions);
-      const { outcome, variables } = check(text, model);
-      if (!('property' in outcome)) expect.fail(`${change.name}: ${outcome.kind}`);
-      const { events } = traceOf(change.name, specStates(outcome.trace, variables));
-      expect(events.length).toBeGreaterThanOrEqual(outcome.trace.length);
-    }
-  });
+  it.runIf(TEST_ALL)(
+    'are changes that break a property, with a run that the viewer can draw',
+    () => {
+      for (const change of sample(examples.changes, 3)) {
+        const model = examples.models.find(({ title }) => title === change.model);
+        if (model === undefined) expect.fail(`there is no model ${change.model}`);
+        const text = changedText(examples.raft, change.definitions);
+        const { outcome, variables } = check(text, model);
+        if (!('property' in outcome)) expect.fail(`${change.name}: ${outcome.kind}`);
+        const { events } = traceOf(change.name, specStates(outcome.trace, variables));
+        expect(events.length).toBeGreaterThanOrEqual(outcome.trace.length);
+      }
+    },
+  );
 });

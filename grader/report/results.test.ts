@@ -85,7 +85,7 @@ describe('the results fit their schema', () => {
     expect(grade).toMatchObject({ submission: 'skeleton', earned: 0 });
   });
 
-  it('of a wrong Raft, whose points have a cap', async () => {
+  it.runIf(TEST_ALL)('of a wrong Raft, whose points have a cap', async () => {
     const wrong = mutants.find(({ id }) => id === 'votes-for-everybody');
     const grade = await graded(REFERENCE, { edits: wrong?.edits ?? [] });
     expect(complaints(documentOf(grade))).toEqual([]);

@@ -28,7 +28,7 @@ it('the engine, the labs and the reference import nothing from Node', async () =
 });
 
 withBrowser('the engine in a browser', () => {
-  it('every scenario has the same events in a browser as in Node', async () => {
+  it.runIf(TEST_ALL)('every scenario has the same events in a browser as in Node', async () => {
     const browser = await openBrowser();
     try {
       const page = await openPage(browser);

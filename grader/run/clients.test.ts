@@ -7,6 +7,7 @@ import { Clients, type KvCall } from '../../labs/clients.ts';
 import { isRequest, kv } from '../../labs/kv.ts';
 import { linearizable } from '../../labs/linearizable.ts';
 import type { Json, Raft } from '../../skeleton/contract/index.ts';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { loadSubmission } from '../grade/local/in-process.ts';
 import { play } from './play.ts';
 import type { Scenario, ServicePlan, World } from './scenario.ts';
@@ -134,15 +135,18 @@ function tooEarly(which: (command: Json) => boolean): Subject {
 }
 
 describe('the reference', () => {
-  it('keeps every history linearizable despite crashes, partitions and repeated requests', () => {
-    const all = runs(reference);
-    expect(all.map(({ verdict, text }) => `${verdict}${text}`)).toEqual(all.map(() => 'passed'));
-    const answered = all.map(
-      ({ history }) => history.filter(({ answer }) => answer !== null).length,
-    );
-    expect(Math.min(...answered)).toBeGreaterThan(30);
-    expect(all.reduce((sum, { copies }) => sum + copies, 0)).toBeGreaterThan(SEEDS);
-  });
+  it.runIf(TEST_ALL)(
+    'keeps every history linearizable despite crashes, partitions and repeated requests',
+    () => {
+      const all = runs(reference);
+      expect(all.map(({ verdict, text }) => `${verdict}${text}`)).toEqual(all.map(() => 'passed'));
+      const answered = all.map(
+        ({ history }) => history.filter(({ answer }) => answer !== null).length,
+      );
+      expect(Math.min(...answered)).toBeGreaterThan(30);
+      expect(all.reduce((sum, { copies }) => sum + copies, 0)).toBeGreaterThan(SEEDS);
+    },
+  );
 
   it('plays the same history for the same seed', () => {
     expect(run(reference, 3).history).toEqual(run(reference, 3).history);
@@ -156,17 +160,17 @@ describe('clients notice', () => {
     return wrong;
   };
 
-  it('a deposed leader that still answers reads', () => {
+  it.runIf(TEST_ALL)('a deposed leader that still answers reads', () => {
     const reads = (command: Json) => isRequest(command) && command.operation.type === 'get';
     const wrong = caught(tooEarly(reads));
     expect(wrong[0]?.text).toMatch(/sent get [xy] at .* and got .* This reply fits no order/);
   });
 
-  it('a leader that answers before an entry is committed', () => {
+  it.runIf(TEST_ALL)('a leader that answers before an entry is committed', () => {
     caught(tooEarly(() => true));
   });
 
-  it('a store that executes a repeated request again', () => {
+  it.runIf(TEST_ALL)('a store that executes a repeated request again', () => {
     const forgetful: ServicePlan = {
       machine: {
         initial: kv.initial,

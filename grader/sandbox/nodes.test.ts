@@ -6,7 +6,7 @@ import { cp, readFile, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { sample } from '../all-cases.test-helper.ts';
+import { sample, TEST_ALL } from '../all-cases.test-helper.ts';
 import { NAMES_IN_SIGHT, NEWER_USES } from './built-ins.test-helper.ts';
 import { bundle } from './bundle.ts';
 import { load } from './load.ts';
@@ -62,8 +62,10 @@ describe('in every version of Node.js, a submission', () => {
     },
   );
 
-  it('reaches only frozen objects in the sandbox, and not the real Error', async () => {
-    const unfrozen = `(() => {
+  it.runIf(TEST_ALL)(
+    'reaches only frozen objects in the sandbox, and not the real Error',
+    async () => {
+      const unfrozen = `(() => {
       const stack = new DisposableStack();
       const made = [[].values().take(1), Iterator.from({ next() {} }), stack, new SuppressedError(), JSON.rawJSON(1)];
       const seen = new Set([Object, Set, Map, WeakMap, Math, RegExp, Error, JSON, Iterator, escape, ...made.map(Object.getPrototypeOf)]);
@@ -83,8 +85,9 @@ describe('in every version of Node.js, a submission', () => {
       const isOtherError = (one) => typeof one === 'function' && one.prototype === Error.prototype && one !== Error;
       return [seen.size > 500, [...seen].filter((one) => !Object.isFrozen(one) || isOtherError(one)).map(String)];
     })()`;
-    expect(await findings(unfrozen, ['ses'])).toEqual(NODES.map(() => '[true,[]]'));
-  });
+      expect(await findings(unfrozen, ['ses'])).toEqual(NODES.map(() => '[true,[]]'));
+    },
+  );
 });
 
 const COUNT = 'servers.filter((server) => supporters.includes(server)).length';

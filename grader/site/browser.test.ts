@@ -44,25 +44,28 @@ withBrowser('the site', () => {
     });
     const open = (path: string) => page.goto(`${addressOf(server)}${path}`);
 
-    it('shows a running cluster at once, within 300 KB, and nothing moves', async () => {
-      await page.addInitScript(() => {
-        const shifts: number[] = [];
-        Object.assign(globalThis, { shifts });
-        new PerformanceObserver((list) => {
-          for (const entry of list.getEntries()) shifts.push(entry.startTime);
-        }).observe({ type: 'layout-shift', buffered: true });
-      });
-      await open('index.html');
-      const cluster = page.frameLocator('iframe');
-      await cluster.getByRole('row', { name: 's1 leader 1' }).waitFor();
-      await cluster.getByRole('button', { name: 'Crash: s1' }).click();
-      await cluster.getByRole('row', { name: 's1 down 1' }).waitFor();
-      expect(await page.evaluate('shifts')).toEqual([]);
-      await page.waitForLoadState('networkidle');
-      const total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
-      expect(total).toBeGreaterThan(10_000);
-      expect(total).toBeLessThan(FIRST_PAGE_MAX);
-    });
+    it.runIf(TEST_ALL)(
+      'shows a running cluster at once, within 300 KB, and nothing moves',
+      async () => {
+        await page.addInitScript(() => {
+          const shifts: number[] = [];
+          Object.assign(globalThis, { shifts });
+          new PerformanceObserver((list) => {
+            for (const entry of list.getEntries()) shifts.push(entry.startTime);
+          }).observe({ type: 'layout-shift', buffered: true });
+        });
+        await open('index.html');
+        const cluster = page.frameLocator('iframe');
+        await cluster.getByRole('row', { name: 's1 leader 1' }).waitFor();
+        await cluster.getByRole('button', { name: 'Crash: s1' }).click();
+        await cluster.getByRole('row', { name: 's1 down 1' }).waitFor();
+        expect(await page.evaluate('shifts')).toEqual([]);
+        await page.waitForLoadState('networkidle');
+        const total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
+        expect(total).toBeGreaterThan(10_000);
+        expect(total).toBeLessThan(FIRST_PAGE_MAX);
+      },
+    );
 
     it('continues a story by hand', async () => {
       // The story waits for the user.
@@ -101,7 +104,7 @@ withBrowser('the site', () => {
       await page.keyboard.press('Escape');
     });
 
-    it('finds a page by a word in its text', async () => {
+    it.runIf(TEST_ALL)('finds a page by a word in its text', async () => {
       await open('labs/2a.html');
       await page.keyboard.press('/');
       await page.keyboard.type('overtakes');
@@ -140,26 +143,29 @@ withBrowser('the site', () => {
       },
     );
 
-    it('breaks no rule of accessibility, in light and dark, also on a phone', async () => {
-      const tested = await openPage(browser, { bypassCSP: true });
-      const pages = [
-        ['index', 'light'],
-        ['reference/commit', 'light'],
-        ['reference/commit', 'dark'],
-        ['stories/figure-8', 'dark'],
-        ['specification/without', 'light'],
-        ['labs/2a', 'dark'],
-      ] as const;
-      for (const [path, colorScheme] of TEST_ALL ? pages : []) {
-        await tested.emulateMedia({ colorScheme });
-        await tested.goto(`${addressOf(server)}${path}.html`);
-        expect(await brokenRules(tested), `${path}, ${colorScheme}`).toEqual([]);
-      }
-      await tested.setViewportSize({ width: 390, height: 844 });
-      await tested.goto(`${addressOf(server)}labs/2a.html`);
-      expect(await brokenRules(tested)).toEqual([]);
-      expect(await tested.evaluate('document.documentElement.scrollWidth')).toBe(390);
-    });
+    it.runIf(TEST_ALL)(
+      'breaks no rule of accessibility, in light and dark, also on a phone',
+      async () => {
+        const tested = await openPage(browser, { bypassCSP: true });
+        const pages = [
+          ['index', 'light'],
+          ['reference/commit', 'light'],
+          ['reference/commit', 'dark'],
+          ['stories/figure-8', 'dark'],
+          ['specification/without', 'light'],
+          ['labs/2a', 'dark'],
+        ] as const;
+        for (const [path, colorScheme] of TEST_ALL ? pages : []) {
+          await tested.emulateMedia({ colorScheme });
+          await tested.goto(`${addressOf(server)}${path}.html`);
+          expect(await brokenRules(tested), `${path}, ${colorScheme}`).toEqual([]);
+        }
+        await tested.setViewportSize({ width: 390, height: 844 });
+        await tested.goto(`${addressOf(server)}labs/2a.html`);
+        expect(await brokenRules(tested)).toEqual([]);
+        expect(await tested.evaluate('document.documentElement.scrollWidth')).toBe(390);
+      },
+    );
 
     it('asks no other host, and reports no error', () => {
       expect([...sizes.keys()].filter((url) => !url.startsWith(addressOf(server)))).toEqual([]);

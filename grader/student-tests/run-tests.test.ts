@@ -126,7 +126,7 @@ describe('a scenario is set aside, and the others count,', () => {
     expect(await fault("throw 'up';")).toBe('throws up');
   });
 
-  it('when it loops', async () => {
+  it.runIf(TEST_ALL)('when it loops', async () => {
     expect(await fault('for (;;);', { silentMs: 1_500 })).toBe('does not end');
   });
 
