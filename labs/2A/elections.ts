@@ -86,6 +86,7 @@ export const elections = scenarios(defaults, {
     title: 'Four of seven servers elect a leader, whichever three are partitioned',
     story: `Three of seven servers are partitioned, and the other four must elect a leader. Then the three come back,
       some of them with a higher term. This happens six times, and in most cases the old leader is one of the three.`,
+    points: 2,
     setup: cluster(7),
     play(world) {
       settled(world);
@@ -134,6 +135,7 @@ export const elections = scenarios(defaults, {
       remaining servers, including its own. Then one of the two comes back, and the leader is partitioned instead. The run ends with two
       servers still partitioned. This finds candidates that do not count their own vote, that ask one server at a time,
       or that wait for a reply from every server.`,
+    points: 2,
     play(world) {
       const [away, back] = take(2, world.servers);
       world.network.partition(without(world, away, back));

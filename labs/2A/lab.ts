@@ -1,6 +1,7 @@
 /** Lab 2A: leader election (§5.1, §5.2). */
 import { type Feature, type Lab, type Scenario, safetyProperties } from '../../grader/index.ts';
 import { counterexamples } from '../counterexamples.ts';
+import { search } from '../search.ts';
 import { specified } from '../specified.ts';
 import { elections } from './elections.ts';
 import { networks } from './networks.ts';
@@ -20,7 +21,7 @@ const scenarios: readonly Scenario[] = [
   ...puppetTerms,
   ...timers,
   ...networks,
-  ...counterexamples({ id: '2A.34', points: 3, sometimes: ['elected'] }, features),
+  ...counterexamples({ id: '2A.34', points: 2, sometimes: ['elected'] }, features),
 ];
 
 export const lab: Lab = {
@@ -40,5 +41,6 @@ export const lab: Lab = {
   scenarios: [
     ...scenarios,
     ...specified({ id: '2A.40', points: 2 }, [6, 13, 18, 21, 22, 28, 36, 37], scenarios),
+    ...search('2A.41', features),
   ],
 };

@@ -59,6 +59,7 @@ export const networks = scenarios(defaults, {
       and the old one steps down when their requests arrive. Then a follower can only send, so it starts one election
       after another. When all links work again, there must be one leader, whatever the terms are now. MIT’s tests always
       cut both directions of a link.`,
+    points: 1,
     setup: cluster(5),
     play(world) {
       const { leader: mute, term } = settled(world);
@@ -85,6 +86,7 @@ export const networks = scenarios(defaults, {
     story: `A can communicate with B, and B with C, but not A with C. So both A and C can get a majority with B. Raft
       may lose its leader again and again here, but it must elect a new one each time. When A and C can communicate, it
       must keep its leader.`,
+    points: 1,
     seeds: 4,
     sometimes: ['elected', 'lost'],
     play(world) {
@@ -131,7 +133,7 @@ export const networks = scenarios(defaults, {
       the leader’s. Every rule is checked after every step. In the end the network works again, and the cluster must
       agree on a leader and keep it.`,
     kind: 'safety',
-    points: 3,
+    points: 1,
     seeds: 10,
     setup: (random) => {
       const weather = {

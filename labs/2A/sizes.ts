@@ -61,6 +61,7 @@ export const sizes = scenarios(defaults, {
     title: 'Two servers elect a leader together, and neither becomes leader alone',
     story: `The majority of two servers is two. While they cannot communicate, neither may win an election, however
       often it tries. Once they can communicate, one of them must win.`,
+    points: 2,
     setup: cluster(2),
     play(world) {
       for (let round = 0; round < 2; round += 1) {
@@ -96,6 +97,7 @@ export const sizes = scenarios(defaults, {
       only "10" can communicate with two others and become leader. Then the leader is partitioned four times, and "0"
       and "2" start an election in the same term.`,
     kind: 'liveness',
+    points: 2,
     seeds: 8,
     sometimes: ['elected', 'reelected', 'lost'],
     setup: awkwardCluster,
@@ -127,6 +129,7 @@ export const sizes = scenarios(defaults, {
       term 9, because "10" > "9" is false. JavaScript’s bitwise operators turn the last of these terms into a negative
       number.`,
     kind: 'liveness',
+    points: 2,
     seeds: 3,
     sometimes: ['elected', 'reelected'],
     setup: (random) => {

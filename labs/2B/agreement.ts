@@ -139,6 +139,7 @@ export const agreement = scenarios(defaults, {
     story: `Three of five servers are partitioned. The leader accepts a command, and no server may apply it. When the
       three come back, the next election decides whether this entry stays or is replaced, and all servers must agree.`,
     kind: 'safety',
+    points: 1,
     setup: cluster(5),
     play(world) {
       world.agree('all');
@@ -182,6 +183,7 @@ export const agreement = scenarios(defaults, {
       whether it leads again or not. Often both logs have the same length: a follower that always returns the end of its
       log as conflictIndex then gets the same request forever.`,
     kind: 'safety',
+    points: 1,
     seeds: 6,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'lost'],
     play(world) {
@@ -240,6 +242,7 @@ export const agreement = scenarios(defaults, {
       entries, and their indexes only if the terms are equal. A server that compares only one of the two loses committed
       entries here.`,
     kind: 'safety',
+    points: 1,
     seeds: 6,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'lost'],
     setup: anyCluster(3, 5),

@@ -65,7 +65,6 @@ export const newLeaders = scenarios(defaults, {
       it, as in step (d). Then S1 replicates an entry of its own term to a majority, step (e), and both entries are
       committed. A leader that counts old entries passes all of MIT’s tests.`,
     kind: 'safety',
-    points: 3,
     seeds: 5,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'lost'],
     setup: oneAmongPuppets(5),

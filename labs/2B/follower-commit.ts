@@ -140,6 +140,7 @@ export const followerCommits = scenarios(defaults, {
       has more than three hundred entries, and one of them is long. The follower must store and acknowledge all of them.
       If the replies are lost, the leader starts over with the first entries, and the follower must reply again.`,
     kind: 'liveness',
+    points: 1,
     play: amongPuppets((world, server, old, next) => {
       old.lead({ term: 2, log: logOf(1, 1, 1, 1), entries: 2 });
       old.appendEntries({ prevLogIndex: 0, count: 6, leaderCommit: world.random.int(0, 2) });

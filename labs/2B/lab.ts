@@ -1,6 +1,7 @@
 /** Lab 2B: log replication (§5.3, §5.4). */
 import { type Feature, type Lab, type Scenario, safetyProperties } from '../../grader/index.ts';
 import { counterexamples } from '../counterexamples.ts';
+import { search } from '../search.ts';
 import { specified } from '../specified.ts';
 import { agreement } from './agreement.ts';
 import { costs } from './costs.ts';
@@ -29,7 +30,7 @@ const scenarios: readonly Scenario[] = [
   ...costs,
   ...networks,
   ...counterexamples(
-    { id: '2B.55', points: 3, sometimes: ['elected', 'committed', 'applied'] },
+    { id: '2B.55', points: 2, sometimes: ['elected', 'committed', 'applied'] },
     features,
   ),
 ];
@@ -54,5 +55,6 @@ export const lab: Lab = {
       [10, 11, 12, 16, 17, 21, 25, 28, 33, 38, 51, 63],
       scenarios,
     ),
+    ...search('2B.69', features),
   ],
 };

@@ -158,7 +158,6 @@ export const leader = scenarios(defaults, {
       these entries, on the follower and on the old leader. The old leader wins again, and has one new entry at these
       indexes. One server acknowledges it, and then the old acknowledgement arrives. Only two of five servers have the
       new entry, not three. openraft had this bug twice; random tests do not find it.`,
-    points: 3,
     sometimes: ['elected', 'reelected', 'truncated', 'lost'],
     setup: oneAmongPuppets(5),
     play: leadsTwice(true),

@@ -64,7 +64,6 @@ export const networks = scenarios(defaults, {
     title: 'A leader whose messages are lost is replaced, and nobody applies its new command',
     story: `The leader receives all messages, but its own are lost. It accepts a command. The others elect a new leader
       and commit another command. The old leader learns from their requests that its term is over.`,
-    points: 2,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'lost'],
     play(world) {
       world.agree('all');
@@ -121,7 +120,6 @@ export const networks = scenarios(defaults, {
     story: `The seed chooses the size of the cluster and the faults of the network. Links are cut twelve times, often
       around a leader that is accepting commands. Messages can be up to two seconds late. Every rule is checked after
       every step. In the end the network works again, and all servers must have applied the same log.`,
-    points: 2,
     seeds: 10,
     setup: (random) => {
       const weather = {

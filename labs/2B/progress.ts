@@ -156,7 +156,6 @@ export const progress = scenarios(defaults, {
       Others wait for the reply to a lost request before they send more. Finally, the other follower is partitioned, and
       eighty replies are lost. A leader that limits the number of requests in flight must eventually give up on lost
       ones. Otherwise it stops sending.`,
-    points: 2,
     seeds: 5,
     sometimes: ['elected', 'committed', 'applied', 'lost'],
     play(world) {

@@ -119,6 +119,7 @@ export const agreement = scenarios(defaults, {
     title: 'No command is lost when three servers crash and restart one by one, in any order',
     story: `The servers crash in each of the six possible orders, and restart in a random order. Each time there is a
       command that may or may not be committed.`,
+    points: 2,
     seeds: 3,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'crashed', 'restarted'],
     play(world) {
@@ -139,6 +140,7 @@ export const agreement = scenarios(defaults, {
     story: `Clusters have one to seven servers. As soon as one server has applied a command, the command is committed,
       although hardly any server knows that. Then all servers crash. If a server acknowledges entries before it stores
       them, or a leader never stores its own entries, the command is lost after a client got its reply.`,
+    points: 2,
     seeds: 8,
     setup: anyCluster(1, 2, 3, 3, 4, 5, 6, 7),
     play(world) {

@@ -110,7 +110,7 @@ export const churns = scenarios(defaults, {
     title: 'No applied command is lost while servers are partitioned, crash and restart',
     story: `Three clients send commands. In each round, one server may be partitioned, another one may come back, and a
       third one may crash. In the end, all servers must have applied every command that any server ever applied.`,
-    points: 2,
+    points: 1,
     play: churn,
   },
   '2C.13': {
@@ -119,6 +119,7 @@ export const churns = scenarios(defaults, {
       'No applied command is lost even if the network also loses, duplicates and delays messages',
     story: `As in 2C.12, servers crash and restart. Messages are lost, duplicated or late. So a server that forgot a
       promise in its crash may get an old message that makes it break the promise.`,
+    points: 2,
     sometimes: [...defaults.sometimes, 'lost', 'duplicated'],
     setup: (random) => ({
       ...cluster(5)(random),
@@ -133,7 +134,7 @@ export const churns = scenarios(defaults, {
     story: `The seed chooses the size of the cluster and the state of the network. In the first phase, anything can
       fail: servers crash in the middle of a handler or all together, pause, slow down or are partitioned, and their
       clocks drift. No safety rule may be broken. Then all failures end, and the cluster must make progress.`,
-    points: 3,
+    points: 1,
     seeds: 10,
     sometimes: ['elected', 'applied', 'crashed', 'restarted'],
     setup: (random) => {

@@ -134,6 +134,7 @@ export const figure8 = scenarios(defaults, {
     story: `This is MIT’s random search for Figure 8. Every server gets a command, and the leader crashes immediately or
       a little later. When fewer than three servers are up, one restarts. So the logs on the disks differ in many
       terms.`,
+    points: 2,
     seeds: 4,
     sometimes: ['elected', 'reelected', 'applied', 'crashed', 'restarted'],
     play(world) {
@@ -159,6 +160,7 @@ export const figure8 = scenarios(defaults, {
       is lost, and some arrive up to two seconds late. In the end, all links are up again, but messages are still lost
       and late, and all logs must agree. For that, a leader must quickly find where a log differs from its own.`,
     kind: 'liveness',
+    points: 2,
     seeds: 4,
     sometimes: ['elected', 'reelected', 'applied', 'lost'],
     setup: (random) => ({

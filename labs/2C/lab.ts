@@ -7,6 +7,7 @@ import {
   safetyProperties,
 } from '../../grader/index.ts';
 import { counterexamples } from '../counterexamples.ts';
+import { search } from '../search.ts';
 import { specified } from '../specified.ts';
 import { agreement } from './agreement.ts';
 import { backup } from './backup.ts';
@@ -29,7 +30,7 @@ const scenarios: readonly Scenario[] = [
   ...counterexamples(
     {
       id: '2C.37',
-      points: 2,
+      points: 1,
       sometimes: ['elected', 'committed', 'applied', 'restarted'],
     },
     features,
@@ -54,5 +55,6 @@ export const lab: Lab = {
   scenarios: [
     ...scenarios,
     ...specified({ id: '2C.41', points: 2 }, [7, 24, 26, 27, 29, 36, 40], scenarios),
+    ...search('2C.42', features),
   ],
 };

@@ -159,6 +159,7 @@ export const restarts = scenarios(defaults, {
     story: `A cluster gets commands and elects leaders. For each handler and each N, the first server to get through N
       effects of that handler crashes there. It restarts after a random delay. N grows until no step has that many
       effects. Sometimes all other servers crash as well.`,
+    points: 2,
     setup: anyCluster(2, 3, 3, 4, 5),
     play(world) {
       const { random } = world;

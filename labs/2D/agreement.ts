@@ -67,7 +67,6 @@ export const agreement = scenarios(defaults, {
     story: `One server is partitioned while the others agree on 12 to 16 commands and discard them from their logs. No
       log still has the next entry that it needs. This happens six times, and at least twice the partitioned server is
       the leader.`,
-    points: 3,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'snapshotted', 'lost'],
     play: oneNeedsSnapshot('partitioned'),
   },
@@ -105,7 +104,6 @@ export const agreement = scenarios(defaults, {
       after it from its disk. A server that stored only one of the two, or that numbers its log from index 1 again,
       applies entries twice or never.`,
     kind: 'safety',
-    points: 3,
     seeds: 4,
     sometimes: ['elected', 'committed', 'applied', 'snapshotted', 'crashed', 'restarted'],
     play(world) {
@@ -144,6 +142,7 @@ export const agreement = scenarios(defaults, {
     story: `One of five servers misses a hundred commands, and the others have discarded them. When it comes back, one
       message in five is lost, and others arrive twice or up to a second late. New commands arrive, and the leader takes
       more snapshots. By the time the server acknowledges a snapshot, the leader may have a newer one.`,
+    points: 1,
     seeds: 4,
     sometimes: [
       'elected',

@@ -49,6 +49,7 @@ export const crashes = scenarios(defaults, {
       restart, since the state machine is then empty. If the snapshot is stored without its log, every entry gets a
       wrong index. Some snapshots are the first message of a new term. If such a snapshot is stored before its term, the
       restarted server accepts the requests of a deposed leader.`,
+    points: 2,
     sometimes: ['applied', 'installed', 'crashed', 'restarted'],
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12) });

@@ -139,7 +139,7 @@ export const follower = scenarios(defaults, {
     title: 'Snapshots that arrive twice and out of order undo nothing',
     story: `The leader has sent snapshots up to index 4, 6 and 8. They arrive in any order, each twice, with entries in
       between. The newest snapshot counts, and the entries after it stay.`,
-    points: 2,
+    points: 1,
     seeds: 5,
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 10 });
@@ -160,6 +160,7 @@ export const follower = scenarios(defaults, {
     story: `A snapshot is large and slow. The entries after it arrive first and are rejected. Then the snapshot arrives,
       then old requests whose entries are partly in the snapshot, and then the entries once more. With a snapshot, the
       position of an entry in the array is no longer its index.`,
+    points: 2,
     seeds: 4,
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 8 });

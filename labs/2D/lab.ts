@@ -7,6 +7,7 @@ import {
   safetyProperties,
 } from '../../grader/index.ts';
 import { counterexamples } from '../counterexamples.ts';
+import { search } from '../search.ts';
 import { specified } from '../specified.ts';
 import { agreement } from './agreement.ts';
 import { crashes } from './crashes.ts';
@@ -33,7 +34,7 @@ const scenarios: readonly Scenario[] = [
   ...longLogs,
   ...silence,
   ...counterexamples(
-    { id: '2D.35', points: 2, sometimes: ['elected', 'committed', 'applied'] },
+    { id: '2D.35', points: 1, sometimes: ['elected', 'committed', 'applied'] },
     features,
   ),
 ];
@@ -58,5 +59,6 @@ export const lab: Lab = {
       [10, 13, 14, 15, 16, 19, 25, 26, 38, 40, 43, 45],
       scenarios,
     ),
+    ...search('2D.52', features),
   ],
 };

@@ -132,6 +132,7 @@ export const leader = scenarios(defaults, {
     story: `While the follower installs a snapshot, the leader takes the next one. The reply refers to the first
       snapshot. If the leader attributes it to the newer snapshot, it believes that the follower has entries that never
       arrived, and commits entries that too few servers have.`,
+    points: 2,
     play: amongPuppets((world, server, behind) => {
       leadsWithSnapshot(server, behind, 5);
       const request = mustSendSnapshot(server, behind);

@@ -90,6 +90,7 @@ export const swarms = scenarios(defaults, {
       get its reply, all state machines must be equal, and one order of all requests must explain every reply
       (linearizability). A snapshot without the clients’ sessions lets a request execute twice. A state machine that
       rolls back returns stale values.`,
+    points: 2,
     play(world) {
       const plan = { clients: 4, keys: ['x', 'y'], pause: [0, 60], patience: 300 } as const;
       const clients = new Clients(world, plan);

@@ -130,7 +130,7 @@ export const growth = scenarios(defaults, {
       those that are removed. Clients read and write between the changes, and one order of all operations must explain
       all replies. There is a snapshot every ten entries, and each has the configuration at its last index.`,
     kind: 'safety',
-    points: 4,
+    points: 2,
     sometimes: ['elected', 'reelected', 'committed', 'applied'],
     setup: (random) => ({
       ...clusterOf(1, 4)(random),
@@ -163,6 +163,7 @@ export const growth = scenarios(defaults, {
       for good. The three new ones must have every command that was ever applied. None of them was in the first
       configuration.`,
     kind: 'safety',
+    points: 2,
     sometimes: ['elected', 'committed', 'applied', 'lost', 'crashed'],
     setup: (random) => ({ ...clusterOf(3, 3)(random), weather: { loss: 0.05, delay: [1, 20] } }),
     play(world) {
@@ -192,6 +193,7 @@ export const growth = scenarios(defaults, {
     story: `The removed server keeps its old term, its old log, and a configuration that includes it. It is switched off
       while the others continue. When it is added again, it must catch up. Then another of the four servers crashes, so
       the three that are left are all needed.`,
+    points: 2,
     sometimes: ['elected', 'committed', 'applied', 'crashed', 'restarted'],
     setup: clusterOf(4),
     play(world) {

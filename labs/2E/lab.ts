@@ -7,6 +7,7 @@ import {
   safetyProperties,
 } from '../../grader/index.ts';
 import { counterexamples } from '../counterexamples.ts';
+import { search } from '../search.ts';
 import { specified } from '../specified.ts';
 import { follower } from './follower.ts';
 import { growth } from './growth.ts';
@@ -29,7 +30,7 @@ const scenarios: readonly Scenario[] = [
   ...returning,
   ...snapshots,
   ...counterexamples(
-    { id: '2E.31', points: 2, sometimes: ['elected', 'committed', 'applied'] },
+    { id: '2E.31', points: 1, sometimes: ['elected', 'committed', 'applied'] },
     features,
   ),
 ];
@@ -54,5 +55,6 @@ export const lab: Lab = {
       [10, 11, 12, 13, 14, 16, 25, 27, 30, 32, 36],
       scenarios,
     ),
+    ...search('2E.45', features),
   ],
 };

@@ -83,6 +83,7 @@ export const swarms = scenarios(defaults, {
     story: `Clients read and write while an administrator adds and removes servers. Servers crash (even in the middle of
       a handler), links fail, and messages get lost. At the end all servers run and all links are up. Then every client
       must get its reply, and there must be one order of all operations that explains all replies.`,
+    points: 1,
     play(world) {
       const { random } = world;
       const keys = ['x', 'y', 'z'];

@@ -68,7 +68,6 @@ export const trouble = scenarios(defaults, {
       these entries. One rule prevents this: a leader first commits an entry of its own term, which needs three of {A,
       B, C, D}.`,
     kind: 'safety',
-    points: 4,
     seeds: 8,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'lost'],
     setup: clusterOf(4, 1),
@@ -114,6 +113,7 @@ export const trouble = scenarios(defaults, {
       remove a third server, but two of the remaining four servers are not a majority. The other three elect a leader,
       and remove the old one. After the partition heals, only their change may remain.`,
     kind: 'safety',
+    points: 2,
     sometimes: ['elected', 'reelected', 'committed', 'applied', 'truncated', 'lost'],
     setup: clusterOf(5),
     play(world) {
@@ -196,6 +196,7 @@ export const trouble = scenarios(defaults, {
       server falls back to its initial configuration, two of three votes elect it. Finally, the others restart as
       well.`,
     kind: 'safety',
+    points: 2,
     sometimes: ['elected', 'committed', 'applied', 'crashed', 'restarted'],
     setup: (random) => ({ ...clusterOf(3, 2)(random), service: EVERY_SINGLE }),
     play(world) {

@@ -229,4 +229,19 @@ export const mutants2BSending = mutantsOf('2B', {
   const matched`,
     ),
   },
+  'stale-rejection-sticks': {
+    story: `A late rejection moves nextIndex below matchIndex, and only a higher matchIndex moves it forward again. If
+      the follower is more than one batch ahead of that index, the leader sends the same entries forever.`,
+    source: 'Truxify#8670',
+    edits: [
+      change.replication(
+        'Math.max(matched + 1, retryIndex(s, m));',
+        'Math.max(1, retryIndex(s, m));',
+      ),
+      change.replication(
+        'const match = Math.min(matchIndexOf(s, m.from), nextIndex - 1);',
+        'const match = Math.max(matched, Math.min(matchIndexOf(s, m.from), nextIndex - 1));',
+      ),
+    ],
+  },
 });

@@ -105,4 +105,23 @@ export const mutants2ESnapshots = mutantsOf('2E', {
       'const known = configurationAt(s, Infinity, env);\n  if (known.length > 0 && !known.includes(m.from)) return { state, effects: [] };\n  const follower = followLeader',
     ),
   },
+  'snapshot-overrides-a-later-change': {
+    story: `A follower installs a snapshot and keeps the entries after it, but ignores a configuration among them. It
+      counts by the servers of the snapshot, and becomes leader with two of four votes.`,
+    source: 'NuRaft#566',
+    edits: [
+      change.snapshot(
+        'commitIndex, lastApplied: commitIndex };',
+        'commitIndex, lastApplied: commitIndex, hidden: lastIncludedIndex + log.length };',
+      ),
+      change.configuration(
+        "if (payload?.kind === 'config') return",
+        "if (payload?.kind === 'config' && configurationIndex(s, index) > (s.hidden ?? 0)) return",
+      ),
+      change.replication(
+        '{ ...s, log }, commitIndex);',
+        '{ ...s, log, hidden: Math.min(s.hidden ?? 0, firstMissing - 1) }, commitIndex);',
+      ),
+    ],
+  },
 });
