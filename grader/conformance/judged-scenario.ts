@@ -7,6 +7,7 @@
 import type { Property } from '../checkers/property.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
+import type { StepRule } from '../run/scenario-search.ts';
 import { RunEnded } from '../run/verdict.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { forbiddenText } from './explanation.ts';
@@ -17,6 +18,8 @@ export interface JudgedScenario {
   readonly scenario: Scenario;
   /** The properties that judge its runs. */
   readonly properties: readonly Property[];
+  /** The specification, for the search of a scenario. */
+  readonly stepRule?: StepRule;
 }
 
 /**
@@ -29,7 +32,9 @@ export function judged(
   scenario: Scenario,
   specification: OpenSpecification,
 ): JudgedScenario {
-  if (!scenario.isSpecified) return { scenario, properties: lab.properties };
+  const { properties } = lab;
+  if (scenario.search) return { scenario, properties, stepRule: stepRuleOf(lab, specification) };
+  if (!scenario.isSpecified) return { scenario, properties };
   const play: Scenario['play'] = (world) => {
     try {
       scenario.play(world);
@@ -78,10 +83,33 @@ function allowedSteps(lab: Lab, open: OpenSpecification): Property {
         if (specification === null) {
           throw new RunEnded('not judged', MISSING);
         }
-        check ??= watchSteps(specification, { run, events: [] }, [lab]);
+        check ??= watchSteps(specification, { run, events: [] }, { labs: [lab] });
         const forbidden = forbiddenBy(check, event);
         return forbidden === null ? null : forbiddenText(forbidden);
       };
     },
   };
+}
+
+/** The specification as one more judge beside the properties. It has no opinion on a run that it cannot describe. */
+export function stepRuleOf(lab: Lab, open: OpenSpecification): StepRule {
+  const only: StepRule['only'] = (isChosen) => ({
+    ...RULE,
+    watch(info) {
+      const specification = open();
+      // The name tells the lab, and so whether the disks count.
+      const recorded = { run: { ...info, scenario: `${lab.id}.0` }, events: [] };
+      let check = specification && watchSteps(specification, recorded, { labs: [lab], isChosen });
+      return (event) => {
+        try {
+          const forbidden = check?.(event)?.forbidden ?? null;
+          return forbidden === null ? null : forbiddenText(forbidden);
+        } catch {
+          check = null;
+          return null;
+        }
+      };
+    },
+  });
+  return { ...only(() => true), only };
 }

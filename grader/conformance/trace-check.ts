@@ -77,11 +77,15 @@ interface CheckedStep {
  */
 export type StepWatch = (event: TraceEvent) => CheckedStep | null;
 
-/** Starts checking a run. Call the returned function with every event, in order. */
+/**
+ * Starts checking a run. Call the returned function with every event, in order.
+ *
+ * @param options - `labs` are those to which the run may belong. Steps for which `isChosen` is false are only read.
+ */
 export function watchSteps(
   spec: Specification,
   recorded: RecordedRun,
-  labs: readonly Lab[],
+  { labs, isChosen }: { readonly labs: readonly Lab[]; isChosen?(event: TraceEvent): boolean },
 ): StepWatch {
   const reader = new RunReader(recorded);
   // The disks do not matter in a lab without crashes. They do in a run that belongs to no lab.
@@ -91,7 +95,7 @@ export function watchSteps(
   return (event) => {
     isOver ||= !isInReach(event);
     const read = isOver ? null : reader.read(event);
-    if (event.kind !== 'step' || read === null) return null;
+    if (event.kind !== 'step' || read === null || isChosen?.(event) === false) return null;
     const { step, disk } = read;
     const diagnosis = diagnose(spec, step);
     let forbidden: ForbiddenStep | null = null;
@@ -114,7 +118,7 @@ export function checkTrace(
   recorded: RecordedRun,
   { labs, alive }: TraceCheckOptions,
 ): TraceFindings {
-  const check = watchSteps(spec, recorded, labs);
+  const check = watchSteps(spec, recorded, { labs });
   const actions = new Map<string, number>();
   const beyond = new Map<string, BeyondCount>();
   let steps = 0;

@@ -4,10 +4,11 @@
  * It uses the simulator's cluster, but all messages and timers wait. Only a step delivers a message or fires a
  * timer. So a schedule has the same events as a simulated run, and the same properties judge it.
  */
+import type { Message } from '../../skeleton/contract/index.ts';
 import { type Violation, watchAll } from '../checkers/judge.ts';
-import type { Property } from '../checkers/property.ts';
 import type { InFlight, SentMessage } from '../run/in-flight.ts';
-import type { Schedule, ScheduleStep } from '../run/schedule.ts';
+import type { Judged } from '../run/scenario-search.ts';
+import type { Healing, Schedule, ScheduleStep } from '../run/schedule.ts';
 import { ScheduledCluster } from '../run/scheduled-cluster.ts';
 import type { Subject } from '../run/subject.ts';
 import type { RunEnded } from '../run/verdict.ts';
@@ -16,14 +17,16 @@ import { Cluster } from '../sim/cluster.ts';
 import type { Machine } from '../sim/machine.ts';
 import { CALM } from '../sim/network.ts';
 import type { StateMachine } from '../sim/service.ts';
-import type { RunInfo, TraceEvent } from '../trace/event.ts';
+import type { Rule, RunInfo, TraceEvent } from '../trace/event.ts';
+import { hasMajorities, heal } from './healing.ts';
 
-/** A Raft, and the rules that it must obey. */
-export interface Judged {
-  readonly subject: Subject;
-  readonly properties: readonly Property[];
-  /** Called before every handler call. */
-  calling?(server: number, handler: string): void;
+export type { Judged };
+
+/** The judge of a run that has broken a rule. If that is the step rule, it now judges every step. */
+export function judgeOf(judged: Judged, broken: Rule | null | undefined): Judged {
+  const { stepRule, properties } = judged;
+  if (stepRule === undefined || stepRule.id !== broken?.id) return judged;
+  return { ...judged, properties: [...properties, stepRule] };
 }
 
 export interface PlayedSchedule {
@@ -34,10 +37,19 @@ export interface PlayedSchedule {
   readonly ended: RunEnded | null;
 }
 
-/** Plays a schedule until its end or the first failure. */
-export function playSchedule(schedule: Schedule, judged: Judged): PlayedSchedule {
+/**
+ * Plays a schedule until its end or the first failure.
+ *
+ * @param patienceMs - See {@link Player.heal}.
+ */
+export function playSchedule(
+  schedule: Schedule,
+  judged: Judged,
+  patienceMs?: number,
+): PlayedSchedule {
   const player = new Player(schedule, judged);
   const steps = schedule.steps.filter((step) => player.take(step));
+  if (schedule.healing !== undefined) player.heal(schedule.healing, patienceMs);
   return { steps, events: player.events, ended: player.ended };
 }
 
@@ -49,20 +61,30 @@ const register: StateMachine = {
 
 /** The time between two steps in milliseconds. It only keeps the servers below the limit of messages per second. */
 const STEP_TIME = 1;
+/** The id under which messages are kept that no step sent. No step can name them. */
+const NO_STEP = -1;
 
-/** A cluster in which only the given steps happen. */
+/** A cluster in which only the given steps happen, unless it is told to heal. */
 export class Player {
   readonly events: TraceEvent[] = [];
   /** The messages that the last step sent. */
   sent: readonly SentMessage[] = [];
   /** The first failure. Nothing happens after it. */
   ended: RunEnded | null = null;
+  /** The healing that failed, if that is the failure, and the number of events before it. */
+  stall: { readonly healing: Healing; readonly after: number } | null = null;
+  readonly #run: RunInfo;
   readonly #subject: Subject;
   readonly #cluster: Cluster;
   readonly #scheduled: ScheduledCluster;
+  /** True while messages arrive without a step. */
+  #isHealing = false;
+  /** The virtual time up to which the timers have run, in microseconds. */
+  #timedUntil = 0;
 
   constructor(run: RunInfo, { subject, properties, calling }: Judged) {
     const judge = watchAll(properties, run);
+    this.#run = run;
     this.#subject = subject;
     this.#cluster = new Cluster({
       run,
@@ -72,7 +94,7 @@ export class Player {
       observe: (event) => this.#observe(event, judge(event)),
       ...(calling === undefined ? {} : { calling }),
     });
-    this.#scheduled = new ScheduledCluster(this.#cluster, () => true);
+    this.#scheduled = new ScheduledCluster(this.#cluster, () => !this.#isHealing);
     this.#try(0, () => this.#cluster.start());
   }
 
@@ -99,17 +121,61 @@ export class Player {
     return this.events.length > before;
   }
 
+  /** Delivers a message that an earlier event sent, also during a healing. Its replies are lost. */
+  deliverAgain(message: Message, sentAt: number): void {
+    if (this.ended !== null) return;
+    const cluster = this.#cluster;
+    const [from, to] = [cluster.place(message.from), cluster.place(message.to)];
+    this.#try(NO_STEP, () => cluster.deliver({ kind: 'message', from, to, message, sentAt }));
+  }
+
+  /**
+   * Lets time pass until some servers have made progress, see `healing.ts`. Does nothing if they have no majority.
+   *
+   * @param patienceMs - A shorter time limit, for a quick guess.
+   */
+  heal(healing: Healing, patienceMs?: number): void {
+    const cluster = this.#cluster;
+    const { initial } = this.#run;
+    if (this.ended !== null || !hasMajorities(healing.servers, this.machines, initial)) return;
+    const after = this.events.length;
+    const ended = this.#try(NO_STEP, () => {
+      this.#startTimers();
+      this.#isHealing = true;
+      heal(cluster, { ...healing, initial, patienceMs });
+      this.#isHealing = false;
+      // The messages that are under way still arrive.
+      this.#timedUntil = cluster.now + CALM.delay[1] * 1000;
+      while (cluster.advance(this.#timedUntil));
+    });
+    // Other failures need no time, so steps can repeat them.
+    const needsTime = ended?.verdict === 'no progress' || ended?.verdict === 'out of budget';
+    if (needsTime) this.stall = { healing, after };
+  }
+
+  /** The timers stand still during steps. This lets them go on. */
+  #startTimers(): void {
+    const cluster = this.#cluster;
+    const { now } = cluster;
+    for (const { alarms } of this.machines) {
+      for (const alarm of Object.values(alarms)) alarm.set(alarm.due + now - this.#timedUntil);
+    }
+    // Wake-ups that are overdue find their timers postponed.
+    while (cluster.advance(now));
+  }
+
   #observe(event: TraceEvent, violation: Violation | null): void {
     this.events.push(event);
     if (violation !== null) throw verdictOfViolation(violation);
   }
 
-  #try(id: number, happen: () => void): void {
+  #try(id: number, happen: () => void): RunEnded | null {
     try {
       happen();
     } catch (error) {
       this.ended = verdictOfError(error, (thrown) => this.#subject.explain(thrown));
     }
     this.sent = this.#scheduled.collect(id);
+    return this.ended;
   }
 }

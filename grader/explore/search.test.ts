@@ -64,13 +64,10 @@ describe('a random search', () => {
     },
   );
 
-  it('finds the same with the same seed, also if it is interrupted and continued', async () => {
+  it('finds the same with the same seed', async () => {
     const options = await optionsFor('any-log-wins', '2B');
-    const search = new RandomSearch(options);
-    let walks = 0;
-    let failed: FailedSchedule | null = null;
-    for (; failed === null; walks++) failed = search.advance();
-    expect(searchOf({ ...options, walks: walks - 1 }, 1)).toEqual(failed);
+    const failed = searchOf(options, 1_000);
+    expect(searchOf(options, 1_000)).toEqual(failed);
     expect(searchOf({ ...options, seed: 2 }, 1_000)).not.toEqual(failed);
   });
 

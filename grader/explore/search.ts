@@ -12,13 +12,10 @@ import {
 } from '../checkers/index.ts';
 import { counted } from '../report/words.ts';
 import type { Feature } from '../run/lab.ts';
-import type { Schedule } from '../run/schedule.ts';
-import { Stream } from '../sim/random.ts';
-import { type Judged, Player } from './player.ts';
+import { Explorer } from './explorer.ts';
+import { type Judged, judgeOf } from './player.ts';
 import { type FailedSchedule, failureOf, shrink } from './shrink.ts';
 import { withPlainNames } from './simplify.ts';
-import { walk } from './walk.ts';
-import { walkProfileOf } from './walk-profile.ts';
 
 /** A search that goes on for as long as its caller wants. */
 export interface Search {
@@ -43,8 +40,10 @@ export interface BugSearchOptions extends Judged {
 
 export interface RandomSearchOptions extends BugSearchOptions {
   readonly seed: number;
-  /** The number of walks that another search has already taken. */
-  readonly walks?: number;
+  /** One of several independent searches with the same seed, from 1. */
+  readonly part?: number;
+  /** See {@link Explorer}. By default, there are probes unless only harm counts. */
+  readonly hasProbes?: boolean;
 }
 
 /** Broken when committed data is lost, or when two servers have applied different commands. */
@@ -57,55 +56,61 @@ export const harm: readonly Property[] = [electionSafety, ...losses];
 const SCENARIO = 'search';
 
 /** The event budget for shrinking a failed run. */
-const SHRINK_EVENTS_MAX = 50_000;
+const SHRINK_EVENTS_MAX = 100_000;
 
-/** Random walks, one after another, until one of them fails. */
+/** The search of `explorer.ts` for a person: it leaves out stubs, and shortens the run that it finds. */
 export class RandomSearch implements Search {
   readonly proved: readonly string[] = [];
   readonly unwritten = new Set<string>();
-  /** The number of steps so far. */
-  steps = 0;
   readonly #options: RandomSearchOptions;
-  #walks: number;
+  readonly #explorer: Explorer;
 
   constructor(options: RandomSearchOptions) {
+    const { harmOnly, hasProbes = !harmOnly, part = 1 } = options;
+    const scenario = part === 1 ? SCENARIO : `${SCENARIO}-${part}`;
     this.#options = options;
-    this.#walks = options.walks ?? 0;
+    this.#explorer = new Explorer({ ...options, scenario, hasProbes, avoided: this.unwritten });
+  }
+
+  /** The number of runs so far. */
+  get runs(): number {
+    return this.#explorer.runs;
+  }
+
+  /** The number of handler calls so far. */
+  get steps(): number {
+    return this.#explorer.steps;
   }
 
   get progress(): string {
-    return `${counted(this.#walks, 'random run')}, ${counted(this.steps, 'step')}`;
+    return extentText(this);
   }
 
   /** True if no server can start yet. */
   get isDone(): boolean {
-    return this.#walks > 0 && this.steps === 0;
+    return this.runs > 0 && this.steps === 0;
   }
 
   advance(): FailedSchedule | null {
-    const { features, seed, harmOnly } = this.#options;
-    const attempt = ++this.#walks;
-    const random = new Stream(`${seed}`, `walk ${attempt}`);
-    const profile = walkProfileOf(features, random);
-    const { servers, initial } = profile;
-    const run = { scenario: SCENARIO, seed, attempt, servers, puppets: [], initial };
-    const player = new Player(run, this.#options);
-    const steps = walk({ player, profile, random, avoided: this.unwritten });
-    this.steps += steps.length;
-    const { ended } = player;
-    if (ended?.verdict === 'not written yet') this.unwritten.add(ended.blame.handler ?? '');
-    else if (ended !== null && (!harmOnly || ended.verdict === 'wrong')) {
-      return this.#shortest({ ...run, steps });
-    }
+    const failed = this.#explorer.next();
+    if (failed === null) return null;
+    const { verdict, blame } = failed.ended;
+    if (verdict === 'not written yet') this.unwritten.add(blame.handler ?? '');
+    else if (!this.#options.harmOnly || verdict === 'wrong') return this.#shortest(failed);
     return null;
   }
 
-  #shortest(schedule: Schedule): FailedSchedule | null {
-    const options = { ...this.#options, eventsMax: SHRINK_EVENTS_MAX };
+  #shortest({ schedule, ended }: FailedSchedule): FailedSchedule | null {
+    const options = { ...judgeOf(this.#options, ended.blame.rule), eventsMax: SHRINK_EVENTS_MAX };
     const shortest = shrink(schedule, options);
     if (shortest === null) return null;
     const plain = shrink(withPlainNames(shortest.schedule), options);
     const isSame = plain !== null && failureOf(plain.ended) === failureOf(shortest.ended);
     return isSame ? plain : shortest;
   }
+}
+
+/** `12 random runs, 3,456 steps` */
+export function extentText({ runs, steps }: Pick<RandomSearch, 'runs' | 'steps'>): string {
+  return `${counted(runs, 'random run')}, ${counted(steps, 'step')}`;
 }

@@ -1,6 +1,6 @@
 /** Finds the shortest run that fails like a recorded one, for its report. */
 import type { RunResult } from '../run/verdict.ts';
-import type { Judged } from './player.ts';
+import { type Judged, judgeOf } from './player.ts';
 import { scheduleOf } from './recorded.ts';
 import { type FailedSchedule, shrink } from './shrink.ts';
 
@@ -8,8 +8,8 @@ import { type FailedSchedule, shrink } from './shrink.ts';
 const EVENTS_MAX = 100_000;
 
 /**
- * Returns `null` if no schedule reproduces the failure. A schedule can reproduce a broken property or a handler error,
- * but not a failure that depends on time or on the scenario's goal.
+ * Returns `null` if no schedule reproduces the failure. A schedule can reproduce a broken property, a handler error and
+ * whatever a search found, but not a failure that depends on the times or the goal of a scenario.
  *
  * @param alive - Called before each attempt, for a watchdog.
  */
@@ -20,13 +20,15 @@ export function shortestRun(
 ): FailedSchedule | null {
   const { recording, rule, verdict } = result;
   const isProperty = judged.properties.some(({ id }) => id === rule?.id);
-  if (recording === null || !(isProperty || verdict === 'crashed')) return null;
-  if (recording.events.length > EVENTS_MAX) return null;
+  if (recording === null) return null;
+  const isUntimed = (isProperty || verdict === 'crashed') && recording.events.length <= EVENTS_MAX;
+  const schedule = recording.schedule ?? (isUntimed ? scheduleOf(recording) : null);
+  if (schedule === null) return null;
   const isOver = (): boolean => {
     alive?.();
     return false;
   };
-  const shortest = shrink(scheduleOf(recording), { ...judged, eventsMax: EVENTS_MAX, isOver });
+  const shortest = shrink(schedule, { ...judgeOf(judged, rule), eventsMax: EVENTS_MAX, isOver });
   return shortest !== null && isSameFailure(shortest, result) ? shortest : null;
 }
 

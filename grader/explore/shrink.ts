@@ -4,7 +4,7 @@
  * This is delta debugging: leave out half of the steps, then a quarter, down to single ones. If the run still fails without
  * them, they are gone for good.
  */
-import type { Schedule } from '../run/schedule.ts';
+import { runOf, type Schedule } from '../run/schedule.ts';
 import { endingOf, type RunEnded } from '../run/verdict.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Recorded } from '../trace/lines.ts';
@@ -33,11 +33,12 @@ export interface FailedSchedule {
 
 /** Returns the run as a trace file stores it. */
 export function recordingOf({ schedule, events, ended }: FailedSchedule): Recorded {
-  const { steps: _, ...run } = schedule;
-  return { run, events, ended: endingOf(ended) };
+  return { run: runOf(schedule), events, ended: endingOf(ended) };
 }
 
 const EVENTS_MAX = 300_000;
+/** While a run is shortened, this time without progress counts as a stall. The result gets the full time again. */
+const PATIENCE_MS = 3_000;
 
 /**
  * Returns the shortest schedule found that fails like this one, or `null` if this one passes. If the search ends early,
@@ -46,7 +47,9 @@ const EVENTS_MAX = 300_000;
 export function shrink(schedule: Schedule, options: ShrinkOptions): FailedSchedule | null {
   const start = withoutLosses(schedule);
   const failed = failedSchedule(start, playSchedule(start, options));
-  return failed === null ? null : new Shrinker(failed, options).shrink();
+  if (failed === null) return null;
+  const shortest = renumbered(new Shrinker(failed, options).shrink());
+  return failedSchedule(shortest, playSchedule(shortest, options)) ?? failed;
 }
 
 /** Returns `null` if the schedule passed. */
@@ -67,7 +70,7 @@ class Shrinker {
     this.#options = options;
   }
 
-  shrink(): FailedSchedule {
+  shrink(): Schedule {
     this.#leaveOutSteps();
     for (const server of this.#best.schedule.servers) {
       this.#try(withoutServer(this.#best.schedule, server));
@@ -75,15 +78,14 @@ class Shrinker {
     this.#try(withWholeSteps(this.#best.schedule));
     this.#leaveOutSteps();
     this.#try(withShortCommands(this.#best.schedule));
-    const schedule = renumbered(this.#best.schedule);
-    return failedSchedule(schedule, playSchedule(schedule, this.#options)) ?? this.#best;
+    return this.#best.schedule;
   }
 
   /** Plays a simpler schedule. If it fails in the same way, it becomes the new best. */
   #try(simpler: Schedule): boolean {
     const { eventsMax = EVENTS_MAX, isOver } = this.#options;
     if (this.#events >= eventsMax || isOver?.() === true) return false;
-    const played = playSchedule(simpler, this.#options);
+    const played = playSchedule(simpler, this.#options, PATIENCE_MS);
     this.#events += played.events.length;
     const failed = failedSchedule(simpler, played);
     if (failed === null || failureOf(failed.ended) !== failureOf(this.#best.ended)) return false;

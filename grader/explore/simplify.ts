@@ -17,13 +17,14 @@ export function withoutServer(schedule: Schedule, gone: ServerId): Schedule {
     )
     // The messages of puppets can name the server in a configuration as well.
     .filter((step) => !JSON.stringify(step).includes(JSON.stringify(gone)));
-  const { servers, puppets, initial } = schedule;
+  const { servers, puppets, initial, healing } = schedule;
   return {
     ...schedule,
     servers: without(servers),
     puppets: without(puppets),
     initial: without(initial),
     steps,
+    ...(healing && { healing: { ...healing, servers: without(healing.servers) } }),
   };
 }
 
@@ -61,13 +62,14 @@ export function withShortCommands(schedule: Schedule): Schedule {
 }
 
 /** Renames the servers to `s1`, `s2` and so on. The schedule must have no puppets. */
-export function withPlainNames({ servers, initial, steps, ...run }: Schedule): Schedule {
+export function withPlainNames({ servers, initial, steps, healing, ...run }: Schedule): Schedule {
   const names = new Map(servers.map((server, place) => [server, `s${place + 1}`]));
   const plain = (server: ServerId): ServerId => names.get(server) ?? server;
   return {
     ...run,
     servers: servers.map(plain),
     initial: initial.map(plain),
+    ...(healing && { healing: { ...healing, servers: healing.servers.map(plain) } }),
     steps: steps.map((step): ScheduleStep => {
       if (step.does === 'say') return step;
       if (step.does === 'changeServers') {

@@ -5,7 +5,6 @@
  */
 import type { Environment, ServerId } from '../../skeleton/contract/index.ts';
 import { type Violation, watchAll } from '../checkers/judge.ts';
-import type { Property } from '../checkers/property.ts';
 import { Cluster } from '../sim/cluster.ts';
 import { environmentOf } from '../sim/machine.ts';
 import { CALM } from '../sim/network.ts';
@@ -14,22 +13,13 @@ import type { RunInfo, TraceEvent } from '../trace/event.ts';
 import { Milestones, milestoneClauses } from './milestones.ts';
 import { PuppetServer } from './puppet.ts';
 import type { Scenario, Setup } from './scenario.ts';
-import type { Subject } from './subject.ts';
+import type { FindOptions } from './scenario-search.ts';
 import { NotReached, type Recording, RunEnded, type RunResult, resultOf } from './verdict.ts';
 import { verdictOfError, verdictOfViolation } from './verdict-of-error.ts';
 import { ClusterWorld } from './world.ts';
 
-export interface PlayOptions {
+export interface PlayOptions extends FindOptions {
   readonly scenario: Scenario;
-  /** An integer ≥ 1. */
-  readonly seed: number;
-  readonly subject: Subject;
-  /** Checked at every event. */
-  readonly properties: readonly Property[];
-  /** Keeps all events, for a trace or a report. */
-  readonly record?: boolean;
-  /** Called before every handler call, for a watchdog. */
-  calling?(server: number, handler: string): void;
 }
 
 /** The maximum number of tries to reach everything that a scenario needs. Each try uses different random numbers. */
@@ -39,6 +29,9 @@ const EVENTS_PER_RUN = 2_000_000;
 
 /** Plays a scenario. The submission cannot make this function throw an error. */
 export function play(options: PlayOptions): RunResult {
+  const { search } = options.scenario;
+  const found = search?.find(options, search.steps) ?? null;
+  if (found !== null) return found;
   for (let attempt = 1; ; attempt++) {
     const run = new Run(options, attempt);
     const missed = run.play();

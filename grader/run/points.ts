@@ -151,12 +151,13 @@ const GOT_NOWHERE: ReadonlySet<Verdict> = new Set([
 export function gradeLab(lab: Lab, scenarios: readonly ScenarioGrade[]): LabGrade {
   const properties = new Set(lab.properties.map(({ id }) => id));
   // A step that only the specification forbids did no harm in its run, so it does not cap the points.
-  const specified = lab.scenarios.find(({ isSpecified }) => isSpecified);
+  const specified = lab.scenarios.filter(({ isSpecified, search }) => isSpecified || search);
   const unsafe = scenarios.find(({ id, kind, violation }) => {
     const rule = violation?.rule ?? null;
+    if (rule === null) return false;
     // A safety scenario can have rules of its own.
-    const isSafety = rule !== null && (kind === 'safety' || properties.has(rule.id));
-    return isSafety && id !== specified?.id;
+    const hasOwnRules = kind === 'safety' && !specified.some((scenario) => scenario.id === id);
+    return hasOwnRules || properties.has(rule.id);
   });
   const graded: LabGrade = {
     id: lab.id,

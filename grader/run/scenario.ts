@@ -18,10 +18,12 @@ import type {
 import type { Rule } from '../checkers/property.ts';
 import type { ServicePlan } from '../sim/service.ts';
 import type { Weather } from '../trace/event.ts';
+import type { ScenarioSearch } from './scenario-search.ts';
 import type { ScheduleStep } from './schedule.ts';
 
 export type { ServicePlan, StateMachine } from '../sim/service.ts';
 export type { Weather } from '../trace/event.ts';
+export type { ScenarioSearch } from './scenario-search.ts';
 
 /**
  * Random numbers for the scenario. The network and the servers have separate streams, which draws here do not affect.
@@ -91,6 +93,8 @@ export interface Scenario {
   readonly sometimes: readonly Milestone[];
   /** Only the specification judges the runs, see `conformance/judged-scenario.ts`. */
   readonly isSpecified?: true;
+  /** Runs before `setup` and `play`. If it finds a run that fails, that run is the result. */
+  readonly search?: ScenarioSearch;
   /** Chooses the cluster. `random` gives the same numbers for the same seed. */
   setup(random: Random, seed: number): Setup;
   play(world: World): void;

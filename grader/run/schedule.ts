@@ -10,6 +10,20 @@ import type { RunInfo } from '../trace/event.ts';
 /** All servers boot before the first step. */
 export interface Schedule extends RunInfo {
   readonly steps: readonly ScheduleStep[];
+  /** What follows the last step. By default, the run ends there. */
+  readonly healing?: Healing;
+}
+
+/** Some servers are connected, and time passes on a calm network. If they have a majority, they must make progress. */
+export interface Healing {
+  readonly servers: readonly ServerId[];
+  /** The progress: they follow one leader, or they also apply a new command. */
+  readonly until: 'elected' | 'applied';
+}
+
+/** The cluster and the seed of a schedule. */
+export function runOf({ steps: _, healing: __, ...run }: Schedule): RunInfo {
+  return run;
 }
 
 /** The shortest path to a broken rule, found by the model checker in a weakening of the specification. */

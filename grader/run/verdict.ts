@@ -6,6 +6,7 @@
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import type { Rule } from '../checkers/property.ts';
 import type { RunEnding, RunInfo, TraceEvent } from '../trace/event.ts';
+import type { Schedule } from './schedule.ts';
 import { shortened } from './shortened.ts';
 
 export const VERDICTS = [
@@ -54,6 +55,8 @@ export type RunVerdict = Omit<RunResult, 'recording' | 'since'>;
 export interface Recording {
   readonly run: RunInfo;
   readonly events: readonly TraceEvent[];
+  /** The schedule of the run, if a search found it. */
+  readonly schedule?: Schedule;
 }
 
 export interface Blame {

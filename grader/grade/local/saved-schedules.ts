@@ -3,10 +3,11 @@ import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readSchedule, ScheduleError, scheduleText } from '../../explore/file.ts';
 import type { Judged } from '../../explore/player.ts';
+import { recordingOf } from '../../explore/shrink.ts';
 import type { Lab } from '../../run/lab.ts';
 import { gradeScenario } from '../../run/points.ts';
 import type { Schedule } from '../../run/schedule.ts';
-import { endingOf, resultWithoutRun } from '../../run/verdict.ts';
+import { resultWithoutRun } from '../../run/verdict.ts';
 import { describeSchedule } from '../worker/describe-run.ts';
 import type { DescribedFailure, LoadedSubmission } from './in-process.ts';
 
@@ -76,8 +77,7 @@ function playSaved(file: string, schedule: Schedule, judged: Judged): DescribedF
     points: 0,
   } as const;
   const details = { scenario: gradeScenario(about, [run]), run, steps, replay: null };
-  const { steps: _, ...info } = schedule;
-  return { details, shorter: { run: info, events, ended: endingOf(ended) }, whole: null };
+  return { details, shorter: recordingOf({ schedule, events, ended }), whole: null };
 }
 
 /**

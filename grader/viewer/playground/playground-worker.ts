@@ -55,6 +55,8 @@ function searched(seed: number): PlayResponse {
     properties,
     features: FEATURES,
     harmOnly: false,
+    // The playground plays only steps, and cannot show a stall.
+    hasProbes: false,
     seed,
   });
   const end = performance.now() + SEARCH_MAX;
