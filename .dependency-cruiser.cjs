@@ -39,7 +39,16 @@ const LAYERS = {
     'pages',
   ],
   'student-tests': ['trace', 'run', 'report', 'sandbox', 'process'],
-  mutants: ['run', 'conformance', 'sandbox', 'process', 'grade', 'student-tests'],
+  mutants: [
+    'sim',
+    'checkers',
+    'run',
+    'conformance',
+    'sandbox',
+    'process',
+    'grade',
+    'student-tests',
+  ],
   handout: [
     'conformance',
     'sandbox',
@@ -134,7 +143,10 @@ module.exports = {
       comment:
         'The reference, and a variant with its own folder, import only the contract and their own files.',
       severity: 'error',
-      from: { path: '^(reference|grader/mutants/(?!wrong/|right/)[^/]+)/', pathNot: tests },
+      from: {
+        path: '^(reference|grader/mutants/(?!wrong/|right/|generated/)[^/]+)/',
+        pathNot: tests,
+      },
       to: { pathNot: ['^$1/', contract] },
     },
     {

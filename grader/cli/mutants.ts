@@ -1,14 +1,25 @@
 /** `raft-lab mutants`: tests the labs with wrong and right Rafts. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { fileURLToPath } from 'node:url';
+import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import type { GeneratedResult } from '../mutants/generated/fates.ts';
 import type { MutationResult } from '../mutants/mutation-test.ts';
 import { UsageError } from './command-line.ts';
 import { jobsOption, labOption, scenarioOption, seedsOption, upTo } from './common/options.ts';
+import { ProgressLine } from './common/progress-line.ts';
 import { print } from './common/terminal.ts';
 
 /** The distance between the first seeds of two gradings. No scenario has more seeds. */
 const BASE_STEP = 1_000;
+/** The options that neither `--generated` nor `--search-alone` can follow. */
+const OF_GRADINGS = ['variants', 'variant', 'scenario', 'bases', 'seeds', 'explained', 'out'];
+/** The program of the processes that play trials. */
+const TRIAL_PROGRAM = [
+  fileURLToPath(new URL('raft-lab.mjs', import.meta.url)),
+  'mutants',
+  '--part',
+];
 
 export function addMutants(program: CommandUnknownOpts): void {
   program
@@ -22,64 +33,168 @@ export function addMutants(program: CommandUnknownOpts): void {
     .option('--bases <count>', 'gradings per Raft, each with new seeds', upTo(1_000), 1)
     .addOption(seedsOption())
     .addOption(jobsOption())
-    .option('--explained', 'for each mutant, show which step the specification forbids')
+    .option('--explained', 'show the step that the specification forbids')
     .option('--out <file>', 'write a page about all mutants')
+    .addOption(
+      new Option('--search-alone', 'count the mutants that the search catches by itself').conflicts(
+        OF_GRADINGS,
+      ),
+    )
+    .addOption(
+      new Option('--generated', 'mutants from a mutation tool instead').conflicts([
+        ...OF_GRADINGS,
+        'lab',
+        'searchAlone',
+      ]),
+    )
+    .addOption(sampleOption('--sample <count>', 'number of generated mutants').default(640))
+    .addOption(sampleOption('--sample-seed <number>', 'selects another sample').default(1))
+    .addOption(new Option('--part', 'play trials for the parent process').hideHelp())
     .addHelpText(
       'after',
       `
 Examples:
   npx raft-lab mutants --mutant votes-for-everybody
   npx raft-lab mutants --variants --scenario 2B.10
-  npx raft-lab mutants --bases 20 --out docs/mutants.md`,
+  npx raft-lab mutants --bases 20 --out docs/mutants.md
+  npx raft-lab mutants --generated --sample 20`,
     )
-    .action(async ({ bases, seeds, jobs, out, ...options }) => {
-      const { mutants } = await import('../mutants/mutants.ts');
-      const { isFoundByLuck, isMisjudged, mutationTest } = await import(
-        '../mutants/mutation-test.ts'
-      );
-      const { blameLines, page, resultLine, summary } = await import('../mutants/report.ts');
-      const { selectLabs } = await import('./common/selection.ts');
-      const labs = selectLabs(options);
-      const rafts = await selectRafts(options);
-      const isPart = options.scenario !== undefined || mutants.some((one) => !rafts.includes(one));
-      if (out !== undefined && isPart) {
-        throw new UsageError(
-          '--out needs all mutants. Leave out --mutant, --variant, --lab and --scenario.',
-        );
-      }
-      const results = await mutationTest({
-        rafts,
-        labs: labs.map(({ id }) => id),
-        bases: Array.from({ length: bases }, (_, place) => 1 + place * BASE_STEP),
-        ...(options.scenario === undefined ? {} : { only: options.scenario }),
-        ...(seeds === undefined ? {} : { seeds }),
-        ...(jobs === undefined ? {} : { jobs }),
-        onResult: (result) => print([resultLine(result), ...blameLines(result)]),
-      });
-      print(['', ...summary(results, labs)]);
-      if (out !== undefined) {
-        await mkdir(dirname(out), { recursive: true });
-        await writeFile(out, page(results, labs));
-      }
-      const explained = !options.explained || (await explainAll(results));
-      const isWrong = results.some((one) => isMisjudged(one) || isFoundByLuck(one));
-      process.exitCode = explained && !isWrong ? 0 : 1;
+    .action(async (options) => {
+      if (options.part) await (await import('../mutants/generated/play-trial.ts')).serveTrials();
+      else if (options.generated) await testGenerated(options);
+      else if (options.searchAlone) await testSearch(options);
+      else await testLabs(options);
     });
 }
 
-/** The named Rafts, or all of one kind. */
-async function selectRafts(options: {
+function sampleOption<Flags extends string>(flags: Flags, meaning: string) {
+  return new Option(flags, meaning)
+    .argParser(upTo(1_000_000_000))
+    .implies({ generated: true })
+    .conflicts('mutant');
+}
+
+interface MutantsOptions {
   readonly mutant?: readonly string[];
   readonly variant?: readonly string[];
   readonly variants?: true;
-  readonly lab?: readonly string[];
-}) {
+  readonly lab?: string[];
+  readonly scenario?: string[];
+  readonly bases: number;
+  readonly seeds?: number;
+  readonly jobs?: number;
+  readonly explained?: true;
+  readonly out?: string;
+  readonly sample: number;
+  readonly sampleSeed: number;
+}
+
+/** Grades hand-written mutants and variants. */
+async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions): Promise<void> {
+  const { mutants } = await import('../mutants/mutants.ts');
+  const { isFoundByLuck, isMisjudged, mutationTest } = await import('../mutants/mutation-test.ts');
+  const { blameLines, page, resultLine, summary } = await import('../mutants/report.ts');
+  const { selectLabs } = await import('./common/selection.ts');
+  const labs = selectLabs(options);
+  const rafts = await selectRafts(options);
+  const isPart = options.scenario !== undefined || mutants.some((one) => !rafts.includes(one));
+  if (out !== undefined && isPart) {
+    throw new UsageError(
+      '--out needs all mutants. Leave out --mutant, --variant, --lab and --scenario.',
+    );
+  }
+  const results = await mutationTest({
+    rafts,
+    labs: labs.map(({ id }) => id),
+    bases: Array.from({ length: bases }, (_, place) => 1 + place * BASE_STEP),
+    ...(options.scenario === undefined ? {} : { only: options.scenario }),
+    ...(seeds === undefined ? {} : { seeds }),
+    ...(jobs === undefined ? {} : { jobs }),
+    onResult: (result) => print([resultLine(result), ...blameLines(result)]),
+  });
+  print(['', ...summary(results, labs)]);
+  if (out !== undefined) {
+    await mkdir(dirname(out), { recursive: true });
+    await writeFile(out, page(results, labs));
+  }
+  const explained = !options.explained || (await explainAll(results));
+  const isWrong = results.some((one) => isMisjudged(one) || isFoundByLuck(one));
+  process.exitCode = explained && !isWrong ? 0 : 1;
+}
+
+/** Grades generated mutants, and tries to refute those that survive. */
+async function testGenerated(options: MutantsOptions): Promise<void> {
+  const { fatesOf } = await import('../mutants/generated/fates.ts');
+  const { fateLines, fateSummary, meetsTarget, progressText } = await import(
+    '../mutants/generated/report.ts'
+  );
+  const mutants = await selectGenerated(options);
+  const progress = new ProgressLine();
+  const known: GeneratedResult[] = [];
+  const onResult = (result: GeneratedResult): void => {
+    known.push(result);
+    if (result.fate !== 'caught' || options.mutant !== undefined) {
+      progress.clear();
+      print(fateLines(result));
+    }
+    progress.show(progressText(known, mutants.length));
+  };
+  const results = await fatesOf(mutants, { program: TRIAL_PROGRAM, jobs: options.jobs, onResult });
+  progress.clear();
+  print(['', ...fateSummary(results)]);
+  process.exitCode = meetsTarget(results) ? 0 : 1;
+}
+
+/** The named generated mutants, or a sample. */
+async function selectGenerated({ mutant: ids, sample, sampleSeed }: MutantsOptions) {
+  const { hosts, mutantsOfHost, sampleOf } = await import('../mutants/generated/generate.ts');
+  const all = (await Promise.all(hosts.map(mutantsOfHost))).flat();
+  if (ids === undefined) {
+    const chosen = sampleOf(all, { count: sample, seed: sampleSeed });
+    print([`Playing ${chosen.length} of ${all.length} generated mutants.`]);
+    return chosen;
+  }
+  const unknown = ids.find((name) => all.every(({ id }) => id !== name));
+  if (unknown !== undefined) {
+    throw new UsageError(
+      `There is no generated mutant ${unknown}. An id is host/file:line:column:number, such as ${all[0]?.id}, and changes when its line moves.`,
+    );
+  }
+  return all.filter(({ id }) => ids.includes(id));
+}
+
+/** Plays hand-written mutants against the search alone. It is a measurement, so a missed mutant is no failure. */
+async function testSearch(options: MutantsOptions): Promise<void> {
+  const { searchAlone, searchedLine, searchedSummary } = await import(
+    '../mutants/generated/search-alone.ts'
+  );
+  const { selectLabs } = await import('./common/selection.ts');
+  selectLabs(options); // Refuses an unknown lab.
+  const mutants = (await selectRafts(options)).map((raft) => {
+    if (raft.kind === 'mutant') return raft;
+    throw new UsageError(`${raft.id} is a right Raft, and --search-alone plays only mutants.`);
+  });
+  const results = await searchAlone(mutants, {
+    program: TRIAL_PROGRAM,
+    jobs: options.jobs,
+    onResult: (result) => print([searchedLine(result)]),
+  });
+  print(['', ...searchedSummary(results)]);
+}
+
+/** The named Rafts, or all of one kind. */
+async function selectRafts(
+  options: Pick<MutantsOptions, 'mutant' | 'variant' | 'variants' | 'lab'>,
+) {
   const { mutant = [], variant = [], variants = false, lab = [] } = options;
   const { testedRafts } = await import('../mutants/tested-rafts.ts');
   const names = [...mutant, ...variant];
   const unknown = names.find((name) => testedRafts.every(({ id }) => id !== name));
   if (unknown !== undefined) {
-    throw new UsageError(`There is no Raft ${unknown}. docs/mutants.md lists them all.`);
+    const advice = unknown.includes(':')
+      ? 'For a generated mutant, add --generated.'
+      : 'docs/mutants.md lists them all.';
+    throw new UsageError(`There is no Raft ${unknown}. ${advice}`);
   }
   return testedRafts.filter((raft) => {
     if (names.length > 0) return names.includes(raft.id);

@@ -75,9 +75,13 @@ export async function codeOf(
   raft: TestedRaft,
   options: Pick<BundleOptions, 'minify'> = {},
 ): Promise<Bundle> {
+  return bundle(folderOf(raft), { ...options, edits: editsOf(raft) });
+}
+
+/** The folder to which the edits of a mutant or variant apply. */
+export function folderOf(raft: TestedRaft): string {
   const own = raft.kind === 'variant' ? raft.folder : undefined;
-  const folder = own === undefined ? REFERENCE : fileURLToPath(new URL(own, import.meta.url));
-  return bundle(folder, { ...options, edits: editsOf(raft) });
+  return own === undefined ? REFERENCE : fileURLToPath(new URL(own, import.meta.url));
 }
 
 function editsOf(raft: TestedRaft): readonly Edit[] {

@@ -1,0 +1,151 @@
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
+import { raftLab } from '../../cli/run.test-helper.ts';
+import type { Edit } from '../../sandbox/bundle.ts';
+import { labsOf } from '../labs.ts';
+import { change, type Variant, withoutAssertions } from '../mutant.ts';
+import { codeOf } from '../mutation-test.ts';
+import { testedRaft } from '../tested-rafts.ts';
+import { type FateOptions, fatesOf } from './fates.ts';
+import { hosts } from './generate.ts';
+import { TrialProcess } from './trial-process.ts';
+import { defaultSeeds, hasSearch, type MutantTrial, stagesOf, type TrialStage } from './trials.ts';
+
+const program = [
+  fileURLToPath(new URL('../../cli/raft-lab.mjs', import.meta.url)),
+  'mutants',
+  '--part',
+];
+const reference: Variant = {
+  kind: 'variant',
+  id: 'reference',
+  story: '',
+  edits: [withoutAssertions],
+};
+const first: MutantTrial = { kind: 'scenario', scenario: '2A.1', seeds: [1] };
+const harmless = change.raft('export const raft', '/* the same */ export const raft');
+const votesForEverybody = testedRaft('votes-for-everybody').edits[0] ?? harmless;
+
+/** Makes each handler run this code first. */
+function before(code: string): Edit {
+  const wrap = `(handler) => (...inputs) => { ${code}; return handler(...inputs); }`;
+  return change.raft(
+    'export const raft: Raft =',
+    `export const raft = {}; const wrap = ${wrap};
+     const into = { set all(plain) { for (const name in plain) raft[name] = wrap(plain[name]); } };
+     into.all =`,
+  );
+}
+
+/** The fate and its reason for each edit. One process plays them all. */
+async function fates(
+  edits: readonly Edit[],
+  stages: readonly TrialStage[],
+  { host = reference, ...options }: Partial<FateOptions> & { readonly host?: Variant } = {},
+): Promise<readonly string[]> {
+  const place = { id: '', key: '', line: 1, column: 1, number: 1, old: '', new: '' };
+  const mutants = edits.map((edit) => ({ ...place, host, edit }));
+  const results = await fatesOf(mutants, { program, jobs: 1, stages: () => stages, ...options });
+  return results.map(({ fate, text }) => `${fate}: ${text}`);
+}
+
+describe.each(hosts)('the trials of $id', (host) => {
+  const stages = stagesOf(host);
+  const scenarios = labsOf(host).flatMap((lab) => lab.scenarios);
+
+  it.each([
+    ['caught', scenarios.filter((one) => !hasSearch(one))],
+    ['searched', scenarios.filter(hasSearch)],
+  ])('have every run of the grade once: %s', (fate, own) => {
+    const played = stages
+      .flatMap((stage) => (stage.fate === fate ? stage.trials : []))
+      .flatMap((one) => ('seeds' in one ? one.seeds.map((seed) => `${one.scenario} ${seed}`) : []));
+    const graded = own.flatMap((one) => defaultSeeds(one).map((seed) => `${one.id} ${seed}`));
+    expect(played.sort()).toEqual(graded.sort());
+  });
+});
+
+describe.runIf(TEST_ALL)('the fate of a mutant', () => {
+  it('is that of its first failure, also if it loops or uses up the memory', async () => {
+    const stages: readonly TrialStage[] = [
+      { fate: 'unloadable', trials: [{ kind: 'load' }] },
+      { fate: 'caught', trials: [first] },
+      { fate: 'refuted', trials: [{ kind: 'steps', labs: ['2A'], events: 40 }] },
+    ];
+    const edits = [
+      change.raft('export const raft', 'export const const raft'),
+      change.raft('export const raft: Raft =', 'export const raft = {}; type Unused ='),
+      before('while (true);'),
+      before('const all = []; while (true) all.push(new Array(1e6).fill(0.5))'),
+      votesForEverybody,
+      harmless,
+    ];
+    expect(await fates(edits, stages, { limits: { heapMb: 200, ms: 100_000 } })).toEqual([
+      expect.stringMatching(/^unloadable: raft.ts:\d+: Expected identifier/),
+      expect.stringMatching(/^unloadable: .*restart/),
+      expect.stringMatching(/^caught: 2A.1 seed 1: endless loop/),
+      'caught: 2A.1: needs more than 200 MB',
+      expect.stringMatching(/^refuted: the specification, in 2A.\d+ seed 1: allowed-steps/),
+      'unrefuted: ',
+    ]);
+  });
+
+  it('is "refuted" if it differs from the specification in a model', async () => {
+    const trials = [{ kind: 'model', model: 'Conflicts', states: 300 }] as const;
+    expect(await fates([votesForEverybody], [{ fate: 'refuted', trials }])).toEqual([
+      expect.stringMatching(
+        /^refuted: .* Conflicts: HandleRequestVoteRequest.*: expected .*, got /,
+      ),
+    ]);
+  });
+
+  it('is "unjudged" if the unchanged host fails too', async () => {
+    const host = {
+      ...reference,
+      edits: [change.timing('export const heartbeat', 'throw 1; export const heartbeat')],
+    };
+    expect(await fates([harmless], [{ fate: 'caught', trials: [first] }], { host })).toEqual([
+      expect.stringMatching(/^unjudged: the unchanged host fails too: /),
+    ]);
+  });
+});
+
+describe('a process that plays trials', () => {
+  it.each([
+    [
+      'process.on("message", () => {})',
+      1,
+      { kind: 'failed', text: '2A.1: needs more than 0.001 s' },
+    ],
+    ['process.exit(7)', 100_000, { kind: 'fault', text: 'the process ended with 7.' }],
+  ])('is replaced after %s', async (code, ms, result) => {
+    const player = new TrialProcess({ program: ['--eval', code], limits: { heapMb: 200, ms } });
+    const bundle = await codeOf(reference);
+    expect([await player.play(bundle, first), await player.play(bundle, first)]).toEqual([
+      result,
+      result,
+    ]);
+    player.close();
+  });
+});
+
+describe('raft-lab mutants', () => {
+  it.each([
+    [['--generated', '--variants'], "'--generated' cannot be used with option '--variants'"],
+    [['--sample', '0'], 'It must be an integer from 1'],
+    [['--sample', '5', '--mutant', 'x'], "cannot be used with option '--mutant <id...>'"],
+    [['--mutant', 'reference/log.ts:41:7:2'], 'For a generated mutant, add --generated.'],
+    [['--search-alone', '--mutant', 'least'], 'least is a right Raft'],
+  ])('refuses %j', async (args, message) => {
+    const { code, text } = await raftLab('mutants', ...args);
+    expect(text).toContain(message);
+    expect(code).toBe(2);
+  });
+
+  it.runIf(TEST_ALL)('--generated plays a sample', async () => {
+    const { code, text } = await raftLab('mutants', '--sample', '2', '--jobs', '1');
+    expect(text).toContain('The grade catches 2 of 2 wrong mutants: 100.00 %.');
+    expect(code).toBe(0);
+  });
+});

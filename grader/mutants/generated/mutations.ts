@@ -1,0 +1,119 @@
+/** Lists the small changes that Stryker's instrumenter makes to one source file. */
+import type * as Stryker from '@stryker-mutator/instrumenter';
+import type { Edit } from '../../sandbox/bundle.ts';
+
+/** One change to one file. */
+export interface Mutation {
+  /** Where the old text starts. Both count from 1. */
+  readonly line: number;
+  readonly column: number;
+  /** Counts the changes that start there, from 1. */
+  readonly number: number;
+  readonly old: string;
+  readonly new: string;
+  readonly edit: Edit;
+}
+
+/** A constant, so that esbuild leaves the package out of the commands. Babel finds its plugins beside itself. */
+const INSTRUMENTER = '@stryker-mutator/instrumenter';
+
+/** Their new text may bind less tightly than the old: `a || b` for the first two operands of `a && b && c`. */
+const NEED_PARENTHESES = ['LogicalOperator', 'BooleanLiteral'];
+
+/** Returns all changes outside of assertions, in the order of the file. */
+export async function mutationsOf(source: {
+  readonly file: string;
+  readonly text: string;
+}): Promise<readonly Mutation[]> {
+  const { file } = source;
+  const text = source.text.replaceAll('\r\n', '\n');
+  const { Instrumenter }: typeof Stryker = await import(INSTRUMENTER);
+  const { mutants } = await new Instrumenter(silence).instrument(
+    [{ name: file, content: text, mutate: true }],
+    { plugins: null, excludedMutations: [], ignorers: [{ shouldIgnore }] },
+  );
+  const lineStarts = [0, ...[...text.matchAll(/\n/g)].map(({ index }) => index + 1)];
+  const offsetOf = ({ line, column }: { line: number; column: number }): number =>
+    (lineStarts[line] ?? 0) + column;
+  const numbers = new Map<number, number>();
+  return mutants
+    .filter(({ status }) => status !== 'Ignored')
+    .map(({ location, mutatorName, replacement }): Mutation => {
+      const [start, end] = [offsetOf(location.start), offsetOf(location.end)];
+      const number = (numbers.get(start) ?? 0) + 1;
+      numbers.set(start, number);
+      const put = NEED_PARENTHESES.includes(mutatorName) ? `(${replacement})` : replacement;
+      const { before, after } = uniqueContext(text, { start, end });
+      const old = text.slice(start, end);
+      return {
+        line: location.start.line + 1,
+        column: location.start.column + 1,
+        number,
+        old,
+        new: replacement,
+        edit: { file, find: before + old + after, replace: before + put + after },
+      };
+    });
+}
+
+/** The shortest texts around a range with which it occurs only once, as an edit requires. */
+function uniqueContext(
+  text: string,
+  { start, end }: { readonly start: number; readonly end: number },
+): { readonly before: string; readonly after: string } {
+  for (let margin = 0; ; margin += 1) {
+    const from = Math.max(start - margin, 0);
+    const find = text.slice(from, end + margin);
+    if (text.indexOf(find) === text.lastIndexOf(find)) {
+      return { before: text.slice(from, start), after: text.slice(end, end + margin) };
+    }
+  }
+}
+
+/** The parts of Babel's `NodePath` that are needed here. Stryker declares it as an empty interface. */
+interface SyntaxPath {
+  readonly node: {
+    readonly callee?: { readonly name?: string };
+    readonly id?: { readonly name?: string } | null;
+  };
+  readonly scope: {
+    getBinding(name: string): { readonly referencePaths: readonly SyntaxPath[] } | undefined;
+  };
+  findParent(test: (path: SyntaxPath) => boolean): SyntaxPath | null;
+}
+
+/** Stryker skips a node, and everything in it, if this returns a reason. */
+function shouldIgnore(path: object): string | undefined {
+  const syntax = path as SyntaxPath;
+  return isAssertion(syntax) || servesOnlyAssertions(syntax) ? 'assertions are off' : undefined;
+}
+
+/** True for a call of `assert`, and for its declaration. */
+function isAssertion({ node }: SyntaxPath): boolean {
+  return (node.callee ?? node.id)?.name === 'assert';
+}
+
+/** True for the declaration of a variable or function that only assertions use. */
+function servesOnlyAssertions({ node, scope }: SyntaxPath): boolean {
+  const name = node.id?.name;
+  const uses = name === undefined ? [] : (scope.getBinding(name)?.referencePaths ?? []);
+  return uses.length > 0 && uses.every((use) => use.findParent(isAssertion) !== null);
+}
+
+const never = (): boolean => false;
+
+/** A logger that prints nothing. */
+const silence: ConstructorParameters<typeof Stryker.Instrumenter>[0] = {
+  isTraceEnabled: never,
+  isDebugEnabled: never,
+  isInfoEnabled: never,
+  isWarnEnabled: never,
+  isErrorEnabled: never,
+  isFatalEnabled: never,
+  trace: never,
+  debug: never,
+  info: never,
+  warn: never,
+  error: never,
+  fatal: never,
+};

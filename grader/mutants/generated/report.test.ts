@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest';
+import { change } from '../mutant.ts';
+import type { GeneratedResult, MutantFate } from './fates.ts';
+import { fateLines, fateSummary, meetsTarget } from './report.ts';
+
+function resultOf(fate: MutantFate, text = ''): GeneratedResult {
+  const host = { kind: 'variant', id: 'reference', story: '', edits: [] } as const;
+  const place = { id: 'reference/log.ts:41:7:2', key: '', line: 41, column: 7, number: 2 };
+  const texts = { old: 'a <\n    b', new: 'a <= b', edit: change.log('<', '<=') };
+  return { mutant: { host, ...place, ...texts }, fate, text };
+}
+
+function resultsOf(counts: Partial<Record<MutantFate, number>>): readonly GeneratedResult[] {
+  return Object.entries(counts).flatMap(([fate, length]) =>
+    Array.from({ length }, () => resultOf(fate as MutantFate)),
+  );
+}
+
+describe('the report on generated mutants', () => {
+  it('shows the place of a survivor, its change, and what refuted it', () => {
+    expect(fateLines(resultOf('refuted', 'a search'))).toEqual([
+      'reference/log.ts:41:7:2  survives and is refuted (wrong)',
+      '  - a < b',
+      '  + a <= b',
+      '  a search',
+    ]);
+  });
+
+  it('counts only caught and refuted mutants in the share', () => {
+    const results = resultsOf({ caught: 3, searched: 2, refuted: 1, unrefuted: 7, unloadable: 4 });
+    expect(fateSummary(results)).toEqual([
+      'Refuted survivors: reference/log.ts:41:7:2',
+      '',
+      '    3  caught by a hand-written scenario',
+      '    2  caught only by the search scenario',
+      '    1  survives and is refuted (wrong)',
+      '    7  survives, not refuted',
+      '    4  does not load (not counted)',
+      '',
+      'The grade catches 5 of 6 wrong mutants: 83.33 %. The target is 99.5 %.',
+    ]);
+  });
+
+  it.each([
+    [{ caught: 198, searched: 1, refuted: 1 }, true],
+    [{ caught: 198, refuted: 1, unloadable: 9, unrefuted: 9 }, false],
+    [{ unrefuted: 1 }, true],
+    [{ caught: 999, unjudged: 1 }, false],
+  ])('%j meets the target: %s', (counts, expected) => {
+    expect(meetsTarget(resultsOf(counts))).toBe(expected);
+  });
+});

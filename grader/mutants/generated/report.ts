@@ -1,0 +1,74 @@
+/** The fates of generated mutants, as lines for the terminal. */
+import type { GeneratedResult, MutantFate } from './fates.ts';
+
+/** The grade must catch this many of 1,000 wrong mutants. */
+const TARGET_PER_MILLE = 995;
+/** The maximum number of characters of a quoted text. */
+const QUOTE_MAX = 600;
+
+const LABELS: Readonly<Record<MutantFate, string>> = {
+  caught: 'caught by a hand-written scenario',
+  searched: 'caught only by the search scenario',
+  refuted: 'survives and is refuted (wrong)',
+  unrefuted: 'survives, not refuted',
+  unloadable: 'does not load (not counted)',
+  unjudged: 'not judged, because of a fault of the kit or the machine',
+};
+
+/** True if the grade catches enough of the wrong mutants, and every mutant was judged. */
+export function meetsTarget(results: readonly GeneratedResult[]): boolean {
+  const { caught, wrong } = shareOf(results);
+  return 1_000 * caught >= TARGET_PER_MILLE * wrong && countOf(results, 'unjudged') === 0;
+}
+
+export function progressText(results: readonly GeneratedResult[], total: number): string {
+  const { caught, wrong } = shareOf(results);
+  const survivors = `${wrong - caught} refuted, ${countOf(results, 'unrefuted')} not refuted`;
+  return `${results.length} of ${total} mutants: ${caught} caught, ${survivors}`;
+}
+
+/** A mutant's place and fate, its change, and the failure that decided. */
+export function fateLines({ mutant, fate, text }: GeneratedResult): readonly string[] {
+  return [
+    `${mutant.id}  ${LABELS[fate]}`,
+    `  - ${quoted(mutant.old)}`,
+    `  + ${quoted(mutant.new)}`,
+    ...(text === '' ? [] : [`  ${quoted(text)}`]),
+  ];
+}
+
+/** The last lines of the output: the refuted survivors, the number of mutants with each fate, and the share. */
+export function fateSummary(results: readonly GeneratedResult[]): readonly string[] {
+  const refuted = results.filter(({ fate }) => fate === 'refuted').map(({ mutant }) => mutant.id);
+  const fates = (Object.keys(LABELS) as MutantFate[]).filter(
+    (fate) => fate !== 'unjudged' || countOf(results, fate) > 0,
+  );
+  return [
+    ...(refuted.length === 0 ? [] : [`Refuted survivors: ${refuted.join(' ')}`, '']),
+    ...fates.map((fate) => `${String(countOf(results, fate)).padStart(5)}  ${LABELS[fate]}`),
+    '',
+    shareLine(results),
+  ];
+}
+
+function shareLine(results: readonly GeneratedResult[]): string {
+  const { caught, wrong } = shareOf(results);
+  if (wrong === 0) return 'No mutant is known to be wrong.';
+  // Rounds down, so that a share below the target never looks like the target.
+  const percent = (Math.floor((10_000 * caught) / wrong) / 100).toFixed(2);
+  return `The grade catches ${caught} of ${wrong} wrong mutants: ${percent} %. The target is ${TARGET_PER_MILLE / 10} %.`;
+}
+
+function shareOf(results: readonly GeneratedResult[]): { caught: number; wrong: number } {
+  const caught = countOf(results, 'caught') + countOf(results, 'searched');
+  return { caught, wrong: caught + countOf(results, 'refuted') };
+}
+
+function countOf(results: readonly GeneratedResult[], wanted: MutantFate): number {
+  return results.filter(({ fate }) => fate === wanted).length;
+}
+
+function quoted(text: string): string {
+  const line = text.replace(/\s+/g, ' ');
+  return line.length > QUOTE_MAX ? `${line.slice(0, QUOTE_MAX)}…` : line;
+}

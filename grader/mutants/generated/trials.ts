@@ -1,0 +1,91 @@
+/** The trials of a generated mutant, in the order in which they are played. The first failure decides its fate. */
+import type { LabId } from '../../../skeleton/contract/index.ts';
+import type { ConformanceModel } from '../../conformance/walk.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { labsOf } from '../labs.ts';
+import type { Variant } from '../mutant.ts';
+
+/** One test of a Raft, as plain data for another process. */
+export type MutantTrial =
+  | { readonly kind: 'load' }
+  /** Plays a scenario as a grade does. */
+  | { readonly kind: 'scenario'; readonly scenario: string; readonly seeds: readonly number[] }
+  /** Runs only the search of a scenario, with `times` its budget. */
+  | {
+      readonly kind: 'search';
+      readonly scenario: string;
+      readonly seeds: readonly number[];
+      readonly times: number;
+    }
+  /** The specification judges the first events of one run of each scenario. */
+  | { readonly kind: 'steps'; readonly labs: readonly LabId[]; readonly events: number }
+  /** Compares the Raft with the specification in the first states of a model. */
+  | { readonly kind: 'model'; readonly model: ConformanceModel; readonly states: number };
+
+/** The fate of a mutant that fails a trial. */
+export type TrialFate = 'unloadable' | 'caught' | 'searched' | 'refuted';
+
+export interface TrialStage {
+  readonly fate: TrialFate;
+  readonly trials: readonly MutantTrial[];
+}
+
+/** The search that refutes a survivor has ten times the budget, and a seed that the grade does not use. */
+const LONG_SEARCH = { times: 10, seed: 1_001 } as const;
+/** These limits keep each comparison with the specification at a few seconds. */
+const EVENTS_PER_RUN = 150;
+const MODELS: readonly ConformanceModel[] = ['Conflicts', 'Compacting', 'Joining'];
+const STATES_PER_MODEL = 1_500;
+
+export function stagesOf(host: Variant): readonly TrialStage[] {
+  const scenarios = inTurns(labsOf(host).map((lab) => lab.scenarios));
+  return [
+    { fate: 'unloadable', trials: [{ kind: 'load' }] },
+    { fate: 'caught', trials: gradeTrials(scenarios.filter((one) => !hasSearch(one))) },
+    { fate: 'searched', trials: gradeTrials(scenarios.filter(hasSearch)) },
+    { fate: 'refuted', trials: refutingTrials(host) },
+  ];
+}
+
+export function hasSearch(scenario: Scenario): boolean {
+  return scenario.search !== undefined;
+}
+
+/** The seeds with which a grade plays a scenario by default. */
+export function defaultSeeds({ seeds }: Scenario): readonly number[] {
+  return Array.from({ length: seeds }, (_, at) => at + 1);
+}
+
+/** The first item of each list, then the second of each, and so on. A lab begins with its basic scenarios. */
+function inTurns<Item>(lists: readonly (readonly Item[])[]): readonly Item[] {
+  return lists
+    .flatMap((list) => list.map((item, turn) => ({ item, turn })))
+    .sort((one, other) => one.turn - other.turn)
+    .map(({ item }) => item);
+}
+
+/** The first seed of every scenario comes before all other seeds, because most mutants fail with any seed. */
+function gradeTrials(scenarios: readonly Scenario[]): readonly MutantTrial[] {
+  const round = (from: number, to?: number): readonly MutantTrial[] =>
+    scenarios.flatMap((scenario) => {
+      const seeds = defaultSeeds(scenario).slice(from, to);
+      return seeds.length === 0 ? [] : [{ kind: 'scenario', scenario: scenario.id, seeds }];
+    });
+  return [...round(0, 1), ...round(1)];
+}
+
+/** The cheapest come first. The last lab has all features of the host. */
+function refutingTrials(host: Variant): readonly MutantTrial[] {
+  const labs = labsOf(host);
+  const { times, seed } = LONG_SEARCH;
+  const searches = labs.at(-1)?.scenarios.filter(hasSearch) ?? [];
+  // The models leave a Raft few choices. The hosts that are written from scratch make others, and fail in them.
+  const models = host.folder === undefined ? MODELS : [];
+  return [
+    { kind: 'steps', labs: labs.map(({ id }) => id), events: EVENTS_PER_RUN },
+    ...models.map((model): MutantTrial => ({ kind: 'model', model, states: STATES_PER_MODEL })),
+    ...searches.map(
+      ({ id }): MutantTrial => ({ kind: 'search', scenario: id, seeds: [seed], times }),
+    ),
+  ];
+}
