@@ -21,26 +21,31 @@ interface Proposals {
   include(entry: LogEntry): boolean;
 }
 
-/** Serializes each command once, and only when `include` needs it. */
+/** A command is usually applied as the very value that was proposed. Only otherwise are the commands serialized. */
 function watchProposals(): Proposals {
+  const values = new Set<Json>();
   const unread: Json[] = [];
-  const proposed = new Set<string>();
+  const texts = new Set<string>();
+  const add = (command: Json): void => {
+    values.add(command);
+    unread.push(command);
+  };
   return {
     see(event) {
       if (event.kind === 'step') {
-        if (event.input.type === 'clientRequest') unread.push(event.input.command);
+        if (event.input.type === 'clientRequest') add(event.input.command);
       } else if (event.kind === 'puppet' && event.message.type === 'AppendEntriesRequest') {
         if (event.direction === 'hears') return;
         for (const { payload } of event.message.entries) {
-          if (payload.kind === 'command') unread.push(payload.command);
+          if (payload.kind === 'command') add(payload.command);
         }
       }
     },
     include({ payload }) {
-      if (payload.kind !== 'command') return true;
-      for (const command of unread) proposed.add(canonical(command));
+      if (payload.kind !== 'command' || values.has(payload.command)) return true;
+      for (const command of unread) texts.add(canonical(command));
       unread.length = 0;
-      return proposed.has(canonical(payload.command));
+      return texts.has(canonical(payload.command));
     },
   };
 }

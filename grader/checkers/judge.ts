@@ -16,6 +16,7 @@ export interface Violation {
 /** A property in one run. */
 interface Watcher {
   readonly property: Property;
+  readonly needs: number | undefined;
   readonly judge: EventCheck;
 }
 
@@ -27,25 +28,19 @@ export function watchAll(
   properties: readonly Property[],
   run: RunInfo,
 ): (event: TraceEvent) => Violation | null {
-  const watchers = properties.map((property) => ({ property, judge: property.watch(run) }));
-  // A run has a few dozen kinds of events, so the properties for each kind are found once.
-  const byContent = new Map<number, readonly Watcher[]>();
+  const watchers = properties.map(
+    (property): Watcher => ({ property, needs: property.needs, judge: property.watch(run) }),
+  );
 
   return (event) => {
     // Skip losses: rules judge servers, and a server cannot observe a loss.
     if (event.kind === 'lost') return null;
     const content = contentOf(event);
-    let called = byContent.get(content);
-    if (called === undefined) {
-      called = watchers.filter(
-        ({ property: { needs } }) => needs === undefined || (needs & content) !== 0,
-      );
-      byContent.set(content, called);
-    }
-    for (let at = 0; at < called.length; at += 1) {
-      const watcher = called[at];
-      const fault = watcher === undefined ? null : watcher.judge(event);
-      if (watcher === undefined || fault === null) continue;
+    for (let at = 0; at < watchers.length; at += 1) {
+      const watcher = watchers[at] as Watcher;
+      if (watcher.needs !== undefined && (watcher.needs & content) === 0) continue;
+      const fault = watcher.judge(event);
+      if (fault === null) continue;
       const { text, since } = typeof fault === 'string' ? { text: fault, since: event.n } : fault;
       // An event can also contradict itself, for example if it applies an entry twice.
       return { property: watcher.property, event, text, since: since === event.n ? null : since };

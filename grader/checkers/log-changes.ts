@@ -49,13 +49,12 @@ function byAppend(
   const { server, state } = event;
   const from = firstChange(event);
   const { prevLogIndex, prevLogTerm, entries, term } = request;
-  const name = nameOf(server);
   if (term < before.currentTerm) {
-    return `${name} changed its log for an AppendEntriesRequest of term ${term}, but its own term is ${before.currentTerm}`;
+    return `${nameOf(server)} changed its log for an AppendEntriesRequest of term ${term}, but its own term is ${before.currentTerm}`;
   }
   if (from <= lastIndex(before) && from < firstConflict(before, request)) {
     return (
-      `${name} deleted its entry at index ${from} in term ${term}, but the AppendEntriesRequest of ${nameOf(request.from)} ` +
+      `${nameOf(server)} deleted its entry at index ${from} in term ${term}, but the AppendEntriesRequest of ${nameOf(request.from)} ` +
       `does not conflict with it. Deleted: ${showEntry(entryAt(before, from))}.`
     );
   }
@@ -66,7 +65,7 @@ function byAppend(
     snapshotIndex(state) <= prevLogIndex
   ) {
     return (
-      `${name} appended an entry at index ${from} in term ${term}, but its log does not match at prevLogIndex ` +
+      `${nameOf(server)} appended an entry at index ${from} in term ${term}, but its log does not match at prevLogIndex ` +
       `${prevLogIndex}. Request: ${showTerm(prevLogTerm)}. Log: ${showTerm(termAt(before, prevLogIndex))}.`
     );
   }
@@ -75,7 +74,7 @@ function byAppend(
     const sent = entries[index - prevLogIndex - 1];
     if (entry !== undefined && sent !== undefined && sameEntry(entry, sent)) continue;
     return (
-      `${name} has a wrong entry at index ${index} after an AppendEntriesRequest of term ${term}. ` +
+      `${nameOf(server)} has a wrong entry at index ${index} after an AppendEntriesRequest of term ${term}. ` +
       `Request: ${showEntry(sent)}. Log: ${showEntry(entry)}.`
     );
   }
@@ -101,18 +100,17 @@ function bySnapshot(
 ): string | null {
   const { server, state, changedFrom } = event;
   const { lastIncludedIndex, lastIncludedTerm } = request.snapshot;
-  const name = nameOf(server);
   if (request.term < before.currentTerm) {
-    return `${name} changed its log for an InstallSnapshotRequest of term ${request.term}, but its own term is ${before.currentTerm}`;
+    return `${nameOf(server)} changed its log for an InstallSnapshotRequest of term ${request.term}, but its own term is ${before.currentTerm}`;
   }
   const end = lastIndex(state);
   const last = `the last entry of the snapshot (${showLast(lastIncludedIndex, lastIncludedTerm)})`;
   if (matches(before, lastIncludedIndex, lastIncludedTerm)) {
     if (changedFrom === null || end >= lastIndex(before)) return null;
-    return `${name} deleted its entries after index ${end} for a snapshot in term ${request.term}, but its log has ${last}`;
+    return `${nameOf(server)} deleted its entries after index ${end} for a snapshot in term ${request.term}, but its log has ${last}`;
   }
   if (snapshotIndex(state) !== lastIncludedIndex || end === lastIncludedIndex) return null;
-  return `${name} kept its entries after index ${lastIncludedIndex} with a snapshot in term ${request.term}, but its log did not have ${last}`;
+  return `${nameOf(server)} kept its entries after index ${lastIncludedIndex} with a snapshot in term ${request.term}, but its log did not have ${last}`;
 }
 
 function byItself(event: StepEvent, before: ServerState): string | null {

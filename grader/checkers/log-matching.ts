@@ -118,16 +118,15 @@ function differs(known: Sighting, place: SeenEntry): Fault | null {
   const { server, index, entry, previousTerm, sent } = place;
   const seen = (text: string) =>
     `${nameOf(server)} ${sent ? `sent ${text} for` : `has ${text} at`} index ${index}`;
-  const first = nameOf(known.server);
   const { since } = known;
   if (!sameEntry(known.entry, entry)) {
-    const text = `${seen(showEntry(entry))}, but ${first} had ${showEntry(known.entry)} there`;
+    const text = `${seen(showEntry(entry))}, but ${nameOf(known.server)} had ${showEntry(known.entry)} there`;
     return { text, since };
   }
   if (known.previousTerm === unknownTerm) known.previousTerm = previousTerm;
   if (previousTerm === unknownTerm || previousTerm === known.previousTerm) return null;
   const text =
-    `${seen(showEntry(entry))} after an entry of term ${previousTerm}, but ${first} had it after an entry of term ` +
+    `${seen(showEntry(entry))} after an entry of term ${previousTerm}, but ${nameOf(known.server)} had it after an entry of term ` +
     `${known.previousTerm}`;
   return { text, since };
 }

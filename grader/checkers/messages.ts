@@ -9,7 +9,15 @@ import type {
   RequestVoteRequest,
 } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
-import { entryAt, lastIndex, lastTerm, snapshotIndex, termAt, unknownTerm } from '../trace/log.ts';
+import {
+  entryAt,
+  type Log,
+  lastIndex,
+  lastTerm,
+  snapshotIndex,
+  termAt,
+  unknownTerm,
+} from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { sameEntry, showEntry, showLast, showTerm, showType } from './entry.ts';
 import { needs, needsAnySend } from './event-mask.ts';
@@ -103,10 +111,9 @@ function wrongAppend(event: StepEvent, request: AppendEntriesRequest): string | 
 function wrongLastEntry(event: StepEvent, request: RequestVoteRequest): string | null {
   const { server, state, before } = event;
   const { lastLogIndex, lastLogTerm, to, term } = request;
-  const right = [state, ...(before === null ? [] : [before])];
-  if (right.some((log) => lastLogIndex === lastIndex(log) && lastLogTerm === lastTerm(log))) {
-    return null;
-  }
+  const describes = (log: Log): boolean =>
+    lastLogIndex === lastIndex(log) && lastLogTerm === lastTerm(log);
+  if (describes(state) || (before !== null && describes(before))) return null;
   return (
     `${nameOf(server)} sent ${nameOf(to)} a wrong last entry in term ${term}. ` +
     `Request: ${showLast(lastLogIndex, lastLogTerm)}. Log: ${showLast(lastIndex(state), lastTerm(state))}.`

@@ -6,9 +6,10 @@
  *
  * Checking each property for a getter would take longer than the handlers. So the copier just reads the values, and
  * compares the tick counter (`instrument.ts`) before and after. If the counter has changed, submission code has run.
- * Only then does a slow search look for the getter or proxy. The copier freezes and remembers its copies, and reuses
+ * Only then does a slow search look for the getter or proxy. The copier freezes and marks its copies, and reuses
  * them when a handler returns them again. So an append to a log of 10,000 entries copies only the new entry.
  */
+import { Copied } from './copied.ts';
 import { DEEPEST, refusalOf, TEXT_MAX, VALUES_MAX } from './refused.ts';
 import { hasStateFields, stateOf } from './state.ts';
 
@@ -23,10 +24,8 @@ type Fields = Record<string, unknown>;
 const STOP: unique symbol = Symbol('stop');
 
 export class Copier {
-  /** All parts of copied states and messages, frozen. */
-  readonly #known = new WeakSet<object>();
   /** The copies made in this step. A log that is in both the state and a `persist` effect is copied only once. */
-  readonly #copies = new Map<object, object>();
+  #copies = new Map<object, object>();
   #values = 0;
   #text = 0;
 
@@ -46,7 +45,7 @@ export class Copier {
     const start = ticks();
     this.#values = 0;
     this.#text = 0;
-    if (this.#copies.size > 0) this.#copies.clear();
+    if (this.#copies.size > 0) this.#copies = new Map();
     try {
       const copy = this.#step(returned, before as Fields | null, given);
       if (ticks() === start) return copy;
@@ -108,7 +107,7 @@ export class Copier {
   #isCloneOf(value: unknown, old: unknown): boolean {
     if (value === old || typeof value !== 'object' || value === null) return Object.is(value, old);
     if (++this.#values > VALUES_MAX) throw STOP;
-    if (this.#known.has(value) || this.#copies.has(value)) return false;
+    if (Copied.has(value) || this.#copies.has(value)) return false;
     if (isArray(value) && isArray(old)) {
       return (
         value.length === old.length && old.every((part, at) => this.#isCloneOf(value[at], part))
@@ -145,7 +144,7 @@ export class Copier {
     return this.#object(effect, 2);
   }
 
-  /** Copies a message. Its list of entries is not remembered, because the receiver keeps only the entries. */
+  /** Copies a message. Its list of entries is not marked, because the receiver keeps only the entries. */
   #message(message: unknown): unknown {
     if (!isFields(message)) return this.#value(message, 3);
     const copy: Fields = {};
@@ -153,7 +152,7 @@ export class Copier {
       if (++this.#values > VALUES_MAX) throw STOP;
       const value = message[key];
       const part =
-        key === 'entries' && isArray(value) && !this.#known.has(value)
+        key === 'entries' && isArray(value) && !Copied.has(value)
           ? freeze(this.#list(value, 4, NO_ELEMENTS))
           : this.#value(value, 4);
       define(copy, key, part);
@@ -186,7 +185,7 @@ export class Copier {
   }
 
   #part(value: object, depth: number): object {
-    if (this.#known.has(value)) return value;
+    if (Copied.has(value)) return value;
     const copied = this.#copies.get(value);
     if (copied !== undefined) return copied;
     if (isArray(value)) return this.#array(value, depth, NO_ELEMENTS);
@@ -195,8 +194,8 @@ export class Copier {
   }
 
   #keep(original: object, copy: object): object {
+    Copied.mark(copy);
     freeze(copy);
-    this.#known.add(copy);
     this.#copies.set(original, copy);
     return copy;
   }
@@ -220,7 +219,7 @@ export class Copier {
   ): object {
     const copied = this.#copies.get(source);
     if (copied !== undefined) return copied;
-    if (this.#known.has(source)) return source;
+    if (Copied.has(source)) return source;
     return this.#keep(source, this.#list(source, depth, old, findsClones));
   }
 

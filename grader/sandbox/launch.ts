@@ -28,13 +28,17 @@ export interface LaunchOptions {
  * Almost all data of a run is short-lived. With a larger young generation and single-threaded garbage collection, a
  * grading takes a quarter less processor time.
  */
-const FOR_SHORT_LIVED_DATA = ['--max-semi-space-size=64', '--single-threaded-gc'];
+const FOR_SHORT_LIVED_DATA = [
+  '--min-semi-space-size=16',
+  '--max-semi-space-size=64',
+  '--single-threaded-gc',
+];
 
 /**
- * Each new scenario makes V8 compile the hot functions again. Without inlining it compiles much less code, and a
- * grading takes a tenth less processor time.
+ * Each new scenario makes V8 compile the hot functions again. If it inlines only the smallest functions, it compiles
+ * much less code, and a grading takes a fifth less processor time.
  */
-const FOR_VARIED_RUNS = '--no-turbo-inlining';
+const FOR_VARIED_RUNS = '--max-inlined-bytecode-size-cumulative=0';
 
 export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   const { memoryMb, reads = [], starts } = options;

@@ -33,10 +33,12 @@ const ARGUMENTS: Readonly<Record<keyof Raft, 2 | 3 | 4>> = {
   handleCustom: 3,
 };
 
+const HANDLERS = Object.entries(ARGUMENTS).map(([name, count]) => ({ name, count }));
+
 /** Wraps the handlers of a submission. */
 export function membraneAround(raft: Raft, guarded: Guarded): Raft {
   const made: Record<string, Handler> = {};
-  for (const [name, count] of Object.entries(ARGUMENTS)) {
+  for (const { name, count } of HANDLERS) {
     const handler: unknown = Reflect.get(raft, name);
     if (typeof handler !== 'function') continue;
     const call = callerOf(handler as Handler, raft, count);

@@ -62,13 +62,18 @@ export function json(path: string, value: unknown): void {
   throw new WrongShape(inner, problem);
 }
 
-/** Checks and freezes any fields that are not in `fields`. Assumes that the value has all of `fields`. */
-export function otherFields(path: string, value: object, fields: ReadonlySet<string>): void {
-  let count = 0;
-  for (const _ in value) count++;
-  if (count === fields.size) return;
+/** True if each field of a value is in `fields`. It is fastest if they are in the same order. */
+export function hasOnly(value: object, fields: readonly string[]): boolean {
+  let at = 0;
+  for (const name in value) if (name !== fields[at++] && !fields.includes(name)) return false;
+  return true;
+}
+
+/** Checks and freezes any fields that are not in `fields`. */
+export function otherFields(path: string, value: object, fields: readonly string[]): void {
   for (const [key, other] of Object.entries(value)) {
-    if (other !== undefined && !fields.has(key)) json(path === '' ? key : `${path}.${key}`, other);
+    if (other !== undefined && !fields.includes(key))
+      json(path === '' ? key : `${path}.${key}`, other);
   }
 }
 

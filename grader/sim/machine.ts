@@ -133,9 +133,9 @@ export class Machine {
       throw new HandlerThrew(this.id, handlerOf(input), thrown);
     }
     if (before !== null) this.#requireUnchanged(booted.raft, input, env);
-    const changedFrom = this.#check(before, step, input);
+    const { effects, changedFrom } = this.#check(before, step, input);
     if (this.#guard === null || step.state !== before) this.#guard = new Guard(step.state);
-    return { before, state: this.#guard.state, effects: step.effects, changedFrom };
+    return { before, state: this.#guard.state, effects, changedFrom };
   }
 
   /**
@@ -168,14 +168,20 @@ export class Machine {
     return field;
   }
 
-  #check(before: ServerState | null, step: Step, input: Input): number | null {
+  #check(
+    before: ServerState | null,
+    step: Step,
+    input: Input,
+  ): Pick<StepResult, 'effects' | 'changedFrom'> {
     let effectAt = -1;
     try {
       if (typeof step !== 'object' || step === null || !Array.isArray(step.effects)) {
         throw new BadStep(this.id, handlerOf(input), 'must return { state, effects: [...] }');
       }
       const changedFrom = checkState(before, step.state);
-      const { state, effects } = step;
+      const { state } = step;
+      // The engine keeps a copy, because every property reads it, and V8 reads a frozen array slowly.
+      const effects = step.effects.slice();
       for (effectAt = 0; effectAt < effects.length; effectAt++) {
         const effect = effects[effectAt] as Effect;
         if (Array.isArray(effect))
@@ -185,8 +191,8 @@ export class Machine {
           wrong('message.from', effect.message.from, `${JSON.stringify(this.id)}, the sender`);
         }
       }
-      Object.freeze(effects);
-      return changedFrom;
+      Object.freeze(step.effects);
+      return { effects, changedFrom };
     } catch (error) {
       if (!(error instanceof WrongShape)) throw error;
       const problem =

@@ -25,22 +25,31 @@ export function purposeOf(server: ServerId, boot: number): string {
   return `server ${server} boot ${boot}`;
 }
 
+interface Generator {
+  next(): number;
+}
+
+function generatorOf(name: string): Generator {
+  const start = new DataView(sha256(utf8ToBytes(name)).buffer);
+  return xoroshiro128plusFromState([0, 4, 8, 12].map((at) => start.getInt32(at, true)));
+}
+
 export class Stream {
-  readonly #generator: { next(): number };
+  readonly #name: string;
+  /** Seeded at the first draw, because many streams of a short run are never used. */
+  #generator: Generator | null = null;
 
   /**
    * @param seed - Picks the run.
    * @param purpose - Picks the stream within the run: `network`, `scenario`, `server n1 boot 2`.
    */
   constructor(seed: string, purpose: string) {
-    const start = new DataView(sha256(utf8ToBytes(`${seed}/${purpose}`)).buffer);
-    this.#generator = xoroshiro128plusFromState(
-      [0, 4, 8, 12].map((at) => start.getInt32(at, true)),
-    );
+    this.#name = `${seed}/${purpose}`;
   }
 
   /** A number in [0, 1), a multiple of 2^-32. */
   next(): number {
+    this.#generator ??= generatorOf(this.#name);
     return (this.#generator.next() >>> 0) * 2 ** -32;
   }
 

@@ -17,6 +17,7 @@ import { changedFrom } from './change.ts';
 import {
   flag,
   given,
+  hasOnly,
   id,
   idOrNull,
   ids,
@@ -29,9 +30,9 @@ import {
 } from './field.ts';
 import { isPlain } from './json.ts';
 
-const DISK_FIELDS = new Set(['currentTerm', 'votedFor', 'log', 'snapshot']);
+const DISK_FIELDS = ['currentTerm', 'votedFor', 'log', 'snapshot'];
 
-const STATE_FIELDS = new Set([
+const STATE_FIELDS = [
   ...DISK_FIELDS,
   'role',
   'leaderId',
@@ -40,42 +41,33 @@ const STATE_FIELDS = new Set([
   'votesGranted',
   'nextIndex',
   'matchIndex',
-]);
+];
 
-const EFFECT_FIELDS: Readonly<Record<Effect['type'], ReadonlySet<string>>> = {
-  persist: new Set(['type', 'state']),
-  send: new Set(['type', 'message']),
-  setTimer: new Set(['type', 'timer', 'ms']),
-  cancelTimer: new Set(['type', 'timer']),
-  apply: new Set(['type', 'index', 'entry']),
-  restore: new Set(['type', 'snapshot']),
-  accepted: new Set(['type', 'index', 'term']),
-  rejected: new Set(['type', 'leaderId']),
-  note: new Set(['type', 'text']),
+const EFFECT_FIELDS: Readonly<Record<Effect['type'], readonly string[]>> = {
+  persist: ['type', 'state'],
+  send: ['type', 'message'],
+  setTimer: ['type', 'timer', 'ms'],
+  cancelTimer: ['type', 'timer'],
+  apply: ['type', 'index', 'entry'],
+  restore: ['type', 'snapshot'],
+  accepted: ['type', 'index', 'term'],
+  rejected: ['type', 'leaderId'],
+  note: ['type', 'text'],
 };
 
 const HEAD = ['type', 'from', 'to', 'term'];
 
-const MESSAGE_FIELDS: Readonly<Record<Message['type'], ReadonlySet<string>>> = {
-  RequestVoteRequest: new Set([...HEAD, 'lastLogIndex', 'lastLogTerm']),
-  RequestVoteResponse: new Set([...HEAD, 'voteGranted']),
-  AppendEntriesRequest: new Set([
-    ...HEAD,
-    'prevLogIndex',
-    'prevLogTerm',
-    'entries',
-    'leaderCommit',
-  ]),
-  AppendEntriesResponse: new Set([
-    ...HEAD,
-    ...['success', 'matchIndex', 'conflictIndex', 'conflictTerm'],
-  ]),
-  InstallSnapshotRequest: new Set([...HEAD, 'snapshot']),
-  InstallSnapshotResponse: new Set([...HEAD, 'matchIndex']),
-  Custom: new Set([...HEAD, 'name', 'body']),
+const MESSAGE_FIELDS: Readonly<Record<Message['type'], readonly string[]>> = {
+  RequestVoteRequest: [...HEAD, 'lastLogIndex', 'lastLogTerm'],
+  RequestVoteResponse: [...HEAD, 'voteGranted'],
+  AppendEntriesRequest: [...HEAD, 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'],
+  AppendEntriesResponse: [...HEAD, 'success', 'matchIndex', 'conflictIndex', 'conflictTerm'],
+  InstallSnapshotRequest: [...HEAD, 'snapshot'],
+  InstallSnapshotResponse: [...HEAD, 'matchIndex'],
+  Custom: [...HEAD, 'name', 'body'],
 };
 
-const ANY_MESSAGE = new Set(Object.values(MESSAGE_FIELDS).flatMap((fields) => [...fields]));
+const ANY_MESSAGE = Object.values(MESSAGE_FIELDS).flat();
 
 /**
  * Checks the state that a handler returned, and freezes its fields. `guard.ts` protects the object itself.
@@ -98,7 +90,7 @@ export function checkState(before: ServerState | null, state: ServerState): numb
   integer('state.lastApplied', state.lastApplied);
   if (before === null || state.votesGranted !== before.votesGranted) {
     ids('state.votesGranted', state.votesGranted);
-    json('state.votesGranted', state.votesGranted);
+    Object.freeze(state.votesGranted);
   }
   if (before === null || state.nextIndex !== before.nextIndex) {
     indexes('state.nextIndex', state.nextIndex);
@@ -116,14 +108,15 @@ export function checkState(before: ServerState | null, state: ServerState): numb
 export function hasOwnFields(state: ServerState): boolean {
   let fields = 0;
   for (const _ in state) fields++;
-  return fields > STATE_FIELDS.size;
+  return fields > STATE_FIELDS.length;
 }
 
 /** Checks and freezes the fields that a submission added. */
 function checkOwnFields(before: ServerState | null, state: ServerState): void {
   const old = before as Record<string, unknown> | null;
-  for (const [key, value] of Object.entries(state)) {
-    if (STATE_FIELDS.has(key)) continue;
+  for (const key of Object.keys(state)) {
+    if (STATE_FIELDS.includes(key)) continue;
+    const value: unknown = Reflect.get(state, key);
     if (value === null || typeof value !== 'object' || value !== old?.[key]) {
       json(`state.${key}`, value);
     }
@@ -195,7 +188,8 @@ export function checkEffect(
     default:
       wrong('type', (effect as { type: unknown }).type, oneOf(EFFECT_FIELDS));
   }
-  onlyFields('', effect, EFFECT_FIELDS[effect.type]);
+  const fields = EFFECT_FIELDS[effect.type];
+  if (!hasOnly(effect, fields)) onlyFields('', effect, fields);
   Object.freeze(effect);
 }
 
@@ -213,7 +207,7 @@ function checkPersist(
   idOrNull('state.votedFor', saved.votedFor);
   if (saved.snapshot !== state.snapshot) snapshot('state.snapshot', saved.snapshot);
   if (saved.log !== state.log) checkLog('state.log', disk, saved);
-  otherFields('state', saved, DISK_FIELDS);
+  if (!hasOnly(saved, DISK_FIELDS)) otherFields('state', saved, DISK_FIELDS);
   Object.freeze(saved);
 }
 
@@ -262,9 +256,11 @@ export function checkMessage(message: Message, state: ServerState | null): void 
       wrong('message.type', (message as { type: unknown }).type, oneOf(MESSAGE_FIELDS));
   }
   const fields = MESSAGE_FIELDS[message.type];
-  otherFields('message', message, fields);
-  // A response may be a changed copy of its request.
-  onlyFields('message', message, fields, ANY_MESSAGE);
+  if (!hasOnly(message, fields)) {
+    otherFields('message', message, fields);
+    // A response may be a changed copy of its request.
+    onlyFields('message', message, fields, ANY_MESSAGE);
+  }
   Object.freeze(message);
 }
 
@@ -272,21 +268,23 @@ export function checkMessage(message: Message, state: ServerState | null): void 
 function onlyFields(
   path: string,
   value: { readonly type: string },
-  fields: ReadonlySet<string>,
+  fields: readonly string[],
   known = fields,
 ): void {
   for (const name in value) {
-    if (known.has(name)) continue;
+    if (known.includes(name)) continue;
     const problem = `has a field \`${name}\`, which \`${value.type}\` does not have`;
     throw new WrongShape(path, `${problem}. ${adviceFor(name, fields)}`);
   }
 }
 
 /** Suggests where a misplaced field belongs, or else lists the valid fields. */
-function adviceFor(name: string, fields: ReadonlySet<string>): string {
-  if (fields.has('message') && ANY_MESSAGE.has(name)) return `Did you mean \`message.${name}\`?`;
-  if (fields.has('state') && DISK_FIELDS.has(name)) return `Did you mean \`state.${name}\`?`;
-  return `Its fields are ${[...fields].join(', ')}.`;
+function adviceFor(name: string, fields: readonly string[]): string {
+  if (fields.includes('message') && ANY_MESSAGE.includes(name))
+    return `Did you mean \`message.${name}\`?`;
+  if (fields.includes('state') && DISK_FIELDS.includes(name))
+    return `Did you mean \`state.${name}\`?`;
+  return `Its fields are ${fields.join(', ')}.`;
 }
 
 function entriesOf(message: AppendEntriesRequest, state: ServerState | null): void {
@@ -342,7 +340,7 @@ function indexes(path: string, value: Readonly<Record<string, number>>): void {
       wrong(`${path}.${key}`, index, 'an integer');
     }
   }
-  json(path, value);
+  Object.freeze(value);
 }
 
 /** `one of persist, send, setTimer`. */
