@@ -36,6 +36,8 @@ export interface Replies {
   readonly acks: boolean;
   /** Needs `acks`. A rejection has the optional hints of §5.3, `conflictIndex` and `conflictTerm`. */
   readonly hints: boolean;
+  /** Needs `acks`. It also acknowledges a snapshot if its log has all entries of that snapshot. */
+  readonly snapshots?: boolean;
 }
 
 /** An AppendEntries request of a puppet. The terms come from the puppet's own log. */
@@ -310,7 +312,16 @@ export class Puppet {
       if (this.#replies.votes) this.#replyToVote(message);
     } else if (message.type === 'AppendEntriesRequest') {
       if (this.#replies.acks) this.#replyToAppend(message);
+    } else if (message.type === 'InstallSnapshotRequest') {
+      if (this.#replies.acks && this.#replies.snapshots) this.#replyToSnapshot(message);
     }
+  }
+
+  #replyToSnapshot({ from, term, snapshot }: MessageOf<'InstallSnapshotRequest'>): void {
+    this.enterTerm(term);
+    const { lastIncludedIndex: matchIndex, lastIncludedTerm } = snapshot;
+    if (term !== this.#currentTerm || this.termAt(matchIndex) !== lastIncludedTerm) return;
+    this.send({ type: 'InstallSnapshotResponse', term, matchIndex }, from);
   }
 
   #replyToVote(request: RequestVoteRequest): void {

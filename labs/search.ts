@@ -1,7 +1,8 @@
 /** The last scenario of each lab looks for bugs that no other scenario was written for. */
 import type { Feature, Scenario } from '../grader/index.ts';
 import { type ScenarioDefaults, scenarios } from './scenarios.ts';
-import { anyClusterFor, playTimedRun } from './timed-run.ts';
+import { largeCluster, TimedCluster } from './timed/cluster.ts';
+import { playTimedRun } from './timed/run.ts';
 
 /** Returns a lab's `search` scenario. It uses only the lab's features. */
 export function search(id: string, features: readonly Feature[]): readonly Scenario[] {
@@ -10,16 +11,18 @@ export function search(id: string, features: readonly Feature[]): readonly Scena
     points: 10,
     seeds: 1,
     sometimes: ['elected'],
-    setup: anyClusterFor(features),
+    setup: (random) => largeCluster(features, random),
   };
   return scenarios(defaults, {
     [id]: {
       name: 'search',
       title: 'A search finds no run that breaks a rule or stalls the cluster',
       story: `The grader tries many short random runs with the faults of this lab. After each run the faults end, and the
-        cluster must make progress again: first a bare majority, then all servers. A long random run with real timers
-        follows. Whenever its faults end, the cluster must agree on a leader and keep it.`,
-      play: (world) => playTimedRun(world, features),
+        cluster must make progress again: first a bare majority, then all servers. A long random run with timers
+        follows, with up to seven servers, large terms and bursts of commands. A member that hears nothing must start
+        an election or send heartbeats. Whenever the faults end, the cluster must keep one leader. Then this leader is
+        partitioned, and a bare majority must continue.`,
+      play: (world) => playTimedRun(new TimedCluster(world, features)),
     },
   });
 }

@@ -28,6 +28,7 @@ export const follower = scenarios(defaults, {
       an election and gets one vote. Two of four votes are not a majority, even after a snapshot of the entries before
       the configuration. The follower must also ask the fourth server, and with that vote it becomes leader.`,
     kind: 'safety',
+    points: 2,
     setup: withService(oneInClusterOf(3, 1)),
     play: amongPuppets((world, server, leader, voter, added) => {
       getsConfig(server, leader);

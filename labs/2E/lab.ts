@@ -14,6 +14,7 @@ import { growth } from './growth.ts';
 import { leader } from './leader.ts';
 import { leaving } from './leaving.ts';
 import { returning } from './returning.ts';
+import { snapshotTable } from './snapshot-table.ts';
 import { snapshots } from './snapshots.ts';
 import { swarms } from './swarm.ts';
 import { trouble } from './trouble.ts';
@@ -29,6 +30,7 @@ const scenarios: readonly Scenario[] = [
   ...swarms,
   ...returning,
   ...snapshots,
+  ...snapshotTable,
   ...counterexamples(
     { id: '2E.31', points: 1, sometimes: ['elected', 'committed', 'applied'] },
     features,

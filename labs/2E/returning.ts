@@ -117,6 +117,7 @@ export const returning = scenarios(defaults, {
       the cluster now, so it must start an election and become leader with the vote of one of the two others. A server
       that installs only the data of the snapshot waits forever. Its first election timeout is long past, so the
       snapshot must start the timer. After a restart it needs the timer again, although env.servers is still empty.`,
+    points: 1,
     sometimes: ['elected', 'installed'],
     play: amongPuppets((world, server, leader, voter) => {
       world.run(QUIET);

@@ -246,4 +246,13 @@ export const mutants2BLog = mutantsOf('2B', {
       'const logOk = m.prevLogIndex >= follower.commitIndex && agreesAt(follower, {',
     ),
   },
+  'entry-terms-in-sixteen-bits': {
+    story: `A leader stores the term of a new entry in 16 bits. From term 65,536 on, its entries look older than the
+      entries before them.`,
+    source: 'Figure 2, State',
+    edits: change.replication(
+      '{ term: s.currentTerm, payload }',
+      '{ term: s.currentTerm & 0xffff, payload }',
+    ),
+  },
 });

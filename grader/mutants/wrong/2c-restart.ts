@@ -227,4 +227,13 @@ export const mutants2CRestart = mutantsOf('2C', {
     source: '§5.3, fast backup',
     edits: change.replication('{ ...no, conflictIndex: lastIndex(s) + 1 }', 'no'),
   },
+  'stored-term-in-sixteen-bits': {
+    story: `A server reads only 16 bits of the term on its disk. From term 65,536 on, it restarts in an old term and can
+      vote there a second time.`,
+    source: 'Figure 2, State',
+    edits: change.restart(
+      '...durable(saved),',
+      '...durable(saved), currentTerm: saved.currentTerm & 0xffff,',
+    ),
+  },
 });

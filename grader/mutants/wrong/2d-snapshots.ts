@@ -289,4 +289,13 @@ export const mutants2DSnapshots = mutantsOf('2D', {
       change.election('lastLogTerm: lastTerm(s),', 'lastLogTerm: s.endTerm ?? lastTerm(s),'),
     ],
   },
+  'snapshot-term-in-sixteen-bits': {
+    story: `A server stores lastIncludedTerm in 16 bits. From term 65,536 on, a server with only a snapshot votes for
+      candidates with older logs.`,
+    source: '§7',
+    edits: change.snapshot(
+      'lastIncludedIndex: index, lastIncludedTerm, servers',
+      'lastIncludedIndex: index, lastIncludedTerm: lastIncludedTerm & 0xffff, servers',
+    ),
+  },
 });

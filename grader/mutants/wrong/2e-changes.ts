@@ -318,4 +318,10 @@ export const mutants2EChanges = mutantsOf('2E', {
       "  if (env.servers.length === 0 && s.log.length === 0 && s.snapshot === null) throw new Error('no members');\n  if (s.role !== 'leader') return { state: s, effects: [rejected(s.leaderId)] };",
     ),
   },
+  'six-servers-at-most': {
+    story:
+      'A leader rejects every configuration of seven servers, so the cluster cannot grow beyond six.',
+    source: 'the handout of lab 2E',
+    edits: change.membership('next.length > 0 &&', 'next.length > 0 && next.length < 7 &&'),
+  },
 });

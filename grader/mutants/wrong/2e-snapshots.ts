@@ -124,4 +124,25 @@ export const mutants2ESnapshots = mutantsOf('2E', {
       ),
     ],
   },
+  'installed-snapshot-takes-a-later-change': {
+    story: `A follower that installs a snapshot stores the latest configuration of its remaining entries in it. If a
+      leader replaces that entry, the follower still counts by this configuration.`,
+    source: 'Figure 13, receiver 8',
+    edits: change.snapshot(
+      'return { ...s, snapshot, log, commitIndex',
+      `const servers = log.findLast(({ payload }) => payload.kind === 'config')?.payload.servers ?? snapshot.servers;
+  return { ...s, snapshot: { ...snapshot, servers }, log, commitIndex`,
+    ),
+  },
+  'discarded-change-outlives-a-snapshot': {
+    story: `A follower discards a log that conflicts with a snapshot, but keeps a configuration from the part after the
+      snapshot. It counts by servers that no leader has committed.`,
+    source: 'Figure 13, receiver 7',
+    edits: change.snapshot(
+      'return { ...s, snapshot, log, commitIndex',
+      `const discarded = retains ? [] : entriesAfter(s, lastIncludedIndex);
+  const servers = discarded.findLast(({ payload }) => payload.kind === 'config')?.payload.servers ?? snapshot.servers;
+  return { ...s, snapshot: { ...snapshot, servers }, log, commitIndex`,
+    ),
+  },
 });

@@ -1,0 +1,99 @@
+/**
+ * A random run in virtual time. It covers what a search without time cannot: timers in every role and configuration,
+ * clusters of up to seven servers, and terms, indexes and batches that cross powers of two.
+ */
+import { downServers, QUIET, without } from '../clusters.ts';
+import { ALL_HEARD, comes } from '../stage.ts';
+import type { TimedCluster } from './cluster.ts';
+import { mustActInSilence, mustCalmDown, mustGrow, mustTakeOver } from './goals.ts';
+
+/** Each round starts just below one of these terms. They all fit the integers of the specification. */
+const TERMS: readonly number[] = [2 ** 7, 2 ** 8, 2 ** 15, 2 ** 16, 2 ** 24, 2 ** 30];
+/** Each round has one burst of commands. */
+const BURSTS: readonly number[] = [5, 9, 17, 33, 65, 129];
+const FAULTS_PER_ROUND = 5;
+
+/** Plays rounds of random faults. After each round, the cluster must keep a leader and then survive its loss. */
+export function playTimedRun(cluster: TimedCluster): void {
+  const { network, random } = cluster.world;
+  const bursts = random.shuffle(BURSTS);
+  if (cluster.has('membership')) mustGrow(cluster);
+  for (const [round, term] of TERMS.entries()) {
+    raiseTerm(cluster, term - random.int(1, 4));
+    network.weather({ loss: random.pick([0, 0.1]), duplicate: random.pick([0, 0.1]) });
+    const burstAt = random.int(1, FAULTS_PER_ROUND);
+    for (let fault = 1; fault <= FAULTS_PER_ROUND; fault += 1) {
+      playFault(cluster, fault === burstAt ? (bursts[round] ?? 0) : random.int(0, 3));
+      mustActInSilence(cluster);
+    }
+    network.weather({ loss: 0, duplicate: 0 });
+    mustTakeOver(cluster, mustCalmDown(cluster));
+  }
+}
+
+/** The puppet rejects the next heartbeat in this term, as if it had been starting elections for a long time. */
+function raiseTerm({ world, puppet }: TimedCluster, term: number): void {
+  if (puppet === undefined) return;
+  const visitor = world.puppet(puppet);
+  const before = visitor.heard.length;
+  const heartbeat = () =>
+    visitor.heard.slice(before).find(({ type }) => type === 'AppendEntriesRequest');
+  comes(world, QUIET, () => heartbeat() !== undefined, 10);
+  const request = heartbeat();
+  if (request === undefined || request.term >= term) return;
+  const to = request.from;
+  visitor.send({ type: 'AppendEntriesResponse', to, term, success: false, matchIndex: 0 });
+  world.run(ALL_HEARD);
+}
+
+/** One fault, during which the leader gets commands. Returns while the cluster is still recovering from it. */
+function playFault(cluster: TimedCluster, commands: number): void {
+  const { world } = cluster;
+  const { network, random } = world;
+  comes(world, QUIET, () => cluster.leader() !== undefined, 10);
+  cluster.propose(1);
+  world.run(random.int(0, 100));
+  oneFails(cluster);
+  if (cluster.has('membership')) askForChange(cluster);
+  cluster.propose(commands);
+  world.run(random.int(0, 400));
+  network.heal();
+  for (const server of downServers(world)) {
+    if (server !== cluster.puppet) world.restart(server);
+  }
+  world.run(random.pick([0, 10, 30, 60, 120]));
+}
+
+function oneFails(cluster: TimedCluster): void {
+  const { world, real } = cluster;
+  const { network, random } = world;
+  const leader = cluster.leader() ?? random.pick(real);
+  const other = random.pick(real.filter((server) => server !== leader));
+  const some = random.shuffle(real).slice(0, random.int(1, real.length - 1));
+  const partitions: readonly (() => void)[] = [
+    () => network.isolate(leader),
+    () => network.isolate(other),
+    () => network.partition(some, without(world, ...some)),
+    () => network.partition([leader, other], without(world, leader, other)),
+  ];
+  const crashes: readonly (() => void)[] = [
+    () => world.crash(leader),
+    () => {
+      for (const server of some) world.crash(server);
+    },
+  ];
+  random.pick(cluster.has('crashes') ? [...partitions, ...crashes] : partitions)();
+}
+
+/** Asks the leader to add or remove a random server. At least three servers remain. */
+function askForChange(cluster: TimedCluster): void {
+  const { world } = cluster;
+  const { random } = world;
+  const leader = cluster.leader();
+  if (leader === undefined) return;
+  const members = cluster.configOf(leader);
+  const outside = without(world, ...members);
+  const adds = outside.length > 0 && (members.length <= 3 || random.chance(0.6));
+  const next = adds ? [...members, random.pick(outside)] : random.shuffle(members).slice(1);
+  world.changeServers(leader, next);
+}
