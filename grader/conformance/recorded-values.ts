@@ -18,14 +18,13 @@ import type { StepEvent } from '../trace/event.ts';
 import {
   commandValue,
   entriesValue,
-  entryValue,
   messageValue,
   NIL,
   serversValue,
   snapshotValue,
 } from './messages.ts';
 import { FIELDS, type ServerIdentity, serverValue } from './server.ts';
-import { field, items, record, sequence } from './values.ts';
+import { field, record } from './values.ts';
 
 /** The values of one run. */
 export class RecordedValues {
@@ -107,18 +106,19 @@ export class RecordedValues {
   }
 
   /** The entries that the state machine has received by the end of a step. */
-  applied(before: Func, { effects }: StepEvent): Func {
-    let applied = before;
+  applied(before: readonly LogEntry[], { effects }: StepEvent): readonly LogEntry[] {
+    let applied: LogEntry[] | null = null;
     for (const effect of effects) {
       if (effect.type === 'apply') {
-        applied = sequence([...items(applied), entryValue(effect.entry)]);
+        applied ??= [...before];
+        applied.push(effect.entry);
       }
       if (effect.type === 'restore') {
         const { lastIncludedIndex, data } = effect.snapshot;
-        applied = sequence(this.entries(lastIncludedIndex, data).map(entryValue));
+        applied = [...this.entries(lastIncludedIndex, data)];
       }
     }
-    return applied;
+    return applied === null ? before : Object.freeze(applied);
   }
 }
 

@@ -1,14 +1,14 @@
 /** Reads a recorded run and turns each step into a query for the specification. */
-import type { Message, ServerId } from '../../skeleton/contract/index.ts';
+import type { LogEntry, Message, ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import { modelValueOf } from '../tla/values/table.ts';
 import type { Func, Value } from '../tla/values/value.ts';
 import type { RunInfo, StepEvent, TraceEvent } from '../trace/event.ts';
+import { snapshotIndex } from '../trace/log.ts';
 import { Disks } from './disk.ts';
-import { serversValue } from './messages.ts';
+import { entriesValue, serversValue } from './messages.ts';
 import { actionOf, changed, RecordedValues } from './recorded-values.ts';
 import { indexesValue, type ServerIdentity } from './server.ts';
 import type { RecordedStep } from './step-match.ts';
-import { field, items, numberOf, sequence } from './values.ts';
 
 export interface RecordedRun {
   readonly run: RunInfo;
@@ -23,10 +23,13 @@ export interface ReadStep {
 
 /** A server between two of its steps. */
 interface KnownServer {
-  /** In the form of the specification, where every committed entry is applied. */
-  readonly server: Func;
+  readonly state: ServerState;
   /** The entries that the state machine has received. */
-  readonly applied: Func;
+  readonly applied: readonly LogEntry[];
+  /** In the specification, every committed entry is applied. */
+  readonly committed: readonly LogEntry[];
+  /** The state as a value, if its step was read. */
+  value: Func | null;
 }
 
 /** The votes that a server got in one term. */
@@ -40,7 +43,7 @@ interface Acknowledged {
   readonly indexes: Map<ServerId, number>;
 }
 
-const NOTHING = sequence([]);
+const NOTHING: readonly LogEntry[] = Object.freeze([]);
 
 /** Reads the events of one run in order. */
 export class RunReader {
@@ -49,6 +52,8 @@ export class RunReader {
   readonly #values = new RecordedValues();
   readonly #servers = new Map<ServerId, KnownServer>();
   readonly #messages = new Set<Value>();
+  /** The messages of skipped steps that are not yet in `#messages`. */
+  #skipped: Message[] = [];
   /** The acknowledgements that were sent to each server. Only the latest term is kept. */
   readonly #acknowledged = new Map<ServerId, Acknowledged>();
   /** The votes that each server received. Only the latest term is kept. */
@@ -63,41 +68,77 @@ export class RunReader {
 
   /** Returns `null` if the event is not a step. */
   read(event: TraceEvent): ReadStep | null {
-    if (event.kind === 'puppet') {
-      this.#messages.add(this.#values.message(event.message));
-      this.#note(event.message);
+    if (event.kind !== 'step') {
+      this.skip(event);
+      return null;
     }
-    if (event.kind !== 'step') return null;
-    const step = this.#stepOf(event);
-    const { applied, query } = step;
-    const { before, after, sent } = query;
-    const restored = event.effects.some(({ type }) => type === 'restore');
-    const known = restored || event.before === null ? applied : field(before, 'applied');
-    const server = changed(after, 'applied', committed(known, after));
-    this.#servers.set(event.server, { server: this.#withVotes(server, event), applied });
-    for (const message of sent) this.#messages.add(message);
-    for (const effect of event.effects) if (effect.type === 'send') this.#note(effect.message);
-    return { step, disk: this.#disks.write(event) };
+    const known = this.#knownAfter(event);
+    const step = this.#stepOf(event, known);
+    known.value = step.query.after;
+    for (const message of step.query.sent) this.#messages.add(message);
+    return { step, disk: this.#remember(event, known) };
   }
 
-  /** Rebuilds a candidate's `votesGranted` from the responses, because the code may store votes in another field. */
-  #withVotes(server: Func, { server: id, input, state }: StepEvent): Func {
-    const message = input.type === 'deliver' ? input.message : null;
-    if (message?.type === 'RequestVoteResponse' && message.voteGranted) {
-      const { term, from } = message;
-      const known = this.#votes.get(id);
-      if (known === undefined || known.term < term)
-        this.#votes.set(id, { term, from: new Set([from]) });
-      else if (known.term === term) known.from.add(from);
-    }
+  /** Takes note of an event without a query for it. That is much faster. */
+  skip(event: TraceEvent): void {
+    if (event.kind === 'puppet') this.#note(event.message);
+    if (event.kind !== 'step') return;
+    this.#remember(event, this.#knownAfter(event));
+    for (const effect of event.effects) if (effect.type === 'send') this.#skipped.push(effect.message);
+  }
+
+  #knownAfter(event: StepEvent): KnownServer {
+    const { server, before, state, effects } = event;
+    const known = before === null ? undefined : this.#servers.get(server);
+    const applied = this.#values.applied(known?.applied ?? NOTHING, event);
+    const isRestored = known === undefined || effects.some(({ type }) => type === 'restore');
+    return { state, applied, committed: committed(isRestored ? applied : known.committed, state), value: null };
+  }
+
+  /** Returns the error in the step's writes, if there is one. */
+  #remember(event: StepEvent, known: KnownServer): string | null {
+    const { server, input, effects } = event;
+    this.#servers.set(server, known);
+    if (input.type === 'deliver') this.#noteVote(input.message);
+    for (const effect of effects) if (effect.type === 'send') this.#note(effect.message);
+    return this.#disks.write(event);
+  }
+
+  #noteVote(message: Message): void {
+    if (message.type !== 'RequestVoteResponse' || !message.voteGranted) return;
+    const { term, from, to } = message;
+    const known = this.#votes.get(to);
+    if (known === undefined || known.term < term) this.#votes.set(to, { term, from: new Set([from]) });
+    else if (known.term === term) known.from.add(from);
+  }
+
+  /**
+   * A server in the form of the specification. A candidate's `votesGranted` comes from the responses, because the code
+   * may store votes in another field.
+   */
+  #valueOf({ state, committed, value }: KnownServer, identity: ServerIdentity): Func {
+    const applied = entriesValue(committed);
+    const server = changed(value ?? this.#values.state(state, applied, identity), 'applied', applied);
     if (state.role !== 'candidate') return server;
+    const { id } = identity;
     const votes = this.#votes.get(id);
     const others = votes?.term === state.currentTerm ? [...votes.from] : [];
-    return changed(
-      server,
-      'votesGranted',
-      serversValue(state.votedFor === id ? [id, ...others] : others),
-    );
+    return changed(server, 'votesGranted', serversValue(state.votedFor === id ? [id, ...others] : others));
+  }
+
+  /** The messages of a step that no earlier step has sent. */
+  #newMessages({ effects }: StepEvent): readonly Value[] {
+    return effects.flatMap((effect) => {
+      if (effect.type !== 'send' || effect.message.type === 'Custom') return [];
+      const { type, from, to, term } = effect.message;
+      this.#skipped = this.#skipped.filter((other) => {
+        const isAlike = other.term === term && other.type === type && other.from === from && other.to === to;
+        if (isAlike) this.#messages.add(this.#values.message(other));
+        return !isAlike;
+      });
+      const value = this.#values.message(effect.message);
+      return this.#messages.has(value) ? [] : [value];
+    });
   }
 
   #note(message: Message): void {
@@ -118,28 +159,22 @@ export class RunReader {
     return indexesValue(this.#all, (other) => indexes?.get(other) ?? 0);
   }
 
-  #stepOf(event: StepEvent): RecordedStep {
+  #stepOf(event: StepEvent, next: KnownServer): RecordedStep {
     const identity = this.#identity(event.server);
-    const known = event.input.type === 'restart' ? null : this.#servers.get(event.server);
-    const applied = this.#values.applied(known?.applied ?? NOTHING, event);
+    const known = event.before === null ? undefined : this.#servers.get(event.server);
+    const applied = entriesValue(next.applied);
     const after = this.#values.state(event.state, applied, identity);
-    const sent = event.effects
-      .flatMap((effect) => {
-        const isSent = effect.type === 'send' && effect.message.type !== 'Custom';
-        return isSent ? [this.#values.message(effect.message)] : [];
-      })
-      .filter((message) => !this.#messages.has(message));
     return {
       action: actionOf(event),
       identity,
       query: {
         me: modelValueOf(event.server),
         servers: serversValue(this.#all),
-        before: known?.server ?? after,
+        before: known === undefined ? after : this.#valueOf(known, identity),
         disk: this.#values.disk(this.#disks.of(event.server), identity),
         ...this.#values.input(event),
         after,
-        sent,
+        sent: this.#newMessages(event),
         acknowledged: this.#acknowledgedTo(event),
       },
       applied,
@@ -166,11 +201,10 @@ function serversOf({ servers }: RunInfo, events: readonly TraceEvent[]): readonl
  * The entries that the server knows to be committed: those from before the step, and the newly committed ones in its
  * log.
  */
-function committed(before: Value, after: Func): Value {
-  const all = items(before);
-  const commitIndex = numberOf(field(after, 'commitIndex'));
-  if (all.length === commitIndex) return before;
-  const base = numberOf(field(field(after, 'snapshot'), 'lastIncludedIndex'));
-  const more = items(field(after, 'log')).slice(Math.max(0, all.length - base), commitIndex - base);
-  return sequence([...all.slice(0, commitIndex), ...(all.length < base ? [] : more)]);
+function committed(before: readonly LogEntry[], after: ServerState): readonly LogEntry[] {
+  const { commitIndex, log } = after;
+  if (before.length === commitIndex) return before;
+  const base = snapshotIndex(after);
+  const more = before.length < base ? [] : log.slice(before.length - base, commitIndex - base);
+  return Object.freeze([...before.slice(0, commitIndex), ...more]);
 }

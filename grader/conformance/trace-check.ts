@@ -80,7 +80,7 @@ export type StepWatch = (event: TraceEvent) => CheckedStep | null;
 /**
  * Starts checking a run. Call the returned function with every event, in order.
  *
- * @param options - `labs` are those to which the run may belong. Steps for which `isChosen` is false are only read.
+ * @param options - `labs` are those to which the run may belong. Steps for which `isChosen` is false are not checked.
  */
 export function watchSteps(
   spec: Specification,
@@ -94,8 +94,13 @@ export function watchSteps(
   let isOver = false;
   return (event) => {
     isOver ||= !isInReach(event);
-    const read = isOver ? null : reader.read(event);
-    if (event.kind !== 'step' || read === null || isChosen?.(event) === false) return null;
+    if (isOver) return null;
+    if (isChosen?.(event) === false) {
+      reader.skip(event);
+      return null;
+    }
+    const read = reader.read(event);
+    if (event.kind !== 'step' || read === null) return null;
     const { step, disk } = read;
     const diagnosis = diagnose(spec, step);
     let forbidden: ForbiddenStep | null = null;

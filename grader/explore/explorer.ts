@@ -67,7 +67,7 @@ export class Explorer {
     run.repeat(way.steps.slice(0, way.length));
     if (crashPoint === undefined) this.#walk(run);
     const novel = this.#learn(run, way.length);
-    if (hasProbes && avoided.size === 0) probe(run, features, this.#random);
+    if (hasProbes && avoided.size === 0 && !run.hasFailed) probe(run, features, this.#random);
     for (const { kind } of run.player.events) if (kind === 'step') this.steps++;
     return this.#failure(run) ?? this.#forbiddenStep(run, novel);
   }

@@ -3,13 +3,15 @@
  *
  * Time passes as in a scenario, on a calm network. So a stall does not depend on any guess about the timers of a Raft.
  */
-import type { PersistentState, ServerId } from '../../skeleton/contract/index.ts';
+import type { LogEntry, PersistentState, ServerId } from '../../skeleton/contract/index.ts';
 import { configurationAt, majority } from '../checkers/servers.ts';
 import { controlOf } from '../run/network-control.ts';
 import type { Healing } from '../run/schedule.ts';
 import { RunEnded } from '../run/verdict.ts';
 import type { Cluster } from '../sim/cluster.ts';
 import type { Machine } from '../sim/machine.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import { timerDelay } from '../trace/timers.ts';
 import { lastIndex } from '../trace/log.ts';
 import { nameOf, namesOf } from '../trace/server-name.ts';
 
@@ -41,7 +43,7 @@ export function heal(cluster: Cluster, options: HealingOptions): void {
   else network.partition(servers);
   for (const machine of group) if (machine.booted === null) cluster.restart(machine);
   const longest = Math.max(...group.map(({ state }) => (state === null ? 0 : lastIndex(state))));
-  const limitMs = patienceMs ?? LIMIT_MS + longest * ENTRY_MS;
+  const limitMs = patienceMs ?? LIMIT_MS + Math.min(longest, cluster.events) * ENTRY_MS;
   const until = cluster.now + limitMs * 1000;
   const goal = new Goal(cluster, group, options);
   while (!goal.isReached()) {
@@ -49,6 +51,21 @@ export function heal(cluster: Cluster, options: HealingOptions): void {
     const calm = `after ${limitMs / 1000} s of a calm network between ${namesOf(servers)}`;
     throw new RunEnded('no progress', `${calm}, ${goal.missing()}`);
   }
+}
+
+/** Steps take no time, but fire timers at will. So each armed timer now starts again with its whole delay. */
+export function startTimers(cluster: Cluster, events: readonly TraceEvent[]): void {
+  const { now, machines } = cluster;
+  for (const event of events) {
+    if (event.kind !== 'step') continue;
+    for (const effect of event.effects) {
+      if (effect.type !== 'setTimer') continue;
+      const alarm = machines[cluster.place(event.server)]?.alarms[effect.timer];
+      if (alarm?.stop()) alarm.set(now + timerDelay(effect.ms, 1));
+    }
+  }
+  // Wake-ups that are overdue find their timers postponed.
+  while (cluster.advance(now));
 }
 
 /**
@@ -70,10 +87,9 @@ function configurationsOf(
   held: PersistentState | null,
   initial: readonly ServerId[],
 ): readonly (readonly ServerId[])[] {
-  const all = [held?.snapshot?.servers ?? initial];
-  for (const { payload } of held?.log ?? [])
-    if (payload.kind === 'config') all.push(payload.servers);
-  return all;
+  // The log of a wrong Raft can have holes.
+  const entries = (held?.log ?? []).flatMap((entry: LogEntry | undefined) => (entry?.payload.kind === 'config' ? [entry.payload.servers] : []));
+  return [held?.snapshot?.servers ?? initial, ...entries];
 }
 
 /** The progress that a group must make: all its members follow one leader, and apply a new command of that leader. */

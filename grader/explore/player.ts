@@ -18,7 +18,7 @@ import type { Machine } from '../sim/machine.ts';
 import { CALM } from '../sim/network.ts';
 import type { StateMachine } from '../sim/service.ts';
 import type { Rule, RunInfo, TraceEvent } from '../trace/event.ts';
-import { hasMajorities, heal } from './healing.ts';
+import { hasMajorities, heal, startTimers } from './healing.ts';
 
 export type { Judged };
 
@@ -79,8 +79,6 @@ export class Player {
   readonly #scheduled: ScheduledCluster;
   /** True while messages arrive without a step. */
   #isHealing = false;
-  /** The virtual time up to which the timers have run, in microseconds. */
-  #timedUntil = 0;
 
   constructor(run: RunInfo, { subject, properties, calling }: Judged) {
     const judge = watchAll(properties, run);
@@ -140,28 +138,17 @@ export class Player {
     if (this.ended !== null || !hasMajorities(healing.servers, this.machines, initial)) return;
     const after = this.events.length;
     const ended = this.#try(NO_STEP, () => {
-      this.#startTimers();
+      startTimers(cluster, this.events);
       this.#isHealing = true;
       heal(cluster, { ...healing, initial, patienceMs });
       this.#isHealing = false;
       // The messages that are under way still arrive.
-      this.#timedUntil = cluster.now + CALM.delay[1] * 1000;
-      while (cluster.advance(this.#timedUntil));
+      const until = cluster.now + CALM.delay[1] * 1000;
+      while (cluster.advance(until));
     });
     // Other failures need no time, so steps can repeat them.
     const needsTime = ended?.verdict === 'no progress' || ended?.verdict === 'out of budget';
     if (needsTime) this.stall = { healing, after };
-  }
-
-  /** The timers stand still during steps. This lets them go on. */
-  #startTimers(): void {
-    const cluster = this.#cluster;
-    const { now } = cluster;
-    for (const { alarms } of this.machines) {
-      for (const alarm of Object.values(alarms)) alarm.set(alarm.due + now - this.#timedUntil);
-    }
-    // Wake-ups that are overdue find their timers postponed.
-    while (cluster.advance(now));
   }
 
   #observe(event: TraceEvent, violation: Violation | null): void {

@@ -46,7 +46,7 @@ export class SearchRun {
   /** Takes a step. Returns false if it was impossible. */
   take(next: NextStep): boolean {
     if (this.#avoided.has(next.does)) return false;
-    const step = { ...next, id: this.steps.length + 1 };
+    const step = { id: this.steps.length + 1, ...next };
     if (!this.player.take(step)) return false;
     this.steps.push(step);
     this.ends.push(this.player.events.length);

@@ -20,19 +20,21 @@ export function withOrigins<Sent extends { readonly message: Message }>(
       const other = all[at]?.message;
       if (other?.to === to && other.type === type && other.from === from) nth++;
     }
-    return { ...sent, origin: { sentIn, type, from, to, ...(nth === 1 ? {} : { nth }) } };
+    const origin = nth === 1 ? { sentIn, type, from, to } : { sentIn, type, from, to, nth };
+    return Object.assign({ origin }, sent);
   });
 }
 
 /** Messages that can arrive. */
 export class InFlight {
-  readonly #messages = new Map<string, SentMessage>();
+  /** By the step that sent them. */
+  readonly #messages = new Map<number, SentMessage[]>();
   /** The messages that have arrived. They can arrive again. */
   readonly #arrived = new Set<SentMessage>();
 
   /** All messages, in the order in which they were sent. */
   get all(): readonly SentMessage[] {
-    return [...this.#messages.values()];
+    return [...this.#messages.values()].flat();
   }
 
   /** The messages that have not arrived yet. */
@@ -40,12 +42,17 @@ export class InFlight {
     return this.all.filter((sent) => !this.#arrived.has(sent));
   }
 
+  /** Adds the messages of one step. */
   add(sent: readonly SentMessage[]): void {
-    for (const one of sent) this.#messages.set(keyOf(one.origin), one);
+    const sentIn = sent[0]?.origin.sentIn;
+    if (sentIn === undefined) return;
+    this.#messages.set(sentIn, this.#messages.get(sentIn)?.concat(sent) ?? [...sent]);
   }
 
-  find(origin: MessageOrigin): SentMessage | undefined {
-    return this.#messages.get(keyOf(origin));
+  find({ sentIn, type, from, to, nth = 1 }: MessageOrigin): SentMessage | undefined {
+    return this.#messages.get(sentIn)?.findLast(({ origin: one }) => {
+      return one.to === to && one.from === from && one.type === type && (one.nth ?? 1) === nth;
+    });
   }
 
   /** The newest message of a type between two servers, among those that have arrived or those that have not. */
@@ -67,7 +74,9 @@ export class InFlight {
   }
 
   lose(origin: MessageOrigin): void {
-    this.#messages.delete(keyOf(origin));
+    const lost = this.find(origin);
+    const others = this.#messages.get(origin.sentIn)?.filter((sent) => sent !== lost);
+    if (others !== undefined) this.#messages.set(origin.sentIn, others);
   }
 }
 
