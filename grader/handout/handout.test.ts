@@ -239,13 +239,13 @@ describe("in the students' folder", () => {
       "
       Lab 2A Leader election — skeleton
 
-      40 scenarios need \`restart\` (lab 2A), which is not written yet.
+      41 scenarios need \`restart\` (lab 2A), which is not written yet.
 
       Next step, 1 of 6 in labs/2A/README.md:
         2A.6: there is only one server. Write \`restart\`, \`electionTimeout\` and \`heartbeatTimeout\`.
         To read about 2A.6: npx raft-lab hint 2A.6
 
-      0 of 40 scenarios passed. This is worth 0 of 100 points.
+      0 of 41 scenarios passed. This is worth 0 of 100 points.
       "
     `);
     expect(code).toBe(1);

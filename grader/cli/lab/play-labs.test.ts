@@ -93,7 +93,7 @@ describe('a lab', () => {
   it('has one line if everything passed', async () => {
     const labs = selectLabs({ scenario: ['2A.1', '2A.3'] });
     expect(await outputOf(await runOf('2A', 'reference', { labs }))).toBe(
-      '\nLab 2A Leader election — skeleton\n\n2 of 2 scenarios passed. This is worth 7 of 7 points.\n',
+      '\nLab 2A Leader election — skeleton\n\n2 of 2 scenarios passed. This is worth 6 of 6 points.\n',
     );
   });
 
@@ -216,9 +216,9 @@ it('after a lab, the earlier ones are played, and a scenario that broke since is
     const run = await runOf('2B', raft);
     return (await printed(async () => Number(await playEarlierLabs(run, passedBefore)))).text;
   };
-  expect(await play('lonely-server-waits')).toBe('2A: 38 of 40 passed; 2A.6, 2A.40 fail.\n');
+  expect(await play('lonely-server-waits')).toBe('2A: 39 of 41 passed; 2A.6, 2A.40 fail.\n');
   expect(await play('reference')).toBe('2A: all scenarios still pass.\n');
   expect(await play('lonely-server-waits')).toBe(
-    '2A: 38 of 40 passed; 2A.6, 2A.40 fail since your last change.\n',
+    '2A: 39 of 41 passed; 2A.6, 2A.40 fail since your last change.\n',
   );
 });
