@@ -4,6 +4,7 @@
  * The specification judges each step in isolation, so it also catches mistakes that happened to break no property in
  * this run.
  */
+import { keepsATimer } from '../checkers/keeps-a-timer.ts';
 import type { Property } from '../checkers/property.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
@@ -32,9 +33,8 @@ export function judged(
   scenario: Scenario,
   specification: OpenSpecification,
 ): JudgedScenario {
-  const { properties } = lab;
-  if (scenario.search) return { scenario, properties, stepRule: stepRuleOf(lab, specification) };
-  if (!scenario.isSpecified) return { scenario, properties };
+  if (scenario.search) return { scenario, ...searchRules(lab, specification) };
+  if (!scenario.isSpecified) return { scenario, properties: lab.properties };
   const play: Scenario['play'] = (world) => {
     try {
       scenario.play(world);
@@ -43,6 +43,11 @@ export function judged(
     }
   };
   return { scenario: { ...scenario, play }, properties: [allowedSteps(lab, specification)] };
+}
+
+/** The rules of a search: those of its lab, one about timers, and the specification. */
+export function searchRules(lab: Lab, specification: OpenSpecification): Required<Omit<JudgedScenario, 'scenario'>> {
+  return { properties: [...lab.properties, keepsATimer], stepRule: stepRuleOf(lab, specification) };
 }
 
 const RULE = {
@@ -92,7 +97,7 @@ function allowedSteps(lab: Lab, open: OpenSpecification): Property {
 }
 
 /** The specification as one more judge beside the properties. It has no opinion on a run that it cannot describe. */
-export function stepRuleOf(lab: Lab, open: OpenSpecification): StepRule {
+function stepRuleOf(lab: Lab, open: OpenSpecification): StepRule {
   const only: StepRule['only'] = (isChosen) => ({
     ...RULE,
     watch(info) {

@@ -14,7 +14,7 @@ import type {
   Snapshot,
 } from '../../skeleton/contract/index.ts';
 import { modelValueOf, textOf } from '../tla/values/table.ts';
-import type { Value } from '../tla/values/value.ts';
+import type { Func, Value } from '../tla/values/value.ts';
 import { field, items, nameOf, numberOf, record, sequence, set } from './values.ts';
 
 export const NIL = modelValueOf('Nil');
@@ -25,8 +25,8 @@ export function serversOf(value: Value): readonly ServerId[] {
 }
 
 /** Caches the conversion of frozen data, because many states in a run share the same log. */
-function remembered<Data extends object>(read: (data: Data) => Value): (data: Data) => Value {
-  const known = new WeakMap<Data, Value>();
+function remembered<Data extends object, Read extends Value>(read: (data: Data) => Read): (data: Data) => Read {
+  const known = new WeakMap<Data, Read>();
   return (data) => {
     const value = known.get(data) ?? read(data);
     if (Object.isFrozen(data)) known.set(data, value);
@@ -91,7 +91,7 @@ export function entriesOf(value: Value): readonly LogEntry[] {
 }
 
 /** Entries as a sequence. A log may have holes. */
-export const entriesValue = remembered((entries: readonly (LogEntry | undefined)[]): Value => {
+export const entriesValue = remembered((entries: readonly (LogEntry | undefined)[]): Func => {
   return sequence(entries.map((entry) => (entry === undefined ? NIL : entryValue(entry))));
 });
 

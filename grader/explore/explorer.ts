@@ -20,7 +20,7 @@ import { scheduleOf } from './recorded.ts';
 import { SearchRun } from './search-run.ts';
 import type { FailedSchedule } from './shrink.ts';
 import { walk } from './walk.ts';
-import { clusterOf, walkProfileOf } from './walk-profile.ts';
+import { clusterOf, EFFECTS_MAX, walkProfileOf } from './walk-profile.ts';
 
 export interface ExplorerOptions extends Judged {
   /** The name of the runs. */
@@ -39,7 +39,9 @@ const FIRST_RUNS = 30;
 /** The probability that a run goes on from a way of the archive. */
 const GUIDED = 0.8;
 /** The lengths of a walk that goes on from such a way. */
-const LENGTHS = [20, 60, 120];
+const LENGTHS = [0, 10, 20, 60, 120];
+/** The probability that the server crashes in the last step of such a way. */
+const CRASH = 0.2;
 
 export class Explorer {
   runs = 0;
@@ -76,7 +78,11 @@ export class Explorer {
     const { scenario, seed, features } = this.#options;
     const random = this.#random;
     const isGuided = this.runs > FIRST_RUNS && this.#archive.size > 0 && random.chance(GUIDED);
-    if (isGuided) return this.#archive.pick(random);
+    if (isGuided) {
+      const way = this.#archive.pick(random);
+      const crashes = features.includes('crashes') && random.chance(CRASH);
+      return crashes ? withCrash(way, random.int(1, EFFECTS_MAX)) : way;
+    }
     const info = {
       scenario,
       seed,
@@ -113,16 +119,12 @@ export class Explorer {
   }
 
   /** Once for each key, plans a crash after each write of a step that a later write overwrites. */
-  #planCrashes(key: string, { effects }: StepEvent, { info, steps, length }: Way): void {
-    const last = steps[length - 1];
+  #planCrashes(key: string, { effects }: StepEvent, way: Way): void {
     if (!this.#options.features.includes('crashes') || this.#crashedKeys.has(key)) return;
     const writes = effects.flatMap(({ type }, place) => (type === 'persist' ? [place + 1] : []));
-    if (last === undefined || writes.length < 2) return;
+    if (writes.length < 2) return;
     this.#crashedKeys.add(key);
-    for (const crashAfter of writes.slice(0, -1)) {
-      const crashing = [...steps.slice(0, length - 1), { ...last, crashAfter }];
-      this.#crashPoints.push({ info, steps: crashing, length });
-    }
+    this.#crashPoints.push(...writes.slice(0, -1).map((place) => withCrash(way, place)));
   }
 
   /** A stall counts only if it happens again when the run is played as a schedule, with other phases of the timers. */
@@ -149,4 +151,10 @@ export class Explorer {
       ended: verdictOfViolation(violation),
     };
   }
+}
+
+/** The same way, but the server of its last step crashes after a number of effects. */
+function withCrash({ info, steps, length }: Way, crashAfter: number): Way {
+  const crashing = steps.slice(0, length).map((step) => (step.id === length ? { ...step, crashAfter } : step));
+  return { info, steps: crashing, length };
 }

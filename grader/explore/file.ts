@@ -16,8 +16,9 @@ export class ScheduleError extends Error {
   override readonly name = 'ScheduleError';
 }
 
-export function scheduleText({ steps, ...run }: Schedule): string {
-  const head = Object.entries(run).map(
+/** Writes version 2 only for a schedule that needs it, so that earlier versions of the kit open all others. */
+export function scheduleText({ steps, healing, ...run }: Schedule): string {
+  const head = Object.entries(healing === undefined ? run : { version: 2, ...run, healing }).map(
     ([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`,
   );
   const lines = steps.map((step) => `    ${JSON.stringify(step)}`).join(',\n');
@@ -29,12 +30,13 @@ export function readSchedule(content: FileContent): Schedule {
   const validate = fileValidator();
   const value = parsed(content);
   if (!validate(value)) throw new ScheduleError(complaint(validate.errors ?? [], 'the schedule'));
-  const schedule = { ...value, initial: value.initial ?? value.servers };
+  const { version: _, ...fields } = value;
+  const schedule = { ...fields, initial: value.initial ?? value.servers };
   checkReferences(schedule);
   return schedule;
 }
 
-type ScheduleFile = Omit<Schedule, 'initial'> & Partial<Schedule>;
+type ScheduleFile = Omit<Schedule, 'initial'> & Partial<Schedule> & { readonly version?: number };
 let compiled: ValidateFunction<ScheduleFile> | null = null;
 
 /** The schema, compiled when the first schedule is read, because this takes a moment. */
@@ -55,7 +57,7 @@ function parsed(content: FileContent): unknown {
 }
 
 /** Checks what a schema cannot express: names of servers, and references to earlier steps. */
-function checkReferences({ servers, puppets, initial, steps }: Schedule): void {
+function checkReferences({ servers, puppets, initial, steps, healing }: Schedule): void {
   const requireKnown = (names: readonly ServerId[], where: string): void => {
     const unknown = names.find((name) => !servers.includes(name));
     if (unknown === undefined) return;
@@ -63,6 +65,10 @@ function checkReferences({ servers, puppets, initial, steps }: Schedule): void {
   };
   requireKnown(puppets, '`puppets`');
   requireKnown(initial, '`initial`');
+  requireKnown(healing?.servers ?? [], '`healing`');
+  if (healing !== undefined && puppets.length > 0) {
+    throw new ScheduleError('`healing` needs a cluster without `puppets`, because puppets do not act on their own');
+  }
   const earlier = new Set([0]);
   for (const [place, step] of steps.entries()) {
     const where = `\`steps[${place}]\``;

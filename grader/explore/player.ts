@@ -33,6 +33,8 @@ export interface PlayedSchedule {
   /** The steps that took place. */
   readonly steps: readonly ScheduleStep[];
   readonly events: readonly TraceEvent[];
+  /** The number of events before the healing; all events if there was none. */
+  readonly untimed: number;
   /** The broken rule, or the error of a handler; `null` if the Raft passed. */
   readonly ended: RunEnded | null;
 }
@@ -49,8 +51,9 @@ export function playSchedule(
 ): PlayedSchedule {
   const player = new Player(schedule, judged);
   const steps = schedule.steps.filter((step) => player.take(step));
+  const untimed = player.events.length;
   if (schedule.healing !== undefined) player.heal(schedule.healing, patienceMs);
-  return { steps, events: player.events, ended: player.ended };
+  return { steps, events: player.events, untimed, ended: player.ended };
 }
 
 /** The state machine of every server: it holds the last command. */

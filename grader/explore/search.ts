@@ -19,6 +19,9 @@ import { withPlainNames } from './simplify.ts';
 
 /** A search that goes on for as long as its caller wants. */
 export interface Search {
+  /** The numbers of random runs and of their handler calls so far. */
+  readonly runs: number;
+  readonly steps: number;
   /** The extent of the search so far, in words. */
   readonly progress: string;
   /** Statements about the Raft that the search has proved. */
@@ -40,7 +43,7 @@ export interface BugSearchOptions extends Judged {
 
 export interface RandomSearchOptions extends BugSearchOptions {
   readonly seed: number;
-  /** One of several independent searches with the same seed, from 1. */
+  /** One of many independent searches with the same seed, from 1. By default, there is one that never ends. */
   readonly part?: number;
   /** See {@link Explorer}. By default, there are probes unless only harm counts. */
   readonly hasProbes?: boolean;
@@ -54,6 +57,9 @@ export const harm: readonly Property[] = [electionSafety, ...losses];
 
 /** The name of the runs, in place of the id of a scenario. */
 const SCENARIO = 'search';
+
+/** The handler calls of one part: a few seconds. */
+const PART_STEPS = 250_000;
 
 /** The event budget for shrinking a failed run. */
 const SHRINK_EVENTS_MAX = 100_000;
@@ -72,12 +78,10 @@ export class RandomSearch implements Search {
     this.#explorer = new Explorer({ ...options, scenario, hasProbes, avoided: this.unwritten });
   }
 
-  /** The number of runs so far. */
   get runs(): number {
     return this.#explorer.runs;
   }
 
-  /** The number of handler calls so far. */
   get steps(): number {
     return this.#explorer.steps;
   }
@@ -86,9 +90,10 @@ export class RandomSearch implements Search {
     return extentText(this);
   }
 
-  /** True if no server can start yet. */
+  /** True if no server can start yet, or at the end of a part. */
   get isDone(): boolean {
-    return this.runs > 0 && this.steps === 0;
+    const isOver = this.#options.part !== undefined && this.steps >= PART_STEPS;
+    return isOver || (this.runs > 0 && this.steps === 0);
   }
 
   advance(): FailedSchedule | null {

@@ -25,6 +25,8 @@ const SHORTEST_STATES_MAX = 100_000;
 
 /** Searches each world until a failure is found or all states are visited. */
 export class WorldSearch implements Search {
+  readonly runs = 0;
+  readonly steps = 0;
   readonly proved: string[] = [];
   readonly unwritten = new Set<string>();
   readonly #options: BugSearchOptions;

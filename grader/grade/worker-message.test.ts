@@ -7,7 +7,7 @@ const job: SearchJob = {
   kind: 'search',
   scenario: 'search',
   seed: 1,
-  turns: 0,
+  turns: 0, part: 1,
   lab: null,
   harmOnly: false,
   isExhaustive: false,

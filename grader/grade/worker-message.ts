@@ -81,10 +81,11 @@ function parseSearch(value: MessageFields, result: RunResult): SearchReport | nu
 
 function parseSearchState(value: unknown): SearchState | null {
   if (!isRecord(value)) return null;
-  const { lab, turns, isDone, progress, proved, unwritten } = value;
+  const { lab, turns, runs, steps, isDone, progress, proved, unwritten } = value;
   if (typeof lab !== 'string' || !isCount(turns) || typeof isDone !== 'boolean') return null;
   if (typeof progress !== 'string' || !isTexts(proved) || !isTexts(unwritten)) return null;
-  return { lab, turns, isDone, progress, proved, unwritten };
+  if (!isCount(runs) || !isCount(steps)) return null;
+  return { lab, turns, runs, steps, isDone, progress, proved, unwritten };
 }
 
 function parseResult(value: unknown, { scenario, seed }: RunJob): RunResult | null {

@@ -13,11 +13,16 @@ const STEPS_SHOWN = 12;
 /** The maximum number of cycle steps that a report shows. The rest of the screen is for other steps. */
 const CYCLE_SHOWN = 8;
 
-/** A heading and the last steps of a failed run. */
+/**
+ * A heading and the last steps of a failed run.
+ *
+ * @param from - The number of events at the start that are not shown, except to say where a timer was lost.
+ */
 export function describeLastSteps(
   verdict: Verdict,
   events: readonly TraceEvent[],
   output: ConsoleLines = new Map(),
+  from = 0,
 ): string[] {
   if (events.length === 0) return [];
   const describe = (event: TraceEvent): readonly string[] => [
@@ -26,8 +31,8 @@ export function describeLastSteps(
   ];
   const lines =
     verdict === 'no progress'
-      ? withoutRepetitions(events, describe)
-      : lastSteps(events).flatMap((event) =>
+      ? withoutRepetitions(events, from, describe)
+      : lastSteps(events.slice(from)).flatMap((event) =>
           event.kind === 'skipped' ? describeEvent(event) : describe(event),
         );
   return ['Last steps:', ...lines.map((line) => `  ${line}`)];
@@ -36,9 +41,9 @@ export function describeLastSteps(
 type Describe = (event: TraceEvent) => readonly string[];
 
 /** Describes the steps that led to the final cycle, one round of that cycle, and the servers that have no timer. */
-function withoutRepetitions(all: readonly TraceEvent[], describe: Describe): readonly string[] {
+function withoutRepetitions(all: readonly TraceEvent[], from: number, describe: Describe): readonly string[] {
   // Ignore lost messages, because random losses would hide a cycle.
-  const events = all.filter(({ kind }) => kind !== 'lost');
+  const events = all.slice(from).filter(({ kind }) => kind !== 'lost');
   const cycle = cycleAtEnd(events);
   const repeated = new Set(cycle?.steps.map(shapeOf));
   const others = events.filter((event) => !repeated.has(shapeOf(event)));
@@ -51,7 +56,7 @@ function withoutRepetitions(all: readonly TraceEvent[], describe: Describe): rea
     ...before.flatMap(describe),
     ...(cycle === null ? [] : [cycleText(cycle, events)]),
     ...shown.flatMap(describe),
-    ...sleepers(events).flatMap(({ text, since }) => [
+    ...sleepers(all).flatMap(({ text, since }) => [
       text,
       ...(isShown(since) ? [] : describe(since)),
     ]),

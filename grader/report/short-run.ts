@@ -4,6 +4,7 @@ import type { RunEnded } from '../run/verdict.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { namesOf } from '../trace/server-name.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
+import { describeLastSteps } from './last-steps.ts';
 import { describeUntimed, lastSteps, wrap } from './story.ts';
 import { unpersisted } from './unpersisted.ts';
 
@@ -13,37 +14,46 @@ import { unpersisted } from './unpersisted.ts';
  */
 const EVENTS_SHOWN = 40;
 
-/** A run without times. */
+/** A run whose steps have no times. */
 export interface ShortRun {
   /** `The shortest run`, or another name for it. */
   readonly name?: string;
   /** The number of steps after the start of all servers. */
   readonly steps: number;
   readonly events: readonly TraceEvent[];
+  /** The number of events before time began to pass. By default, it never did. */
+  readonly untimed?: number;
   readonly ended: RunEnded;
 }
 
 /** A heading and the run from its first step. */
 export function describeShortRun(
-  { name = 'The shortest run', steps, events, ended }: ShortRun,
+  { name = 'The shortest run', steps, events: all, untimed = all.length, ended }: ShortRun,
   output: ConsoleLines = new Map(),
 ): string[] {
-  const what = ended.blame.rule === undefined ? 'fails like this' : 'breaks this rule';
+  const [events, timed] = [all.slice(0, untimed), all.slice(untimed)];
+  const fails = ended.verdict === 'no progress' ? 'stalls' : 'fails like this';
+  const what = ended.blame.rule === undefined ? fails : 'breaks this rule';
   // The last event is the failure, and is described even if it is a start.
   const place = events.findIndex(
     (event) => event === events.at(-1) || !isPlainStart(event) || output.has(event.n),
   );
   const lines = [
     ...startLines(events.slice(0, place)),
-    ...lastSteps(events.slice(place), EVENTS_SHOWN).flatMap((event) =>
+    ...lastSteps(events.slice(place), timed.length === 0 ? EVENTS_SHOWN : EVENTS_SHOWN / 2).flatMap((event) =>
       event.kind === 'skipped'
         ? describeUntimed(event)
         : [...describeUntimed(withoutTimers(event)), ...linesUnder(event, output)],
     ),
-    ...verdictLines(events, ended),
   ];
   const heading = `${name} that ${what}: ${steps} ${steps === 1 ? 'step' : 'steps'}`;
-  return [heading, ...lines.map((line) => `  ${line}`)];
+  const [, ...last] = timed.length === 0 ? [] : describeLastSteps(ended.verdict, all, output, untimed);
+  return [
+    heading,
+    ...lines.map((line) => `  ${line}`),
+    ...(timed.length === 0 ? [] : ['Then time passes on a calm network:', ...last]),
+    ...verdictLines(all, ended).map((line) => `  ${line}`),
+  ];
 }
 
 /** The verdict, and the earlier step that is to blame or that the last one contradicts. */

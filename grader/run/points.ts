@@ -150,7 +150,7 @@ const GOT_NOWHERE: ReadonlySet<Verdict> = new Set([
 
 export function gradeLab(lab: Lab, scenarios: readonly ScenarioGrade[]): LabGrade {
   const properties = new Set(lab.properties.map(({ id }) => id));
-  // A step that only the specification forbids did no harm in its run, so it does not cap the points.
+  // A step that only the specification or a search forbids did no harm in its run, so it does not cap the points.
   const specified = lab.scenarios.filter(({ isSpecified, search }) => isSpecified || search);
   const unsafe = scenarios.find(({ id, kind, violation }) => {
     const rule = violation?.rule ?? null;

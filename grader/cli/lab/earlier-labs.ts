@@ -19,7 +19,9 @@ export async function playEarlierLabs(run: LabRun, passedBefore: PassedBefore): 
   );
   const intact: Lab[] = [];
   for (const lab of earlier) {
-    const grades = await playAll(lab, run, 1);
+    // The search of the later lab takes the steps of this one, too.
+    const scenarios = lab.scenarios.map(({ search: _, ...scenario }) => scenario);
+    const grades = await playAll({ ...lab, scenarios }, run, 1);
     const failed = grades.filter(({ verdict }) => verdict !== 'passed').map(({ id }) => id);
     if (failed.length === 0) intact.push(lab);
     else print([paint('yellow', brokenText(lab, failed, passedBefore))]);

@@ -4,11 +4,12 @@ import { firstStepFor, type HandoutStep, isNamed } from '../../../labs/steps.ts'
 import { explained } from '../../conformance/explained.ts';
 import { brokenRule } from '../../conformance/unspecified.ts';
 import {
+  type DescribedFailure,
   describeFailure,
   type LoadedSubmission,
   playScenario,
 } from '../../grade/local/in-process.ts';
-import { playSavedSchedules, type SavedRuns } from '../../grade/local/saved-schedules.ts';
+import { nameFor, playSavedSchedules, type SavedRuns, saveSchedule } from '../../grade/local/saved-schedules.ts';
 import type { FailureDetails } from '../../report/failure-text.ts';
 import { type DistinctFailure, distinct, failuresOf } from '../../report/failures.ts';
 import { passedText, pointsText, screenLines } from '../../report/lab-screen.ts';
@@ -62,7 +63,8 @@ export async function playLabs(run: LabRun): Promise<boolean> {
   const { labs, submission, isWhole } = run;
   print([headingOf(run)]);
   // The properties of the last lab include those of the others.
-  let saved = await playSavedSchedules(submission, labs.at(-1)?.properties ?? []);
+  const last = labs.at(-1);
+  let saved = last === undefined ? NOTHING_SAVED : await playSavedSchedules(submission, last);
   const before: ScenarioGrade[] = [];
   let hasFailed = false;
   for (const lab of labs) {
@@ -118,12 +120,16 @@ async function screenOf(
   const step = isWhole ? firstStepFor(lab, failed) : null;
   const failures = distinct(failuresOf(all));
   const first = mostUseful(failures, step);
+  const described = first && describedOf(first, { lab, saved }, submission);
+  // While other scenarios fail, the search finds the same bugs, and each save would add a file.
+  const isNews = failed.length === 1 && saved.failed.length === 0;
+  const kept = described !== undefined && isNews ? await keptLines(described, submission) : [];
   const screen = {
     saved: [...savedLines(saved), ...notJudgedLines(grades)],
     others: failures.filter((failure) => failure !== first),
     unwritten: all.filter(({ verdict }) => verdict === 'not written yet'),
-    failure: first === undefined ? null : await detailsOf(first, { lab, saved }, run),
-    next: [...pastLines(lab, first, run), ...(step === null ? [] : nextLines(lab, step, failed))],
+    failure: first && described ? await detailsOf({ ...first, ...described }, lab, run) : null,
+    next: [...kept, ...pastLines(lab, first, run), ...(step === null ? [] : nextLines(lab, step, failed))],
     result: paint(failed.length === 0 ? 'green' : 'yellow', result),
     command: `npx raft-lab grade ${shellWord(submission.folder)} --lab ${lab.id}`,
   };
@@ -145,16 +151,34 @@ function mostUseful(
   return failures.find(({ scenario }) => isNamed(step.text, scenario.id)) ?? first;
 }
 
-async function detailsOf(
+function describedOf(
   failure: DistinctFailure,
   { lab, saved }: Pick<PlayedLab, 'lab' | 'saved'>,
+  submission: LoadedSubmission,
+): DescribedFailure {
+  const known = saved.failed.find(({ details }) => details.scenario === failure.scenario);
+  return known ?? describeFailure(failure, lab, submission);
+}
+
+/** Saves the run that a search has found as a test, and says so. */
+async function keptLines({ finding, details }: DescribedFailure, { folder }: LoadedSubmission): Promise<readonly string[]> {
+  if (finding === undefined) return [];
+  try {
+    const file = await saveSchedule(folder, nameFor(details.run), finding);
+    return [`The run is in ${file}. From now on, it is played first.`];
+  } catch (error) {
+    // Errors of the file system have a code. The folder may be read-only.
+    if (!(error instanceof Error && 'code' in error)) throw error;
+    return [`The run cannot be saved as a test: ${plainly(error.message)}`];
+  }
+}
+
+async function detailsOf(
+  failed: DistinctFailure & DescribedFailure,
+  lab: Lab,
   { submission, past, open }: LabRun,
 ): Promise<FailureDetails> {
-  const { scenario, result, others } = failure;
-  const failed =
-    saved.failed.find(({ details }) => details.scenario === scenario) ??
-    describeFailure(failure, lab, submission);
-  const { shorter, whole } = failed;
+  const { scenario, result, others, shorter, whole } = failed;
   const broken = brokenRule(scenario, result);
   const explanation = explained(submission.specification(), shorter ?? whole, {
     broken,

@@ -9,6 +9,7 @@ import type { Lab } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
 import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
+import type { Schedule } from '../../run/schedule.ts';
 import type { Subject } from '../../run/subject.ts';
 import { bundle } from '../../sandbox/bundle.ts';
 import { lockDown } from '../../sandbox/compartment.ts';
@@ -64,6 +65,8 @@ export interface DescribedFailure {
   readonly shorter: Recorded | null;
   /** The original run; `null` for a saved schedule. */
   readonly whole: Recorded | null;
+  /** The schedule of the shortest run, if a search found the failure. */
+  readonly finding?: Schedule | undefined;
 }
 
 /** Plays the failed run of a scenario again, and describes it. */
@@ -75,15 +78,16 @@ export function describeFailure(
   const found = lab.scenarios.find(({ id }) => id === grade.id);
   if (found === undefined) throw new Error(`lab ${lab.id} has no scenario ${grade.id}`);
   const { seed } = run;
-  const { scenario, properties } = judged(lab, found, specification);
+  const { scenario, ...rules } = judged(lab, found, specification);
   const [result, output] = overheard((listener) =>
-    play({ scenario, seed, subject, properties: [listener, ...properties], record: true }),
+    play({ ...rules, scenario, seed, subject, properties: [listener, ...rules.properties], record: true }),
   );
-  const { steps, shorter } = describeFailedRun(result, { subject, properties }, { output });
+  const { steps, shorter, schedule } = describeFailedRun(result, { ...rules, subject }, { output });
   const replay = replayHint(folder, run);
   // The report shows one run, so the verdict text must come from that run.
   const shown = { ...run, text: shorter?.ended?.text ?? run.text };
   const details = { scenario: grade, run: shown, steps, about: scenario.story, replay };
   const { recording } = result;
-  return { details, shorter, whole: recording === null ? null : { ...recording, ended: result } };
+  const whole = recording === null ? null : { ...recording, ended: result };
+  return { details, shorter, whole, finding: recording?.schedule && schedule };
 }

@@ -1,13 +1,14 @@
 /** The schedules in a student's folder. Each is a run that failed once, and must not fail again. */
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { searchRules } from '../../conformance/judged-scenario.ts';
 import { readSchedule, ScheduleError, scheduleText } from '../../explore/file.ts';
 import type { Judged } from '../../explore/player.ts';
 import { recordingOf } from '../../explore/shrink.ts';
 import type { Lab } from '../../run/lab.ts';
 import { gradeScenario } from '../../run/points.ts';
 import type { Schedule } from '../../run/schedule.ts';
-import { resultWithoutRun } from '../../run/verdict.ts';
+import { type RunVerdict, resultWithoutRun } from '../../run/verdict.ts';
 import { describeSchedule } from '../worker/describe-run.ts';
 import type { DescribedFailure, LoadedSubmission } from './in-process.ts';
 
@@ -23,9 +24,10 @@ export interface SavedRuns {
 
 /** Plays all schedules of a submission, in the order of their names. */
 export async function playSavedSchedules(
-  { folder, subject }: LoadedSubmission,
-  properties: Lab['properties'],
+  { folder, subject, specification }: LoadedSubmission,
+  lab: Lab,
 ): Promise<SavedRuns> {
+  const { properties, stepRule } = searchRules(lab, specification);
   const names = await readdir(join(folder, FOLDER)).catch(() => []);
   const failed: DescribedFailure[] = [];
   const problems: string[] = [];
@@ -37,7 +39,11 @@ export async function playSavedSchedules(
       problems.push(`${file} cannot be played: ${schedule}`);
       continue;
     }
-    const failure = playSaved(file, schedule, { subject, properties });
+    // A plain rule is easier to read than the specification, which would also take too long for a healing.
+    const { healing: _, ...steps } = schedule;
+    const failure =
+      playSaved(file, schedule, { subject, properties }) ??
+      playSaved(file, steps, { subject, properties: [stepRule] });
     if (failure === null) passed += 1;
     else failed.push(failure);
   }
@@ -78,6 +84,11 @@ function playSaved(file: string, schedule: Schedule, judged: Judged): DescribedF
   } as const;
   const details = { scenario: gradeScenario(about, [run]), run, steps, replay: null };
   return { details, shorter: recordingOf({ schedule, events, ended }), whole: null };
+}
+
+/** The name of the file for a run that has failed like this. */
+export function nameFor({ rule, verdict }: RunVerdict): string {
+  return rule?.id ?? verdict.replaceAll(' ', '-');
 }
 
 /**

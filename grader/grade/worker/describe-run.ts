@@ -1,6 +1,6 @@
 /** Describes a failed run using the shortest run that fails in the same way. */
 import { url } from 'node:inspector';
-import { type Judged, type PlayedSchedule, playSchedule } from '../../explore/player.ts';
+import { type Judged, judgeOf, type PlayedSchedule, playSchedule } from '../../explore/player.ts';
 import { shortestRun } from '../../explore/shortest-run.ts';
 import { recordingOf } from '../../explore/shrink.ts';
 import type { ConsoleLines } from '../../report/console-lines.ts';
@@ -18,6 +18,8 @@ export interface DescribedRun {
   readonly steps: readonly string[];
   /** The shorter run; `null` if `steps` shows the end of the original run. */
   readonly shorter: Recorded | null;
+  /** The schedule of the shorter run. */
+  readonly schedule?: Schedule;
 }
 
 export interface DescribeOptions {
@@ -40,8 +42,8 @@ export function describeFailedRun(
     const last = describeLastSteps(result.verdict, all, output);
     return { steps: shortLines([...last, ...serverTable(all)]), shorter: null };
   }
-  const { steps } = describeSchedule(shortest.schedule, judged);
-  return { steps: shortLines(steps), shorter: recordingOf(shortest) };
+  const { steps } = describeSchedule(shortest.schedule, judgeOf(judged, result.rule));
+  return { steps: shortLines(steps), shorter: recordingOf(shortest), schedule: shortest.schedule };
 }
 
 /**
@@ -53,12 +55,12 @@ export function describeSchedule(
   schedule: Schedule,
   { subject, properties }: Judged,
   name?: string,
-): Omit<PlayedSchedule, 'steps'> & Pick<DescribedRun, 'steps'> {
-  const [{ events, ended }, output] = overheard((listener) =>
+): Pick<PlayedSchedule, 'events' | 'ended'> & Pick<DescribedRun, 'steps'> {
+  const [{ events, untimed, ended }, output] = overheard((listener) =>
     playSchedule(schedule, { subject, properties: [listener, ...properties] }),
   );
   if (ended === null) return { steps: [], events, ended };
-  const run = { steps: schedule.steps.length, events, ended };
+  const run = { steps: schedule.steps.length, events, untimed, ended };
   const shown = describeShortRun(name === undefined ? run : { ...run, name }, output);
   return { steps: [...shown, ...serverTable(events)], events, ended };
 }

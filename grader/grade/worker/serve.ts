@@ -222,11 +222,13 @@ function playJob(context: WorkerContext, job: SeedJob, calling: Calling): JobRep
 }
 
 function searchJob(context: WorkerContext, job: SearchJob, signals: Signals): SearchReport {
-  const { labs, subject } = context;
+  const { subject } = context;
   if (subject instanceof SubmissionError) {
     return searchReportOf(resultWithoutRun(job, subject.verdict, subject.message));
   }
-  context.searching ??= new Searching(job, { labs, subject }, signals);
+  if (context.searching?.part !== job.part) {
+    context.searching = new Searching(job, { ...context, subject }, signals);
+  }
   return context.searching.do(job, signals);
 }
 
@@ -315,11 +317,11 @@ function describeJob(
   const events = recording?.events ?? [];
   const hasTrace = recording !== null && events.length <= job.traceUpTo;
   const { subject, specification } = context;
-  const { scenario, properties } = judgedIn(context, job);
+  const { scenario, ...rules } = judgedIn(context, job);
   const { steps, shorter } =
     subject instanceof SubmissionError
       ? { steps: [], shorter: null }
-      : describeFailedRun(result, { subject, properties }, { alive });
+      : describeFailedRun(result, { ...rules, subject }, { alive });
   const explanation =
     job.traceUpTo === 0
       ? []

@@ -1,0 +1,74 @@
+/**
+ * Runs a search in worker processes.
+ *
+ * A random search has numbered parts of equal size, and each worker takes the next one. The failure of the lowest part
+ * is the result, so it does not depend on the number of cores.
+ */
+import type { SpecSource } from '../../conformance/spec-query.ts';
+import { buildProgram } from '../../grade/build.ts';
+import type { SearchJob, SearchReport, SearchState } from '../../grade/jobs.ts';
+import { WorkerProcess } from '../../grade/worker-process.ts';
+import { ProcessorTime } from '../../process/watched-process.ts';
+import type { Bundle } from '../../sandbox/bundle.ts';
+
+/** The heap limit for a worker, in megabytes. An exhaustive search needs most of it for its states. */
+const MEMORY_MB = 3_000;
+/** The search stops a Raft if its worker stays silent for this many milliseconds of processor time. */
+const HUNG_MS = 10_000;
+
+export interface PartsOptions {
+  readonly job: Omit<SearchJob, 'part' | 'turns'>;
+  readonly bundle: Bundle;
+  readonly specification: SpecSource | null;
+  readonly jobs: number;
+  readonly seconds: number;
+  /** Called whenever a part has got further, with the newest states of all parts that have begun. */
+  onProgress(states: readonly SearchState[]): void;
+}
+
+/** Searches until a run fails or time runs out. Returns the report of the failure, or `null`. */
+export async function searchInParts(options: PartsOptions): Promise<SearchReport | null> {
+  const { job, bundle, specification, seconds, onProgress } = options;
+  const program = await buildProgram('grader/cli/entries/worker.ts');
+  const workers = Array.from({ length: job.isExhaustive ? 1 : options.jobs }, () => {
+    return new WorkerProcess({
+      program,
+      rafts: { bundle, beside: null, sandbox: 'none' },
+      specification,
+      // No limit on processor time: the seconds limit the search.
+      time: new ProcessorTime(Number.POSITIVE_INFINITY),
+      memoryMb: MEMORY_MB,
+      silentMs: HUNG_MS,
+    });
+  });
+  const end = performance.now() + seconds * 1000;
+  const states = new Map<number, SearchState>();
+  let begun = 0;
+  /** The last part that still matters. */
+  let last = job.isExhaustive ? 1 : Number.POSITIVE_INFINITY;
+  let failure: SearchReport | null = null;
+  const isWanted = (part: number): boolean => part <= last && performance.now() < end;
+
+  const searchPart = async (worker: WorkerProcess, part: number): Promise<void> => {
+    do {
+      const report = await worker.do({ ...job, part, turns: states.get(part)?.turns ?? 0 });
+      if (report.kind !== 'searched') throw new Error(`a search ended as ${report.kind}`);
+      const { state, result } = report;
+      if (part > last) return;
+      if (state !== null) onProgress([...states.set(part, state).values()]);
+      if (result.verdict !== 'passed') [failure, last] = [report, part - 1];
+      // No server can start, so no other part gets any further.
+      if (state?.isDone && state.steps === 0) last = Math.min(last, part);
+    } while (isWanted(part) && !states.get(part)?.isDone);
+  };
+  try {
+    await Promise.all(
+      workers.map(async (worker) => {
+        while (isWanted(begun + 1)) await searchPart(worker, ++begun);
+      }),
+    );
+    return failure;
+  } finally {
+    for (const worker of workers) worker.close();
+  }
+}
