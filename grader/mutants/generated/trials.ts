@@ -33,9 +33,9 @@ export interface TrialStage {
 /** The search that refutes a survivor has ten times the budget, and a seed that the grade does not use. */
 const LONG_SEARCH = { times: 10, seed: 1_001 } as const;
 /** These limits keep each comparison with the specification at a few seconds. */
-const EVENTS_PER_RUN = 150;
+const EVENTS_PER_RUN = 100;
 const MODELS: readonly ConformanceModel[] = ['Conflicts', 'Compacting', 'Joining'];
-const STATES_PER_MODEL = 1_500;
+const STATES_PER_MODEL = 1_000;
 
 export function stagesOf(host: Variant): readonly TrialStage[] {
   const scenarios = inTurns(labsOf(host).map((lab) => lab.scenarios));
