@@ -1,8 +1,11 @@
 /** The last scenario of each lab looks for bugs that no other scenario was written for. */
-import type { Feature, Scenario } from '../grader/index.ts';
+import { type Feature, type Scenario, searchOf } from '../grader/index.ts';
 import { type ScenarioDefaults, scenarios } from './scenarios.ts';
 import { largeCluster, TimedCluster } from './timed/cluster.ts';
 import { playTimedRun } from './timed/run.ts';
+
+/** The budget of the search in handler calls: for elections, and for each feature of the lab. */
+const STEPS = { first: 20_000, feature: 30_000 } as const;
 
 /** Returns a lab's `search` scenario. It uses only the lab's features. */
 export function search(id: string, features: readonly Feature[]): readonly Scenario[] {
@@ -22,6 +25,7 @@ export function search(id: string, features: readonly Feature[]): readonly Scena
         follows, with up to seven servers, large terms and bursts of commands. A member that hears nothing must start
         an election or send heartbeats. Whenever the faults end, the cluster must keep one leader. Then this leader is
         partitioned, and a bare majority must continue.`,
+      search: searchOf({ features, steps: STEPS.first + features.length * STEPS.feature }),
       play: (world) => playTimedRun(new TimedCluster(world, features)),
     },
   });

@@ -46,7 +46,10 @@ export function judged(
 }
 
 /** The rules of a search: those of its lab, one about timers, and the specification. */
-export function searchRules(lab: Lab, specification: OpenSpecification): Required<Omit<JudgedScenario, 'scenario'>> {
+export function searchRules(
+  lab: Lab,
+  specification: OpenSpecification,
+): Required<Omit<JudgedScenario, 'scenario'>> {
   return { properties: [...lab.properties, keepsATimer], stepRule: stepRuleOf(lab, specification) };
 }
 

@@ -25,7 +25,9 @@ export function serversOf(value: Value): readonly ServerId[] {
 }
 
 /** Caches the conversion of frozen data, because many states in a run share the same log. */
-function remembered<Data extends object, Read extends Value>(read: (data: Data) => Read): (data: Data) => Read {
+function remembered<Data extends object, Read extends Value>(
+  read: (data: Data) => Read,
+): (data: Data) => Read {
   const known = new WeakMap<Data, Read>();
   return (data) => {
     const value = known.get(data) ?? read(data);

@@ -28,6 +28,8 @@ interface KnownServer {
   readonly applied: readonly LogEntry[];
   /** In the specification, every committed entry is applied. */
   readonly committed: readonly LogEntry[];
+  /** True for a candidate that has begun a pre-vote. It may have given up the votes of its term. */
+  readonly isAsking: boolean;
   /** The state as a value, if its step was read. */
   value: Func | null;
 }
@@ -84,7 +86,8 @@ export class RunReader {
     if (event.kind === 'puppet') this.#note(event.message);
     if (event.kind !== 'step') return;
     this.#remember(event, this.#knownAfter(event));
-    for (const effect of event.effects) if (effect.type === 'send') this.#skipped.push(effect.message);
+    for (const effect of event.effects)
+      if (effect.type === 'send') this.#skipped.push(effect.message);
   }
 
   #knownAfter(event: StepEvent): KnownServer {
@@ -92,7 +95,14 @@ export class RunReader {
     const known = before === null ? undefined : this.#servers.get(server);
     const applied = this.#values.applied(known?.applied ?? NOTHING, event);
     const isRestored = known === undefined || effects.some(({ type }) => type === 'restore');
-    return { state, applied, committed: committed(isRestored ? applied : known.committed, state), value: null };
+    const isSameTerm = state.role === 'candidate' && state.currentTerm === before?.currentTerm;
+    return {
+      state,
+      isAsking: isSameTerm && (event.input.type === 'electionTimeout' || known?.isAsking === true),
+      applied,
+      committed: committed(isRestored ? applied : known.committed, state),
+      value: null,
+    };
   }
 
   /** Returns the error in the step's writes, if there is one. */
@@ -108,7 +118,8 @@ export class RunReader {
     if (message.type !== 'RequestVoteResponse' || !message.voteGranted) return;
     const { term, from, to } = message;
     const known = this.#votes.get(to);
-    if (known === undefined || known.term < term) this.#votes.set(to, { term, from: new Set([from]) });
+    if (known === undefined || known.term < term)
+      this.#votes.set(to, { term, from: new Set([from]) });
     else if (known.term === term) known.from.add(from);
   }
 
@@ -116,14 +127,26 @@ export class RunReader {
    * A server in the form of the specification. A candidate's `votesGranted` comes from the responses, because the code
    * may store votes in another field.
    */
-  #valueOf({ state, committed, value }: KnownServer, identity: ServerIdentity): Func {
+  #valueOf(
+    { state, committed, value }: KnownServer,
+    next: KnownServer,
+    identity: ServerIdentity,
+  ): Func {
     const applied = entriesValue(committed);
-    const server = changed(value ?? this.#values.state(state, applied, identity), 'applied', applied);
-    if (state.role !== 'candidate') return server;
+    const server = changed(
+      value ?? this.#values.state(state, applied, identity),
+      'applied',
+      applied,
+    );
+    if (state.role !== 'candidate' || next.isAsking) return server;
     const { id } = identity;
     const votes = this.#votes.get(id);
     const others = votes?.term === state.currentTerm ? [...votes.from] : [];
-    return changed(server, 'votesGranted', serversValue(state.votedFor === id ? [id, ...others] : others));
+    return changed(
+      server,
+      'votesGranted',
+      serversValue(state.votedFor === id ? [id, ...others] : others),
+    );
   }
 
   /** The messages of a step that no earlier step has sent. */
@@ -132,7 +155,8 @@ export class RunReader {
       if (effect.type !== 'send' || effect.message.type === 'Custom') return [];
       const { type, from, to, term } = effect.message;
       this.#skipped = this.#skipped.filter((other) => {
-        const isAlike = other.term === term && other.type === type && other.from === from && other.to === to;
+        const isAlike =
+          other.term === term && other.type === type && other.from === from && other.to === to;
         if (isAlike) this.#messages.add(this.#values.message(other));
         return !isAlike;
       });
@@ -170,7 +194,7 @@ export class RunReader {
       query: {
         me: modelValueOf(event.server),
         servers: serversValue(this.#all),
-        before: known === undefined ? after : this.#valueOf(known, identity),
+        before: known === undefined ? after : this.#valueOf(known, next, identity),
         disk: this.#values.disk(this.#disks.of(event.server), identity),
         ...this.#values.input(event),
         after,

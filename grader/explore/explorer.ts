@@ -155,6 +155,8 @@ export class Explorer {
 
 /** The same way, but the server of its last step crashes after a number of effects. */
 function withCrash({ info, steps, length }: Way, crashAfter: number): Way {
-  const crashing = steps.slice(0, length).map((step) => (step.id === length ? { ...step, crashAfter } : step));
+  const crashing = steps
+    .slice(0, length)
+    .map((step) => (step.id === length ? { ...step, crashAfter } : step));
   return { info, steps: crashing, length };
 }

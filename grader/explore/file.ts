@@ -67,7 +67,9 @@ function checkReferences({ servers, puppets, initial, steps, healing }: Schedule
   requireKnown(initial, '`initial`');
   requireKnown(healing?.servers ?? [], '`healing`');
   if (healing !== undefined && puppets.length > 0) {
-    throw new ScheduleError('`healing` needs a cluster without `puppets`, because puppets do not act on their own');
+    throw new ScheduleError(
+      '`healing` needs a cluster without `puppets`, because puppets do not act on their own',
+    );
   }
   const earlier = new Set([0]);
   for (const [place, step] of steps.entries()) {

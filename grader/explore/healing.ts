@@ -11,9 +11,9 @@ import { RunEnded } from '../run/verdict.ts';
 import type { Cluster } from '../sim/cluster.ts';
 import type { Machine } from '../sim/machine.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { timerDelay } from '../trace/timers.ts';
 import { lastIndex } from '../trace/log.ts';
 import { nameOf, namesOf } from '../trace/server-name.ts';
+import { timerDelay } from '../trace/timers.ts';
 
 /** The time for elections, in milliseconds: twenty times the longest election timeout that the handouts allow. */
 const LIMIT_MS = 20_000;
@@ -88,7 +88,9 @@ function configurationsOf(
   initial: readonly ServerId[],
 ): readonly (readonly ServerId[])[] {
   // The log of a wrong Raft can have holes.
-  const entries = (held?.log ?? []).flatMap((entry: LogEntry | undefined) => (entry?.payload.kind === 'config' ? [entry.payload.servers] : []));
+  const entries = (held?.log ?? []).flatMap((entry: LogEntry | undefined) =>
+    entry?.payload.kind === 'config' ? [entry.payload.servers] : [],
+  );
   return [held?.snapshot?.servers ?? initial, ...entries];
 }
 

@@ -41,7 +41,11 @@ export function describeLastSteps(
 type Describe = (event: TraceEvent) => readonly string[];
 
 /** Describes the steps that led to the final cycle, one round of that cycle, and the servers that have no timer. */
-function withoutRepetitions(all: readonly TraceEvent[], from: number, describe: Describe): readonly string[] {
+function withoutRepetitions(
+  all: readonly TraceEvent[],
+  from: number,
+  describe: Describe,
+): readonly string[] {
   // Ignore lost messages, because random losses would hide a cycle.
   const events = all.slice(from).filter(({ kind }) => kind !== 'lost');
   const cycle = cycleAtEnd(events);

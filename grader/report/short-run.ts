@@ -40,14 +40,16 @@ export function describeShortRun(
   );
   const lines = [
     ...startLines(events.slice(0, place)),
-    ...lastSteps(events.slice(place), timed.length === 0 ? EVENTS_SHOWN : EVENTS_SHOWN / 2).flatMap((event) =>
-      event.kind === 'skipped'
-        ? describeUntimed(event)
-        : [...describeUntimed(withoutTimers(event)), ...linesUnder(event, output)],
+    ...lastSteps(events.slice(place), timed.length === 0 ? EVENTS_SHOWN : EVENTS_SHOWN / 2).flatMap(
+      (event) =>
+        event.kind === 'skipped'
+          ? describeUntimed(event)
+          : [...describeUntimed(withoutTimers(event)), ...linesUnder(event, output)],
     ),
   ];
   const heading = `${name} that ${what}: ${steps} ${steps === 1 ? 'step' : 'steps'}`;
-  const [, ...last] = timed.length === 0 ? [] : describeLastSteps(ended.verdict, all, output, untimed);
+  const [, ...last] =
+    timed.length === 0 ? [] : describeLastSteps(ended.verdict, all, output, untimed);
   return [
     heading,
     ...lines.map((line) => `  ${line}`),

@@ -9,7 +9,12 @@ import {
   type LoadedSubmission,
   playScenario,
 } from '../../grade/local/in-process.ts';
-import { nameFor, playSavedSchedules, type SavedRuns, saveSchedule } from '../../grade/local/saved-schedules.ts';
+import {
+  nameFor,
+  playSavedSchedules,
+  type SavedRuns,
+  saveSchedule,
+} from '../../grade/local/saved-schedules.ts';
 import type { FailureDetails } from '../../report/failure-text.ts';
 import { type DistinctFailure, distinct, failuresOf } from '../../report/failures.ts';
 import { passedText, pointsText, screenLines } from '../../report/lab-screen.ts';
@@ -129,7 +134,11 @@ async function screenOf(
     others: failures.filter((failure) => failure !== first),
     unwritten: all.filter(({ verdict }) => verdict === 'not written yet'),
     failure: first && described ? await detailsOf({ ...first, ...described }, lab, run) : null,
-    next: [...kept, ...pastLines(lab, first, run), ...(step === null ? [] : nextLines(lab, step, failed))],
+    next: [
+      ...kept,
+      ...pastLines(lab, first, run),
+      ...(step === null ? [] : nextLines(lab, step, failed)),
+    ],
     result: paint(failed.length === 0 ? 'green' : 'yellow', result),
     command: `npx raft-lab grade ${shellWord(submission.folder)} --lab ${lab.id}`,
   };
@@ -161,7 +170,10 @@ function describedOf(
 }
 
 /** Saves the run that a search has found as a test, and says so. */
-async function keptLines({ finding, details }: DescribedFailure, { folder }: LoadedSubmission): Promise<readonly string[]> {
+async function keptLines(
+  { finding, details }: DescribedFailure,
+  { folder }: LoadedSubmission,
+): Promise<readonly string[]> {
   if (finding === undefined) return [];
   try {
     const file = await saveSchedule(folder, nameFor(details.run), finding);

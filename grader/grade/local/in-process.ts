@@ -80,7 +80,14 @@ export function describeFailure(
   const { seed } = run;
   const { scenario, ...rules } = judged(lab, found, specification);
   const [result, output] = overheard((listener) =>
-    play({ ...rules, scenario, seed, subject, properties: [listener, ...rules.properties], record: true }),
+    play({
+      ...rules,
+      scenario,
+      seed,
+      subject,
+      properties: [listener, ...rules.properties],
+      record: true,
+    }),
   );
   const { steps, shorter, schedule } = describeFailedRun(result, { ...rules, subject }, { output });
   const replay = replayHint(folder, run);
