@@ -34,5 +34,5 @@ export function shortestRun(
 
 function isSameFailure({ ended }: FailedSchedule, { verdict, rule, handler }: RunResult): boolean {
   if (ended.verdict !== verdict || ended.blame.rule?.id !== rule?.id) return false;
-  return rule !== null || ended.blame.handler === handler;
+  return rule !== null || (ended.blame.handler ?? null) === handler;
 }
