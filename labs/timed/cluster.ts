@@ -24,7 +24,7 @@ export function largeCluster(features: readonly Feature[], random: Random): Setu
     ? { servers, initial: servers.slice(0, FIRST_MEMBERS) }
     : { servers, puppets: servers.slice(-1) };
   if (!features.includes('snapshots')) return setup;
-  return { ...setup, service: { machine: register, snapshotEvery: random.pick([4, 16, 160]) } };
+  return { ...setup, service: { machine: register, snapshotEvery: random.pick([4, 16]) } };
 }
 
 /** A running {@link largeCluster}. */
