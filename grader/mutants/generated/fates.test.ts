@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { labs } from '../../../labs/index.ts';
 import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { raftLab } from '../../cli/run.test-helper.ts';
 import type { Edit } from '../../sandbox/bundle.ts';
@@ -63,6 +64,13 @@ describe.each(hosts)('the trials of $id', (host) => {
       .flatMap((one) => ('seeds' in one ? one.seeds.map((seed) => `${one.scenario} ${seed}`) : []));
     const graded = own.flatMap((one) => defaultSeeds(one).map((seed) => `${one.id} ${seed}`));
     expect(played.sort()).toEqual(graded.sort());
+  });
+
+  it('end with a longer search in the last lab, with a new seed', () => {
+    const last = labsOf(host).at(-1)?.scenarios.find(hasSearch);
+    expect(stages.map(({ fate }) => fate)).toEqual(['unloadable', 'caught', 'searched', 'refuted']);
+    const search = { kind: 'search', scenario: last?.id, seeds: [1_001], times: 10 };
+    expect(stages.at(-1)?.trials.at(-1)).toEqual(search);
   });
 });
 
@@ -146,6 +154,18 @@ describe('raft-lab mutants', () => {
   it.runIf(TEST_ALL)('--generated plays a sample', async () => {
     const { code, text } = await raftLab('mutants', '--sample', '2', '--jobs', '1');
     expect(text).toContain('The grade catches 2 of 2 wrong mutants: 100.00 %.');
+    expect(code).toBe(0);
+  });
+
+  it.runIf(TEST_ALL)('--search-alone counts what the search catches', async () => {
+    const { code, text } = await raftLab(
+      'mutants',
+      '--search-alone',
+      '--mutant',
+      'votes-for-everybody',
+    );
+    expect(text).toContain(`steps, ${labs[0]?.scenarios.find(hasSearch)?.id} seed 1: `);
+    expect(text).toContain('The search alone catches 1 of 1 mutants.');
     expect(code).toBe(0);
   });
 });
