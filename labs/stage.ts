@@ -12,7 +12,7 @@ import type {
   ServerState,
 } from '../skeleton/contract/index.ts';
 import { QUIET } from './clusters.ts';
-import { Puppet, type Replies, sameLog } from './puppet.ts';
+import { type Append, Puppet, type Replies, sameLog } from './puppet.ts';
 
 export {
   allIsWell,
@@ -195,6 +195,21 @@ export function expectWhileSending(
     world.run(OFTEN);
   }
   world.expect(what, condition, 0);
+}
+
+/**
+ * Set-up: a leader sends this request until the real server has applied the committed entries. Some servers apply them
+ * only when the next message arrives.
+ */
+export function applies(
+  server: RealServer,
+  leader: Puppet,
+  what: Append & { readonly leaderCommit: number },
+): void {
+  const isDone = (): boolean => server.state.lastApplied >= what.leaderCommit;
+  for (let times = 0; times < 3 && !isDone(); times += 1) leader.appendEntries(what);
+  if (isDone()) return;
+  server.world.notReached(`${server.id} applies all entries up to index ${what.leaderCommit}`);
 }
 
 /** The last index that each puppet can receive. The network loses AppendEntries requests that reach beyond it. */

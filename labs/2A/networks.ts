@@ -4,9 +4,10 @@
  */
 import type { World } from '../../grader/index.ts';
 import { aLeader, cluster, replaceLeader, without } from '../clusters.ts';
+import { agreement, settled } from '../reign.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { messageBudget } from './rules.ts';
-import { agreement, mustKeepLeader, settled } from './stage.ts';
+import { mustKeepLeader } from './stage.ts';
 
 /** An upper bound on message delays in this file, in milliseconds. */
 const ALL_ARRIVED = 1_600;

@@ -3,9 +3,10 @@ import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { awkwardCluster, cluster, take, without } from '../clusters.ts';
 import { Puppet } from '../puppets.ts';
+import { agreement, settled } from '../reign.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { majorityElects } from './rules.ts';
-import { agreement, mustKeepLeader, settled } from './stage.ts';
+import { mustKeepLeader } from './stage.ts';
 
 /** Rule: no server becomes leader for two seconds. */
 function mustElectNobody(world: World): void {

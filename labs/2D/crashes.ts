@@ -3,9 +3,9 @@
 import { commandsOf, type Puppet } from '../puppets.ts';
 import { diskIsWhole } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { amongPuppets, type RealServer } from '../stage.ts';
+import { amongPuppets, applies, type RealServer } from '../stage.ts';
 import { sameState, suffixStays } from './rules.ts';
-import { applies, mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
+import { mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
 
 /** The maximum number of effects in a step of these plays. */
 const EFFECTS_MAX = 8;

@@ -6,9 +6,9 @@ import { CONFLICTS, countRejections, proposeMany, REJECTIONS_MAX } from '../fast
 import { journal } from '../journal.ts';
 import { fastBackup } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { amongPuppets } from '../stage.ts';
+import { amongPuppets, applies } from '../stage.ts';
 import { suffixStays } from './rules.ts';
-import { allServicesAgree, applies, mustHaveJournalOf, oneWithService } from './stage.ts';
+import { allServicesAgree, mustHaveJournalOf, oneWithService } from './stage.ts';
 
 /** Restarts the leader, and returns the leader of a newer term. */
 function nextLeader(world: World, among = world.servers): ServerId {

@@ -4,14 +4,14 @@ import type { LogEntry, Snapshot } from '../../skeleton/contract/index.ts';
 import { QUIET } from '../clusters.ts';
 import { logOf } from '../puppets.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { ALL_HEARD, amongPuppets, DEADLINE, expectWhileSending, OFTEN } from '../stage.ts';
+import { ALL_HEARD, amongPuppets, applies, DEADLINE, expectWhileSending, OFTEN } from '../stage.ts';
 import {
   acceptSnapshot,
   leadsWithSnapshot,
   mustBringUpToDate,
   mustSendSnapshot,
 } from './leader.ts';
-import { applies, mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
+import { mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
 
 /** More entries than a 32-bit integer can count. */
 const LONG_AGO = 5_000_000_000;

@@ -3,7 +3,7 @@ import type { Random, Setup, World } from '../../grader/index.ts';
 import type { Snapshot } from '../../skeleton/contract/index.ts';
 import { anyCluster, oneAmongPuppets, take } from '../clusters.ts';
 import { EVERY_TENTH, journal } from '../journal.ts';
-import { type Append, commandsOf, type Puppet } from '../puppets.ts';
+import { commandsOf, type Puppet } from '../puppets.ts';
 import type { RealServer } from '../stage.ts';
 import { logIsShort, sameState } from './rules.ts';
 
@@ -15,21 +15,6 @@ export function compacting(...sizes: readonly number[]): (random: Random) => Set
 /** One real server among puppets. It takes a snapshot when the scenario tells it to. */
 export function oneWithService(...sizes: readonly number[]): (random: Random) => Setup {
   return (random) => ({ ...oneAmongPuppets(...sizes)(random), service: { machine: journal } });
-}
-
-/**
- * Set-up: a leader sends this request until the real server has applied the committed entries. Some servers apply them
- * only when the next message arrives.
- */
-export function applies(
-  server: RealServer,
-  leader: Puppet,
-  what: Append & { readonly leaderCommit: number },
-): void {
-  const isDone = (): boolean => server.state.lastApplied >= what.leaderCommit;
-  for (let times = 0; times < 3 && !isDone(); times += 1) leader.appendEntries(what);
-  if (isDone()) return;
-  server.world.notReached(`${server.id} applies all entries up to index ${what.leaderCommit}`);
 }
 
 /**

@@ -6,12 +6,11 @@ import { aLeader, without } from '../clusters.ts';
 import { EVERY_SINGLE, EVERY_TENTH } from '../journal.ts';
 import { heartbeatsAreRegular } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { ALL_HEARD, amongPuppets, type RealServer } from '../stage.ts';
+import { ALL_HEARD, amongPuppets, applies, type RealServer } from '../stage.ts';
 import { onlyAppliedIsTaken } from './rules.ts';
 import {
   agreeOn,
   allServicesAgree,
-  applies,
   burst,
   compacting,
   mustHaveJournalOf,

@@ -1,6 +1,7 @@
 /** Clusters that grow, shrink, and are replaced server by server. All servers are real. */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
+import { leaderAmong, mustAccept, mustApply, mustChange, show } from '../changes.ts';
 import { Clients } from '../clients.ts';
 import { awkwardCluster, take, without } from '../clusters.ts';
 import { kv } from '../kv.ts';
@@ -8,15 +9,7 @@ import { linearizable } from '../linearizable.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { DEADLINE } from '../stage.ts';
 import { newestCounts, removedLeaderStepsDown } from './rules.ts';
-import {
-  clusterOf,
-  leaderAmong,
-  mustAccept,
-  mustApply,
-  mustChange,
-  show,
-  waitForLeader,
-} from './stage.ts';
+import { clusterOf, waitForLeader } from './stage.ts';
 
 /** Goal: a leader accepts a configuration, although a new command arrives just before each request. */
 function mustAcceptUnderLoad(world: World, leader: ServerId, servers: readonly ServerId[]): void {

@@ -1,6 +1,7 @@
 /** One real leader among puppets: which configurations it accepts, and which servers count in its majorities. */
 import type { Rule } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
+import { mustAccept, show } from '../changes.ts';
 import { inTurns, take } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, OFTEN, type RealServer } from '../stage.ts';
@@ -12,15 +13,7 @@ import {
   ownEntryFirst,
   removedLeaderDoesNotCount,
 } from './rules.ts';
-import {
-  leadsCluster,
-  mustAccept,
-  mustAdd,
-  oneInClusterOf,
-  onlyAcksOf,
-  show,
-  withService,
-} from './stage.ts';
+import { leadsCluster, mustAdd, oneInClusterOf, onlyAcksOf, withService } from './stage.ts';
 
 /** Rule: for 300 ms the real server does not commit an index, because too few servers have it. */
 function mustNotCommit(server: RealServer, index: number, rule: Rule, holders: string): void {

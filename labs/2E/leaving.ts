@@ -1,18 +1,11 @@
 /** A leader that crashes while it removes itself (dissertation §4.2.2). */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
+import { leaderAmong, mustAccept, mustApply, mustChange } from '../changes.ts';
 import { hasApplied, take } from '../clusters.ts';
 import { waitForDisk } from '../disk.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import {
-  clusterOf,
-  leaderAmong,
-  mustAccept,
-  mustApply,
-  mustChange,
-  waitForLeader,
-  withService,
-} from './stage.ts';
+import { clusterOf, waitForLeader, withService } from './stage.ts';
 
 /** The leader of two servers crashes before it has sent the change that removes it. Goal: the change is completed. */
 function goesTooEarly(

@@ -1,5 +1,6 @@
 /** Servers that return, and the configuration in a snapshot. */
 import type { Random, Setup } from '../../grader/index.ts';
+import { mustAccept } from '../changes.ts';
 import { QUIET, take } from '../clusters.ts';
 import { journal } from '../journal.ts';
 import { heartbeatsAreRegular } from '../rules.ts';
@@ -11,7 +12,6 @@ import {
   config,
   getsConfig,
   leadsCluster,
-  mustAccept,
   mustAdd,
   mustLeadWithoutConfig,
   oneInClusterOf,

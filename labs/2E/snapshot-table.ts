@@ -1,13 +1,13 @@
 /** Every way in which a snapshot can meet the configurations in a log. */
 import { nameOf, snapshotIndex, type World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { applies } from '../2D/stage.ts';
+import { mustApply, show } from '../changes.ts';
 import { inTurns, QUIET, take } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { amongPuppets, type RealServer } from '../stage.ts';
+import { amongPuppets, applies, type RealServer } from '../stage.ts';
 import { newestCounts } from './rules.ts';
-import { config, mustApply, oneInClusterOf, show, withService } from './stage.ts';
+import { config, oneInClusterOf, withService } from './stage.ts';
 
 /** The cluster starts with five servers. These entries add the sixth and the seventh. All others are commands. */
 const ADDS_SIXTH = 2;

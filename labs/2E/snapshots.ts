@@ -1,10 +1,11 @@
 /** The servers in the snapshots that a new server takes, and in those that a leader sends. */
 import { snapshotIndex } from '../../grader/index.ts';
 import type { ServerId, Snapshot } from '../../skeleton/contract/index.ts';
+import { show } from '../changes.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, type RealServer } from '../stage.ts';
 import { snapshotHasItsServers } from './rules.ts';
-import { config, oneInClusterOf, show, withService } from './stage.ts';
+import { config, oneInClusterOf, withService } from './stage.ts';
 
 /** Rule: a snapshot of the real server has these servers, in any order. */
 function mustName(

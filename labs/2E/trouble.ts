@@ -4,22 +4,13 @@
  */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
+import { haveApplied, leaderAmong, mustAccept, mustApply, mustChange, show } from '../changes.ts';
 import { inTurns, QUIET, take, without } from '../clusters.ts';
 import { EVERY_SINGLE } from '../journal.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { isAppend } from '../stage.ts';
 import { newestCounts, removedDisruptNothing } from './rules.ts';
-import {
-  clusterOf,
-  haveApplied,
-  leaderAmong,
-  mustAccept,
-  mustApply,
-  mustChange,
-  show,
-  waitForLeader,
-  withService,
-} from './stage.ts';
+import { clusterOf, waitForLeader, withService } from './stage.ts';
 
 /** Goal: some servers that can reach each other change the configuration, while others are away. */
 function mustChangeAmong(

@@ -1,7 +1,7 @@
 /** The cluster of the timed run, and the questions that its faults and goals ask about it. */
 import type { Feature, Random, Setup, StateMachine, World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { latestConfig, leaderAmong } from '../2E/stage.ts';
+import { latestConfig, leaderAmong } from '../changes.ts';
 import { anyCluster, cluster } from '../clusters.ts';
 
 /** The size of the first configuration of a cluster that can change. */

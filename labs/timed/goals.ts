@@ -4,9 +4,9 @@
  */
 import { nameOf, type Proposal } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { agreement, settled } from '../2A/stage.ts';
-import { leaderAmong, mustChange, show } from '../2E/stage.ts';
+import { leaderAmong, mustChange, show } from '../changes.ts';
 import { QUIET } from '../clusters.ts';
+import { agreement, settled } from '../reign.ts';
 import { ALL_HEARD, comes, DEADLINE } from '../stage.ts';
 import { FIRST_MEMBERS, type TimedCluster } from './cluster.ts';
 
