@@ -10,6 +10,8 @@ import { describeEvent, lastSteps } from './story.ts';
 import { sleepers } from './timers.ts';
 
 const STEPS_SHOWN = 12;
+/** The steps before the cycle, if the report has already shown the steps that caused it. */
+const STEPS_BETWEEN = 2;
 /** The maximum number of cycle steps that a report shows. The rest of the screen is for other steps. */
 const CYCLE_SHOWN = 8;
 
@@ -52,7 +54,8 @@ function withoutRepetitions(
   const repeated = new Set(cycle?.steps.map(shapeOf));
   const others = events.filter((event) => !repeated.has(shapeOf(event)));
   const shown = cycle === null ? [] : shownOf(cycle);
-  const before = lastSteps(newestOf(others, shapeOf), STEPS_SHOWN - shown.length).flatMap(
+  const room = from > 0 && cycle !== null ? STEPS_BETWEEN : STEPS_SHOWN - shown.length;
+  const before = lastSteps(newestOf(others, shapeOf), room).flatMap(
     (event) => (event.kind === 'skipped' ? [] : [event]),
   );
   const isShown = (event: TraceEvent): boolean => [...before, ...shown].includes(event);

@@ -3,6 +3,7 @@ import { durability } from '../checkers/durability.ts';
 import type { RunEnded } from '../run/verdict.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { namesOf } from '../trace/server-name.ts';
+import { foldBursts } from './bursts.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
 import { describeLastSteps } from './last-steps.ts';
 import { describeUntimed, lastSteps, wrap } from './story.ts';
@@ -31,30 +32,28 @@ export function describeShortRun(
   { name = 'The shortest run', steps, events: all, untimed = all.length, ended }: ShortRun,
   output: ConsoleLines = new Map(),
 ): string[] {
-  const [events, timed] = [all.slice(0, untimed), all.slice(untimed)];
+  const events = all.slice(0, untimed);
+  const isTimed = untimed < all.length;
   const fails = ended.verdict === 'no progress' ? 'stalls' : 'fails like this';
   const what = ended.blame.rule === undefined ? fails : 'breaks this rule';
   // The last event is the failure, and is described even if it is a start.
   const place = events.findIndex(
     (event) => event === events.at(-1) || !isPlainStart(event) || output.has(event.n),
   );
-  const lines = [
-    ...startLines(events.slice(0, place)),
-    ...lastSteps(events.slice(place), timed.length === 0 ? EVENTS_SHOWN : EVENTS_SHOWN / 2).flatMap(
-      (event) =>
-        event.kind === 'skipped'
-          ? describeUntimed(event)
-          : [...describeUntimed(withoutTimers(event)), ...linesUnder(event, output)],
-    ),
-  ];
-  const heading = `${name} that ${what}: ${steps} ${steps === 1 ? 'step' : 'steps'}`;
-  const [, ...last] =
-    timed.length === 0 ? [] : describeLastSteps(ended.verdict, all, output, untimed);
+  const isKept = ({ n }: TraceEvent): boolean => output.has(n) || n === ended.blame.since;
+  const folded = foldBursts(events.slice(place), isKept);
+  const shown = lastSteps(folded.events, EVENTS_SHOWN).flatMap((event) => {
+    if (event.kind === 'skipped') return describeUntimed(event);
+    const burst = folded.lines.get(event) ?? [];
+    return [...describeUntimed(withoutTimers(event)), ...linesUnder(event, output)].concat(burst);
+  });
+  const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+  const [, ...healing] = isTimed ? describeLastSteps(ended.verdict, all, output, untimed) : [];
   return [
-    heading,
-    ...lines.map((line) => `  ${line}`),
-    ...(timed.length === 0 ? [] : ['Then time passes on a calm network:', ...last]),
-    ...verdictLines(all, ended).map((line) => `  ${line}`),
+    `${name} that ${what}: ${steps} ${steps === 1 ? 'step' : 'steps'}`,
+    ...indented([...startLines(events.slice(0, place)), ...shown]),
+    ...(isTimed ? ['Then time passes on a calm network:', ...healing] : []),
+    ...indented(verdictLines(all, ended)),
   ];
 }
 
