@@ -5,10 +5,17 @@ import { largeCluster, TimedCluster } from './timed/cluster.ts';
 import { playTimedRun } from './timed/run.ts';
 
 /** The budget of the search in handler calls: for elections, and for each feature of the lab. */
-const STEPS = { first: 20_000, feature: 30_000 } as const;
+const STEPS: Readonly<Record<'elections' | Feature, number>> = {
+  elections: 10_000,
+  replication: 30_000,
+  crashes: 10_000,
+  snapshots: 10_000,
+  membership: 20_000,
+};
 
 /** Returns a lab's `search` scenario. It uses only the lab's features. */
 export function search(id: string, features: readonly Feature[]): readonly Scenario[] {
+  const steps = features.reduce((sum, feature) => sum + STEPS[feature], STEPS.elections);
   const defaults: ScenarioDefaults = {
     kind: 'safety',
     points: 10,
@@ -25,7 +32,7 @@ export function search(id: string, features: readonly Feature[]): readonly Scena
         follows, with up to seven servers, large terms and bursts of commands. A member that hears nothing must start
         an election or send heartbeats. Whenever the faults end, the cluster must keep one leader. Then this leader is
         partitioned, and a bare majority must continue.`,
-      search: searchOf({ features, steps: STEPS.first + features.length * STEPS.feature }),
+      search: searchOf({ features, steps }),
       play: (world) => playTimedRun(new TimedCluster(world, features)),
     },
   });

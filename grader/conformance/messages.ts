@@ -65,7 +65,7 @@ function payloadOf(value: Value): Payload {
 }
 
 /** An entry in the form of the specification. */
-export const entryValue = remembered(({ term, payload }: LogEntry): Value => {
+const entryValue = remembered(({ term, payload }: LogEntry): Value => {
   return record({ term, payload: payloadValue(payload) });
 });
 

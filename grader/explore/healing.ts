@@ -3,7 +3,12 @@
  *
  * Time passes as in a scenario, on a calm network. So a stall does not depend on any guess about the timers of a Raft.
  */
-import type { LogEntry, PersistentState, ServerId } from '../../skeleton/contract/index.ts';
+import type {
+  LogEntry,
+  PersistentState,
+  ServerId,
+  TimerName,
+} from '../../skeleton/contract/index.ts';
 import { configurationAt, majority } from '../checkers/servers.ts';
 import { controlOf } from '../run/network-control.ts';
 import type { Healing } from '../run/schedule.ts';
@@ -56,42 +61,48 @@ export function heal(cluster: Cluster, options: HealingOptions): void {
 /** Steps take no time, but fire timers at will. So each armed timer now starts again with its whole delay. */
 export function startTimers(cluster: Cluster, events: readonly TraceEvent[]): void {
   const { now, machines } = cluster;
-  for (const event of events) {
-    if (event.kind !== 'step') continue;
-    for (const effect of event.effects) {
-      if (effect.type !== 'setTimer') continue;
-      const alarm = machines[cluster.place(event.server)]?.alarms[effect.timer];
-      if (alarm?.stop()) alarm.set(now + timerDelay(effect.ms, 1));
+  for (const { id, alarms } of machines) {
+    for (const timer of ['election', 'heartbeat'] as const) {
+      if (alarms[timer].stop())
+        alarms[timer].set(now + timerDelay(lastDelay(events, id, timer), 1));
     }
   }
   // Wake-ups that are overdue find their timers postponed.
   while (cluster.advance(now));
 }
 
-/**
- * True if a group has a majority of every configuration by which a server may still count. Otherwise even a right Raft
- * may stall.
- */
-export function hasMajorities(
-  group: readonly ServerId[],
-  machines: readonly Machine[],
-  initial: readonly ServerId[],
-): boolean {
-  return machines
-    .flatMap(({ booted, state, disk }) => (booted === null ? [disk] : [state, disk]))
-    .flatMap((held) => configurationsOf(held, initial))
-    .every((all) => all.filter((server) => group.includes(server)).length >= majority(all));
+/** The delay with which a timer was last set, in milliseconds. */
+function lastDelay(events: readonly TraceEvent[], server: ServerId, timer: TimerName): number {
+  for (let at = events.length - 1; at >= 0; at--) {
+    const event = events[at];
+    if (event?.kind !== 'step' || event.server !== server) continue;
+    const set = event.effects.findLast((one) => one.type === 'setTimer' && one.timer === timer);
+    if (set?.type === 'setTimer') return set.ms;
+  }
+  throw new Error(`nothing has set the ${timer} timer of ${server}`);
 }
 
-function configurationsOf(
-  held: PersistentState | null,
+/**
+ * Returns a test for groups of servers: whether a group has a majority of every configuration by which a server may
+ * still count. Without that, even a right Raft may stall.
+ */
+export function majorityTest(
+  machines: readonly Machine[],
   initial: readonly ServerId[],
-): readonly (readonly ServerId[])[] {
-  // The log of a wrong Raft can have holes.
-  const entries = (held?.log ?? []).flatMap((entry: LogEntry | undefined) =>
-    entry?.payload.kind === 'config' ? [entry.payload.servers] : [],
-  );
-  return [held?.snapshot?.servers ?? initial, ...entries];
+): (group: readonly ServerId[]) => boolean {
+  const configurations = new Set<readonly ServerId[]>();
+  for (const { booted, state, disk } of machines) {
+    const held: PersistentState | null = booted === null ? disk : state;
+    configurations.add(held?.snapshot?.servers ?? initial);
+    // The log of a wrong Raft can have holes.
+    const log: readonly (LogEntry | undefined)[] = held?.log ?? [];
+    for (const entry of log)
+      if (entry?.payload.kind === 'config') configurations.add(entry.payload.servers);
+  }
+  return (group) =>
+    [...configurations].every(
+      (all) => all.filter((one) => group.includes(one)).length >= majority(all),
+    );
 }
 
 /** The progress that a group must make: all its members follow one leader, and apply a new command of that leader. */
@@ -155,7 +166,7 @@ class Goal {
 }
 
 /** The running leader with the highest term. */
-export function leaderAmong(machines: readonly Machine[]): Machine | undefined {
+function leaderAmong(machines: readonly Machine[]): Machine | undefined {
   let [leader, term]: [Machine | undefined, number] = [undefined, -1];
   for (const machine of machines) {
     const { booted, state } = machine;

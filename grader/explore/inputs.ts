@@ -25,7 +25,7 @@ const ODD_COMMANDS: readonly Json[] = [
 const BEHIND = [0, 0, 0, 1, 2, -1];
 /** The probability that a request goes to a random server instead of a leader. */
 const ASTRAY = 0.05;
-/** The probability that an administrator asks for a random set of servers. */
+/** The probability that an administrator asks for a random list of servers, which may name one twice. */
 const ODD_CHANGE = 0.1;
 /** The probability that an input becomes the burst of its walk. */
 const BURST = 0.2;
@@ -120,7 +120,8 @@ export class RandomInputs {
     const { servers, initial } = this.#run.info;
     const random = this.#random;
     const isOdd = state === null || random.chance(ODD_CHANGE);
-    if (isOdd) return servers.filter(() => random.chance(0.5));
+    if (isOdd)
+      return Array.from({ length: random.int(0, servers.length) }, () => random.pick(servers));
     const now = configurationAt(state, lastIndex(state), initial).servers;
     const one = random.pick(servers);
     return now.includes(one) ? now.filter((server) => server !== one) : [...now, one];

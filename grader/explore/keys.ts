@@ -6,6 +6,7 @@
  */
 import type {
   AppendEntriesResponse,
+  Effect,
   InstallSnapshotResponse,
   Message,
   ServerId,
@@ -16,7 +17,7 @@ import type { Input, StepEvent } from '../trace/event.ts';
 import { lastIndex, lastTerm, matches, snapshotIndex } from '../trace/log.ts';
 
 /** A server before a step, with its newest configuration and the index of that entry. */
-interface Situation {
+interface Standing {
   readonly state: ServerState;
   readonly servers: readonly ServerId[];
   readonly at: number;
@@ -26,16 +27,16 @@ interface Situation {
 const FEW = 16;
 
 export function keyOfStep(event: StepEvent, initial: readonly ServerId[]): string {
-  const { input, before, server, crashed, effects } = event;
+  const { input, before, server } = event;
   const state = before ?? event.state;
   const { servers, at } = configurationAt(state, lastIndex(state), initial);
   const situation = { state, servers, at };
   const own = `${state.role} ${at > state.commitIndex} ${servers.includes(server)}`;
-  const crash = crashed && effects.at(-1)?.type === 'persist' ? ' crash' : '';
-  return `${inputKey(input, situation)} ${own} ${changeKey(situation, event.state, initial)}${crash}`;
+  const change = changeKey(situation, event.state, initial);
+  return `${inputKey(input, situation)} ${own} ${change} ${outcomeKey(state, event)}`;
 }
 
-function inputKey(input: Input, situation: Situation): string {
+function inputKey(input: Input, situation: Standing): string {
   const { state } = situation;
   switch (input.type) {
     case 'deliver': {
@@ -52,7 +53,7 @@ function inputKey(input: Input, situation: Situation): string {
   }
 }
 
-function messageKey(message: Message, situation: Situation): string {
+function messageKey(message: Message, situation: Standing): string {
   const { state, servers } = situation;
   const isMember = servers.includes(message.from);
   switch (message.type) {
@@ -86,7 +87,7 @@ function messageKey(message: Message, situation: Situation): string {
 
 function replyKey(
   reply: AppendEntriesResponse | InstallSnapshotResponse,
-  { state, servers }: Situation,
+  { state, servers }: Standing,
 ): string {
   if (state.role !== 'leader' || reply.term > state.currentTerm) return '';
   const known = state.matchIndex[reply.from] ?? 0;
@@ -98,13 +99,13 @@ function replyKey(
   return `${place(reply.matchIndex, state)} ${order(known, state.commitIndex)} ${servers.length}`;
 }
 
-function snapshotKey(index: number, { state, at }: Situation): string {
+function snapshotKey(index: number, { state, at }: Standing): string {
   return `${place(index, state)} ${at === 0 ? '' : order(index, at)}`;
 }
 
 /** The new role, and whether the log, the commit index and the configuration changed. */
 function changeKey(
-  { state, servers }: Situation,
+  { state, servers }: Standing,
   after: ServerState,
   initial: readonly ServerId[],
 ): string {
@@ -118,6 +119,29 @@ function changeKey(
   );
   const log = `${length}${members}${isKept}`;
   return log === '==true' ? head : `${head} ${log}`;
+}
+
+/** The other fields that changed, and the kinds of effects. A wrong step often differs from right ones only in these. */
+function outcomeKey(before: ServerState, { state, effects, crashed }: StepEvent): string {
+  const leads = state.role === 'leader';
+  const isNewLeader = leads && before.role !== 'leader';
+  const matched = leads
+    ? order(sum(state.matchIndex), isNewLeader ? 0 : sum(before.matchIndex))
+    : '';
+  const voted = state.votedFor === before.votedFor ? '' : state.votedFor === null ? '-' : '+';
+  const counted =
+    state.role === 'candidate' && state.votesGranted.length > before.votesGranted.length;
+  const has = (type: Effect['type']): number => Number(effects.some((one) => one.type === type));
+  const done = crashed
+    ? `crash ${effects.at(-1)?.type === 'persist'}`
+    : `${has('persist')}${has('send')}`;
+  return `${order(state.currentTerm, before.currentTerm)}${voted} ${matched} ${counted} ${done}`;
+}
+
+function sum(indexes: ServerState['matchIndex']): number {
+  let all = 0;
+  for (const server in indexes) all += indexes[server] ?? 0;
+  return all;
 }
 
 /** Where an index lies among the end of the snapshot, the commit index and the end of the log. */

@@ -18,7 +18,7 @@ import type { Machine } from '../sim/machine.ts';
 import { CALM } from '../sim/network.ts';
 import type { StateMachine } from '../sim/service.ts';
 import type { Rule, RunInfo, TraceEvent } from '../trace/event.ts';
-import { hasMajorities, heal, startTimers } from './healing.ts';
+import { heal, majorityTest, startTimers } from './healing.ts';
 
 export type { Judged };
 
@@ -138,7 +138,7 @@ export class Player {
   heal(healing: Healing, patienceMs?: number): void {
     const cluster = this.#cluster;
     const { initial } = this.#run;
-    if (this.ended !== null || !hasMajorities(healing.servers, this.machines, initial)) return;
+    if (this.ended !== null || !majorityTest(this.machines, initial)(healing.servers)) return;
     const after = this.events.length;
     const ended = this.#try(NO_STEP, () => {
       startTimers(cluster, this.events);

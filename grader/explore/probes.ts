@@ -5,7 +5,7 @@
 import type { Message, ServerId } from '../../skeleton/contract/index.ts';
 import type { Feature } from '../run/lab.ts';
 import type { Stream } from '../sim/random.ts';
-import { hasMajorities } from './healing.ts';
+import { majorityTest } from './healing.ts';
 import type { SearchRun } from './search-run.ts';
 
 /** The probability that all servers restart at the end. */
@@ -31,10 +31,11 @@ export function probe(run: SearchRun, features: readonly Feature[], random: Stre
 
 /** A random group that must make progress, but need not without any one of its servers. */
 function bareMajority({ info, machines }: SearchRun, random: Stream): readonly ServerId[] {
+  const hasMajorities = majorityTest(machines, info.initial);
   let group = info.servers;
   for (const server of random.shuffle(info.servers)) {
     const others = group.filter((other) => other !== server);
-    if (hasMajorities(others, machines, info.initial)) group = others;
+    if (hasMajorities(others)) group = others;
   }
   return group;
 }

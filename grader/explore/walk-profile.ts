@@ -26,7 +26,7 @@ export interface WalkProfile {
   readonly partition: number;
   /** The probability of a crash in the middle of a step. */
   readonly crash: number;
-  /** The probability that any old message arrives again, before an action. */
+  /** The probability that a message arrives again soon, and that any old one does before an action. */
   readonly echo: number;
   /** The input that once comes many times in a row, if any. */
   readonly burst: { readonly of: WalkAction; readonly size: number } | null;
@@ -38,8 +38,8 @@ export interface WalkProfile {
 export const EFFECTS_MAX = 4;
 /** The probability that a walk has a burst. */
 const BURSTS = 0.2;
-/** The sizes of bursts. They cross powers of two, and the steps from one digit to two and three. */
-const BURST_SIZES = [10, 20, 40, 70, 100, 140];
+/** The sizes of bursts. They cross powers of two and of ten, where batches and windows tend to end. */
+const BURST_SIZES = [20, 70, 70, 140];
 /** The sizes of the clusters. Three servers find most bugs, and find them fastest. */
 const SIZES = [3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 4, 4, 4, 2, 2, 1, 6, 7];
 const NAMES = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];

@@ -41,6 +41,7 @@ export function walk(run: SearchRun, profile: WalkProfile, random: Stream): void
     const sent = arrival();
     if (sent !== undefined) {
       run.take(withCrash({ does: 'deliver', message: sent.origin }));
+      if (random.chance(profile.echo)) waiting.push(sent);
       return run.fresh();
     }
     if (random.chance(profile.partition)) {

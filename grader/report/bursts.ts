@@ -16,7 +16,10 @@ export interface Folded {
 }
 
 /** @param isKept - True for a step that must be shown. */
-export function foldBursts(all: readonly TraceEvent[], isKept: (event: TraceEvent) => boolean): Folded {
+export function foldBursts(
+  all: readonly TraceEvent[],
+  isKept: (event: TraceEvent) => boolean,
+): Folded {
   const groups: { readonly kind: string | null; readonly events: TraceEvent[] }[] = [];
   for (const event of all) {
     const isPlain = event.kind === 'step' && !isKept(event);

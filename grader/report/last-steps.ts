@@ -55,8 +55,8 @@ function withoutRepetitions(
   const others = events.filter((event) => !repeated.has(shapeOf(event)));
   const shown = cycle === null ? [] : shownOf(cycle);
   const room = from > 0 && cycle !== null ? STEPS_BETWEEN : STEPS_SHOWN - shown.length;
-  const before = lastSteps(newestOf(others, shapeOf), room).flatMap(
-    (event) => (event.kind === 'skipped' ? [] : [event]),
+  const before = lastSteps(newestOf(others, shapeOf), room).flatMap((event) =>
+    event.kind === 'skipped' ? [] : [event],
   );
   const isShown = (event: TraceEvent): boolean => [...before, ...shown].includes(event);
   return [
