@@ -13,7 +13,7 @@ import { print } from './common/terminal.ts';
 /** The distance between the first seeds of two gradings. No scenario has more seeds. */
 const BASE_STEP = 1_000;
 /** The options that neither `--generated` nor `--search-alone` can follow. */
-const OF_GRADINGS = ['variants', 'variant', 'scenario', 'bases', 'seeds', 'explained', 'out'];
+const OF_GRADINGS = ['scenario', 'bases', 'seeds', 'explained', 'out'];
 /** The program of the processes that play trials. */
 const TRIAL_PROGRAM = [
   fileURLToPath(new URL('raft-lab.mjs', import.meta.url)),
@@ -36,13 +36,16 @@ export function addMutants(program: CommandUnknownOpts): void {
     .option('--explained', 'show the step that the specification forbids')
     .option('--out <file>', 'write a page about all mutants')
     .addOption(
-      new Option('--search-alone', 'count the mutants that the search catches by itself').conflicts(
-        OF_GRADINGS,
-      ),
+      new Option(
+        '--search-alone',
+        'play only the search; a million steps for a right Raft',
+      ).conflicts(OF_GRADINGS),
     )
     .addOption(
       new Option('--generated', 'mutants from a mutation tool instead').conflicts([
         ...OF_GRADINGS,
+        'variants',
+        'variant',
         'lab',
         'searchAlone',
       ]),
@@ -163,23 +166,21 @@ async function selectGenerated({ mutant: ids, sample, sampleSeed }: MutantsOptio
   return all.filter(({ id }) => ids.includes(id));
 }
 
-/** Plays hand-written mutants against the search alone. It is a measurement, so a missed mutant is no failure. */
+/** Plays Rafts against the search alone. A missed mutant is no failure, but a blamed right Raft is. */
 async function testSearch(options: MutantsOptions): Promise<void> {
-  const { searchAlone, searchedLine, searchedSummary } = await import(
+  const { isBlamed, searchAlone, searchedLine, searchedSummary } = await import(
     '../mutants/generated/search-alone.ts'
   );
   const { selectLabs } = await import('./common/selection.ts');
-  selectLabs(options); // Refuses an unknown lab.
-  const mutants = (await selectRafts(options)).map((raft) => {
-    if (raft.kind === 'mutant') return raft;
-    throw new UsageError(`${raft.id} is a right Raft, and --search-alone plays only mutants.`);
-  });
-  const results = await searchAlone(mutants, {
+  const labs = selectLabs(options).map(({ id }) => id);
+  const results = await searchAlone(await selectRafts(options), {
+    labs,
     program: TRIAL_PROGRAM,
     jobs: options.jobs,
     onResult: (result) => print([searchedLine(result)]),
   });
   print(['', ...searchedSummary(results)]);
+  process.exitCode = results.some(isBlamed) ? 1 : 0;
 }
 
 /** The named Rafts, or all of one kind. */

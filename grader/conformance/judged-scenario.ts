@@ -8,7 +8,7 @@ import { keepsATimer } from '../checkers/keeps-a-timer.ts';
 import type { Property } from '../checkers/property.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
-import type { StepRule } from '../run/scenario-search.ts';
+import type { SampledRule } from '../run/scenario-search.ts';
 import { RunEnded } from '../run/verdict.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { forbiddenText } from './explanation.ts';
@@ -20,7 +20,7 @@ export interface JudgedScenario {
   /** The properties that judge its runs. */
   readonly properties: readonly Property[];
   /** The specification, for the search of a scenario. */
-  readonly stepRule?: StepRule;
+  readonly sampledRule?: SampledRule;
 }
 
 /**
@@ -50,7 +50,10 @@ export function searchRules(
   lab: Lab,
   specification: OpenSpecification,
 ): Required<Omit<JudgedScenario, 'scenario'>> {
-  return { properties: [...lab.properties, keepsATimer], stepRule: stepRuleOf(lab, specification) };
+  return {
+    properties: [...lab.properties, keepsATimer],
+    sampledRule: sampledRuleOf(lab, specification),
+  };
 }
 
 const RULE = {
@@ -100,8 +103,8 @@ function allowedSteps(lab: Lab, open: OpenSpecification): Property {
 }
 
 /** The specification as one more judge beside the properties. It has no opinion on a run that it cannot describe. */
-function stepRuleOf(lab: Lab, open: OpenSpecification): StepRule {
-  const only: StepRule['only'] = (isChosen) => ({
+function sampledRuleOf(lab: Lab, open: OpenSpecification): SampledRule {
+  const only: SampledRule['only'] = (isChosen) => ({
     ...RULE,
     watch(info) {
       const specification = open();

@@ -140,7 +140,7 @@ export class Explorer {
   }
 
   #forbiddenStep({ info, player }: SearchRun, novel: ReadonlySet<number>): FailedSchedule | null {
-    const property = this.#options.stepRule?.only(({ n }) => novel.has(n));
+    const property = this.#options.sampledRule?.only(({ n }) => novel.has(n));
     if (property === undefined || novel.size === 0) return null;
     const violation = judge(info, player.events.slice(0, Math.max(...novel)), [property]);
     if (violation === null) return null;

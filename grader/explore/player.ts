@@ -22,11 +22,11 @@ import { heal, majorityTest, startTimers } from './healing.ts';
 
 export type { Judged };
 
-/** The judge of a run that has broken a rule. If that is the step rule, it now judges every step. */
+/** The judge of a run that has broken a rule. If that is the sampled rule, it now judges every step. */
 export function judgeOf(judged: Judged, broken: Rule | null | undefined): Judged {
-  const { stepRule, properties } = judged;
-  if (stepRule === undefined || stepRule.id !== broken?.id) return judged;
-  return { ...judged, properties: [...properties, stepRule] };
+  const { sampledRule, properties } = judged;
+  if (sampledRule === undefined || sampledRule.id !== broken?.id) return judged;
+  return { ...judged, properties: [...properties, sampledRule] };
 }
 
 export interface PlayedSchedule {

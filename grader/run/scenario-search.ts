@@ -18,13 +18,13 @@ export interface Judged {
   /** Checked at every event. */
   readonly properties: readonly Property[];
   /** Checked only at steps of a new kind, and only by a search. */
-  readonly stepRule?: StepRule | undefined;
+  readonly sampledRule?: SampledRule | undefined;
   /** Called before every handler call, for a watchdog. */
   calling?(server: number, handler: string): void;
 }
 
 /** A property that judges each step in isolation, and takes too long to judge all steps of a search. */
-export interface StepRule extends Property {
+export interface SampledRule extends Property {
   /** The same rule for only some steps. */
   only(isChosen: (event: TraceEvent) => boolean): Property;
 }

@@ -28,7 +28,7 @@ export interface LaunchOptions {
  * Almost all data of a run is short-lived. With a larger young generation and single-threaded garbage collection, a
  * grading takes a quarter less processor time.
  */
-const FOR_SHORT_LIVED_DATA = [
+export const FOR_SHORT_LIVED_DATA = [
   '--min-semi-space-size=16',
   '--max-semi-space-size=64',
   '--single-threaded-gc',

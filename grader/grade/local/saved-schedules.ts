@@ -27,7 +27,7 @@ export async function playSavedSchedules(
   { folder, subject, specification }: LoadedSubmission,
   lab: Lab,
 ): Promise<SavedRuns> {
-  const { properties, stepRule } = searchRules(lab, specification);
+  const { properties, sampledRule } = searchRules(lab, specification);
   const names = await readdir(join(folder, FOLDER)).catch(() => []);
   const failed: DescribedFailure[] = [];
   const problems: string[] = [];
@@ -43,7 +43,7 @@ export async function playSavedSchedules(
     const { healing: _, ...steps } = schedule;
     const failure =
       playSaved(file, schedule, { subject, properties }) ??
-      playSaved(file, steps, { subject, properties: [stepRule] });
+      playSaved(file, steps, { subject, properties: [sampledRule] });
     if (failure === null) passed += 1;
     else failed.push(failure);
   }

@@ -144,7 +144,7 @@ describe('raft-lab mutants', () => {
     [['--sample', '0'], 'It must be an integer from 1'],
     [['--sample', '5', '--mutant', 'x'], "cannot be used with option '--mutant <id...>'"],
     [['--mutant', 'reference/log.ts:41:7:2'], 'For a generated mutant, add --generated.'],
-    [['--search-alone', '--mutant', 'least'], 'least is a right Raft'],
+    [['--search-alone', '--bases', '2'], "cannot be used with option '--bases <count>'"],
   ])('refuses %j', async (args, message) => {
     const { code, text } = await raftLab('mutants', ...args);
     expect(text).toContain(message);

@@ -1,58 +1,84 @@
-/** Measures the search: each hand-written mutant meets the search of its lab, and no scenario. */
-import { labOf } from '../labs.ts';
-import type { Mutant } from '../mutant.ts';
+/** Measures the search without any scenario: the mutants that it catches, and the right Rafts that it blames. */
+import type { Lab } from '../../run/lab.ts';
+import { labOf, labsOf } from '../labs.ts';
+import type { TestedRaft } from '../mutant.ts';
 import { codeOf } from '../mutation-test.ts';
 import { mapInProcesses, type TrialProcess, type TrialProcessOptions } from './trial-process.ts';
-import { defaultSeeds, hasSearch } from './trials.ts';
+import { defaultSeeds } from './trials.ts';
 
-export interface SearchedMutant {
-  readonly mutant: Mutant;
+/** A mutant gets the budget of a grade. A right Raft gets this many steps in each of its labs. */
+const VARIANT_STEPS = 1_000_000;
+
+interface RaftInLab {
+  readonly raft: TestedRaft;
+  readonly lab: Lab;
+}
+
+export interface SearchedRaft extends RaftInLab {
   /** `null` if the search finds nothing. */
   readonly finding: string | null;
 }
 
-/** Searches with the budget and the seeds of a grade. Returns the results in the order of the mutants. */
+interface SearchAloneOptions extends TrialProcessOptions {
+  /** The labs in which right Rafts are searched. */
+  readonly labs: readonly string[];
+  onResult?(result: SearchedRaft): void;
+}
+
+/** Searches with the seeds of a grade. Returns the results in the order of the Rafts. */
 export function searchAlone(
-  mutants: readonly Mutant[],
-  options: TrialProcessOptions & { onResult?(result: SearchedMutant): void },
-): Promise<readonly SearchedMutant[]> {
-  const searchOne = async (mutant: Mutant, player: TrialProcess): Promise<SearchedMutant> => {
-    const result = { mutant, finding: await findingOf(mutant, player) };
+  rafts: readonly TestedRaft[],
+  options: SearchAloneOptions,
+): Promise<readonly SearchedRaft[]> {
+  const cases = rafts.flatMap((raft): RaftInLab[] => {
+    if (raft.kind === 'mutant') return [{ raft, lab: labOf(raft) }];
+    return labsOf(raft).flatMap((lab) => (options.labs.includes(lab.id) ? [{ raft, lab }] : []));
+  });
+  const searchOne = async (one: RaftInLab, player: TrialProcess): Promise<SearchedRaft> => {
+    const result = { ...one, finding: await findingOf(one, player) };
     options.onResult?.(result);
     return result;
   };
-  return mapInProcesses(mutants, searchOne, options);
+  return mapInProcesses(cases, searchOne, options);
 }
 
-async function findingOf(mutant: Mutant, player: TrialProcess): Promise<string | null> {
-  const code = await codeOf(mutant);
-  for (const scenario of labOf(mutant).scenarios.filter(hasSearch)) {
+async function findingOf({ raft, lab }: RaftInLab, player: TrialProcess): Promise<string | null> {
+  const code = await codeOf(raft);
+  for (const scenario of lab.scenarios) {
+    if (scenario.search === undefined) continue;
+    const times = raft.kind === 'mutant' ? 1 : Math.ceil(VARIANT_STEPS / scenario.search.steps);
     const seeds = defaultSeeds(scenario);
-    const result = await player.play(code, {
-      kind: 'search',
-      scenario: scenario.id,
-      seeds,
-      times: 1,
-    });
-    if (result.kind === 'fault') throw new Error(`${mutant.id}: ${result.text}`);
+    const result = await player.play(code, { kind: 'search', scenario: scenario.id, seeds, times });
+    if (result.kind === 'fault') throw new Error(`${raft.id}: ${result.text}`);
     if (result.kind === 'failed') return result.text;
   }
   return null;
 }
 
-/** One line for one mutant. */
-export function searchedLine({ mutant, finding }: SearchedMutant): string {
-  const name = `${finding === null ? 'missed' : 'caught'} ${mutant.lab} ${mutant.id}`;
-  return finding === null ? name : `${name.padEnd(56)} ${finding}`.slice(0, 200);
+export function isBlamed({ raft, finding }: SearchedRaft): boolean {
+  return raft.kind === 'variant' && finding !== null;
 }
 
-/** The number of caught mutants in each lab, and in all. */
-export function searchedSummary(results: readonly SearchedMutant[]): readonly string[] {
-  const share = (some: readonly SearchedMutant[]): string =>
+/** One line for one Raft in one lab. */
+export function searchedLine({ raft, lab, finding }: SearchedRaft): string {
+  const [without, found] = raft.kind === 'mutant' ? ['missed', 'caught'] : ['passed', 'BLAMED'];
+  const name = `${finding === null ? without : found} ${lab.id} ${raft.id}`;
+  return finding === null ? name : `${name.padEnd(56)} ${finding}`.slice(0, 400);
+}
+
+/** The number of caught mutants in each lab and in all, and the number of false alarms. */
+export function searchedSummary(results: readonly SearchedRaft[]): readonly string[] {
+  const share = (some: readonly SearchedRaft[]): string =>
     `${some.filter(({ finding }) => finding !== null).length} of ${some.length}`;
-  const labs = [...new Set(results.map(({ mutant }) => mutant.lab))];
+  const wrong = results.filter(({ raft }) => raft.kind === 'mutant');
+  const right = results.filter(({ raft }) => raft.kind === 'variant');
+  const labs = [...new Set(wrong.map(({ lab }) => lab))];
+  const steps = VARIANT_STEPS.toLocaleString('en-US');
   return [
-    ...labs.map((lab) => `${lab}: ${share(results.filter(({ mutant }) => mutant.lab === lab))}`),
-    `The search alone catches ${share(results)} mutants.`,
+    ...labs.map((lab) => `${lab.id}: ${share(wrong.filter((one) => one.lab === lab))}`),
+    ...(wrong.length === 0 ? [] : [`The search alone catches ${share(wrong)} mutants.`]),
+    ...(right.length === 0
+      ? []
+      : [`${share(right)} searches of ${steps} steps blame a right Raft.`]),
   ];
 }

@@ -8,6 +8,7 @@ import { defaultJobs } from '../../process/capacity.ts';
 import { kill, start } from '../../process/cleanup.ts';
 import { WorkQueue } from '../../process/work-queue.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
+import { FOR_SHORT_LIVED_DATA } from '../../sandbox/launch.ts';
 import type { MutantTrial } from './trials.ts';
 
 export interface TrialRequest {
@@ -78,7 +79,11 @@ export class TrialProcess {
   }
 
   #start(): ChildProcess {
-    const args = [`--max-old-space-size=${this.#limits.heapMb}`, ...this.#program];
+    const args = [
+      `--max-old-space-size=${this.#limits.heapMb}`,
+      ...FOR_SHORT_LIVED_DATA,
+      ...this.#program,
+    ];
     const launch = { command: process.execPath, args, env: process.env };
     const child = start(launch, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
     // `close` follows an error, and a process that ends between two trials is replaced.
