@@ -42,7 +42,7 @@ export interface ScenarioFailure {
   /** The id of the broken rule, if the verdict is "wrong". */
   readonly rule: string | null;
   readonly text: string;
-  /** The number of events up to the failure, over all seeds: the cost on any machine. */
+  /** The number of events up to the failure, over all seeds: the cost on any machine. A search counts with its budget. */
   readonly events: number;
 }
 
@@ -66,7 +66,7 @@ export interface GradingResult {
 /** A bug that only one scenario finds must be found with at least this many seeds. Otherwise it is found by luck. */
 export const SEEDS_MIN = 3;
 
-/** True if a grading finds a bug with two scenarios, or with several seeds of one. */
+/** True if a grading finds a bug with two scenarios, or with several seeds of one. A search stands for many seeds. */
 export function isFirmlyFound({
   failures,
   seeds,
@@ -87,7 +87,7 @@ export function playGradings(
     .filter(({ scenario }) => plan.only?.includes(scenario.id) ?? true);
   const results: GradingResult[] = [];
   for (const base of bases) {
-    const known = cheapestFirst(results[0]?.failures ?? []).map(({ scenario }) => scenario);
+    const known = killersOf(results[0]?.failures ?? [], parts);
     const enough = extent === 'brief' || (extent === 'first-base' && known.length > 0);
     const ordered = enough ? startingWith([...known, ...first], parts) : parts;
     const failures: ScenarioFailure[] = [];
@@ -108,6 +108,18 @@ export function playGradings(
     results.push({ base, failures, seeds, hardestSetup });
   }
   return results;
+}
+
+/** The scenarios of these failures, the cheapest first. A search takes long, so it is left out if there are others. */
+function killersOf(
+  failures: readonly ScenarioFailure[],
+  parts: readonly JudgedScenario[],
+): readonly string[] {
+  const searches = parts.flatMap(({ scenario }) =>
+    scenario.search === undefined ? [] : [scenario.id],
+  );
+  const all = cheapestFirst(failures).map(({ scenario }) => scenario);
+  return all.length === 1 ? all : all.filter((id) => !searches.includes(id));
 }
 
 /** Sorts failures by the number of events that they took. */
@@ -143,6 +155,7 @@ function failedSeeds(
   { scenario, properties, subject, base, seeds }: ScenarioRuns,
   first: number,
 ): number {
+  if (scenario.search !== undefined) return SEEDS_MIN;
   let failed = 1;
   for (let seed = first + 1; seed < base + (seeds ?? scenario.seeds); seed += 1) {
     if (failed === SEEDS_MIN) break;
@@ -159,7 +172,7 @@ function playSeeds(part: ScenarioRuns): {
   const { scenario, properties, subject, base } = part;
   const count = part.seeds ?? scenario.seeds;
   let setup: SetupTries | null = null;
-  let events = 0;
+  let events = scenario.search?.steps ?? 0;
   for (let seed = base; seed < base + count; seed += 1) {
     const result = play({ scenario, seed, subject, properties });
     const { verdict, rule, text, tries } = result;

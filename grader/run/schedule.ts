@@ -22,7 +22,8 @@ export interface Healing {
 }
 
 /** The cluster and the seed of a schedule. */
-export function runOf({ steps: _, healing: __, ...run }: Schedule): RunInfo {
+export function runOf(schedule: Schedule): RunInfo {
+  const { steps: _, healing: __, ...run } = schedule;
   return run;
 }
 

@@ -66,11 +66,17 @@ describe.each(hosts)('the trials of $id', (host) => {
     expect(played.sort()).toEqual(graded.sort());
   });
 
-  it('end with a longer search in the last lab, with a new seed', () => {
+  it('refute with a longer search in the last lab, with a new seed', () => {
     const last = labsOf(host).at(-1)?.scenarios.find(hasSearch);
-    expect(stages.map(({ fate }) => fate)).toEqual(['unloadable', 'caught', 'searched', 'refuted']);
+    expect(stages.map(({ fate }) => fate)).toEqual([
+      'unloadable',
+      'caught',
+      'searched',
+      'refuted',
+      'differs',
+    ]);
     const search = { kind: 'search', scenario: last?.id, seeds: [1_001], times: 10 };
-    expect(stages.at(-1)?.trials.at(-1)).toEqual(search);
+    expect(stages.at(-2)?.trials.at(-1)).toEqual(search);
   });
 });
 
@@ -99,11 +105,11 @@ describe.runIf(TEST_ALL)('the fate of a mutant', () => {
     ]);
   });
 
-  it('is "refuted" if it differs from the specification in a model', async () => {
+  it('is "differs" if it differs from the specification in a model', async () => {
     const trials = [{ kind: 'model', model: 'Conflicts', states: 300 }] as const;
-    expect(await fates([votesForEverybody], [{ fate: 'refuted', trials }])).toEqual([
+    expect(await fates([votesForEverybody], [{ fate: 'differs', trials }])).toEqual([
       expect.stringMatching(
-        /^refuted: .* Conflicts: HandleRequestVoteRequest.*: expected .*, got /,
+        /^differs: .* Conflicts: HandleRequestVoteRequest.*: expected .*, got /,
       ),
     ]);
   });

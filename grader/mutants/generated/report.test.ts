@@ -27,17 +27,26 @@ describe('the report on generated mutants', () => {
   });
 
   it('counts only caught and refuted mutants in the share', () => {
-    const results = resultsOf({ caught: 3, searched: 2, refuted: 1, unrefuted: 7, unloadable: 4 });
+    const results = resultsOf({
+      caught: 3,
+      searched: 2,
+      refuted: 1,
+      differs: 4,
+      unrefuted: 7,
+      unloadable: 4,
+    });
     expect(fateSummary(results)).toEqual([
       'Refuted survivors: reference/log.ts:41:7:2',
       '',
       '    3  caught by a hand-written scenario',
       '    2  caught only by the search scenario',
       '    1  survives and is refuted (wrong)',
+      '    4  survives, not refuted, but differs from a model',
       '    7  survives, not refuted',
       '    4  does not load (not counted)',
       '',
       'The grade catches 5 of 6 wrong mutants: 83.33 %. The target is 99.5 %.',
+      'If each difference from a model counts as wrong: 5 of 10, 50.00 %.',
     ]);
   });
 

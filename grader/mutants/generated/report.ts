@@ -10,6 +10,7 @@ const LABELS: Readonly<Record<MutantFate, string>> = {
   caught: 'caught by a hand-written scenario',
   searched: 'caught only by the search scenario',
   refuted: 'survives and is refuted (wrong)',
+  differs: 'survives, not refuted, but differs from a model',
   unrefuted: 'survives, not refuted',
   unloadable: 'does not load (not counted)',
   unjudged: 'not judged, because of a fault of the kit or the machine',
@@ -23,7 +24,7 @@ export function meetsTarget(results: readonly GeneratedResult[]): boolean {
 
 export function progressText(results: readonly GeneratedResult[], total: number): string {
   const { caught, wrong } = shareOf(results);
-  const survivors = `${wrong - caught} refuted, ${countOf(results, 'unrefuted')} not refuted`;
+  const survivors = `${wrong - caught} refuted, ${countOf(results, 'unrefuted') + countOf(results, 'differs')} not refuted`;
   return `${results.length} of ${total} mutants: ${caught} caught, ${survivors}`;
 }
 
@@ -47,16 +48,25 @@ export function fateSummary(results: readonly GeneratedResult[]): readonly strin
     ...(refuted.length === 0 ? [] : [`Refuted survivors: ${refuted.join(' ')}`, '']),
     ...fates.map((fate) => `${String(countOf(results, fate)).padStart(5)}  ${LABELS[fate]}`),
     '',
-    shareLine(results),
+    ...shareLines(results),
   ];
 }
 
-function shareLine(results: readonly GeneratedResult[]): string {
+function shareLines(results: readonly GeneratedResult[]): readonly string[] {
   const { caught, wrong } = shareOf(results);
-  if (wrong === 0) return 'No mutant is known to be wrong.';
+  if (wrong === 0) return ['No mutant is known to be wrong.'];
   // Rounds down, so that a share below the target never looks like the target.
-  const percent = (Math.floor((10_000 * caught) / wrong) / 100).toFixed(2);
-  return `The grade catches ${caught} of ${wrong} wrong mutants: ${percent} %. The target is ${TARGET_PER_MILLE / 10} %.`;
+  const percent = (all: number): string =>
+    `${(Math.floor((10_000 * caught) / all) / 100).toFixed(2)} %`;
+  const strict = wrong + countOf(results, 'differs');
+  return [
+    `The grade catches ${caught} of ${wrong} wrong mutants: ${percent(wrong)}. The target is ${TARGET_PER_MILLE / 10} %.`,
+    ...(strict === wrong
+      ? []
+      : [
+          `If each difference from a model counts as wrong: ${caught} of ${strict}, ${percent(strict)}.`,
+        ]),
+  ];
 }
 
 function shareOf(results: readonly GeneratedResult[]): { caught: number; wrong: number } {

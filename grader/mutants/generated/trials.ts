@@ -23,7 +23,7 @@ export type MutantTrial =
   | { readonly kind: 'model'; readonly model: ConformanceModel; readonly states: number };
 
 /** The fate of a mutant that fails a trial. */
-export type TrialFate = 'unloadable' | 'caught' | 'searched' | 'refuted';
+export type TrialFate = 'unloadable' | 'caught' | 'searched' | 'refuted' | 'differs';
 
 export interface TrialStage {
   readonly fate: TrialFate;
@@ -44,6 +44,7 @@ export function stagesOf(host: Variant): readonly TrialStage[] {
     { fate: 'caught', trials: gradeTrials(scenarios.filter((one) => !hasSearch(one))) },
     { fate: 'searched', trials: gradeTrials(scenarios.filter(hasSearch)) },
     { fate: 'refuted', trials: refutingTrials(host) },
+    { fate: 'differs', trials: modelTrials(host) },
   ];
 }
 
@@ -79,13 +80,19 @@ function refutingTrials(host: Variant): readonly MutantTrial[] {
   const labs = labsOf(host);
   const { times, seed } = LONG_SEARCH;
   const searches = labs.at(-1)?.scenarios.filter(hasSearch) ?? [];
-  // The models leave a Raft few choices. The hosts that are written from scratch make others, and fail in them.
-  const models = host.folder === undefined ? MODELS : [];
   return [
     { kind: 'steps', labs: labs.map(({ id }) => id), events: EVENTS_PER_RUN },
-    ...models.map((model): MutantTrial => ({ kind: 'model', model, states: STATES_PER_MODEL })),
     ...searches.map(
       ({ id }): MutantTrial => ({ kind: 'search', scenario: id, seeds: [seed], times }),
     ),
   ];
+}
+
+/**
+ * The models allow only the choices of the reference, and also fire timers that are not armed. Right Rafts differ from
+ * them, among them the hosts that are written from scratch. So a difference does not prove that a mutant is wrong.
+ */
+function modelTrials(host: Variant): readonly MutantTrial[] {
+  const models = host.folder === undefined ? MODELS : [];
+  return models.map((model) => ({ kind: 'model', model, states: STATES_PER_MODEL }));
 }
