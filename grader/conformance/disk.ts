@@ -64,13 +64,15 @@ function tornBy(
   { event, disk }: { readonly event: StepEvent; readonly disk: PersistentState },
 ): string | null {
   const { server, state, changedFrom } = event;
+  // A step may first write what an earlier step has left unwritten.
+  const before = event.before ?? state;
   const { currentTerm, votedFor } = next;
   if (currentTerm < disk.currentTerm) {
     return `${server} writes term ${currentTerm} over term ${disk.currentTerm} on its disk`;
   }
   const sameTerm = currentTerm === disk.currentTerm;
   const free = sameTerm ? disk.votedFor : null;
-  const own = currentTerm === state.currentTerm ? state.votedFor : free;
+  const own = [state, before].find((one) => one.currentTerm === currentTerm)?.votedFor ?? free;
   if (votedFor !== free && (votedFor !== own || free !== null)) {
     return `${server} writes term ${currentTerm} with ${votedFor === null ? 'no vote' : `a vote for ${votedFor}`}, which is not its vote in that term`;
   }
@@ -78,7 +80,7 @@ function tornBy(
   if (newest > currentTerm) {
     return `${server} writes an entry of term ${newest} while its term on disk is ${currentTerm}`;
   }
-  const end = Math.max(lastIndex(disk), lastIndex(state));
+  const end = Math.max(lastIndex(disk), lastIndex(before), lastIndex(state));
   if (lastIndex(next) > end) {
     return `${server} writes a log up to index ${lastIndex(next)}, but its log ends at index ${end}`;
   }

@@ -45,6 +45,19 @@ export function judged(
   return { scenario: { ...scenario, play }, properties: [allowedSteps(lab, specification)] };
 }
 
+/** Like {@link judged}, for the scenario with an id. */
+export function judgedById(
+  labs: readonly Lab[],
+  id: string,
+  specification: OpenSpecification,
+): JudgedScenario {
+  for (const lab of labs) {
+    const scenario = lab.scenarios.find((one) => one.id === id);
+    if (scenario !== undefined) return judged(lab, scenario, specification);
+  }
+  throw new Error(`no scenario ${id}`);
+}
+
 /** The rules of a search: those of its lab, one about timers, and the specification. */
 export function searchRules(
   lab: Lab,

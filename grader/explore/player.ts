@@ -18,15 +18,20 @@ import type { Machine } from '../sim/machine.ts';
 import { CALM } from '../sim/network.ts';
 import type { StateMachine } from '../sim/service.ts';
 import type { Rule, RunInfo, TraceEvent } from '../trace/event.ts';
+import { handlerOf } from '../trace/handler.ts';
 import { heal, majorityTest, startTimers } from './healing.ts';
 
 export type { Judged };
 
-/** The judge of a run that has broken a rule. If that is the sampled rule, it now judges every step. */
-export function judgeOf(judged: Judged, broken: Rule | null | undefined): Judged {
+/** The judge of a run that has failed. If the sampled rule was broken, it now judges every step of that handler. */
+export function judgeOf(
+  judged: Judged,
+  { rule, handler }: { readonly rule?: Rule | null; readonly handler?: string | null },
+): Judged {
   const { sampledRule, properties } = judged;
-  if (sampledRule === undefined || sampledRule.id !== broken?.id) return judged;
-  return { ...judged, properties: [...properties, sampledRule] };
+  if (sampledRule === undefined || sampledRule.id !== rule?.id) return judged;
+  const own = sampledRule.only((event) => 'input' in event && handlerOf(event.input) === handler);
+  return { ...judged, properties: [...properties, own] };
 }
 
 export interface PlayedSchedule {

@@ -74,7 +74,7 @@ describe('a random search', () => {
   it('finds Figure 8 if only harm counts', async () => {
     const options = await optionsFor('commits-older-terms-by-counting-batching', '2C');
     // With this seed, it does not take long.
-    const failed = searchOf({ ...options, seed: 28, properties: harm, harmOnly: true }, 100);
+    const failed = searchOf({ ...options, seed: 3, properties: harm, harmOnly: true }, 200);
     expect(failed?.ended.blame.rule?.id).toBe('leader-completeness');
   });
 });

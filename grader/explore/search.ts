@@ -106,7 +106,7 @@ export class RandomSearch implements Search {
   }
 
   #shortest({ schedule, ended }: FailedSchedule): FailedSchedule | null {
-    const options = { ...judgeOf(this.#options, ended.blame.rule), eventsMax: SHRINK_EVENTS_MAX };
+    const options = { ...judgeOf(this.#options, ended.blame), eventsMax: SHRINK_EVENTS_MAX };
     const shortest = shrink(schedule, options);
     if (shortest === null) return null;
     const plain = shrink(withPlainNames(shortest.schedule), options);

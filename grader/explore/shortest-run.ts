@@ -28,7 +28,7 @@ export function shortestRun(
     alive?.();
     return false;
   };
-  const shortest = shrink(schedule, { ...judgeOf(judged, rule), eventsMax: EVENTS_MAX, isOver });
+  const shortest = shrink(schedule, { ...judgeOf(judged, result), eventsMax: EVENTS_MAX, isOver });
   return shortest !== null && isSameFailure(shortest, result) ? shortest : null;
 }
 

@@ -80,9 +80,9 @@ export class RunEnded extends Error {
 }
 
 /** Returns the end of a run in the form that its trace stores. */
-export function endingOf({ verdict, message: text, blame }: RunEnded): RunEnding {
+export function endingOf({ verdict, message, blame }: RunEnded): RunEnding {
   const { rule = null, since = null } = blame;
-  return { verdict, rule, text, since };
+  return { verdict, rule, text: message, since };
 }
 
 /** Ends a try that did not reach what its scenario needs. */

@@ -166,6 +166,11 @@ describe('a file is refused', () => {
       'T.1 has an async `play`: time is virtual',
     ],
     [
+      'when a scenario leaves its work to the search',
+      `export const scenarios = [{ ...${scenario('T.1', '')}, search: { steps: 1, find() {} } }];`,
+      'T.1 has a `search`, but in this lab your own `play` must find the bugs',
+    ],
+    [
       'when two scenarios have one id',
       `export const scenarios = [${scenario('T.1', '')}, ${scenario('T.1', '')}];`,
       'two scenarios have the id T.1',

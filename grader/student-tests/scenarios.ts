@@ -46,6 +46,9 @@ function problemOf(scenario: object): string | null {
     return `must have seeds set to an integer from 1 to ${SEEDS_MAX}`;
   }
   if (!Array.isArray(Reflect.get(scenario, 'sometimes'))) return 'has no list `sometimes`';
+  const search: unknown = Reflect.get(scenario, 'search');
+  if (isObject(search) && 'find' in search)
+    return 'has a `search`, but in this lab your own `play` must find the bugs';
   for (const part of ['setup', 'play']) {
     const value: unknown = Reflect.get(scenario, part);
     if (typeof value !== 'function') return `has no function \`${part}\``;

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import openPage from 'open';
@@ -123,6 +123,28 @@ it('a lab says why the specification could not judge a scenario', async () => {
   const missing = { ...submission, specification: () => null };
   const text = await outputOf({ ...run, submission: missing });
   expect(text).toContain('\n2A.40 was not judged, because the specification of the kit is missing');
+});
+
+it('a finding of the search becomes a test, but only once, and only if nothing else fails', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'raft-lab-play-'));
+  const submission = { folder, subject: await subjectWith('votes-for-everybody'), specification };
+  const played = async (...scenario: string[]) =>
+    outputOf(
+      await runOf('2A', 'reference', {
+        submission,
+        labs: selectLabs({ scenario }),
+        isWhole: false,
+      }),
+    );
+  await played('2A.11', '2A.41');
+  expect(readdirSync(folder)).toEqual([]);
+  const file = join(folder, 'schedules/one-vote-per-term.json');
+  expect(await played('2A.41')).toContain(
+    `The run is in ${file}. From now on, it is played first.`,
+  );
+  expect(await played('2A.41')).toContain('0 of 1 saved schedule passed.');
+  expect(readdirSync(join(folder, 'schedules'))).toHaveLength(1);
+  rmSync(folder, { recursive: true });
 });
 
 describe('saved schedules', () => {

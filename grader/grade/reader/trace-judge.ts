@@ -1,12 +1,12 @@
 /** Checks the trace of a passed run in a process in which no submission runs. */
 import { type Violation, watchAll } from '../../checkers/judge.ts';
-import { type JudgedScenario, judged } from '../../conformance/judged-scenario.ts';
+import { type JudgedScenario, judgedById } from '../../conformance/judged-scenario.ts';
 import { compiledOnce } from '../../conformance/spec-query.ts';
 import type { Lab } from '../../run/lab.ts';
 import { Milestones } from '../../run/milestones.ts';
 import type { Milestone } from '../../run/scenario.ts';
 import { TraceError, TraceParser } from '../../trace/file.ts';
-import { CHECK_TRACE, type PieceToCheck, type TraceFacts } from '../trace-check.ts';
+import { CHECK_TRACE, type TraceFacts } from '../trace-check.ts';
 import { handlerOf, type TaskHandler } from './serve.ts';
 
 /** A milestone that a trace does not show. */
@@ -66,7 +66,8 @@ export function traceChecking(labs: readonly Lab[]): TaskHandler {
   let current: TraceJudge | 'invalid' | null = null;
   return handlerOf(CHECK_TRACE, async (input) => {
     const isEnd = input.piece === '';
-    const judge = current ?? new TraceJudge(judgedIn(labs, input));
+    const specification = compiledOnce(input.specification ?? null);
+    const judge = current ?? new TraceJudge(judgedById(labs, input.scenario, specification));
     current = isEnd ? null : judge;
     if (judge === 'invalid') return { facts: null };
     try {
@@ -78,15 +79,4 @@ export function traceChecking(labs: readonly Lab[]): TaskHandler {
       return { facts: null };
     }
   });
-}
-
-function judgedIn(
-  labs: readonly Lab[],
-  { scenario: id, specification = null }: PieceToCheck,
-): JudgedScenario {
-  for (const lab of labs) {
-    const scenario = lab.scenarios.find((one) => one.id === id);
-    if (scenario !== undefined) return judged(lab, scenario, compiledOnce(specification));
-  }
-  throw new Error(`no scenario ${id}`);
 }

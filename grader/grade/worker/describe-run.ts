@@ -42,7 +42,7 @@ export function describeFailedRun(
     const last = describeLastSteps(result.verdict, all, output);
     return { steps: shortLines([...last, ...serverTable(all)]), shorter: null };
   }
-  const { steps } = describeSchedule(shortest.schedule, judgeOf(judged, result.rule));
+  const { steps } = describeSchedule(shortest.schedule, judgeOf(judged, result));
   return { steps: shortLines(steps), shorter: recordingOf(shortest), schedule: shortest.schedule };
 }
 

@@ -6,7 +6,7 @@
  * the grader can kill a process that hangs inside a call.
  */
 import { explained } from '../../conformance/explained.ts';
-import { type JudgedScenario, judged } from '../../conformance/judged-scenario.ts';
+import { type JudgedScenario, judgedById } from '../../conformance/judged-scenario.ts';
 import { compiledOnce, type OpenSpecification } from '../../conformance/spec-query.ts';
 import { brokenRule } from '../../conformance/unspecified.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts';
@@ -194,15 +194,8 @@ function mixedSubject(
 /** A job that plays one scenario with one seed. */
 type SeedJob = Exclude<RunJob, SearchJob | ReplayJob>;
 
-function judgedIn(
-  { labs, specification }: WorkerContext,
-  { scenario: wanted }: SeedJob,
-): JudgedScenario {
-  for (const lab of labs) {
-    const scenario = lab.scenarios.find(({ id }) => id === wanted);
-    if (scenario !== undefined) return judged(lab, scenario, specification);
-  }
-  throw new Error(`no scenario ${wanted}`);
+function judgedIn({ labs, specification }: WorkerContext, job: SeedJob): JudgedScenario {
+  return judgedById(labs, job.scenario, specification);
 }
 
 function playOne(context: WorkerContext, job: SeedJob, calling: Calling): RunResult {

@@ -1,7 +1,7 @@
 /** Plays trials. This code runs in a process of its own, because a mutant may use up the memory. */
 import { labs } from '../../../labs/index.ts';
 import type { Property } from '../../checkers/property.ts';
-import { type JudgedScenario, judged } from '../../conformance/judged-scenario.ts';
+import { judged, judgedById } from '../../conformance/judged-scenario.ts';
 import type { Specification } from '../../conformance/spec-query.ts';
 import { loadSpecification } from '../../conformance/spec-source.ts';
 import { handlersOf, walk } from '../../conformance/walk.ts';
@@ -54,7 +54,7 @@ async function failureOf(trial: MutantTrial, raft: RaftOnTrial): Promise<string 
 }
 
 function failedSeed(trial: TrialOf<'scenario'>, raft: RaftOnTrial): string | null {
-  const part = judgedById(trial.scenario, raft);
+  const part = judgedById(labs, trial.scenario, () => raft.specification);
   for (const seed of trial.seeds) {
     const result = play({ ...part, subject: raft.subject, seed });
     if (result.verdict !== 'passed') return runText(result);
@@ -63,7 +63,7 @@ function failedSeed(trial: TrialOf<'scenario'>, raft: RaftOnTrial): string | nul
 }
 
 function searchFinding(trial: TrialOf<'search'>, raft: RaftOnTrial): string | null {
-  const part = judgedById(trial.scenario, raft);
+  const part = judgedById(labs, trial.scenario, () => raft.specification);
   const { search } = part.scenario;
   if (search === undefined) throw new Error(`${trial.scenario} has no search`);
   const steps = trial.times * search.steps;
@@ -111,14 +111,6 @@ async function modelDifference(
   if (text === undefined) return null;
   const withoutState = text.split('\n').filter((line) => !/^( {4}| {2}before:)/.test(line));
   return `the specification, in the model ${model}: ${withoutState.map((line) => line.trim()).join(' ')}`;
-}
-
-function judgedById(id: string, { specification }: RaftOnTrial): JudgedScenario {
-  for (const lab of labs) {
-    const scenario = lab.scenarios.find((one) => one.id === id);
-    if (scenario !== undefined) return judged(lab, scenario, () => specification);
-  }
-  throw new Error(`there is no scenario ${id}`);
 }
 
 function runText({ scenario, seed, rule, verdict, text }: RunResult): string {
