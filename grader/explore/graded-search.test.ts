@@ -107,7 +107,7 @@ describe('the search of a lab', () => {
   it('crashes a server between two writes', async () => {
     const { run } = await searchIn('2C', 'clears-the-disk-before-it-writes');
     const { rule, recording } = play({ ...run, sampledRule: undefined });
-    expect(rule?.id).toBe('durability');
+    expect(rule?.id).toBe('leader-completeness');
     expect(recording?.events.some((event) => event.kind === 'step' && event.crashed)).toBe(true);
   });
 
