@@ -36,7 +36,7 @@ export class KeyClient {
           ...('value' in operation ? { body: operation.value } : {}),
         });
         const answer = (await response.json()) as Json;
-        if (response.status === 200) return answer;
+        if (response.status === 200) return operation.type === 'put' ? null : answer;
       } catch {
         // The server is down, paused or partitioned.
       }

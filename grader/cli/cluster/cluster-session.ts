@@ -59,7 +59,11 @@ export async function runCluster(
     await actUntilStopped(act, input);
     page.close();
     page.closeAllConnections();
-    return reportRealRun(await cluster.stop(), { folder, subject: submission.subject });
+    return reportRealRun(await cluster.stop(), {
+      command: 'cluster',
+      folder,
+      subject: submission.subject,
+    });
   });
 }
 

@@ -47,7 +47,11 @@ export async function runTorture(
     const real = await cluster.stop();
     const { isCorrect, lines } = describeHistory(history);
     print(['', ...lines.flatMap((line) => wrapText(line))]);
-    const code = await reportRealRun(real, { folder, subject: submission.subject });
+    const code = await reportRealRun(real, {
+      command: 'torture',
+      folder,
+      subject: submission.subject,
+    });
     return isCorrect ? code : 1;
   });
 }

@@ -18,7 +18,6 @@ import { inProject } from '../places.ts';
 
 /** A failure on real servers is reported as a failed scenario worth 0 points. */
 const ABOUT = {
-  id: 'cluster',
   name: 'real-servers',
   title: 'Real servers follow the same rules as simulated ones',
   kind: 'safety',
@@ -28,10 +27,17 @@ const ABOUT = {
 /** The maximum length of a saved trace, in characters. Browsers cannot display a longer one. */
 const TRACE_MAX = 20_000_000;
 
+interface RealRunOptions {
+  /** Names the files, so that one command does not overwrite those of the other. */
+  readonly command: 'cluster' | 'torture';
+  readonly folder: string;
+  readonly subject: Subject;
+}
+
 /** Prints the broken rule with the shortest run that breaks it, or that no rule was broken. Returns the exit code. */
 export async function reportRealRun(
   real: RealRun,
-  { folder, subject }: { readonly folder: string; readonly subject: Subject },
+  { command, folder, subject }: RealRunOptions,
 ): Promise<0 | 1> {
   const judged = { subject, properties: [...safetyProperties, durability] };
   const result = quietly(() => judgeRealRun(real, judged));
@@ -42,12 +48,17 @@ export async function reportRealRun(
     if (whole !== null) {
       const traces = { shortest: null, whole: shown(whole) };
       const about = { title: 'Real servers', story: '', specification: [], replay: null };
-      const picture = await savePicture({ ...about, traces }, inProject('out/cluster.html'));
+      const picture = await savePicture({ ...about, traces }, inProject(`out/${command}.html`));
       print([`See the run in your browser: ${picture}`]);
     }
   } else {
     const { steps, shorter } = describeFailedRun(result, judged);
-    const details = { scenario: gradeScenario(ABOUT, [result]), run: result, steps, replay: null };
+    const details = {
+      scenario: gradeScenario({ ...ABOUT, id: command }, [result]),
+      run: result,
+      steps,
+      replay: null,
+    };
     const shortest = shorter === null ? null : shown(traceText(shorter));
     const traces = { shortest, whole: whole === null ? null : shown(whole) };
     print(failureReport(await withPicture(details, traces), paint));
@@ -55,7 +66,7 @@ export async function reportRealRun(
   if (whole === null) {
     print(['The run is too long to save as a trace.']);
   } else {
-    const trace = inProject('out/cluster.jsonl');
+    const trace = inProject(`out/${command}.jsonl`);
     await writeFile(trace, `${whole}\n`);
     print([`Play it again: npx raft-lab replay ${trace} ${shellWord(folder)}`]);
   }
