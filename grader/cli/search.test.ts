@@ -43,6 +43,12 @@ describe('search', () => {
     expect(await found('3')).toBe(await found('1'));
   });
 
+  it.runIf(TEST_ALL)('names a broken rule, also if only harm counts', async () => {
+    const folder = await writeSubmission({ 'raft.ts': USURPER });
+    const { text } = await raftLab('search', folder, '--lab', '2A', '--harm', '--jobs', '1');
+    expect(text).toContain('Your Raft breaks the rule leader-has-quorum, even if no harm follows.');
+  });
+
   it('writes to another file', async () => {
     const folder = await writeSubmission({ 'raft.ts': USURPER });
     const out = join(folder, 'found.json');
