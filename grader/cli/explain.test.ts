@@ -49,7 +49,7 @@ describe('explain', () => {
 
   it('prints the first forbidden step and its operator', async () => {
     const { code, text } = await explain(traces.wrong);
-    expect(text).toContain('OwnVote: a candidate votes for itself.');
+    expect(text).toContain('a candidate votes for itself (OwnVote in Raft.tla).');
     expect(code).toBe(1);
   });
 
@@ -74,8 +74,8 @@ describe('the report of a failed run', () => {
 
   it('has the explanation', () => {
     const text = explained(specification, readTrace(traces.wrong), { broken, labs }).join('\n');
-    expect(text).toContain('ElectionTimeout: ');
-    expect(text).toContain('OwnVote: a candidate votes for itself.');
+    expect(text).toContain('right result of electionTimeout:');
+    expect(text).toContain('a candidate votes for itself (OwnVote in Raft.tla).');
   });
 
   it('says if the specification does not have the broken rule', () => {

@@ -1,7 +1,7 @@
-/** Explains a run in terms of the specification, for students. */
-import { brief, show } from '../tla/values/print.ts';
+/** Explains a run in terms of the specification, for students. They read TypeScript, so it uses no syntax of TLA+. */
 import { textOf } from '../tla/values/table.ts';
 import { Func, type Value } from '../tla/values/value.ts';
+import { codeText, handlerOfAction } from './code-text.ts';
 import { isTest, meaningOf } from './operators.ts';
 import { isPlaceholder } from './recorded-values.ts';
 import type { Override } from './spec-query.ts';
@@ -37,28 +37,28 @@ export function explanation(
 /** Names the action of a forbidden step, and the rule or the first value that differs, in one sentence. */
 export function forbiddenText(forbidden: ForbiddenStep): string {
   const { event, action, step, differences, enabled, overrides, disk } = forbidden;
-  const [rule = '', meaning = ''] = overrideLines(action, overrides, step);
   const [first = 'the specification forbids the step'] = [
     ...(disk === null ? [] : [disk]),
-    ...(rule === '' ? [] : [`${rule.replace(`${action}: `, '')} ${meaning.trim()}`]),
-    ...(enabled ? [] : ['the action is not possible here, so nothing may change']),
+    ...overrides.map((override) => causeText(override, event.server)),
+    ...(enabled ? [] : ['it must change nothing here']),
     ...differenceText(differences, step),
   ];
-  return `${action} on ${event.server}: ${first}`;
+  return `${handlerOfAction(action)} on ${event.server}: ${first}`;
 }
 
 function forbiddenLines(forbidden: ForbiddenStep, description: readonly string[]): string[] {
   const { event, action, step, differences, enabled, overrides, disk } = forbidden;
   const closest = differenceText(differences, step);
+  const handler = handlerOfAction(action);
   const heading = enabled
-    ? `Differences from the closest step that ${action} allows:`
-    : `${action} is not possible here, so nothing may change:`;
+    ? `Differences from the closest right result of ${handler}:`
+    : `${handler} must change nothing here:`;
   return [
     `The specification does not allow event ${event.n}, a step of ${event.server}:`,
     ...indented(description),
-    ...overrideLines(action, overrides, step),
-    ...(disk === null ? [] : indented([disk])),
     ...(closest.length === 0 ? [] : [heading, ...indented(closest)]),
+    ...causeLines(overrides, step),
+    ...(disk === null ? [] : indented([disk])),
   ];
 }
 
@@ -73,31 +73,31 @@ function beyondLines(beyond: ReadonlyMap<string, BeyondCount>): string[] {
 /** Describes the last step if it goes beyond the specification, which may explain why the run failed there. */
 function lastLines({ event, step, what, overrides }: LastBeyond): string[] {
   const lines = [`This includes the last step, event ${event.n}: ${what.join('; ')}.`];
-  return step.action === null ? lines : [...lines, ...overrideLines(step.action, overrides, step)];
+  return [...lines, ...causeLines(overrides, step)];
 }
 
-/** Describes each operator that the step does not follow, with its meaning and the values that it depends on. */
-function overrideLines(
-  action: string,
-  overrides: readonly Override[],
-  step: RecordedStep,
-): string[] {
-  return overrides.flatMap(({ name, holds }, at) => {
-    const { text, server, message } = meaningOf(name);
-    const { before, input, me } = step.query;
-    const id = nameOf(me);
-    const verdict = isTest(name)
-      ? `${name} is ${show(!holds)} here, and ${id} acts as if it were ${show(holds)}.`
-      : `${id} does not follow ${name}.`;
-    const values = [
-      ...server.map((each) => `${each}[${id}] = ${valueText(field(before, each), before)}`),
-      ...message.map((each) => `m.${each} = ${valueText(field(input, each), null)}`),
-    ];
-    return [
-      `${at === 0 ? action : 'Or'}: ${verdict}`,
-      ...indented([`${name}: ${text}.`, ...(values.length === 0 ? [] : [values.join(', ')])]),
-    ];
-  });
+/** The most likely cause of a step, with the values that it depends on. Other causes that fit are only named. */
+function causeLines([first, ...others]: readonly Override[], { query }: RecordedStep): string[] {
+  if (first === undefined) return [];
+  const { before, input, me } = query;
+  const { server, message } = meaningOf(first.name);
+  const values = [
+    ...server.map((each) => `state.${each} = ${valueText(field(before, each), before)}`),
+    ...message.map((each) => `m.${each} = ${valueText(field(input, each), null)}`),
+  ];
+  const [claim = '', ...rule] = causeText(first, nameOf(me)).split(/(?<=:) /);
+  const checks = others.map(({ name }) => `Or check whether ${meaningOf(name).text}.`);
+  return [
+    `${others.length === 0 ? 'Cause' : 'Likely cause'}: ${claim}`,
+    ...indented([...rule, ...(values.length === 0 ? [] : [values.join(', ')]), ...checks]),
+  ];
+}
+
+/** A rule that a server does not follow, and its name in the specification. */
+function causeText({ name, holds }: Override, server: string): string {
+  const rule = `${meaningOf(name).text} (${name} in Raft.tla).`;
+  if (!isTest(name)) return `${server} breaks this rule: ${rule}`;
+  return `${server} treats this as ${holds}, but it is ${!holds}: ${rule}`;
 }
 
 const DIFFERENCES_SHOWN = 6;
@@ -136,7 +136,7 @@ function valueLine(name: string, spec: Value | null, trace: Value | null): strin
     return line(name, valueText(spec, null), valueText(trace, null));
   const key = SNAPSHOT_HEAD.find((each) => field(spec, each) !== field(trace, each));
   if (key === undefined)
-    return `${name}.data: expected the data for index ${show(field(spec, 'lastIncludedIndex'))}, got other data`;
+    return `${name}.data: expected the data for index ${codeText(field(spec, 'lastIncludedIndex'))}, got other data`;
   return valueLine(`${name}.${key}`, field(spec, key), field(trace, key));
 }
 
@@ -165,23 +165,23 @@ function line(name: string, spec: string, trace: string): string {
   return `${name}: expected ${spec}, got ${trace}`;
 }
 
-/** A short text for a value: a log with its indexes, and anything else in the syntax of TLA+. */
+/** A short text for a value: a log with its indexes, and anything else as in TypeScript. */
 function valueText(value: Value | null, server: Func | null): string {
   if (value === null) return 'none';
   if (isEntry(value)) return entryText(value);
   if (isEntries(value)) return entriesText(items(value), server === null ? null : baseOf(server));
-  return brief(value);
+  return codeText(value);
 }
 
 const SHOWN = 5;
 
 /** The last entries of a log, with the index of the first one shown. */
 function entriesText(entries: readonly Value[], base: number | null): string {
-  if (entries.length === 0) return '<<>>';
+  if (entries.length === 0) return '[]';
   const shown = entries.slice(-SHOWN).map(entryText);
   const left = entries.length - shown.length;
   const from = base === null ? '' : ` from index ${base + left + 1}`;
-  return `<<${left > 0 ? '..., ' : ''}${shown.join(', ')}>>${from}`;
+  return `[${left > 0 ? '…, ' : ''}${shown.join(', ')}]${from}`;
 }
 
 /** `x in term 2` */
@@ -193,7 +193,7 @@ function entryText(entry: Value | undefined): string {
   if (kind === 'command' && isPlaceholder(term, nameOf(field(payload, 'command'))))
     return 'an entry from a snapshot';
   if (kind === 'command') return `${nameOf(field(payload, 'command'))} in term ${term}`;
-  return `${kind === 'config' ? show(field(payload, 'servers')) : kind} in term ${term}`;
+  return `${kind === 'config' ? codeText(field(payload, 'servers')) : kind} in term ${term}`;
 }
 
 const SNAPSHOT_HEAD = ['lastIncludedIndex', 'lastIncludedTerm', 'servers'];

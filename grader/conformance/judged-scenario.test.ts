@@ -38,7 +38,7 @@ describe('a run that the specification judges', () => {
     const { verdict, rule, text, server } = judge({ subject });
     expect([verdict, rule?.id]).toEqual(['wrong', 'allowed-steps']);
     expect(text).toBe(
-      `ElectionTimeout on ${server}: ${server} does not follow OwnVote. OwnVote: a candidate votes for itself.`,
+      `electionTimeout on ${server}: ${server} breaks this rule: a candidate votes for itself (OwnVote in Raft.tla).`,
     );
   });
 

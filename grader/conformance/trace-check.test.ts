@@ -54,7 +54,7 @@ const different: Readonly<Record<string, readonly [string, string]>> = {
   'takes-older-snapshots': ['2D.19', ':\n  snapshot.lastIncludedIndex: expected 4, got 3'],
   'counts-a-name-twice': [
     '2E.11',
-    'log at index 2: expected {s1, s3} in term 1, got {s1, s1 again 2, s3} in term 1',
+    'log at index 2: expected [s1, s3] in term 1, got [s1, s1 again 2, s3] in term 1',
   ],
 };
 
@@ -154,13 +154,21 @@ The specification does not allow event 6, a step of s3:
       votedFor: s3 → s2
       persists term 1, vote for s2, log empty; sets the election timer to 252 ms
       sends RequestVoteResponse to s2 (term 1, granted)
-HandleRequestVoteRequest: VoteFree is FALSE here, and s3 acts as if it were TRUE.
-  VoteFree: the server has not voted for another candidate in this term.
-  currentTerm[s3] = 1, votedFor[s3] = s3, m.term = 1, m.from = s2
-Differences from the closest step that HandleRequestVoteRequest allows:
+Differences from the closest right result of handleRequestVoteRequest:
   votedFor: expected s3, got s2
-  RequestVoteResponse to s2, voteGranted: expected FALSE, got TRUE
+  RequestVoteResponse to s2, voteGranted: expected false, got true
+Cause: s3 treats this as true, but it is false:
+  the server has not voted for another candidate in this term (VoteFree in Raft.tla).
+  state.currentTerm = 1, state.votedFor = s3, m.term = 1, m.from = s2
 `);
+  });
+
+  it('is explained without the syntax of TLA+', async () => {
+    const run = recorded('2B.37', await subjectWith('commits-older-terms-by-counting'));
+    const other = recorded('2B.33', await subjectWith('match-index-outlives-the-term'));
+    const text = [run, other].map((one) => textOf(checkTrace(spec, one, { labs }))).join('\n');
+    expect(text).toMatch(/matchIndex: expected \{ s1: 0, s2: 0/);
+    expect(text).not.toMatch(/:>|@@|<<|\|->|TRUE|FALSE|Nil/);
   });
 
   it('names the last step if it is not in the specification', async () => {
@@ -168,7 +176,7 @@ Differences from the closest step that HandleRequestVoteRequest allows:
     const text = textOf(checkTrace(spec, run, { labs }));
     expect(text).toContain('The specification forbids none of the 7 steps.');
     expect(text).toContain('This includes the last step, event 16: it ignores its input.');
-    expect(text).toContain('HandleAppendEntriesRequest: s1 does not follow UpdateTerm.');
+    expect(text).toContain('Cause: s1 breaks this rule:\n  a server adopts a newer term');
   });
 });
 

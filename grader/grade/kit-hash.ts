@@ -29,6 +29,7 @@ export const UNHASHED = [
   'grader/report/',
   'grader/viewer/',
   'grader/class/feedback.ts',
+  'grader/conformance/code-text.ts',
   'grader/conformance/explained.ts',
   'grader/conformance/explanation.ts',
   'grader/conformance/unspecified.ts',

@@ -329,7 +329,7 @@ describe("in the students' folder", () => {
       '--seeds',
       '1',
     );
-    expect(lines).toContain('voteGranted: expected FALSE, got TRUE');
+    expect(lines).toContain('voteGranted: expected false, got true');
     expect(lines).toContain('The specification forbids a step in 1 run.');
     expect(code).toBe(1);
   });

@@ -211,12 +211,12 @@ describe('saved schedules', () => {
           s1      follower  1     s3    0            election  empty
         In terms of the specification:
           The specification does not allow event 5, a step of s1:
-          HandleRequestVoteRequest: VoteFree is FALSE here, and s1 acts as if it were TRUE.
-            VoteFree: the server has not voted for another candidate in this term.
-            currentTerm[s1] = 1, votedFor[s1] = s2, m.term = 1, m.from = s3
-          Differences from the closest step that HandleRequestVoteRequest allows:
+          Differences from the closest right result of handleRequestVoteRequest:
             votedFor: expected s2, got s3
-            RequestVoteResponse to s3, voteGranted: expected FALSE, got TRUE
+            RequestVoteResponse to s3, voteGranted: expected false, got true
+          Cause: s1 treats this as true, but it is false:
+            the server has not voted for another candidate in this term (VoteFree in Raft.tla).
+            state.currentTerm = 1, state.votedFor = s2, m.term = 1, m.from = s3
         See it in your browser: out/schedules-two-votes.html
 
       1 of 1 scenario passed.
