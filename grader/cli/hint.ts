@@ -1,50 +1,54 @@
-/** `raft-lab hint`: explains a scenario without running it. */
+/** `raft-lab hint`: explains a scenario or a rule without running anything. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import type { Lab } from '../run/lab.ts';
-import type { Scenario } from '../run/scenario.ts';
+import { UsageError } from './command-line.ts';
+import { upTo } from './common/options.ts';
 import { paint, print } from './common/terminal.ts';
-import { handoutOf } from './places.ts';
 
-const PUPPETS = 'Your code runs on one server only, "the server". The scenario plays its peers.';
+/** The subjects of the stages after the first. */
+const LATER_STAGES = ['Where to look', 'The usual mistakes'];
 
 export function addHint(program: CommandUnknownOpts): void {
   program
     .command('hint')
-    .description('Explain a scenario, and say where to read more.')
-    .argument('<scenario>', 'such as 2A.3')
-    .action(async (id) => {
-      const { selectLabs } = await import('./common/selection.ts');
-      for (const lab of selectLabs({ scenario: [id] })) {
-        for (const scenario of lab.scenarios) print(await hintLines(lab, scenario));
-      }
+    .description('Explain a scenario or a rule, in three stages.')
+    .argument('<name>', 'id or name of a scenario, or name of a rule')
+    .option('--stage <n>', '1: what it checks, 2: where to look, 3: the usual mistakes', upTo(3), 1)
+    .addHelpText(
+      'after',
+      `
+Examples:
+  npx raft-lab hint 2A.3
+  npx raft-lab hint one-vote-per-term
+  npx raft-lab hint monotonic --stage 2`,
+    )
+    .action(async (name, { stage }) => {
+      const { hintsFor } = await import('./common/hints.ts');
+      const { wrapText } = await import('../report/terminal.ts');
+      const { shellWord } = await import('../report/replay-hint.ts');
+      const stages = hintsFor(name);
+      if (stages.length === 0) await refuse(name);
+      const [heading, ...paragraphs] = stages[stage - 1] ?? [];
+      if (heading === undefined)
+        throw new UsageError(`${name} has only stage 1. Leave out --stage.`);
+      const next = `${LATER_STAGES[stage - 1]}: npx raft-lab hint ${shellWord(name)} --stage ${stage + 1}`;
+      print([
+        ...wrapText(heading).map((line) => paint('bold', line)),
+        ...paragraphs.flatMap((paragraph) => ['', ...wrapText(paragraph)]),
+        ...(stage < stages.length ? ['', next] : []),
+      ]);
     });
 }
 
-async function hintLines(lab: Lab, scenario: Scenario): Promise<readonly string[]> {
-  const { firstStepFor } = await import('../../labs/steps.ts');
-  const { wrapText } = await import('../report/terminal.ts');
-  const { milestoneClauses } = await import('../run/milestones.ts');
-  const { Stream } = await import('../sim/random.ts');
-  const { id, name, title, story, sometimes, points, kind } = scenario;
-  const { servers, puppets = [] } = scenario.setup(new Stream(id, 'hint'), 1);
-  const step = firstStepFor(lab, [id]);
-  const handout = handoutOf(lab.id);
-  const needs = sometimes.map((milestone) => milestoneClauses[milestone]);
-  return [
-    paint('bold', `${id} ${name}: ${title}`),
-    '',
-    ...(servers.length > 1 && puppets.length === servers.length - 1 ? [PUPPETS, ''] : []),
-    ...wrapText(story),
-    '',
-    ...(needs.length === 0
-      ? []
-      : wrapText(`A run counts only if this happens: ${needs.join('; ')}.`)),
-    ...wrapText(
-      step === null
-        ? `${id} belongs to the last step in ${handout}.`
-        : `${id} belongs to step ${step.number} of ${step.of} in ${handout}. ${step.text}`,
-    ),
-    `${id} tests ${kind}, and is worth ${points} of 100 points.`,
-    `To run it: npx raft-lab lab ${lab.id} --test ${id}`,
-  ];
+/** Throws the error for an unknown name. */
+async function refuse(name: string): Promise<never> {
+  const { selectLabs } = await import('./common/selection.ts');
+  const { similarNames } = await import('./common/hints.ts');
+  // This error lists the ids of all scenarios.
+  if (/^\d[a-z](\.\d*)?$/i.test(name)) selectLabs({ scenario: [name] });
+  const similar = similarNames(name);
+  const advice =
+    similar.length === 0
+      ? 'Use an id such as 2A.3, or a name from a report.'
+      : `Did you mean ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(similar)}?`;
+  throw new UsageError(`There is no scenario or rule "${name}". ${advice}`);
 }

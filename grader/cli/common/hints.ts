@@ -1,0 +1,136 @@
+/** The hints for a scenario or a rule, in stages that reveal more and more. */
+import type { Hint } from '../../../labs/hints/hint.ts';
+import { hints } from '../../../labs/hints/index.ts';
+import { labs } from '../../../labs/index.ts';
+import { firstStepFor } from '../../../labs/steps.ts';
+import type { Rule } from '../../checkers/property.ts';
+import type { Lab } from '../../run/lab.ts';
+import { milestoneClauses } from '../../run/milestones.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { Stream } from '../../sim/random.ts';
+import { handoutOf } from '../places.ts';
+import { rules } from './rules.ts';
+
+const PUPPETS = 'Your code runs on one server only, "the server". The scenario plays its peers.';
+const SUGGESTIONS_MAX = 3;
+/** The lowest similarity of a suggested name. */
+const SIMILARITY_MIN = 0.45;
+
+interface LabScenario {
+  readonly lab: Lab;
+  readonly scenario: Scenario;
+}
+
+const ALL: readonly LabScenario[] = labs.flatMap((lab) =>
+  lab.scenarios.map((scenario) => ({ lab, scenario })),
+);
+
+/**
+ * Returns the stages of a hint, each as paragraphs: what is checked, where to look, and the usual mistakes. The first
+ * paragraph of a stage is its heading. An unknown name has no stages, and a scenario without a hint has only the first.
+ *
+ * @param name - The id or the name of a scenario, or the id of a rule.
+ */
+export function hintsFor(name: string): readonly (readonly string[])[] {
+  const key = keyOf(name);
+  const named = ALL.filter(({ scenario }) => [keyOf(scenario.id), scenario.name].includes(key));
+  const namedRules = rules.filter(({ id }) => id === key);
+  const checks = checksOf(named, namedRules);
+  if (checks.length === 0) return [];
+  const found = new Set([
+    ...named.flatMap(({ scenario }) => hintAbout(scenario.id) ?? hintAbout(scenario.name) ?? []),
+    ...namedRules.flatMap(({ id }) => hintAbout(id) ?? []),
+  ]);
+  if (found.size === 0) return [checks];
+  const [only] = named;
+  const title = only && named.length === 1 ? `${only.scenario.id} ${only.scenario.name}` : key;
+  const mistakes = [...found].flatMap((hint) => hint.mistakes);
+  return [
+    checks,
+    [`${title}: where to look`, ...[...found].flatMap(placesOf)],
+    [`${title}: the usual mistakes`, ...mistakes.map((text, at) => `${at + 1}. ${text}`)],
+  ];
+}
+
+/** Returns the names of scenarios and rules that resemble an unknown name, the most similar one first. */
+export function similarNames(name: string): readonly string[] {
+  const key = keyOf(name);
+  const names = new Set([
+    ...ALL.map(({ scenario }) => scenario.name),
+    ...rules.map(({ id }) => id),
+  ]);
+  return [...names]
+    .map((known) => ({ known, score: similarity(key, known) }))
+    .filter(({ known, score }) => score >= SIMILARITY_MIN || `-${known}-`.includes(`-${key}-`))
+    .sort((a, b) => b.score - a.score)
+    .slice(0, SUGGESTIONS_MAX)
+    .map(({ known }) => known);
+}
+
+/** Ignores case, and the punctuation around a name that was copied from a report. */
+function keyOf(name: string): string {
+  return (name.toLowerCase().match(/[a-z\d]+(?:\.\d+)?/g) ?? []).join('-');
+}
+
+function hintAbout(name: string): Hint | undefined {
+  return hints.find(({ about }) => about.includes(name));
+}
+
+/** The first stage. */
+function checksOf(named: readonly LabScenario[], namedRules: readonly Rule[]): readonly string[] {
+  const [first, ...others] = named;
+  const [rule] = namedRules;
+  const sentences = namedRules.map(({ sentence, paper }) => `${sentence} (${paper})`);
+  if (first === undefined) {
+    return rule === undefined ? [] : [`${rule.id}: a rule that the grader checks`, ...sentences];
+  }
+  return [
+    ...(others.length === 0 ? scenarioText(first) : namesakesText(first.scenario, named)),
+    ...sentences.map((sentence) => `A rule has the same name: ${sentence}`),
+  ];
+}
+
+function scenarioText({ lab, scenario }: LabScenario): readonly string[] {
+  const { id, name, title, story, sometimes, points, kind } = scenario;
+  const { servers, puppets = [] } = scenario.setup(new Stream(id, 'hint'), 1);
+  const step = firstStepFor(lab, [id]);
+  const handout = handoutOf(lab.id);
+  const needs = sometimes.map((milestone) => milestoneClauses[milestone]);
+  return [
+    `${id} ${name}: ${title}`,
+    ...(servers.length > 1 && puppets.length === servers.length - 1 ? [PUPPETS] : []),
+    story.replace(/\s+/g, ' '),
+    ...(needs.length === 0 ? [] : [`A run counts only if this happens: ${needs.join('; ')}.`]),
+    step === null
+      ? `${id} belongs to the last step in ${handout}.`
+      : `${id} belongs to step ${step.number} of ${step.of} in ${handout}. ${step.text}`,
+    `${id} tests ${kind}, and is worth ${points} of 100 points.`,
+    `To run it: npx raft-lab lab ${lab.id} --test ${id}`,
+  ];
+}
+
+function namesakesText({ id, name }: Scenario, named: readonly LabScenario[]): readonly string[] {
+  return [
+    `${name}: ${named.length} scenarios have this name`,
+    ...named.map(({ scenario }) => `${scenario.id}: ${scenario.title}.`),
+    `To read about one of them: npx raft-lab hint ${id}`,
+  ];
+}
+
+function placesOf({ read, lookAt }: Hint): readonly string[] {
+  const functions = new Intl.ListFormat('en-GB').format(lookAt.map((name) => `\`${name}\``));
+  return [
+    `Read ${read}.`,
+    `Look at ${lookAt.length === 0 ? 'the handler of the last step in the report' : functions}.`,
+  ];
+}
+
+/** The Dice coefficient of the pairs of adjacent letters: 0 if two names share none, and 1 if they share all. */
+function similarity(a: string, b: string): number {
+  const [ofA, ofB] = [pairsOf(a), pairsOf(b)];
+  return (2 * [...ofA].filter((pair) => ofB.has(pair)).length) / (ofA.size + ofB.size);
+}
+
+function pairsOf(name: string): ReadonlySet<string> {
+  return new Set([...`-${name}`].map((letter, at) => letter + (name[at] ?? '-')));
+}
