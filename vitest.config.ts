@@ -22,7 +22,7 @@ export default defineConfig(({ mode }) => ({
       {
         test: {
           name: 'reference',
-          include: ['reference/**/*.test.ts', 'skeleton/**/*.test.ts'],
+          include: ['reference/**/*.test.ts'],
           ...shared,
         },
       },

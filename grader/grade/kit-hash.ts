@@ -120,7 +120,9 @@ const TEXT = /`(?:[^`\\]|\\.)*`|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/s.source;
 const PROSE = new RegExp(`\\b(?:title|story):(?:${TEXT})|\\bsteps:\\[(?:(?:${TEXT}),?)+\\]`, 'gs');
 
 function skeletonChecksums(folder: string): readonly string[] {
-  const names = readdirSync(folder).filter((name) => name.endsWith('.ts'));
+  const names = readdirSync(folder).filter(
+    (name) => name.endsWith('.ts') && !name.includes('.test'),
+  );
   return names.map((name) => checksumOf(readFileSync(join(folder, name), 'utf8'))).sort();
 }
 

@@ -25,9 +25,11 @@ type Candidate = Omit<FoundRaft, 'hasUnusedFiles'>;
 
 const MAIN_FILE = 'raft.ts';
 
-/** Returns the checksums of the skeleton's files, as any release handed them out. */
+/** Returns the checksums of the skeleton's files, as any release handed them out. Its tests do not count. */
 export async function skeletonFiles(folder: string): Promise<ReadonlySet<string>> {
-  const files = (await filesInFolder(folder)).filter(({ path }) => isCode(path));
+  const files = (await filesInFolder(folder)).filter(
+    ({ path }) => isCode(path) && !path.includes('.test'),
+  );
   const contents = await Promise.all(files.map((file) => file.read()));
   return new Set([
     EARLIER_CHECKSUM,

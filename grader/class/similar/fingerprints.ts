@@ -21,7 +21,7 @@ const LINES_MAX = 500;
 
 /** Returns all runs of syntax nodes in the skeleton. Every submission has them, so they are no sign of copying. */
 export async function skeletonRuns(folder: string): Promise<ReadonlySet<string>> {
-  return new Set((await runsIn(folder)).flat().map(({ hash }) => hash));
+  return new Set((await runsIn(folder, await withoutTests(folder))).flat().map(({ hash }) => hash));
 }
 
 /** Returns a submission's fingerprints, sorted by hash. Ignores code from the skeleton. */
@@ -30,7 +30,7 @@ export async function fingerprintsOf(
   skeleton: ReadonlySet<string>,
   options: BundleOptions = {},
 ): Promise<readonly CodeFingerprint[]> {
-  return chosenFrom(await runsIn(folder, options), skeleton);
+  return chosenFrom(await runsIn(folder, await textsIn(folder), options), skeleton);
 }
 
 /**
@@ -43,9 +43,14 @@ export async function fingerprintsOfKnown(
 ): Promise<readonly string[]> {
   const { script } = await scriptOf(folder, { minify: true });
   const { code } = await bundle(folder, { minify: true });
-  const files = (await textsIn(folder)).filter(({ path }) => !path.includes('.test.'));
+  const files = await withoutTests(folder);
   const whole = [script, `export default ${code}`].map((text) => ({ text, linesBefore: 0 }));
   return chosenFrom(await runsOf([...files, ...whole]), skeleton).map(({ hash }) => hash);
+}
+
+/** The code of one of the kit's Rafts. A submission needs no such filter: it holds only the files that it imports. */
+async function withoutTests(folder: string): Promise<readonly CodeText[]> {
+  return (await textsIn(folder)).filter(({ path }) => !path.includes('.test'));
 }
 
 function chosenFrom(
@@ -79,9 +84,10 @@ function chosenFrom(
  */
 async function runsIn(
   folder: string,
+  texts: readonly CodeText[],
   options: BundleOptions = {},
 ): Promise<readonly (readonly SyntaxRun[])[]> {
-  const files = await runsOf(await textsIn(folder));
+  const files = await runsOf(texts);
   const built = await scriptOf(folder, options).catch((error: unknown) => {
     if (error instanceof SubmissionError) return null;
     throw error;

@@ -25,6 +25,11 @@ async function fingerprintsOf(
   return (await fingerprints.fingerprintsOf(folder, known)).map(({ hash }) => hash);
 }
 
+/** Copies the files that are graded: the skeleton without its tests. */
+function copySkeleton(folder: string): void {
+  cpSync(SKELETON, folder, { recursive: true, filter: (path) => !/\.test[^/]*$/.test(path) });
+}
+
 let skeleton: ReadonlySet<string>;
 let reference: readonly string[] = [];
 beforeAll(async () => {
@@ -135,7 +140,7 @@ describe('fingerprints', () => {
 
   it('do not come from the skeleton, nor from invalid code', async () => {
     const folder = newFolder();
-    cpSync(SKELETON, folder, { recursive: true });
+    copySkeleton(folder);
     writeFileSync(join(folder, 'broken.ts'), 'export const {');
     writeFileSync(join(folder, 'deep.ts'), `x = ${'['.repeat(50_000)}${']'.repeat(50_000)}`);
     expect(await fingerprintsOf(folder, skeleton)).toEqual([]);
@@ -145,7 +150,7 @@ describe('fingerprints', () => {
   it('find two skeletons that were completed with the same file', async () => {
     const fill = async (chapters: readonly string[]): Promise<readonly string[]> => {
       const folder = newFolder();
-      cpSync(SKELETON, folder, { recursive: true });
+      copySkeleton(folder);
       for (const name of chapters) cpSync(join(REFERENCE, name), join(folder, name));
       return fingerprintsOf(folder, skeleton);
     };
