@@ -4,6 +4,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { labs } from '../../labs/index.ts';
 import { subjectsText } from '../student-tests/test-subjects.ts';
+import { BUILT_INS } from '../types/submission-types.ts';
 import { ALL_PROGRAMS, ENGINE, engineFiles } from './engine.ts';
 import { type FileMap, jsonText, unzipped, writeFiles } from './files.ts';
 import { KIT, kitFiles, kitSkeleton, kitText } from './kit-files.ts';
@@ -90,15 +91,6 @@ async function filesOfLab2T(): Promise<FileMap> {
     [SUBJECTS, subjectsText(await makeSubjects())],
   ]);
 }
-
-/** The types of the built-ins that a submission has in every version of Node.js, see `sandbox/built-ins.ts`. */
-const BUILT_INS = [
-  'es2023',
-  ...['collection', 'object', 'regexp', 'string'].map((part) => `es2024.${part}`),
-  ...['collection', 'float16', 'iterator', 'regexp'].map((part) => `es2025.${part}`),
-  ...['collection', 'error', 'iterator', 'json', 'math'].map((part) => `es2026.${part}`),
-  'esnext.disposable',
-];
 
 /** The kit's compiler options, with the types of a submission in place of those of Node.js. */
 async function tsconfig(): Promise<string> {
