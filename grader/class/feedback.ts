@@ -84,10 +84,10 @@ function keyOf({ scenario, seed }: RunVerdict): string {
 function withSteps(
   run: RunVerdict,
   descriptions: Descriptions,
-): Pick<FailureDetails, 'run'> & Required<Pick<FailureDetails, 'steps'>> {
+): Pick<FailureDetails, 'run' | 'code'> & Required<Pick<FailureDetails, 'steps'>> {
   const described = descriptions.get(keyOf(run));
   if (described === undefined) return { run, steps: [] };
-  return { run: asDescribed(run, described), steps: described.steps };
+  return { run: asDescribed(run, described), code: described.code, steps: described.steps };
 }
 
 /** The maximum size of a stored trace, in bytes. The reference's largest trace is a third of this size. */

@@ -12,6 +12,8 @@ import { nameOf } from '../trace/server-name.ts';
 export interface FailureDetails {
   readonly scenario: ScenarioGrade;
   readonly run: RunVerdict;
+  /** Up to three sentences with files and lines of the submission, see `debug/code-lines.ts`. */
+  readonly code?: readonly string[];
   /** See `grade/worker/describe-run.ts`. */
   readonly steps?: readonly string[];
   /** See `conformance/explained.ts`. */
@@ -31,6 +33,7 @@ export function failureText(failed: FailureDetails): string[] {
   const {
     scenario,
     run,
+    code = [],
     steps = [],
     specification = [],
     about,
@@ -43,6 +46,7 @@ export function failureText(failed: FailureDetails): string[] {
   return [
     ...(rule === null ? [] : [`Rule broken: ${rule.sentence} (${rule.paper}; ${rule.id})`]),
     `Verdict: ${verdict}: ${text}`,
+    ...code,
     ...(replay === null ? [] : [seedText(run)]),
     ...(scenario.seeds === 1 ? [] : [seedsText(scenario)]),
     ...steps,

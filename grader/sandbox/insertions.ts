@@ -17,3 +17,14 @@ export function columnBefore(
   }
   return position.column - moved;
 }
+
+/** Returns the script from which `instrument` made this code. */
+export function withoutGuard(code: string, insertions: readonly Insertion[]): string {
+  // The last line belongs to the guard.
+  const lines = code.split('\n').slice(0, -1);
+  for (const [line, column, length] of insertions) {
+    const text = lines[line - 1] ?? '';
+    lines[line - 1] = text.slice(0, column) + text.slice(column + length);
+  }
+  return lines.join('\n');
+}

@@ -28,6 +28,9 @@ import type { Insertion } from './insertions.ts';
  */
 const TICKS_PER_CALL_MAX = 10_000_000;
 
+/** The variable to which a bundled script assigns its exports. */
+export const EXPORTS_NAME = '$submission';
+
 export interface Instrumented {
   /**
    * An expression for a function that runs the script afresh, with its own variables, and returns a {@link Guarded}.
@@ -214,7 +217,7 @@ function locate(script: string, patches: readonly Patch[]): Insertion[] {
 }
 
 /** Returns a prefix that no name in the script uses, so that the script cannot access the counter. */
-function unusedStart(script: string): string {
+export function unusedStart(script: string): string {
   if (!script.includes('$$')) return '$$';
   // No text can contain its own hash.
   return `$$${bytesToHex(sha256(utf8ToBytes(script))).slice(0, 32)}`;

@@ -177,12 +177,13 @@ async function explainFailures(graded: Graded, grade: Grade): Promise<void> {
   const causes = distinct(failed);
   for (const { scenario, result, others } of causes.slice(0, options.failures)) {
     const described = await session.describe(scenario.id, result.seed, PICTURED_EVENTS);
-    const { steps, explanation, shortTrace, trace } = described;
+    const { steps, code, explanation, shortTrace, trace } = described;
     const replay = replayHint(folder, result, options.beside);
     const { story: about = '' } = scenarioOf(labs, scenario.id) ?? {};
     const told: FailureDetails = {
       scenario,
       run: asDescribed(result, described),
+      code,
       steps,
       specification: explanation,
       about,

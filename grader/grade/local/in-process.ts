@@ -89,11 +89,15 @@ export function describeFailure(
       record: true,
     }),
   );
-  const { steps, shorter, schedule } = describeFailedRun(result, { ...rules, subject }, { output });
+  const { steps, code, shorter, schedule } = describeFailedRun(
+    result,
+    { ...rules, subject },
+    { output },
+  );
   const replay = replayHint(folder, run);
   // The report shows one run, so the verdict text must come from that run.
   const shown = { ...run, text: shorter?.ended?.text ?? run.text };
-  const details = { scenario: grade, run: shown, steps, about: scenario.story, replay };
+  const details = { scenario: grade, run: shown, code, steps, about: scenario.story, replay };
   const { recording } = result;
   const whole = recording === null ? null : { ...recording, ended: result };
   return { details, shorter, whole, finding: recording?.schedule && schedule };

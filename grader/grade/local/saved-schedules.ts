@@ -2,6 +2,7 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { searchRules } from '../../conformance/judged-scenario.ts';
+import { codeLines } from '../../debug/code-lines.ts';
 import { readSchedule, ScheduleError, scheduleText } from '../../explore/file.ts';
 import type { Judged } from '../../explore/player.ts';
 import { recordingOf } from '../../explore/shrink.ts';
@@ -9,6 +10,7 @@ import type { Lab } from '../../run/lab.ts';
 import { gradeScenario } from '../../run/points.ts';
 import type { Schedule } from '../../run/schedule.ts';
 import { type RunVerdict, resultWithoutRun } from '../../run/verdict.ts';
+import { quietly } from '../worker/console.ts';
 import { describeSchedule } from '../worker/describe-run.ts';
 import type { DescribedFailure, LoadedSubmission } from './in-process.ts';
 
@@ -82,8 +84,10 @@ function playSaved(file: string, schedule: Schedule, judged: Judged): DescribedF
     kind: 'safety',
     points: 0,
   } as const;
-  const details = { scenario: gradeScenario(about, [run]), run, steps, replay: null };
-  return { details, shorter: recordingOf({ schedule, events, ended }), whole: null };
+  const shorter = recordingOf({ schedule, events, ended });
+  const code = quietly(() => codeLines(judged.subject, shorter));
+  const details = { scenario: gradeScenario(about, [run]), run, code, steps, replay: null };
+  return { details, shorter, whole: null };
 }
 
 /** The name of the file for a run that has failed like this. */

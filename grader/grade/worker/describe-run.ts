@@ -1,5 +1,6 @@
 /** Describes a failed run using the shortest run that fails in the same way. */
 import { url } from 'node:inspector';
+import { codeLines } from '../../debug/code-lines.ts';
 import { type Judged, judgeOf, type PlayedSchedule, playSchedule } from '../../explore/player.ts';
 import { shortestRun } from '../../explore/shortest-run.ts';
 import { recordingOf } from '../../explore/shrink.ts';
@@ -16,6 +17,8 @@ import { overheard, quietly } from './console.ts';
 export interface DescribedRun {
   /** The steps, and the states of the servers after them. Each part has a heading. */
   readonly steps: readonly string[];
+  /** The lines of the submission behind the failure, see `debug/code-lines.ts`. */
+  readonly code: readonly string[];
   /** The shorter run; `null` if `steps` shows the end of the original run. */
   readonly shorter: Recorded | null;
   /** The schedule of the shorter run. */
@@ -37,13 +40,18 @@ export function describeFailedRun(
   // The search for the shortest run plays hundreds of runs, and would stop at each breakpoint of a debugger.
   const isDebugged = url() !== undefined;
   const shortest = isDebugged ? null : quietly(() => shortestRun(result, judged, alive));
-  const all = result.recording?.events ?? [];
+  const { recording } = result;
+  const all = recording?.events ?? [];
+  const codeOf = (run: Recorded): readonly string[] =>
+    isDebugged ? [] : shortLines(quietly(() => codeLines(judged.subject, run, alive)));
   if (shortest === null) {
     const last = describeLastSteps(result.verdict, all, output);
-    return { steps: shortLines([...last, ...serverTable(all)]), shorter: null };
+    const code = recording === null ? [] : codeOf({ ...recording, ended: result });
+    return { steps: shortLines([...last, ...serverTable(all)]), code, shorter: null };
   }
   const { steps } = describeSchedule(shortest.schedule, judgeOf(judged, result));
-  return { steps: shortLines(steps), shorter: recordingOf(shortest), schedule: shortest.schedule };
+  const shorter = recordingOf(shortest);
+  return { steps: shortLines(steps), code: codeOf(shorter), shorter, schedule: shortest.schedule };
 }
 
 /**

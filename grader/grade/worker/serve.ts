@@ -311,9 +311,9 @@ function describeJob(
   const hasTrace = recording !== null && events.length <= job.traceUpTo;
   const { subject, specification } = context;
   const { scenario, ...rules } = judgedIn(context, job);
-  const { steps, shorter } =
+  const { steps, code, shorter } =
     subject instanceof SubmissionError
-      ? { steps: [], shorter: null }
+      ? { steps: [], code: [], shorter: null }
       : describeFailedRun(result, { ...rules, subject }, { alive });
   const explanation =
     job.traceUpTo === 0
@@ -328,6 +328,7 @@ function describeJob(
     // The report shows one run, so the verdict text must come from that run.
     result: { ...result, text: shorter?.ended?.text ?? result.text, recording: null },
     steps,
+    code,
     explanation: shortLines(explanation),
     shortTrace: shorter === null ? null : shortTraceOf(shorter, alive),
     trace: hasTrace ? shortTraceOf({ ...recording, ended: result }, alive) : null,

@@ -1,0 +1,214 @@
+/**
+ * Inserts probes into a submission. A probe records that a statement ran, or the value of an expression.
+ *
+ * The probes are part of the script, so they work in a compartment, call no code of the engine, and record the same on
+ * every machine.
+ */
+import type { Function as AnyFunction, AnyNode, Identifier, Node, Statement } from 'acorn';
+import { full, fullAncestor } from 'acorn-walk';
+import type { CodePlace, ParsedBundle } from './program.ts';
+
+/** What the code does with a value. */
+export type ValueUse =
+  | { readonly kind: 'statement' | 'return' | 'branch' | 'element' }
+  | { readonly kind: 'variable'; readonly name: string }
+  /** `owner` is the object literal; `null` for an assignment. */
+  | { readonly kind: 'field'; readonly name: string; readonly owner: Node | null }
+  | { readonly kind: 'argument'; readonly callee: string; readonly position: number };
+
+/** A statement or an expression with a probe. */
+export interface ProbeSite {
+  readonly node: AnyNode;
+  readonly use: ValueUse;
+  readonly place: CodePlace;
+  /** The innermost function that has a name; `null` at the top level of a file. */
+  readonly within: NamedFunction | null;
+}
+
+export interface NamedFunction {
+  readonly id: Identifier;
+  readonly node: AnyFunction;
+}
+
+/** A variable at the top level of a file. */
+export interface ModuleVariable {
+  readonly id: Identifier;
+  readonly place: CodePlace;
+}
+
+export interface ProbedScript {
+  readonly script: string;
+  /** The probes pass an index into this list. */
+  readonly sites: readonly ProbeSite[];
+  readonly variables: readonly ModuleVariable[];
+}
+
+/** A text that goes before or after a node. */
+interface ProbeText {
+  readonly node: Node;
+  readonly isBefore: boolean;
+  readonly text: string;
+}
+
+/**
+ * @param probe - The name of a function `(site, value) => value`. Its method `variable(index, read)` gets a function
+ *   that reads a module variable.
+ */
+export function withProbes(parsed: ParsedBundle, probe: string): ProbedScript {
+  const sites: ProbeSite[] = [];
+  const variables: ModuleVariable[] = [];
+  const texts: ProbeText[] = [];
+  for (const statement of parsed.statements) {
+    if (parsed.placeOf(statement) === null) continue;
+    fullAncestor(statement, (parent, _, ancestors) => {
+      for (const [node, use] of probedChildren(parent as AnyNode)) {
+        const place = parsed.placeOf(node);
+        if (place === null) continue;
+        const [before, after] = textsAround(
+          node,
+          parent as AnyNode,
+          use,
+          `${probe}(${sites.length}`,
+        );
+        texts.push({ node, isBefore: true, text: before }, { node, isBefore: false, text: after });
+        sites.push({ node, use, place, within: namedFunctionIn(ancestors as AnyNode[]) });
+      }
+    });
+    for (const id of declaredVariables(statement)) {
+      const place = parsed.placeOf(id);
+      if (place === null) continue;
+      const text = `;${probe}.variable(${variables.length},()=>${id.name});`;
+      texts.push({ node: statement, isBefore: false, text });
+      variables.push({ id, place });
+    }
+  }
+  return { script: inserted(parsed.script, texts), sites, variables };
+}
+
+/** The names that a statement declares with `var`, `let` or `const`. */
+export function declaredVariables(statement: Statement): readonly Identifier[] {
+  if (statement.type !== 'VariableDeclaration') return [];
+  const found: Identifier[] = [];
+  for (const { id } of statement.declarations) {
+    // The walker calls the names in a pattern `VariablePattern`, unlike those in its default values.
+    const visit = (node: Node, _: unknown, type: string): void => {
+      if (type === 'VariablePattern') found.push(node as Identifier);
+    };
+    if (id.type === 'Identifier') found.push(id);
+    else full(id, visit);
+  }
+  return found;
+}
+
+type ProbedChild = readonly [AnyNode, ValueUse];
+
+function probedChildren(node: AnyNode): readonly ProbedChild[] {
+  const statements = innerStatements(node).flatMap((child): ProbedChild[] => {
+    const isDirective = child.type === 'ExpressionStatement' && child.directive !== undefined;
+    const isSilent = /^(Block|Empty)Statement$|^FunctionDeclaration$/.test(child.type);
+    return isDirective || isSilent ? [] : [[child, { kind: 'statement' }]];
+  });
+  // A function takes its name from its place, which a probe would change.
+  const isValue = ([child]: ProbedChild): boolean =>
+    !/(Function|Class)Expression$|^SpreadElement$/.test(child.type);
+  return [...statements, ...innerValues(node).filter(isValue)];
+}
+
+function innerStatements(node: AnyNode): readonly Statement[] {
+  switch (node.type) {
+    case 'BlockStatement':
+      return node.body;
+    case 'SwitchStatement':
+      return node.cases.flatMap(({ consequent }) => consequent);
+    case 'IfStatement':
+      return node.alternate ? [node.consequent, node.alternate] : [node.consequent];
+    case 'ForStatement':
+    case 'ForInStatement':
+    case 'ForOfStatement':
+    case 'WhileStatement':
+    case 'DoWhileStatement':
+      return [node.body];
+    default:
+      return [];
+  }
+}
+
+function innerValues(node: AnyNode): readonly ProbedChild[] {
+  switch (node.type) {
+    case 'ReturnStatement':
+      return node.argument ? [[node.argument, { kind: 'return' }]] : [];
+    case 'ArrowFunctionExpression':
+      return node.expression ? [[node.body, { kind: 'return' }]] : [];
+    case 'ConditionalExpression':
+      return [node.consequent, node.alternate].map((one) => [one, { kind: 'branch' }]);
+    case 'ArrayExpression':
+      return node.elements.flatMap((one): ProbedChild[] =>
+        one ? [[one, { kind: 'element' }]] : [],
+      );
+    case 'CallExpression': {
+      const callee = node.callee.type === 'Identifier' ? node.callee.name : '';
+      return node.arguments.map((one, position) => [one, { kind: 'argument', callee, position }]);
+    }
+    case 'ObjectExpression':
+      return node.properties.flatMap((one): ProbedChild[] => {
+        if (one.type !== 'Property' || one.computed || one.key.type !== 'Identifier') return [];
+        const { name } = one.key;
+        return name === '__proto__' ? [] : [[one.value, { kind: 'field', name, owner: node }]];
+      });
+    case 'VariableDeclaration':
+      return node.declarations.flatMap(({ id, init }) =>
+        init ? [[init, useAs(id)] as const] : [],
+      );
+    case 'AssignmentExpression':
+      return node.operator === '=' ? [[node.right, useAs(node.left)]] : [];
+    default:
+      return [];
+  }
+}
+
+function useAs(target: AnyNode): ValueUse {
+  if (target.type === 'Identifier') return { kind: 'variable', name: target.name };
+  const isField = target.type === 'MemberExpression' && !target.computed;
+  return isField && target.property.type === 'Identifier'
+    ? { kind: 'field', name: target.property.name, owner: null }
+    : { kind: 'element' };
+}
+
+/** @param call - The call of the probe, up to its first argument. */
+function textsAround(node: Node, parent: AnyNode, use: ValueUse, call: string): [string, string] {
+  if (use.kind === 'statement') {
+    const isInList = parent.type === 'BlockStatement' || parent.type === 'SwitchStatement';
+    return isInList ? [`;${call});`, ''] : [`{${call});`, '}'];
+  }
+  const isShorthand =
+    parent.type === 'ObjectExpression' &&
+    parent.properties.some((one) => one.type === 'Property' && one.shorthand && one.value === node);
+  const key = isShorthand && use.kind === 'field' ? `${use.name}:` : '';
+  return [` ${key}${call},(`, '))'];
+}
+
+function namedFunctionIn(ancestors: readonly AnyNode[]): NamedFunction | null {
+  for (let at = ancestors.length - 1; at >= 0; at--) {
+    const [node, parent] = [ancestors[at], ancestors[at - 1]];
+    if (node?.type === 'FunctionDeclaration' && node.id) return { id: node.id, node };
+    if (node?.type !== 'FunctionExpression' && node?.type !== 'ArrowFunctionExpression') continue;
+    const id =
+      parent?.type === 'VariableDeclarator' ? parent.id : parent && 'key' in parent && parent.key;
+    if (id && id.type === 'Identifier') return { id, node };
+  }
+  return null;
+}
+
+/** Inserts the texts so that they nest like their nodes. */
+function inserted(script: string, texts: readonly ProbeText[]): string {
+  const offset = ({ node, isBefore }: ProbeText): number => (isBefore ? node.start : node.end);
+  const rank = ({ node, isBefore }: ProbeText): number =>
+    isBefore ? 2 * script.length - node.end : script.length - node.start;
+  const sorted = texts.toSorted((a, b) => offset(a) - offset(b) || rank(a) - rank(b));
+  const parts = sorted.map((one, at) => {
+    const before = sorted[at - 1];
+    return script.slice(before === undefined ? 0 : offset(before), offset(one)) + one.text;
+  });
+  const last = sorted.at(-1);
+  return parts.join('') + script.slice(last === undefined ? 0 : offset(last));
+}

@@ -1,0 +1,64 @@
+/** The syntax tree of a bundle, with the places of its nodes in the student's files. */
+import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
+import { type Node, type Options, parse, type Statement } from 'acorn';
+import type { Bundle } from '../sandbox/bundle.ts';
+import { withoutGuard } from '../sandbox/insertions.ts';
+
+/** A place in a file of the submission. */
+export interface CodePlace {
+  /** Relative to the folder of the submission. */
+  readonly file: string;
+  /** From 1. */
+  readonly line: number;
+  /** From 0. */
+  readonly column: number;
+}
+
+export class ParsedBundle {
+  /** The bundled code without the loop guard. */
+  readonly script: string;
+  /** The top-level statements of all files, and those of the bundler, in the order in which they run. */
+  readonly statements: readonly Statement[];
+  readonly #map: TraceMap;
+
+  constructor({ code, insertions, sourceMap }: Bundle, options: Partial<Options> = {}) {
+    this.script = withoutGuard(code, insertions);
+    this.#map = new TraceMap(sourceMap);
+    // The script is `var $submission = (() => { ... })();`.
+    const { body } = parse(this.script, { ...options, ecmaVersion: 'latest', locations: true });
+    const declaration = body.find((node) => node.type === 'VariableDeclaration');
+    const call = declaration?.declarations[0]?.init;
+    const callee = call?.type === 'CallExpression' ? call.callee : null;
+    const wrapper = callee?.type === 'ParenthesizedExpression' ? callee.expression : callee;
+    if (wrapper?.type !== 'ArrowFunctionExpression' || wrapper.body.type !== 'BlockStatement') {
+      throw new Error('the bundle is not one function call');
+    }
+    this.statements = wrapper.body.body;
+  }
+
+  /** The place at which a node or token starts; `null` for code of the bundler or the contract. */
+  placeOf(node: Pick<Node, 'loc'>): CodePlace | null {
+    if (!node.loc) return null;
+    const { source: file, line, column } = originalPositionFor(this.#map, node.loc.start);
+    return file === null || /^(\.\.|contract)\//.test(file) ? null : { file, line, column };
+  }
+
+  /** The last line of a node in its file, as far as the source map knows it. */
+  lastLineOf({ loc }: Node): number | null {
+    if (!loc) return null;
+    return originalPositionFor(this.#map, { line: loc.end.line, column: loc.end.column - 1 }).line;
+  }
+
+  /** The name that the student wrote. The bundler renames a variable if two files use its name. */
+  nameOf(identifier: Node): string {
+    const { name = null } = identifier.loc
+      ? originalPositionFor(this.#map, identifier.loc.start)
+      : {};
+    return name ?? this.script.slice(identifier.start, identifier.end);
+  }
+}
+
+/** `log.ts:6` */
+export function placeText({ file, line }: CodePlace): string {
+  return `${file}:${line}`;
+}
