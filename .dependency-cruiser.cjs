@@ -62,6 +62,7 @@ const LAYERS = {
     'student-tests',
   ],
   handout: [
+    'run',
     'conformance',
     'sandbox',
     'process',

@@ -1,6 +1,5 @@
 /** `raft-lab lab`: plays the scenarios of a lab on a student's Raft. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { IS_PACKAGE } from '../handout/prebuilt.ts';
 import { TESTING_LAB } from '../student-tests/scenarios.ts';
 import { UsageError } from './command-line.ts';
 import { needsClone } from './common/clone-only.ts';
@@ -13,7 +12,7 @@ const NOT_2T = ['folder', 'watch', 'past', 'open', 'ui'];
 /** Opens labs in a browser, see `vitest-ui.ts`. */
 export type OpenLabs = typeof import('./lab/vitest-ui.ts').openLabs;
 
-/** @param openLabs - Absent in the package and the students' folder, which have no Vitest UI. */
+/** @param openLabs - Absent in the package, which has no Vitest UI. */
 export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
   program
     .command('lab')
@@ -67,10 +66,7 @@ Examples:
       }
       const { selectByName } = await import('./common/selection.ts');
       const { checkSubmission } = await import('./common/files.ts');
-      if (ui && openLabs === undefined) {
-        if (IS_PACKAGE) throw needsClone('--ui');
-        throw new UsageError("The students' folder has no --ui. Use --watch or --open.");
-      }
+      if (ui && openLabs === undefined) throw needsClone('--ui');
       const labs = selectByName(id, options.test);
       checkSubmission(options.folder);
       const { runLabs } = await import('./lab/run-labs.ts');

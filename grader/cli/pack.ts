@@ -1,23 +1,31 @@
-/** `raft-lab pack`: builds `dist/`, the content of the package. npm runs it, see `prepare.mjs`. */
-import { rm } from 'node:fs/promises';
+/** `raft-lab pack`: writes the file to hand in, and grades it. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { inKit, ROOT } from './places.ts';
+import { jobsOption, labOption } from './common/options.ts';
+import { inProject, usualRaft } from './places.ts';
 
 export function addPack(program: CommandUnknownOpts): void {
   program
-    .command('pack', { hidden: true })
-    .description('Build the content of the package, and search it for parts of the solution.')
-    .action(async () => {
-      const { writeFiles } = await import('../handout/files.ts');
-      const { leaksAmong } = await import('../handout/leaks.ts');
-      const { packageContent } = await import('../handout/package.ts');
-      // Standard output belongs to npm, which prints the name of the tarball there.
-      console.error('Building the package, and searching it for parts of the solution.');
-      await rm(inKit('dist'), { recursive: true, force: true });
-      const files = await packageContent();
-      const leaks = await leaksAmong(files, ROOT);
-      for (const { file, what } of leaks) console.error(`${file}: ${what}`);
-      if (leaks.length === 0) await writeFiles(inKit('dist'), files);
-      else process.exitCode = 1;
+    .command('pack')
+    .description('Write the file to hand in, and grade it.')
+    .argument('[folder]', 'folder that contains raft.ts', usualRaft())
+    .addOption(labOption())
+    // Not beside skeleton/: in a repository that is handed in whole, an old file there would be a second Raft.
+    .option('--out <file>', 'zip file to write', inProject('out/raft.zip'))
+    .addOption(jobsOption())
+    .addHelpText(
+      'after',
+      `
+The file has raft.ts and all files that it imports, also with --lab. Your tests are not in it.
+
+Examples:
+  npx raft-lab pack
+  npx raft-lab pack --lab 2A --out lab-2A.zip
+
+Exit code: 0 for all points, 1 for lost points. In both cases the file is written.`,
+    )
+    .action(async (folder, options) => {
+      const { packSubmission } = await import('./submission/pack-submission.ts');
+      const { earned, points } = await packSubmission(folder, options);
+      process.exitCode = earned === points ? 0 : 1;
     });
 }

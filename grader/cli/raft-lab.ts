@@ -1,11 +1,11 @@
 /** `raft-lab`: all commands, grouped by their users. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { addBench } from './bench.ts';
+import { addBuildPackage } from './build-package.ts';
 import { addCheck } from './check.ts';
 import { emptyProgram } from './command-line.ts';
 import { addDemo } from './demo.ts';
 import { addMutants } from './mutants.ts';
-import { addPack } from './pack.ts';
 import { addSite } from './site.ts';
 import { addSpec } from './spec.ts';
 import { addUserCommands } from './user-commands.ts';
@@ -24,6 +24,6 @@ export function raftLab(): CommandUnknownOpts {
   addBench(program);
   addDemo(program);
   addCheck(program);
-  addPack(program);
+  addBuildPackage(program);
   return program;
 }

@@ -10,6 +10,7 @@ import { addHint } from './hint.ts';
 import { addInit } from './init.ts';
 import { addKit } from './kit.ts';
 import { addLab, type OpenLabs } from './lab.ts';
+import { addPack } from './pack.ts';
 import { addPlay } from './play.ts';
 import { addReplay } from './replay.ts';
 import { addSearch } from './search.ts';
@@ -21,6 +22,7 @@ export function addUserCommands(program: CommandUnknownOpts, openLabs?: OpenLabs
   addLab(program, openLabs);
   addHint(program);
   addGrade(program);
+  addPack(program);
   addSearch(program);
   addPlay(program);
   addCluster(program);

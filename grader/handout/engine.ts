@@ -19,7 +19,7 @@ export const COMMAND = `${ENGINE}/raft-lab.mjs`;
 
 /** The content of {@link COMMAND}. The commands cannot report a missing package themselves, because they import it. */
 const STARTER = `#!/usr/bin/env node
-await import('./commands.mjs').catch((error) => {
+await import('./commands.mjs').then(({ main }) => main()).catch((error) => {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
   console.error(\`installation error: \${error.message}. Run npm ci, or install the kit again.\`);
   process.exitCode = 2;
@@ -43,7 +43,7 @@ export interface Bundles {
 }
 
 export interface EngineParts {
-  /** The source of the command `raft-lab`. */
+  /** The source of the command `raft-lab`. It exports the function `main`. */
   readonly command: string;
   /** The sources of the programs that the command starts. */
   readonly programs: readonly string[];

@@ -33,11 +33,12 @@ beforeAll(async () => {
   printed = await raftLab('kit', 'students', '--out', out, '--with', '2T');
   files = filesOf(out);
   // As npm ci would leave it.
-  for (const place of Object.keys(json('package-lock.json').packages)) {
-    if (/^node_modules\/(?!raft-lab$)/.test(place) && existsSync(join(KIT, place))) {
+  for (const [place, { dev }] of Object.entries(json('package-lock.json').packages)) {
+    if (!dev && /^node_modules\/(?!raft-lab$)/.test(place) && existsSync(join(KIT, place))) {
       cpSync(join(KIT, place), join(out, place), { recursive: true });
     }
   }
+  symlinkSync(join(KIT, 'node_modules/vitest'), join(out, 'node_modules/vitest'));
   mkdirSync(join(out, 'node_modules/.bin'));
   await execa({ cwd: out })`tar -xzf grader/engine/raft-lab.tgz -C node_modules`;
   renameSync(join(out, 'node_modules/package'), join(out, 'node_modules/raft-lab'));
@@ -105,6 +106,8 @@ describe("the students' folder", () => {
     const folders = [...new Set(files.map((file) => file.split('/').slice(0, -1).join('/')))];
     expect(folders.sort()).toEqual([
       '',
+      '.devcontainer',
+      '.vscode',
       'docs',
       'docs/images',
       'grader',
@@ -120,7 +123,7 @@ describe("the students' folder", () => {
       'skeleton/contract',
     ]);
     const bytes = files.reduce((sum, file) => sum + readFileSync(join(out, file)).length, 0);
-    expect(bytes).toBeLessThan(5_400_000);
+    expect(bytes).toBeLessThan(5_500_000);
   });
 
   it('has the same skeleton and handouts as the kit', () => {
@@ -134,7 +137,7 @@ describe("the students' folder", () => {
   });
 
   it('has no source of scenarios, except for lab 2T', () => {
-    const sources = files.filter((file) => /^labs\/.*\.ts$/.test(file));
+    const sources = files.filter((file) => /^labs\/.*(?<!\/lab\.test)\.ts$/.test(file));
     expect(sources).toEqual([
       'labs/2T/scenarios.ts',
       'labs/clusters.ts',
@@ -145,18 +148,17 @@ describe("the students' folder", () => {
     ]);
   });
 
-  it('installs the same packages as the kit, and no others', () => {
+  it('installs the same packages as the kit, and few without the development packages', () => {
     const kit: Json = JSON.parse(readFileSync(join(KIT, 'package-lock.json'), 'utf8'));
     const { '': root, ...packages } = json('package-lock.json').packages;
     const { dependencies } = json('package.json');
     expect(root).toMatchObject({ dependencies });
     const installed = Object.entries(packages).filter(([place]) => !place.endsWith('/raft-lab'));
     for (const [place, entry] of installed) {
-      const { dev: _, ...kept } = kit.packages[place] ?? {};
-      expect(entry).toEqual(kept);
+      expect(entry).toEqual({ ...kit.packages[place], dev: entry.dev });
     }
     const systems = /@(esbuild|typescript)\/.*-/;
-    const names = Object.keys(packages).filter((place) => !systems.test(place));
+    const names = Object.keys(packages).filter((at) => !systems.test(at) && !packages[at]?.dev);
     expect(names).toEqual([
       'node_modules/@typescript/native',
       'node_modules/esbuild',
@@ -172,6 +174,7 @@ describe("the students' folder", () => {
       'lab',
       'hint',
       'grade',
+      'pack',
       'search',
       'play',
       'cluster',

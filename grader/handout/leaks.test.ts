@@ -44,6 +44,10 @@ beforeAll(async () => {
   plant(`grader/engine/${SPEC_FILE}`, gzipSync(JSON.stringify(spec)));
   plant('grader/engine/with-text.json.gz', gzipSync(JSON.stringify({ ...spec, modules })));
   plant('prebuilt/students.zip', zipped(new Map([['log.ts', kitText('reference/log.ts')]])));
+  plant('skeleton/log.test.ts', kitText('reference/log.test.ts'));
+  plant('grader/run/some.test.ts', 'export {};');
+  plant('skeleton/mine.test.ts', 'export {};');
+  plant('.vscode/settings.json', '// Mine.\n{}');
   plant('reference/notes.md', 'Nothing in it.');
   plant('skeleton/quorum.ts', kitText('skeleton/quorum.ts'));
   plant('skeleton/effects.ts', kitText('skeleton/effects.ts'));
@@ -131,6 +135,11 @@ describe('these are leaks:', () => {
     expect(foundIn('labs/2T/scenarios.ts')).toEqual(['an import of the reference']);
   });
 
+  it('a test of the kit', () => {
+    expect(foundIn('skeleton/log.test.ts')).toContain('a copy of reference/log.test.ts');
+    expect(foundIn('grader/run/some.test.ts')).toEqual(['a file that no student gets']);
+  });
+
   it('the name of a secret folder', () => {
     expect(foundIn('reference/notes.md')).toEqual(['a file that no student gets']);
   });
@@ -141,6 +150,11 @@ describe('these are no leaks:', () => {
     expect(kitText('reference/effects.ts')).toContain('export function send(');
     expect(foundIn('skeleton/effects.ts')).toEqual([]);
     expect(foundIn('skeleton/quorum.ts')).toEqual([]);
+  });
+
+  it("a student's own test, and settings with comments", () => {
+    expect(foundIn('skeleton/mine.test.ts')).toEqual([]);
+    expect(foundIn('.vscode/settings.json')).toEqual([]);
   });
 
   it('fewer than six lines', () => {

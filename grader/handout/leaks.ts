@@ -15,7 +15,8 @@ export interface Leak {
 /** The Rafts of lab 2T: the only file that may contain the reference, minified and without names. */
 const SUBJECTS = 'labs/2T/panel.json';
 const SECRETS = SECRET_FOLDERS.join('|');
-const SECRET_PATH = new RegExp(`(^|/)(\\.git|${SECRETS})/|\\.(map|test\\.ts)$`);
+/** Secret folders, source maps, and the place of the kit's own tests. Students have tests, too. */
+const SECRET_PATH = new RegExp(`(^|/)(\\.git|${SECRETS})/|\\.map$|(^|/)grader/.*\\.test\\.ts$`);
 /** The minimum length of a JSON string that is searched for code. */
 const CODE_LENGTH = 200;
 /** The minimum number of consecutive matching lines that count as a leak. Fewer could match by chance. */
@@ -91,14 +92,16 @@ async function secretsOf(kit: string): Promise<Secrets> {
   const runs = new Map<string, string>();
   for (const folder of SECRET_FOLDERS) {
     for (const name of await filesOf(join(kit, folder))) {
-      // Tests set up states and clusters as the engine does. They contain no Raft.
-      if (name.includes('.test')) continue;
       const text = await readFile(join(kit, folder, name), 'utf8');
       files.set(text, `${folder}/${name}`);
+      // Tests set up states and clusters as the engine does. So only a whole copy of one is a leak.
+      if (name.includes('.test')) continue;
       for (const run of await runsIn(text)) runs.set(run, `${folder}/${name}`);
     }
   }
   for (const name of await filesOf(join(kit, 'skeleton'))) {
+    // The example test must give nothing away.
+    if (name.includes('.test')) continue;
     const text = await readFile(join(kit, 'skeleton', name), 'utf8');
     files.delete(text);
     for (const run of await runsIn(text)) runs.delete(run);
@@ -109,11 +112,20 @@ async function secretsOf(kit: string): Promise<Secrets> {
 /** Names each secret file that shares code with a file. */
 async function sourcesOf(file: string, text: string, secrets: Secrets): Promise<readonly string[]> {
   const texts = [text];
-  if (file.endsWith('.json')) texts.push(...longTexts(JSON.parse(text)));
+  if (file.endsWith('.json')) texts.push(...longTexts(jsonIn(text)));
   if (file.endsWith('.html')) texts.push(visibleText(text));
   const runs = (await Promise.all(texts.map(runsIn))).flat();
   const sources = runs.map((run) => secrets.runs.get(run)).filter((one) => one !== undefined);
   return [...new Set(sources)].map((source) => `code of ${source}`);
+}
+
+/** Returns `null` for a file with comments, such as the settings of an editor. Its lines are still searched. */
+function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
 }
 
 /** Hashes sequences of lines and of syntax nodes. Matching by line also finds code fragments and code in prose. */

@@ -36,26 +36,38 @@ export interface FolderPackage {
   readonly packages: readonly string[];
   /** The commands that also get an npm script. */
   readonly scripts: readonly string[];
+  /** Development packages, which no command needs, and the npm scripts that use them. */
+  readonly tools?: {
+    readonly packages: readonly string[];
+    readonly scripts: Readonly<Record<string, string>>;
+  };
 }
 
 /** Returns package.json, the lock file, the package of the command, and Git's rule for line ends. */
-export async function packageFiles({ name, packages, scripts }: FolderPackage): Promise<FileMap> {
+export async function packageFiles(folder: FolderPackage): Promise<FileMap> {
+  const { name, packages, scripts, tools } = folder;
   const kit: PackageFile = JSON.parse(await kitText('package.json'));
   const lock: LockFile = JSON.parse(await kitText('package-lock.json'));
   const { archive, locked } = await launcher();
   const all = { ...kit.dependencies, ...kit.devDependencies };
   const { version, license, engines } = kit;
-  const dependencies = {
-    ...Object.fromEntries(packages.toSorted().map((one) => [one, all[one] ?? ''])),
-    'raft-lab': `file:${LAUNCHER}`,
+  const versionsOf = (names: readonly string[]): Record<string, string> =>
+    Object.fromEntries(names.toSorted().map((one) => [one, all[one] ?? '']));
+  const dependencies = { ...versionsOf(packages), 'raft-lab': `file:${LAUNCHER}` };
+  const development = tools && { devDependencies: versionsOf(tools.packages) };
+  const root = { name, version, license, dependencies, ...development, engines };
+  const commands = {
+    ...tools?.scripts,
+    ...Object.fromEntries(scripts.map((one) => [one, `node ${COMMAND} ${one}`])),
   };
-  const root = { name, version, license, dependencies, engines };
-  const commands = Object.fromEntries(scripts.map((one) => [one, `node ${COMMAND} ${one}`]));
-  const entries = {
-    '': root,
-    ...Object.fromEntries(lockedPackages(lock, packages)),
-    'node_modules/raft-lab': locked,
-  };
+  const places = new Map<string, object>([
+    // These are development packages in the kit, too.
+    ...lockedPackages(lock, tools?.packages ?? []),
+    ...lockedPackages(lock, packages).map(([place, { dev: _, ...kept }]) => [place, kept] as const),
+    ['node_modules/raft-lab', locked],
+  ]);
+  const sorted = [...places].sort(([a], [b]) => a.localeCompare(b, 'en'));
+  const entries = { '': root, ...Object.fromEntries(sorted) };
   const { lockfileVersion } = lock;
   return new Map<string, string | Uint8Array>([
     ['package.json', jsonText({ ...root, private: true, type: 'module', scripts: commands })],
@@ -75,13 +87,12 @@ function lockedPackages(lock: LockFile, names: readonly string[]): [string, Lock
   for (let place = waiting.pop(); place !== undefined; place = waiting.pop()) {
     const entry = lock.packages[place];
     if (entry === undefined || found.has(place)) continue;
-    const { dev: _, ...kept } = entry;
-    found.set(place, kept);
+    found.set(place, entry);
     for (const name of Object.keys({ ...entry.dependencies, ...entry.optionalDependencies })) {
       waiting.push(placeOf(lock, place, name));
     }
   }
-  return [...found].sort(([a], [b]) => (a < b ? -1 : 1));
+  return [...found];
 }
 
 /** Resolves a package as Node.js does: first in the `node_modules` of `from`, then in those of its parents. */

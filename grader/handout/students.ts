@@ -10,6 +10,7 @@ import { type FileMap, jsonText, unzipped, writeFiles } from './files.ts';
 import { KIT, kitFiles, kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
+import { OWN_TOOL_FILES, TOOL_PACKAGES, TOOL_SCRIPTS, toolFiles } from './tools.ts';
 import { scenarioTypes } from './types.ts';
 
 /** The handouts, and the pages and schemas that they and the help refer to. */
@@ -54,7 +55,7 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
   const files = IS_PACKAGE ? unzipped(await readPrebuilt('students')) : await studentFiles(options);
   const isUpdate = existsSync(join(out, 'skeleton/raft.ts'));
   const isKept = (path: string): boolean =>
-    path === OWN_SCENARIOS
+    path === OWN_SCENARIOS || OWN_TOOL_FILES.includes(path)
       ? existsSync(join(out, path))
       : isUpdate && /^skeleton\/(?!contract\/)/.test(path);
   await rm(join(out, ENGINE), { recursive: true, force: true });
@@ -64,16 +65,18 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
 /** Makes the files of the students' folder from the sources. */
 export async function studentFiles({ lab2T }: HandoutOptions): Promise<FileMap> {
   const scripts = ['lab', 'grade', 'replay', ...(lab2T ? ['test-lab'] : [])];
-  // TypeScript is for the student: `npx tsc --noEmit`, and the same version in every editor.
+  // TypeScript finds the type errors that `lab` shows, and gives every editor the same version.
   const packages = ['esbuild', '@typescript/native'];
+  const tools = { packages: TOOL_PACKAGES, scripts: TOOL_SCRIPTS };
   return new Map([
     ...(await kitSkeleton()),
+    ...(await toolFiles()),
     ...(await kitFiles(STUDENT_PAGES)),
     ...(await engineFiles({
       command: 'grader/cli/entries/student-kit.ts',
       programs: ALL_PROGRAMS,
     })),
-    ...(await packageFiles({ name: 'raft-labs', packages, scripts })),
+    ...(await packageFiles({ name: 'raft-labs', packages, scripts, tools })),
     ['README.md', await studentGuide({ lab2T })],
     ['.gitignore', 'node_modules/\nout/\n*.jsonl\npnpm-lock.yaml\n!raft-lab.tgz\n'],
     // Without this file, pnpm warns or stops. esbuild works without its installation script.
@@ -97,7 +100,7 @@ async function tsconfig(): Promise<string> {
   const { compilerOptions }: { readonly compilerOptions: object } = JSON.parse(
     await kitText('tsconfig.json'),
   );
-  const include = ['skeleton', 'labs'];
+  const include = ['skeleton', 'labs', `${ENGINE}/globals.d.ts`];
   return jsonText({ compilerOptions: { ...compilerOptions, lib: BUILT_INS, types: [] }, include });
 }
 

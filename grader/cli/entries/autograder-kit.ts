@@ -39,4 +39,5 @@ addReplay(program);
 addExplain(program);
 addConvert(program);
 addDoctor(program);
-await run(program);
+
+export const main = (): Promise<void> => run(program);

@@ -7,4 +7,5 @@ import { addUserCommands } from '../user-commands.ts';
 const program = emptyProgram();
 addUserCommands(program);
 addCloneOnly(program, ['site', 'spec', 'mutants', 'bench', 'demo', 'check']);
-await run(program);
+
+export const main = (): Promise<void> => run(program);

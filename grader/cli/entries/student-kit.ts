@@ -1,4 +1,4 @@
-/** `raft-lab` in the students' folder. */
+/** `raft-lab` in the students' folder, and the functions that its tests import. */
 import { addCluster } from '../cluster.ts';
 import { emptyProgram, run } from '../command-line.ts';
 import { addConvert } from '../convert.ts';
@@ -6,16 +6,19 @@ import { addDoctor } from '../doctor.ts';
 import { addExplain } from '../explain.ts';
 import { addGrade } from '../grade.ts';
 import { addHint } from '../hint.ts';
+import { openLabs, runVitest } from '../lab/vitest-ui.ts';
 import { addLab } from '../lab.ts';
+import { addPack } from '../pack.ts';
 import { addPlay } from '../play.ts';
 import { addReplay } from '../replay.ts';
 import { addSearch } from '../search.ts';
 import { addTorture } from '../torture.ts';
 
 const program = emptyProgram();
-addLab(program);
+addLab(program, openLabs);
 addHint(program);
 addGrade(program);
+addPack(program);
 addSearch(program);
 addPlay(program);
 addCluster(program);
@@ -24,4 +27,15 @@ addReplay(program);
 addExplain(program);
 addConvert(program);
 addDoctor(program);
-await run(program);
+program
+  .command('vitest', { hidden: true })
+  .argument('[arguments...]')
+  .allowUnknownOption()
+  .passThroughOptions()
+  .action((args) => {
+    process.exitCode = runVitest(args);
+  });
+
+export const main = (): Promise<void> => run(program);
+export { fixBuiltIns } from '../../sandbox/built-ins.ts';
+export { scenarioTest } from '../lab/vitest-scenarios.ts';

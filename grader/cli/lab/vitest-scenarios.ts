@@ -1,0 +1,74 @@
+/** Plays scenarios as tests of vitest, in the kit and in the students' folder. */
+import { setImmediate } from 'node:timers/promises';
+import { labs } from '../../../labs/index.ts';
+import { explained } from '../../conformance/explained.ts';
+import { brokenRule } from '../../conformance/unspecified.ts';
+import { newestLab } from '../../explore/newest-lab.ts';
+import {
+  describeFailure,
+  type LoadedSubmission,
+  loadSubmission,
+  playScenario,
+} from '../../grade/local/in-process.ts';
+import { quietly } from '../../grade/worker/console.ts';
+import { failuresOf } from '../../report/failures.ts';
+import { briefly, failureReport } from '../../report/terminal.ts';
+import type { Lab } from '../../run/lab.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import { usualRaft } from '../places.ts';
+
+/** Plays a scenario. Returns the report of its failure, or `null` if it passes. */
+export function reportOf(
+  lab: Lab,
+  scenario: Scenario,
+  submission: LoadedSubmission,
+): string | null {
+  const grade = playScenario(lab, scenario, submission);
+  if (grade.failure === null) return null;
+  const [failure] = failuresOf([grade]);
+  if (failure === undefined) return briefly(grade);
+  const { shorter, whole, details } = describeFailure(failure, lab, submission);
+  const broken = brokenRule(scenario, failure.result);
+  const specification = explained(submission.specification(), shorter ?? whole, {
+    broken,
+    labs: [lab],
+  });
+  return failureReport({ ...details, specification }, (_, text) => text).join('\n');
+}
+
+/** The body of a test. It gets the id of a scenario, and vitest's function `skip`. */
+export type ScenarioTest = (id: string, skip: (note: string) => void) => Promise<void>;
+
+/**
+ * Returns the body of the tests of a lab in the students' folder, see `handout/tools.ts`. It skips a lab that the
+ * student has not started, unless `lab --ui` has asked for it.
+ */
+export function scenarioTest(labId: string): ScenarioTest {
+  const asked = process.env['RAFT_LAB_SUBMISSION'];
+  const folder = asked ?? usualRaft();
+  const lab = labs.find(({ id }) => id === labId);
+  let loading: Promise<LoadedSubmission> | undefined;
+  return async (id, skip) => {
+    const scenario = lab?.scenarios.find((one) => one.id === id);
+    if (lab === undefined || scenario === undefined) throw failure(`There is no scenario ${id}.`);
+    loading ??= loadSubmission(folder).catch((error: unknown) => {
+      if (!(error instanceof SubmissionError)) throw error;
+      throw failure(`${folder} cannot be loaded. ${error.message}`);
+    });
+    const submission = await loading;
+    const newest = quietly(() => newestLab(labs, submission));
+    if (asked === undefined && labs.indexOf(lab) > labs.indexOf(newest)) {
+      return skip(`You have not started lab ${lab.id}. To play it: npx raft-lab lab ${lab.id}`);
+    }
+    // Lets vitest report the previous test.
+    await setImmediate();
+    const report = reportOf(lab, scenario, submission);
+    if (report !== null) throw failure(report);
+  };
+}
+
+/** An error without the frames of the minified grader. Vitest prints equal errors once. */
+function failure(text: string): Error {
+  return Object.assign(new Error(text), { stack: `Error: ${text.split('\n')[0]}` });
+}

@@ -1,0 +1,84 @@
+/** Packs a Raft into a zip file, and grades that file as an instructor does. */
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { filesInFolder } from '../../class/intake/handed-in.ts';
+import { importedFiles } from '../../class/intake/imported-files.ts';
+import { withOpen } from '../../class/intake/open-submission.ts';
+import { buildPrograms } from '../../grade/build.ts';
+import { kitLine, thisKit } from '../../grade/kit.ts';
+import { type FileMap, zipped } from '../../handout/files.ts';
+import { shellWord } from '../../report/replay-hint.ts';
+import { plainly, totals } from '../../report/terminal.ts';
+import { counted } from '../../report/words.ts';
+import type { Grade } from '../../run/points.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import { bundle } from '../../sandbox/bundle.ts';
+import { contractNotes } from '../../sandbox/contract.ts';
+import { DEFAULT_LEVEL } from '../../sandbox/level.ts';
+import { refuseOn, UsageError } from '../command-line.ts';
+import { checkOutput, checkSubmission } from '../common/files.ts';
+import { ProgressLine } from '../common/progress-line.ts';
+import { selectLabs } from '../common/selection.ts';
+import { paint, print } from '../common/terminal.ts';
+import { gradeFolder } from '../library.ts';
+
+/** The options of `raft-lab pack`. */
+export interface PackOptions {
+  readonly out: string;
+  readonly lab?: readonly string[];
+  readonly jobs?: number;
+}
+
+export async function packSubmission(folder: string, options: PackOptions): Promise<Grade> {
+  const { out } = options;
+  selectLabs(options);
+  checkSubmission(folder);
+  if (!/\.zip$/i.test(out)) throw new UsageError(`--out ${out}: the name must end in .zip.`);
+  const refuse = refuseOn(SubmissionError, `Nothing was packed. ${folder} cannot be loaded`);
+  const code = await raftIn(folder).catch(refuse);
+  const archive = Buffer.from(zipped(code));
+  const files = async () => [{ path: 'raft.zip', size: archive.length, read: async () => archive }];
+  const programs = await buildPrograms();
+  const opening = { programs, sandbox: DEFAULT_LEVEL, skeleton: new Set<string>() };
+  return withOpen({ files }, opening, async ({ path, problem }) => {
+    if (problem !== null) refuse(problem);
+    // A Raft that cannot be loaded earns nothing, so it must not replace an earlier file.
+    await bundle(path).catch(refuse);
+    await mkdir(dirname(out), { recursive: true });
+    checkOutput(out);
+    await writeFile(out, archive);
+    print([`Wrote ${counted(code.size, 'file')} to ${out}. Grading it now.`]);
+    print((await contractNotes(path)).map((note) => paint('yellow', plainly(`Note: ${note}`))));
+    const grade = await gradeWithProgress(path, options);
+    const lost = grade.labs.find(({ earned, points }) => earned < points);
+    const why = `To see the failures: npx raft-lab grade ${shellWord(folder)} --lab ${lost?.id}`;
+    print([
+      ...totals(grade, paint),
+      ...(lost === undefined ? [] : [why]),
+      `Hand in ${out}. Your instructor may grade it with other seeds.`,
+      kitLine(await thisKit()),
+    ]);
+    return grade;
+  });
+}
+
+/** Returns `raft.ts` and the files that it imports. */
+async function raftIn(folder: string): Promise<FileMap> {
+  const files = await filesInFolder(folder);
+  const main = files.find(({ path }) => path.toLowerCase() === 'raft.ts');
+  if (main === undefined) throw new SubmissionError('raft.ts is not a file.');
+  return importedFiles(main, 'raft.ts', files);
+}
+
+async function gradeWithProgress(path: string, { lab = [], jobs }: PackOptions): Promise<Grade> {
+  const progress = new ProgressLine();
+  try {
+    return await gradeFolder(path, {
+      labs: lab,
+      ...(jobs === undefined ? {} : { jobs }),
+      onScenario: ({ id }) => progress.show(`Graded ${id}.`),
+    });
+  } finally {
+    progress.clear();
+  }
+}
