@@ -23,7 +23,9 @@ export const STUDENT_PAGES: readonly string[] = [
   'grader/report/results.schema.json',
   'grader/trace/trace.schema.json',
   ...labs.map(({ id }) => `labs/${id}/README.md`),
-  ...labs.map(({ id }) => `docs/images/${id}.png`).filter((path) => existsSync(join(KIT, path))),
+  ...labs
+    .flatMap(({ id }) => [`docs/images/${id}.png`, `docs/images/${id}.svg`])
+    .filter((path) => existsSync(join(KIT, path))),
 ];
 /** Files for the scenarios of lab 2T. */
 const COPIED_FOR_2T = [

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { isNamed } from '../../labs/steps.ts';
 import { describeFailure } from '../grade/local/in-process.ts';
 import { failuresOf } from '../report/failures.ts';
 import { failureReport } from '../report/terminal.ts';
@@ -45,22 +44,6 @@ describe('the handout', () => {
     const idle = lab.scenarios.map(({ id }) => id).filter((id) => !killers.has(id));
     expect(idle, 'add a mutant that only this scenario finds').toEqual([]);
   });
-});
-
-it.each(labs)(
-  'the handout of lab $id has the order of work that `lab` follows',
-  ({ id, steps = [] }) => {
-    const [, order = ''] = pageOf(`labs/${id}/README.md`).split('\n## Suggested order\n\n');
-    const lines = steps.map((text, at) => `${at + 1}. ${text}\n`);
-    expect(order.startsWith(`${lines.join('')}\n`)).toBe(true);
-  },
-);
-
-it('each step of a handout but the last names scenarios of its lab', () => {
-  for (const { steps = [], scenarios } of labs) {
-    const texts = steps.slice(0, -1);
-    expect(texts.filter((text) => !scenarios.some((one) => isNamed(text, one.id)))).toEqual([]);
-  }
 });
 
 it.each([

@@ -16,7 +16,7 @@ export interface Lab {
   readonly title: string;
   /** The features that a Raft of this lab must have; none by default. Searches take only the steps of these. */
   readonly features?: readonly Feature[];
-  /** The steps that the handout suggests. The last one names no scenarios, and covers all remaining ones. */
+  /** The steps of the handout. Each names its scenarios; one that no step names belongs to the last step. */
   readonly steps?: readonly string[];
   /** The properties that must hold in this lab. Durability, for example, is not required before lab 2C. */
   readonly properties: readonly Property[];
