@@ -244,8 +244,8 @@ describe("in the students' folder", () => {
 
       41 scenarios need \`restart\` (lab 2A), which is not written yet.
 
-      Next step, 1 of 6 in labs/2A/README.md:
-        2A.6: there is only one server. Write \`restart\`, \`electionTimeout\` and \`heartbeatTimeout\`.
+      Next step, 1 of 8 in labs/2A/README.md:
+        2A.6: one server elects itself. Write \`restart\`, \`electionTimeout\` and \`heartbeatTimeout\`.
         To read about 2A.6: npx raft-lab hint 2A.6
 
       0 of 41 scenarios passed. This is worth 0 of 100 points.
@@ -265,10 +265,15 @@ describe("in the students' folder", () => {
       to fix this.
 
       A run counts only if this happens: some server becomes leader.
-      2A.6 belongs to step 1 of 6 in labs/2A/README.md. 2A.6: there is only one server. Write \`restart\`,
+
+      2A.6 belongs to step 1 of 8 in labs/2A/README.md. 2A.6: one server elects itself. Write \`restart\`,
       \`electionTimeout\` and \`heartbeatTimeout\`.
+
       2A.6 tests liveness, and is worth 2 of 100 points.
+
       To run it: npx raft-lab lab 2A --test 2A.6
+
+      Where to look: npx raft-lab hint 2A.6 --stage 2
       "
     `);
     expect(code).toBe(0);

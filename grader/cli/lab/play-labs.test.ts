@@ -81,8 +81,8 @@ describe('a lab', () => {
         See it in your browser: out/2B.14.html
         1 more scenario fails with up-to-date-votes: 2B.28.
 
-      Next step, 2 of 5 in labs/2B/README.md:
-        2B.10 to 2B.26: your server is a follower.
+      Next step, 4 of 10 in labs/2B/README.md:
+        2B.14 and 2B.28 to 2B.30: your server votes only for logs that are up to date.
         To read about 2B.14: npx raft-lab hint 2B.14
 
       3 of 5 scenarios passed. This is worth 6 of 10 points.
