@@ -20,7 +20,7 @@ if (project !== clone) {
     const inClone = ['--global=false', '--location=project', '--prefix', clone];
     node([env['npm_execpath'] ?? '', 'ci', '--ignore-scripts', ...inClone]);
   }
-  node(['grader/cli/raft-lab.mjs', 'build-package']);
+  node(['grader/cli/raft-lab.mjs', 'dist']);
   repairGlobalFolder();
 }
 

@@ -1,10 +1,10 @@
 /** `raft-lab`: all commands, grouped by their users. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { addBench } from './bench.ts';
-import { addBuildPackage } from './build-package.ts';
 import { addCheck } from './check.ts';
 import { emptyProgram } from './command-line.ts';
 import { addDemo } from './demo.ts';
+import { addDist } from './dist.ts';
 import { addMutants } from './mutants.ts';
 import { addSite } from './site.ts';
 import { addSpec } from './spec.ts';
@@ -24,6 +24,6 @@ export function raftLab(): CommandUnknownOpts {
   addBench(program);
   addDemo(program);
   addCheck(program);
-  addBuildPackage(program);
+  addDist(program);
   return program;
 }

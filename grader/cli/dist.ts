@@ -1,11 +1,11 @@
-/** `raft-lab build-package`: builds `dist/`, the content of the package. npm runs it, see `prepare.mjs`. */
+/** `raft-lab dist`: builds `dist/`, the content of the package. npm runs it, see `prepare.mjs`. */
 import { rm } from 'node:fs/promises';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { inKit, ROOT } from './places.ts';
 
-export function addBuildPackage(program: CommandUnknownOpts): void {
+export function addDist(program: CommandUnknownOpts): void {
   program
-    .command('build-package', { hidden: true })
+    .command('dist', { hidden: true })
     .description('Build the content of the package, and search it for parts of the solution.')
     .action(async () => {
       const { writeFiles } = await import('../handout/files.ts');
