@@ -20,6 +20,10 @@ export function addBench(program: CommandUnknownOpts): void {
     )
     .option('--shrink', 'measure the shortening of failed runs instead, on all mutants')
     .option('--viewer', 'instead, measure the speed of the pictures in Chromium')
+    .option(
+      '--watch',
+      'instead, measure lab --watch: the time to a verdict, and the use of all cores',
+    )
     .option('--etcd', 'instead, compare the write throughput of real servers with that of etcd')
     .addOption(
       new Option(
@@ -37,12 +41,15 @@ Examples:
   npx raft-lab bench --checker MCElected
   npx raft-lab bench --search 600`,
     )
-    .action(async ({ checker, shrink, search, etcd, viewer }) => {
+    .action(async ({ checker, shrink, search, etcd, viewer, watch }) => {
       if (etcd) {
         await measureWrites();
       } else if (viewer) {
         const { measureViewer } = await import('./bench/viewer.ts');
         for await (const line of measureViewer()) print([line]);
+      } else if (watch) {
+        const { measureWatch } = await import('./bench/watch.ts');
+        for await (const line of measureWatch()) print([line]);
       } else if (shrink) {
         const { measureShrinking } = await import('./bench/shrink.ts');
         for await (const line of measureShrinking()) print([line]);

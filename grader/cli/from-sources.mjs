@@ -27,7 +27,11 @@ const STAMP = join(CACHE, 'stamp.json');
 /** The number of builds to keep. A command that runs for hours may still load code from an old build. */
 const BUILDS_KEPT = 5;
 /** The programs for submissions. Each is one file, because a sandboxed process can read only its own. */
-const PROGRAMS = ['grader/cli/entries/worker.ts', 'grader/cli/entries/reader.ts'];
+const PROGRAMS = [
+  'grader/cli/entries/worker.ts',
+  'grader/cli/entries/reader.ts',
+  'grader/cli/entries/lab-worker.ts',
+];
 
 process.setSourceMapsEnabled(true);
 const built = current() ?? (await build().catch(cannotBuild));

@@ -6,7 +6,7 @@ import { needsClone } from './common/clone-only.ts';
 import { jobsOption } from './common/options.ts';
 import { inProject, usualRaft } from './places.ts';
 
-const ONLY_2T = ['file', 'subjects', 'raft', 'jobs'];
+const ONLY_2T = ['file', 'subjects', 'raft'];
 const NOT_2T = ['folder', 'watch', 'past', 'open', 'ui'];
 
 /** Opens labs in a browser, see `vitest-ui.ts`. */
@@ -18,7 +18,7 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .command('lab')
     .description('Play the scenarios of a lab on your Raft.')
     .argument('[lab]', 'such as 2A (default: all except 2T)')
-    .option('--watch', 'play again after each change')
+    .option('--watch', 'play again after each save, on a screen with keys')
     .option('--test <text>', 'only scenarios with this text in id, name or title, such as 2A.3')
     .option('--past <rule...>', 'do not judge these rules, to see what else fails')
     .option('--folder <folder>', 'folder that contains raft.ts', usualRaft())
@@ -26,11 +26,11 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .addOption(
       new Option('--ui', 'show the scenarios in Vitest UI').hideHelp(openLabs === undefined),
     )
+    .addOption(jobsOption())
     .optionsGroup('Lab 2T, which runs your own scenarios on right and wrong Rafts:')
     .option('--file <file>', 'file with your scenarios', inProject('labs/2T/scenarios.ts'))
     .option('--subjects <file>', 'file with other Rafts')
     .option('--raft <id...>', 'test only these Rafts, and show the steps of each failed run')
-    .addOption(jobsOption())
     .addHelpText(
       'after',
       `
@@ -70,7 +70,9 @@ Examples:
       const labs = selectByName(id, options.test);
       checkSubmission(options.folder);
       const { runLabs } = await import('./lab/run-labs.ts');
-      const passed = ui ? await openLabs?.(labs, options.folder) : await runLabs(labs, options);
+      const passed = ui
+        ? await openLabs?.(labs, options.folder)
+        : await runLabs(labs, { ...options, jobs });
       process.exitCode = passed ? 0 : 1;
     });
 }

@@ -29,9 +29,10 @@ await import('./commands.mjs').then(({ main }) => main()).catch((error) => {
 const READER = 'grader/cli/entries/reader.ts';
 /** The programs that every grading starts. */
 export const GRADING_PROGRAMS = ['grader/cli/entries/worker.ts', READER] as const;
-/** The same, and the programs of real servers and of lab 2T. */
+/** The same, and the programs of `lab`, of real servers and of lab 2T. */
 export const ALL_PROGRAMS = [
   ...GRADING_PROGRAMS,
+  'grader/cli/entries/lab-worker.ts',
   'grader/cli/entries/server.ts',
   'grader/student-tests/worker.ts',
 ] as const;

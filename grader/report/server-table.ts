@@ -13,6 +13,7 @@ import { wrap } from './story.ts';
 import { timersAfter } from './timers.ts';
 import { spanText } from './words.ts';
 
+export const SERVERS_HEADING = 'The servers at the end of this run:';
 const HEADINGS = ['server', 'role', 'term', 'vote', 'commitIndex', 'timers', 'log'];
 const TERMS_SHOWN = 6;
 
@@ -36,7 +37,7 @@ export function serverTable(events: readonly TraceEvent[]): string[] {
       : [],
   );
   const lines = [...aligned([HEADINGS, ...rows]), ...leaders];
-  return ['The servers at the end of this run:', ...lines.map((line) => `  ${line}`)];
+  return [SERVERS_HEADING, ...lines.map((line) => `  ${line}`)];
 }
 
 interface FinalServer {

@@ -9,33 +9,48 @@ import { compiledOnce } from '../../conformance/spec-query.ts';
 import { readableSpec } from '../../conformance/spec-source.ts';
 import { scheduleText } from '../../explore/file.ts';
 import { scheduleWith } from '../../explore/schedules.test-helper.ts';
+import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { flightIn } from '../../viewer/pictures.test-helper.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { printed } from '../run.test-helper.ts';
-import { playEarlierLabs } from './earlier-labs.ts';
-import { type LabRun, playLabs } from './play-labs.ts';
+import { PlainPrinter } from './play-labs.ts';
+import { playerOf } from './players.ts';
+import { brokenLabLines, intactLabLines, type LabChoice, type LabResults } from './results.ts';
+import { LabRound } from './round.ts';
 
 const specification = compiledOnce(await readableSpec());
 
 vi.mock('open', () => ({ default: vi.fn(async () => {}) }));
 
+interface TestRun extends Omit<LabChoice, 'folder'> {
+  readonly submission: LoadedSubmission;
+  readonly open?: true;
+}
+
 /** A run of a whole lab on the reference, a mutant, or a variant. */
-async function runOf(lab: string, raft: string, change: Partial<LabRun> = {}): Promise<LabRun> {
+async function runOf(lab: string, raft: string, change: Partial<TestRun> = {}): Promise<TestRun> {
   return {
     labs: selectByName(lab),
+    earlier: [],
     submission: { folder: 'skeleton', subject: await subjectWith(raft), specification },
     isWhole: true,
     past: [],
-    signal: new AbortController().signal,
     ...change,
   };
 }
 
+function roundOf({ submission, ...choice }: TestRun, before?: LabResults): LabRound {
+  const { signal } = new AbortController();
+  const players = { open: async () => playerOf(submission, signal) };
+  return new LabRound({ ...choice, folder: submission.folder }, { players, signal, before });
+}
+
 /** The output, with a line end at both ends. */
-async function outputOf(run: LabRun): Promise<string> {
-  const { text } = await printed(async () => ((await playLabs(run)) ? 0 : 1));
+async function outputOf(run: TestRun): Promise<string> {
+  const printer = new PlainPrinter(run.open ?? false);
+  const { text } = await printed(async () => ((await printer.play(roundOf(run))) ? 0 : 1));
   return `\n${text}`;
 }
 
@@ -52,6 +67,9 @@ describe('a lab', () => {
         (§5.4.1, Figure 2 "RequestVote RPC, receiver 2"; up-to-date-votes)
         Verdict: wrong: s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1
         (index 3, term 1).
+        Step #5 made its RequestVoteResponse at election.ts:101.
+        Its field \`voteGranted\` comes from election.ts:93.
+        The step ran election.ts:86-96 term.ts:32-91 …
         Seed 1 failed after 0.003 s of virtual time, in handleRequestVoteRequest on s1.
         Passed with 0 of 3 seeds; failed with 1, 2, 3.
         The shortest run that breaks this rule: 4 steps
@@ -79,8 +97,8 @@ describe('a lab', () => {
         Play it again:
           npx raft-lab grade skeleton --scenario 2B.14 --seed 1 --seeds 1 --trace trace.jsonl
         See it in your browser: out/2B.14.html
-        1 more scenario fails with up-to-date-votes: 2B.28.
 
+      1 more scenario fails with up-to-date-votes. To see all: npx raft-lab grade skeleton --lab 2B
       Next step, 4 of 10 in labs/2B/README.md:
         2B.14 and 2B.28 to 2B.30: your server votes only for logs that are up to date.
         To read about 2B.14: npx raft-lab hint 2B.14
@@ -90,11 +108,20 @@ describe('a lab', () => {
     `);
   });
 
-  it('has one line if everything passed', async () => {
+  it('says that it is done, and what to try next', async () => {
     const labs = selectLabs({ scenario: ['2A.1', '2A.3'] });
-    expect(await outputOf(await runOf('2A', 'reference', { labs }))).toBe(
-      '\nLab 2A Leader election — skeleton\n\n2 of 2 scenarios passed. This is worth 6 of 6 points.\n',
-    );
+    expect(await outputOf(await runOf('2A', 'reference', { labs }))).toMatchInlineSnapshot(`
+      "
+      Lab 2A Leader election — skeleton
+
+      2 of 2 scenarios passed. This is worth 6 of 6 points.
+
+      Lab 2A is done: 6 of 6 points. What to try next:
+        Lab 2B, Log replication: npx raft-lab lab 2B --watch
+        More seeds: npx raft-lab grade skeleton --lab 2A --seeds 50
+        A longer search for bugs: npx raft-lab search skeleton --lab 2A
+      "
+    `);
   });
 
   it('explains a single scenario, and opens its picture with the same explanation', async () => {
@@ -112,7 +139,7 @@ describe('a lab', () => {
   it.each(killed)('fits on a screen if the Raft %s fails it', async (id, lab) => {
     const lines = (await outputOf(await runOf(lab, id))).trim().split('\n');
     expect(lines.at(-1)).toMatch(/scenarios passed\. .* points/);
-    // Two lines about earlier labs can follow, and two of --watch.
+    // Two lines of --watch can follow.
     expect(lines.length).toBeLessThanOrEqual(46);
   });
 });
@@ -195,6 +222,9 @@ describe('saved schedules', () => {
         Rule broken: Each server votes for at most one candidate in a given term. (§5.2;
         one-vote-per-term)
         Verdict: wrong: s1 voted for s3 in term 1, but had already voted for s2 in that term
+        Step #5 made its RequestVoteResponse at election.ts:101.
+        Its field \`voteGranted\` comes from election.ts:93.
+        The step ran election.ts:86-96 term.ts:32,59-91 …
         The saved run that breaks this rule: 4 steps
           #1: s1 starts
           #2: s2 (played by the test) sends RequestVoteRequest to s1 (term 1, last entry 0)
@@ -233,10 +263,13 @@ describe('saved schedules', () => {
 });
 
 it('after a lab, the earlier ones are played, and a scenario that broke since is named', async () => {
-  const passedBefore = new Set<string>();
+  let before: LabResults | undefined;
   const play = async (raft: string) => {
-    const run = await runOf('2B', raft);
-    return (await printed(async () => Number(await playEarlierLabs(run, passedBefore)))).text;
+    const labs = selectLabs({ scenario: ['2B.1'] });
+    const round = roundOf(await runOf('2B', raft, { labs, earlier: selectByName('2A') }), before);
+    await round.play();
+    before = round.results;
+    return `${[...brokenLabLines(before), ...intactLabLines(before)].join('\n')}\n`;
   };
   expect(await play('lonely-server-waits')).toBe('2A: 39 of 41 passed; 2A.6, 2A.40 fail.\n');
   expect(await play('reference')).toBe('2A: all scenarios still pass.\n');

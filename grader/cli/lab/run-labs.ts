@@ -1,14 +1,16 @@
 /** Plays labs once, or again after each change to the submission. */
+import { url } from 'node:inspector';
 import { readableSpec } from '../../conformance/spec-source.ts';
-import { type LoadedSubmission, loadSubmission } from '../../grade/local/in-process.ts';
+import { defaultJobs } from '../../process/capacity.ts';
 import type { Lab } from '../../run/lab.ts';
-import { SubmissionError } from '../../run/submission-error.ts';
 import { checkCompiler } from '../../sandbox/compiler.ts';
+import { typeErrors } from '../../types/type-errors.ts';
 import { withoutRules } from '../common/selection.ts';
-import { print } from '../common/terminal.ts';
-import { playEarlierLabs } from './earlier-labs.ts';
-import { type LabRun, playLabs } from './play-labs.ts';
-import { playAfterChanges } from './watch.ts';
+import { watchLabs } from '../watch/watch-labs.ts';
+import { PlainPrinter } from './play-labs.ts';
+import { inThisProcess, inWorkers } from './players.ts';
+import { labsBefore } from './results.ts';
+import { LabRound } from './round.ts';
 
 export interface LabOptions {
   /** The folder that contains `raft.ts`. */
@@ -18,49 +20,36 @@ export interface LabOptions {
   readonly test?: string;
   /** The rules that are not judged. */
   readonly past?: readonly string[];
-  /** See {@link LabRun}. */
+  /** Opens the picture of the failure. */
   readonly open?: true;
+  /** The number of workers; one per core by default. */
+  readonly jobs?: number | undefined;
 }
 
-/** Returns whether all scenarios passed. With `watch`, starts watching and returns `true` immediately. */
+/** Returns whether all scenarios passed. With `watch`, returns `true` when the user quits. */
 export async function runLabs(selected: readonly Lab[], options: LabOptions): Promise<boolean> {
-  const { folder, watch, test, past = [], open } = options;
+  const { folder, watch, test, past = [], open = false, jobs = defaultJobs() } = options;
   const labs = withoutRules(selected, past);
   const isWhole = test === undefined && past.length === 0;
-  const passedBefore = new Set<string>();
-
-  async function play(signal: AbortSignal, changed?: string): Promise<boolean> {
-    const submission = await loadOrExplain(folder);
-    if (submission === null) return false;
-    const run: LabRun = {
-      labs,
-      submission,
-      isWhole,
-      past,
-      signal,
-      ...(open === undefined ? {} : { open }),
-      ...(changed === undefined ? {} : { changed }),
-    };
-    const passed = await playLabs(run);
-    if (isWhole) await playEarlierLabs(run, passedBefore);
-    return passed;
-  }
-
-  if (!watch) return await play(new AbortController().signal);
+  const choice = { labs, earlier: isWhole ? labsBefore(labs) : [], folder, past, isWhole };
   // No change to the submission would help if one of these is broken.
-  await checkCompiler();
-  await readableSpec();
-  playAfterChanges(folder, play);
-  return true;
-}
-
-/** Loads the submission. If that is impossible, it prints the reason and returns `null`. */
-async function loadOrExplain(folder: string): Promise<LoadedSubmission | null> {
+  await Promise.all([checkCompiler(), readableSpec()]);
+  const { length } = [...choice.earlier, ...labs].flatMap(({ scenarios }) => scenarios);
+  const isDebugged = url() !== undefined;
+  const players = isDebugged ? inThisProcess : await inWorkers(Math.min(jobs, length));
+  const running = new AbortController();
   try {
-    return await loadSubmission(folder);
-  } catch (error) {
-    if (!(error instanceof SubmissionError)) throw error;
-    print([`${folder} cannot be loaded. ${error.message}`]);
-    return null;
+    if (watch) {
+      await watchLabs(choice, { players, open });
+      return true;
+    }
+    const printer = new PlainPrinter(open);
+    const { onResults } = printer;
+    return await printer.play(
+      new LabRound(choice, { players, typeErrors, signal: running.signal, onResults }),
+    );
+  } finally {
+    running.abort();
+    players.close();
   }
 }

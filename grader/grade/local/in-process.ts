@@ -11,7 +11,7 @@ import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { Schedule } from '../../run/schedule.ts';
 import type { Subject } from '../../run/subject.ts';
-import { bundle } from '../../sandbox/bundle.ts';
+import { type Bundle, bundle } from '../../sandbox/bundle.ts';
 import { lockDown } from '../../sandbox/compartment.ts';
 import { load } from '../../sandbox/load.ts';
 import type { Recorded } from '../../trace/lines.ts';
@@ -37,6 +37,16 @@ export async function loadSubmission(
   const bundled = await bundle(folder);
   const specification = compiledOnce(await readableSpec());
   if (confined) await lockDown();
+  return loadBundle(folder, bundled, specification, confined);
+}
+
+/** Like {@link loadSubmission}, for a folder that is already bundled. */
+export function loadBundle(
+  folder: string,
+  bundled: Bundle,
+  specification: OpenSpecification,
+  confined = false,
+): LoadedSubmission {
   return {
     folder,
     subject: quietly(() => load(bundled, { confined, copied: true })),

@@ -1,0 +1,129 @@
+/** Measures `lab --watch`: the time from a save to the verdict, and the wall time of a whole lab on all cores. */
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { mutants } from '../../mutants/mutants.ts';
+import { defaultJobs } from '../../process/capacity.ts';
+import { temporaryFolder } from '../../process/cleanup.ts';
+import { selectByName } from '../common/selection.ts';
+import { inThisProcess, inWorkers, type JobPlayers } from '../lab/players.ts';
+import { isPassed, type LabChoice, type LabResults, labsBefore } from '../lab/results.ts';
+import { LabRound } from '../lab/round.ts';
+import { inKit, usualRaft } from '../places.ts';
+import { WatchedRounds } from '../watch/rounds.ts';
+import { screenRows } from '../watch/screen.ts';
+import { median } from './median.ts';
+
+const MUTANT = 'any-log-wins';
+const SAVES = 9;
+/** The time between a verdict and the next save, in milliseconds. The rest of the lab is still being played then. */
+const PAUSE_MS = 500;
+
+export async function* measureWatch(): AsyncGenerator<string> {
+  yield* measureSaves();
+  yield* measureCores();
+}
+
+function choiceOf(lab: string, folder: string): LabChoice {
+  const labs = selectByName(lab);
+  return { labs, earlier: labsBefore(labs), folder, isWhole: true, past: [] };
+}
+
+async function* measureSaves(): AsyncGenerator<string> {
+  const { folder, lab } = wrongRaft();
+  const players = await inWorkers(defaultJobs());
+  let listen = (_results: LabResults): void => {};
+  let fail = (_error: unknown): void => {};
+  /** Returns the time at which the screen for the first such results is ready. */
+  const shown = (isWanted: (results: LabResults) => boolean): Promise<number> =>
+    new Promise((resolve, reject) => {
+      fail = reject;
+      listen = (results) => {
+        if (!isWanted(results)) return;
+        const state = { results, scroll: 0, hint: null, notice: null, usualFolder: usualRaft() };
+        screenRows({ ...state, view: 'verdict' }, { columns: 80, rows: 24 }, (_, text) => text);
+        listen = () => {};
+        resolve(performance.now());
+      };
+    });
+  const rounds = new WatchedRounds(choiceOf(lab, folder), {
+    players,
+    play: (round, first) => round.play(first),
+    onResults: (results) => listen(results),
+    onError: (error) => fail(error),
+  });
+  try {
+    rounds.start();
+    await shown(({ isPlaying }) => !isPlaying);
+    const times: { readonly verdict: number; readonly steps: number }[] = [];
+    for (let save = 1; save <= SAVES; save++) {
+      await setTimeout(PAUSE_MS);
+      const saved = performance.now();
+      appendFileSync(join(folder, 'raft.ts'), `// save ${save}\n`);
+      await shown(({ grades }) => grades.size === 0);
+      const verdict = (await shown(({ next }) => next?.failure != null)) - saved;
+      const steps = (await shown(({ next }) => next?.failure?.steps !== undefined)) - saved;
+      times.push({ verdict, steps });
+    }
+    const text = (of: 'verdict' | 'steps'): string =>
+      `${seconds(median(times, (time) => time[of])[of])} (at most ${seconds(Math.max(...times.map((time) => time[of])))})`;
+    yield `Lab ${lab} on the mutant ${MUTANT}, median of ${SAVES} saves:`;
+    yield `  from a save to the verdict of the last failure: ${text('verdict')}`;
+    yield `  from a save to its shortest run: ${text('steps')}`;
+  } finally {
+    rounds.stop();
+    players.close();
+  }
+}
+
+/** Writes the mutant into a temporary folder. */
+function wrongRaft(): { readonly folder: string; readonly lab: string } {
+  const mutant = mutants.find(({ id }) => id === MUTANT);
+  if (mutant === undefined) throw new Error(`there is no mutant ${MUTANT}`);
+  const root = temporaryFolder();
+  for (const part of ['reference', 'skeleton/contract']) {
+    cpSync(inKit(part), join(root, part), { recursive: true });
+  }
+  const folder = join(root, 'reference');
+  for (const { file, find, replace } of mutant.edits) {
+    const text = readFileSync(join(folder, file), 'utf8').replaceAll('\r\n', '\n');
+    writeFileSync(join(folder, file), text.split(find).join(replace));
+  }
+  return { folder, lab: mutant.lab };
+}
+
+async function* measureCores(): AsyncGenerator<string> {
+  const cores = defaultJobs();
+  const [aloneFirst, aloneLater] = await timesOf(async () => inThisProcess);
+  const [first, later] = await timesOf(() => inWorkers(cores));
+  const line = (all: number, alone: number): string =>
+    `${seconds(all)} on all cores, ${seconds(alone)} in one process: ${Math.round((100 * all) / alone)} %`;
+  yield `Lab 2D on the reference, with the earlier labs (cores: ${cores}):`;
+  yield `  the first run: ${line(first, aloneFirst)}`;
+  yield `  after a save: ${line(later, aloneLater)}`;
+}
+
+/** The wall times of two rounds, in milliseconds. The first includes the start of the players. */
+async function timesOf(start: () => Promise<JobPlayers>): Promise<readonly [number, number]> {
+  const begun = performance.now();
+  const players = await start();
+  const play = async (): Promise<number> => {
+    const choice = choiceOf('2D', inKit('reference'));
+    const round = new LabRound(choice, { players, signal: new AbortController().signal });
+    await round.play();
+    if (!choice.labs.every((lab) => isPassed(lab, round.results))) {
+      throw new Error('the reference fails lab 2D');
+    }
+    return performance.now();
+  };
+  try {
+    const first = await play();
+    return [first - begun, (await play()) - first];
+  } finally {
+    players.close();
+  }
+}
+
+function seconds(milliseconds: number): string {
+  return `${(milliseconds / 1_000).toFixed(2)} s`;
+}

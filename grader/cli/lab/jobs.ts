@@ -1,0 +1,109 @@
+/** The work of `raft-lab lab` that runs the student's code. Inputs and outputs are JSON, so any process can do it. */
+import { labs } from '../../../labs/index.ts';
+import { explained } from '../../conformance/explained.ts';
+import { brokenRule } from '../../conformance/unspecified.ts';
+import { TRACE_MAX } from '../../grade/jobs.ts';
+import {
+  type DescribedFailure,
+  describeFailure,
+  type LoadedSubmission,
+  playScenario,
+} from '../../grade/local/in-process.ts';
+import { playSavedSchedules } from '../../grade/local/saved-schedules.ts';
+import type { FailureDetails } from '../../report/failure-text.ts';
+import type { Failure } from '../../report/failures.ts';
+import type { Lab } from '../../run/lab.ts';
+import type { ScenarioGrade } from '../../run/points.ts';
+import type { Schedule } from '../../run/schedule.ts';
+import { traceText } from '../../trace/file.ts';
+import { type Recorded, readRecording } from '../../trace/lines.ts';
+import { type FlightTraces, PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
+
+/** A failure with its runs as text. */
+export interface TracedFailure {
+  readonly details: FailureDetails;
+  readonly traces: FlightTraces;
+  /** See {@link DescribedFailure.finding}. */
+  readonly finding?: Schedule | undefined;
+}
+
+export interface SavedResults {
+  readonly passed: number;
+  readonly failed: readonly TracedFailure[];
+  /** A sentence for each file that cannot be played. */
+  readonly problems: readonly string[];
+}
+
+/** The input and the output of each kind of job. */
+export interface LabJobs {
+  /** A brief play has one seed and no search. It is for earlier labs, whose steps the later search takes too. */
+  play: [{ readonly scenario: string; readonly isBrief: boolean }, ScenarioGrade];
+  playSaved: [null, SavedResults];
+  describe: [Failure, TracedFailure];
+  explain: [TracedFailure, readonly string[]];
+}
+
+export interface LabJob<Kind extends keyof LabJobs = keyof LabJobs> {
+  readonly kind: Kind;
+  readonly lab: string;
+  /** The rules that are not judged. */
+  readonly past: readonly string[];
+  readonly input: LabJobs[Kind][0];
+}
+
+interface JobSetting {
+  readonly lab: Lab;
+  readonly submission: LoadedSubmission;
+  /** Called often while no handler runs. */
+  alive(): void;
+}
+
+const HANDLERS: {
+  [Kind in keyof LabJobs]: (
+    input: LabJobs[Kind][0],
+    setting: JobSetting,
+  ) => LabJobs[Kind][1] | Promise<LabJobs[Kind][1]>;
+} = {
+  play({ scenario: id, isBrief }, { lab, submission }) {
+    const scenario = lab.scenarios.find((one) => one.id === id);
+    if (scenario === undefined) throw new Error(`lab ${lab.id} has no scenario ${id}`);
+    const { search: _, ...brief } = scenario;
+    return playScenario(lab, isBrief ? { ...brief, seeds: 1 } : scenario, submission);
+  },
+  async playSaved(_, { lab, submission }) {
+    const saved = await playSavedSchedules(submission, lab);
+    return { ...saved, failed: saved.failed.map(traced) };
+  },
+  describe: (failure, { lab, submission }) => traced(describeFailure(failure, lab, submission)),
+  explain({ details, traces }, { lab, submission, alive }) {
+    const trace = traces.shortest ?? traces.whole;
+    if (trace === null) return [];
+    const broken = brokenRule(details.scenario, details.run);
+    return explained(submission.specification(), readRecording(trace), {
+      broken,
+      labs: [lab],
+      alive,
+    });
+  },
+};
+
+export async function doLabJob<Kind extends keyof LabJobs>(
+  { kind, lab: id, past, input }: LabJob<Kind>,
+  submission: LoadedSubmission,
+  alive = (): void => {},
+): Promise<LabJobs[Kind][1]> {
+  const whole = labs.find((one) => one.id === id);
+  if (whole === undefined) throw new Error(`there is no lab ${id}`);
+  const lab = { ...whole, properties: whole.properties.filter((rule) => !past.includes(rule.id)) };
+  return await HANDLERS[kind](input, { lab, submission, alive });
+}
+
+function traced({ details, shorter, whole, finding }: DescribedFailure): TracedFailure {
+  return { details, traces: { shortest: textOf(shorter), whole: textOf(whole) }, finding };
+}
+
+/** The trace of a run; `null` if it is too long for a picture. */
+function textOf(run: Recorded | null): string | null {
+  const text = run === null || run.events.length > PICTURED_EVENTS ? null : traceText(run);
+  return text !== null && text.length <= TRACE_MAX ? text : null;
+}

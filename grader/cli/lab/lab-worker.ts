@@ -1,0 +1,119 @@
+/** One worker of `raft-lab lab`, as the command sees it. `serve-jobs.ts` is its program. */
+import type { SpecSource } from '../../conformance/spec-query.ts';
+import { cannotStart } from '../../process/startup.ts';
+import {
+  ABORTED,
+  type ProcessEnd,
+  ProcessorTime,
+  WatchedProcess,
+} from '../../process/watched-process.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import type { Verdict } from '../../run/verdict.ts';
+import { launch } from '../../sandbox/launch.ts';
+import type { LabAnswer, LabRequest } from './serve-jobs.ts';
+
+/** The limits of a worker. Those on memory and silence are the grader's. */
+const LIMITS = { heapMb: 1_024, memoryMb: 1_536, silentMs: 5_000, jobMs: 120_000 } as const;
+/** The time in which a worker must drop an outdated job, in milliseconds. Otherwise it hangs, and is replaced. */
+const DROP_MS = 1_000;
+
+/** A job whose process had to be killed, or died. */
+export class KilledJob extends Error {
+  readonly verdict: Verdict;
+
+  constructor(verdict: Verdict, text: string) {
+    super(text);
+    this.verdict = verdict;
+  }
+}
+
+type FinalAnswer = Exclude<LabAnswer, { kind: 'alive' }> | ProcessEnd;
+
+export class LabWorker {
+  readonly #program: string;
+  readonly #specification: SpecSource;
+  #child: WatchedProcess | null;
+
+  constructor(program: string, specification: SpecSource) {
+    this.#program = program;
+    this.#specification = specification;
+    this.#child = this.#start();
+  }
+
+  /** Returns the output of a job. See `JobPlayer` for the errors. */
+  async do(request: LabRequest, signal: AbortSignal): Promise<unknown> {
+    let answer = await this.#ask(request, signal);
+    // Earlier jobs may have filled the heap, or the system may have ended the process.
+    const isDoubtful = answer.kind === 'ended' && !['silent', 'time'].includes(answer.why);
+    if (isDoubtful && !signal.aborted) answer = await this.#ask(request, signal);
+    signal.throwIfAborted();
+    switch (answer.kind) {
+      case 'done':
+        return answer.output;
+      case 'unloadable':
+        throw new SubmissionError(answer.text);
+      case 'fault':
+        throw new Error(answer.text);
+      case 'outdated':
+        throw new Error(`${request.file} was removed while it was in use`);
+      case 'ended':
+        throw this.#errorOf(answer);
+    }
+  }
+
+  close(): void {
+    this.#child?.kill();
+    this.#child = null;
+  }
+
+  async #ask(request: LabRequest, signal: AbortSignal): Promise<FinalAnswer> {
+    this.#child ??= this.#start();
+    const asked = this.#child.ask(request, new ProcessorTime(LIMITS.jobMs), (message) => {
+      const answer = message as LabAnswer;
+      return answer.kind === 'alive' ? null : answer;
+    });
+    const answer = await unlessStuck(asked, signal);
+    if (answer === null || answer.kind === 'ended') this.close();
+    return answer ?? { kind: 'outdated' };
+  }
+
+  #errorOf({ why, code, text }: ProcessEnd): Error {
+    if (why === 'unstarted') return cannotStart('a worker', this.#program, text);
+    if (why === 'silent') return new KilledJob('endless loop', 'a handler never returns');
+    if (why === 'time') {
+      const limit = `${LIMITS.jobMs / 1_000} s of processor time`;
+      return new KilledJob('out of budget', `the scenario takes more than ${limit}`);
+    }
+    if (why === 'memory' || code === ABORTED) {
+      const limit = `${LIMITS.heapMb} MB of memory`;
+      return new KilledJob('out of budget', `the submission needs more than ${limit}`);
+    }
+    return new KilledJob('crashed', `the submission's process ended twice (exit code ${code})`);
+  }
+
+  #start(): WatchedProcess {
+    return new WatchedProcess({
+      launch: launch('none', { program: this.#program, memoryMb: LIMITS.heapMb }),
+      first: { specification: this.#specification },
+      stdout: 'ignore',
+      memoryMb: LIMITS.memoryMb,
+      silentMs: LIMITS.silentMs,
+    });
+  }
+}
+
+/** Returns the answer, or `null` if there is none soon after the signal. */
+function unlessStuck<Answer>(asked: Promise<Answer>, signal: AbortSignal): Promise<Answer | null> {
+  return new Promise((resolve) => {
+    let timer: NodeJS.Timeout | undefined;
+    const wait = (): void => {
+      timer = setTimeout(resolve, DROP_MS, null).unref();
+    };
+    signal.addEventListener('abort', wait);
+    void asked.then((answer) => {
+      signal.removeEventListener('abort', wait);
+      clearTimeout(timer);
+      resolve(answer);
+    });
+  });
+}

@@ -1,0 +1,165 @@
+/** The results of `lab` as lines that scroll: one failure, the next step, and the points. */
+import { folded, type TerminalSize } from '../../report/columns.ts';
+import type { FailureDetails } from '../../report/failure-text.ts';
+import { fittedReport } from '../../report/fitted-report.ts';
+import { fittingReport, passedText, pointsText, stubLines } from '../../report/lab-screen.ts';
+import { shellWord } from '../../report/replay-hint.ts';
+import { type Painter, plainly } from '../../report/terminal.ts';
+import { visible } from '../../report/visible.ts';
+import { counted } from '../../report/words.ts';
+import type { Lab } from '../../run/lab.ts';
+import { handoutOf, usualRaft } from '../places.ts';
+import {
+  brokenLabLines,
+  doneLines,
+  gradesOf,
+  intactLabLines,
+  isPassed,
+  type LabResults,
+  labGradeOf,
+  type NextThing,
+  otherFailureLines,
+  sameRuleCount,
+  savedLines,
+  warningLines,
+} from './results.ts';
+
+/** The number of lines of the whole output if it goes to a file or a pipe. */
+const LINES_MAX = 46;
+/** The rows that a report gets even in a terminal that is too low for the whole output. */
+const REPORT_ROWS_MIN = 10;
+const TYPE_ERRORS_MAX = 5;
+/** A rule hides other failures if one scenario and at least this many others break it. */
+const HIDING_SCENARIOS = 5;
+
+/** The place where the lines go. */
+export interface PlainOutput {
+  /** `null` if it is not a terminal. */
+  readonly size: TerminalSize | null;
+  readonly paint: Painter;
+}
+
+/** `Lab 2B Log replication — skeleton, after a change to log.ts` */
+export function headingLines(results: LabResults, output: PlainOutput): readonly string[] {
+  const { labs, folder, changed, past } = results;
+  const [lab, ...others] = labs;
+  const ids = labs.map(({ id }) => id).join(', ');
+  const title = others.length === 0 ? `Lab ${lab?.id} ${lab?.title}` : `Labs ${ids}`;
+  const after = changed === null ? '' : `, after a change to ${changed}`;
+  const without = past.length === 0 ? '' : `, without the rule ${past.join(', ')}`;
+  return rowsOf([plainly(`${title} — ${folder}${after}${without}`)], output, 'bold');
+}
+
+export function typeErrorLines({ typeErrors }: LabResults, output: PlainOutput): readonly string[] {
+  if (typeErrors.length === 0) return [];
+  const more = typeErrors.length - TYPE_ERRORS_MAX;
+  const lines = [
+    `Fix ${typeErrors.length === 1 ? 'this type error' : 'these type errors'} first:`,
+    ...typeErrors.slice(0, TYPE_ERRORS_MAX).map((error) => `  ${plainly(error)}`),
+    ...(more > 0 ? [`  … and ${counted(more, 'more error')}. To see all: npx tsc --noEmit`] : []),
+  ];
+  return ['', ...rowsOf(lines, output, 'red')];
+}
+
+/** The lines after the heading. They begin with the type errors that are known. */
+export function resultLines(results: LabResults, output: PlainOutput): readonly string[] {
+  const { problem, folder, next } = results;
+  if (problem !== null) {
+    return rowsOf(visible(`${folder} cannot be loaded. ${problem}`).split('\n'), output);
+  }
+  const done = doneLines(results, usualRaft());
+  const before = [
+    ...rowsOf(savedLines(results), output),
+    ...rowsOf(warningLines(results), output, 'yellow'),
+    ...typeErrorLines(results, output),
+  ];
+  const points = [
+    '',
+    ...results.labs.flatMap((lab) => pointsLines(lab, results, output)),
+    ...rowsOf(brokenLabLines(results), output, 'yellow'),
+    ...rowsOf(intactLabLines(results), output),
+  ];
+  if (done.length > 0) return [...before, ...points, '', ...rowsOf(done, output)];
+  if (next === null) return [...before, ...points];
+  const advice = rowsOf(adviceLines(next, results, output), output);
+  const after = [...(advice.length === 0 ? [] : ['', ...advice]), ...points];
+  // The heading, an empty line and the shell's prompt need rows too.
+  const room = (output.size?.rows ?? LINES_MAX) - before.length - after.length - 3;
+  const report =
+    next.failure === null
+      ? rowsOf(stubLines(gradesOf(next.lab, results)), output)
+      : reportLines(next.lab, next.failure, room, output);
+  return [...before, ...(report.length === 0 ? [] : ['', ...report]), ...after];
+}
+
+function reportLines(
+  lab: Lab,
+  failure: FailureDetails,
+  room: number,
+  { size, paint }: PlainOutput,
+): readonly string[] {
+  // Only the report of a single scenario has the explanation, and it is never shortened.
+  const isSingle = lab.scenarios.length === 1;
+  const shown = isSingle ? failure : { ...failure, specification: [] };
+  const rows = isSingle ? Infinity : Math.max(room, REPORT_ROWS_MIN);
+  if (size === null) return fittingReport(shown, rows, paint);
+  return fittedReport(shown, { columns: size.columns, rows }, paint, { keepsCommands: true });
+}
+
+function pointsLines(lab: Lab, results: LabResults, output: PlainOutput): readonly string[] {
+  const name = results.labs.length === 1 ? '' : `${lab.id}: `;
+  const text = results.isWhole
+    ? pointsText(labGradeOf(lab, results))
+    : passedText(gradesOf(lab, results));
+  return rowsOf([name + text], output, isPassed(lab, results) ? 'green' : 'yellow');
+}
+
+function adviceLines(
+  { lab, step, grade, failure }: NextThing,
+  results: LabResults,
+  { size }: PlainOutput,
+): readonly string[] {
+  const { past, kept } = results;
+  const folder = plainly(shellWord(results.folder));
+  const command = `npx raft-lab lab ${lab.id}`;
+  const option = results.folder === usualRaft() ? '' : ` --folder ${folder}`;
+  const rule = failure?.run.rule?.id;
+  const isHiding =
+    sameRuleCount(results) >= HIDING_SCENARIOS && lab.properties.some(({ id }) => id === rule);
+  const isCut = size !== null && failure?.replay != null && lab.scenarios.length > 1;
+  const without = past.length === 0 ? '' : ` --past ${past.join(' ')}`;
+  const others = otherFailureLines(results);
+  return [
+    ...(isCut ? [`The full report: ${command} --test ${grade.id}${without}${option}`] : []),
+    ...(kept === null ? [] : [kept]),
+    ...(isHiding
+      ? [
+          ...others,
+          `To see what else fails: ${command} --past ${[...past, rule].join(' ')}${option}`,
+        ]
+      : others.map((line) => `${line} To see all: npx raft-lab grade ${folder} --lab ${lab.id}`)),
+    ...(step === null
+      ? []
+      : [
+          `Next step, ${step.number} of ${step.of} in ${handoutOf(lab.id)}:`,
+          `  ${step.text}`,
+          `  To read about ${grade.id}: npx raft-lab hint ${grade.id}`,
+        ]),
+  ];
+}
+
+/** Breaks lines for the terminal. A command stays in one piece, so that it can be copied. */
+function rowsOf(
+  lines: readonly string[],
+  { size, paint }: PlainOutput,
+  style?: Parameters<Painter>[0],
+): readonly string[] {
+  const rows = lines.flatMap((line) => {
+    if (size === null) return [line];
+    const rows = folded(line, size.columns);
+    const command = line.indexOf('npx raft-lab ');
+    if (rows.length === 1 || command < 0) return rows;
+    return [...folded(line.slice(0, command), size.columns), `    ${line.slice(command)}`];
+  });
+  return style === undefined ? rows : rows.map((row) => paint(style, row));
+}

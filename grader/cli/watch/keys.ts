@@ -1,0 +1,46 @@
+/** The keys that change the view of `lab --watch`. `watch-labs.ts` has those that start something. */
+import type { TerminalSize } from '../../report/columns.ts';
+import { hintsFor } from '../common/hints.ts';
+import { bodyOf } from './screen.ts';
+import type { ScreenState } from './views.ts';
+
+/** @param key - A name as `readline` gives it, such as `h` or `pagedown`. */
+export function afterKey(state: ScreenState, key: string, size: TerminalSize): ScreenState {
+  const { results } = state;
+  const show = (view: ScreenState['view']): ScreenState => ({
+    ...state,
+    view: view === state.view ? 'verdict' : view,
+    scroll: 0,
+  });
+  if (key === 'h') return withNextHint(state);
+  if (key === 'l') return show('list');
+  if (key === 'f' && (results.next?.failure != null || results.typeErrors.length > 0))
+    return show('report');
+  if (['escape', 'return', 'backspace'].includes(key)) return show('verdict');
+  const { scroll, height } = bodyOf(state, size, (_, text) => text);
+  const moves = new Map([
+    ['up', -1],
+    ['k', -1],
+    ['down', 1],
+    ['j', 1],
+    ['pageup', -height],
+    ['pagedown', height],
+    ['space', height],
+    ['home', -Infinity],
+    ['end', Infinity],
+  ]);
+  return { ...state, scroll: scroll + (moves.get(key) ?? 0) };
+}
+
+/** Opens the hint where the student left it, or goes on to its next stage. The first stage follows the last. */
+function withNextHint(state: ScreenState): ScreenState {
+  const { results, hint, view } = state;
+  if (results.next === null) return state;
+  const { grade, failure } = results.next;
+  // A saved schedule has no hint of its own.
+  const about = [grade.id, failure?.run.rule?.id ?? ''].find((name) => hintsFor(name).length > 0);
+  if (about === undefined) return { ...state, notice: 'There is no hint for this failure.' };
+  const stages = hintsFor(about);
+  const stage = hint?.about === about ? (hint.stage + Number(view === 'hint')) % stages.length : 0;
+  return { ...state, view: 'hint', scroll: 0, hint: { about, stages, stage } };
+}

@@ -1,0 +1,63 @@
+/** Plays a round now and after each save. A new round ends the one before it, and plays the last failure first. */
+
+import { typeErrors } from '../../types/type-errors.ts';
+import type { JobPlayers } from '../lab/players.ts';
+import { type LabChoice, type LabResults, labsBefore } from '../lab/results.ts';
+import { LabRound } from '../lab/round.ts';
+import { watchSaves } from './saves.ts';
+
+export interface RoundsOptions {
+  readonly players: JobPlayers;
+  /** Plays a round, and shows it. `first` is the argument of {@link LabRound.play}. */
+  play(round: LabRound, first: string | undefined): Promise<unknown>;
+  onResults(results: LabResults): void;
+  /** Gets a fault of the kit or the machine. */
+  onError(error: unknown): void;
+}
+
+export class WatchedRounds {
+  readonly #options: RoundsOptions;
+  readonly #stopWatching: () => void;
+  #choice: LabChoice;
+  #running = new AbortController();
+  #round: LabRound | null = null;
+  /** It outlasts rounds that end early, or whose code does not compile. */
+  #lastFailure: string | undefined;
+
+  constructor(choice: LabChoice, options: RoundsOptions) {
+    this.#choice = choice;
+    this.#options = options;
+    this.#stopWatching = watchSaves(choice.folder, (file) => this.start(file));
+  }
+
+  start(changed?: string): void {
+    const { players, play, onResults, onError } = this.#options;
+    this.#running.abort();
+    this.#running = new AbortController();
+    const { signal } = this.#running;
+    const before = this.#round?.results;
+    this.#lastFailure = before?.next?.grade.id ?? this.#lastFailure;
+    this.#round = new LabRound(this.#choice, {
+      players,
+      typeErrors,
+      before,
+      changed,
+      signal,
+      onResults,
+    });
+    play(this.#round, this.#lastFailure).catch((error: unknown) => {
+      if (!signal.aborted) onError(error);
+    });
+  }
+
+  /** Goes on with other labs in the same folder. */
+  switchTo(labs: LabChoice['labs']): void {
+    this.#choice = { ...this.#choice, labs, earlier: labsBefore(labs) };
+    this.start();
+  }
+
+  stop(): void {
+    this.#running.abort();
+    this.#stopWatching();
+  }
+}

@@ -1,0 +1,197 @@
+/** The views of `lab --watch`: the verdict, and the pages with the full report, a hint and the list of scenarios. */
+import { clipped, firstRows, folded, type TerminalSize } from '../../report/columns.ts';
+import { fittedReport } from '../../report/fitted-report.ts';
+import { passedText, stubLines } from '../../report/lab-screen.ts';
+import { briefly, type Painter, plainly } from '../../report/terminal.ts';
+import { visible } from '../../report/visible.ts';
+import type { Lab } from '../../run/lab.ts';
+import { pathOf } from '../lab/path.ts';
+import {
+  brokenLabLines,
+  doneLines,
+  failedOf,
+  gradesOf,
+  isPassed,
+  type LabResults,
+  savedLines,
+  warningLines,
+} from '../lab/results.ts';
+
+/** A text with its colour. */
+export type Span = readonly [style: Parameters<Painter>[0] | null, text: string];
+
+export interface ScreenState {
+  readonly results: LabResults;
+  readonly view: 'verdict' | 'report' | 'hint' | 'list';
+  /** The number of rows of a page that are scrolled away. */
+  readonly scroll: number;
+  /** The hint that was opened last. `stage` starts at 0. */
+  readonly hint: {
+    readonly about: string;
+    readonly stages: readonly (readonly string[])[];
+    readonly stage: number;
+  } | null;
+  /** The answer to the last key. */
+  readonly notice: string | null;
+  /** The folder that commands use if they name none. */
+  readonly usualFolder: string;
+}
+
+/** Type errors and warnings each get at most this share of the rows above a report. */
+const NOTES_SHARE = 0.25;
+
+/** The mark of a lab, a step or a scenario: passed, failed, or not played yet. */
+export function markOf(part: Pick<Lab, 'scenarios'>, results: LabResults): Span {
+  if (failedOf(part, results).length > 0) return ['red', '✗'];
+  return isPassed(part, results) ? ['green', '✓'] : ['dim', '·'];
+}
+
+/** The usual view: type errors, then the one next thing. It never scrolls. */
+export function verdictRows(
+  state: ScreenState,
+  size: TerminalSize,
+  paint: Painter,
+): readonly string[] {
+  const { results, usualFolder } = state;
+  const { problem, next, folder } = results;
+  const text = (spans: readonly Span[], rows: number): readonly string[] =>
+    textRows(spans, { ...size, rows }, paint);
+  if (problem !== null) {
+    const lines = visible(problem).split('\n');
+    const heading: Span[] = size.rows > 2 ? [['bold', `${folder} cannot be loaded.`]] : [];
+    return text([...heading, ...styled('red', lines)], size.rows);
+  }
+  const most = Math.floor(size.rows * NOTES_SHARE);
+  const notes = [
+    ...text(typeErrorsOf(results), most),
+    ...text(warningsOf(results), Math.min(most, 2)),
+  ];
+  const above = notes.length === 0 || most < 3 ? notes : [...notes, ''];
+  const rows = size.rows - above.length;
+  const done = doneLines(results, usualFolder);
+  if (next?.failure == null || done.length > 0)
+    return [...above, ...text(newsOf(results, done), rows)];
+  // The keys lead to the story, the explanation, the picture and the command.
+  const { about: _about, specification: _spec, picture: _picture, ...failure } = next.failure;
+  return [...above, ...fittedReport({ ...failure, replay: null }, { ...size, rows }, paint)];
+}
+
+function typeErrorsOf({ typeErrors }: LabResults): readonly Span[] {
+  const { length } = typeErrors;
+  return typeErrors.map((error, at) => {
+    return ['red', `Type error${length === 1 ? '' : ` ${at + 1} of ${length}`}: ${error}`];
+  });
+}
+
+function warningsOf(results: LabResults): readonly Span[] {
+  return styled('yellow', [
+    ...warningLines(results),
+    ...(results.kept === null ? [] : [results.kept]),
+  ]);
+}
+
+/** The text in place of a report: a finished lab, a stub, or the result of the selected scenarios. */
+function newsOf(results: LabResults, [heading, ...tries]: readonly string[]): readonly Span[] {
+  const { next, labs, isPlaying } = results;
+  const stubs =
+    next === null
+      ? []
+      : styled(
+          null,
+          stubLines([
+            next.grade,
+            ...gradesOf(next.lab, results).filter((grade) => grade !== next.grade),
+          ]),
+        );
+  if (heading !== undefined) {
+    const broken = styled('red', brokenLabLines(results));
+    return [['green', heading], ...styled(null, [...tries, '']), ...broken, ...stubs];
+  }
+  if (next !== null) {
+    const { id, name, title } = next.grade;
+    const step = next.step === null ? [] : ['', `Step ${next.step.number}: ${next.step.text}`];
+    return [
+      ['bold', `${id} ${name}: ${title}`],
+      ['yellow', `Verdict: ${briefly(next.grade)}`],
+      ...styled(null, [...step, '']),
+      ...stubs,
+    ];
+  }
+  if (isPlaying) return [['dim', 'No failure so far.']];
+  const grades = labs.flatMap((lab) => gradesOf(lab, results));
+  return styled('green', [...savedLines(results), passedText(grades)]);
+}
+
+/** A page, and the verdict that stays above it. `size.rows` limits only the verdict. */
+export function pageOf(
+  { results, view, hint }: ScreenState,
+  size: TerminalSize,
+  paint: Painter,
+): { readonly above: readonly string[]; readonly page: readonly string[] } {
+  const { next } = results;
+  const whole = { ...size, rows: Infinity };
+  if (view === 'report') {
+    const notes = textRows([...typeErrorsOf(results), ...warningsOf(results)], whole, paint);
+    const report = next?.failure == null ? [] : fittedReport(next.failure, whole, paint);
+    return { above: [], page: [...notes, ...(notes.length === 0 ? [] : ['']), ...report] };
+  }
+  const run = next?.failure?.run ?? next?.grade.failure;
+  const verdict = run ? `${next?.grade.id}: ${run.verdict}: ${run.text}` : results.problem;
+  const above = verdict === null ? [] : [...textRows([['red', verdict]], size, paint), ''];
+  if (view === 'list' || hint === null)
+    return { above, page: listRows(results, size.columns, paint) };
+  const [heading, ...paragraphs] = hint.stages[hint.stage] ?? [];
+  const title = `Hint ${hint.stage + 1} of ${hint.stages.length}. ${heading}`;
+  const spans = styled(
+    null,
+    paragraphs.flatMap((paragraph) => ['', paragraph]),
+  );
+  return { above, page: textRows([['bold', title], ...spans], whole, paint) };
+}
+
+/** A row for each step. A step that does not pass also has a row for each scenario. */
+function listRows(results: LabResults, columns: number, paint: Painter): readonly string[] {
+  const row = ([style, mark]: Span, indent: string, text: string): string => {
+    const line = clipped(`${indent}${mark} ${plainly(text)}`, columns);
+    return style === null ? line : line.replace(mark, paint(style, mark));
+  };
+  return [...results.earlier, ...results.labs].flatMap((lab) => {
+    const title = row(markOf(lab, results), '', `Lab ${lab.id} ${lab.title}`);
+    if (isPassed(lab, results) && lab !== results.labs.at(-1)) return [title];
+    const steps = pathOf(lab, results.isWhole).flatMap((part) => {
+      const { step, scenarios } = part;
+      const heading =
+        step === null
+          ? []
+          : [row(markOf(part, results), '  ', `Step ${step.number}: ${step.text}`)];
+      if (step !== null && isPassed(part, results)) return heading;
+      const rows = scenarios.map((scenario) => {
+        const [failed] = failedOf({ scenarios: [scenario] }, results);
+        const name = `${scenario.id.padEnd(5)} ${scenario.name}`;
+        const text = failed === undefined ? name : `${name}: ${briefly(failed)}`;
+        return row(markOf({ scenarios: [scenario] }, results), '    ', text);
+      });
+      return [...heading, ...rows];
+    });
+    return [title, ...steps];
+  });
+}
+
+function styled(style: Span[0], lines: readonly string[]): readonly Span[] {
+  return lines.map((line) => [style, line]);
+}
+
+/** Breaks lines into rows, and cuts those that do not fit. */
+function textRows(spans: readonly Span[], size: TerminalSize, paint: Painter): readonly string[] {
+  const all = spans.flatMap(([style, line]) =>
+    folded(plainly(line), size.columns).map((row): Span => [style, row]),
+  );
+  const kept = firstRows(
+    all.map(([, row]) => row),
+    size,
+  );
+  return kept.map((row, at) => {
+    const style = all[at]?.[0] ?? null;
+    return style === null ? row : paint(style, row);
+  });
+}

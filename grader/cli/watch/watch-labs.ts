@@ -1,0 +1,174 @@
+/** `raft-lab lab --watch`: a screen with keys in a terminal, and plain lines elsewhere. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { openInBrowser } from '../common/picture.ts';
+import { paint, print } from '../common/terminal.ts';
+import { PlainPrinter } from '../lab/play-labs.ts';
+import type { JobPlayers } from '../lab/players.ts';
+import { doneLabs, type LabChoice, type LabResults, labAfter, noResults } from '../lab/results.ts';
+import { usualRaft } from '../places.ts';
+import { FullScreen, hasFullScreen } from './full-screen.ts';
+import { afterKey } from './keys.ts';
+import { WatchedRounds } from './rounds.ts';
+import { screenRows } from './screen.ts';
+import type { ScreenState } from './views.ts';
+
+/** The time between two drawings that show only progress, in milliseconds. */
+const FRAME_MS = 100;
+
+export interface WatchLabsOptions {
+  readonly players: JobPlayers;
+  /** Opens the picture of each failure. */
+  readonly open: boolean;
+}
+
+/** Plays the labs after each save, until the user quits. */
+export function watchLabs(choice: LabChoice, options: WatchLabsOptions): Promise<void> {
+  return new Promise((quit, fail) => {
+    if (hasFullScreen()) new WatchScreen(choice, { ...options, quit, fail }).start();
+    else watchPlainly(choice, options, fail);
+  });
+}
+
+function watchPlainly(
+  choice: LabChoice,
+  { players, open }: WatchLabsOptions,
+  fail: (error: unknown) => void,
+): void {
+  const printer = new PlainPrinter(open);
+  const rounds = new WatchedRounds(choice, {
+    players,
+    onResults: printer.onResults,
+    async play(round, first) {
+      console.clear(); // It does nothing unless the output is a terminal.
+      await printer.play(round, first);
+      print(['', `Waiting for changes in ${choice.folder}. To stop, press Ctrl-C.`]);
+    },
+    onError(error) {
+      rounds.stop();
+      fail(error);
+    },
+  });
+  rounds.start();
+}
+
+interface WatchScreenOptions extends WatchLabsOptions {
+  quit(): void;
+  fail(error: unknown): void;
+}
+
+class WatchScreen {
+  readonly #options: WatchScreenOptions;
+  readonly #rounds: WatchedRounds;
+  readonly #screen: FullScreen;
+  #state: ScreenState;
+  #frame: NodeJS.Timeout | undefined;
+  /** True if the picture must open as soon as it is saved. */
+  #wantsPicture = false;
+
+  constructor(choice: LabChoice, options: WatchScreenOptions) {
+    this.#options = options;
+    const results = noResults(choice);
+    this.#state = {
+      results,
+      view: 'verdict',
+      scroll: 0,
+      hint: null,
+      notice: null,
+      usualFolder: usualRaft(),
+    };
+    this.#rounds = new WatchedRounds(choice, {
+      players: options.players,
+      onResults: (next) => this.#show(next),
+      onError: (error) => this.#fail(error),
+      play: async (round, first) => {
+        const view = this.#state.view === 'list' ? 'list' : 'verdict';
+        this.#state = { ...this.#state, view, notice: null };
+        this.#wantsPicture = options.open;
+        await round.play(first);
+        await round.typesChecked();
+      },
+    });
+    this.#screen = new FullScreen({
+      rowsFor: (size) => screenRows(this.#state, size, paint),
+      onKey: (key) => this.#press(key),
+    });
+  }
+
+  start(): void {
+    this.#rounds.start();
+  }
+
+  #show(results: LabResults): void {
+    const isProgress = results.isPlaying && results.next === this.#state.results.next;
+    this.#state = { ...this.#state, results };
+    if (this.#wantsPicture && !results.isPlaying) this.#openPicture();
+    if (isProgress) this.#frame ??= setTimeout(() => this.#draw(), FRAME_MS);
+    else this.#draw();
+  }
+
+  #draw(): void {
+    clearTimeout(this.#frame);
+    this.#frame = undefined;
+    this.#screen.draw();
+  }
+
+  #press(key: string): void {
+    this.#state = { ...this.#state, notice: null };
+    const after = labAfter(doneLabs(this.#state.results));
+    if (key === 'q' || key === 'ctrl-d') {
+      this.#close();
+      this.#options.quit();
+    } else if (key === 'r') this.#rounds.start();
+    else if (key === 'n' && after !== undefined) this.#rounds.switchTo([after]);
+    else if (key === 'o') this.#openPicture();
+    else if (key === 'd') this.#debug().catch((error: unknown) => this.#fail(error));
+    else this.#state = afterKey(this.#state, key, this.#screen.size);
+    this.#draw();
+  }
+
+  #openPicture(): void {
+    const { next, isPlaying } = this.#state.results;
+    this.#wantsPicture = isPlaying;
+    if (next?.failure == null) return;
+    const { picture } = next.failure;
+    const missing = isPlaying
+      ? 'The picture opens when all is played.'
+      : 'This run has no picture.';
+    this.#state = {
+      ...this.#state,
+      notice: picture === undefined ? missing : `The picture is in ${picture}.`,
+    };
+    if (picture === undefined) return;
+    this.#wantsPicture = false;
+    void openInBrowser(picture);
+  }
+
+  async #debug(): Promise<void> {
+    const { next, folder } = this.#state.results;
+    if (next?.failure == null) return;
+    const { scenario, run, replay } = next.failure;
+    // Only a saved schedule has no command. Its id is its file.
+    const what =
+      replay === null ? [join(folder, scenario.id)] : [scenario.id, '--seed', `${run.seed}`];
+    const args = [...process.argv.slice(1, 2), 'debug', ...what, `--folder=${folder}`];
+    await this.#screen.lend(async () => {
+      const [code] = await once(spawn(process.execPath, args, { stdio: 'inherit' }), 'close');
+      if (code !== 2) return;
+      print(['', 'To go back, press Enter.']);
+      await once(process.stdin.resume(), 'data');
+    });
+  }
+
+  #fail(error: unknown): void {
+    this.#close();
+    this.#options.fail(error);
+  }
+
+  #close(): void {
+    clearTimeout(this.#frame);
+    this.#rounds.stop();
+    this.#screen.close();
+  }
+}

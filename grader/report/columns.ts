@@ -1,0 +1,73 @@
+/** Fits plain text into the columns of a terminal. */
+
+export interface TerminalSize {
+  readonly columns: number;
+  readonly rows: number;
+}
+
+/** Characters that take two columns. The selector U+FE0F widens the character before it, so it counts as one. */
+const WIDE =
+  /[\p{Emoji_Presentation}\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFE30-\uFE6F\uFF01-\uFF60\uFFE0-\uFFE6\u{20000}-\u{3FFFD}]/u;
+const NO_WIDTH = /(?!\uFE0F)[\p{Mn}\p{Me}\u200B-\u200D]/u;
+/** The indent of the rows that continue an indented line. */
+const HANGING = 4;
+
+/** The number of columns that a text takes. */
+export function widthOf(text: string): number {
+  let width = 0;
+  for (const character of text) width += characterWidth(character);
+  return width;
+}
+
+function characterWidth(character: string): number {
+  if (character < '\u0300') return 1;
+  if (NO_WIDTH.test(character)) return 0;
+  return WIDE.test(character) ? 2 : 1;
+}
+
+/** The longest start of a text that fits. */
+function startOf(text: string, columns: number): string {
+  let start = '';
+  let width = 0;
+  for (const character of text) {
+    width += characterWidth(character);
+    if (width > columns) break;
+    start += character;
+  }
+  return start;
+}
+
+/** Cuts a text that is too wide, and ends it with `…`. */
+export function clipped(text: string, columns: number): string {
+  if (widthOf(text) <= columns) return text;
+  return columns < 1 ? '' : `${startOf(text, columns - 1)}…`;
+}
+
+/** Breaks a line into rows, at spaces if possible. The rest of an indented line is indented further. */
+export function folded(line: string, columns: number): readonly string[] {
+  const indent = line.length - line.trimStart().length;
+  const margin = (width: number): string => ' '.repeat(Math.min(width, Math.floor(columns / 4)));
+  const hanging = margin(indent === 0 ? 0 : indent + HANGING);
+  const rows: string[] = [];
+  let rest = line.trim();
+  let before = margin(indent);
+  while (widthOf(before + rest) > columns && rest !== '') {
+    const start = startOf(rest, columns - before.length);
+    const space = rest.lastIndexOf(' ', start.length);
+    rows.push((before + (space > 0 ? rest.slice(0, space) : start)).trimEnd());
+    // A character that is wider than the terminal is dropped.
+    rest = rest.slice(space > 0 ? space : Math.max(start.length, 1)).trimStart();
+    before = hanging;
+  }
+  return rest === '' && rows.length > 0 ? rows : [...rows, (before + rest).trimEnd()];
+}
+
+/** Keeps the first `most` rows. If there are more, the last one ends with `…`. */
+export function firstRows(
+  rows: readonly string[],
+  { columns, rows: most }: TerminalSize,
+): readonly string[] {
+  if (rows.length <= most) return rows;
+  if (most < 1) return [];
+  return [...rows.slice(0, most - 1), clipped(`${rows[most - 1]} …`, columns)];
+}
