@@ -1,5 +1,6 @@
 /** Runs a cluster of the submission for the playground. It is a worker, so that the page can terminate it. */
 import { durability, safetyProperties } from '../../checkers/index.ts';
+import { persists } from '../../explore/newest-lab.ts';
 import { RandomSearch } from '../../explore/search.ts';
 import type { FailedSchedule } from '../../explore/shrink.ts';
 import { FEATURES } from '../../run/lab.ts';
@@ -9,11 +10,13 @@ import type { PlayRequest, PlayResponse } from './protocol.ts';
 import { subjectOf } from './subject.ts';
 import { TimedPlayer } from './timed-player.ts';
 
-const properties = [...safetyProperties, durability];
 /** The longest search, in milliseconds. */
 const SEARCH_MAX = 6_000;
 
 let subject: Subject | null = null;
+/** False before lab 2C. Such a Raft need not keep its promises on a disk. */
+let hasDisk = true;
+let properties = safetyProperties;
 let player: TimedPlayer | null = null;
 
 addEventListener('message', ({ data }: MessageEvent<PlayRequest>) => {
@@ -30,6 +33,8 @@ function responseTo(request: PlayRequest): PlayResponse | null {
   switch (request.does) {
     case 'load':
       subject = subjectOf(request.bundle);
+      hasDisk = persists({ subject });
+      properties = hasDisk ? [...safetyProperties, durability] : safetyProperties;
       return null;
     case 'play': {
       const { steps, ...run } = request.schedule;
@@ -53,7 +58,7 @@ function searched(seed: number): PlayResponse {
   const search = new RandomSearch({
     subject: loaded(),
     properties,
-    features: FEATURES,
+    features: FEATURES.filter((feature) => hasDisk || feature !== 'crashes'),
     harmOnly: false,
     // The playground plays only steps, and cannot show a stall.
     hasProbes: false,
