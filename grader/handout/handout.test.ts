@@ -245,7 +245,7 @@ describe("in the students' folder", () => {
       41 scenarios need \`restart\` (lab 2A), which is not written yet.
 
       Next step, 1 of 8 in labs/2A/README.md:
-        2A.6: one server elects itself. Write \`restart\`, \`electionTimeout\` and \`heartbeatTimeout\`.
+        One server elects itself. Write \`restart\`, \`electionTimeout\` and \`heartbeatTimeout\`.
         To read about 2A.6: npx raft-lab hint 2A.6
 
       0 of 41 scenarios passed. This is worth 0 of 100 points.

@@ -74,7 +74,7 @@ function seedText({ seed, verdict, virtualMs, rule, server, handler }: RunVerdic
 const OTHERS_SHOWN = 8;
 
 /** `2 more scenarios fail with commit-rule: 2B.4, 2B.5.` */
-export function othersText(others: readonly string[], { rule, verdict }: RunVerdict): string {
+function othersText(others: readonly string[], { rule, verdict }: RunVerdict): string {
   const { length } = others;
   const what = length === 1 ? '1 more scenario fails' : `${length} more scenarios fail`;
   const shown = others.slice(0, OTHERS_SHOWN).join(', ');

@@ -1,5 +1,6 @@
 /** A lab as a path of steps, and the one scenario on it that the student should look at next. */
 import { firstStepFor, type HandoutStep } from '../../../labs/steps.ts';
+import { capitalized } from '../../report/words.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
@@ -23,10 +24,15 @@ export function pathOf(lab: Lab, isWhole: boolean): readonly PathStep[] {
   return steps
     .map((text, at) => ({
       lab,
-      step: { number: at + 1, of: steps.length, text },
+      step: { number: at + 1, of: steps.length, text: goalOf(text) },
       scenarios: scenarios.filter((_, place) => numbers[place] === at + 1),
     }))
     .filter((step) => step.scenarios.length > 0);
+}
+
+/** The text of a step without its list of scenarios, so that a screen names only the one that it is about. */
+function goalOf(text: string): string {
+  return capitalized(text.replace(/^(?:[0-9A-Z]+\.\d+(?:, | to | and )?)+: /, ''));
 }
 
 /** The plainest failure among the scenarios of a step. Of equally plain ones, it is the first in the handout. */

@@ -100,7 +100,7 @@ describe('a lab', () => {
 
       1 more scenario fails with up-to-date-votes. To see all: npx raft-lab grade skeleton --lab 2B
       Next step, 4 of 10 in labs/2B/README.md:
-        2B.14 and 2B.28 to 2B.30: your server votes only for logs that are up to date.
+        Your server votes only for logs that are up to date.
         To read about 2B.14: npx raft-lab hint 2B.14
 
       3 of 5 scenarios passed. This is worth 6 of 10 points.

@@ -37,10 +37,13 @@ function withNextHint(state: ScreenState): ScreenState {
   const { results, hint, view } = state;
   if (results.next === null) return state;
   const { grade, failure } = results.next;
-  // A saved schedule has no hint of its own.
-  const about = [grade.id, failure?.run.rule?.id ?? ''].find((name) => hintsFor(name).length > 0);
-  if (about === undefined) return { ...state, notice: 'There is no hint for this failure.' };
-  const stages = hintsFor(about);
+  const rule = failure?.run.rule?.id ?? '';
+  const [ofScenario, ofRule] = [hintsFor(grade.id), hintsFor(rule)];
+  // The scenario says what happened. A broken rule says better where to look.
+  const [first] = ofScenario.length > 0 ? ofScenario : ofRule;
+  if (first === undefined) return { ...state, notice: 'There is no hint for this failure.' };
+  const stages = [first, ...(ofRule.length > 1 ? ofRule : ofScenario).slice(1)];
+  const about = `${grade.id} ${rule}`;
   const stage = hint?.about === about ? (hint.stage + Number(view === 'hint')) % stages.length : 0;
   return { ...state, view: 'hint', scroll: 0, hint: { about, stages, stage } };
 }
