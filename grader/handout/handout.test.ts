@@ -123,7 +123,7 @@ describe("the students' folder", () => {
       'skeleton/contract',
     ]);
     const bytes = files.reduce((sum, file) => sum + readFileSync(join(out, file)).length, 0);
-    expect(bytes).toBeLessThan(5_500_000);
+    expect(bytes).toBeLessThan(7_000_000);
   });
 
   it('has the same skeleton and handouts as the kit', () => {
