@@ -246,11 +246,13 @@ function explainJob(
   const scenario = labs.flatMap(({ scenarios }) => scenarios).find(({ id }) => id === job.scenario);
   const spec = specification();
   if (scenario === undefined || spec === null) throw new Error(`cannot explain ${job.scenario}`);
+  // A search needs its rules to choose the run.
+  const rules = scenario.search ? judgedById(labs, scenario.id, specification) : { properties: [] };
   const { recording, ...result } = play({
+    ...rules,
     scenario,
     seed: job.seed,
     subject,
-    properties: [],
     record: true,
     calling,
   });
