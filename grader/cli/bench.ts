@@ -18,6 +18,10 @@ export function addBench(program: CommandUnknownOpts): void {
       '--checker [models...]',
       'compare the built-in model checker with TLC instead; needs Java and Linux',
     )
+    .option(
+      '--grading <folder>',
+      'instead, compare the processor time of a grading with that in another installed clone of the kit; needs Linux',
+    )
     .option('--shrink', 'measure the shortening of failed runs instead, on all mutants')
     .option('--viewer', 'instead, measure the speed of the pictures in Chromium')
     .option(
@@ -39,11 +43,14 @@ export function addBench(program: CommandUnknownOpts): void {
 Examples:
   npx raft-lab bench
   npx raft-lab bench --checker MCElected
+  npx raft-lab bench --grading ../older-kit
   npx raft-lab bench --search 600`,
     )
-    .action(async ({ checker, shrink, search, etcd, viewer, watch }) => {
+    .action(async ({ checker, grading, shrink, search, etcd, viewer, watch }) => {
       if (etcd) {
         await measureWrites();
+      } else if (grading !== undefined) {
+        await measureGrading(grading);
       } else if (viewer) {
         const { measureViewer } = await import('./bench/viewer.ts');
         for await (const line of measureViewer()) print([line]);
@@ -74,6 +81,15 @@ async function measureEngine(): Promise<void> {
   await execa(process.execPath, [script, submission], { stdio: 'inherit' });
   const program = await buildProgram('grader/cli/bench/pace.ts');
   for await (const line of measureLevels(program, bundled)) print([line]);
+}
+
+async function measureGrading(other: string): Promise<void> {
+  const { canMeasure } = await import('./bench/cost.ts');
+  const { compareGradings, requireClone } = await import('./bench/grading.ts');
+  if (!canMeasure) throw new UsageError('bench --grading needs Linux.');
+  requireClone(other);
+  print(['Measuring. The two clones take turns, and each grades its reference in all labs.', '']);
+  for await (const line of compareGradings(inKit('.'), other)) print([line]);
 }
 
 async function measureWrites(): Promise<void> {

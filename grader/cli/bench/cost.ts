@@ -1,22 +1,24 @@
 /** The costs of another process: its time, its processor time and its memory. */
 import { existsSync, readFileSync } from 'node:fs';
 import { execa } from 'execa';
+import { usageOf } from '../../process/usage.ts';
 
 /** The costs of a whole process. */
 export interface Cost {
   /** Elapsed seconds. */
   readonly seconds: number;
-  /** Processor time of all threads in seconds, in steps of 10 ms. */
+  /** Processor time of all its threads and child processes in seconds, in steps of 10 ms. */
   readonly processor: number;
-  /** The peak memory in MB. */
+  /** The peak memory in MB, without child processes. */
   readonly memory: number;
   /** The text that it printed. */
   readonly output: string;
+  /** True unless its exit code is 0. */
+  readonly failed: boolean;
 }
 
 /** The sampling interval. Costs after the last sample are not counted. */
-const LOOK_MS = 5;
-const TICKS_A_SECOND = 100;
+const LOOK_MS = 10;
 const KB_A_MB = 1_024;
 
 /** True if the system shows the costs of a running process. Only Linux does. */
@@ -26,25 +28,24 @@ export const canMeasure = existsSync('/proc/self/stat');
 export async function costOf(command: string, args: readonly string[], cwd: string): Promise<Cost> {
   const began = performance.now();
   const running = execa(command, args, { cwd, reject: false, all: true });
-  let seen = { processor: 0, memory: 0 };
+  const { pid = -1 } = running;
+  const seen = { processor: 0, memory: 0 };
   const looking = setInterval(() => {
-    seen = look(running.pid) ?? seen;
+    // A sample misses a child that is just ending, so the largest one counts.
+    seen.processor = Math.max(seen.processor, (usageOf(pid)?.processorMs ?? 0) / 1_000);
+    seen.memory = Math.max(seen.memory, peakMemory(pid));
   }, LOOK_MS);
-  const { all: output } = await running;
+  const { all: output, failed } = await running;
   clearInterval(looking);
-  return { seconds: (performance.now() - began) / 1_000, ...seen, output };
+  return { seconds: (performance.now() - began) / 1_000, ...seen, output, failed };
 }
 
-/** The costs so far; `null` if the process has ended. */
-function look(pid: number | undefined): Pick<Cost, 'processor' | 'memory'> | null {
+/** The peak memory so far in MB; 0 if the process has ended. */
+function peakMemory(pid: number): number {
   try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    const [user, system] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12, 14).map(Number);
     const status = readFileSync(`/proc/${pid}/status`, 'utf8');
-    const peak = /^VmHWM:\s+(\d+) kB$/m.exec(status)?.[1];
-    if (user === undefined || system === undefined || peak === undefined) return null;
-    return { processor: (user + system) / TICKS_A_SECOND, memory: Number(peak) / KB_A_MB };
+    return Number(/^VmHWM:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0) / KB_A_MB;
   } catch {
-    return null;
+    return 0;
   }
 }
