@@ -191,12 +191,17 @@ export class ClusterWorld implements World {
     const count = options.count ?? ready.length;
     const until = this.#cluster.now + Math.round(withinMs * 1000);
     const left = (): number => (until - this.#cluster.now) / 1000;
+    let last: Proposal | null = null;
     while (left() > 0) {
       const leader = this.#wait(() => this.leader(), left());
       const proposal = leader === undefined ? null : this.propose(leader, command);
       const taken = proposal && this.#applied(proposal, count, Math.min(left(), PROPOSAL_MS));
       if (taken) return proposal.index;
-      if (proposal === null) this.run(Math.min(left(), 10));
+      // A lost index takes no time. A server that gives the same one again would be asked for ever.
+      const isStuck =
+        proposal === null || (proposal.index === last?.index && proposal.term === last.term);
+      if (isStuck) this.run(Math.min(left(), 10));
+      last = proposal;
     }
     const what = `${count} ${count === 1 ? 'server applies' : 'servers apply'} ${JSON.stringify(command)}`;
     throw new RunEnded('no progress', missingText(what, withinMs));

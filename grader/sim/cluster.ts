@@ -23,21 +23,15 @@ import type {
 } from '../trace/event.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { timerDelay } from '../trace/timers.ts';
-import { BadStep, handlerOf, OutOfBudget } from './fault.ts';
+import { BadStep, handlerOf } from './fault.ts';
 import { freezeJson } from './json.ts';
 import { type Arrival, type Booted, environmentOf, Machine, type StepResult } from './machine.ts';
 import { type Hold, type Letter, Network } from './network.ts';
 import { Queue } from './queue.ts';
 import { purposeOf, Stream, seedOf } from './random.ts';
 import { Service, type ServicePlan } from './service.ts';
+import { EchoBudget, MessageBudget } from './storms.ts';
 import { Traffic } from './traffic.ts';
-
-/**
- * The maximum number of messages per server and virtual second. No correct Raft needs this many, but servers that reply
- * to replies soon exceed it.
- */
-const MESSAGES_PER_SECOND = 10_000;
-const SECOND = 1_000_000;
 
 export interface ClusterOptions {
   readonly run: RunInfo;
@@ -80,8 +74,9 @@ export class Cluster {
   readonly #puppets: readonly boolean[];
   readonly #environments: Environment[] = [];
   readonly #services: Stream;
+  readonly #messages: MessageBudget;
+  readonly #echoes = new EchoBudget();
   #events = 0;
-  #second = 0;
 
   constructor(options: ClusterOptions) {
     this.#options = options;
@@ -93,6 +88,7 @@ export class Cluster {
     });
     this.#puppets = servers.map((id) => puppets.includes(id));
     this.machines = servers.map((id, place) => new Machine(id, place));
+    this.#messages = new MessageBudget(this.machines);
     this.network = new Network(servers, options.weather, new Stream(this.#seed, 'network'));
     this.traffic = new Traffic(this.network, {
       carry: (letter, microseconds) => this.#queue.push(this.now + microseconds, letter),
@@ -235,6 +231,7 @@ export class Cluster {
 
   #emit(event: TraceEvent): void {
     this.#options.observe(event);
+    this.#echoes.see(event);
   }
 
   #ring(server: number, timer: TimerName): void {
@@ -374,19 +371,8 @@ export class Cluster {
         `sent a message to ${JSON.stringify(message.to)}, which is not in the cluster`,
       );
     }
-    this.#countAgainstBudget(machine);
+    this.#messages.count(machine, this.now);
     this.traffic.send({ kind: 'message', from: machine.index, to, message, sentAt: n });
-  }
-
-  #countAgainstBudget(machine: Machine): void {
-    if (this.now >= this.#second + SECOND) {
-      this.#second = this.now - (this.now % SECOND);
-      for (const other of this.machines) other.sentLately = 0;
-    }
-    if (++machine.sentLately <= MESSAGES_PER_SECOND) return;
-    throw new OutOfBudget(
-      `${nameOf(machine.id)} sent more than ${MESSAGES_PER_SECOND} messages in one virtual second`,
-    );
   }
 }
 

@@ -6,11 +6,11 @@ export function sameJson(one: unknown, other: unknown): boolean {
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) {
     return false;
   }
-  const fields = Object.entries(one);
-  if (fields.length !== Object.keys(other).length) return false;
+  const keys = Object.keys(one);
+  if (keys.length !== Object.keys(other).length) return false;
   if (Array.isArray(one) !== Array.isArray(other)) return false;
-  return fields.every(
-    ([key, value]) => Object.hasOwn(other, key) && sameJson(value, Reflect.get(other, key)),
+  return keys.every(
+    (key) => Object.hasOwn(other, key) && sameJson(Reflect.get(one, key), Reflect.get(other, key)),
   );
 }
 

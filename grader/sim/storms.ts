@@ -1,0 +1,130 @@
+/** Ends runs in which the servers flood the network. It counts messages, so a run ends alike on every machine. */
+import type { Message } from '../../skeleton/contract/index.ts';
+import type { StepEvent, TraceEvent } from '../trace/event.ts';
+import { sameJson } from '../trace/json.ts';
+import { snapshotIndex } from '../trace/log.ts';
+import { nameOf } from '../trace/server-name.ts';
+import { OutOfBudget } from './fault.ts';
+import type { Machine } from './machine.ts';
+
+/** The maximum number of messages per server and virtual second. No correct Raft needs this many. */
+const MESSAGES_PER_SECOND = 10_000;
+const SECOND = 1_000_000;
+
+/** Limits all messages. */
+export class MessageBudget {
+  readonly #machines: readonly Machine[];
+  #second = 0;
+
+  constructor(machines: readonly Machine[]) {
+    this.#machines = machines;
+  }
+
+  /** Counts a message that is sent at a time in microseconds. */
+  count(sender: Machine, now: number): void {
+    if (now >= this.#second + SECOND) {
+      this.#second = now - (now % SECOND);
+      for (const machine of this.#machines) machine.sentLately = 0;
+    }
+    if (++sender.sentLately <= MESSAGES_PER_SECOND) return;
+    throw new OutOfBudget(
+      `${nameOf(sender.id)} sent more than ${MESSAGES_PER_SECOND} messages in one virtual second`,
+    );
+  }
+}
+
+/** The number of round trips without any change after which each further answer is an echo. */
+const ROUND_TRIPS = 4;
+/** The maximum number of overlapping echoes between two servers. */
+const ECHOES_MAX = 200;
+
+/** A chain of messages, each sent in the step that received the one before. */
+interface Exchange {
+  /** The number of responses in the chain that were answered. */
+  readonly roundTrips: number;
+  /** The number of the event that answered the last of them. */
+  readonly answeredAt: number;
+}
+
+/**
+ * Limits echoes. If a leader answers each response with a new request, the exchange never ends, and each heartbeat
+ * starts another one. The run would cost many normal ones before it exceeded the {@link MessageBudget}.
+ *
+ * A change of any server's state resets all counts, so a leader that catches up a follower is never stopped. Only
+ * echoes that overlap count, so a leader that always keeps one request in flight is not stopped either.
+ */
+export class EchoBudget {
+  /** The exchanges, by the number of the event that continued them. */
+  readonly #exchanges = new Map<number, Exchange>();
+  /** By pair of servers: the number of the event of their last echo, and the count of overlapping ones. */
+  readonly #pairs = new Map<string, { readonly lastAt: number; readonly echoes: number }>();
+
+  see(event: TraceEvent): void {
+    if (event.kind === 'step') this.#step(event);
+    // A puppet that replies does so in the event after it has heard the request.
+    else if (event.kind === 'puppet') this.#continue(event.sentAt ?? event.n - 1, event.n);
+  }
+
+  #step(event: StepEvent): void {
+    const { n, input, sentAt = 0 } = event;
+    const isAnswer = input.type === 'deliver' && isResponse(input.message) && sends(event);
+    if (!isAnswer && this.#exchanges.size === 0) return;
+    if (changes(event)) this.#reset();
+    else if (isAnswer) this.#answer(input.message, this.#exchanges.get(sentAt), n);
+    else this.#continue(sentAt, n);
+  }
+
+  #reset(): void {
+    if (this.#exchanges.size === 0) return;
+    this.#exchanges.clear();
+    this.#pairs.clear();
+  }
+
+  #continue(cause: number, n: number): void {
+    const exchange = this.#exchanges.get(cause);
+    if (exchange !== undefined) this.#exchanges.set(n, exchange);
+  }
+
+  #answer({ type, from, to }: Message, exchange: Exchange | undefined, n: number): void {
+    const { roundTrips = 0, answeredAt = n } = exchange ?? {};
+    this.#exchanges.set(n, { roundTrips: roundTrips + 1, answeredAt: n });
+    if (roundTrips < ROUND_TRIPS) return;
+    const pair = JSON.stringify([from, to]);
+    const { lastAt = 0, echoes = 0 } = this.#pairs.get(pair) ?? {};
+    this.#pairs.set(pair, { lastAt: n, echoes: lastAt > answeredAt ? echoes + 1 : echoes });
+    if (echoes < ECHOES_MAX) return;
+    throw new OutOfBudget(
+      `${nameOf(to)} and ${nameOf(from)} answer each other endlessly: ${nameOf(to)} answered more than ` +
+        `${ECHOES_MAX} ${type}s of ${nameOf(from)} with new messages, although no server changed its state`,
+    );
+  }
+}
+
+function isResponse({ type }: Message): boolean {
+  return (
+    type === 'AppendEntriesResponse' ||
+    type === 'RequestVoteResponse' ||
+    type === 'InstallSnapshotResponse'
+  );
+}
+
+function sends({ effects }: StepEvent): boolean {
+  return effects.some(({ type }) => type === 'send');
+}
+
+/** A submission's own fields do not count, because a counter of requests would change in every step. */
+function changes({ before, state, changedFrom }: StepEvent): boolean {
+  return (
+    before === null ||
+    changedFrom !== null ||
+    before.currentTerm !== state.currentTerm ||
+    before.votedFor !== state.votedFor ||
+    before.role !== state.role ||
+    before.commitIndex !== state.commitIndex ||
+    before.lastApplied !== state.lastApplied ||
+    snapshotIndex(before) !== snapshotIndex(state) ||
+    !sameJson(before.matchIndex, state.matchIndex) ||
+    !sameJson(before.nextIndex, state.nextIndex) ||
+    !sameJson(before.votesGranted, state.votesGranted)
+  );
+}
