@@ -101,12 +101,11 @@ export class Explorer {
   }
 
   /** Puts the steps from a place on into the archive. Returns the numbers of the events that have a new key. */
-  #learn({ info, steps, ends, player }: SearchRun, from: number): ReadonlySet<number> {
+  #learn({ info, steps, calls }: SearchRun, from: number): ReadonlySet<number> {
     const reached = new Set<string>();
     const novel = new Set<number>();
     for (let length = Math.max(1, from); length <= steps.length; length++) {
-      const events = player.events.slice(ends[length - 2] ?? info.servers.length, ends[length - 1]);
-      const event = events.find((one) => one.kind === 'step');
+      const event = calls[length - 1];
       if (event === undefined) continue;
       const key = keyOfStep(event, info.initial);
       if (reached.has(key)) continue;

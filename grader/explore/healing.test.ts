@@ -73,6 +73,22 @@ describe('a healing', () => {
     ).toBeNull();
   });
 
+  it('ends after a number of events if the servers flood the network', async () => {
+    const hasty = change.timing(
+      'export const heartbeatIntervalMs = 50',
+      'export const heartbeatIntervalMs = 1',
+    );
+    const { events, ended } = playSchedule(
+      { ...TROUBLE, healing: ALL },
+      await judgedReference(neverReplicates, hasty),
+    );
+    expect(ended?.verdict).toBe('out of budget');
+    expect(ended?.message).toMatch(
+      /^after 50,000 events between s1, s2 and s3, s1 has not applied/,
+    );
+    expect(events.length).toBeLessThan(50_100);
+  });
+
   it('demands nothing of a group without a majority', async () => {
     const healing = { ...ALL, servers: ['s2'] };
     const { events, untimed, ended } = playSchedule(

@@ -24,6 +24,8 @@ import { timerDelay } from '../trace/timers.ts';
 const LIMIT_MS = 20_000;
 /** More time for each entry of the longest log, since a leader may step back by only one entry per heartbeat. */
 const ENTRY_MS = 500;
+/** The most events of one healing. Servers that exceed it flood the network instead of making progress. */
+const EVENTS_MAX = 50_000;
 /** The time after which a leader gets a rejected command again, in microseconds. */
 const RETRY = 100_000;
 
@@ -51,7 +53,12 @@ export function heal(cluster: Cluster, options: HealingOptions): void {
   const limitMs = patienceMs ?? LIMIT_MS + Math.min(longest, cluster.events) * ENTRY_MS;
   const until = cluster.now + limitMs * 1000;
   const goal = new Goal(cluster, group, options);
+  const lastEvent = cluster.events + EVENTS_MAX;
   while (!goal.isReached()) {
+    if (cluster.events > lastEvent) {
+      const flood = `after ${EVENTS_MAX.toLocaleString('en-US')} events between ${namesOf(servers)}`;
+      throw new RunEnded('out of budget', `${flood}, ${goal.missing()}`);
+    }
     if (cluster.advance(until)) continue;
     const calm = `after ${limitMs / 1000} s of a calm network between ${namesOf(servers)}`;
     throw new RunEnded('no progress', `${calm}, ${goal.missing()}`);

@@ -18,6 +18,10 @@ const ALL_HOPS = 12;
 const CUT_SHORT = 0.3;
 /** The probability of an election timeout instead of the drawn input, so that leaders change often. */
 const ELECTION = 0.1;
+/** The shares of the servers that a move reaches. The more partitions a profile has, the more it drops from the start. */
+const SHARES = [1, 1, 0.7, 0.4];
+/** A move has about this many steps, so a crash in it is that much more likely. */
+const STEPS_PER_MOVE = 10;
 /** An old message is one of this many newest ones. */
 const AGES = [4, 12, 100];
 /** The most messages of one hop. The others are lost. */
@@ -27,9 +31,11 @@ const HOP_MAX = 50;
 export function makeMoves(run: SearchRun, profile: WalkProfile, random: Stream): void {
   const inputs = new RandomInputs(run, profile, random);
   const { servers } = run.info;
-  const shares = [1, 1, 0.7, 0.4].slice(Math.ceil(3 * profile.partition));
+  const shares = SHARES.slice(Math.ceil((SHARES.length - 1) * profile.partition));
+  // A walk that is in a hurry leaves many messages behind. Some moves begin with one of those.
+  const late = profile.hurry / 2;
   const start = (): readonly SentMessage[] => {
-    if (run.sent.length > 0 && random.chance(profile.hurry / 2)) {
+    if (run.sent.length > 0 && random.chance(late)) {
       const { origin } = random.pick(run.sent.slice(-random.pick(AGES)));
       run.take({ does: 'deliver', message: origin });
       return run.fresh();
@@ -44,7 +50,9 @@ export function makeMoves(run: SearchRun, profile: WalkProfile, random: Stream):
     const sender = messages[0]?.origin.from;
     const reach = servers.filter((server) => server === sender || random.chance(share));
     const hops = random.chance(CUT_SHORT + profile.loss) ? random.pick(FEW_HOPS) : ALL_HOPS;
-    const crashAfter = random.chance(10 * profile.crash) ? random.int(0, EFFECTS_MAX) : undefined;
+    const crashAfter = random.chance(STEPS_PER_MOVE * profile.crash)
+      ? random.int(0, EFFECTS_MAX)
+      : undefined;
     left -= 1 + spread(run, messages, { reach, hops, crashAfter });
     if (left <= 0) return;
   }

@@ -67,7 +67,7 @@ const register: StateMachine = {
   apply: (_state, command) => ({ state: command, result: null }),
 };
 
-/** The time between two steps in milliseconds. It only keeps the servers below the limit of messages per second. */
+/** The time between two steps in milliseconds. It only keeps them apart in a picture. */
 const STEP_TIME = 1;
 /** The id under which messages are kept that no step sent. No step can name them. */
 const NO_STEP = -1;
@@ -165,6 +165,8 @@ export class Player {
   }
 
   #try(id: number, happen: () => void): RunEnded | null {
+    // The times of steps are made up, so the limit of messages per second applies to each step alone.
+    for (const machine of this.machines) machine.sentLately = 0;
     try {
       happen();
     } catch (error) {

@@ -4,7 +4,7 @@ import type { SentMessage } from '../run/in-flight.ts';
 import type { NetworkStep, ServerStep } from '../run/schedule.ts';
 import { handlerOfMessage } from '../sim/fault.ts';
 import type { Machine } from '../sim/machine.ts';
-import type { RunInfo } from '../trace/event.ts';
+import type { RunInfo, StepEvent } from '../trace/event.ts';
 import { type Judged, Player } from './player.ts';
 
 /** A step of a search. There are no puppets. */
@@ -19,8 +19,8 @@ export class SearchRun {
   readonly player: Player;
   /** The steps that took place. The first one has the id 1. */
   readonly steps: SearchStep[] = [];
-  /** The number of events after each step. */
-  readonly ends: number[] = [];
+  /** The handler call of each step; `undefined` if the handler failed. */
+  readonly calls: (StepEvent | undefined)[] = [];
   /** The messages of all steps, oldest first. */
   readonly sent: SentMessage[] = [];
   readonly #avoided: ReadonlySet<string>;
@@ -47,9 +47,11 @@ export class SearchRun {
   take(next: NextStep): boolean {
     if (this.#avoided.has(next.does)) return false;
     const step = { id: this.steps.length + 1, ...next };
+    const { events } = this.player;
+    const before = events.length;
     if (!this.player.take(step)) return false;
     this.steps.push(step);
-    this.ends.push(this.player.events.length);
+    this.calls.push(events.slice(before).find((event) => event.kind === 'step'));
     this.#collect();
     return true;
   }

@@ -49,11 +49,13 @@ export function walk(run: SearchRun, profile: WalkProfile, random: Stream): void
     }
     return inputs.give(withCrash(inputs.draw(areLinked)));
   };
-
-  for (let count = 0; count <= profile.length && !run.hasFailed; count++) {
-    for (const sent of count === 0 ? run.fresh() : step()) {
+  const send = (messages: readonly SentMessage[]): void => {
+    for (const sent of messages) {
       const isLost = !areLinked(sent.origin.from, sent.origin.to) || random.chance(profile.loss);
       (isLost ? late : waiting).push(sent);
     }
-  }
+  };
+
+  if (!run.hasFailed) send(run.fresh());
+  for (let count = 0; count < profile.length && !run.hasFailed; count++) send(step());
 }
