@@ -40,8 +40,11 @@ function* failedRuns(mutant: Mutant, code: Bundle): Generator<FailedRun> {
   const lab = labOf(mutant);
   const { properties, scenarios } = lab;
   const subject = load(code);
-  for (const id of killersOf(mutant)) {
+  const killers = killersOf(mutant);
+  for (const id of killers) {
     const scenario = scenarios.find((one) => one.id === id);
+    // A search takes seconds, so it is the last resort.
+    if (scenario?.search !== undefined && killers.length > 1) continue;
     for (let seed = 1; scenario !== undefined && seed <= scenario.seeds; seed++) {
       const result = play({ scenario, seed, subject, properties, record: true });
       const { verdict, recording } = result;
