@@ -7,7 +7,7 @@ import { jobsOption } from './common/options.ts';
 import { inProject, usualRaft } from './places.ts';
 
 const ONLY_2T = ['file', 'subjects', 'raft'];
-const NOT_2T = ['folder', 'watch', 'past', 'open', 'ui'];
+const NOT_2T = ['folder', 'watch', 'past', 'open', 'coverage', 'ui'];
 
 /** Opens labs in a browser, see `vitest-ui.ts`. */
 export type OpenLabs = typeof import('./lab/vitest-ui.ts').openLabs;
@@ -23,6 +23,13 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .option('--past <rule...>', 'do not judge these rules, to see what else fails')
     .option('--folder <folder>', 'folder that contains raft.ts', usualRaft())
     .option('--open', 'open the picture of the failure in your browser')
+    .addOption(
+      new Option('--coverage', 'list the lines of your Raft that no scenario runs').conflicts([
+        'watch',
+        'open',
+        'ui',
+      ]),
+    )
     .addOption(
       new Option('--ui', 'show the scenarios in Vitest UI').hideHelp(openLabs === undefined),
     )
@@ -45,7 +52,7 @@ Examples:
   npx raft-lab lab 2T
   npx raft-lab lab 2T --test T.2 --raft any-log-wins`,
     )
-    .action(async (id, { file, subjects, raft, jobs, ui, ...options }, command) => {
+    .action(async (id, { file, subjects, raft, jobs, ui, coverage, ...options }, command) => {
       const is2T = id?.toUpperCase() === TESTING_LAB;
       const wrong = (is2T ? NOT_2T : ONLY_2T).find(
         (name) => command.getOptionValueSource(name) === 'cli',
@@ -69,6 +76,11 @@ Examples:
       if (ui && openLabs === undefined) throw needsClone('--ui');
       const labs = selectByName(id, options.test);
       checkSubmission(options.folder);
+      if (coverage) {
+        const { printCoverage } = await import('./debug/coverage.ts');
+        process.exitCode = (await printCoverage(labs, options)) ? 0 : 1;
+        return;
+      }
       const { runLabs } = await import('./lab/run-labs.ts');
       const passed = ui
         ? await openLabs?.(labs, options.folder)

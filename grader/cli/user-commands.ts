@@ -3,6 +3,7 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { addClass } from './class.ts';
 import { addCluster } from './cluster.ts';
 import { addConvert } from './convert.ts';
+import { addDebug } from './debug.ts';
 import { addDoctor } from './doctor.ts';
 import { addExplain } from './explain.ts';
 import { addGrade } from './grade.ts';
@@ -21,6 +22,7 @@ export function addUserCommands(program: CommandUnknownOpts, openLabs?: OpenLabs
   addInit(program);
   addLab(program, openLabs);
   addHint(program);
+  addDebug(program);
   addGrade(program);
   addPack(program);
   addSearch(program);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { labs } from '../../labs/index.ts';
 import { subjectsText } from '../student-tests/test-subjects.ts';
 import { BUILT_INS } from '../types/submission-types.ts';
-import { ALL_PROGRAMS, ENGINE, engineFiles } from './engine.ts';
+import { ALL_PROGRAMS, COMMAND, ENGINE, engineFiles } from './engine.ts';
 import { type FileMap, jsonText, unzipped, writeFiles } from './files.ts';
 import { KIT, kitFiles, kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
@@ -41,6 +41,9 @@ const COPIED_FOR_2T = [
 const OWN_SCENARIOS = 'labs/2T/scenarios.ts';
 /** The test subjects. The file keeps its first name, because students' repositories have it. */
 const SUBJECTS = 'labs/2T/panel.json';
+
+/** The configurations for `raft-lab debug` in VS Code. */
+const LAUNCH = '.vscode/launch.json';
 
 export interface HandoutOptions {
   /** Includes lab 2T with its thirty Rafts as minified code. Only a clone can do that. */
@@ -84,6 +87,7 @@ export async function studentFiles({ lab2T }: HandoutOptions): Promise<FileMap> 
     // Without this file, pnpm warns or stops. esbuild works without its installation script.
     ['pnpm-workspace.yaml', "packages: ['.']\nallowBuilds:\n  esbuild: false\n"],
     ['tsconfig.json', await tsconfig()],
+    [LAUNCH, (await kitText(LAUNCH)).replace('grader/cli/raft-lab.mjs', COMMAND)],
     ...(lab2T ? await filesOfLab2T() : []),
   ]);
 }

@@ -148,6 +148,8 @@ export function unconfined(bundle: Bundle): Scoped & { readonly globals: object 
   const hidden = [...new Set(bundle.code.match(/[A-Za-z_$][\w$]*/g))].filter(
     (word) => word in globalThis && word !== 'undefined' && !GLOBAL_NAMES.includes(word),
   );
-  const globals = Object.assign(Object.create(null), own);
+  const globals = Object.create(null);
+  for (const word of hidden) globals[word] = undefined;
+  Object.assign(globals, own);
   return { ...scoped(bundle, [...new Set([...Object.keys(own), ...hidden])]), globals };
 }

@@ -2,6 +2,7 @@
 import { addCluster } from '../cluster.ts';
 import { emptyProgram, run } from '../command-line.ts';
 import { addConvert } from '../convert.ts';
+import { addDebug } from '../debug.ts';
 import { addDoctor } from '../doctor.ts';
 import { addExplain } from '../explain.ts';
 import { addGrade } from '../grade.ts';
@@ -17,6 +18,7 @@ import { addTorture } from '../torture.ts';
 const program = emptyProgram();
 addLab(program, openLabs);
 addHint(program);
+addDebug(program);
 addGrade(program);
 addPack(program);
 addSearch(program);

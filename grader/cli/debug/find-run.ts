@@ -1,0 +1,102 @@
+/** Finds the run that `raft-lab debug` plays. Its steps have the same numbers as in the report. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { labs } from '../../../labs/index.ts';
+import { judged, searchRules } from '../../conformance/judged-scenario.ts';
+import { readSchedule, ScheduleError } from '../../explore/file.ts';
+import { newestLab } from '../../explore/newest-lab.ts';
+import { playSchedule } from '../../explore/player.ts';
+import { shortestRun } from '../../explore/shortest-run.ts';
+import { recordingOf } from '../../explore/shrink.ts';
+import { type LoadedSubmission, playScenario } from '../../grade/local/in-process.ts';
+import { quietly } from '../../grade/worker/console.ts';
+import type { Lab } from '../../run/lab.ts';
+import { play } from '../../run/play.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { runOf, type Schedule } from '../../run/schedule.ts';
+import { endingOf } from '../../run/verdict.ts';
+import { readTrace, TraceError } from '../../trace/file.ts';
+import type { Recorded } from '../../trace/lines.ts';
+import { refuseOn, UsageError } from '../command-line.ts';
+import { readTraceText } from '../common/trace-file.ts';
+
+export interface FoundRun extends Recorded {
+  /** `2A.11 one-vote, seed 1, the shortest run` */
+  readonly title: string;
+}
+
+/** @param name - The id or the name of a scenario, or the path of a schedule or a trace. */
+export async function findRun(
+  name: string,
+  submission: LoadedSubmission,
+  seed?: number,
+): Promise<FoundRun> {
+  for (const lab of labs) {
+    const scenario = lab.scenarios.find(
+      (one) => one.id === name.toUpperCase() || one.name === name,
+    );
+    if (scenario !== undefined)
+      return quietly(() => runOfScenario(lab, scenario, submission, seed));
+  }
+  // A report names a saved schedule relative to the Raft's folder.
+  const file = [name, join(submission.folder, name)].find((path) => existsSync(path));
+  if (file === undefined) {
+    const known = labs.map(({ id, scenarios }) => `${id}.1 to ${id}.${scenarios.length}`);
+    throw new UsageError(`There is no scenario or file ${name}. Scenarios: ${known.join(', ')}.`);
+  }
+  if (seed !== undefined) throw new UsageError(`${file} holds one run. Leave out --seed.`);
+  const text = await readTraceText(file);
+  const isSchedule = /\.json$/i.test(file) && !/^.*"kind"\s*:\s*"header"/.test(text);
+  try {
+    const run = isSchedule
+      ? quietly(() => runOfSchedule(readSchedule(text), submission))
+      : readTrace(text);
+    return { ...run, title: file };
+  } catch (error) {
+    return refuseOn(isSchedule ? ScheduleError : TraceError, file)(error);
+  }
+}
+
+function runOfScenario(
+  lab: Lab,
+  scenario: Scenario,
+  submission: LoadedSubmission,
+  chosen?: number,
+): FoundRun {
+  const seed = chosen ?? failingSeed(lab, scenario, submission) ?? 1;
+  const rules = { ...judged(lab, scenario, submission.specification), subject: submission.subject };
+  const result = play({ ...rules, seed, record: true });
+  const title = `${scenario.id} ${scenario.name}, seed ${seed}`;
+  const shortest = result.verdict === 'passed' ? null : shortestRun(result, rules);
+  if (shortest !== null) return { ...recordingOf(shortest), title: `${title}, the shortest run` };
+  if (result.recording === null)
+    throw new UsageError(`${title} has no run to debug. ${result.text}`);
+  return { ...result.recording, ended: result, title };
+}
+
+/** The seed that the report shows. */
+function failingSeed(
+  lab: Lab,
+  scenario: Scenario,
+  submission: LoadedSubmission,
+): number | undefined {
+  const { violation, failure } = playScenario(lab, scenario, submission);
+  return (violation ?? failure)?.seed;
+}
+
+/** Judges a schedule by the rules of the lab that saved it. If it passes, the Raft's newest lab and the specification follow. */
+function runOfSchedule(schedule: Schedule, { subject, specification }: LoadedSubmission): Recorded {
+  const newest = newestLab(labs, { subject });
+  const own = labs.find(({ id }) => schedule.scenario.startsWith(id)) ?? newest;
+  const { properties, sampledRule } = searchRules(newest, specification);
+  const { healing: _, ...steps } = schedule;
+  const first = playSchedule(schedule, {
+    subject,
+    properties: searchRules(own, specification).properties,
+  });
+  const plain = first.ended === null ? playSchedule(schedule, { subject, properties }) : first;
+  const specified =
+    plain.ended === null ? playSchedule(steps, { subject, properties: [sampledRule] }) : plain;
+  const { events, ended } = specified.ended === null ? plain : specified;
+  return { run: runOf(schedule), events, ended: ended === null ? null : endingOf(ended) };
+}

@@ -1,0 +1,59 @@
+/** The code of a submission that has not run. */
+import type { ProbedRaft } from './probed-raft.ts';
+import type { ProbeSite } from './probes.ts';
+import type { CodePlace } from './program.ts';
+
+/** Consecutive statements, or one branch of `?:`. */
+export interface UnrunCode {
+  readonly place: CodePlace;
+  readonly lastLine: number;
+  /** The name of the function, if this is all of it. */
+  readonly uncalled: string | null;
+}
+
+export interface CodeCoverage {
+  /** The number of statements and branches. */
+  readonly all: number;
+  readonly ran: number;
+  /** By file and line. */
+  readonly unrun: readonly UnrunCode[];
+}
+
+export function coverageOf(raft: ProbedRaft): CodeCoverage {
+  const { parsed } = raft;
+  const counted = raft.sites
+    .map((site, at) => ({ site, hasRun: raft.hasRun(at) }))
+    .filter(({ site }) => isCounted(site, parsed.script))
+    .sort((a, b) => a.site.node.start - b.site.node.start);
+  const called = new Set(
+    counted.filter(({ hasRun }) => hasRun).map(({ site }) => site.within?.node),
+  );
+  const groups: { readonly first: ProbeSite; last: ProbeSite }[] = [];
+  for (const { site } of counted.filter(({ hasRun }) => !hasRun)) {
+    const group = groups.at(-1);
+    if (group !== undefined && site.node.end <= group.last.node.end) continue;
+    const isNext =
+      group !== undefined &&
+      parsed.script.slice(group.last.node.end, site.node.start).trim() === '';
+    if (isNext) group.last = site;
+    else groups.push({ first: site, last: site });
+  }
+  const unrun = groups.map(({ first: { place, within }, last }) => ({
+    place,
+    lastLine: Math.max(place.line, parsed.lastLineOf(last.node) ?? 0),
+    uncalled: within === null || called.has(within.node) ? null : parsed.nameOf(within.id),
+  }));
+  const byFile = ({ place: a }: UnrunCode, { place: b }: UnrunCode): number =>
+    Number(a.file > b.file) - Number(a.file < b.file);
+  return {
+    all: counted.length,
+    ran: counted.filter(({ hasRun }) => hasRun).length,
+    unrun: unrun.sort(byFile),
+  };
+}
+
+/** Statements, branches of `?:`, and the bodies of arrow functions. The value of a `return` belongs to its statement. */
+function isCounted({ use, node }: ProbeSite, script: string): boolean {
+  if (use.kind !== 'return') return use.kind === 'statement' || use.kind === 'branch';
+  return /=>[\s(]*$/.test(script.slice(Math.max(0, node.start - 40), node.start));
+}
