@@ -173,6 +173,7 @@ describe("the students' folder", () => {
     expect(commands).toEqual([
       'lab',
       'hint',
+      'debug',
       'grade',
       'pack',
       'search',
