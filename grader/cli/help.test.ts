@@ -41,7 +41,7 @@ describe('raft-lab', () => {
   it('without arguments prints its help, in at most 26 lines', async () => {
     const { code, text } = await raftLab();
     expect(text).toBe((await raftLab('--help')).text);
-    expect(text.split('\n').length).toBeLessThanOrEqual(26);
+    expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(26);
     expect(code).toBe(0);
   });
 

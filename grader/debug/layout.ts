@@ -33,7 +33,11 @@ export class LineLayout {
       mappings: this.#mappings,
     });
     const encoded = Buffer.from(JSON.stringify(encodedMap(map))).toString('base64');
-    // In two parts, so that no tool takes this line for the source map of this file.
-    return `${script}\n//# ${'sourceMappingURL'}=data:application/json;base64,${encoded}`;
+    return `${script}\n${directive('sourceMappingURL', `data:application/json;base64,${encoded}`)}`;
   }
+}
+
+/** A comment for debuggers. Written out in full, it would look like a source map of the engine itself. */
+function directive(name: string, value: string): string {
+  return `//# ${name}=${value}`;
 }
