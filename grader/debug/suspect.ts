@@ -115,7 +115,7 @@ function otherTerm({ effects, state }: StepEvent): StepPath | null {
   return at < 0 ? null : ['effects', `${at}`, 'message', 'term'];
 }
 
-/** The step that changed a field which is still not on the disk. */
+/** The step that changed a field which is still not on the disk. If it got there too late, the first message. */
 function unpersistedIn(all: readonly StepEvent[], last: StepEvent): SuspectStep {
   const steps = all.filter(({ server }) => server === last.server);
   const disk = diskAfter(
@@ -125,7 +125,9 @@ function unpersistedIn(all: readonly StepEvent[], last: StepEvent): SuspectStep 
   const fields = ['currentTerm', 'votedFor', 'snapshot', 'log'] as const;
   const field = fields.find((name) => !sameJson(disk[name], last.state[name]));
   const event = field && steps.findLast((step) => pathOf(`state.${field}`, step) !== null);
-  return event && field ? { event, path: ['state', field] } : { event: last, path: null };
+  if (event && field) return { event, path: ['state', field] };
+  const sent = last.effects.findIndex(({ type }) => type === 'send');
+  return { event: last, path: sent < 0 ? null : ['effects', `${sent}`] };
 }
 
 function sleeperIn(events: readonly TraceEvent[]): SuspectStep | null {
