@@ -155,7 +155,8 @@ class WatchScreen {
     const args = [...process.argv.slice(1, 2), 'debug', ...what, `--folder=${folder}`];
     await this.#screen.lend(async () => {
       const [code] = await once(spawn(process.execPath, args, { stdio: 'inherit' }), 'close');
-      if (code !== 2) return;
+      // After Ctrl-C there is no exit code, and nothing to read.
+      if (code === null) return;
       print(['', 'To go back, press Enter.']);
       await once(process.stdin.resume(), 'data');
     });
