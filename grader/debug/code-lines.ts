@@ -126,14 +126,13 @@ function siteText({ parsed }: ProbedRaft, { place, within }: ProbeSite, handler 
 
 /** `Step #7 ran election.ts:32-35,39-40 term.ts:5 …`, with the files in the order in which it entered them. */
 function ranLine(head: string, { sites }: ProbedRaft, hits: readonly ProbeHit[]): string {
-  const isLine = ({ use }: ProbeSite): boolean => use.kind === 'statement' || use.kind === 'return';
-  const ran = [...new Set(hits.map(({ site }) => site))].filter(isLine);
+  const ran = [...new Set(hits.map(({ site }) => site))];
   let text = head;
   for (const file of new Set(ran.map(({ place }) => place.file))) {
     if (GIVEN_FILES.includes(file)) continue;
     const linesIn = (some: readonly ProbeSite[]): number[] =>
       some.flatMap(({ place }) => (place.file === file ? [place.line] : []));
-    const more = ` ${file}:${rangesOf(new Set(linesIn(ran)), linesIn(sites.filter(isLine)))}`;
+    const more = ` ${file}:${rangesOf(new Set(linesIn(ran)), linesIn(sites))}`;
     if (text !== head && text.length + more.length > WIDTH - 2) return `${text} …`;
     text += more;
   }
