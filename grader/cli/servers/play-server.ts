@@ -1,5 +1,4 @@
 /** The server for the playground. */
-import { watch } from 'node:fs';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { readSchedule, ScheduleError } from '../../explore/file.ts';
 import { saveSchedule } from '../../grade/local/saved-schedules.ts';
@@ -7,10 +6,8 @@ import { recordedStories } from '../../pages/recorded-stories.ts';
 import { viewerFile } from '../../pages/viewer-files.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { bundle } from '../../sandbox/bundle.ts';
+import { watchSaves } from '../watch/saves.ts';
 import { answer, bodyOf, openStream, PageError, startPageServer } from './page-server.ts';
-
-/** The debounce delay before the page gets new code, in milliseconds. Editors save a file in several steps. */
-const QUIET_MS = 30;
 
 /** The worker runs the student's code, so this policy allows nothing but computation. */
 const WORKER_POLICY = "default-src 'none'; script-src 'self' 'unsafe-eval'";
@@ -28,17 +25,13 @@ export async function startPlayServer(
   { beside, port = 0 }: PlayServerOptions = {},
 ): Promise<Server> {
   const pages = new Set<ServerResponse>();
-  let waiting: NodeJS.Timeout | undefined;
-  const watcher = watch(folder, { recursive: true }, () => {
-    clearTimeout(waiting);
-    waiting = setTimeout(() => {
-      for (const page of pages) page.write('data: changed\n\n');
-    }, QUIET_MS);
-  });
   const server = await startPageServer(port, (request, response) =>
     respond({ folder, beside, pages }, request, response),
   );
-  server.on('close', () => watcher.close());
+  const stop = watchSaves(folder, () => {
+    for (const page of pages) page.write('data: changed\n\n');
+  });
+  server.on('close', stop);
   return server;
 }
 
