@@ -16,11 +16,11 @@ import { failuresOf } from '../report/failures.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { PARTS } from './suspect.ts';
 
-async function failureOf(folder: string, id: string): Promise<FailureDetails> {
+async function failureOf(folder: string, id: string, seeds?: number): Promise<FailureDetails> {
   const lab = labs.find((one) => id.startsWith(one.id)) ?? expect.fail(id);
   const scenario = lab.scenarios.find((one) => one.id === id) ?? expect.fail(id);
   const submission = await loadSubmission(folder);
-  const [failure] = failuresOf([playScenario(lab, scenario, submission, 1)]);
+  const [failure] = failuresOf([playScenario(lab, scenario, submission, seeds)]);
   return describeFailure(failure ?? expect.fail(`${id} passes`), lab, submission).details;
 }
 
@@ -28,11 +28,11 @@ async function codeOf(
   mistake: MistakeName | StudentMistake,
   id: string,
 ): Promise<readonly string[]> {
-  return (await failureOf(await studentRaft(mistake), id)).code ?? [];
+  return (await failureOf(await studentRaft(mistake), id, 1)).code ?? [];
 }
 
 it('follows a wrong value into another file, and prints that after the verdict', async () => {
-  const lines = failureText(await failureOf(await studentRaft('offby1'), '2B.11'));
+  const lines = failureText(await failureOf(await studentRaft('offby1'), '2B.11', 1));
   expect(lines[1]).toMatch(/^Verdict: /);
   expect(lines.slice(2, 4)).toEqual([
     'Step #3 made its `apply` at commit.ts:14 (commitTo).',
@@ -84,21 +84,21 @@ describe.runIf(TEST_ALL)('the lines of a report', () => {
     expect(await codeOf('slice', '2B.42')).toEqual([]);
   });
 
-  /** The scenario with the shortest failing run, which a report shows. A Raft that does not load needs none. */
+  /** The scenario that `lab` reports. A Raft that does not load needs none. */
   const SCENARIOS: Partial<Record<MistakeName, string>> = {
-    push: '2B.32',
-    typo: '2A.7',
+    push: '2B.1',
+    typo: '2A.13',
     'typo-state': '2A.11',
-    enum: '2A.11',
-    forin: '2A.11',
+    enum: '2A.19',
+    forin: '2A.19',
     noimport: '2A.6',
-    global: '2A.23',
-    offby1: '2B.11',
-    slice: '2B.54',
-    fig8: '2B.68',
+    global: '2A.16',
+    offby1: '2B.10',
+    slice: '2B.1',
+    fig8: '2B.4',
     notimer: '2A.24',
-    nopersist: '2C.31',
-    snapbase: '2D.32',
+    nopersist: '2C.23',
+    snapbase: '2D.37',
     log: '2A.11',
   };
 
@@ -120,11 +120,11 @@ describe.runIf(TEST_ALL)('the lines of a report', () => {
     return first >= 0 && named.some((line) => first <= line && line <= last);
   }
 
-  it('are in the function with the mistake for 17 of 18 mistakes', async () => {
+  it('are in the function with the mistake for 16 of 18 mistakes', async () => {
     const missed: MistakeName[] = [];
     for (const name of MISTAKE_NAMES) if (!(await isFound(name))) missed.push(name);
-    // The message about a default export names raft.ts without a line.
-    expect(missed).toEqual(['default']);
+    // The message about a default export names raft.ts without a line. `slice` stalls, and no step stands out.
+    expect(missed).toEqual(['default', 'slice']);
     expect(MISTAKE_NAMES).toHaveLength(18);
   });
 });
