@@ -22,7 +22,9 @@ export default defineConfig(({ mode }) => ({
       {
         test: {
           name: 'reference',
-          include: ['reference/**/*.test.ts'],
+          include: ['reference/**/*.test.ts', 'skeleton/**/*.test.ts'],
+          // This example fails until a student has written the handler. A students' folder runs it.
+          exclude: ['skeleton/election.test.ts'],
           ...shared,
         },
       },

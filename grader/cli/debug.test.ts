@@ -113,6 +113,7 @@ describe.runIf(TEST_ALL)('a debugger', () => {
 
   it.each([
     [['2Z.1'], 2, 'There is no scenario or file 2Z.1. Scenarios: 2A.1 to'],
+    [['swarm'], 2, 'Several labs have a scenario swarm. Name one of them: 2A.33, '],
     [['2A.11', '--step', '3'], 2, 'no handler runs in step #3. Try --step 2 or 6.'],
     [['raft.ts'], 2, 'raft.ts: trace line 1: not valid JSON'],
     [['raft.ts', '--seed', '2'], 2, 'holds one run. Leave out --seed.'],

@@ -153,7 +153,7 @@ describe('grade explains a failure', () => {
       expect((await grade(join(folder, 'linus'), '2B.10')).code).toBe(0);
       const { text, code } = await grade(join(folder, 'linus'), '2B.67');
       expect(text).toContain('Rule broken: The specification allows every step of a server.');
-      expect(text).toContain('AcknowledgedIndex: ');
+      expect(text).toContain('(AcknowledgedIndex in Raft.tla)');
       expect(code).toBe(1);
     },
   );
@@ -201,7 +201,7 @@ it.runIf(TEST_ALL)(
     // The command may be ahead of its reader.
     expect(scores).toHaveLength(3);
     expect([...scores].sort((a, b) => a - b)).toEqual(scores);
-    expect(JSON.parse(readFileSync(json, 'utf8')).score).toBe(10);
+    expect(JSON.parse(readFileSync(json, 'utf8')).score).toBe(9);
   },
 );
 

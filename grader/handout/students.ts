@@ -60,7 +60,7 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
   const files = IS_PACKAGE ? unzipped(await readPrebuilt('students')) : await studentFiles(options);
   const isUpdate = existsSync(join(out, 'skeleton/raft.ts'));
   const isKept = (path: string): boolean =>
-    path === OWN_SCENARIOS || OWN_TOOL_FILES.includes(path)
+    [OWN_SCENARIOS, LAUNCH, ...OWN_TOOL_FILES].includes(path)
       ? existsSync(join(out, path))
       : isUpdate && /^skeleton\/(?!contract\/)/.test(path);
   await rm(join(out, ENGINE), { recursive: true, force: true });

@@ -87,7 +87,12 @@ describe.runIf(TEST_ALL)("in the students' folder", () => {
   });
 
   it('an update keeps tests and settings, and adds those that are missing', async () => {
-    const own = ['skeleton/mine.test.ts', 'skeleton/election.test.ts', 'vitest.config.ts'];
+    const own = [
+      'skeleton/mine.test.ts',
+      'skeleton/election.test.ts',
+      'vitest.config.ts',
+      '.vscode/launch.json',
+    ];
     for (const path of own) await writeFile(join(out, path), '// Mine.');
     await rm(join(out, 'skeleton/server.test-helper.ts'));
     await writeStudentsFolder(out, { lab2T: false });

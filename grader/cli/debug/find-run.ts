@@ -31,12 +31,18 @@ export async function findRun(
   submission: LoadedSubmission,
   seed?: number,
 ): Promise<FoundRun> {
-  for (const lab of labs) {
-    const scenario = lab.scenarios.find(
-      (one) => one.id === name.toUpperCase() || one.name === name,
-    );
-    if (scenario !== undefined)
-      return quietly(() => runOfScenario(lab, scenario, submission, seed));
+  const named = labs.flatMap((lab) =>
+    lab.scenarios
+      .filter((one) => one.id === name.toUpperCase() || one.name === name)
+      .map((scenario) => ({ lab, scenario })),
+  );
+  const [first, ...others] = named;
+  if (others.length > 0) {
+    const ids = named.map(({ scenario }) => scenario.id).join(', ');
+    throw new UsageError(`Several labs have a scenario ${name}. Name one of them: ${ids}.`);
+  }
+  if (first !== undefined) {
+    return quietly(() => runOfScenario(first.lab, first.scenario, submission, seed));
   }
   // A report names a saved schedule relative to the Raft's folder.
   const file = [name, join(submission.folder, name)].find((path) => existsSync(path));

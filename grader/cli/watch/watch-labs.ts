@@ -60,6 +60,7 @@ interface WatchScreenOptions extends WatchLabsOptions {
 
 class WatchScreen {
   readonly #options: WatchScreenOptions;
+  readonly #skipsRules: boolean;
   readonly #rounds: WatchedRounds;
   readonly #screen: FullScreen;
   #state: ScreenState;
@@ -69,6 +70,7 @@ class WatchScreen {
 
   constructor(choice: LabChoice, options: WatchScreenOptions) {
     this.#options = options;
+    this.#skipsRules = choice.past.length > 0;
     const results = noResults(choice);
     this.#state = {
       results,
@@ -149,6 +151,11 @@ class WatchScreen {
     const { next, folder } = this.#state.results;
     if (next?.failure == null) return;
     const { scenario, run, replay } = next.failure;
+    if (this.#skipsRules) {
+      const notice = 'The debugger stops at the first broken rule. To use it, leave out --past.';
+      this.#state = { ...this.#state, notice };
+      return;
+    }
     // Only a saved schedule has no command. Its id is its file.
     const what =
       replay === null ? [join(folder, scenario.id)] : [scenario.id, '--seed', `${run.seed}`];
