@@ -57,7 +57,7 @@ export interface GradingResult {
   /** The first seed. */
   readonly base: number;
   readonly failures: readonly ScenarioFailure[];
-  /** The number of seeds with which the first of these scenarios failed, counted up to {@link SEEDS_MIN}. */
+  /** The number of seeds with which the first of these scenarios failed, counted up to {@link SEEDS_MIN}; infinite for a search. */
   readonly seeds: number;
   /** The passed run with the most tries; `null` if no run passed. */
   readonly hardestSetup: SetupTries | null;
@@ -155,7 +155,7 @@ function failedSeeds(
   { scenario, properties, subject, base, seeds }: ScenarioRuns,
   first: number,
 ): number {
-  if (scenario.search !== undefined) return SEEDS_MIN;
+  if (scenario.search !== undefined) return Number.POSITIVE_INFINITY;
   let failed = 1;
   for (let seed = first + 1; seed < base + (seeds ?? scenario.seeds); seed += 1) {
     if (failed === SEEDS_MIN) break;

@@ -193,6 +193,7 @@ function killText({ gradings }: MutationResult): string {
 
 /** The fewest scenarios that killed a mutant in a grading. Only the first grading plays all scenarios. */
 function findersText(gradings: readonly GradingResult[]): string {
+  if (gradings.every(({ seeds }) => seeds === Number.POSITIVE_INFINITY)) return 'the search';
   const fewest = Math.min(...gradings.map(({ failures }) => failures.length));
   const finders =
     fewest === 1 ? `1 scenario with ${SEEDS_MIN} seeds or more` : `${fewest} scenarios`;

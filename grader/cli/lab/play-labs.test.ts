@@ -69,7 +69,7 @@ describe('a lab', () => {
         (index 3, term 1).
         Step #5 made its RequestVoteResponse at election.ts:101.
         Its field \`voteGranted\` comes from election.ts:93.
-        The step ran election.ts:86-96 term.ts:32-91 …
+        The step ran election.ts:86-106 term.ts:32-91 …
         Seed 1 failed after 0.003 s of virtual time, in handleRequestVoteRequest on s1.
         Passed with 0 of 3 seeds; failed with 1, 2, 3.
         The shortest run that breaks this rule: 4 steps
@@ -224,7 +224,7 @@ describe('saved schedules', () => {
         Verdict: wrong: s1 voted for s3 in term 1, but had already voted for s2 in that term
         Step #5 made its RequestVoteResponse at election.ts:101.
         Its field \`voteGranted\` comes from election.ts:93.
-        The step ran election.ts:86-96 term.ts:32,59-91 …
+        The step ran election.ts:86-106 term.ts:32,59-91 …
         The saved run that breaks this rule: 4 steps
           #1: s1 starts
           #2: s2 (played by the test) sends RequestVoteRequest to s1 (term 1, last entry 0)
