@@ -22,7 +22,7 @@ describe('search', () => {
     const search = () => raftLab('search', folder, '--lab', '2a');
     const { code, text } = await search();
     expect(text).toMatch(
-      /^Searching with the rules of lab 2A\. .*\nA failure after .* step\.\n {2}Rule broken: /,
+      /^Searching with the rules of lab 2A\. .*\nA failure after 1 random run, \d steps\.\n {2}Rule broken: /,
     );
     expect(text).toContain('The shortest run that breaks this rule: 1 step\n');
     const file = join(folder, 'schedules/leader-has-quorum.json');

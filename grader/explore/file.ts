@@ -36,7 +36,7 @@ export function readSchedule(content: FileContent): Schedule {
   return schedule;
 }
 
-type ScheduleFile = Omit<Schedule, 'initial'> & Partial<Schedule> & { readonly version?: number };
+type ScheduleFile = Omit<Schedule, 'initial'> & Partial<Schedule> & { readonly version?: 1 | 2 };
 let compiled: ValidateFunction<ScheduleFile> | null = null;
 
 /** The schema, compiled when the first schedule is read, because this takes a moment. */
