@@ -37,7 +37,7 @@ describe('docs/limits.md', () => {
   it.each([
     ['loop iterations and function calls in', 'sandbox/instrument', 'TICKS_PER_CALL_MAX', 1],
     ['loop iterations and function calls by', 'sim/machine', 'TURNS_PER_RUN', 1],
-    ['messages of one server', 'sim/cluster', 'MESSAGES_PER_SECOND', 1],
+    ['messages of one server', 'sim/storms', 'MESSAGES_PER_SECOND', 1],
     ['levels of nesting', 'sandbox/refused', 'DEEPEST', 1],
     ['values in', 'sandbox/refused', 'VALUES_MAX', 1],
     ["characters in a handler's", 'sandbox/refused', 'TEXT_MAX', 1],
@@ -59,6 +59,7 @@ describe('docs/limits.md', () => {
     ['files and folders', 'class/intake/handed-in', 'FILES_MAX', 1],
     ['attempts', 'class/intake/attempts', 'ATTEMPTS_MAX', 1],
     ['members of a group', 'class/intake/list-match', 'GROUP_MAX', 1],
+    ['events of one healing', 'explore/healing', 'EVENTS_MAX', 1],
     ['states of one cluster', 'explore/worlds', 'STATES_MAX', 1],
     ['one value in the store', 'cluster/api', 'VALUE_MAX', 1e6],
   ])('has the value of the source for: %s', (row, file, name, unit) => {
