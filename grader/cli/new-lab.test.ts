@@ -27,7 +27,16 @@ async function raftLab(line: string, program = 'grader/cli/raft-lab.mjs') {
 
 describe.runIf(TEST_ALL)('a lab 9Z, added by one folder and one entry, works with', () => {
   beforeAll(() => {
-    for (const name of ['.vscode', 'docs', 'grader', 'labs', 'reference', 'skeleton', 'spec', ...FILES]) {
+    for (const name of [
+      '.vscode',
+      'docs',
+      'grader',
+      'labs',
+      'reference',
+      'skeleton',
+      'spec',
+      ...FILES,
+    ]) {
       cpSync(name, join(kit, name), { recursive: true });
     }
     mkdirSync(join(kit, 'node_modules'));

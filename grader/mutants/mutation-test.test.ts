@@ -19,7 +19,7 @@ const killers = new Map(
 /** The mutants that survive and the variants that are blamed. */
 async function misjudged(
   rafts: readonly TestedRaft[],
-  options: { readonly seeds?: number } = {},
+  options: { readonly seeds?: number; readonly labs?: readonly string[] } = {},
 ): Promise<readonly string[]> {
   const results = await mutationTest({
     rafts,
@@ -71,8 +71,8 @@ describe('the labs', () => {
     expect(await misjudged(sample(mutants, 10))).toEqual([]);
   });
 
-  it.runIf(TEST_ALL)('blame no variant', { timeout: LONG_MS }, async () => {
-    expect(await misjudged(sample(variants, 1), { seeds: 1 })).toEqual([]);
+  it.runIf(TEST_ALL).each(labs)('blame no variant in $id', { timeout: LONG_MS }, async ({ id }) => {
+    expect(await misjudged(variants, { seeds: 1, labs: [id] })).toEqual([]);
   });
 });
 
