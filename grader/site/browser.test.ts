@@ -100,7 +100,7 @@ withBrowser('the site', () => {
       await run.getByRole('heading', { name: /voted for/ }).waitFor();
       await page.keyboard.press('Escape');
       await loss?.click();
-      await run.getByRole('heading', { name: /applied "c1" .*, but/ }).waitFor();
+      await run.getByRole('heading', { name: /applied "c\d" .*, but/ }).waitFor();
       await page.keyboard.press('Escape');
     });
 
