@@ -8,7 +8,7 @@ import type { Function as AnyFunction, AnyNode, Identifier, Node, Statement } fr
 import { full, fullAncestor } from 'acorn-walk';
 import type { CodePlace, ParsedBundle } from './program.ts';
 
-/** What the code does with a value. */
+/** The use that the code makes of a value. */
 export type ValueUse =
   | { readonly kind: 'statement' | 'return' | 'branch' | 'element' }
   | { readonly kind: 'variable'; readonly name: string }

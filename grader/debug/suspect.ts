@@ -11,7 +11,7 @@ export interface SuspectStep {
   readonly event: HandlerEvent;
   /** The part of the result; `null` if the rule is about no single part, or about one that is missing. */
   readonly path: StepPath | null;
-  /** What is odd about the step, if the verdict does not say it. Completes "Step #7 …". */
+  /** The oddity of the step, if the verdict does not name it. Completes "Step #7 …". */
   readonly remark?: string;
 }
 

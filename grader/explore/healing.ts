@@ -134,7 +134,7 @@ class Goal {
     return !this.#needsCommand(leader) && this.#laggard(leader) === undefined;
   }
 
-  /** What is missing, as a clause. */
+  /** The missing progress, as a clause. */
   missing(): string {
     const leader = leaderAmong(this.#group);
     if (leader === undefined) return 'there is still no leader';

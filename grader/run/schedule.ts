@@ -10,7 +10,7 @@ import type { RunInfo } from '../trace/event.ts';
 /** All servers boot before the first step. */
 export interface Schedule extends RunInfo {
   readonly steps: readonly ScheduleStep[];
-  /** What follows the last step. By default, the run ends there. */
+  /** The healing after the last step. By default, the run ends there. */
   readonly healing?: Healing;
 }
 
