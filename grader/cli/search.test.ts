@@ -33,15 +33,27 @@ describe('search', () => {
     expect(readdirSync(join(folder, 'schedules'))).toHaveLength(1);
   });
 
-  it.runIf(TEST_ALL)('finds the same run with any number of cores', async () => {
-    const folder = await writeSubmission({ 'raft.ts': USURPER });
-    const found = async (jobs: string) => {
-      const out = join(folder, `${jobs}.json`);
-      await raftLab('search', folder, '--lab', '2A', '--jobs', jobs, '--out', out);
-      return readFileSync(out, 'utf8');
-    };
-    expect(await found('3')).toBe(await found('1'));
-  });
+  it.runIf(TEST_ALL)(
+    'finds the same run after as many steps with any number of cores',
+    async () => {
+      const folder = await writeSubmission({ 'raft.ts': USURPER });
+      const found = async (jobs: string) => {
+        const out = join(folder, `${jobs}.json`);
+        const { text } = await raftLab(
+          'search',
+          folder,
+          '--lab',
+          '2A',
+          '--jobs',
+          jobs,
+          '--out',
+          out,
+        );
+        return [text.split('\n')[1], readFileSync(out, 'utf8')];
+      };
+      expect(await found('4')).toEqual(await found('1'));
+    },
+  );
 
   it.runIf(TEST_ALL)('names a broken rule, also if only harm counts', async () => {
     const folder = await writeSubmission({ 'raft.ts': USURPER });

@@ -55,8 +55,12 @@ export async function searchInParts(options: PartsOptions): Promise<SearchReport
       if (report.kind !== 'searched') throw new Error(`a search ended as ${report.kind}`);
       const { state, result } = report;
       if (part > last) return;
+      if (result.verdict !== 'passed') {
+        [failure, last] = [report, part - 1];
+        // The runs of later parts do not count: their number depends on the speed of the workers.
+        for (const other of states.keys()) if (other > part) states.delete(other);
+      }
       if (state !== null) onProgress([...states.set(part, state).values()]);
-      if (result.verdict !== 'passed') [failure, last] = [report, part - 1];
       // No server can start, so no other part gets any further.
       if (state?.isDone && state.steps === 0) last = Math.min(last, part);
     } while (isWanted(part) && !states.get(part)?.isDone);
