@@ -1,0 +1,22 @@
+/** The menus of the cluster view. The page that shows the view decides what they offer. */
+import type { Message, ServerId } from '../../../skeleton/contract/index.ts';
+
+/** One item of a menu. */
+export interface RingAction {
+  readonly name: string;
+  run(): void;
+}
+
+/** A message that a user has clicked. */
+export interface ClickedMessage {
+  readonly message: Message;
+  /** The number of the event that sent it. */
+  readonly sentAt: number;
+}
+
+/** The actions that are possible now. A part without any cannot be clicked. */
+export interface RingActions {
+  server?(server: ServerId): readonly RingAction[];
+  message?(clicked: ClickedMessage): readonly RingAction[];
+  client?(): readonly RingAction[];
+}
