@@ -3,6 +3,7 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { UsageError } from './command-line.ts';
 import { upTo } from './common/options.ts';
 import { paint, print } from './common/terminal.ts';
+import { handoutOf } from './places.ts';
 
 /** The subjects of the stages after the first. */
 const LATER_STAGES = ['Where to look', 'The usual mistakes'];
@@ -22,10 +23,10 @@ Examples:
   npx raft-lab hint monotonic --stage 2`,
     )
     .action(async (name, { stage }) => {
-      const { hintsFor } = await import('./common/hints.ts');
+      const { hintsFor } = await import('../round/hints.ts');
       const { wrapText } = await import('../report/terminal.ts');
       const { shellWord } = await import('../report/replay-hint.ts');
-      const stages = hintsFor(name);
+      const stages = hintsFor(name, handoutOf);
       if (stages.length === 0) await refuse(name);
       const [heading, ...paragraphs] = stages[stage - 1] ?? [];
       if (heading === undefined)
@@ -42,7 +43,7 @@ Examples:
 /** Throws the error for an unknown name. */
 async function refuse(name: string): Promise<never> {
   const { selectLabs } = await import('./common/selection.ts');
-  const { similarNames } = await import('./common/hints.ts');
+  const { similarNames } = await import('../round/hints.ts');
   // This error lists the ids of all scenarios.
   if (/^\d[a-z](\.\d*)?$/i.test(name)) selectLabs({ scenario: [name] });
   const similar = similarNames(name);

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { hints } from '../../../labs/hints/index.ts';
 import { labs } from '../../../labs/index.ts';
+import { hintsFor, similarNames } from '../../round/hints.ts';
 import { ROOT } from '../places.ts';
-import { hintsFor, similarNames } from './hints.ts';
 
 const scenarios = labs.flatMap((lab) => lab.scenarios);
 

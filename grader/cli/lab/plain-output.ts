@@ -7,8 +7,6 @@ import { shellWord } from '../../report/replay-hint.ts';
 import { type Painter, plainly } from '../../report/terminal.ts';
 import { visible } from '../../report/visible.ts';
 import { counted } from '../../report/words.ts';
-import type { Lab } from '../../run/lab.ts';
-import { handoutOf, usualRaft } from '../places.ts';
 import {
   brokenLabLines,
   doneLines,
@@ -22,7 +20,9 @@ import {
   sameRuleCount,
   savedLines,
   warningLines,
-} from './results.ts';
+} from '../../round/results.ts';
+import type { Lab } from '../../run/lab.ts';
+import { handoutOf, usualRaft } from '../places.ts';
 
 /** The number of lines of the whole output if it goes to a file or a pipe. */
 const LINES_MAX = 46;

@@ -12,13 +12,18 @@ import { scheduleWith } from '../../explore/schedules.test-helper.ts';
 import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
+import {
+  brokenLabLines,
+  intactLabLines,
+  type LabChoice,
+  type LabResults,
+} from '../../round/results.ts';
+import { LabRound } from '../../round/round.ts';
 import { flightIn } from '../../viewer/pictures.test-helper.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { printed } from '../run.test-helper.ts';
 import { PlainPrinter } from './play-labs.ts';
 import { playerOf } from './players.ts';
-import { brokenLabLines, intactLabLines, type LabChoice, type LabResults } from './results.ts';
-import { LabRound } from './round.ts';
 
 const specification = compiledOnce(await readableSpec());
 

@@ -1,11 +1,11 @@
 /** Plays labs once, and prints the results as plain lines. */
 import type { TerminalSize } from '../../report/columns.ts';
+import { isPassed, type LabResults, progressText } from '../../round/results.ts';
+import type { LabRound } from '../../round/round.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { paint, print } from '../common/terminal.ts';
 import { headingLines, resultLines, typeErrorLines } from './plain-output.ts';
-import { isPassed, type LabResults, progressText } from './results.ts';
-import type { LabRound } from './round.ts';
 
 /** Prints the rounds of a command. */
 export class PlainPrinter {

@@ -8,8 +8,8 @@ import { KILLS_MAX } from '../../grade/kill-limit.ts';
 import { type LoadedSubmission, loadSubmission } from '../../grade/local/in-process.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
 import { WorkQueue } from '../../process/work-queue.ts';
+import { doLabJob, type LabJob, type LabJobs } from '../../round/jobs.ts';
 import { bundle } from '../../sandbox/bundle.ts';
-import { doLabJob, type LabJob, type LabJobs } from './jobs.ts';
 import { KilledJob, LabWorker } from './lab-worker.ts';
 
 /** Runs jobs on one version of the student's code. */

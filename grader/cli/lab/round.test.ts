@@ -3,11 +3,11 @@ import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import { Session } from '../../grade/session.ts';
 import { type StudentMistake, studentRaft } from '../../mutants/student.test-helper.ts';
+import { type LabChoice, type LabResults, labGradeOf } from '../../round/results.ts';
+import { LabRound, type RoundOptions } from '../../round/round.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { resultLines } from './plain-output.ts';
 import { inThisProcess, inWorkers, type JobPlayers } from './players.ts';
-import { type LabChoice, type LabResults, labGradeOf } from './results.ts';
-import { LabRound, type RoundOptions } from './round.ts';
 
 function choiceOf(folder: string, ...scenario: string[]): LabChoice {
   return { labs: selectLabs({ scenario }), folder, isWhole: false, past: [], earlier: [] };

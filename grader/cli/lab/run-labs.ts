@@ -2,6 +2,8 @@
 import { url } from 'node:inspector';
 import { readableSpec } from '../../conformance/spec-source.ts';
 import { defaultJobs } from '../../process/capacity.ts';
+import { labsBefore } from '../../round/results.ts';
+import { LabRound } from '../../round/round.ts';
 import type { Lab } from '../../run/lab.ts';
 import { checkCompiler } from '../../sandbox/compiler.ts';
 import { typeErrors } from '../../types/type-errors.ts';
@@ -9,8 +11,6 @@ import { withoutRules } from '../common/selection.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
 import { PlainPrinter } from './play-labs.ts';
 import { inThisProcess, inWorkers } from './players.ts';
-import { labsBefore } from './results.ts';
-import { LabRound } from './round.ts';
 
 export interface LabOptions {
   /** The folder that contains `raft.ts`. */

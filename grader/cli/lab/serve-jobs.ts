@@ -8,9 +8,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { compiledOnce, type SpecSource } from '../../conformance/spec-query.ts';
 import { type LoadedSubmission, loadBundle } from '../../grade/local/in-process.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts';
+import { doLabJob, type LabJob } from '../../round/jobs.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { fixBuiltIns } from '../../sandbox/built-ins.ts';
-import { doLabJob, type LabJob } from './jobs.ts';
 
 /** The file descriptor of the pipe for answers. */
 const ANSWERS = 3;

@@ -1,6 +1,6 @@
 /** The keys that change the view of `lab --watch`. `watch-labs.ts` has those that start something. */
 import type { TerminalSize } from '../../report/columns.ts';
-import { hintsFor } from '../common/hints.ts';
+import { hintsFor } from '../../round/hints.ts';
 import { bodyOf } from './screen.ts';
 import type { ScreenState } from './views.ts';
 

@@ -1,9 +1,9 @@
 /** Plays a round now and after each save. A new round ends the one before it, and plays the last failure first. */
 
+import { type LabChoice, type LabResults, labsBefore } from '../../round/results.ts';
+import { LabRound } from '../../round/round.ts';
 import { typeErrors } from '../../types/type-errors.ts';
 import type { JobPlayers } from '../lab/players.ts';
-import { type LabChoice, type LabResults, labsBefore } from '../lab/results.ts';
-import { LabRound } from '../lab/round.ts';
 import { watchSaves } from './saves.ts';
 
 export interface RoundsOptions {

@@ -8,12 +8,12 @@ import {
 } from '../../mutants/student.test-helper.ts';
 import { type TerminalSize, widthOf } from '../../report/columns.ts';
 import type { Painter } from '../../report/terminal.ts';
-import { hintsFor } from '../common/hints.ts';
+import { hintsFor } from '../../round/hints.ts';
+import type { LabChoice, LabResults } from '../../round/results.ts';
+import { LabRound } from '../../round/round.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { resultLines } from '../lab/plain-output.ts';
 import { inThisProcess, inWorkers, type JobPlayers } from '../lab/players.ts';
-import type { LabChoice, LabResults } from '../lab/results.ts';
-import { LabRound } from '../lab/round.ts';
 import { afterKey } from './keys.ts';
 import { screenRows } from './screen.ts';
 import type { ScreenState } from './views.ts';

@@ -2,8 +2,7 @@
 import { labs as allLabs } from '../../../labs/index.ts';
 import { clipped, type TerminalSize, widthOf } from '../../report/columns.ts';
 import { type Painter, plainly } from '../../report/terminal.ts';
-import type { Lab } from '../../run/lab.ts';
-import { pathOf } from '../lab/path.ts';
+import { pathOf } from '../../round/path.ts';
 import {
   brokenLabLines,
   doneLabs,
@@ -16,7 +15,8 @@ import {
   labGradeOf,
   otherFailureLines,
   progressText,
-} from '../lab/results.ts';
+} from '../../round/results.ts';
+import type { Lab } from '../../run/lab.ts';
 import { markOf, pageOf, type ScreenState, type Span, verdictRows } from './views.ts';
 
 /** The heights from which the screen has a title and keys, and from which it also has the steps and a status. */

@@ -4,8 +4,7 @@ import { fittedReport } from '../../report/fitted-report.ts';
 import { passedText, stubLines } from '../../report/lab-screen.ts';
 import { briefly, type Painter, plainly } from '../../report/terminal.ts';
 import { visible } from '../../report/visible.ts';
-import type { Lab } from '../../run/lab.ts';
-import { pathOf } from '../lab/path.ts';
+import { pathOf } from '../../round/path.ts';
 import {
   brokenLabLines,
   doneLines,
@@ -15,7 +14,8 @@ import {
   type LabResults,
   savedLines,
   warningLines,
-} from '../lab/results.ts';
+} from '../../round/results.ts';
+import type { Lab } from '../../run/lab.ts';
 
 /** A text with its colour. */
 export type Span = readonly [style: Parameters<Painter>[0] | null, text: string];

@@ -2,11 +2,17 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
+import {
+  doneLabs,
+  type LabChoice,
+  type LabResults,
+  labAfter,
+  noResults,
+} from '../../round/results.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { paint, print } from '../common/terminal.ts';
 import { PlainPrinter } from '../lab/play-labs.ts';
 import type { JobPlayers } from '../lab/players.ts';
-import { doneLabs, type LabChoice, type LabResults, labAfter, noResults } from '../lab/results.ts';
 import { usualRaft } from '../places.ts';
 import { FullScreen, hasFullScreen } from './full-screen.ts';
 import { afterKey } from './keys.ts';

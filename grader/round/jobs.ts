@@ -1,23 +1,23 @@
 /** The work of `raft-lab lab` that runs the student's code. Inputs and outputs are JSON, so any process can do it. */
-import { labs } from '../../../labs/index.ts';
-import { explained } from '../../conformance/explained.ts';
-import { brokenRule } from '../../conformance/unspecified.ts';
-import { TRACE_MAX } from '../../grade/jobs.ts';
+import { labs } from '../../labs/index.ts';
+import { explained } from '../conformance/explained.ts';
+import { brokenRule } from '../conformance/unspecified.ts';
+import { TRACE_MAX } from '../grade/jobs.ts';
 import {
   type DescribedFailure,
   describeFailure,
   type LoadedSubmission,
   playScenario,
-} from '../../grade/local/in-process.ts';
-import { playSavedSchedules } from '../../grade/local/saved-schedules.ts';
-import type { FailureDetails } from '../../report/failure-text.ts';
-import type { Failure } from '../../report/failures.ts';
-import type { Lab } from '../../run/lab.ts';
-import type { ScenarioGrade } from '../../run/points.ts';
-import type { Schedule } from '../../run/schedule.ts';
-import { traceText } from '../../trace/file.ts';
-import { type Recorded, readRecording } from '../../trace/lines.ts';
-import { type FlightTraces, PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
+} from '../grade/local/in-process.ts';
+import { playSavedSchedules } from '../grade/local/saved-schedules.ts';
+import type { FailureDetails } from '../report/failure-text.ts';
+import type { Failure } from '../report/failures.ts';
+import type { Lab } from '../run/lab.ts';
+import type { ScenarioGrade } from '../run/points.ts';
+import type { Schedule } from '../run/schedule.ts';
+import { traceText } from '../trace/file.ts';
+import { type Recorded, readRecording } from '../trace/lines.ts';
+import { type FlightTraces, PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
 
 /** A failure with its runs as text. */
 export interface TracedFailure {

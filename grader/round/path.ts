@@ -1,9 +1,9 @@
 /** A lab as a path of steps, and the one scenario on it that the student should look at next. */
-import { firstStepFor, type HandoutStep } from '../../../labs/steps.ts';
-import { capitalized } from '../../report/words.ts';
-import type { Lab } from '../../run/lab.ts';
-import type { ScenarioGrade } from '../../run/points.ts';
-import type { Scenario } from '../../run/scenario.ts';
+import { firstStepFor, type HandoutStep } from '../../labs/steps.ts';
+import { capitalized } from '../report/words.ts';
+import type { Lab } from '../run/lab.ts';
+import type { ScenarioGrade } from '../run/points.ts';
+import type { Scenario } from '../run/scenario.ts';
 
 export interface PathStep {
   readonly lab: Lab;

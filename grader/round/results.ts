@@ -1,16 +1,11 @@
 /** Everything that is known about one version of the student's code, and the sentences that both outputs say about it. */
-import { labs as allLabs } from '../../../labs/index.ts';
-import type { FailureDetails } from '../../report/failure-text.ts';
-import { shellWord } from '../../report/replay-hint.ts';
-import { plainly } from '../../report/terminal.ts';
-import { counted } from '../../report/words.ts';
-import { hasFeature, type Lab } from '../../run/lab.ts';
-import {
-  gradeLab,
-  type LabGrade,
-  type ScenarioGrade,
-  skipIfBasisFailed,
-} from '../../run/points.ts';
+import { labs as allLabs } from '../../labs/index.ts';
+import type { FailureDetails } from '../report/failure-text.ts';
+import { shellWord } from '../report/replay-hint.ts';
+import { plainly } from '../report/terminal.ts';
+import { counted } from '../report/words.ts';
+import { hasFeature, type Lab } from '../run/lab.ts';
+import { gradeLab, type LabGrade, type ScenarioGrade, skipIfBasisFailed } from '../run/points.ts';
 import type { SavedResults } from './jobs.ts';
 import type { PathStep } from './path.ts';
 

@@ -2,21 +2,22 @@
  * Plays the labs on one version of the student's code: the last failure first, then the steps of the handout in their
  * order, then the earlier labs. It reports each result as soon as it is known.
  */
-import { nameFor, saveSchedule } from '../../grade/local/saved-schedules.ts';
-import type { FailureDetails } from '../../report/failure-text.ts';
-import { failuresOf } from '../../report/failures.ts';
-import { replayHint, shellWord } from '../../report/replay-hint.ts';
-import { plainly } from '../../report/terminal.ts';
-import type { Lab } from '../../run/lab.ts';
-import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
-import type { Scenario } from '../../run/scenario.ts';
-import { SubmissionError } from '../../run/submission-error.ts';
-import { resultWithoutRun } from '../../run/verdict.ts';
-import { withPicture } from '../common/picture.ts';
+
+import { withPicture } from '../cli/common/picture.ts';
+import { KilledJob } from '../cli/lab/lab-worker.ts';
+import type { JobPlayer, JobPlayers } from '../cli/lab/players.ts';
+import { nameFor, saveSchedule } from '../grade/local/saved-schedules.ts';
+import type { FailureDetails } from '../report/failure-text.ts';
+import { failuresOf } from '../report/failures.ts';
+import { replayHint, shellWord } from '../report/replay-hint.ts';
+import { plainly } from '../report/terminal.ts';
+import type { Lab } from '../run/lab.ts';
+import { gradeScenario, type ScenarioGrade } from '../run/points.ts';
+import type { Scenario } from '../run/scenario.ts';
+import { SubmissionError } from '../run/submission-error.ts';
+import { resultWithoutRun } from '../run/verdict.ts';
 import type { LabJobs, TracedFailure } from './jobs.ts';
-import { KilledJob } from './lab-worker.ts';
 import { type PathStep, pathOf, plainestOf } from './path.ts';
-import type { JobPlayer, JobPlayers } from './players.ts';
 import { doneLabs, failedOf, type LabChoice, type LabResults, noResults } from './results.ts';
 
 export interface RoundOptions {

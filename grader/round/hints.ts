@@ -1,14 +1,13 @@
 /** The hints for a scenario or a rule, in stages that reveal more and more. */
-import type { Hint } from '../../../labs/hints/hint.ts';
-import { hints } from '../../../labs/hints/index.ts';
-import { labs } from '../../../labs/index.ts';
-import { firstStepFor } from '../../../labs/steps.ts';
-import type { Rule } from '../../checkers/property.ts';
-import type { Lab } from '../../run/lab.ts';
-import { milestoneClauses } from '../../run/milestones.ts';
-import type { Scenario } from '../../run/scenario.ts';
-import { Stream } from '../../sim/random.ts';
-import { handoutOf } from '../places.ts';
+import type { Hint } from '../../labs/hints/hint.ts';
+import { hints } from '../../labs/hints/index.ts';
+import { labs } from '../../labs/index.ts';
+import { firstStepFor } from '../../labs/steps.ts';
+import type { Rule } from '../checkers/property.ts';
+import type { Lab } from '../run/lab.ts';
+import { milestoneClauses } from '../run/milestones.ts';
+import type { Scenario } from '../run/scenario.ts';
+import { Stream } from '../sim/random.ts';
 import { rules } from './rules.ts';
 
 const PUPPETS = 'Your code runs on one server only, "the server". The scenario plays its peers.';
@@ -30,12 +29,16 @@ const ALL: readonly LabScenario[] = labs.flatMap((lab) =>
  * paragraph of a stage is its heading. An unknown name has no stages, and a scenario without a hint has only the first.
  *
  * @param name - The id or the name of a scenario, or the id of a rule.
+ * @param handoutOf - Names the handout of a lab.
  */
-export function hintsFor(name: string): readonly (readonly string[])[] {
+export function hintsFor(
+  name: string,
+  handoutOf = (lab: string): string => `labs/${lab}/README.md`,
+): readonly (readonly string[])[] {
   const key = keyOf(name);
   const named = ALL.filter(({ scenario }) => [keyOf(scenario.id), scenario.name].includes(key));
   const namedRules = rules.filter(({ id }) => id === key);
-  const checks = checksOf(named, namedRules);
+  const checks = checksOf(named, namedRules, handoutOf);
   if (checks.length === 0) return [];
   const found = new Set([
     ...named.flatMap(({ scenario }) => hintAbout(scenario.id) ?? hintAbout(scenario.name) ?? []),
@@ -77,7 +80,11 @@ function hintAbout(name: string): Hint | undefined {
 }
 
 /** The first stage. */
-function checksOf(named: readonly LabScenario[], namedRules: readonly Rule[]): readonly string[] {
+function checksOf(
+  named: readonly LabScenario[],
+  namedRules: readonly Rule[],
+  handoutOf: (lab: string) => string,
+): readonly string[] {
   const [first, ...others] = named;
   const [rule] = namedRules;
   const sentences = namedRules.map(({ sentence, paper }) => `${sentence} (${paper})`);
@@ -85,16 +92,17 @@ function checksOf(named: readonly LabScenario[], namedRules: readonly Rule[]): r
     return rule === undefined ? [] : [`${rule.id}: a rule that the grader checks`, ...sentences];
   }
   return [
-    ...(others.length === 0 ? scenarioText(first) : namesakesText(first.scenario, named)),
+    ...(others.length === 0
+      ? scenarioText(first, handoutOf(first.lab.id))
+      : namesakesText(first.scenario, named)),
     ...sentences.map((sentence) => `A rule has the same name: ${sentence}`),
   ];
 }
 
-function scenarioText({ lab, scenario }: LabScenario): readonly string[] {
+function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly string[] {
   const { id, name, title, story, sometimes, points, kind } = scenario;
   const { servers, puppets = [] } = scenario.setup(new Stream(id, 'hint'), 1);
   const step = firstStepFor(lab, [id]);
-  const handout = handoutOf(lab.id);
   const needs = sometimes.map((milestone) => milestoneClauses[milestone]);
   return [
     `${id} ${name}: ${title}`,

@@ -1,0 +1,45 @@
+/** The files of the lab page in a site, and the data in them. `site/labs.ts` writes them. */
+
+/** The texts of files by their paths, such as `raft.ts`. */
+export type SourceFiles = Readonly<Record<string, string>>;
+
+/** The addresses of the page's files, relative to the page. */
+export const LAB_FILES = {
+  /** A {@link LabSiteData}. */
+  data: 'lab/data.json',
+  /** The parsed specification. */
+  specification: 'lab/specification.json',
+  /** TypeScript's `lib.*.d.ts`, as {@link SourceFiles}. Only the type checker loads them. */
+  libraries: 'lab/libraries.json',
+  /** The workers are modules: start them with `{ type: 'module' }`. */
+  jobWorker: 'lab/job-worker.js',
+  compileWorker: 'lab/compile-worker.js',
+  playgroundWorker: 'lab/playground-worker.js',
+  typesWorker: 'lab/types-worker.js',
+  /** It is beside the page, because a service worker serves only its own folder. */
+  serviceWorker: 'lab-offline.js',
+} as const;
+
+export interface LabSiteData {
+  /** The files that a student starts with, without the contract. */
+  readonly skeleton: SourceFiles;
+  /** `contract/index.ts` and so on. Students read them, and cannot change them. */
+  readonly contract: SourceFiles;
+  /** The `compilerOptions` of the students' `tsconfig.json`. */
+  readonly compilerOptions: Readonly<Record<string, unknown>>;
+  /** By the id of the lab. The labs themselves are in `labs/index.ts`. */
+  readonly handouts: Readonly<Record<string, WebHandout>>;
+}
+
+export interface WebHandout {
+  /** The whole handout in the site, relative to the page. */
+  readonly address: string;
+  /** The text before the first section, as HTML. Links are relative to the page. */
+  readonly introduction: string;
+  /** The first one is step 1. */
+  readonly steps: readonly { readonly title: string; readonly html: string }[];
+}
+
+export async function loadLabSite(): Promise<LabSiteData> {
+  return await (await fetch(LAB_FILES.data)).json();
+}
