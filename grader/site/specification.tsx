@@ -8,6 +8,7 @@ import { flightOfCounterexample, SPEC } from './counterexample.ts';
 import { markdownPage } from './guides.ts';
 import type { MadePage, SitePart } from './page.ts';
 import { writeRecording } from './recordings.ts';
+import { weakeningFinding } from './slow/findings.tsx';
 import { counterexampleFor } from './weakenings.ts';
 import { type WeakeningCard, withoutPage } from './without-page.tsx';
 
@@ -50,7 +51,9 @@ export async function specification(
       rule: textOf(rule, definitions),
       replacement: textOf(replacement, mistakes),
     }));
-    cards.push({ weakening, told, run, rules });
+    const finding = weakeningFinding(weakening, told && run ? { ...told, address: run } : null);
+    const card = { weakening, told, run, rules, finding };
+    cards.push(card);
   }
   return {
     title: 'Specification',

@@ -8,7 +8,8 @@ import { definitionsIn } from '../../viewer/spec/definitions.ts';
 import { kept } from '../kept.ts';
 import type { SitePart } from '../page.ts';
 import { writeRecording } from '../recordings.ts';
-import { chapterPage, type PublishedRun, type Without } from './chapter-page.tsx';
+import { mutantFinding } from '../slow/findings.tsx';
+import { chapterPage, type Without } from './chapter-page.tsx';
 import { flightOfMutant, lossOf, type MutantRun, runOf } from './runs.ts';
 import { type Chapter, readChapter } from './source.ts';
 import { changesOf } from './without.ts';
@@ -43,16 +44,17 @@ export async function reference(
     onProgress(`The run of the mutant ${mutant.id}`);
     const run = await kept(mutant.id, hash, () => runOf(mutant));
     const loss = await kept(`${mutant.id}-loss`, hash, () => lossOf(mutant, run));
-    const record = async (name: string, made: MutantRun): Promise<PublishedRun> => {
+    const record = async (name: string, made: MutantRun) => {
       const address = await writeRecording(out, `mutants/${name}`, flightOfMutant(mutant, made));
       return { ...made, address };
     };
-    all.push({
-      mutant,
-      changes: changesOf(mutant, texts),
+    const runs = {
       run: await record(mutant.id, run),
       loss: loss && (await record(`${mutant.id}-loss`, loss)),
-    });
+    };
+    const finding = mutantFinding(mutant, runs.run, runs.loss);
+    const without = { mutant, changes: changesOf(mutant, texts), ...runs, finding };
+    all.push(without);
   }
   const chapters = [...texts].map(([file, text]) => readChapter(file, text)).sort(inOrder);
   return {
