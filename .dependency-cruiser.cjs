@@ -37,6 +37,31 @@ const LAYERS = {
     'debug',
     'process',
   ],
+  round: [
+    'trace',
+    'sim',
+    'checkers',
+    'run',
+    'report',
+    'conformance',
+    'sandbox',
+    'process',
+    'viewer',
+    'grade',
+  ],
+  'web-lab': [
+    'trace',
+    'checkers',
+    'run',
+    'report',
+    'conformance',
+    'sandbox',
+    'process',
+    'types',
+    'viewer',
+    'grade',
+    'round',
+  ],
   pages: ['checkers', 'run', 'tla', 'conformance', 'sandbox', 'viewer', 'grade'],
   cluster: ['trace', 'sim', 'checkers', 'run', 'report', 'explore', 'sandbox', 'process'],
   class: [
@@ -86,13 +111,15 @@ const LAYERS = {
     'pages',
     'mutants',
     'handout',
+    'types',
+    'web-lab',
   ],
   releases: ['run', 'report', 'grade'],
   cli: ['[^/]+'],
 };
 
 /** Programs bring labs, engine and submissions together. All other folders are given labs as data. */
-const PROGRAMS = ['mutants', 'handout', 'site', 'cli'];
+const PROGRAMS = ['round', 'web-lab', 'mutants', 'handout', 'site', 'cli'];
 
 /** Code that runs in a browser as well. The viewer and the playgrounds use exactly this code. */
 const BROWSER_SAFE = [

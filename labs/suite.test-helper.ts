@@ -1,7 +1,8 @@
 /** A lab as a vitest suite with one test per scenario, for `npm test` and `npx raft-lab lab --ui`. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { reportOf } from '../grader/cli/lab/vitest-scenarios.ts';
-import { type LoadedSubmission, loadSubmission } from '../grader/grade/local/in-process.ts';
+import type { LoadedSubmission } from '../grader/grade/local/in-process.ts';
+import { loadSubmission } from '../grader/grade/local/load-submission.ts';
 import type { Lab } from '../grader/index.ts';
 
 /** The submission: the student's folder for `npx raft-lab lab --ui`, the reference for `npm test`. */

@@ -7,7 +7,7 @@ import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { EXPLAINED_EVENTS, explained } from '../conformance/explained.ts';
 import type { Specification } from '../conformance/spec-query.ts';
 import { loadSpecification } from '../conformance/spec-source.ts';
-import { loadSubmission } from '../grade/local/in-process.ts';
+import { loadSubmission } from '../grade/local/load-submission.ts';
 import { playOn, scenarioOf } from '../run/scenarios.test-helper.ts';
 import { readTrace, toLines } from '../trace/file.ts';
 import { type Printed, raftLab } from './run.test-helper.ts';

@@ -9,7 +9,7 @@
 import { safetyProperties } from '../checkers/index.ts';
 import type { Property } from '../checkers/property.ts';
 import { buildPrograms } from '../grade/build.ts';
-import { loadSubmission } from '../grade/local/in-process.ts';
+import { loadSubmission } from '../grade/local/load-submission.ts';
 import { Session } from '../grade/session.ts';
 import { describeFailedRun } from '../grade/worker/describe-run.ts';
 import { play } from '../run/play.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
-import { loadSubmission } from '../grade/local/in-process.ts';
+import { loadSubmission } from '../grade/local/load-submission.ts';
 import { playOn, scenarioOf } from '../run/scenarios.test-helper.ts';
 import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
-import { describeFailure, loadSubmission, playScenario } from '../grade/local/in-process.ts';
+import { describeFailure, playScenario } from '../grade/local/in-process.ts';
+import { loadSubmission } from '../grade/local/load-submission.ts';
 import {
   MISTAKE_NAMES,
   MISTAKES,

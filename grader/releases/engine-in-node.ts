@@ -1,5 +1,6 @@
 /** The code behind `engine.ts`. */
 import * as inProcess from '../grade/local/in-process.ts';
+import { loadSubmission } from '../grade/local/load-submission.ts';
 import { failureText } from '../report/failure-text.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
@@ -11,7 +12,7 @@ export async function load(
   folder: string,
   options: { readonly confined?: boolean },
 ): Promise<LoadedSubmission> {
-  const loaded = await inProcess.loadSubmission(folder, options);
+  const loaded = await loadSubmission(folder, options);
   return { folder, play: (lab, scenario) => outcomeOf(lab, scenario, loaded) };
 }
 

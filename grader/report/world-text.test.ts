@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { loadSubmission } from '../grade/local/in-process.ts';
+import { loadSubmission } from '../grade/local/load-submission.ts';
 import { play } from '../run/play.ts';
 import type { Scenario, World } from '../run/scenario.ts';
 import { worldText } from './world-text.ts';

@@ -1,6 +1,7 @@
 /** The work of `raft-lab lab` that runs the student's code. Inputs and outputs are JSON, so any process can do it. */
 import { labs } from '../../labs/index.ts';
 import { explained } from '../conformance/explained.ts';
+import { judged } from '../conformance/judged-scenario.ts';
 import { brokenRule } from '../conformance/unspecified.ts';
 import { TRACE_MAX } from '../grade/jobs.ts';
 import {
@@ -9,13 +10,17 @@ import {
   type LoadedSubmission,
   playScenario,
 } from '../grade/local/in-process.ts';
-import { playSavedSchedules } from '../grade/local/saved-schedules.ts';
+import type { SavedRuns } from '../grade/local/saved-schedules.ts';
+import { quietly } from '../grade/worker/console.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import type { Failure } from '../report/failures.ts';
 import type { Lab } from '../run/lab.ts';
+import { play } from '../run/play.ts';
 import type { ScenarioGrade } from '../run/points.ts';
+import type { Scenario } from '../run/scenario.ts';
 import type { Schedule } from '../run/schedule.ts';
 import { traceText } from '../trace/file.ts';
+import { RunHash } from '../trace/hash.ts';
 import { type Recorded, readRecording } from '../trace/lines.ts';
 import { type FlightTraces, PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
 
@@ -38,6 +43,8 @@ export interface SavedResults {
 export interface LabJobs {
   /** A brief play has one seed and no search. It is for earlier labs, whose steps the later search takes too. */
   play: [{ readonly scenario: string; readonly isBrief: boolean }, ScenarioGrade];
+  /** The hash of a run, which shows whether two machines play the same events. */
+  hash: [{ readonly scenario: string; readonly seed: number }, string];
   playSaved: [null, SavedResults];
   describe: [Failure, TracedFailure];
   explain: [TracedFailure, readonly string[]];
@@ -51,11 +58,19 @@ export interface LabJob<Kind extends keyof LabJobs = keyof LabJobs> {
   readonly input: LabJobs[Kind][0];
 }
 
-interface JobSetting {
+/** The services of the process or the Web Worker that does a job. */
+export interface JobHost {
+  /** Plays the schedules in the submission's folder. A browser has no folder. */
+  playSaved?(submission: LoadedSubmission, lab: Lab): Promise<SavedRuns>;
+  /** Called often while no handler runs. */
+  alive?(): void;
+  /** Repeats the first run of each scenario, as a grading does, see `run/determinism.ts`. */
+  readonly checksDeterminism?: boolean;
+}
+
+interface JobSetting extends JobHost {
   readonly lab: Lab;
   readonly submission: LoadedSubmission;
-  /** Called often while no handler runs. */
-  alive(): void;
 }
 
 const HANDLERS: {
@@ -64,18 +79,25 @@ const HANDLERS: {
     setting: JobSetting,
   ) => LabJobs[Kind][1] | Promise<LabJobs[Kind][1]>;
 } = {
-  play({ scenario: id, isBrief }, { lab, submission }) {
-    const scenario = lab.scenarios.find((one) => one.id === id);
-    if (scenario === undefined) throw new Error(`lab ${lab.id} has no scenario ${id}`);
+  play({ scenario: id, isBrief }, { lab, submission, checksDeterminism = false }) {
+    const scenario = scenarioIn(lab, id);
     const { search: _, ...brief } = scenario;
-    return playScenario(lab, isBrief ? { ...brief, seeds: 1 } : scenario, submission);
+    const played = isBrief ? { ...brief, seeds: 1 } : scenario;
+    return playScenario(lab, played, { ...submission, checksDeterminism });
   },
-  async playSaved(_, { lab, submission }) {
-    const saved = await playSavedSchedules(submission, lab);
+  hash({ scenario: id, seed }, { lab, submission: { subject, specification } }) {
+    const run = { ...judged(lab, scenarioIn(lab, id), specification), subject, seed };
+    const { recording } = quietly(() => play({ ...run, record: true }));
+    const hash = new RunHash();
+    for (const event of recording?.events ?? []) hash.add(event);
+    return hash.digest();
+  },
+  async playSaved(_, { lab, submission, playSaved }) {
+    const saved = (await playSaved?.(submission, lab)) ?? { passed: 0, failed: [], problems: [] };
     return { ...saved, failed: saved.failed.map(traced) };
   },
   describe: (failure, { lab, submission }) => traced(describeFailure(failure, lab, submission)),
-  explain({ details, traces }, { lab, submission, alive }) {
+  explain({ details, traces }, { lab, submission, alive = () => {} }) {
     const trace = traces.shortest ?? traces.whole;
     if (trace === null) return [];
     const broken = brokenRule(details.scenario, details.run);
@@ -90,12 +112,18 @@ const HANDLERS: {
 export async function doLabJob<Kind extends keyof LabJobs>(
   { kind, lab: id, past, input }: LabJob<Kind>,
   submission: LoadedSubmission,
-  alive = (): void => {},
+  host: JobHost = {},
 ): Promise<LabJobs[Kind][1]> {
   const whole = labs.find((one) => one.id === id);
   if (whole === undefined) throw new Error(`there is no lab ${id}`);
   const lab = { ...whole, properties: whole.properties.filter((rule) => !past.includes(rule.id)) };
-  return await HANDLERS[kind](input, { lab, submission, alive });
+  return await HANDLERS[kind](input, { ...host, lab, submission });
+}
+
+function scenarioIn(lab: Lab, id: string): Scenario {
+  const scenario = lab.scenarios.find((one) => one.id === id);
+  if (scenario === undefined) throw new Error(`lab ${lab.id} has no scenario ${id}`);
+  return scenario;
 }
 
 function traced({ details, shorter, whole, finding }: DescribedFailure): TracedFailure {

@@ -3,25 +3,31 @@
  * order, then the earlier labs. It reports each result as soon as it is known.
  */
 
-import { withPicture } from '../cli/common/picture.ts';
-import { KilledJob } from '../cli/lab/lab-worker.ts';
-import type { JobPlayer, JobPlayers } from '../cli/lab/players.ts';
-import { nameFor, saveSchedule } from '../grade/local/saved-schedules.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
-import { failuresOf } from '../report/failures.ts';
+import { type Failure, failuresOf } from '../report/failures.ts';
 import { replayHint, shellWord } from '../report/replay-hint.ts';
-import { plainly } from '../report/terminal.ts';
 import type { Lab } from '../run/lab.ts';
 import { gradeScenario, type ScenarioGrade } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { resultWithoutRun } from '../run/verdict.ts';
+import type { FlightTraces } from '../viewer/recorder/flight.ts';
 import type { LabJobs, TracedFailure } from './jobs.ts';
 import { type PathStep, pathOf, plainestOf } from './path.ts';
+import { type JobPlayer, type JobPlayers, KilledJob } from './player.ts';
 import { doneLabs, failedOf, type LabChoice, type LabResults, noResults } from './results.ts';
+
+/** Stores the failure that a round ends with. */
+export interface FailureKeeper {
+  /** Returns the failure with the path of its picture, if it has one. */
+  withPicture(failure: FailureDetails, traces: FlightTraces): Promise<FailureDetails>;
+  /** Saves the run that a search has found as a test. Returns a sentence about that. */
+  keep(traced: TracedFailure, folder: string): Promise<string | null>;
+}
 
 export interface RoundOptions {
   readonly players: Pick<JobPlayers, 'open'>;
+  readonly keeper?: FailureKeeper;
   /** The results of the round before, whether it ended or not. */
   readonly before?: LabResults | undefined;
   /** The file that has changed since then. */
@@ -40,6 +46,7 @@ export class LabRound {
   /** The scenarios that had to be killed. They are not played again to describe them. */
   readonly #killed = new Set<string>();
   #results: LabResults;
+  #player: JobPlayer | null = null;
   #traced: TracedFailure | null = null;
   #typeCheck: Promise<void> | null = null;
 
@@ -61,7 +68,8 @@ export class LabRound {
     const { players, signal } = this.#options;
     this.#update({});
     try {
-      await this.#playWith(await players.open(this.#results.folder, signal), first);
+      this.#player = await players.open(this.#results.folder, signal);
+      await this.#playWith(this.#player, first);
     } catch (error) {
       if (!(error instanceof SubmissionError)) throw error;
       this.#update({ problem: error.message });
@@ -74,6 +82,22 @@ export class LabRound {
   async typesChecked(): Promise<void> {
     await this.#typeCheck;
     this.#options.signal.throwIfAborted();
+  }
+
+  /** The full report of any scenario that has been played; `null` if it has no failed run. */
+  async report(id: string): Promise<TracedFailure | null> {
+    const [player, { labs, earlier, grades }] = [this.#player, this.#results];
+    const lab = [...labs, ...earlier].find(({ scenarios }) =>
+      scenarios.some((one) => one.id === id),
+    );
+    const grade = grades.get(id);
+    const [failed] = grade === undefined ? [] : failuresOf([grade]);
+    if (player === null || lab === undefined || failed === undefined) return null;
+    const traced = await this.#describe(player, lab, failed);
+    if (traced === null)
+      return { details: this.#briefly(failed), traces: { shortest: null, whole: null } };
+    const specification = await this.#explain(player, lab, traced);
+    return { ...traced, details: { ...traced.details, specification } };
   }
 
   async #playWith(player: JobPlayer, first?: string): Promise<void> {
@@ -183,13 +207,22 @@ export class LabRound {
       });
     this.#traced = null;
     if (failed === undefined) return show(null);
-    const { result: run } = failed;
-    show({ scenario: grade, run, replay: replayHint(this.#results.folder, run) });
-    if (this.#killed.has(grade.id)) return;
-    this.#traced = await this.#urgently(player, lab, 'describe', failed).catch(
-      ifKilled(() => null),
-    );
+    show(this.#briefly(failed));
+    this.#traced = await this.#describe(player, lab, failed);
     if (this.#traced !== null) show(this.#traced.details);
+  }
+
+  #briefly({ scenario, result: run }: Failure): FailureDetails {
+    return { scenario, run, replay: replayHint(this.#results.folder, run) };
+  }
+
+  async #describe(player: JobPlayer, lab: Lab, failed: Failure): Promise<TracedFailure | null> {
+    if (this.#killed.has(failed.scenario.id)) return null;
+    return await this.#urgently(player, lab, 'describe', failed).catch(ifKilled(() => null));
+  }
+
+  #explain(player: JobPlayer, lab: Lab, traced: TracedFailure): Promise<readonly string[]> {
+    return this.#urgently(player, lab, 'explain', traced).catch(ifKilled(() => []));
   }
 
   /** With `--past`, only `lab` can play the run again. Other commands stop at the first broken rule. */
@@ -204,15 +237,16 @@ export class LabRound {
   async #finishReport(player: JobPlayer): Promise<void> {
     const [{ next, saved, folder }, traced] = [this.#results, this.#traced];
     if (next?.failure == null || traced === null || doneLabs(this.#results).length > 0) return;
-    const specification = await this.#urgently(player, next.lab, 'explain', traced).catch(
-      ifKilled(() => []),
-    );
-    const failure = await withPicture({ ...next.failure, specification }, traced.traces);
+    const specification = await this.#explain(player, next.lab, traced);
+    const { keeper, signal } = this.#options;
+    const explained = { ...next.failure, specification };
+    signal.throwIfAborted();
+    const failure = (await keeper?.withPicture(explained, traced.traces)) ?? explained;
     this.#update({ next: { ...next, failure } });
     // While other scenarios fail, the search finds the same bugs, and each save would add a file.
     const isNews = failedOf(next.lab, this.#results).length === 1 && saved.failed.length === 0;
-    this.#options.signal.throwIfAborted();
-    if (isNews) this.#update({ kept: await keep(traced, folder) });
+    signal.throwIfAborted();
+    if (isNews && keeper !== undefined) this.#update({ kept: await keeper.keep(traced, folder) });
   }
 
   #urgently<Kind extends keyof LabJobs>(
@@ -237,17 +271,4 @@ function ifKilled<Output>(instead: (killed: KilledJob) => Output): (error: unkno
     if (!(error instanceof KilledJob)) throw error;
     return instead(error);
   };
-}
-
-/** Saves the run that a search has found as a test, and says so. */
-async function keep({ finding, details }: TracedFailure, folder: string): Promise<string | null> {
-  if (finding === undefined) return null;
-  try {
-    const file = await saveSchedule(folder, nameFor(details.run), finding);
-    return plainly(`The run is in ${file}. From now on, it is played first.`);
-  } catch (error) {
-    // Errors of the file system have a code. The folder may be read-only.
-    if (!(error instanceof Error && 'code' in error)) throw error;
-    return `The run cannot be saved as a test: ${plainly(error.message)}`;
-  }
 }

@@ -8,7 +8,7 @@ import { isRequest, kv } from '../../labs/kv.ts';
 import { linearizable } from '../../labs/linearizable.ts';
 import type { Json, Raft } from '../../skeleton/contract/index.ts';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
-import { loadSubmission } from '../grade/local/in-process.ts';
+import { loadSubmission } from '../grade/local/load-submission.ts';
 import { play } from './play.ts';
 import type { Scenario, ServicePlan, World } from './scenario.ts';
 import type { Subject } from './subject.ts';

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { loadSubmission } from '../grade/local/in-process.ts';
+import { loadSubmission } from '../grade/local/load-submission.ts';
 import { RunHash } from '../trace/hash.ts';
 import { play } from './play.ts';
 import type { Subject } from './subject.ts';

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { loadSubmission } from '../grade/local/in-process.ts';
+import { loadSubmission } from '../grade/local/load-submission.ts';
 import { raftText } from '../sandbox/submissions.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';
 import type { Milestone } from './scenario.ts';

@@ -28,11 +28,3 @@ export function isInside(
   // On Windows, the way to another drive is an absolute path.
   return way.split(sep)[0] !== '..' && !isAbsolute(way);
 }
-
-/**
- * True for the files and folders that systems and tools add to a submission. `._raft.ts` holds macOS metadata for
- * `raft.ts`.
- */
-export function isIgnored(name: string): boolean {
-  return name.startsWith('.') || name === 'node_modules' || name === '__MACOSX';
-}

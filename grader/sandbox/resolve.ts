@@ -5,11 +5,21 @@
  */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { InstallationError, REINSTALL } from '../run/installation-error.ts';
 import { CONTRACT_FILES } from './contract.ts';
-import { isIgnored, isInside } from './paths.ts';
+import {
+  candidatesFor,
+  EXTENSIONS,
+  isIgnored,
+  isRelative,
+  noSuchFile,
+  notHandedIn,
+  notRelative,
+  outside,
+} from './import-rules.ts';
+import { isInside } from './paths.ts';
 
 /**
  * Returns the folder of the kit's contract. It replaces a copy in the submission.
@@ -24,8 +34,6 @@ export function contractFolder(): string {
   if (missing !== undefined) throw new InstallationError(`${missing} is missing. ${REINSTALL}`);
   return realpathSync.native(folder);
 }
-
-const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs', '.json'];
 
 export interface ImportRequest {
   /** The submission's folder, with symbolic links resolved. */
@@ -45,7 +53,7 @@ export type Resolution =
 
 export function resolveImport(request: ImportRequest): Resolution {
   const { folder, from, specifier, contract } = request;
-  if (!/^\.\.?(\/|$)/.test(specifier)) return { problem: notRelative(specifier) };
+  if (!isRelative(specifier)) return { problem: notRelative(specifier, isBuiltin(specifier)) };
 
   const wanted = resolve(from, specifier);
   const original = contractFile(wanted, contract);
@@ -64,21 +72,11 @@ export function resolveImport(request: ImportRequest): Resolution {
   }
   if (original !== null) return { path: original };
   if (found !== null || !isAllowed) return { problem: outside(specifier) };
-  return {
-    problem: `there is no file "${specifier}". Check the spelling and capitalization.`,
-  };
+  return { problem: noSuchFile(specifier) };
 }
 
-/** Finds the file for an import path, which may omit the extension or `index.ts`, or use `.js` for `.ts`. */
 function findFile(wanted: string): string | null {
-  const candidates = [
-    wanted,
-    ...EXTENSIONS.map((extension) => wanted + extension),
-    wanted.replace(/\.(m?)js$/, '.$1ts'),
-    join(wanted, 'index.ts'),
-    join(wanted, 'index.js'),
-  ];
-  const found = candidates.find((path) => existsSync(path) && statSync(path).isFile());
+  const found = candidatesFor(wanted).find((path) => existsSync(path) && statSync(path).isFile());
   return found === undefined ? null : realpathSync.native(found);
 }
 
@@ -88,33 +86,4 @@ function contractFile(wanted: string, contract: string): string | null {
   const file = `${basename(wanted).replace(/\.[jt]s$/, '')}.ts`;
   const known = basename(dirname(wanted)) === 'contract' && CONTRACT_FILES.includes(file);
   return known ? join(contract, file) : null;
-}
-
-function notRelative(specifier: string): string {
-  if (isBuiltin(specifier)) {
-    return (
-      `"${specifier}" is a Node.js module, which a server must not use. ` +
-      'Remove the import. A handler gets data only from its arguments, and acts only through effects.'
-    );
-  }
-  if (isAbsolute(specifier) || specifier.includes(':')) return outside(specifier);
-  return (
-    `"${specifier}" is a package. A submission may import only its own files and the contract. ` +
-    'Remove the import, or put the code into a file beside raft.ts and import it as "./file.ts".'
-  );
-}
-
-function outside(specifier: string): string {
-  return (
-    `"${specifier}" is outside the submission's folder. ` +
-    'Move the file beside raft.ts and import it as "./file.ts".'
-  );
-}
-
-/** The grader leaves out folders that tools create, because they can contain thousands of files. */
-function notHandedIn(specifier: string): string {
-  return (
-    `"${specifier}" is in a folder that is not part of a submission, such as node_modules or .git. ` +
-    'Move the file beside raft.ts and import it as "./file.ts".'
-  );
 }

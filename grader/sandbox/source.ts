@@ -5,11 +5,7 @@
  * a thousand nested brackets must not hang or crash them.
  */
 import { open, stat } from 'node:fs/promises';
-
-/** The maximum size of a source file, in bytes. The whole reference is smaller. */
-export const FILE_MAX = 128 * 1024;
-/** The maximum depth of nested brackets. Nobody writes deeper ones by hand. */
-const NESTING_MAX = 200;
+import { FILE_MAX, tooDeep, tooLarge } from './source-limits.ts';
 
 /** The text of a file, or the problem in a sentence for the student. */
 export type SourceFile =
@@ -22,9 +18,8 @@ export async function readSource(path: string): Promise<SourceFile> {
   if (found.size > FILE_MAX) return { problem: tooLarge(found.size) };
   const text = decoded(await startOf(path));
   if (text === null) return { problem: 'this is not text in UTF-8. Save the file as UTF-8.' };
-  return nesting(text) > NESTING_MAX
-    ? { problem: `there are more than ${NESTING_MAX} nested brackets. Split the code.` }
-    : { text };
+  const problem = tooDeep(text);
+  return problem === null ? { text } : { problem };
 }
 
 /** Reads at most `FILE_MAX` bytes, because some special files report no size and never end. */
@@ -38,28 +33,10 @@ async function startOf(path: string): Promise<Buffer> {
   }
 }
 
-function tooLarge(size: number): string {
-  const [is, may] = [size, FILE_MAX].map((bytes) =>
-    Math.ceil(bytes / 1024).toLocaleString('en-US'),
-  );
-  return `the file has ${is} KB, but only ${may} KB are allowed. Split it, or remove everything that your Raft does not need.`;
-}
-
 function decoded(bytes: Buffer): string | null {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
     return null;
   }
-}
-
-/** Returns the depth of nested brackets. Brackets in strings and comments count too. */
-function nesting(text: string): number {
-  let depth = 0;
-  let deepest = 0;
-  for (const bracket of text.matchAll(/[([{}\])]/g)) {
-    depth += '([{'.includes(bracket[0]) ? 1 : -1;
-    deepest = Math.max(deepest, depth);
-  }
-  return deepest;
 }

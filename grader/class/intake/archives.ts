@@ -12,7 +12,7 @@ import {
   openPromise,
   type ZipFile,
 } from 'yauzl';
-import { isIgnored } from '../../sandbox/paths.ts';
+import { isIgnored } from '../../sandbox/import-rules.ts';
 import { isCode, isMachineFault, originalName } from './code-files.ts';
 import { isExportName } from './export-names.ts';
 import { checkedFiles, FILES_MAX, type HandedInFile, refused } from './handed-in.ts';

@@ -1,7 +1,7 @@
 /** Lists the top-level files and folders of a class's submissions, in a folder or an exported archive. */
 import { lstat, readdir, readFile } from 'node:fs/promises';
 import { basename, extname, join } from 'node:path';
-import { isIgnored } from '../../sandbox/paths.ts';
+import { isIgnored } from '../../sandbox/import-rules.ts';
 import { ClassError } from '../class-error.ts';
 import { allFilesIn, isArchive, openZip } from './archives.ts';
 import { isExportName } from './export-names.ts';

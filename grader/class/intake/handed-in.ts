@@ -3,7 +3,8 @@
  */
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
-import { isIgnored, isInside } from '../../sandbox/paths.ts';
+import { isIgnored } from '../../sandbox/import-rules.ts';
+import { isInside } from '../../sandbox/paths.ts';
 import { printable, UnreadableError } from './unreadable.ts';
 
 export interface HandedInFile {

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { Person } from '../../report/formats/person.ts';
 import { visible } from '../../report/visible.ts';
-import { isIgnored } from '../../sandbox/paths.ts';
+import { isIgnored } from '../../sandbox/import-rules.ts';
 import { isArchive, withoutEnding } from './archives.ts';
 import { attemptsOf, filesOf, type Part } from './attempts.ts';
 import { type ClassEntry, GRADESCOPE_METADATA, openClass } from './class-entries.ts';

@@ -1,14 +1,17 @@
 /** Measures `lab --watch`: the time from a save to the verdict, and the wall time of a whole lab on all cores. */
+
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { mutants } from '../../mutants/mutants.ts';
 import { defaultJobs } from '../../process/capacity.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
+import type { JobPlayers } from '../../round/player.ts';
 import { isPassed, type LabChoice, type LabResults, labsBefore } from '../../round/results.ts';
 import { LabRound } from '../../round/round.ts';
 import { selectByName } from '../common/selection.ts';
-import { inThisProcess, inWorkers, type JobPlayers } from '../lab/players.ts';
+import { inFiles } from '../lab/in-files.ts';
+import { inThisProcess, inWorkers } from '../lab/players.ts';
 import { inKit, usualRaft } from '../places.ts';
 import { WatchedRounds } from '../watch/rounds.ts';
 import { screenRows } from '../watch/screen.ts';
@@ -109,7 +112,11 @@ async function timesOf(start: () => Promise<JobPlayers>): Promise<readonly [numb
   const players = await start();
   const play = async (): Promise<number> => {
     const choice = choiceOf('2D', inKit('reference'));
-    const round = new LabRound(choice, { players, signal: new AbortController().signal });
+    const round = new LabRound(choice, {
+      players,
+      keeper: inFiles,
+      signal: new AbortController().signal,
+    });
     await round.play();
     if (!choice.labs.every((lab) => isPassed(lab, round.results))) {
       throw new Error('the reference fails lab 2D');

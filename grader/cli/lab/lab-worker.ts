@@ -7,8 +7,8 @@ import {
   ProcessorTime,
   WatchedProcess,
 } from '../../process/watched-process.ts';
+import { KilledJob } from '../../round/player.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import type { Verdict } from '../../run/verdict.ts';
 import { launch } from '../../sandbox/launch.ts';
 import type { LabAnswer, LabRequest } from './serve-jobs.ts';
 
@@ -16,16 +16,6 @@ import type { LabAnswer, LabRequest } from './serve-jobs.ts';
 const LIMITS = { heapMb: 1_024, memoryMb: 1_536, silentMs: 5_000, jobMs: 120_000 } as const;
 /** The time in which a worker must drop an outdated job, in milliseconds. Otherwise it hangs, and is replaced. */
 const DROP_MS = 1_000;
-
-/** A job whose process had to be killed, or died. */
-export class KilledJob extends Error {
-  readonly verdict: Verdict;
-
-  constructor(verdict: Verdict, text: string) {
-    super(text);
-    this.verdict = verdict;
-  }
-}
 
 type FinalAnswer = Exclude<LabAnswer, { kind: 'alive' }> | ProcessEnd;
 
@@ -79,7 +69,7 @@ export class LabWorker {
 
   #errorOf({ why, code, text }: ProcessEnd): Error {
     if (why === 'unstarted') return cannotStart('a worker', this.#program, text);
-    if (why === 'silent') return new KilledJob('endless loop', 'a handler never returns');
+    if (why === 'silent') return KilledJob.silent();
     if (why === 'time') {
       const limit = `${LIMITS.jobMs / 1_000} s of processor time`;
       return new KilledJob('out of budget', `the scenario takes more than ${limit}`);

@@ -22,6 +22,7 @@ import { LabRound } from '../../round/round.ts';
 import { flightIn } from '../../viewer/pictures.test-helper.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { printed } from '../run.test-helper.ts';
+import { inFiles } from './in-files.ts';
 import { PlainPrinter } from './play-labs.ts';
 import { playerOf } from './players.ts';
 
@@ -49,7 +50,10 @@ async function runOf(lab: string, raft: string, change: Partial<TestRun> = {}): 
 function roundOf({ submission, ...choice }: TestRun, before?: LabResults): LabRound {
   const { signal } = new AbortController();
   const players = { open: async () => playerOf(submission, signal) };
-  return new LabRound({ ...choice, folder: submission.folder }, { players, signal, before });
+  return new LabRound(
+    { ...choice, folder: submission.folder },
+    { players, keeper: inFiles, signal, before },
+  );
 }
 
 /** The output, with a line end at both ends. */

@@ -4,36 +4,15 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { readableSpec } from '../../conformance/spec-source.ts';
 import { buildProgram } from '../../grade/build.ts';
-import { KILLS_MAX } from '../../grade/kill-limit.ts';
-import { type LoadedSubmission, loadSubmission } from '../../grade/local/in-process.ts';
+import type { LoadedSubmission } from '../../grade/local/in-process.ts';
+import { loadSubmission } from '../../grade/local/load-submission.ts';
+import { playSavedSchedules } from '../../grade/local/saved-schedules.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
 import { WorkQueue } from '../../process/work-queue.ts';
-import { doLabJob, type LabJob, type LabJobs } from '../../round/jobs.ts';
+import { doLabJob } from '../../round/jobs.ts';
+import { type JobPlayer, type JobPlayers, pooledPlayer } from '../../round/player.ts';
 import { bundle } from '../../sandbox/bundle.ts';
-import { KilledJob, LabWorker } from './lab-worker.ts';
-
-/** Runs jobs on one version of the student's code. */
-export interface JobPlayer {
-  /** The number of jobs that run at the same time. */
-  readonly size: number;
-  /**
-   * Jobs start in the order of the calls, urgent ones first.
-   *
-   * @throws KilledJob, or SubmissionError if the code cannot be loaded.
-   */
-  do<Kind extends keyof LabJobs>(job: LabJob<Kind>, urgent?: boolean): Promise<LabJobs[Kind][1]>;
-}
-
-export interface JobPlayers {
-  /**
-   * Compiles the code in a folder as it is now.
-   *
-   * @param signal - Ends all jobs of this version.
-   * @throws SubmissionError if the code does not compile.
-   */
-  open(folder: string, signal: AbortSignal): Promise<JobPlayer>;
-  close(): void;
-}
+import { LabWorker } from './lab-worker.ts';
 
 /** Plays in this process, where a debugger sees the code. */
 export const inThisProcess: JobPlayers = {
@@ -49,7 +28,7 @@ export function playerOf(submission: LoadedSubmission, signal: AbortSignal): Job
       queue.run(
         async () => {
           await setImmediate(undefined, { signal });
-          return await doLabJob(job, submission);
+          return await doLabJob(job, submission, { playSaved: playSavedSchedules });
         },
         { urgent },
       ),
@@ -74,21 +53,9 @@ export async function inWorkers(size: number): Promise<JobPlayers> {
     const file = join(bundles, `${++versions}.json`);
     writeFileSync(file, JSON.stringify(bundled));
     signal.addEventListener('abort', () => rmSync(file, { force: true }));
-    const kills: KilledJob[] = [];
-    async function run(job: LabJob, worker: LabWorker | null): Promise<unknown> {
-      signal.throwIfAborted();
-      // Each job that hangs takes seconds.
-      if (kills.length >= KILLS_MAX) throw kills[0];
-      return await worker?.do({ folder, file, job }, signal).catch((error: unknown) => {
-        if (error instanceof KilledJob) kills.push(error);
-        throw error;
-      });
-    }
-    return {
-      size,
-      do: <Kind extends keyof LabJobs>(job: LabJob<Kind>, urgent = false) =>
-        queue.run((worker) => run(job, worker), { urgent }) as Promise<LabJobs[Kind][1]>,
-    };
+    return pooledPlayer({ queue, size }, signal, async (job, worker) =>
+      worker?.do({ folder, file, job }, signal),
+    );
   }
 
   return {

@@ -3,11 +3,13 @@ import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import { Session } from '../../grade/session.ts';
 import { type StudentMistake, studentRaft } from '../../mutants/student.test-helper.ts';
+import type { JobPlayers } from '../../round/player.ts';
 import { type LabChoice, type LabResults, labGradeOf } from '../../round/results.ts';
 import { LabRound, type RoundOptions } from '../../round/round.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
+import { inFiles } from './in-files.ts';
 import { resultLines } from './plain-output.ts';
-import { inThisProcess, inWorkers, type JobPlayers } from './players.ts';
+import { inThisProcess, inWorkers } from './players.ts';
 
 function choiceOf(folder: string, ...scenario: string[]): LabChoice {
   return { labs: selectLabs({ scenario }), folder, isWhole: false, past: [], earlier: [] };
@@ -19,7 +21,12 @@ async function played(
   first?: string,
 ): Promise<LabResults> {
   const { signal } = new AbortController();
-  const round = new LabRound(choice, { players: inThisProcess, signal, ...options });
+  const round = new LabRound(choice, {
+    players: inThisProcess,
+    keeper: inFiles,
+    signal,
+    ...options,
+  });
   await round.play(first);
   return round.results;
 }

@@ -1,4 +1,5 @@
 /** Plays labs once, or again after each change to the submission. */
+
 import { url } from 'node:inspector';
 import { readableSpec } from '../../conformance/spec-source.ts';
 import { defaultJobs } from '../../process/capacity.ts';
@@ -9,6 +10,7 @@ import { checkCompiler } from '../../sandbox/compiler.ts';
 import { typeErrors } from '../../types/type-errors.ts';
 import { withoutRules } from '../common/selection.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
+import { inFiles } from './in-files.ts';
 import { PlainPrinter } from './play-labs.ts';
 import { inThisProcess, inWorkers } from './players.ts';
 
@@ -46,7 +48,13 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
     const printer = new PlainPrinter(open);
     const { onResults } = printer;
     return await printer.play(
-      new LabRound(choice, { players, typeErrors, signal: running.signal, onResults }),
+      new LabRound(choice, {
+        players,
+        keeper: inFiles,
+        typeErrors,
+        signal: running.signal,
+        onResults,
+      }),
     );
   } finally {
     running.abort();

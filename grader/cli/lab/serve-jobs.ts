@@ -5,20 +5,19 @@
  * notices that between two handler calls, and drops its job.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { compiledOnce, type SpecSource } from '../../conformance/spec-query.ts';
-import { type LoadedSubmission, loadBundle } from '../../grade/local/in-process.ts';
+import type { SpecSource } from '../../conformance/spec-query.ts';
+import type { LoadedSubmission } from '../../grade/local/in-process.ts';
+import { playSavedSchedules } from '../../grade/local/saved-schedules.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts';
+import { BundleLoader } from '../../round/bundle-loader.ts';
 import { doLabJob, type LabJob } from '../../round/jobs.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { fixBuiltIns } from '../../sandbox/built-ins.ts';
 
 /** The file descriptor of the pipe for answers. */
 const ANSWERS = 3;
 /** The time between two looks at the bundle's file, and between two signs of life, in milliseconds. */
 const LOOK_MS = 10;
 const SIGN_MS = 1_000;
-/** The clock is read once in this many handler calls. */
-const CALLS_PER_TICK = 16;
 
 interface LabWorkerStart {
   readonly token: string;
@@ -54,17 +53,15 @@ export function serveLabJobs(): void {
 
 class JobServer {
   readonly #start: LabWorkerStart;
-  readonly #restoreBuiltIns: () => void;
+  readonly #loader: BundleLoader;
   #file = '';
   #submission: LoadedSubmission | null = null;
-  #calls = 0;
   #looked = 0;
   #signed = 0;
 
   constructor(start: LabWorkerStart) {
     this.#start = start;
-    fixBuiltIns();
-    this.#restoreBuiltIns = rememberBuiltIns();
+    this.#loader = new BundleLoader(start.specification, () => this.#tick());
     writeFrame(ANSWERS, READY);
   }
 
@@ -73,7 +70,10 @@ class JobServer {
       if (file !== this.#file) this.#submission = null;
       this.#file = file;
       this.#submission ??= this.#load(folder);
-      const output = await doLabJob(job, this.#submission, () => this.#tick());
+      const output = await doLabJob(job, this.#submission, {
+        playSaved: playSavedSchedules,
+        alive: () => this.#tick(),
+      });
       this.#send({ kind: 'done', output });
     } catch (error) {
       if (!existsSync(file)) this.#send({ kind: 'outdated' });
@@ -85,19 +85,7 @@ class JobServer {
   }
 
   #load(folder: string): LoadedSubmission {
-    this.#restoreBuiltIns();
-    const bundle = JSON.parse(readFileSync(this.#file, 'utf8'));
-    // A specification keeps every value that it has computed, so each bundle gets a new one.
-    const loaded = loadBundle(folder, bundle, compiledOnce(this.#start.specification));
-    const boot: LoadedSubmission['subject']['boot'] = (server) => {
-      const booted = loaded.subject.boot(server);
-      const beginCall = (): number => {
-        if (++this.#calls % CALLS_PER_TICK === 0) this.#tick();
-        return booted.beginCall();
-      };
-      return { ...booted, beginCall };
-    };
-    return { ...loaded, subject: { ...loaded.subject, boot } };
+    return this.#loader.load(folder, JSON.parse(readFileSync(this.#file, 'utf8')));
   }
 
   /** @throws Error if the bundle is outdated. */
@@ -114,29 +102,4 @@ class JobServer {
   #send(answer: LabAnswer): void {
     writeFrame(ANSWERS, frameOf(this.#start.token, answer));
   }
-}
-
-/** Returns a function that undoes changes such as `Array.prototype.last = …`, so that deleted code leaves no trace. */
-function rememberBuiltIns(): () => void {
-  const classes = [Object, Array, String, Number, Map, Set, Function];
-  const objects: object[] = [Math, JSON, ...classes, ...classes.map(({ prototype }) => prototype)];
-  const remembered = objects.map((object) => {
-    const keys = Reflect.ownKeys(object);
-    return { object, members: new Map(keys.map((key) => [key, memberOf(object, key)])) };
-  });
-  return () => {
-    for (const { object, members } of remembered) {
-      for (const key of new Set([...Reflect.ownKeys(object), ...members.keys()])) {
-        const member = members.get(key);
-        if (member === undefined) Reflect.deleteProperty(object, key);
-        else if (!Object.is(member.value, memberOf(object, key)?.value)) {
-          Reflect.defineProperty(object, key, member);
-        }
-      }
-    }
-  };
-}
-
-function memberOf(object: object, key: PropertyKey): PropertyDescriptor | undefined {
-  return Reflect.getOwnPropertyDescriptor(object, key);
 }

@@ -7,9 +7,9 @@ import { newestLab } from '../../explore/newest-lab.ts';
 import {
   describeFailure,
   type LoadedSubmission,
-  loadSubmission,
   playScenario,
 } from '../../grade/local/in-process.ts';
+import { loadSubmission } from '../../grade/local/load-submission.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { failuresOf } from '../../report/failures.ts';
 import { briefly, failureReport } from '../../report/terminal.ts';

@@ -1,9 +1,10 @@
 /** Plays a round now and after each save. A new round ends the one before it, and plays the last failure first. */
 
+import type { JobPlayers } from '../../round/player.ts';
 import { type LabChoice, type LabResults, labsBefore } from '../../round/results.ts';
 import { LabRound } from '../../round/round.ts';
 import { typeErrors } from '../../types/type-errors.ts';
-import type { JobPlayers } from '../lab/players.ts';
+import { inFiles } from '../lab/in-files.ts';
 import { watchSaves } from './saves.ts';
 
 export interface RoundsOptions {
@@ -39,6 +40,7 @@ export class WatchedRounds {
     this.#lastFailure = before?.next?.grade.id ?? this.#lastFailure;
     this.#round = new LabRound(this.#choice, {
       players,
+      keeper: inFiles,
       typeErrors,
       before,
       changed,

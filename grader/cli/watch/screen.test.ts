@@ -9,11 +9,13 @@ import {
 import { type TerminalSize, widthOf } from '../../report/columns.ts';
 import type { Painter } from '../../report/terminal.ts';
 import { hintsFor } from '../../round/hints.ts';
+import type { JobPlayers } from '../../round/player.ts';
 import type { LabChoice, LabResults } from '../../round/results.ts';
 import { LabRound } from '../../round/round.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
+import { inFiles } from '../lab/in-files.ts';
 import { resultLines } from '../lab/plain-output.ts';
-import { inThisProcess, inWorkers, type JobPlayers } from '../lab/players.ts';
+import { inThisProcess, inWorkers } from '../lab/players.ts';
 import { afterKey } from './keys.ts';
 import { screenRows } from './screen.ts';
 import type { ScreenState } from './views.ts';
@@ -27,7 +29,12 @@ async function firstReport(choice: LabChoice, players: JobPlayers): Promise<LabR
   const onResults = ({ next }: LabResults): void => {
     if (next?.failure?.steps !== undefined) running.abort();
   };
-  const round = new LabRound(choice, { players, signal: running.signal, onResults });
+  const round = new LabRound(choice, {
+    players,
+    keeper: inFiles,
+    signal: running.signal,
+    onResults,
+  });
   await round.play().catch((error: unknown) => {
     if (!running.signal.aborted) throw error;
   });

@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
+import type { JobPlayers } from '../../round/player.ts';
 import {
   doneLabs,
   type LabChoice,
@@ -12,7 +13,6 @@ import {
 import { openInBrowser } from '../common/picture.ts';
 import { paint, print } from '../common/terminal.ts';
 import { PlainPrinter } from '../lab/play-labs.ts';
-import type { JobPlayers } from '../lab/players.ts';
 import { usualRaft } from '../places.ts';
 import { FullScreen, hasFullScreen } from './full-screen.ts';
 import { afterKey } from './keys.ts';

@@ -1,18 +1,17 @@
 /** Plays scenarios in this process, one after another, so that a student can attach a debugger. */
 import { judged } from '../../conformance/judged-scenario.ts';
-import { compiledOnce, type OpenSpecification } from '../../conformance/spec-query.ts';
-import { readableSpec } from '../../conformance/spec-source.ts';
+import type { OpenSpecification } from '../../conformance/spec-query.ts';
 import type { FailureDetails } from '../../report/failure-text.ts';
 import type { Failure } from '../../report/failures.ts';
 import { replayHint } from '../../report/replay-hint.ts';
+import { checkDeterminism } from '../../run/determinism.ts';
 import type { Lab } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
 import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { Schedule } from '../../run/schedule.ts';
 import type { Subject } from '../../run/subject.ts';
-import { type Bundle, bundle } from '../../sandbox/bundle.ts';
-import { lockDown } from '../../sandbox/compartment.ts';
+import type { Bundle } from '../../sandbox/bundle.ts';
 import { load } from '../../sandbox/load.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import { overheard, quietly } from '../worker/console.ts';
@@ -24,23 +23,7 @@ export interface LoadedSubmission {
   readonly specification: OpenSpecification;
 }
 
-/**
- * Loads the submission in a folder.
- *
- * @param options - `confined` freezes the built-in objects of this process for good.
- * @throws SubmissionError with a message for the student.
- */
-export async function loadSubmission(
-  folder: string,
-  { confined = false }: { readonly confined?: boolean } = {},
-): Promise<LoadedSubmission> {
-  const bundled = await bundle(folder);
-  const specification = compiledOnce(await readableSpec());
-  if (confined) await lockDown();
-  return loadBundle(folder, bundled, specification, confined);
-}
-
-/** Like {@link loadSubmission}, for a folder that is already bundled. */
+/** Loads a folder that is already bundled, see `load-submission.ts`. */
 export function loadBundle(
   folder: string,
   bundled: Bundle,
@@ -54,16 +37,26 @@ export function loadBundle(
   };
 }
 
+interface ScenarioPlayer extends Omit<LoadedSubmission, 'folder'> {
+  /** Repeats the steps of the first run, as a grading does. */
+  readonly checksDeterminism?: boolean;
+}
+
 /** Plays a scenario and discards the submission's output. By default, it plays all seeds of the scenario. */
 export function playScenario(
   lab: Lab,
   scenario: Scenario,
-  { subject, specification }: Omit<LoadedSubmission, 'folder'>,
+  { subject, specification, checksDeterminism = false }: ScenarioPlayer,
   seeds = scenario.seeds,
 ): ScenarioGrade {
   const run = { ...judged(lab, scenario, specification), subject };
   const results = quietly(() =>
-    Array.from({ length: seeds }, (_, at) => play({ ...run, seed: at + 1 })),
+    Array.from({ length: seeds }, (_, at) =>
+      checkDeterminism(
+        play({ ...run, seed: at + 1, record: checksDeterminism && at === 0 }),
+        subject,
+      ),
+    ),
   );
   return gradeScenario(scenario, results);
 }

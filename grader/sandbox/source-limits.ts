@@ -1,0 +1,30 @@
+/** The limits on a source file of a submission. */
+
+/** The maximum size of a source file, in bytes. The whole reference is smaller. */
+export const FILE_MAX = 128 * 1024;
+/** The maximum depth of nested brackets. Nobody writes deeper ones by hand. */
+const NESTING_MAX = 200;
+
+export function tooLarge(size: number): string {
+  const [is, may] = [size, FILE_MAX].map((bytes) =>
+    Math.ceil(bytes / 1024).toLocaleString('en-US'),
+  );
+  return `the file has ${is} KB, but only ${may} KB are allowed. Split it, or remove everything that your Raft does not need.`;
+}
+
+/** Returns a sentence for the student if brackets are nested too deeply. */
+export function tooDeep(text: string): string | null {
+  if (nesting(text) <= NESTING_MAX) return null;
+  return `there are more than ${NESTING_MAX} nested brackets. Split the code.`;
+}
+
+/** Returns the depth of nested brackets. Brackets in strings and comments count too. */
+function nesting(text: string): number {
+  let depth = 0;
+  let deepest = 0;
+  for (const bracket of text.matchAll(/[([{}\])]/g)) {
+    depth += '([{'.includes(bracket[0]) ? 1 : -1;
+    deepest = Math.max(deepest, depth);
+  }
+  return deepest;
+}
