@@ -1,5 +1,6 @@
 /** Explains a failed run in terms of the specification, for its report. */
-import { explanation } from './explanation.ts';
+import type { Recorded } from '../trace/lines.ts';
+import { failureExplanation } from './explanation.ts';
 import type { RecordedRun } from './run-reader.ts';
 import type { Specification } from './spec-query.ts';
 import { checkTrace, type TraceCheckOptions } from './trace-check.ts';
@@ -15,12 +16,16 @@ export const EXPLAINED_EVENTS = 3_000;
  */
 export function explained(
   specification: Specification | null,
-  run: RecordedRun | null,
+  run: (RecordedRun & Partial<Pick<Recorded, 'ended'>>) | null,
   { broken, ...options }: TraceCheckOptions & { readonly broken: BrokenRule | null },
 ): readonly string[] {
   if (specification === null || run === null || run.events.length > EXPLAINED_EVENTS) return [];
   try {
-    return explanation(checkTrace(specification, run, options), () => [], broken);
+    const isStalled = run.ended?.verdict === 'no progress';
+    return failureExplanation(checkTrace(specification, run, options), () => [], {
+      broken,
+      isStalled,
+    });
   } catch {
     return [];
   }

@@ -14,24 +14,60 @@ import { field, items, nameOf, numberOf, set } from './values.ts';
  * Explains the forbidden step, or how the run goes beyond the specification.
  *
  * @param describe - Describes an event in a few lines.
- * @param broken - The rule that the run has broken, if it is known.
  */
 export function explanation(
   findings: TraceFindings,
   describe: (event: ForbiddenStep['event']) => readonly string[],
-  broken: BrokenRule | null = null,
 ): string[] {
-  const { forbidden, beyond, last } = findings;
+  const { forbidden, beyond, last, steps } = findings;
+  if (forbidden !== null) return forbiddenLines(forbidden, describe(forbidden.event));
+  return [
+    allowedText(steps),
+    ...beyondLines('Not in the specification, but not wrong by itself:', beyond),
+    ...(last === null ? [] : lastLines('This includes the last step', last)),
+  ];
+}
+
+/**
+ * Like {@link explanation}, for a run that has failed. Any step that the specification does not have may be the cause,
+ * so none is called harmless.
+ */
+export function failureExplanation(
+  findings: TraceFindings,
+  describe: (event: ForbiddenStep['event']) => readonly string[],
+  { broken, isStalled }: RunFailure,
+): string[] {
+  const { forbidden, beyond, last, steps } = findings;
   if (forbidden !== null) return forbiddenLines(forbidden, describe(forbidden.event));
   const why = broken === null ? null : unspecified(broken);
+  const reasons = isStalled ? [STALLED] : why === null ? [] : [why];
+  if (last === null || isStalled) {
+    const heading = 'These steps differ from the specification, and may be the cause:';
+    return [allowedText(steps), ...reasons, ...beyondLines(heading, beyond)];
+  }
+  const earlier = new Map([...beyond].filter(([, { first }]) => first < last.event.n));
   return [
-    findings.steps === 1
-      ? 'The specification does not forbid the only step.'
-      : `The specification forbids none of the ${findings.steps} steps.`,
-    ...(why === null ? [] : [why]),
-    ...beyondLines(beyond),
-    ...(last === null ? [] : lastLines(last)),
+    ...lastLines('The run differs from the specification in its last step', last),
+    ...reasons,
+    ...beyondLines('Earlier steps differ from it, too:', earlier),
   ];
+}
+
+/** The way in which a run has failed. */
+export interface RunFailure {
+  /** The rule that the run has broken, if it is known. */
+  readonly broken: BrokenRule | null;
+  /** True if the verdict is "no progress". */
+  readonly isStalled: boolean;
+}
+
+const STALLED =
+  'It says what may happen, but not what must happen. So it allows a run without progress.';
+
+function allowedText(steps: number): string {
+  return steps === 1
+    ? 'The specification does not forbid the only step.'
+    : `The specification forbids none of the ${steps} steps.`;
 }
 
 /** Names the action of a forbidden step, and the rule or the first value that differs, in one sentence. */
@@ -62,17 +98,17 @@ function forbiddenLines(forbidden: ForbiddenStep, description: readonly string[]
   ];
 }
 
-function beyondLines(beyond: ReadonlyMap<string, BeyondCount>): string[] {
+function beyondLines(heading: string, beyond: ReadonlyMap<string, BeyondCount>): string[] {
   if (beyond.size === 0) return [];
   const lines = [...beyond].map(([what, { count, first }]) => {
     return `${what}: ${count === 1 ? 'once,' : `${count} times, first`} at event ${first}`;
   });
-  return ['Not in the specification, but not wrong by itself:', ...indented(lines)];
+  return [heading, ...indented(lines)];
 }
 
 /** Describes the last step if it goes beyond the specification, which may explain why the run failed there. */
-function lastLines({ event, step, what, overrides }: LastBeyond): string[] {
-  const lines = [`This includes the last step, event ${event.n}: ${what.join('; ')}.`];
+function lastLines(lead: string, { event, step, what, overrides }: LastBeyond): string[] {
+  const lines = [`${lead}, event ${event.n}: ${what.join('; ')}.`];
   return [...lines, ...causeLines(overrides, step)];
 }
 

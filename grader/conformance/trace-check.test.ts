@@ -7,7 +7,7 @@ import { describeEvent } from '../report/story.ts';
 import { play } from '../run/play.ts';
 import { subjectOf } from '../run/scenarios.test-helper.ts';
 import type { Subject } from '../run/subject.ts';
-import { explanation } from './explanation.ts';
+import { explanation, failureExplanation } from './explanation.ts';
 import type { RecordedRun } from './run-reader.ts';
 import type { Specification } from './spec-query.ts';
 import { loadSpecification } from './spec-source.ts';
@@ -177,6 +177,20 @@ Cause: s3 treats this as true, but it is false:
     expect(text).toContain('The specification forbids none of the 7 steps.');
     expect(text).toContain('This includes the last step, event 16: it ignores its input.');
     expect(text).toContain('Cause: s1 breaks this rule:\n  a server adopts a newer term');
+  });
+
+  it('calls no step harmless if the run has failed', async () => {
+    const run = recorded('2A.23', await subjectWith('deaf-to-a-newer-leader'));
+    const findings = checkTrace(spec, run, { labs });
+    const told = (isStalled: boolean) =>
+      failureExplanation(findings, describeEvent, { broken: null, isStalled }).join('\n');
+    expect(told(false)).toMatch(
+      /^The run differs from the specification in its last step, event 16: it ignores its input\.\nCause: /,
+    );
+    expect(told(false)).not.toMatch(/not wrong|forbids none/);
+    expect(told(true)).toContain('So it allows a run without progress.');
+    expect(told(true)).toContain('may be the cause:\n  it ignores its input');
+    expect(told(true)).not.toContain('not wrong');
   });
 });
 

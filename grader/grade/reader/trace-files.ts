@@ -1,5 +1,5 @@
 /** Validates and explains a trace file given on the command line. */
-import { explanation } from '../../conformance/explanation.ts';
+import { explanation, failureExplanation } from '../../conformance/explanation.ts';
 import { Specification } from '../../conformance/spec-query.ts';
 import { checkTrace } from '../../conformance/trace-check.ts';
 import { actionLines } from '../../report/action-lines.ts';
@@ -23,10 +23,13 @@ export const traceFileHandlers = (labs: readonly Lab[]): readonly TaskHandler[] 
     const actions = isAllowed ? actionLines(Object.fromEntries(findings.actions)) : [];
     const isFault = isAllowed && trace.events.at(-1)?.kind === 'fault';
     const fault = isFault ? [`Then a handler failed. ${trace.ended?.text ?? ''}`] : [];
-    return {
-      isAllowed,
-      lines: shortLines([...actions, ...explanation(findings, describeEvent), ...fault]),
-    };
+    const { verdict = 'passed' } = trace.ended ?? {};
+    const failure = { broken: null, isStalled: verdict === 'no progress' };
+    const told =
+      verdict === 'passed'
+        ? explanation(findings, describeEvent)
+        : failureExplanation(findings, describeEvent, failure);
+    return { isAllowed, lines: shortLines([...actions, ...told, ...fault]) };
   }),
 ];
 

@@ -320,7 +320,7 @@ function describeJob(
   const explanation =
     job.traceUpTo === 0
       ? []
-      : explained(specification(), shorter ?? recording, {
+      : explained(specification(), shorter ?? (recording && { ...recording, ended: result }), {
           broken: brokenRule(scenario, result),
           labs: context.labs,
           alive,
