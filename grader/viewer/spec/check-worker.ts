@@ -9,7 +9,7 @@ import { outcomeLine, traceLines } from '../../tla/report.ts';
 import type { Module } from '../../tla/syntax/ast.ts';
 import { parseConfig } from '../../tla/syntax/config.ts';
 import { openParser } from '../../tla/syntax/parse.ts';
-import { definitionsIn } from './definitions.ts';
+import { brokenText } from './broken.ts';
 import type { CheckedSpec, CheckRequest, CheckResponse, ModelRun } from './protocol.ts';
 
 /** The modules of the specification, parsed when the site was built. */
@@ -57,13 +57,13 @@ function checked(model: Model, modules: Modules): CheckedSpec {
   const { outcome, variables, counts } = search(model, {
     progress: ({ distinct }) => sendToPage({ does: 'search', distinct }),
   });
+  const line = outcomeLine(outcome, 'All properties hold.');
   const name = 'property' in outcome ? outcome.property : null;
-  const definitions = definitionsIn(modules['RaftProperties']?.text ?? '');
   return {
     holds: outcome.kind === 'holds',
     distinct: counts.distinct,
-    text: outcomeLine(outcome, 'All properties hold.'),
-    property: name === null ? null : (definitions.get(name)?.comment ?? null),
+    text: name === null ? line : brokenText(name, modules['RaftProperties']?.text ?? ''),
+    formula: name === null ? null : line,
     run: runOf(outcome, variables),
     states: 'trace' in outcome ? traceLines(outcome.trace, variables) : [],
   };

@@ -1,6 +1,6 @@
 /** The shortest run that breaks a property. */
 import { computed } from '@preact/signals';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
 import { moveByKey, onKey } from '../drawing/keys.ts';
 import { Lanes } from '../drawing/lanes.tsx';
 import { Moves } from '../drawing/moves.tsx';
@@ -14,17 +14,20 @@ import { rulesOf, type TextsOfRaft } from './rules.ts';
 import { StepRules } from './step-rules.tsx';
 
 export function Counterexample({
-  result: { text, property, run, states },
+  result: { text, formula, distinct, run, states },
   texts,
 }: {
   readonly result: CheckedSpec;
   readonly texts: TextsOfRaft;
 }) {
-  const section = useRef<HTMLElement>(null);
-  useEffect(() => section.current?.scrollIntoView({ block: 'nearest' }), []);
   return (
-    <section class="counterexample" ref={section} aria-label="Counterexample">
-      {property !== null && <p class="property">{property}</p>}
+    <section class="counterexample" aria-label="Counterexample">
+      {formula !== null && (
+        <details class="property">
+          <summary>In TLA+, after {distinct} distinct states</summary>
+          <pre>{formula}</pre>
+        </details>
+      )}
       {run === null ? (
         <pre class="states">{states.join('\n')}</pre>
       ) : (

@@ -49,10 +49,10 @@ export type CheckResponse =
 export interface CheckedSpec {
   readonly holds: boolean;
   readonly distinct: number;
-  /** The result in a sentence. */
+  /** The result in plain words. */
   readonly text: string;
-  /** The meaning of the violated property; `null` if there is none. */
-  readonly property: string | null;
+  /** The result as the checker states it, with the part of the formula that is false; `null` if `text` says it all. */
+  readonly formula: string | null;
   /** The counterexample; `null` if there is none, or if its states cannot be converted to server states. */
   readonly run: ModelRun | null;
   /** The counterexample in TLA+. */

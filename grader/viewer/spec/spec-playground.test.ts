@@ -94,13 +94,31 @@ withBrowser('the playground of the specification', () => {
       await goTo('VoteFree(s, m) ==');
       await page.keyboard.type(' \\/ TRUE');
       await page.keyboard.press('Control+Enter');
-      await result('✗ The invariant VotesForItself does not hold');
-      await page.getByText('Candidates and leaders have voted for themselves.').waitFor();
+      expect(await result('✗')).toBe(
+        '✗ This run breaks the promise “Candidates and leaders have voted for themselves.”',
+      );
+      expect(await page.locator('.property').textContent()).toContain(
+        'The invariant VotesForItself does not hold',
+      );
       await page
         .getByRole('heading', { name: /^\d of \d · #\d+ s\d \(candidate.* gets Request/ })
         .waitFor();
       const rules = page.getByRole('region', { name: 'The rules of this step' });
       expect(await rules.textContent()).toMatch(/VoteFree.*\\\/ TRUE.*HandleRequestVoteRequest\(/s);
+    });
+
+    it.each([
+      [390, 800],
+      [1366, 768],
+    ])('scrolls to the whole headline at %ix%i', async (width, height) => {
+      await page.setViewportSize({ width, height });
+      await page.evaluate('scrollTo(0, 0)');
+      await page.keyboard.press('Control+Enter');
+      await result('✗');
+      await page.waitForFunction('scrollY > 0');
+      const box = await page.getByRole('status').boundingBox();
+      expect(Math.round(box?.y ?? -1)).toBeGreaterThanOrEqual(0);
+      expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThan(height);
     });
 
     it('breaks no rule of accessibility, in light and dark', async () => {
@@ -125,7 +143,7 @@ withBrowser('the playground of the specification', () => {
       expect(await page.getByRole('status').textContent()).toBe('');
       await choose('Change', 'OverwritesTheCommitted');
       await page.getByRole('button', { name: 'Check' }).click();
-      await result('✗ The invariant StateMachineSafety does not hold');
+      await result('✗ This run breaks the promise “No two servers ever apply different entries');
     });
 
     it('reports no error until a file does not load, and then says so', async () => {

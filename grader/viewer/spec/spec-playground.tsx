@@ -111,9 +111,13 @@ function Result({ check, original }: { readonly check: SpecCheck; readonly origi
   const checked = check.raft.value;
   const isBroken = response?.does === 'end' && !response.holds;
   const isFault = /^(refuse|fail)$/.test(response?.does ?? '') || isBroken;
+  const headline = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (isBroken) headline.current?.scrollIntoView({ block: 'start' });
+  }, [isBroken]);
   return (
     <>
-      <p class={`result ${isFault ? 'fault' : ''}`} role="status">
+      <p class={`result ${isFault ? 'fault' : ''}`} role="status" ref={headline}>
         {textOf(response)}
       </p>
       {isBroken && (
@@ -134,7 +138,9 @@ function textOf(response: CheckResponse | null): string {
     case 'fail':
       return `The checker stopped. ${response.message}`;
     case 'end':
-      return `${response.holds ? '✓' : '✗'} ${response.text} ${response.distinct} distinct states.`;
+      return response.holds
+        ? `✓ ${response.text} ${response.distinct} distinct states.`
+        : `✗ ${response.text}`;
     default:
       return '';
   }
