@@ -1,6 +1,8 @@
 /** The page with the weakenings: each rule of the specification, and what goes wrong without it. */
 import { capitalized } from '../report/words.ts';
 import type { Weakening } from '../tla/tlc/models.ts';
+import { changedWords } from './changed-words.tsx';
+import { Tla } from './chapters/code.tsx';
 import type { RecordedCounterexample } from './counterexample.ts';
 import type { MadePage } from './page.ts';
 import { RunLink } from './run-link.tsx';
@@ -45,16 +47,7 @@ function Card({ card, toRoot }: { readonly card: WeakeningCard; readonly toRoot:
         {story} <small>{source}</small>
       </p>
       {rules.map(({ rule, replacement }) => (
-        <div key={rule} class="pair">
-          <figure>
-            <figcaption>The rule</figcaption>
-            <pre>{rule}</pre>
-          </figure>
-          <figure>
-            <figcaption>Without it</figcaption>
-            <pre>{replacement}</pre>
-          </figure>
-        </div>
+        <RulePair key={rule} rule={rule} replacement={replacement} />
       ))}
       {told === null || run === null ? (
         <p>
@@ -74,6 +67,35 @@ function Card({ card, toRoot }: { readonly card: WeakeningCard; readonly toRoot:
         </>
       )}
     </section>
+  );
+}
+
+/** A rule beside its replacement, which gets the name of the rule, so that only the mistake differs. */
+export function RulePair({ rule, replacement }: WeakeningCard['rules'][number]) {
+  const [name = ''] = /^\w+/.exec(rule) ?? [];
+  const [right, wrong] = changedWords(rule, renamed(replacement, name));
+  return (
+    <div class="pair">
+      <figure class="removes">
+        <figcaption>The rule</figcaption>
+        <Tla>{right}</Tla>
+      </figure>
+      <figure class="adds">
+        <figcaption>Without it</figcaption>
+        <Tla>{wrong}</Tla>
+      </figure>
+    </div>
+  );
+}
+
+/** Renames a definition. If its body begins on the first line, the other lines move with it. */
+function renamed(definition: string, name: string): string {
+  const [old = ''] = /^\w+/.exec(definition) ?? [];
+  const text = `${name}${definition.slice(old.length)}`;
+  if (/^.*==\s*\n/.test(text)) return text;
+  return text.replaceAll(
+    /\n( +)/g,
+    (_, { length }: string) => `\n${' '.repeat(Math.max(1, length + name.length - old.length))}`,
   );
 }
 

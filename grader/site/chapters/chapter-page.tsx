@@ -2,9 +2,10 @@
 import { Fragment } from 'preact';
 import type { Mutant } from '../../mutants/mutant.ts';
 import type { Definitions, DefinitionText } from '../../viewer/spec/definitions.ts';
+import { changedWords } from '../changed-words.tsx';
 import type { MadePage, PageTools } from '../page.ts';
 import { RunLink } from '../run-link.tsx';
-import { Code, highlightedLines, type MarginNote } from './code.tsx';
+import { Code, highlightedLines, type MarginNote, Tla } from './code.tsx';
 import type { MutantRun } from './runs.ts';
 import type { Chapter, ChapterRule } from './source.ts';
 import { definitionsFor } from './specification.ts';
@@ -78,9 +79,14 @@ interface RuleProps {
   readonly tools: PageTools;
 }
 
+/** The number of characters of TLA+ that fit beside the code. Wider definitions stand below it. */
+const BESIDE_MAX = 58;
+
 function RuleSection({ rule, definitions, all, tools }: RuleProps) {
   const { name, text, paper, code } = rule;
   const hasBeside = paper !== '' || definitions.length > 0;
+  const lines = definitions.flatMap((definition) => definition.text.split('\n'));
+  const isWide = lines.some(({ length }) => length > BESIDE_MAX);
   return (
     <section class={hasBeside ? 'rule beside' : 'rule'} aria-labelledby={name}>
       <div>
@@ -99,20 +105,29 @@ function RuleSection({ rule, definitions, all, tools }: RuleProps) {
               <blockquote>{paper}</blockquote>
             </figure>
           )}
-          {definitions.length > 0 && (
-            <figure>
-              <figcaption>The specification</figcaption>
-              {definitions.map(({ comment, text: definition }) => (
-                <Fragment key={definition}>
-                  {comment !== '' && <p>{comment}</p>}
-                  <pre>{definition}</pre>
-                </Fragment>
-              ))}
-            </figure>
-          )}
+          {definitions.length > 0 && !isWide && <Specified definitions={definitions} />}
+        </div>
+      )}
+      {isWide && (
+        <div class="sources below">
+          <Specified definitions={definitions} />
         </div>
       )}
     </section>
+  );
+}
+
+function Specified({ definitions }: Pick<RuleProps, 'definitions'>) {
+  return (
+    <figure>
+      <figcaption>The specification</figcaption>
+      {definitions.map(({ comment, text }) => (
+        <Fragment key={text}>
+          {comment !== '' && <p>{comment}</p>}
+          <Tla>{text}</Tla>
+        </Fragment>
+      ))}
+    </figure>
   );
 }
 
@@ -168,11 +183,8 @@ function WithoutThis({
   return (
     <div class="without">
       <p>{story}</p>
-      {changes.map(({ before, after }) => (
-        <pre key={before}>
-          <del>{marked('−', before)}</del>
-          <ins>{marked('+', after)}</ins>
-        </pre>
+      {changes.map((change) => (
+        <Change key={change.before} {...change} />
       ))}
       {ended.rule !== null && (
         <p>
@@ -206,6 +218,12 @@ function WithoutThis({
   );
 }
 
-function marked(mark: string, lines: string): string {
-  return lines.replaceAll(/^/gm, `${mark} `);
+function Change({ before, after }: MutantChange) {
+  const [removed, added] = changedWords(before, after, ['− ', '+ ']);
+  return (
+    <pre>
+      <del class="removes">{removed}</del>
+      <ins class="adds">{added}</ins>
+    </pre>
+  );
 }

@@ -38,6 +38,16 @@ export function Code({ lines, notes }: CodeProps) {
   );
 }
 
+/** TLA+, which never wraps: its indentation has a meaning. On a narrow screen, it scrolls. */
+export function Tla({ children }: { readonly children: ComponentChildren }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it can be scrolled by keys
+    <pre class="tla" tabIndex={0}>
+      {children}
+    </pre>
+  );
+}
+
 /** The lines of a code block that TypeDoc has highlighted. */
 export function highlightedLines(html: string): readonly string[] {
   const [, code = ''] = /<code[^>]*>([\s\S]*)<\/code>/.exec(html) ?? [];

@@ -1,0 +1,60 @@
+/** Two versions of a piece of code, with marks on the words that differ. */
+import { diffArrays } from 'diff';
+import type { ComponentChildren } from 'preact';
+
+/** A word, white space, a bracket or comma, or an operator such as `>=` or `\/`. */
+const TOKEN = /\\?\w+|\s+|[()[\]{},;.]|[^\w\s()[\]{},;.]+/g;
+
+/**
+ * Returns both texts. The first marks what is removed, the second what is added.
+ *
+ * @param signs - The start of each line in the two texts.
+ */
+export function changedWords(
+  before: string,
+  after: string,
+  signs: readonly [before: string, after: string] = ['', ''],
+): readonly [before: ComponentChildren, after: ComponentChildren] {
+  const [old, now] = [tokensOf(before), tokensOf(after)];
+  const removed: boolean[] = [];
+  const added: boolean[] = [];
+  for (const change of diffArrays(old.filter(isVisible), now.filter(isVisible))) {
+    if (!change.added) removed.push(...change.value.map(() => change.removed));
+    if (!change.removed) added.push(...change.value.map(() => change.added));
+  }
+  return [marked(old, removed, signs[0]), marked(now, added, signs[1])];
+}
+
+function tokensOf(text: string): string[] {
+  return text.match(TOKEN) ?? [];
+}
+
+function isVisible(token: string): boolean {
+  return token.trim() !== '';
+}
+
+/**
+ * Joins the tokens. Changed neighbours on one line share a mark.
+ *
+ * @param changes - For each visible token, whether it is changed.
+ */
+function marked(
+  tokens: readonly string[],
+  changes: readonly boolean[],
+  sign: string,
+): ComponentChildren {
+  const pieces: { text: string; readonly isChanged: boolean }[] = [
+    { text: sign, isChanged: false },
+  ];
+  let next = 0;
+  for (const token of tokens) {
+    const last = pieces.at(-1);
+    const continues = isVisible(token) || (last?.isChanged === true && !token.includes('\n'));
+    const isChanged = continues && changes[next] === true;
+    if (isVisible(token)) next += 1;
+    const text = token.replaceAll('\n', `\n${sign}`);
+    if (last?.isChanged === isChanged) last.text += text;
+    else pieces.push({ text, isChanged });
+  }
+  return pieces.map(({ text, isChanged }, at) => (isChanged ? <mark key={at}>{text}</mark> : text));
+}
