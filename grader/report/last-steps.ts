@@ -2,11 +2,13 @@
  * The last steps of a failed run. In a stalled run, servers repeat the same few steps for seconds, so a report shows
  * the cycle only once.
  */
+import type { ServerId } from '../../skeleton/contract/index.ts';
 import type { Verdict } from '../run/verdict.ts';
 import type { TraceEvent } from '../trace/event.ts';
+import { nameOf } from '../trace/server-name.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
 import { type Cycle, cycleAtEnd, newestOf, shapeOf, shapeOfAny } from './cycle.ts';
-import { describeEvent, lastSteps } from './story.ts';
+import { describeEvent, isIdle, lastSteps } from './story.ts';
 import { sleepers } from './timers.ts';
 
 const STEPS_SHOWN = 12;
@@ -42,12 +44,18 @@ export function describeLastSteps(
 
 type Describe = (event: TraceEvent) => readonly string[];
 
-/** Describes the steps that led to the final cycle, one round of that cycle, and the servers that have no timer. */
-function withoutRepetitions(
-  all: readonly TraceEvent[],
-  from: number,
-  describe: Describe,
-): readonly string[] {
+/** The end of a stalled run, as a report shows it. */
+interface StalledEnd {
+  /** The events in which the cycle was sought. */
+  readonly events: readonly TraceEvent[];
+  /** The steps that led to the cycle, or the last steps if there is none. */
+  readonly before: readonly TraceEvent[];
+  readonly cycle: Cycle | null;
+  /** One round of the cycle. */
+  readonly shown: readonly TraceEvent[];
+}
+
+function stalledEnd(all: readonly TraceEvent[], from: number): StalledEnd {
   // Ignore lost messages, because random losses would hide a cycle.
   const events = all.slice(from).filter(({ kind }) => kind !== 'lost');
   const cycle = cycleAtEnd(events);
@@ -58,6 +66,16 @@ function withoutRepetitions(
   const before = lastSteps(newestOf(others, shapeOf), room).flatMap((event) =>
     event.kind === 'skipped' ? [] : [event],
   );
+  return { events, before, cycle, shown };
+}
+
+/** Describes the steps that led to the final cycle, one round of that cycle, and the servers that have no timer. */
+function withoutRepetitions(
+  all: readonly TraceEvent[],
+  from: number,
+  describe: Describe,
+): readonly string[] {
+  const { events, before, cycle, shown } = stalledEnd(all, from);
   const isShown = (event: TraceEvent): boolean => [...before, ...shown].includes(event);
   return [
     ...before.flatMap(describe),
@@ -68,6 +86,44 @@ function withoutRepetitions(
       ...(isShown(since) ? [] : describe(since)),
     ]),
   ];
+}
+
+/** The step at which a run without progress got stuck. */
+export interface Stall {
+  readonly step: TraceEvent;
+  /** The reason to look at this step, in a sentence. */
+  readonly text: string;
+}
+
+/**
+ * Picks the step to look at first, from those that {@link describeLastSteps} shows: the one that left a server without
+ * its timer, or else the last one before the run repeats itself.
+ *
+ * @param members - The servers that need a timer.
+ * @returns `null` if the run has no events.
+ */
+export function stallOf(all: readonly TraceEvent[], members: readonly ServerId[]): Stall | null {
+  const [asleep] = sleepers(all)
+    .map(({ since }) => since)
+    .filter(({ server }) => members.includes(server))
+    .sort((one, other) => one.n - other.n);
+  if (asleep !== undefined) {
+    const timer = asleep.state.role === 'leader' ? 'timer' : 'election timer';
+    const text = `After this step, ${nameOf(asleep.server)} has no ${timer}, and never acts on its own again.`;
+    return { step: asleep, text };
+  }
+  const { events, before, cycle, shown } = stalledEnd(all, 0);
+  const step =
+    before.findLast((event) => event.kind !== 'puppet' && !isIdle(event)) ??
+    before.at(-1) ??
+    shown[0];
+  if (step === undefined) return null;
+  if (cycle === null)
+    return { step, text: 'Nothing new happens after this step, and the time runs out.' };
+  const { start, steps, times } = cycle;
+  const what = steps.length === 1 ? 'step repeats' : `${steps.length} steps repeat`;
+  const text = `From #${events[start]?.n} on, the same ${what} ${times} times, and the time runs out.`;
+  return { step, text };
 }
 
 /** The steps of a cycle, or one of each kind if many servers do the same. */

@@ -2,7 +2,12 @@
 import { gunzipSync } from 'node:zlib';
 import { judgedReference } from '../explore/schedules.test-helper.ts';
 import { type FailedSchedule, recordingOf } from '../explore/shrink.ts';
-import type { RunResult } from '../run/verdict.ts';
+import { labOf } from '../mutants/labs.ts';
+import { mutants } from '../mutants/mutants.ts';
+import { codeOf } from '../mutants/mutation-test.ts';
+import { play } from '../run/play.ts';
+import type { Recording, RunResult } from '../run/verdict.ts';
+import { load } from '../sandbox/load.ts';
 import { traceText } from '../trace/file.ts';
 import { readRecording } from '../trace/lines.ts';
 import { type Picture, pictureOf } from './drawing/picture.ts';
@@ -15,6 +20,22 @@ export async function pictureAfter(...steps: readonly Gesture[]): Promise<Pictur
   const servers = ['s1', 's2', 's3'];
   const story: Story = { id: 'test', title: '', paper: '', servers, scenes: [{ text: '', steps }] };
   return pictureOf(readRecording(recordStory(story, await judgedReference()).trace));
+}
+
+/** Plays a scenario on a mutant, with seed 1. */
+export async function failedIn(
+  name: string,
+  id: string,
+): Promise<RunResult & { readonly recording: Recording }> {
+  const mutant = mutants.find((one) => one.id === name);
+  if (mutant === undefined) throw new Error(`there is no mutant ${name}`);
+  const { scenarios, properties } = labOf(mutant);
+  const scenario = scenarios.find((one) => one.id === id);
+  if (scenario === undefined) throw new Error(`there is no scenario ${id}`);
+  const subject = load(await codeOf(mutant));
+  const { recording, ...result } = play({ scenario, seed: 1, subject, properties, record: true });
+  if (recording === null) throw new Error('the run was not recorded');
+  return { ...result, recording };
 }
 
 const RULE = { title: 'The action', line: 1, text: 'Restart(i) == TRUE' };

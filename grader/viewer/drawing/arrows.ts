@@ -5,6 +5,7 @@ import {
   type Column,
   changesLog,
   columnsOf,
+  FOLD_WIDTH,
   LABEL_TOP,
   type Layout,
   LINE_HEIGHT,
@@ -68,7 +69,7 @@ export function arrowsAt(columns: readonly Column[], layout: Layout): readonly A
   const taken = columns.flatMap((column) => wordsOf(column, layout));
   const bands = layout.rows.map(({ y }) => ({ x: 0, y: y - 24, width: layout.width, height: 34 }));
   const last = columns.at(-1);
-  const isEnd = last !== undefined && last === layout.columns.at(-1);
+  const isEnd = last !== undefined && last === layout.columns.at(-1) && last.fold === undefined;
   const arrows = [
     ...columns.flatMap((column) => arrowTo(column, layout)),
     ...(isEnd ? arrowsFrom(last, layout) : []),
@@ -89,7 +90,7 @@ type OpenArrow = Omit<Arrow, 'textAt'> & { readonly textPlaces: readonly [Point,
 
 function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
   const { moment, x } = column;
-  const message = messageOf(moment);
+  const message = column.fold === undefined ? messageOf(moment) : null;
   const sender = rowOf(layout, message?.from ?? null);
   const receiver = rowOf(layout, moment.server);
   if (message === null || sender === undefined || receiver === undefined) return [];
@@ -145,8 +146,10 @@ function boxAround({ x, y }: Point, text: string): Box {
   return { x: x - width / 2, y: y - 11, width, height: 13 };
 }
 
-/** The bounding box of the label under an event. */
-function wordsOf({ moment, label, x }: Column, layout: Layout): readonly Box[] {
+/** The bounding box of the label under an event, or of a fold. */
+function wordsOf({ moment, label, x, fold }: Column, layout: Layout): readonly Box[] {
+  if (fold !== undefined)
+    return [{ x: x - FOLD_WIDTH / 2, y: 0, width: FOLD_WIDTH, height: layout.height }];
   const row = rowOf(layout, moment.server);
   const lines = [...(label.cause === null ? [] : [label.cause]), ...label.did];
   if (row === undefined || lines.length === 0) return [];

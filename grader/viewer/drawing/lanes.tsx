@@ -8,9 +8,10 @@ import { nameOf } from '../../trace/server-name.ts';
 import { type Arrow, arrowsOf } from './arrows.ts';
 import { Bands, BandTexts } from './bands.tsx';
 import { EventMark } from './event-mark.tsx';
+import { FoldMark } from './fold-mark.tsx';
 import { arrowClass } from './labels.ts';
 import { columnsOf, type Layout, partsBetween, rowOf, xOf } from './layout.ts';
-import type { FailedMoment } from './picture.ts';
+import type { FailedMoment, RunMoment } from './picture.ts';
 import type { RunView } from './run-view.ts';
 
 interface LanesProps {
@@ -128,16 +129,20 @@ function Arrows({ layout, part }: PartProps) {
 function Marks({ runView, failure, changed, layout, part }: LanesProps & PartProps) {
   return useMemo(
     () =>
-      columnsOf(layout, part).map((column) => (
-        <EventMark
-          key={column.moment.event.n}
-          column={column}
-          layout={layout}
-          isFailure={column.moment === failure?.moment}
-          isChanged={changed?.has(column.moment.event.n) === true}
-          onChoose={() => runView.show(column.moment)}
-        />
-      )),
+      columnsOf(layout, part).map((column) =>
+        column.fold !== undefined ? (
+          <FoldMark key={column.moment.event.n} runView={runView} fold={column.fold} x={column.x} />
+        ) : (
+          <EventMark
+            key={column.moment.event.n}
+            column={column}
+            layout={layout}
+            isFailure={column.moment === failure?.moment}
+            isChanged={changed?.has(column.moment.event.n) === true}
+            onChoose={() => runView.show(column.moment)}
+          />
+        ),
+      ),
     [layout, part, failure?.moment, changed],
   );
 }
@@ -169,22 +174,29 @@ function Definitions() {
   );
 }
 
-/** The columns of the current event and of the failure. */
+/** The current event, unless it stands for a closed fold. */
+function unfoldedCurrent(runView: RunView): RunMoment | null {
+  const { fold } = runView;
+  return fold !== undefined && runView.isClosed(fold) ? null : runView.current.value;
+}
+
+/** The columns of the current event and of the failure or the step at which the run stalls. */
 function Cursor({ runView, failure }: LanesProps) {
   const layout = runView.layout.value;
-  const current = runView.current.value;
+  const current = unfoldedCurrent(runView);
   const { height } = layout;
+  const marked = failure?.moment ?? runView.selection.value.opening?.moment;
   return (
     <>
-      {failure !== null && (
+      {marked !== undefined && (
         <rect
           class="fault-column"
-          x={xOf(layout, failure.moment.event.n) - 28}
+          x={xOf(layout, marked.event.n) - 28}
           width="56"
           height={height}
         />
       )}
-      {current !== null && current !== failure?.moment && (
+      {current !== null && current !== marked && (
         <rect class="cursor" x={xOf(layout, current.event.n) - 28} width="56" height={height} />
       )}
     </>
@@ -194,7 +206,7 @@ function Cursor({ runView, failure }: LanesProps) {
 /** The ring around the mark of the current event. */
 function Ring({ runView, failure }: LanesProps) {
   const layout = runView.layout.value;
-  const current = runView.current.value;
+  const current = unfoldedCurrent(runView);
   const row = rowOf(layout, current?.server ?? null);
   // A lost message happens to no server.
   if (current === null || current.event.kind === 'lost' || row === undefined) return null;

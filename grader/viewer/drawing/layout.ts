@@ -5,6 +5,7 @@
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from '../../trace/event.ts';
+import type { Fold } from './folds.ts';
 import { type Label, labelOf } from './labels.ts';
 import { countWhile, type Lane, type Picture, type RunMoment } from './picture.ts';
 
@@ -14,6 +15,8 @@ export interface Column {
   readonly label: Label;
   /** The middle of the column. */
   readonly x: number;
+  /** The closed fold that ends with this event. It is drawn instead of the event. */
+  readonly fold?: Fold | undefined;
 }
 
 /** A server in the picture. */
@@ -39,6 +42,8 @@ export const NETWORK_HEIGHT = 30;
 export const LINE_HEIGHT = 14;
 /** From the middle of a band to the first line of a label. */
 export const LABEL_TOP = 28;
+export const FOLD_WIDTH = 164;
+const NO_LABEL: Label = { cause: null, did: [] };
 const BAND_TOP = 32;
 const THIN_ROW = 30;
 const CHARACTER = 6.4;
@@ -54,12 +59,18 @@ const GAP_MAX = 250;
 const PART_LENGTH = 4;
 
 /** Returns the narrowest layout in which no label touches another. */
-export function layoutOf({ lanes }: Picture, moments: readonly RunMoment[]): Layout {
-  const labels = moments.map(labelOf);
-  const places = placesOf(labels);
-  const columns = moments.map((moment, at): Column => {
-    return { moment, label: labels[at] ?? { cause: null, did: [] }, x: places[at] ?? 0 };
+export function layoutOf(
+  { lanes }: Picture,
+  moments: readonly RunMoment[],
+  folds: readonly Fold[] = [],
+): Layout {
+  const foldAt = new Map(folds.map((fold) => [fold.moments.at(-1), fold]));
+  const unplaced = moments.map((moment) => {
+    const fold = foldAt.get(moment);
+    return { moment, fold, label: fold === undefined ? labelOf(moment) : NO_LABEL };
   });
+  const places = placesOf(unplaced.map(halfOf));
+  const columns = unplaced.map((column, at): Column => ({ ...column, x: places[at] ?? 0 }));
   const rows = rowsOf(lanes, columns);
   const last = rows.at(-1);
   return {
@@ -70,9 +81,8 @@ export function layoutOf({ lanes }: Picture, moments: readonly RunMoment[]): Lay
   };
 }
 
-/** The middle of each column. */
-function placesOf(labels: readonly Label[]): readonly number[] {
-  const halves = labels.map(halfOf);
+/** The middle of each column, from half of its width. */
+function placesOf(halves: readonly number[]): readonly number[] {
   const places: number[] = [];
   let x = MARGIN;
   for (const [at, half] of halves.entries()) {
@@ -83,8 +93,9 @@ function placesOf(labels: readonly Label[]): readonly number[] {
   return places;
 }
 
-/** Half of the width of a label. */
-function halfOf({ cause, did }: Label): number {
+/** Half of the width of a column. */
+function halfOf({ label: { cause, did }, fold }: Omit<Column, 'x'>): number {
+  if (fold !== undefined) return FOLD_WIDTH / 2 + 2 * SPACE;
   return Math.max(...[cause ?? '', ...did].map(widthOf)) / 2;
 }
 
@@ -137,15 +148,20 @@ export function changesLog(event: TraceEvent): event is StepEvent {
   return event.kind === 'step' && event.changedFrom !== null && event.before !== null;
 }
 
-/** The x position of event `n`. An event without a column is between its neighbours. */
+/** The x position of event `n`. An event without a column is between its neighbours, or at the end of its fold. */
 export function xOf({ columns, width }: Layout, n: number): number {
   if (n === Number.POSITIVE_INFINITY) return width;
   const at = countWhile(columns, ({ moment }) => moment.event.n <= n);
   const before = columns[at - 1];
-  if (before === undefined) return 0;
   const after = columns[at];
-  if (before.moment.event.n === n || after === undefined) return before.x;
-  return (before.x + after.x) / 2;
+  const own = before?.moment.event.n === n ? before : after;
+  if (own?.fold !== undefined && (own.fold.moments[0]?.event.n ?? 0) <= n)
+    return own.x + FOLD_WIDTH / 2;
+  if (before === undefined) return 0;
+  if (before.moment.event.n === n) return before.x;
+  const left = before.x + (before.fold === undefined ? 0 : FOLD_WIDTH / 2);
+  if (after === undefined) return left;
+  return (left + after.x - (after.fold === undefined ? 0 : FOLD_WIDTH / 2)) / 2;
 }
 
 /**
@@ -162,11 +178,12 @@ export function spaceFor(
   const width = widthOf(text);
   let right = xOf(layout, stretch.to) - SPACE;
   const columns = layout.columns.filter(
-    ({ moment: { event, server: own } }) =>
-      own === server && event.n >= stretch.from && event.n <= stretch.to,
+    ({ moment: { event, server: own }, fold }) =>
+      (own === server || fold !== undefined) && event.n >= stretch.from && event.n <= stretch.to,
   );
-  for (const { label, x } of columns.reverse()) {
-    const half = halfOf(label);
+  for (const column of columns.reverse()) {
+    const { x } = column;
+    const half = halfOf(column);
     if (half === 0) continue;
     if (right - width - SPACE > x + half) return right;
     right = Math.min(right, x - half - SPACE);

@@ -1,8 +1,18 @@
 /** A search field, and buttons that replace the navigation keys for mouse and touch. */
 import { useSignal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
 import type { RunView } from './run-view.ts';
 
-export function Moves({ runView, onHelp }: { readonly runView: RunView; onHelp?(): void }) {
+export function Moves({
+  runView,
+  onHelp,
+  children,
+}: {
+  readonly runView: RunView;
+  onHelp?(): void;
+  /** More buttons. */
+  readonly children?: ComponentChildren;
+}) {
   const isMissing = useSignal(false);
   return (
     <div class="moves">
@@ -30,6 +40,7 @@ export function Moves({ runView, onHelp }: { readonly runView: RunView; onHelp?(
       <button type="button" onClick={() => runView.moveToCause()}>
         Cause
       </button>
+      {children}
       {onHelp !== undefined && (
         <button type="button" aria-label="Help" onClick={onHelp}>
           ?

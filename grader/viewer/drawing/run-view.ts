@@ -1,6 +1,7 @@
 /** The events on the screen, and the one that the user looks at. */
-import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import { describeUntimed } from '../../report/story.ts';
+import type { Fold } from './folds.ts';
 import { filling, type Layout, layoutOf, xOf } from './layout.ts';
 import { countWhile, type Picture, type RunMoment } from './picture.ts';
 
@@ -8,6 +9,10 @@ import { countWhile, type Picture, type RunMoment } from './picture.ts';
 export interface ShownRun {
   readonly picture: Picture;
   readonly moments: readonly RunMoment[];
+  /** Stretches of `moments` that are closed at first. */
+  readonly folds?: readonly Fold[];
+  /** The event at which the view opens, and why. By default, it opens at the last one. */
+  readonly opening?: { readonly moment: RunMoment; readonly text: string };
 }
 
 /** The distance in pixels between the current event and the edges of the visible part. */
@@ -18,6 +23,7 @@ export class RunView {
   readonly room = signal(900);
   /** The left edge of the visible part in pixels. It follows the current event. */
   readonly left = signal(0);
+  /** The run as it is on the screen: a closed fold is only its last event, and an open one is not among the folds. */
   readonly selection: ReadonlySignal<ShownRun>;
   readonly layout: ReadonlySignal<Layout>;
   /** The event that the user looks at. */
@@ -25,16 +31,24 @@ export class RunView {
   /** The virtual time of this event in milliseconds. */
   readonly now = computed(() => this.current.value?.event.at ?? 0);
   readonly #chosen = signal<RunMoment | null>(null);
+  readonly #unfolded: ReadonlySignal<ShownRun>;
+  readonly #opened = signal<readonly Fold[]>([]);
 
-  constructor(selection: ReadonlySignal<ShownRun>) {
+  constructor(run: ReadonlySignal<ShownRun>) {
+    this.#unfolded = run;
+    const selection = computed(() => folded(run.value, this.#opened.value));
     this.selection = selection;
-    const narrowest = computed(() => layoutOf(selection.value.picture, selection.value.moments));
+    const narrowest = computed(() => {
+      const { picture, moments, folds } = selection.value;
+      return layoutOf(picture, moments, folds);
+    });
     this.layout = computed(() => filling(narrowest.value, this.room.value));
     // Defaults to the last event, which is where a failed run breaks its rule.
     this.current = computed(() => {
-      const { moments } = selection.value;
+      const { moments, opening } = selection.value;
       const chosen = this.#chosen.value;
-      return chosen !== null && placeOf(chosen, moments) >= 0 ? chosen : (moments.at(-1) ?? null);
+      if (chosen !== null && placeOf(chosen, moments) >= 0) return chosen;
+      return opening?.moment ?? moments.at(-1) ?? null;
     });
     effect(() => {
       if (this.current.value !== null)
@@ -49,7 +63,10 @@ export class RunView {
     const left = Math.min(this.left.peek(), most);
     const [first, last] = [left + EDGE, left + room - EDGE];
     const by = Math.min(0, x - first) + Math.max(0, x - last);
-    const wanted = Math.round(Math.abs(by) < room / 4 ? left + by : x - room * 0.75);
+    // The events after the opening matter as much as those before it.
+    const isOpening = this.#chosen.peek() === null && this.selection.peek().opening !== undefined;
+    const jump = x - room * (isOpening ? 0.4 : 0.75);
+    const wanted = Math.round(Math.abs(by) < room / 4 && !isOpening ? left + by : jump);
     this.left.value = Math.max(0, Math.min(wanted, most));
   }
 
@@ -63,10 +80,43 @@ export class RunView {
     if (moment !== null && moment !== undefined) this.#chosen.value = moment;
   }
 
-  /** Shows event `n`, or the last one before it that is on the screen. */
+  /** Shows event `n`, or the last one before it that the view has. */
   showEvent(n: number): void {
-    const { moments } = this.selection.value;
-    this.show(moments[countWhile(moments, ({ event }) => event.n <= n) - 1] ?? moments[0]);
+    const { moments } = this.#unfolded.value;
+    this.#reveal(moments[countWhile(moments, ({ event }) => event.n <= n) - 1] ?? moments[0]);
+  }
+
+  /** The fold, open or closed, that contains the current event. */
+  get fold(): Fold | undefined {
+    return this.#foldOf(this.current.value);
+  }
+
+  isClosed(fold: Fold): boolean {
+    return !this.#opened.value.includes(fold);
+  }
+
+  /** Opens a fold and shows its first event, or closes it. */
+  toggle(fold: Fold): void {
+    const isClosed = this.isClosed(fold);
+    batch(() => {
+      const others = this.#opened.value.filter((one) => one !== fold);
+      this.#opened.value = isClosed ? [...others, fold] : others;
+      this.show(fold.moments.at(isClosed ? 0 : -1));
+    });
+  }
+
+  #foldOf(moment: RunMoment | null | undefined): Fold | undefined {
+    if (moment === null || moment === undefined) return undefined;
+    return this.#unfolded.value.folds?.find(({ moments }) => placeOf(moment, moments) >= 0);
+  }
+
+  /** Shows an event, and opens its fold. */
+  #reveal(moment: RunMoment | null | undefined): void {
+    const fold = this.#foldOf(moment);
+    batch(() => {
+      if (fold !== undefined && this.isClosed(fold)) this.toggle(fold);
+      this.show(moment);
+    });
   }
 
   /** Moves by a number of events, stopping at the first or last one. */
@@ -88,24 +138,32 @@ export class RunView {
 
   /** Moves to the event that caused this one: the sender of its message, or else the previous event of its server. */
   moveToCause(): void {
-    const { moments } = this.selection.value;
+    const { moments } = this.#unfolded.value;
     let cause = this.current.value;
     do cause = cause?.sender ?? cause?.previous ?? null;
     while (cause !== null && !moments.includes(cause));
-    this.show(cause);
+    this.#reveal(cause);
   }
 
   /** Moves to the next event whose description contains `text`. The search wraps around at the end. */
   find(text: string): boolean {
-    const { moments } = this.selection.value;
-    const { place } = this;
+    const { moments } = this.#unfolded.value;
+    const { value: current } = this.current;
+    const place = current === null ? -1 : placeOf(current, moments);
     const wanted = text.toLowerCase();
     const found = [...moments.slice(place + 1), ...moments.slice(0, place + 1)].find(({ event }) =>
       describeUntimed(event).join(' ').toLowerCase().includes(wanted),
     );
-    this.show(found);
+    this.#reveal(found);
     return found !== undefined;
   }
+}
+
+function folded(run: ShownRun, opened: readonly Fold[]): ShownRun {
+  if (run.folds === undefined) return run;
+  const folds = run.folds.filter((fold) => !opened.includes(fold));
+  const hidden = new Set(folds.flatMap(({ moments }) => moments.slice(0, -1)));
+  return { ...run, folds, moments: run.moments.filter((moment) => !hidden.has(moment)) };
 }
 
 /** The index of a moment in a list sorted by event number; -1 if it is not there. */

@@ -1,19 +1,19 @@
 /** All servers at one moment: what they know, what is on their disks, and their logs side by side. */
 import type { ReadonlySignal } from '@preact/signals';
-import type { ComponentChildren } from 'preact';
+import { type ComponentChildren, Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { LogEntry, ServerId } from '../../../skeleton/contract/index.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { indexLine } from '../../report/server-table.ts';
-import { payloadText } from '../../report/words.ts';
-import { emptyDisk, entryAt, type Log, lastIndex, snapshotIndex, termAt } from '../../trace/log.ts';
+import { emptyDisk, type Log, lastIndex, snapshotIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
+import { DiskRow } from './disk-row.tsx';
+import { disksAt } from './disks.ts';
+import { Entry } from './entry.tsx';
 import { firstDifference } from './log-difference.ts';
 import { leaderOf, type ServerThen, serverAt } from './picture.ts';
 import type { RunView } from './run-view.ts';
 import { termColour } from './terms.ts';
 import { TimerBars } from './timer-bars.tsx';
-
-const PAYLOAD_LENGTH_MAX = 6;
 
 interface ShownServer extends ServerThen {
   readonly server: ServerId;
@@ -25,6 +25,7 @@ export function Servers({
   now,
   isFollowing = false,
   entriesMax = 8,
+  diskOf,
   actions,
 }: {
   readonly runView: RunView;
@@ -34,6 +35,8 @@ export function Servers({
   readonly isFollowing?: boolean;
   /** The maximum number of entries to show per log. */
   readonly entriesMax?: number;
+  /** The server whose disk gets rows of its own. */
+  readonly diskOf?: ServerId | null | undefined;
   /** A column with buttons. It comes before the logs, so that it does not move as they grow. */
   actions?(server: ServerId): ComponentChildren;
 }) {
@@ -43,8 +46,10 @@ export function Servers({
   const servers = picture.lanes
     .filter(({ isPuppet }) => !isPuppet)
     .map((lane): ShownServer => ({ server: lane.server, ...serverAt(lane, n) }));
+  const diskLane = picture.lanes.find(({ server }) => server === diskOf);
+  const disks = diskLane === undefined || current === null ? [] : disksAt(diskLane, current);
   const indexes = indexesOf(
-    servers.map(({ state, disk }) => state ?? disk),
+    [...servers.map(({ state, disk }) => state ?? disk), ...disks.map(({ disk }) => disk)],
     entriesMax,
   );
   const leader = leaderOf(servers);
@@ -72,32 +77,41 @@ export function Servers({
         </thead>
         <tbody>
           {servers.map(({ server, ...then }) => (
-            <tr
-              key={server}
-              class={!isFollowing && server === current?.server ? 'current' : undefined}
-            >
-              <th scope="row">{nameOf(server)}</th>
-              <td class={then.state?.role ?? 'down'}>{then.state?.role ?? 'down'}</td>
-              <Persistent now={then} field="currentTerm" />
-              <Persistent now={then} field="votedFor" />
-              {hasTimers && (
-                <td>
-                  <TimerBars
-                    server={then}
-                    longest={picture.longestTimers}
-                    now={now}
-                    onShow={(event) => runView.showEvent(event)}
+            <Fragment key={server}>
+              <tr class={!isFollowing && server === current?.server ? 'current' : undefined}>
+                <th scope="row">{nameOf(server)}</th>
+                <td class={then.state?.role ?? 'down'}>{then.state?.role ?? 'down'}</td>
+                <Persistent now={then} field="currentTerm" hasRow={server === diskOf} />
+                <Persistent now={then} field="votedFor" hasRow={server === diskOf} />
+                {hasTimers && (
+                  <td>
+                    <TimerBars
+                      server={then}
+                      longest={picture.longestTimers}
+                      now={now}
+                      onShow={(event) => runView.showEvent(event)}
+                    />
+                  </td>
+                )}
+                {actions !== undefined && <td>{actions(server)}</td>}
+                <Entries
+                  first={indexes[0] ?? 0}
+                  count={indexes.length}
+                  now={then}
+                  matchIndex={leader?.state.matchIndex[server] ?? null}
+                />
+              </tr>
+              {server === diskOf &&
+                disks.map((one) => (
+                  <DiskRow
+                    key={one.label}
+                    then={one}
+                    state={then.state}
+                    gap={Number(hasTimers) + Number(actions !== undefined)}
+                    indexes={indexes}
                   />
-                </td>
-              )}
-              {actions !== undefined && <td>{actions(server)}</td>}
-              <Entries
-                first={indexes[0] ?? 0}
-                count={indexes.length}
-                now={then}
-                matchIndex={leader?.state.matchIndex[server] ?? null}
-              />
-            </tr>
+                ))}
+            </Fragment>
           ))}
         </tbody>
       </table>
@@ -114,9 +128,12 @@ export function Servers({
 function Persistent({
   now: { state, disk },
   field,
+  hasRow,
 }: {
   readonly now: ServerThen;
   readonly field: 'currentTerm' | 'votedFor';
+  /** True if the disk has a row of its own. */
+  readonly hasRow: boolean;
 }) {
   const value = (state ?? disk)[field];
   const isTerm = field === 'currentTerm';
@@ -126,7 +143,7 @@ function Persistent({
       style={isTerm ? { backgroundColor: termColour((state ?? disk).currentTerm) } : undefined}
     >
       {value ?? '–'}
-      {state !== null && disk[field] !== value && (
+      {!hasRow && state !== null && disk[field] !== value && (
         <small class="differs">disk: {disk[field] ?? '–'}</small>
       )}
     </td>
@@ -153,53 +170,6 @@ function Entries({
     [first, count, now.state, now.disk, matchIndex],
   );
   return <>{entries}</>;
-}
-
-function Entry({
-  index,
-  now: { state, disk },
-  matchIndex,
-}: {
-  readonly index: number;
-  readonly now: ServerThen;
-  readonly matchIndex: number | null;
-}) {
-  const log = state ?? disk;
-  const mark =
-    matchIndex === index ? (
-      <i class="match" title="the leader’s matchIndex">
-        ▲
-      </i>
-    ) : null;
-  if (index <= snapshotIndex(log)) {
-    return (
-      <td class="entry snapshot" title="in the snapshot">
-        ▦{index === snapshotIndex(log) && <sub>{log.snapshot?.lastIncludedTerm}</sub>}
-        {mark}
-      </td>
-    );
-  }
-  const entry = entryAt(log, index);
-  if (entry === undefined) return <td class="entry none">{mark}</td>;
-  const isCommitted = state !== null && index <= state.commitIndex;
-  const isStored = termAt(disk, index) === entry.term;
-  const facts = [
-    `index ${index}, term ${entry.term}: ${payloadText(entry)}`,
-    ...(isCommitted ? ['committed'] : []),
-    ...(isStored ? [] : ['not on disk']),
-  ].join(', ');
-  return (
-    <td
-      class={`entry${isCommitted ? ' committed' : ''}${isStored ? '' : ' unstored'}`}
-      title={facts}
-    >
-      <span style={{ background: termColour(entry.term) }}>
-        {payloadOf(entry)}
-        <sub>{entry.term}</sub>
-      </span>
-      {mark}
-    </td>
-  );
 }
 
 function Legend({
@@ -242,11 +212,4 @@ function indexesOf(logs: readonly Log[], entriesMax: number): readonly number[] 
   const first = Math.max(1, Math.min(differs - 2, last - entriesMax + 1));
   const count = Math.min(entriesMax, Math.max(last - first + 1, 0));
   return Array.from({ length: count }, (_, at) => first + at);
-}
-
-function payloadOf({ payload }: LogEntry): string {
-  if (payload.kind !== 'command') return payload.kind;
-  const text =
-    typeof payload.command === 'string' ? payload.command : JSON.stringify(payload.command);
-  return text.length <= PAYLOAD_LENGTH_MAX ? text : `${text.slice(0, PAYLOAD_LENGTH_MAX - 1)}…`;
 }

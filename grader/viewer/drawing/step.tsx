@@ -1,7 +1,8 @@
 /** One event in words, with all fields of its message. */
 import type { Message } from '../../../skeleton/contract/index.ts';
 import { describeUntimed } from '../../report/story.ts';
-import { jsonText } from '../../report/words.ts';
+import { counted, jsonText } from '../../report/words.ts';
+import { type Fold, foldRange, foldWords } from './folds.ts';
 import { type FailedMoment, messageOf } from './picture.ts';
 import type { RunView } from './run-view.ts';
 
@@ -20,14 +21,19 @@ export function Step({
 }) {
   const moment = runView.current.value;
   if (moment === null) return <section class="step" />;
-  const [heading = '', ...lines] = unwrapped(describeUntimed(moment.event));
-  const message = messageOf(moment);
+  const { fold } = runView;
+  const { moments, opening } = runView.selection.value;
+  const closed = fold !== undefined && runView.isClosed(fold) ? fold : null;
+  const [heading = '', ...lines] =
+    closed === null ? unwrapped(describeUntimed(moment.event)) : foldLines(closed);
+  const message = closed === null ? messageOf(moment) : null;
   return (
     <section class="step">
       <div aria-live="polite">
         <h2>
           <small>
-            {runView.place + 1} of {runView.selection.value.moments.length} · #{moment.event.n}
+            {runView.place + 1} of {moments.length} ·{' '}
+            {closed === null ? `#${moment.event.n}` : foldRange(closed)}
           </small>{' '}
           {heading.replace(/^#\d+: /, '')}
         </h2>
@@ -35,10 +41,29 @@ export function Step({
           <p key={line}>{line}</p>
         ))}
         {moment === failure?.moment && failure.text !== '' && <p class="fault">✗ {failure.text}</p>}
+        {moment === opening?.moment && <p class="fault">✗ {opening.text}</p>}
       </div>
+      {fold !== undefined && (
+        <button
+          type="button"
+          class="unfold"
+          aria-keyshortcuts="U"
+          onClick={() => runView.toggle(fold)}
+        >
+          {closed === null ? 'Fold' : 'Unfold'} {counted(fold.moments.length, 'event')}
+        </button>
+      )}
       {message !== null && <MessageFields message={message} />}
     </section>
   );
+}
+
+function foldLines(fold: Fold): readonly string[] {
+  const [steps, times] = foldWords(fold);
+  return [
+    `${steps} from before, ${times}`,
+    'Only the servers and numbers such as terms and indexes can differ.',
+  ];
 }
 
 /** Rejoins lines that the report has wrapped. Continuation lines are indented by two levels. */

@@ -1,6 +1,7 @@
 /** The flight recorder: shows why a run failed. */
 import { computed, useSignal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { durability } from '../../checkers/durability.ts';
 import { capitalized } from '../../report/words.ts';
 import { type Recorded, recordedIn, type TraceLine } from '../../trace/lines.ts';
 import { Help } from '../drawing/help.tsx';
@@ -9,10 +10,13 @@ import { Lanes } from '../drawing/lanes.tsx';
 import { Moves } from '../drawing/moves.tsx';
 import { Overview } from '../drawing/overview.tsx';
 import { type FailedMoment, type Picture, pictureOf } from '../drawing/picture.ts';
-import { RunView } from '../drawing/run-view.ts';
+import { RunView, type ShownRun } from '../drawing/run-view.ts';
 import { Servers } from '../drawing/servers.tsx';
+import { stalledRun } from '../drawing/stall.ts';
 import { Step } from '../drawing/step.tsx';
 import { momentsOf, type ViewName, withoutStarts } from '../drawing/views.ts';
+import { RingView } from '../ring/ring-view.tsx';
+import { VIEW_KEY, ViewSwitch } from '../ring/view-switch.tsx';
 import { StepRules } from '../spec/step-rules.tsx';
 import type { FlightData } from './flight.ts';
 
@@ -22,19 +26,24 @@ type AboutRun = FlightData['about'];
 interface Film {
   readonly recorded: Recorded;
   readonly picture: Picture;
+  /** The folded run, if it made no progress. */
+  readonly stalled: ShownRun | null;
 }
 
 /** A view that the user can select: a run, and how much of it to show. */
 interface Choice {
   readonly name: string;
   readonly film: Film;
-  readonly view: ViewName;
+  /** Selects the events. Only the chosen view does this work. */
+  select(): ShownRun;
 }
 
 const KEYS = [
   ...RUN_KEYS,
   ['/', 'find a text, such as “commits 3”'],
   ['1 – 4', 'choose how much of the run to show'],
+  ['U', 'unfold or fold repeated steps'],
+  VIEW_KEY,
   ['?', 'this help'],
 ] as const;
 
@@ -44,13 +53,8 @@ export function Recorder({ data }: { readonly data: FlightData }) {
   const films = useMemo(() => ({ shortest: filmOf(data.shortest), whole: filmOf(data.whole) }), []);
   const choices = useMemo(() => choicesOf(films), [films]);
   const choice = useSignal(choices[0] as Choice);
-  const runView = useMemo(() => {
-    const selection = computed(() => {
-      const { film, view } = choice.value;
-      return { picture: film.picture, moments: withoutStarts(momentsOf(film.picture, view)) };
-    });
-    return new RunView(selection);
-  }, [choice]);
+  const runView = useMemo(() => new RunView(computed(() => choice.value.select())), [choice]);
+  const view = useSignal<'ring' | 'lanes'>('lanes');
   const help = useRef<HTMLDialogElement>(null);
   useEffect(
     () =>
@@ -59,6 +63,7 @@ export function Recorder({ data }: { readonly data: FlightData }) {
         if (chosen !== undefined) choice.value = chosen;
         else if (event.key === '?') help.current?.showModal();
         else if (event.key === '/') document.getElementById('find')?.focus();
+        else if (event.key.toLowerCase() === 'u' && runView.fold) runView.toggle(runView.fold);
         else return moveByKey(runView, event);
         return true;
       }),
@@ -96,15 +101,29 @@ export function Recorder({ data }: { readonly data: FlightData }) {
               </button>
             ))}
           </div>
-          <Moves runView={runView} onHelp={() => help.current?.showModal()} />
+          <Moves runView={runView} onHelp={() => help.current?.showModal()}>
+            <ViewSwitch view={view} />
+          </Moves>
         </div>
       </header>
       <main>
         {choice.value.film === films.whole && <Overview runView={runView} />}
-        <Lanes runView={runView} failure={failure} />
+        {view.value === 'lanes' ? (
+          <Lanes runView={runView} failure={failure} />
+        ) : (
+          <div class="recorded-ring">
+            <RingView runView={runView} />
+          </div>
+        )}
         <div class="below">
           <Step runView={runView} failure={failure} />
-          <Servers runView={runView} now={film === films.whole ? runView.now : undefined} />
+          {view.value === 'lanes' && (
+            <Servers
+              runView={runView}
+              now={film === films.whole ? runView.now : undefined}
+              diskOf={ended?.rule?.id === durability.id ? failure?.moment.server : null}
+            />
+          )}
         </div>
         <StepRules runView={runView} rulesOf={({ n }) => about.rules?.[n] ?? []} />
         <About about={about} isOfShortest={films.shortest !== null && film === films.whole} />
@@ -120,21 +139,39 @@ interface Films {
 }
 
 function choicesOf({ shortest, whole }: Films): readonly Choice[] {
-  const count = shortest === null ? 0 : withoutStarts(shortest.picture.moments).length;
+  const choices: Choice[] = [];
+  if (shortest !== null) {
+    const { length } = withoutStarts(shortest.picture.moments);
+    // Time passes at the end of a run that stalls, so most of its events are not steps of its schedule.
+    const name = shortest.stalled === null ? `Shortest run: ${length} steps` : 'Shortest run';
+    choices.push(firstChoice(name, shortest, 'all'));
+  }
+  if (whole === null) return choices;
+  const isPassed = whole.recorded.ended?.verdict === 'passed';
   return [
-    ...(shortest === null
-      ? []
-      : [{ name: `Shortest run: ${count} steps`, film: shortest, view: 'all' } as const]),
-    ...(whole === null
-      ? []
-      : ([
-          ...(whole.recorded.ended?.verdict === 'passed'
-            ? []
-            : [{ name: 'What led to it', film: whole, view: 'causes' } as const]),
-          { name: 'Without heartbeats', film: whole, view: 'busy' },
-          { name: `All ${whole.picture.moments.length} events`, film: whole, view: 'all' },
-        ] as const)),
+    ...choices,
+    ...(isPassed ? [] : [firstChoice('What led to it', whole, 'causes')]),
+    choiceOf('Without heartbeats', whole, 'busy'),
+    choiceOf(`All ${whole.picture.moments.length} events`, whole, 'all'),
   ];
+}
+
+/** The first view of a film. A run without progress is folded in it. */
+function firstChoice(name: string, film: Film, view: ViewName): Choice {
+  const { stalled } = film;
+  return stalled === null ? choiceOf(name, film, view) : { name, film, select: () => stalled };
+}
+
+function choiceOf(name: string, film: Film, view: ViewName): Choice {
+  const { picture, stalled } = film;
+  const select = (): ShownRun => {
+    const moments = withoutStarts(momentsOf(picture, view));
+    const opening = stalled?.opening;
+    return opening && moments.includes(opening.moment)
+      ? { picture, moments, opening }
+      : { picture, moments };
+  };
+  return { name, film, select };
 }
 
 function failureOf({ picture: { moments }, recorded: { ended } }: Film): FailedMoment | null {
@@ -183,5 +220,7 @@ function About({
 function filmOf(lines: readonly TraceLine[] | null): Film | null {
   if (lines === null) return null;
   const recorded = recordedIn(lines);
-  return { recorded, picture: pictureOf(recorded) };
+  const picture = pictureOf(recorded);
+  const stalled = recorded.ended?.verdict === 'no progress' ? stalledRun(picture) : null;
+  return { recorded, picture, stalled };
 }

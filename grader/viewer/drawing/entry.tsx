@@ -1,0 +1,68 @@
+/** An index of a log, as a cell of a table. */
+import type { LogEntry } from '../../../skeleton/contract/index.ts';
+import { payloadText } from '../../report/words.ts';
+import { entryAt, snapshotIndex, termAt } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import type { ServerThen } from './picture.ts';
+import { termColour } from './terms.ts';
+
+const PAYLOAD_LENGTH_MAX = 6;
+
+export function Entry({
+  index,
+  now: { state, disk },
+  matchIndex,
+  isBehind = false,
+}: {
+  readonly index: number;
+  readonly now: Pick<ServerThen, 'state' | 'disk'>;
+  readonly matchIndex: number | null;
+  /** True for an entry on a disk that the server's memory does not have. */
+  readonly isBehind?: boolean;
+}) {
+  const log = state ?? disk;
+  const mark =
+    matchIndex === index ? (
+      <i class="match" title="the leader’s matchIndex">
+        ▲
+      </i>
+    ) : null;
+  if (index <= snapshotIndex(log)) {
+    return (
+      <td class="entry snapshot" title="in the snapshot">
+        ▦{index === snapshotIndex(log) && <sub>{log.snapshot?.lastIncludedTerm}</sub>}
+        {mark}
+      </td>
+    );
+  }
+  const entry = entryAt(log, index);
+  if (entry === undefined) return <td class="entry none">{mark}</td>;
+  const isCommitted = state !== null && index <= state.commitIndex;
+  const isStored = termAt(disk, index) === entry.term;
+  const facts = [
+    `index ${index}, term ${entry.term}: ${payloadText(entry)}`,
+    ...(isCommitted ? ['committed'] : []),
+    ...(isStored ? [] : ['not on disk']),
+  ].join(', ');
+  return (
+    <td
+      class={`entry${isCommitted ? ' committed' : ''}${isStored ? '' : ' unstored'}${isBehind ? ' behind' : ''}`}
+      title={facts}
+    >
+      <span style={{ background: termColour(entry.term) }}>
+        {payloadOf(entry)}
+        <sub>{entry.term}</sub>
+      </span>
+      {mark}
+    </td>
+  );
+}
+
+/** A command in a few characters, or the members of a configuration: `{s1, s2}`. */
+export function payloadOf({ payload }: LogEntry): string {
+  if (payload.kind === 'config') return `{${payload.servers.map(nameOf).join(', ')}}`;
+  if (payload.kind === 'noop') return payload.kind;
+  const text =
+    typeof payload.command === 'string' ? payload.command : JSON.stringify(payload.command);
+  return text.length <= PAYLOAD_LENGTH_MAX ? text : `${text.slice(0, PAYLOAD_LENGTH_MAX - 1)}…`;
+}
