@@ -1,19 +1,16 @@
 /** The page with the weakenings: each rule of the specification, and what goes wrong without it. */
-import { capitalized } from '../report/words.ts';
+import type { VNode } from 'preact';
 import type { Weakening } from '../tla/tlc/models.ts';
 import { changedWords } from './changed-words.tsx';
 import { Tla } from './chapters/code.tsx';
-import type { RecordedCounterexample } from './counterexample.ts';
 import type { MadePage } from './page.ts';
-import { RunLink } from './run-link.tsx';
+import { inWords } from './slow/findings.tsx';
 
 /** A weakening of the specification, and the run in which it fails. */
 export interface WeakeningCard {
   readonly weakening: Weakening;
-  /** `null` if no finite run can show the violation. */
-  readonly told: RecordedCounterexample | null;
-  /** The address of the run. */
-  readonly run: string | null;
+  /** The text about the run. */
+  readonly finding: VNode;
   readonly rules: readonly { readonly rule: string; readonly replacement: string }[];
 }
 
@@ -22,7 +19,7 @@ export function withoutPage(cards: readonly WeakeningCard[]): MadePage {
     path: 'specification/without',
     title: 'Without this rule',
     text: cards.map(({ weakening: { name, story } }) => `${name}: ${story}`).join('\n'),
-    render: ({ toRoot }) => (
+    render: () => (
       <>
         <h1>Without this rule</h1>
         <p class="lead">
@@ -30,16 +27,14 @@ export function withoutPage(cards: readonly WeakeningCard[]): MadePage {
           The model checker then finds the shortest run in which something goes wrong.
         </p>
         {cards.map((card) => (
-          <Card key={card.weakening.name} card={card} toRoot={toRoot} />
+          <Card key={card.weakening.name} {...card} />
         ))}
       </>
     ),
   };
 }
 
-function Card({ card, toRoot }: { readonly card: WeakeningCard; readonly toRoot: string }) {
-  const { weakening, told, run, rules } = card;
-  const { name, story, source, violates } = weakening;
+function Card({ weakening: { name, story, source }, rules, finding }: WeakeningCard) {
   return (
     <section class="card" aria-labelledby={name}>
       <h2 id={name}>{inWords(name)}</h2>
@@ -49,23 +44,7 @@ function Card({ card, toRoot }: { readonly card: WeakeningCard; readonly toRoot:
       {rules.map(({ rule, replacement }) => (
         <RulePair key={rule} rule={rule} replacement={replacement} />
       ))}
-      {told === null || run === null ? (
-        <p>
-          Then <code>{violates}</code> fails: something never happens. No finite run can show that.
-        </p>
-      ) : (
-        <>
-          <RunLink
-            address={`${toRoot}${run}`}
-            title={`${inWords(name)}: the shortest run`}
-            steps={told.steps.filter((line) => line.startsWith('#')).length}
-          />
-          <details>
-            <summary>In words</summary>
-            <pre>{told.steps.join('\n')}</pre>
-          </details>
-        </>
-      )}
+      {finding}
     </section>
   );
 }
@@ -97,10 +76,4 @@ function renamed(definition: string, name: string): string {
     /\n( +)/g,
     (_, { length }: string) => `\n${' '.repeat(Math.max(1, length + name.length - old.length))}`,
   );
-}
-
-/** `ForgetsItsVote` becomes `Forgets its vote`. */
-function inWords(name: string): string {
-  const words = name.replace(/(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, ' ');
-  return capitalized(words.toLowerCase());
 }

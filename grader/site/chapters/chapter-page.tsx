@@ -1,29 +1,21 @@
 /** The page of a chapter: each rule with the paper and the specification beside it. */
-import { Fragment } from 'preact';
+import { Fragment, type VNode } from 'preact';
 import type { Mutant } from '../../mutants/mutant.ts';
 import type { Definitions, DefinitionText } from '../../viewer/spec/definitions.ts';
 import { changedWords } from '../changed-words.tsx';
 import type { MadePage, PageTools } from '../page.ts';
-import { RunLink } from '../run-link.tsx';
 import { Code, highlightedLines, type MarginNote, Tla } from './code.tsx';
-import type { MutantRun } from './runs.ts';
 import type { Chapter, ChapterRule } from './source.ts';
 import { definitionsFor } from './specification.ts';
 import type { MutantChange } from './without.ts';
-
-export interface PublishedRun extends MutantRun {
-  /** The URL, relative to the site's root. */
-  readonly address: string;
-}
 
 /** A mutant, and the run in which it fails. */
 export interface Without {
   readonly mutant: Mutant;
   /** The first change determines where the mutant appears on the page. */
   readonly changes: readonly MutantChange[];
-  readonly run: PublishedRun;
-  /** A run in which the mutant loses data; `null` if none is known. */
-  readonly loss: PublishedRun | null;
+  /** The text about its runs. */
+  readonly finding: VNode;
 }
 
 interface ChapterParts {
@@ -94,7 +86,7 @@ function RuleSection({ rule, definitions, all, tools }: RuleProps) {
         <Prose text={text} tools={tools} />
         <Code
           lines={highlightedLines(tools.markdown(`\`\`\`ts\n${code}\n\`\`\``))}
-          notes={notesOf(rule, all, tools)}
+          notes={notesOf(rule, all)}
         />
       </div>
       {hasBeside && (
@@ -145,7 +137,6 @@ function Prose({ text, tools }: { readonly text: string; readonly tools: PageToo
 function notesOf(
   { start, code }: ChapterRule,
   all: readonly Without[],
-  { toRoot }: PageTools,
 ): ReadonlyMap<number, MarginNote> {
   const lines = new Map<number, Without[]>();
   for (const one of all) {
@@ -155,9 +146,7 @@ function notesOf(
   }
   return new Map(
     [...lines].map(([line, here]) => {
-      const content = here.map((one) => (
-        <WithoutThis key={one.mutant.id} {...one} toRoot={toRoot} />
-      ));
+      const content = here.map((one) => <WithoutThis key={one.mutant.id} {...one} />);
       return [line, { label: labelOf(here), content }];
     }),
   );
@@ -171,49 +160,14 @@ function labelOf(all: readonly Without[]): string {
   return all.length === 1 ? label : `${label} · ${all.length}`;
 }
 
-function WithoutThis({
-  mutant,
-  changes,
-  run,
-  loss,
-  toRoot,
-}: Without & { readonly toRoot: string }) {
-  const { story, source } = mutant;
-  const { ended, steps, address } = run;
+function WithoutThis({ mutant: { story }, changes, finding }: Without) {
   return (
     <div class="without">
       <p>{story}</p>
       {changes.map((change) => (
         <Change key={change.before} {...change} />
       ))}
-      {ended.rule !== null && (
-        <p>
-          <b>Breaks:</b> {ended.rule.sentence}
-        </p>
-      )}
-      {ended.text !== '' && (
-        <p>
-          <b>Seen:</b> {ended.text}
-        </p>
-      )}
-      <p>
-        <RunLink address={`${toRoot}${address}`} title={mutant.id} steps={steps} />{' '}
-        <small>Source: {source}</small>
-      </p>
-      {loss !== null && (
-        <>
-          <p>
-            <b>So what?</b> The cluster can lose data: {loss.ended.text.replace(/\.$/, '')}.
-          </p>
-          <p>
-            <RunLink
-              address={`${toRoot}${loss.address}`}
-              title={`${mutant.id}, until data is lost`}
-              steps={loss.steps}
-            />
-          </p>
-        </>
-      )}
+      {finding}
     </div>
   );
 }
