@@ -10,3 +10,8 @@ export function everyFrame(act: (ms: number) => void): () => void {
   });
   return () => cancelAnimationFrame(id);
 }
+
+/** True if the user has asked for reduced motion. */
+export function prefersStill(): boolean {
+  return matchMedia('(prefers-reduced-motion: reduce)').matches;
+}

@@ -12,6 +12,8 @@ export interface ClickedMessage {
   readonly message: Message;
   /** The number of the event that sent it. */
   readonly sentAt: number;
+  /** Its position among that event's messages with the same type and receiver, from 1. */
+  readonly nth: number;
 }
 
 /** The actions that are possible now. A part without any cannot be clicked. */
@@ -19,4 +21,6 @@ export interface RingActions {
   server?(server: ServerId): readonly RingAction[];
   message?(clicked: ClickedMessage): readonly RingAction[];
   client?(): readonly RingAction[];
+  /** Called when a menu opens. The function that it returns is called when the menu closes. */
+  whileOpen?(): () => void;
 }

@@ -1,15 +1,23 @@
 /** The cluster at one moment: its servers in a ring, and their logs. */
 import type { ReadonlySignal } from '@preact/signals';
+import { useEffect, useState } from 'preact/hooks';
 import type { RunView } from '../drawing/run-view.ts';
-import { Servers } from '../drawing/servers.tsx';
 import type { RingActions } from './actions.ts';
-import type { RingDetail } from './details.ts';
+import { RING_DETAILS, type RingDetail } from './details.ts';
+import { type RingMotion, useFrame } from './frame.ts';
+import { LogTable } from './log-table.tsx';
+import { Menu, type MenuContent, type OpenMenu } from './menu.tsx';
+import { Ring } from './ring.tsx';
+import type { Timetable } from './traffic.ts';
 
 export interface RingViewProps {
   /** The view shows the cluster after its current event. */
   readonly runView: RunView;
-  /** The virtual time of a running cluster in milliseconds. Without it, each step is animated when it is shown. */
+  /** The virtual time of a running cluster in milliseconds. */
   readonly now?: ReadonlySignal<number> | undefined;
+  /** By default `clock` if there is a time, and `steps` otherwise. */
+  readonly motion?: RingMotion | undefined;
+  readonly timetable?: Timetable | undefined;
   readonly actions?: RingActions | undefined;
   /** The part that comes first and is larger. */
   readonly focus?: 'ring' | 'logs' | undefined;
@@ -18,10 +26,61 @@ export interface RingViewProps {
 }
 
 /** Fills its parent: give that a height, or make it a flex column. */
-export function RingView({ runView, now }: RingViewProps) {
+export function RingView({
+  runView,
+  now,
+  motion = now === undefined ? 'steps' : 'clock',
+  timetable,
+  actions = {},
+  focus = 'ring',
+  shows = RING_DETAILS,
+}: RingViewProps) {
+  const frame = useFrame(runView, motion);
+  const [menu, setMenu] = useState<{ owner: SVGElement; content: MenuContent } | null>(null);
+  const openMenu: OpenMenu = (owner, content) => setMenu({ owner, content });
+  useEffect(() => (menu === null ? undefined : actions.whileOpen?.()), [menu === null]);
+  const servers = frame.cluster.servers.filter(({ isPuppet }) => !isPuppet);
+  const hasTable = shows.includes('logs') || shows.includes('state machines');
   return (
-    <div class="ring-view">
-      <Servers runView={runView} now={now} />
+    <div
+      class="ring-view"
+      data-motion={motion}
+      style={{ '--servers': Math.max(3, servers.length) }}
+    >
+      <div class="ring-parts" data-focus={hasTable ? focus : undefined}>
+        {frame.cluster.servers.length > 0 && (
+          <Ring stage={{ frame, now, timetable, shows, actions, openMenu }} />
+        )}
+        {hasTable && servers.length > 0 && (
+          <div class="ring-logs">
+            <LogTable servers={servers} shows={shows} />
+            <Key shows={shows} />
+          </div>
+        )}
+      </div>
+      {menu !== null && <Menu {...menu} onClose={() => setMenu(null)} />}
     </div>
+  );
+}
+
+/** Explains the signs that have no words beside them. */
+function Key({ shows }: { readonly shows: readonly RingDetail[] }) {
+  const signs = [
+    ['commits', 'committed', 'committed'],
+    ['commits', 'uncommitted', 'not yet'],
+    ['timers', 'timer', 'timer'],
+    ['timers', 'heartbeat', 'heartbeat'],
+    ['timers', 'reply', 'reply'],
+  ] as const;
+  return (
+    <p class="ring-key">
+      {signs
+        .filter(([detail]) => shows.includes(detail))
+        .map(([, sign, text]) => (
+          <span key={sign} data-sign={sign}>
+            {text}
+          </span>
+        ))}
+    </p>
   );
 }

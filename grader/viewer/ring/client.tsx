@@ -1,0 +1,82 @@
+/** The client beside the ring, with its newest request. */
+import { shortened } from '../../run/shortened.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { menuOwner } from './menu.tsx';
+import { Pill } from './message-shape.tsx';
+import { type RequestThen, requestAt } from './request-at.ts';
+import { moveTo, type Spot } from './seating.ts';
+import type { RingStage } from './stage.ts';
+import { commandText } from './texts.ts';
+
+const OUTCOMES = { waiting: 'waits', done: '✓ done', refused: 'refused', unknown: 'no answer' };
+/** A request or an answer is drawn if it is at most this old, in virtual milliseconds. */
+const FRESH = { clock: 40, samples: 1_000 };
+
+export function ClientBox({ stage }: { readonly stage: RingStage }) {
+  const { frame, actions, openMenu } = stage;
+  const { picture, n, coming, seating } = frame;
+  const isAsking = coming?.kind === 'step' && coming.input.type === 'clientRequest';
+  const found = requestAt(picture, isAsking ? coming.n : n);
+  const request: RequestThen | null =
+    found !== null && isAsking ? { ...found, outcome: 'waiting', answered: null } : found;
+  const command = request === null ? '' : shortened(commandText(request.command), 6);
+  const status = request === null ? '' : `${command} ${OUTCOMES[request.outcome]}`;
+  const title = request === null ? 'client' : `client: ${status}`;
+  return (
+    <>
+      <g
+        class="ring-client"
+        data-outcome={request?.outcome}
+        style={{ transform: moveTo(seating.client) }}
+        {...menuOwner({ title, facts: [], actions: actions.client?.() ?? [] }, openMenu)}
+      >
+        <rect class="ring-halo" x={-42} y={-28} width={84} height={56} rx={12} />
+        <rect class="ring-screen" x={-28} y={-19} width={56} height={33} rx={5} />
+        <path d="M-35 19H35" />
+        <text y={-2}>client</text>
+        <text class="ring-status" y={36}>
+          {status}
+        </text>
+      </g>
+      {request !== null && <Exchange request={request} command={command} stage={stage} />}
+    </>
+  );
+}
+
+/** The request on its way to the server, and the answer on its way back. */
+function Exchange({
+  request: { server, asked, answered, outcome },
+  command,
+  stage: { frame },
+}: {
+  readonly request: RequestThen;
+  readonly command: string;
+  readonly stage: RingStage;
+}) {
+  const { n, at, coming, motion, seating } = frame;
+  const { client, seats } = seating;
+  const seat = seats.get(server) ?? client;
+  const isFresh = (event: TraceEvent, step: number | undefined): boolean =>
+    motion === 'steps' ? event.n === step : at - event.at < FRESH[motion];
+  const flight = (from: Spot, to: Spot) => ({ '--from': moveTo(from), '--to': moveTo(to) });
+  const isDone = outcome === 'done';
+  const isLate = motion === 'samples' || (motion === 'clock' && answered === asked);
+  return (
+    <>
+      {isFresh(asked, coming?.n) && (
+        <g key={`asks ${asked.n}`} class="ring-flyer entries" style={flight(client, seat)}>
+          <Pill look="ring-request" text={command} />
+        </g>
+      )}
+      {answered !== null && outcome !== 'unknown' && isFresh(answered, n) && (
+        <g
+          key={`answer ${answered.n}`}
+          class={`ring-flyer ${isDone ? 'yes' : 'no'}${isLate ? ' is-late' : ''}`}
+          style={flight(seat, client)}
+        >
+          <Pill look="ring-reply" text={isDone ? 'done' : 'refused'} />
+        </g>
+      )}
+    </>
+  );
+}

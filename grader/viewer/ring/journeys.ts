@@ -1,0 +1,91 @@
+/** The messages of a run, each from the event that sent it to the one in which it arrived or was lost. */
+import type { Message } from '../../../skeleton/contract/index.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { messageOf, type Picture, type RunMoment } from '../drawing/picture.ts';
+
+export interface Journey {
+  /** Unique in its run. */
+  readonly key: string;
+  readonly message: Message;
+  /** The number of the event that sent it. */
+  readonly sentAt: number;
+  /** Its position among that event's messages with the same type and receiver, from 1. */
+  readonly nth: number;
+  /** The event at which it sets out. For the copy of a message that has arrived, this is the one before it arrives. */
+  readonly start: TraceEvent;
+  /** `null` if the run ends first. */
+  readonly end: TraceEvent | null;
+  /** True for a heartbeat, and for the reply that accepts one. */
+  readonly isIdle: boolean;
+}
+
+type OpenJourney = Omit<Journey, 'end'> & { end: TraceEvent | null };
+
+const known = new WeakMap<Picture, readonly Journey[]>();
+
+/** In the order of their starts. */
+export function journeysOf(picture: Picture): readonly Journey[] {
+  const journeys = known.get(picture) ?? followMessages(picture.moments);
+  known.set(picture, journeys);
+  return journeys;
+}
+
+function followMessages(moments: readonly RunMoment[]): readonly Journey[] {
+  const journeys: Journey[] = [];
+  const bySender = new Map<RunMoment | null, readonly OpenJourney[]>();
+  for (const [place, moment] of moments.entries()) {
+    const { event, sender } = moment;
+    const message = messageOf(moment);
+    const same = (bySender.get(sender) ?? []).filter((one) => isLike(one.message, message));
+    const open = same.find(({ end }) => end === null);
+    const [original] = same;
+    if (open !== undefined) open.end = event;
+    else if (original !== undefined) {
+      const start = moments[place - 1]?.event ?? event;
+      journeys.push({ ...original, key: `copy ${event.n}`, start, end: event });
+    }
+    const sent = sentIn(event, message);
+    bySender.set(moment, sent);
+    for (const journey of sent) journeys.push(journey);
+  }
+  return journeys;
+}
+
+function sentIn(start: TraceEvent, received: Message | null): readonly OpenJourney[] {
+  const messages = messagesSentIn(start);
+  const counts = new Map<string, number>();
+  return messages.map((message) => {
+    const kind = `${message.type} ${message.to}`;
+    const nth = (counts.get(kind) ?? 0) + 1;
+    counts.set(kind, nth);
+    const isAccepted = message.type === 'AppendEntriesResponse' && message.success;
+    const isIdle = isHeartbeat(isAccepted ? received : message);
+    return {
+      key: `${start.n} ${kind} ${nth}`,
+      message,
+      sentAt: start.n,
+      nth,
+      start,
+      end: null,
+      isIdle,
+    };
+  });
+}
+
+function messagesSentIn(event: TraceEvent): readonly Message[] {
+  if (event.kind === 'puppet') return event.direction === 'says' ? [event.message] : [];
+  if (event.kind !== 'step') return [];
+  return event.effects.flatMap((effect) => (effect.type === 'send' ? [effect.message] : []));
+}
+
+function isLike(message: Message, other: Message | null): boolean {
+  return message.type === other?.type && message.to === other.to;
+}
+
+function isHeartbeat(message: Message | null): boolean {
+  return message?.type === 'AppendEntriesRequest' && message.entries.length === 0;
+}
+
+export function isReply({ type }: Message): boolean {
+  return type.endsWith('Response');
+}

@@ -1,0 +1,190 @@
+/** The logs of all servers side by side, each with its state machine and its disk. */
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { payloadText, spanText } from '../../report/words.ts';
+import { shortened } from '../../run/shortened.ts';
+import { entryAt, lastIndex, snapshotIndex, termAt } from '../../trace/log.ts';
+import { firstDifference } from '../drawing/log-difference.ts';
+import { termColour } from '../drawing/terms.ts';
+import type { RingServer } from './cluster-at.ts';
+import type { RingDetail } from './details.ts';
+import { logColumns } from './log-columns.ts';
+import { commandText, diskText, entryText, roleText, voteText } from './texts.ts';
+
+interface LogRowProps {
+  readonly one: RingServer;
+  readonly columns: readonly number[];
+  readonly shows: readonly RingDetail[];
+}
+
+/** The widths of the columns in pixels, in a wide table and in a narrow one. */
+const WIDE = { name: 54, entry: 60, machine: 84, disk: 112 };
+const NARROW = { name: 40, entry: 46, machine: 62, disk: 0 };
+const WIDE_MIN = 540;
+
+export function LogTable({
+  servers,
+  shows: wanted,
+}: {
+  readonly servers: readonly RingServer[];
+  readonly shows: readonly RingDetail[];
+}) {
+  const [box, width] = useWidth();
+  const widths = width < WIDE_MIN ? NARROW : WIDE;
+  const shows = wanted.filter((detail) => detail !== 'disks' || widths.disk > 0);
+  const [hasMachines, hasDisks] = [shows.includes('state machines'), shows.includes('disks')];
+  const room =
+    width - widths.name - (hasMachines ? widths.machine : 0) - (hasDisks ? widths.disk : 0);
+  const count = shows.includes('logs') ? Math.max(2, Math.floor(room / widths.entry)) : 0;
+  const columns = logColumns(
+    servers.map(({ state, disk }) => state ?? disk),
+    count,
+  );
+  const unsaved = wanted.includes('disks') && !hasDisks ? servers.filter(isUnsaved) : [];
+  return (
+    <div ref={box} class="log-table" data-has-log={count > 0}>
+      <table aria-label="Logs">
+        <thead>
+          <tr>
+            <th scope="col" style={{ width: `${widths.name}px` }}>
+              {count > 0 ? 'log' : 'server'}
+            </th>
+            {columns.map((index, place) => (
+              <th key={index} scope="col">
+                {index > (columns[place - 1] ?? 0) + 1 ? `… ${index}` : index}
+              </th>
+            ))}
+            {hasMachines && (
+              <th scope="col" class="log-beside" style={{ width: `${widths.machine}px` }}>
+                state machine
+              </th>
+            )}
+            {hasDisks && (
+              <th scope="col" class="log-beside" style={{ width: `${widths.disk}px` }}>
+                disk
+              </th>
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {servers.map((one) => (
+            <LogRow key={one.server} one={one} columns={columns} shows={shows} />
+          ))}
+        </tbody>
+      </table>
+      {unsaved.map(({ server, disk }) => (
+        <p key={server} class="log-unsaved">
+          The disk of {server} has {diskText(disk)}.
+        </p>
+      ))}
+    </div>
+  );
+}
+
+/** A reference for an element, and its width in pixels. */
+function useWidth() {
+  const box = useRef<HTMLDivElement>(null);
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => {
+    const element = box.current;
+    if (element === null) return;
+    const observer = new ResizeObserver(() => setWidth(element.clientWidth));
+    observer.observe(element);
+    setWidth(element.clientWidth);
+    return () => observer.disconnect();
+  }, []);
+  return [box, width] as const;
+}
+
+/** An event changes one server, so the other rows are not drawn again. */
+function LogRow({ one, columns, shows }: LogRowProps) {
+  const { server, state, disk, applied } = one;
+  return useMemo(() => {
+    const machine =
+      applied === undefined || applied === null ? '' : shortened(commandText(applied), 80);
+    const colour = shows.includes('terms') ? termColour((state ?? disk).currentTerm) : undefined;
+    return (
+      <tr data-role={roleText(one, shows)}>
+        <th scope="row">
+          <span style={{ '--term': colour }}>{shortened(server, 4)}</span>
+        </th>
+        <LogCells one={one} columns={columns} shows={shows} />
+        {shows.includes('state machines') && (
+          <td class="log-beside">
+            <div key={machine} class="log-machine" title={machine}>
+              {machine === '' ? '–' : machine}
+            </div>
+          </td>
+        )}
+        {shows.includes('disks') && (
+          <td
+            class={`log-beside log-disk${isUnsaved(one) ? ' log-unsaved' : ''}`}
+            title={diskText(disk)}
+          >
+            <span>
+              term {disk.currentTerm}, {voteText(disk)}
+            </span>{' '}
+            <span>log {spanText(disk)}</span>
+          </td>
+        )}
+      </tr>
+    );
+  }, [state, disk, applied, one.isPaused, columns.join(), shows.join()]);
+}
+
+function LogCells({ one, columns, shows }: LogRowProps) {
+  const { snapshot } = one.state ?? one.disk;
+  const compacted = snapshotIndex(one.state ?? one.disk);
+  const covered = columns.filter((index) => index <= compacted).length;
+  return (
+    <>
+      {snapshot !== null && covered > 0 && (
+        <td colSpan={covered}>
+          <div
+            class="log-entry is-snapshot"
+            title={`snapshot up to ${compacted} of term ${snapshot.lastIncludedTerm}`}
+          >
+            <span>{covered > 1 ? `snapshot 1–${compacted}` : `1–${compacted}`}</span>
+          </div>
+        </td>
+      )}
+      {columns.slice(covered).map((index) => (
+        <td key={index}>
+          <LogCell one={one} index={index} shows={shows} />
+        </td>
+      ))}
+    </>
+  );
+}
+
+function LogCell({ one, index, shows }: Omit<LogRowProps, 'columns'> & { readonly index: number }) {
+  const { state, disk } = one;
+  const entry = entryAt(state ?? disk, index);
+  if (entry === undefined) return <div class="log-slot" />;
+  const { term, payload } = entry;
+  const hasTerms = shows.includes('terms');
+  const commit = index <= (state?.commitIndex ?? 0) ? 'committed' : 'uncommitted';
+  // A server that is down does not know which entries are committed.
+  const status = state !== null && shows.includes('commits') ? commit : undefined;
+  const isStored = index < snapshotIndex(disk) || termAt(disk, index) === term;
+  return (
+    <div
+      key={term}
+      class={`log-entry is-${payload.kind}${isStored ? '' : ' log-unsaved'}`}
+      data-status={status}
+      style={{ '--term': hasTerms ? termColour(term) : undefined }}
+      title={[payloadText(entry), status, isStored ? undefined : 'not on disk']
+        .filter(Boolean)
+        .join(', ')}
+    >
+      <span>{shortened(entryText(entry), 40)}</span>
+      {hasTerms && payload.kind !== 'config' && <small>{term}</small>}
+    </div>
+  );
+}
+
+/** True if a crash would lose something that must survive it. */
+function isUnsaved({ state, disk }: RingServer): boolean {
+  if (state === null) return false;
+  if (state.currentTerm !== disk.currentTerm || state.votedFor !== disk.votedFor) return true;
+  return firstDifference(state, disk) <= Math.max(lastIndex(state), lastIndex(disk));
+}

@@ -1,0 +1,112 @@
+/** The menu of a server, a message or the client. */
+import type { JSX } from 'preact';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import type { RingAction } from './actions.ts';
+
+export interface MenuContent {
+  readonly title: string;
+  readonly facts: readonly string[];
+  readonly actions: readonly RingAction[];
+}
+
+/** Opens a menu beside an element. */
+export type OpenMenu = (owner: SVGElement, content: MenuContent) => void;
+
+/** The least distance to the edges of the window, in pixels. */
+const MARGIN = 8;
+
+/** The attributes of a shape that opens a menu. Without actions, it is only a picture. */
+export function menuOwner(content: MenuContent, open: OpenMenu): JSX.SVGAttributes<SVGGElement> {
+  if (content.actions.length === 0) return { role: 'img', 'aria-label': content.title };
+  return {
+    role: 'button',
+    tabindex: 0,
+    'aria-label': content.title,
+    'aria-haspopup': 'menu',
+    // A message moves on before the mouse button is released.
+    onPointerDown(event) {
+      if (event.button !== 0 || !event.currentTarget.matches('.ring-message')) return;
+      event.preventDefault();
+      open(event.currentTarget, content);
+    },
+    onClick: ({ currentTarget }) => open(currentTarget, content),
+    onKeyDown(event) {
+      if (event.key !== 'Enter' && event.key !== ' ') return;
+      event.preventDefault();
+      open(event.currentTarget, content);
+    },
+  };
+}
+
+export function Menu({
+  owner,
+  content: { title, facts, actions },
+  onClose,
+}: {
+  readonly owner: SVGElement;
+  readonly content: MenuContent;
+  onClose(): void;
+}) {
+  const card = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (card.current !== null) showBeside(card.current, owner);
+  }, [owner]);
+  useEffect(() => {
+    const closeOutside = ({ target }: Event): void => {
+      if (!(target instanceof Node && card.current?.contains(target))) onClose();
+    };
+    addEventListener('pointerdown', closeOutside, true);
+    return () => removeEventListener('pointerdown', closeOutside, true);
+  }, [onClose]);
+  const close = (): void => {
+    owner.focus({ preventScroll: true });
+    onClose();
+  };
+  return (
+    <div ref={card} class="ring-menu" popover="manual">
+      <b>{title}</b>
+      <div role="menu" aria-label={title} onKeyDown={(event) => moveInMenu(event, close)}>
+        {actions.map(({ name, run }) => (
+          <button
+            key={name}
+            type="button"
+            role="menuitem"
+            tabIndex={-1}
+            onClick={() => {
+              close();
+              run();
+            }}
+          >
+            {name}
+          </button>
+        ))}
+      </div>
+      {facts.length > 0 && <p>{facts.join('\n')}</p>}
+    </div>
+  );
+}
+
+/** Shows the card to the right of its owner, or else to its left, or else below it. */
+function showBeside(card: HTMLElement, owner: SVGElement): void {
+  card.showPopover();
+  const { left, right, top, bottom } = owner.getBoundingClientRect();
+  const { offsetWidth: width, offsetHeight: height } = card;
+  const [xMax, yMax] = [innerWidth - width - MARGIN, innerHeight - height - MARGIN];
+  const beside = [right, left - width].find((x) => x >= MARGIN && x <= xMax);
+  const [x, y] = beside === undefined ? [(left + right - width) / 2, bottom] : [beside, top];
+  card.style.left = `${Math.max(MARGIN, Math.min(x, xMax))}px`;
+  card.style.top = `${Math.max(MARGIN, Math.min(y, yMax))}px`;
+  card.querySelector('button')?.focus({ preventScroll: true });
+}
+
+/** The keys of the page do not apply while a menu is open. */
+function moveInMenu(event: JSX.TargetedKeyboardEvent<HTMLElement>, close: () => void): void {
+  event.stopPropagation();
+  const items = [...event.currentTarget.querySelectorAll('button')];
+  const place = items.findIndex((item) => item.matches(':focus'));
+  const to = { ArrowDown: place + 1, ArrowUp: place - 1, Home: 0, End: -1 }[event.key];
+  if (to !== undefined) items.at(to % items.length)?.focus();
+  else if (event.key === 'Escape' || event.key === 'Tab') close();
+  else return;
+  event.preventDefault();
+}

@@ -1,0 +1,133 @@
+/** The messages between the servers of the ring. */
+import type { ComponentChildren } from 'preact';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { messageText } from '../../report/words.ts';
+import { prefersStill } from '../drawing/frames.ts';
+import { arrowClass } from '../drawing/labels.ts';
+import { TRAVEL } from './frame.ts';
+import { isReply, type Journey } from './journeys.ts';
+import { menuOwner } from './menu.tsx';
+import { MessageShape } from './message-shape.tsx';
+import { along, moveTo, type Way } from './seating.ts';
+import type { RingStage } from './stage.ts';
+import { messageTitle } from './texts.ts';
+import { lossOf, type Passage, passagesOf, progressOf, samplesOf, wayOf } from './traffic.ts';
+
+export function MessagesInFlight({ stage }: { readonly stage: RingStage }) {
+  const passages = passagesOf(stage.frame, stage.timetable).toReversed();
+  return (
+    <g>
+      {passages.map((passage) => (
+        <MessageInFlight key={passage.journey.key} passage={passage} stage={stage} />
+      ))}
+    </g>
+  );
+}
+
+function MessageInFlight({
+  passage,
+  stage,
+}: {
+  readonly passage: Passage;
+  readonly stage: RingStage;
+}) {
+  const { frame, now, shows, actions, openMenu } = stage;
+  const { journey, way, expected } = passage;
+  const { part, isLost } = progressOf(passage, frame, now?.value);
+  // A message that appeared while the clock ran must not set out again when the clock stops.
+  const setsOut = useRef(frame.motion === 'steps').current;
+  const [owner, shape] = useMemo(() => {
+    const menu = {
+      title: messageTitle(journey),
+      facts: shows.includes('disks') ? [messageText(journey.message)] : [],
+      actions: actions.message?.(journey) ?? [],
+    };
+    const body = (
+      <Body key="body" journey={journey} way={way} stage={stage}>
+        {expected?.isHeld && <text y={-19}>held</text>}
+      </Body>
+    );
+    return [menuOwner(menu, openMenu), body] as const;
+  }, [passage]);
+  const spot = along(
+    way,
+    frame.motion === 'clock' && prefersStill() ? Math.min(0.5, passage.lostAfter ?? 1) : part,
+  );
+  return (
+    <g
+      class={`ring-message ${colourOf(journey)}${isLost ? ' is-lost' : ''}${setsOut ? ' sets-out' : ''}`}
+      style={{ transform: moveTo(spot), '--from': moveTo(way.from) }}
+      {...owner}
+    >
+      {shape}
+    </g>
+  );
+}
+
+function Body({
+  journey,
+  way: { from, to },
+  stage,
+  children,
+}: {
+  readonly journey: Journey;
+  readonly way: Way;
+  readonly stage: RingStage;
+  readonly children?: ComponentChildren;
+}) {
+  const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+  return (
+    <g transform={`scale(${Math.max(0.85, stage.frame.seating.scale)})`}>
+      <circle class="ring-halo" r={19} />
+      <g class="ring-body">
+        <path
+          class="ring-tail"
+          d={journey.isIdle ? 'M0-4-22 0 0 4Z' : 'M0-7-38 0 0 7Z'}
+          transform={`rotate(${degrees})`}
+        />
+        <MessageShape journey={journey} shows={stage.shows} />
+      </g>
+      <path class="ring-cross" d="M-6-6 6 6M6-6-6 6" />
+      {children}
+    </g>
+  );
+}
+
+/** Repeats some of the newest messages slowly: first the requests, then the replies. */
+export function MessageSamples({ stage }: { readonly stage: RingStage }) {
+  const [samples, setSamples] = useState<readonly Journey[]>([]);
+  const newest = useRef(stage.frame);
+  newest.current = stage.frame;
+  useEffect(() => {
+    let since = newest.current.n;
+    const timer = setInterval(() => {
+      setSamples(samplesOf(newest.current, since));
+      since = newest.current.n;
+    }, 2.5 * TRAVEL);
+    return () => clearInterval(timer);
+  }, []);
+  return (
+    <g>
+      {samples.map((journey) => {
+        const way = wayOf(journey, stage.frame);
+        if (way === null) return null;
+        const to = along(way, lossOf(journey, way, stage.frame) ?? 1);
+        return (
+          <g
+            key={journey.key}
+            class={`ring-flyer ${colourOf(journey)}${isReply(journey.message) ? ' is-late' : ''}`}
+            style={{ '--from': moveTo(way.from), '--to': moveTo(to) }}
+          >
+            <Body journey={journey} way={way} stage={stage} />
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+function colourOf({ message, isIdle }: Journey): string {
+  if (isIdle) return 'entries';
+  const colour = arrowClass(message);
+  return colour === 'idle' ? 'yes' : colour;
+}

@@ -1,0 +1,62 @@
+/** The drawing of the ring: the network at the back, then the servers, then everything that moves. */
+import { ClientBox } from './client.tsx';
+import { groupsOf, isCut } from './cluster-at.ts';
+import type { RingFrame } from './frame.ts';
+import { MessageSamples, MessagesInFlight } from './messages.tsx';
+import { ServerDisc } from './server-disc.tsx';
+import type { RingStage } from './stage.ts';
+
+export function Ring({ stage }: { readonly stage: RingStage }) {
+  const { frame, shows } = stage;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a drawing cannot be a fieldset
+    <svg class="ring-drawing" viewBox={frame.seating.viewBox} role="group" aria-label="The cluster">
+      <Network frame={frame} />
+      {frame.cluster.servers.map((one) => (
+        <ServerDisc key={one.server} one={one} stage={stage} />
+      ))}
+      {shows.includes('client') && <ClientBox stage={stage} />}
+      {frame.motion === 'samples' ? (
+        <MessageSamples stage={stage} />
+      ) : (
+        <MessagesInFlight stage={stage} />
+      )}
+    </svg>
+  );
+}
+
+/** A line for each link, and a fence around each smaller side of a partition. Other cut links are dashed. */
+function Network({ frame: { cluster, seating } }: { readonly frame: RingFrame }) {
+  const { cut } = cluster;
+  const groups = groupsOf(cluster);
+  const pairs = groups.flatMap((group) =>
+    group.flatMap((one, place) => group.slice(place + 1).map((other) => [one, other] as const)),
+  );
+  const linesOf = (isBroken: boolean): string =>
+    pairs
+      .filter(([one, other]) => (isCut(cut, one, other) || isCut(cut, other, one)) === isBroken)
+      .map((pair) => pair.map((server) => seating.seats.get(server)))
+      .map(([from, to]) => `M${from?.x} ${from?.y}L${to?.x} ${to?.y}`)
+      .join('');
+  const fences = seating.fences
+    .map(([start, end]) => `M${start.x} ${start.y}Q0 0 ${end.x} ${end.y}`)
+    .join('');
+  return (
+    <>
+      <path class="ring-links" d={linesOf(false)} />
+      <path class="ring-links is-broken" d={linesOf(true)} />
+      {fences !== '' && (
+        // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes is not interactive
+        <g
+          key={fences}
+          class="ring-fence"
+          role="img"
+          aria-label={`Partition: ${groups.map((group) => group.join(', ')).join(' | ')}`}
+        >
+          <path d={fences} />
+          <path d={fences} />
+        </g>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,93 @@
+/** The words of the cluster view. */
+import type { Json, LogEntry, PersistentState } from '../../../skeleton/contract/index.ts';
+import { majority } from '../../checkers/servers.ts';
+import { logText } from '../../report/words.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
+import { arrowLabel } from '../drawing/labels.ts';
+import { leaderOf } from '../drawing/picture.ts';
+import type { ClickedMessage } from './actions.ts';
+import { type ClusterThen, groupsOf, type RingServer } from './cluster-at.ts';
+import type { RingDetail } from './details.ts';
+
+/** The role of a server, or the reason why it has none. Empty if roles are hidden. */
+export function roleText(one: RingServer, shows: readonly RingDetail[]): string {
+  if (one.isPuppet) return 'by test';
+  if (one.state === null) return 'down';
+  if (one.isPaused) return 'paused';
+  return shows.includes('roles') ? one.state.role : '';
+}
+
+/** `s1: leader, term 2`. */
+export function serverTitle(one: RingServer, shows: readonly RingDetail[]): string {
+  const hasTerm = shows.includes('terms') && !one.isPuppet;
+  const term = hasTerm ? `term ${(one.state ?? one.disk).currentTerm}` : '';
+  const facts = [roleText(one, shows), term].filter((text) => text !== '').join(', ');
+  return facts === '' ? nameOf(one.server) : `${nameOf(one.server)}: ${facts}`;
+}
+
+/** The variables of a server that the picture does not show. */
+export function serverFacts({ server, state, disk }: RingServer): readonly string[] {
+  const onDisk = `disk: ${diskText(disk)}`;
+  if (state === null) return [onDisk];
+  const followers = Object.entries(state.role === 'leader' ? state.nextIndex : {})
+    .filter(([other]) => other !== server)
+    .map(
+      ([other, next]) =>
+        `${nameOf(other)}: nextIndex ${next}, matchIndex ${state.matchIndex[other] ?? '–'}`,
+    );
+  return [
+    `commitIndex ${state.commitIndex}, lastApplied ${state.lastApplied}`,
+    onDisk,
+    ...followers,
+  ];
+}
+
+export function diskText(disk: PersistentState): string {
+  return `term ${disk.currentTerm}, ${voteText(disk)}, ${logText(disk)}`;
+}
+
+export function voteText({ votedFor }: PersistentState): string {
+  return votedFor === null ? 'no vote' : `vote ${nameOf(votedFor)}`;
+}
+
+/** `s1 → s2 vote?`. */
+export function messageTitle({ message }: Pick<ClickedMessage, 'message'>): string {
+  return `${nameOf(message.from)} → ${nameOf(message.to)} ${arrowLabel(message)}`;
+}
+
+/** A command without the quotes of a string. */
+export function commandText(command: Json): string {
+  return typeof command === 'string' ? command : JSON.stringify(command);
+}
+
+/** The command of an entry, or the members of a configuration. */
+export function entryText({ payload }: LogEntry): string {
+  if (payload.kind === 'command') return commandText(payload.command);
+  return payload.kind === 'noop' ? 'no-op' : payload.servers.map(nameOf).join(' ');
+}
+
+/** The state of the cluster in one or two sentences. */
+export function situationText(cluster: ClusterThen): string {
+  const { servers, members } = cluster;
+  const active = servers.filter(({ state, isPaused }) => state !== null && !isPaused);
+  const isVoter = (name: string): boolean =>
+    members.includes(name) && active.some(({ server }) => server === name);
+  const needed = majority(members);
+  const side = groupsOf(cluster).find((group) => group.filter(isVoter).length >= needed);
+  if (side === undefined) {
+    return `No majority: without ${needed} of ${members.length} servers, nothing can be committed.`;
+  }
+  const here = active.filter(({ server }) => side.includes(server));
+  const leader = leaderOf(here);
+  if (leader !== null) {
+    return `${nameOf(leader.server)} is the leader of term ${leader.state.currentTerm}.`;
+  }
+  const candidates = here.filter(({ state }) => state?.role === 'candidate');
+  if (candidates.length > 0) {
+    const names = namesOf(candidates.map(({ server }) => server));
+    return `${names} ${candidates.length === 1 ? 'asks' : 'ask'} for votes. A leader needs ${needed}.`;
+  }
+  const stranded = leaderOf(active);
+  const lack = stranded === null ? 'No leader' : `${nameOf(stranded.server)} has lost its majority`;
+  return `${lack}. The first timer to run out starts an election.`;
+}

@@ -1,0 +1,110 @@
+/** The messages that the ring draws, and how far each has come. */
+import { isCut } from './cluster-at.ts';
+import type { RingFrame } from './frame.ts';
+import { type Journey, journeysOf } from './journeys.ts';
+import { partBeforeFence, type Way, wayBetween } from './seating.ts';
+
+/** The future of a message that the run does not record yet. */
+export interface Expected {
+  /** The virtual time of its arrival in milliseconds. */
+  readonly at: number;
+  readonly isHeld: boolean;
+}
+
+/** Returns `undefined` for a message that is not expected to arrive. */
+export type Timetable = (journey: Journey) => Expected | undefined;
+
+/** A message on its way. */
+export interface Passage {
+  readonly journey: Journey;
+  readonly way: Way;
+  readonly expected: Expected | undefined;
+  /** The part of the way after which it is lost; `null` if it is not. */
+  readonly lostAfter: number | null;
+  /** The number of newer messages on the same way. */
+  readonly newer: number;
+}
+
+/** The parts of a way at which the newest message waits for its step, and a held one for its release. */
+const [WAITING, HELD] = [0.32, 0.8];
+/** The distance between waiting messages, and their greatest number on one way. */
+const [GAP, QUEUE_MAX] = [0.27, 3];
+/** The virtual milliseconds for which a lost message fades. */
+const FADING = 15;
+
+/** The messages to draw in a frame, newest first. */
+export function passagesOf(frame: RingFrame, timetable?: Timetable): readonly Passage[] {
+  const { picture, n, coming, cluster } = frame;
+  const counts = new Map<string, number>();
+  const present = journeysOf(picture).filter((journey) => isPresent(journey, frame));
+  return present.toReversed().flatMap((journey) => {
+    const { message, end, sentAt } = journey;
+    const link = `${message.from}\n${message.to}`;
+    const newer = counts.get(link) ?? 0;
+    const expected = timetable?.(journey);
+    // A schedule does not mention the messages that never arrive. They give way to newer ones.
+    const isForgotten =
+      end === null &&
+      expected === undefined &&
+      (newer > 0 || n - sentAt > 2 * cluster.servers.length);
+    const isComing = coming !== null && end?.n === coming.n;
+    const way = wayOf(journey, frame);
+    if (way === null || isForgotten || (newer >= QUEUE_MAX && !isComing)) return [];
+    counts.set(link, newer + 1);
+    return [{ journey, way, expected, lostAfter: lossOf(journey, way, frame), newer }];
+  });
+}
+
+function isPresent({ start, end }: Journey, { n, at, motion }: RingFrame): boolean {
+  if (start.n > n) return false;
+  if (end === null || end.n > n) return true;
+  return end.kind === 'lost' && (motion === 'clock' ? at - end.at < FADING : end.n === n);
+}
+
+/** `null` if the message is addressed to a server that does not exist. */
+export function wayOf({ message }: Journey, { seating }: RingFrame): Way | null {
+  const [from, to] = [seating.seats.get(message.from), seating.seats.get(message.to)];
+  return from === undefined || to === undefined ? null : wayBetween(from, to, seating.scale);
+}
+
+export function lossOf({ message, end }: Journey, way: Way, frame: RingFrame): number | null {
+  const isBlocked = end === null && isCut(frame.cluster.cut, message.from, message.to);
+  const why = end?.kind === 'lost' ? end.why : null;
+  if (isBlocked || why === 'partition') return partBeforeFence(way, frame.seating.fences);
+  if (why === null) return null;
+  return why === 'down' ? 1 : 0.55;
+}
+
+/**
+ * The part of its way that a message has behind it, and whether it has been lost there.
+ *
+ * @param now - The virtual time in milliseconds, if the run has a clock.
+ */
+export function progressOf(
+  { journey: { start, end }, expected, lostAfter, newer }: Passage,
+  { n, coming, motion }: RingFrame,
+  now: number | undefined,
+): { readonly part: number; readonly isLost: boolean } {
+  const last = lostAfter ?? 1;
+  if (end !== null && end.n <= (coming?.n ?? n)) return { part: last, isLost: end.n <= n };
+  const due = expected?.at ?? end?.at;
+  const hasTime = now !== undefined && due !== undefined && due > start.at;
+  const byTime = hasTime ? (now - start.at) / (due - start.at) : 0;
+  const part = motion === 'clock' && hasTime ? byTime : Math.max(byTime, WAITING + GAP * newer);
+  if (expected?.isHeld) return { part: Math.min(part, last, HELD), isLost: false };
+  return {
+    part: Math.min(part, last),
+    isLost: motion === 'clock' && lostAfter !== null && byTime >= last,
+  };
+}
+
+/** One message for each way among those after event `since`: the newest, or the newest that is no heartbeat. */
+export function samplesOf({ picture }: RingFrame, since: number): readonly Journey[] {
+  const samples = new Map<string, Journey>();
+  for (const journey of journeysOf(picture)) {
+    const link = `${journey.message.from}\n${journey.message.to}`;
+    const isDuller = journey.isIdle && samples.get(link)?.isIdle === false;
+    if (journey.sentAt > since && !isDuller) samples.set(link, journey);
+  }
+  return [...samples.values()];
+}
