@@ -1,14 +1,19 @@
 /** A cluster of real servers while it runs. */
+import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { nameOf } from '../../trace/server-name.ts';
 import { moveByKey, onKey } from '../drawing/keys.ts';
 import { Lanes } from '../drawing/lanes.tsx';
 import { Moves } from '../drawing/moves.tsx';
-import { leaderOf } from '../drawing/picture.ts';
 import { Servers } from '../drawing/servers.tsx';
 import { Step } from '../drawing/step.tsx';
+import { ActionButtons } from '../ring/action-buttons.tsx';
+import type { RingAction, RingActions } from '../ring/actions.ts';
+import { type ClusterThen, groupsOf } from '../ring/cluster-at.ts';
+import { RingView } from '../ring/ring-view.tsx';
+import { situationText } from '../ring/texts.ts';
+import { type PictureKind, ViewSwitch } from '../ring/view-switch.tsx';
 import { KeyForm, type KeyStore } from './key-form.tsx';
-import type { Live, LiveServer } from './live.ts';
+import type { Live } from './live.ts';
 
 /** The picture stops following the cluster when the user scrolls back by more than this many pixels. */
 const END = 200;
@@ -35,89 +40,98 @@ export function ClusterView({
       }),
     [isFollowing],
   );
+  const view = useSignal<PictureKind>('ring');
   const isConnected = live.isConnected.value;
-  const servers = isConnected ? live.servers.value : [];
+  const cluster = live.cluster.value;
+  const actions = isConnected ? processActions(cluster, onCommand) : {};
+  const status =
+    cluster.servers.length === 0 ? 'The servers are starting.' : situationText(cluster);
   return (
-    <>
-      <header class="fine">
-        <h1>Your Raft as real servers</h1>
-        <p class="seen" role="status">
-          {isConnected ? leaderText(servers) : 'The cluster has stopped.'}
-        </p>
-        <div class="bar">
-          <div class="choices">
-            <button type="button" class="main" onClick={toggle}>
-              {isFollowing ? 'Hold the picture' : 'Follow the cluster'}
-            </button>
-            <button
-              type="button"
-              disabled={!servers.some(({ isPartitioned }) => isPartitioned)}
-              onClick={() => onCommand('heal')}
-            >
-              Connect all
-            </button>
-          </div>
-          <Moves runView={runView} />
+    <div class="play-view">
+      <header class="play-top fine">
+        <div class="play-words">
+          <h1>Your Raft as real servers</h1>
+          <p class="play-status" role="status">
+            {isConnected ? status : 'The cluster has stopped.'}
+          </p>
+        </div>
+        <div class="play-buttons">
+          <button type="button" class="main" onClick={toggle}>
+            {isFollowing ? 'Hold the picture' : 'Follow the cluster'}
+          </button>
+          <button
+            type="button"
+            disabled={!isConnected || cluster.cut.length === 0}
+            onClick={() => onCommand('heal')}
+          >
+            Connect all
+          </button>
+          <ViewSwitch view={view} />
         </div>
       </header>
-      <main>
-        <div
-          onScrollCapture={({ target }) => {
-            if (!(target instanceof Element)) return;
-            const { scrollLeft, clientWidth, scrollWidth } = target;
-            if (scrollLeft + clientWidth < scrollWidth - END) live.hold();
-          }}
-        >
-          <Lanes runView={runView} failure={null} />
-        </div>
-        <div class="below play live">
-          {isConnected && <KeyForm store={store} />}
-          <Servers
+      <main class="play-middle">
+        {view.value === 'ring' ? (
+          <RingView
             runView={runView}
-            now={runView.now}
-            isFollowing={isFollowing}
-            actions={(name) => {
-              const server = servers.find((one) => one.server === name);
-              return server && <ProcessActions server={server} onCommand={onCommand} />;
-            }}
+            motion={isFollowing ? 'samples' : 'steps'}
+            actions={actions}
           />
-          {!isFollowing && <Step runView={runView} />}
-        </div>
+        ) : (
+          <LiveLanes live={live} actions={actions} />
+        )}
+        {!isFollowing && (
+          <div class="live-step">
+            <Step runView={runView} />
+            <Moves runView={runView} />
+          </div>
+        )}
+        {isConnected && <KeyForm store={store} />}
       </main>
-    </>
+    </div>
   );
 }
 
-function leaderText(servers: readonly LiveServer[]): string {
-  const leader = leaderOf(servers);
-  if (leader === null) return 'There is no leader.';
-  return `${nameOf(leader.server)} is the leader of term ${leader.state.currentTerm}.`;
-}
-
-/** The buttons for the process of one server. */
-function ProcessActions({
-  server: { server, state, isPaused, isPartitioned },
-  onCommand,
-}: {
-  readonly server: LiveServer;
-  onCommand(text: string): void;
-}) {
-  const isUp = state !== null;
-  const act = (name: string, command: string, isPossible: boolean) => (
-    <button
-      type="button"
-      aria-label={`${name}: ${nameOf(server)}`}
-      disabled={!isPossible}
-      onClick={() => onCommand(`${command} ${server}`)}
-    >
-      {name}
-    </button>
-  );
+function LiveLanes({ live, actions }: { readonly live: Live; readonly actions: RingActions }) {
+  const { runView } = live;
   return (
-    <span class="actions">
-      {isUp ? act('Kill', 'kill', true) : act('Start', 'start', true)}
-      {isPaused ? act('Resume', 'resume', isUp) : act('Pause', 'pause', isUp)}
-      {act('Partition', 'cut', !isPartitioned)}
-    </span>
+    <div class="play-lanes">
+      <div
+        onScrollCapture={({ target }) => {
+          if (!(target instanceof Element)) return;
+          const { scrollLeft, clientWidth, scrollWidth } = target;
+          if (scrollLeft + clientWidth < scrollWidth - END) live.hold();
+        }}
+      >
+        <Lanes runView={runView} failure={null} />
+      </div>
+      <div class="below play live">
+        <Servers
+          runView={runView}
+          now={runView.now}
+          isFollowing={live.isFollowing.value}
+          actions={(server) => <ActionButtons server={server} actions={actions} />}
+        />
+      </div>
+    </div>
   );
+}
+
+/** The actions on the process of each server. */
+function processActions(cluster: ClusterThen, onCommand: (text: string) => void): RingActions {
+  return {
+    server(server) {
+      const { state = null, isPaused } = cluster.servers.find((one) => one.server === server) ?? {};
+      const isAlone = groupsOf(cluster).some((group) => group.length === 1 && group[0] === server);
+      const act = (name: string, command: string, isPossible = true): RingAction => ({
+        name,
+        isPossible,
+        run: () => onCommand(`${command} ${server}`),
+      });
+      return [
+        state === null ? act('Start', 'start') : act('Kill', 'kill'),
+        isPaused ? act('Resume', 'resume') : act('Pause', 'pause', state !== null),
+        act('Partition', 'cut', !isAlone),
+      ];
+    },
+  };
 }

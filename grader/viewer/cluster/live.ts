@@ -4,23 +4,13 @@
  * The picture follows the cluster until the user looks at an earlier event. Then it freezes.
  */
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import type { RunInfo } from '../../trace/event.ts';
 import { LineReader, type TraceLine } from '../../trace/lines.ts';
 import { RecentRun } from '../../trace/recent-run.ts';
-import { type Picture, pictureOf, serverAt } from '../drawing/picture.ts';
+import { pictureOf } from '../drawing/picture.ts';
 import { RunView, type ShownRun } from '../drawing/run-view.ts';
 import { withoutStarts } from '../drawing/views.ts';
-
-/** A server at this moment. */
-export interface LiveServer {
-  readonly server: ServerId;
-  /** `null` while the server is down. */
-  readonly state: ServerState | null;
-  readonly isPaused: boolean;
-  /** True if the server can reach no other one. */
-  readonly isPartitioned: boolean;
-}
+import { clusterAt } from '../ring/cluster-at.ts';
 
 /** The number of events in the picture. */
 const EVENTS_MAX = 300;
@@ -42,7 +32,10 @@ export class Live {
   readonly #held = signal<ShownRun | null>(null);
   readonly runView = new RunView(computed(() => this.#held.value ?? this.#newest.value));
   readonly isFollowing = computed(() => this.#held.value === null);
-  readonly servers = computed(() => serversOf(this.#newest.value.picture));
+  /** The cluster at this moment, also while the picture is frozen. */
+  readonly cluster = computed(() =>
+    clusterAt(this.#newest.value.picture, Number.POSITIVE_INFINITY),
+  );
   #recent = new RecentRun(NO_RUN, EVENTS_MAX);
 
   constructor() {
@@ -81,26 +74,4 @@ function shown(recent: RecentRun): ShownRun {
   for (const line of recent.lines) reader.add(line);
   const picture = pictureOf(reader.recorded());
   return { picture, moments: withoutStarts(picture.moments) };
-}
-
-function serversOf({ run, lanes, moments }: Picture): readonly LiveServer[] {
-  const paused = new Set<ServerId>();
-  let cut = new Set<string>();
-  for (const { event } of moments) {
-    if (event.kind === 'crash') paused.delete(event.server);
-    const change = event.kind === 'world' ? event.change : undefined;
-    if (change?.type === 'pause') paused.add(change.server);
-    else if (change?.type === 'resume') paused.delete(change.server);
-    else if (change?.type === 'links') cut = new Set(change.cut.map((link) => link.join(' ')));
-  }
-  return lanes.map((lane) => {
-    const { server } = lane;
-    const others = run.servers.filter((other) => other !== server);
-    return {
-      server,
-      state: serverAt(lane, Number.POSITIVE_INFINITY).state,
-      isPaused: paused.has(server),
-      isPartitioned: others.length > 0 && others.every((other) => cut.has(`${server} ${other}`)),
-    };
-  });
 }

@@ -13,6 +13,16 @@ const SIGNS: readonly (readonly [sign: string, meaning: string])[] = [
   ['by test', 'the test plays this server; it does not run your code'],
 ];
 
+const RING_SIGNS: typeof SIGNS = [
+  ['disc', 'a server, in the colour of its term'],
+  ['arc', 'the time that is left until its timer fires'],
+  ['filled message', 'a request; a plain dot is a heartbeat'],
+  ['hollow message', 'a reply'],
+  ['red dashes', 'a partition, or a cut link'],
+  ['entry', 'a command with its term; a solid frame means that it is committed'],
+  ['square entry', 'a configuration with its members'],
+];
+
 export function Help({
   dialog,
   keys,
@@ -33,19 +43,27 @@ export function Help({
           </div>
         ))}
       </dl>
-      <h2>The picture</h2>
+      <h2>The ring</h2>
+      <Signs signs={RING_SIGNS} />
+      <h2>The lanes</h2>
       <p>Each column is one event. The distance between columns does not show time.</p>
-      <dl>
-        {SIGNS.map(([sign, meaning]) => (
-          <div key={sign}>
-            <dt>{sign}</dt>
-            <dd>{meaning}</dd>
-          </div>
-        ))}
-      </dl>
+      <Signs signs={SIGNS} />
       <form method="dialog">
         <button type="submit">Close</button>
       </form>
     </dialog>
+  );
+}
+
+function Signs({ signs }: { readonly signs: typeof SIGNS }) {
+  return (
+    <dl>
+      {signs.map(([sign, meaning]) => (
+        <div key={sign}>
+          <dt>{sign}</dt>
+          <dd>{meaning}</dd>
+        </div>
+      ))}
+    </dl>
   );
 }

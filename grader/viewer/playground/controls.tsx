@@ -1,97 +1,162 @@
-/** The playground's controls for the whole cluster. */
+/** The playground's controls for the whole cluster. The rarer ones are in a menu. */
+import type { ComponentChildren } from 'preact';
+import { useId, useRef } from 'preact/hooks';
+import { leaderOf } from '../drawing/picture.ts';
+import { pastEventOf, presentOf } from './play-actions.ts';
 import { type PlaygroundState, SERVERS, scheduleFor } from './playground-state.ts';
-import { Speed } from './speed.tsx';
 
-export function Controls({
-  playground,
-  onSave,
-  onStories,
-  onHelp,
-}: {
+interface ControlProps {
   readonly playground: PlaygroundState;
-  readonly onSave: (() => void) | null;
-  onStories(): void;
-  onHelp(): void;
-}) {
-  const schedule = playground.schedule.value;
-  const current = playground.runView.current.value;
-  const isPast = current !== null && current !== playground.runView.selection.value.moments.at(-1);
+}
+
+export function TimeButton({ playground }: ControlProps) {
+  const past = pastEventOf(playground);
+  if (past !== null) {
+    return (
+      <button type="button" class="main" onClick={() => playground.returnTo(past)}>
+        Continue from here
+      </button>
+    );
+  }
   return (
-    <div class="bar">
-      <div class="choices">
-        <button
-          type="button"
-          disabled={!playground.canUndo.value}
-          onClick={() => playground.undo()}
-        >
-          ↶ Undo
-        </button>
+    <button
+      type="button"
+      class="main"
+      disabled={playground.failure.value !== null}
+      onClick={() => playground.toggleTime()}
+    >
+      {playground.isRunning.value ? 'Stop time' : 'Let time run'}
+    </button>
+  );
+}
+
+/** Sends a command to the leader. */
+export function CommandButton({ playground }: ControlProps) {
+  const leader = leaderOf(presentOf(playground).servers);
+  return (
+    <button
+      type="button"
+      disabled={leader === null || playground.failure.value !== null}
+      onClick={() => leader !== null && playground.propose(leader.server)}
+    >
+      Send a command
+    </button>
+  );
+}
+
+export function UndoButton({ playground }: ControlProps) {
+  return (
+    <button type="button" disabled={!playground.canUndo.value} onClick={() => playground.undo()}>
+      Undo
+    </button>
+  );
+}
+
+/** A slider over all events so far. */
+export function Timeline({ playground }: ControlProps) {
+  const { runView } = playground;
+  const { moments } = runView.selection.value;
+  const { place } = runView;
+  return (
+    <label class="timeline">
+      History
+      <input
+        type="range"
+        max={Math.max(1, moments.length - 1)}
+        value={moments.length > 1 ? place : 1}
+        aria-valuetext={`event ${place + 1} of ${moments.length}`}
+        onInput={({ currentTarget }) => {
+          playground.isRunning.value = false;
+          runView.show(moments[currentTarget.valueAsNumber]);
+        }}
+      />
+    </label>
+  );
+}
+
+/** @param children - The page's own items. */
+export function MoreMenu({
+  playground,
+  children,
+}: ControlProps & { readonly children: ComponentChildren }) {
+  const id = useId();
+  const card = useRef<HTMLDivElement>(null);
+  const { length } = playground.schedule.value.servers;
+  const isolated = [...playground.isolated.value];
+  const heal = (): void => {
+    for (const server of isolated) playground.take({ does: 'partition', server });
+  };
+  const place = (button: Element): void => {
+    const { bottom, right } = button.getBoundingClientRect();
+    card.current?.style.setProperty(
+      'inset',
+      `${bottom + 6}px ${Math.min(innerWidth - right, innerWidth - 260)}px auto auto`,
+    );
+  };
+  return (
+    <>
+      <button
+        type="button"
+        popovertarget={id}
+        onClick={({ currentTarget }) => place(currentTarget)}
+      >
+        More
+      </button>
+      <div
+        ref={card}
+        id={id}
+        class="ring-menu"
+        popover="auto"
+        onClickCapture={({ target }) =>
+          target instanceof HTMLButtonElement && card.current?.hidePopover()
+        }
+      >
         <button
           type="button"
           disabled={!playground.canRedo.value}
           onClick={() => playground.redo()}
         >
-          ↷ Redo
+          Redo
         </button>
-        {isPast && (
-          <button type="button" onClick={() => playground.returnTo(current.event.n)}>
-            Go back to this event
-          </button>
-        )}
+        <button type="button" disabled={isolated.length === 0} onClick={heal}>
+          Connect all
+        </button>
         <button
           type="button"
-          class="main"
-          disabled={playground.failure.value !== null}
-          onClick={() => playground.toggleTime()}
-        >
-          {playground.isRunning.value ? 'Stop time' : 'Let time run'}
-        </button>
-        <Speed playground={playground} />
-        <label>
-          Servers{' '}
-          <select
-            value={schedule.servers.length}
-            onChange={({ currentTarget }) =>
-              playground.open(scheduleFor(Number(currentTarget.value)))
-            }
-          >
-            {SERVERS.map((_, at) => (
-              <option key={SERVERS[at]} value={at + 1}>
-                {at + 1}
-              </option>
-            ))}
-          </select>
-        </label>
-        <button
-          type="button"
-          disabled={schedule.servers.length >= SERVERS.length}
-          title="Starts a server that the leader can add to the cluster"
+          disabled={length >= SERVERS.length}
           onClick={() => playground.addServer()}
         >
           New server
         </button>
-      </div>
-      <div class="choices">
-        <output>{playground.message.value}</output>
+        <ClusterSize playground={playground} />
         <button
           type="button"
           disabled={playground.isSearching.value}
           onClick={() => playground.search()}
         >
-          {playground.isSearching.value ? 'Searching…' : 'Find a way to break it'}
+          Find a way to break it
         </button>
-        {onSave !== null && (
-          <button type="button" disabled={schedule.steps.length === 0} onClick={onSave}>
-            Save as a test
-          </button>
-        )}
-        <button type="button" onClick={onStories}>
-          Stories
-        </button>
-        <button type="button" aria-label="Help" onClick={onHelp}>
-          ?
-        </button>
+        {children}
       </div>
-    </div>
+    </>
+  );
+}
+
+function ClusterSize({ playground }: ControlProps) {
+  return (
+    <label>
+      Start again with{' '}
+      <select
+        value={playground.schedule.value.servers.length}
+        onChange={({ currentTarget }) => playground.open(scheduleFor(Number(currentTarget.value)))}
+      >
+        {SERVERS.map((server, at) => (
+          <option key={server} value={at + 1}>
+            {at + 1}
+          </option>
+        ))}
+      </select>{' '}
+      servers
+    </label>
   );
 }

@@ -1,8 +1,8 @@
 /** The messages in flight. The user decides what happens to each. */
 import type { SentMessage } from '../../run/in-flight.ts';
 import { keyOf } from '../../run/in-flight.ts';
-import { nameOf } from '../../trace/server-name.ts';
-import { arrowClass, arrowLabel } from '../drawing/labels.ts';
+import { arrowClass } from '../drawing/labels.ts';
+import { messageTitle } from '../ring/texts.ts';
 import type { PlaygroundState } from './playground-state.ts';
 
 /** The number of messages that are always visible. The newest come first, because they matter most for progress. */
@@ -53,10 +53,12 @@ function List({ playground, messages }: ListProps) {
       {messages.map((sent) => (
         <li key={keyOf(sent.origin)} class={arrowClass(sent.message)}>
           <Deliver playground={playground} sent={sent} />
-          {playground.waiting.value.includes(sent) && <Hold playground={playground} sent={sent} />}
+          {playground.waiting.value.some((one) => one === sent) && (
+            <Hold playground={playground} sent={sent} />
+          )}
           <button
             type="button"
-            aria-label={`Lose: ${nameOfMessage(sent)}`}
+            aria-label={`Lose: ${messageTitle(sent)}`}
             title="Lose"
             onClick={() => playground.take({ does: 'lose', message: sent.origin })}
           >
@@ -80,7 +82,7 @@ function Deliver({
       type="button"
       onClick={() => playground.take({ does: 'deliver', message: sent.origin })}
     >
-      {nameOfMessage(sent)}
+      {messageTitle(sent)}
     </button>
   );
 }
@@ -97,15 +99,11 @@ function Hold({
   return (
     <button
       type="button"
-      aria-label={`Hold: ${nameOfMessage(sent)}`}
+      aria-label={`Hold: ${messageTitle(sent)}`}
       aria-pressed={playground.held.value.has(key)}
       onClick={() => playground.toggleHold(key)}
     >
       Hold
     </button>
   );
-}
-
-function nameOfMessage({ message }: SentMessage): string {
-  return `${nameOf(message.from)} → ${nameOf(message.to)} ${arrowLabel(message)}`;
 }

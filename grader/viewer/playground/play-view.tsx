@@ -1,25 +1,18 @@
 /** A cluster of the user's own Raft, driven by hand. */
+import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { everyFrame } from '../drawing/frames.ts';
 import { Help } from '../drawing/help.tsx';
 import { moveByKey, onKey, RUN_KEYS } from '../drawing/keys.ts';
-import { Lanes } from '../drawing/lanes.tsx';
-import { Servers } from '../drawing/servers.tsx';
-import { Step } from '../drawing/step.tsx';
-import { Controls } from './controls.tsx';
-import { Messages } from './messages.tsx';
+import { type PictureKind, VIEW_KEY, ViewSwitch } from '../ring/view-switch.tsx';
+import { CommandButton, MoreMenu, TimeButton, Timeline, UndoButton } from './controls.tsx';
+import { PlayHeading } from './play-heading.tsx';
+import { PlayLanes, PlayRing } from './play-pictures.tsx';
 import type { PlaygroundState } from './playground-state.ts';
 import type { TimedSchedule } from './protocol.ts';
-import { ServerActions } from './server-actions.tsx';
-import { changeSpeed } from './speed.tsx';
+import { changeSpeed, Speed } from './speed.tsx';
 
-export function PlayView({
-  title,
-  playground,
-  beside,
-  onSave,
-  onStories,
-}: {
+interface PlayViewProps {
   /** The heading while no rule is broken. */
   readonly title: string;
   readonly playground: PlaygroundState;
@@ -27,84 +20,84 @@ export function PlayView({
   readonly beside: PlaygroundState | null;
   /** Saves a schedule as a test, and returns what happened. */
   readonly onSave: ((schedule: TimedSchedule) => Promise<string>) | null;
-  onStories(): void;
-}) {
-  const { runView } = playground;
+  readonly onStories: (() => void) | null;
+  /** True for a part of another page: no heading, no landmarks, and three buttons. */
+  readonly compact?: boolean;
+}
+
+/** Fills its parent. */
+export function PlayView(props: PlayViewProps) {
+  const { title, playground, beside, compact = false } = props;
+  const view = useSignal<PictureKind>('ring');
   const help = useRef<HTMLDialogElement>(null);
   const showHelp = (): void => help.current?.showModal();
   useEffect(() => onKey((event) => playByKey(playground, event, showHelp)), [playground]);
   useEffect(() => everyFrame((ms) => playground.pass(ms)), [playground]);
-  const { picture } = runView.selection.value;
-  const failure = playground.failedMoment.value;
-  const isFine = failure === null && playground.problem.value === null;
+  const isFine = playground.failure.value === null && playground.problem.value === null;
+  const [Top, Middle] = compact ? (['div', 'div'] as const) : (['header', 'main'] as const);
   return (
-    <>
-      <header class={isFine ? 'fine' : undefined}>
-        <Heading title={title} playground={playground} />
-        <Controls
-          playground={playground}
-          onStories={onStories}
-          onHelp={showHelp}
-          onSave={
-            onSave === null
-              ? null
-              : async () => {
-                  playground.message.value = await onSave(playground.schedule.value);
-                }
-          }
-        />
-      </header>
-      <main>
-        <Lanes runView={runView} failure={failure} changed={playground.changed.value} />
-        {beside !== null && (
-          <section aria-label="The other Raft">
-            <h2 class="beside">The other Raft, with the same steps</h2>
-            <Lanes runView={beside.runView} failure={beside.failedMoment.value} />
-          </section>
-        )}
-        <Messages playground={playground} />
-        <div class="below play">
-          <Servers
-            runView={runView}
-            now={playground.now}
-            entriesMax={6}
-            actions={(server) => (
-              <ServerActions playground={playground} server={server} picture={picture} />
-            )}
-          />
-          <Step runView={runView} failure={failure} />
+    <div class={compact ? 'play-view compact' : 'play-view'}>
+      <Top class={isFine ? 'play-top fine' : 'play-top'}>
+        <div class="play-words">
+          <PlayHeading title={compact ? null : title} playground={playground} />
         </div>
-      </main>
+        <div class="play-buttons">
+          <TimeButton playground={playground} />
+          <CommandButton playground={playground} />
+          {!compact && <UndoButton playground={playground} />}
+          <ViewSwitch view={view} />
+          {!compact && <More {...props} onHelp={showHelp} />}
+        </div>
+        <output>{playground.isSearching.value ? 'Searching…' : playground.message.value}</output>
+      </Top>
+      <Middle class="play-middle">
+        {view.value === 'ring' ? (
+          <PlayRing playground={playground} beside={beside} compact={compact} />
+        ) : (
+          <PlayLanes playground={playground} beside={beside} />
+        )}
+        {!compact && (
+          <div class="play-sliders">
+            <Timeline playground={playground} />
+            <Speed playground={playground} />
+          </div>
+        )}
+      </Middle>
       <Help dialog={help} keys={KEYS} />
-    </>
+    </div>
   );
 }
 
-function Heading({
-  title,
-  playground,
-}: {
-  readonly title: string;
-  readonly playground: PlaygroundState;
-}) {
-  const problem = playground.problem.value;
-  const failure = playground.failure.value;
-  if (problem !== null) return <h1>✗ {problem}</h1>;
-  if (failure === null) return <h1>{title}</h1>;
-  if (failure.verdict === 'not written yet') return <h1>Not written yet: {failure.text}</h1>;
+function More({ playground, onSave, onStories, onHelp }: PlayViewProps & { onHelp(): void }) {
+  const schedule = playground.schedule.value;
   return (
-    <>
-      <h1>✗ {failure.text}</h1>
-      {failure.rule !== null && (
-        <p class="seen">
-          Rule: {failure.rule.sentence} <small>{failure.rule.paper}</small>
-        </p>
+    <MoreMenu playground={playground}>
+      {onSave !== null && (
+        <button
+          type="button"
+          disabled={schedule.steps.length === 0}
+          onClick={async () => {
+            playground.message.value = await onSave(schedule);
+          }}
+        >
+          Save as a test
+        </button>
       )}
-    </>
+      {onStories !== null && (
+        <button type="button" onClick={onStories}>
+          Stories
+        </button>
+      )}
+      <button type="button" onClick={onHelp}>
+        Help
+      </button>
+    </MoreMenu>
   );
 }
 
 const KEYS = [
+  VIEW_KEY,
+  ['Tab, Enter', 'choose a server or a message, and open its menu'],
   ...RUN_KEYS,
   ['Z, Y', 'undo and redo'],
   ['P', 'start and stop time'],

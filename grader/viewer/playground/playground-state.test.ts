@@ -192,5 +192,8 @@ it('proposes another command with each click, also before the worker has respond
   });
   playground.propose('s1');
   playground.propose('s1');
-  expect(requests).toMatchObject([{ steps: [{ command: 'v1' }] }, { steps: [{ command: 'v2' }] }]);
+  expect(requests).toMatchObject([
+    { steps: [{ command: 'x = 1' }] },
+    { steps: [{ command: 'x = 2' }] },
+  ]);
 });

@@ -20,6 +20,7 @@ import type {
   PlayFailure,
   PlayRequest,
   PlayResponse,
+  TimedMessage,
   TimedSchedule,
   TimedStep,
 } from './protocol.ts';
@@ -48,7 +49,7 @@ interface PlaygroundChange {
 /** A step or a change that can be redone. */
 type Undone = TimedStep | (PlaygroundChange & { readonly after: Situation });
 
-export const SERVERS: readonly ServerId[] = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];
+export const SERVERS: readonly ServerId[] = ['s1', 's2', 's3', 's4', 's5', 's6', 's7', 's8', 's9'];
 
 /** Caps the time between two frames, in milliseconds. A background tab may get no frames for hours. */
 const FRAME_MAX = 250;
@@ -57,7 +58,7 @@ export class PlaygroundState {
   readonly schedule = signal<TimedSchedule>(scheduleFor(3));
   readonly events = signal<readonly TraceEvent[]>([]);
   /** The messages that have not arrived yet. */
-  readonly waiting = signal<readonly SentMessage[]>([]);
+  readonly waiting = signal<readonly TimedMessage[]>([]);
   /** Messages that have arrived, and can arrive again. */
   readonly arrived = signal<readonly SentMessage[]>([]);
   /** The keys of the messages that the user is holding back. */
@@ -96,8 +97,8 @@ export class PlaygroundState {
   readonly message = signal('');
   /** True while timers fire and messages arrive on their own. */
   readonly isRunning = signal(false);
-  /** Virtual milliseconds per real millisecond. At 0.05, an election timeout of 200 ms takes 4 s. */
-  readonly speed = signal(0.05);
+  /** Virtual milliseconds per real millisecond. At 0.04, an election timeout of 200 ms takes 5 s. */
+  readonly speed = signal(0.04);
   /** The virtual time of the selected event, in milliseconds. At the last event, it is the current time. */
   readonly now: ReadonlySignal<number> = computed(() => {
     const { event } = this.runView.current.value ?? {};
@@ -116,6 +117,8 @@ export class PlaygroundState {
   /** The events before the code changed, to be compared with the new ones. */
   #old: readonly TraceEvent[] | null = null;
   #searches = 0;
+  #proposals = 0;
+  #isSuspended = false;
   /** The requests without a response. */
   #pending: PlayRequest['does'][] = [];
   /** The last schedule that {@link follow} got. */
@@ -167,11 +170,11 @@ export class PlaygroundState {
     this.#send({ does: 'take', steps: [step] });
   }
 
-  /** Gives a new command to a server. Its number also counts pending steps, which are not in the schedule yet. */
+  /** Gives a new command to a server. */
   propose(server: ServerId): void {
-    const pending = this.#pending.filter((request) => request === 'take').length;
-    const command = `v${this.schedule.value.steps.length + pending + 1}`;
-    this.take({ does: 'clientRequest', server, command });
+    const earlier = this.schedule.value.steps.filter(({ does }) => does === 'clientRequest');
+    this.#proposals = Math.max(this.#proposals, earlier.length) + 1;
+    this.take({ does: 'clientRequest', server, command: `x = ${this.#proposals}` });
   }
 
   /** Undoes the last action, and stops time. */
@@ -215,9 +218,17 @@ export class PlaygroundState {
     this.isRunning.value = !this.isRunning.value && this.failure.value === null;
   }
 
+  /** Lets no time pass until the returned function is called, so that the user can choose from a menu. */
+  suspend(): () => void {
+    this.#isSuspended = true;
+    return () => {
+      this.#isSuspended = false;
+    };
+  }
+
   /** Lets time pass, in real milliseconds. */
   pass(ms: number): void {
-    if (!this.isRunning.value || this.failure.value !== null) return;
+    if (!this.isRunning.value || this.#isSuspended || this.failure.value !== null) return;
     this.#passed += Math.min(ms, FRAME_MAX) * this.speed.value;
     if (this.#pending.length > 0) return;
     this.#send({ does: 'pass', ms: this.#passed, held: this.held.value });

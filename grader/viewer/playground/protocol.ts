@@ -21,6 +21,9 @@ export interface TimedSchedule extends Schedule {
   readonly steps: readonly TimedStep[];
 }
 
+/** A message on its way, with the virtual time of its arrival in milliseconds. */
+export type TimedMessage = SentMessage & { readonly at: number };
+
 export type PlayRequest =
   /** Uses this code from now on. */
   | { readonly does: 'load'; readonly bundle: Bundle }
@@ -56,7 +59,7 @@ export interface PlayedSteps {
   /** Virtual time in milliseconds. */
   readonly now: number;
   /** The messages that have not arrived yet. */
-  readonly waiting: readonly SentMessage[];
+  readonly waiting: readonly TimedMessage[];
   /** The newest messages that have arrived. They can arrive again. */
   readonly arrived: readonly SentMessage[];
   readonly failure: PlayFailure | null;

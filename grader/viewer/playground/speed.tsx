@@ -2,7 +2,7 @@
 import type { PlaygroundState } from './playground-state.ts';
 
 /** Virtual milliseconds per real millisecond. */
-const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50] as const;
+const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.04, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50] as const;
 
 export function Speed({ playground }: { readonly playground: PlaygroundState }) {
   const speed = playground.speed.value;

@@ -4,20 +4,13 @@
  * A schedule has no times. This cluster assigns a time to each step, so that a replay has the same times.
  */
 import { type Judged, Player } from '../../explore/player.ts';
-import { keyOf, type SentMessage } from '../../run/in-flight.ts';
+import { keyOf } from '../../run/in-flight.ts';
 import { Stream } from '../../sim/random.ts';
 import type { RunInfo } from '../../trace/event.ts';
-import type { NewStep, PlayedSteps, TimedStep } from './protocol.ts';
+import type { NewStep, PlayedSteps, TimedMessage, TimedStep } from './protocol.ts';
 
-/** A message on its way. */
-interface TimedArrival {
-  readonly sent: SentMessage;
-  /** The virtual time in milliseconds. */
-  readonly at: number;
-}
-
-/** The delay of messages, in milliseconds. */
-const DELAY = [5, 25] as const;
+/** The delay of messages in milliseconds: long enough to watch, and a round trip fits between two heartbeats. */
+const DELAY = [16, 24] as const;
 /** The largest number of steps between two reports. */
 const STEPS_MAX = 200;
 /** The number of messages that the user can deliver again. */
@@ -29,7 +22,7 @@ export class TimedPlayer {
   #now = 0;
   #lastId = 0;
   /** The messages that have not arrived, by their keys and in the order in which they were sent. */
-  readonly #arrivals = new Map<string, TimedArrival>();
+  readonly #arrivals = new Map<string, TimedMessage>();
   readonly #random = new Stream('playground', 'delays');
   /** The steps since the last report, and the total event count after each. */
   #taken: { readonly step: TimedStep; readonly end: number }[] = [];
@@ -82,7 +75,7 @@ export class TimedPlayer {
       events: events.slice(from),
       ends: taken.map(({ end }) => end),
       now: this.#now,
-      waiting: [...this.#arrivals.values()].map(({ sent }) => sent),
+      waiting: [...this.#arrivals.values()],
       arrived: inFlight.all
         .filter(({ origin }) => !this.#arrivals.has(keyOf(origin)))
         .slice(-ARRIVED_MAX),
@@ -103,7 +96,7 @@ export class TimedPlayer {
     const [least, most] = DELAY;
     for (const sent of this.#player.sent) {
       const at = this.#now + least + this.#random.next() * (most - least);
-      this.#arrivals.set(keyOf(sent.origin), { sent, at });
+      this.#arrivals.set(keyOf(sent.origin), { ...sent, at });
     }
   }
 
@@ -118,9 +111,8 @@ export class TimedPlayer {
       if (isFirst(election)) first = { does: 'electionTimeout', server, at: election };
       if (isFirst(heartbeat)) first = { does: 'heartbeatTimeout', server, at: heartbeat };
     }
-    for (const [key, { sent, at }] of this.#arrivals) {
+    for (const [key, { origin: message, at }] of this.#arrivals) {
       if (!isFirst(at) || held.has(key)) continue;
-      const { origin: message } = sent;
       first = { does: isDown.has(message.to) ? 'lose' : 'deliver', message, at };
     }
     return first;

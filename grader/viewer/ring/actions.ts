@@ -4,6 +4,8 @@ import type { Message, ServerId } from '../../../skeleton/contract/index.ts';
 /** One item of a menu. */
 export interface RingAction {
   readonly name: string;
+  /** False if it cannot be done now. A menu leaves it out, and a row of buttons disables it. */
+  readonly isPossible?: boolean;
   run(): void;
 }
 
@@ -16,7 +18,7 @@ export interface ClickedMessage {
   readonly nth: number;
 }
 
-/** The actions that are possible now. A part without any cannot be clicked. */
+/** A part without a possible action cannot be clicked. */
 export interface RingActions {
   server?(server: ServerId): readonly RingAction[];
   message?(clicked: ClickedMessage): readonly RingAction[];

@@ -19,22 +19,26 @@ export function ClientBox({ stage }: { readonly stage: RingStage }) {
   const found = requestAt(picture, isAsking ? coming.n : n);
   const request: RequestThen | null =
     found !== null && isAsking ? { ...found, outcome: 'waiting', answered: null } : found;
-  const command = request === null ? '' : shortened(commandText(request.command), 6);
-  const status = request === null ? '' : `${command} ${OUTCOMES[request.outcome]}`;
-  const title = request === null ? 'client' : `client: ${status}`;
+  const command = request === null ? '' : shortened(commandText(request.command), 7);
+  const status = request === null ? '' : OUTCOMES[request.outcome];
+  const title = request === null ? 'client' : `client: ${command} ${status}`;
   return (
     <>
       <g
         class="ring-client"
+        data-client
         data-outcome={request?.outcome}
         style={{ transform: moveTo(seating.client) }}
         {...menuOwner({ title, facts: [], actions: actions.client?.() ?? [] }, openMenu)}
       >
-        <rect class="ring-halo" x={-42} y={-28} width={84} height={56} rx={12} />
-        <rect class="ring-screen" x={-28} y={-19} width={56} height={33} rx={5} />
-        <path d="M-35 19H35" />
-        <text y={-2}>client</text>
-        <text class="ring-status" y={36}>
+        <rect class="ring-halo" x={-42} y={-36} width={84} height={74} rx={12} />
+        <text class="ring-status" y={-26}>
+          client
+        </text>
+        <rect class="ring-screen" x={-30} y={-15} width={60} height={28} rx={5} />
+        <path d="M-36 17H36" />
+        <text y={-1}>{command === '' ? '›_' : command}</text>
+        <text class="ring-status is-outcome" y={29}>
           {status}
         </text>
       </g>

@@ -1,5 +1,5 @@
 /** The whole cluster after one event of a run. */
-import type { Json, ServerId, TimerName } from '../../../skeleton/contract/index.ts';
+import type { Json, LogEntry, ServerId, TimerName } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
 import type { Link, StepEvent } from '../../trace/event.ts';
 import { entriesBetween, lastIndex } from '../../trace/log.ts';
@@ -27,8 +27,8 @@ export interface RingServer extends ServerThen {
   readonly isPaused: boolean;
   /** The timer that matters in its role: a leader's heartbeat timer, or else the election timer. */
   readonly countdown: Countdown | null;
-  /** The last command that its state machine applied, or the data of a newer snapshot; `undefined` if there is none. */
-  readonly applied: Json | undefined;
+  /** The commands that its state machine has applied, in order. The data of a snapshot replaces those that it covers. */
+  readonly applied: readonly Json[];
 }
 
 export interface ClusterThen {
@@ -64,7 +64,7 @@ function ringServer(lane: Lane, n: number, isPaused: boolean): RingServer {
   const last = moments[countWhile(moments, ({ event }) => event.n <= n) - 1];
   const facts = { ...then, server, isPuppet, isPaused };
   if (last === undefined || then.state === null) {
-    return { ...facts, countdown: null, applied: undefined };
+    return { ...facts, countdown: null, applied: [] };
   }
   const countdown = countdownOf(last, then.state.role === 'leader' ? 'heartbeat' : 'election');
   return { ...facts, countdown, applied: appliedUpTo(last) };
@@ -78,24 +78,29 @@ function countdownOf(last: RunMoment, timer: TimerName): Countdown | null {
   return { timer, setAt: first.event.at, due };
 }
 
-function appliedUpTo(last: RunMoment): Json | undefined {
+function appliedUpTo(last: RunMoment): readonly Json[] {
+  const newestFirst: Json[] = [];
   for (let moment: RunMoment | null = last; moment !== null; moment = moment.previous) {
     const { event } = moment;
     if (event.kind !== 'step') continue;
     for (const effect of event.effects.toReversed()) {
-      if (effect.type === 'restore') return effect.snapshot.data;
-      if (effect.type !== 'apply') continue;
-      if (effect.entry.payload.kind === 'command') return effect.entry.payload.command;
+      if (effect.type === 'restore') return [effect.snapshot.data, ...newestFirst.reverse()];
+      if (effect.type === 'apply') newestFirst.push(...commandIn(effect.entry));
     }
-    if (event.input.type === 'restart') return appliedAtStart(event);
+    if (event.input.type === 'restart') return [...summedUp(event), ...newestFirst.reverse()];
   }
-  return undefined;
+  return newestFirst.reverse();
 }
 
-/** The picture of a long run begins with restarts that sum up the earlier events, see `trace/recent-run.ts`. */
-function appliedAtStart({ state }: StepEvent): Json | undefined {
-  const payloads = entriesBetween(state, 1, state.lastApplied).map(({ payload }) => payload);
-  return payloads.findLast((one) => one.kind === 'command')?.command ?? state.snapshot?.data;
+/** The picture of a long run begins with restarts that stand for the earlier events, see `trace/recent-run.ts`. */
+function summedUp({ n, state }: StepEvent): readonly Json[] {
+  if (n > 0) return [];
+  const commands = entriesBetween(state, 1, state.lastApplied).flatMap(commandIn);
+  return state.snapshot === null ? commands : [state.snapshot.data, ...commands];
+}
+
+function commandIn({ payload }: LogEntry): readonly Json[] {
+  return payload.kind === 'command' ? [payload.command] : [];
 }
 
 /** The groups of servers between which no message passes in either direction. */

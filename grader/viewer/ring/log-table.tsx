@@ -8,7 +8,7 @@ import { termColour } from '../drawing/terms.ts';
 import type { RingServer } from './cluster-at.ts';
 import type { RingDetail } from './details.ts';
 import { logColumns } from './log-columns.ts';
-import { commandText, diskText, entryText, roleText, voteText } from './texts.ts';
+import { diskText, entryText, machineText, roleText, voteText } from './texts.ts';
 
 interface LogRowProps {
   readonly one: RingServer;
@@ -17,7 +17,7 @@ interface LogRowProps {
 }
 
 /** The widths of the columns in pixels, in a wide table and in a narrow one. */
-const WIDE = { name: 54, entry: 60, machine: 84, disk: 112 };
+const WIDE = { name: 54, entry: 62, machine: 80, disk: 104 };
 const NARROW = { name: 40, entry: 46, machine: 62, disk: 0 };
 const WIDE_MIN = 540;
 
@@ -34,23 +34,23 @@ export function LogTable({
   const [hasMachines, hasDisks] = [shows.includes('state machines'), shows.includes('disks')];
   const room =
     width - widths.name - (hasMachines ? widths.machine : 0) - (hasDisks ? widths.disk : 0);
-  const count = shows.includes('logs') ? Math.max(2, Math.floor(room / widths.entry)) : 0;
+  const count = Math.max(2, Math.floor(room / widths.entry));
   const columns = logColumns(
     servers.map(({ state, disk }) => state ?? disk),
     count,
   );
   const unsaved = wanted.includes('disks') && !hasDisks ? servers.filter(isUnsaved) : [];
   return (
-    <div ref={box} class="log-table" data-has-log={count > 0}>
+    <div ref={box} class="log-table">
       <table aria-label="Logs">
         <thead>
           <tr>
             <th scope="col" style={{ width: `${widths.name}px` }}>
-              {count > 0 ? 'log' : 'server'}
+              log
             </th>
             {columns.map((index, place) => (
               <th key={index} scope="col">
-                {index > (columns[place - 1] ?? 0) + 1 ? `… ${index}` : index}
+                {index > (columns[place - 1] ?? index) + 1 ? `… ${index}` : index}
               </th>
             ))}
             {hasMachines && (
@@ -97,10 +97,9 @@ function useWidth() {
 
 /** An event changes one server, so the other rows are not drawn again. */
 function LogRow({ one, columns, shows }: LogRowProps) {
-  const { server, state, disk, applied } = one;
+  const { server, state, disk } = one;
+  const machine = machineText(one);
   return useMemo(() => {
-    const machine =
-      applied === undefined || applied === null ? '' : shortened(commandText(applied), 80);
     const colour = shows.includes('terms') ? termColour((state ?? disk).currentTerm) : undefined;
     return (
       <tr data-role={roleText(one, shows)}>
@@ -111,7 +110,7 @@ function LogRow({ one, columns, shows }: LogRowProps) {
         {shows.includes('state machines') && (
           <td class="log-beside">
             <div key={machine} class="log-machine" title={machine}>
-              {machine === '' ? '–' : machine}
+              {machine}
             </div>
           </td>
         )}
@@ -128,7 +127,7 @@ function LogRow({ one, columns, shows }: LogRowProps) {
         )}
       </tr>
     );
-  }, [state, disk, applied, one.isPaused, columns.join(), shows.join()]);
+  }, [state, disk, machine, one.isPaused, columns.join(), shows.join()]);
 }
 
 function LogCells({ one, columns, shows }: LogRowProps) {

@@ -1,5 +1,5 @@
 /** The menu of a server, a message or the client. */
-import type { JSX } from 'preact';
+import type { SVGAttributes, TargetedKeyboardEvent } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { RingAction } from './actions.ts';
 
@@ -16,20 +16,26 @@ export type OpenMenu = (owner: SVGElement, content: MenuContent) => void;
 const MARGIN = 8;
 
 /** The attributes of a shape that opens a menu. Without actions, it is only a picture. */
-export function menuOwner(content: MenuContent, open: OpenMenu): JSX.SVGAttributes<SVGGElement> {
+export function menuOwner(offer: MenuContent, open: OpenMenu): SVGAttributes<SVGGElement> {
+  const content = {
+    ...offer,
+    actions: offer.actions.filter(({ isPossible = true }) => isPossible),
+  };
   if (content.actions.length === 0) return { role: 'img', 'aria-label': content.title };
   return {
     role: 'button',
     tabindex: 0,
     'aria-label': content.title,
-    'aria-haspopup': 'menu',
     // A message moves on before the mouse button is released.
     onPointerDown(event) {
       if (event.button !== 0 || !event.currentTarget.matches('.ring-message')) return;
       event.preventDefault();
       open(event.currentTarget, content);
     },
-    onClick: ({ currentTarget }) => open(currentTarget, content),
+    // Assistive technology clicks without a pointer.
+    onClick({ currentTarget, detail }) {
+      if (detail === 0 || !currentTarget.matches('.ring-message')) open(currentTarget, content);
+    },
     onKeyDown(event) {
       if (event.key !== 'Enter' && event.key !== ' ') return;
       event.preventDefault();
@@ -100,7 +106,7 @@ function showBeside(card: HTMLElement, owner: SVGElement): void {
 }
 
 /** The keys of the page do not apply while a menu is open. */
-function moveInMenu(event: JSX.TargetedKeyboardEvent<HTMLElement>, close: () => void): void {
+function moveInMenu(event: TargetedKeyboardEvent<HTMLElement>, close: () => void): void {
   event.stopPropagation();
   const items = [...event.currentTarget.querySelectorAll('button')];
   const place = items.findIndex((item) => item.matches(':focus'));

@@ -19,6 +19,8 @@ export interface RingViewProps {
   readonly motion?: RingMotion | undefined;
   readonly timetable?: Timetable | undefined;
   readonly actions?: RingActions | undefined;
+  /** If true, the parts that have actions pulse, and a click on a part with one action runs it without a menu. */
+  readonly invites?: boolean | undefined;
   /** The part that comes first and is larger. */
   readonly focus?: 'ring' | 'logs' | undefined;
   /** All details by default. */
@@ -32,19 +34,25 @@ export function RingView({
   motion = now === undefined ? 'steps' : 'clock',
   timetable,
   actions = {},
+  invites = false,
   focus = 'ring',
   shows = RING_DETAILS,
 }: RingViewProps) {
   const frame = useFrame(runView, motion);
   const [menu, setMenu] = useState<{ owner: SVGElement; content: MenuContent } | null>(null);
-  const openMenu: OpenMenu = (owner, content) => setMenu({ owner, content });
+  const openMenu: OpenMenu = (owner, content) => {
+    const [only, second] = content.actions;
+    if (invites && second === undefined) only?.run();
+    else setMenu({ owner, content });
+  };
   useEffect(() => (menu === null ? undefined : actions.whileOpen?.()), [menu === null]);
   const servers = frame.cluster.servers.filter(({ isPuppet }) => !isPuppet);
-  const hasTable = shows.includes('logs') || shows.includes('state machines');
+  const hasTable = shows.includes('logs');
   return (
     <div
       class="ring-view"
       data-motion={motion}
+      data-invites={invites}
       style={{ '--servers': Math.max(3, servers.length) }}
     >
       <div class="ring-parts" data-focus={hasTable ? focus : undefined}>

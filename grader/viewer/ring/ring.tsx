@@ -3,6 +3,7 @@ import { ClientBox } from './client.tsx';
 import { groupsOf, isCut } from './cluster-at.ts';
 import type { RingFrame } from './frame.ts';
 import { MessageSamples, MessagesInFlight } from './messages.tsx';
+import { RING_RADIUS } from './seating.ts';
 import { ServerDisc } from './server-disc.tsx';
 import type { RingStage } from './stage.ts';
 
@@ -25,26 +26,25 @@ export function Ring({ stage }: { readonly stage: RingStage }) {
   );
 }
 
-/** A line for each link, and a fence around each smaller side of a partition. Other cut links are dashed. */
+/** The ring, and a fence around each smaller side of a partition. Other cut links are dashed. */
 function Network({ frame: { cluster, seating } }: { readonly frame: RingFrame }) {
   const { cut } = cluster;
   const groups = groupsOf(cluster);
   const pairs = groups.flatMap((group) =>
     group.flatMap((one, place) => group.slice(place + 1).map((other) => [one, other] as const)),
   );
-  const linesOf = (isBroken: boolean): string =>
-    pairs
-      .filter(([one, other]) => (isCut(cut, one, other) || isCut(cut, other, one)) === isBroken)
-      .map((pair) => pair.map((server) => seating.seats.get(server)))
-      .map(([from, to]) => `M${from?.x} ${from?.y}L${to?.x} ${to?.y}`)
-      .join('');
+  const broken = pairs
+    .filter(([one, other]) => isCut(cut, one, other) || isCut(cut, other, one))
+    .map((pair) => pair.map((server) => seating.seats.get(server)))
+    .map(([from, to]) => `M${from?.x} ${from?.y}L${to?.x} ${to?.y}`)
+    .join('');
   const fences = seating.fences
     .map(([start, end]) => `M${start.x} ${start.y}Q0 0 ${end.x} ${end.y}`)
     .join('');
   return (
     <>
-      <path class="ring-links" d={linesOf(false)} />
-      <path class="ring-links is-broken" d={linesOf(true)} />
+      {cluster.servers.length > 1 && <circle class="ring-track" r={RING_RADIUS} />}
+      <path class="ring-broken" d={broken} />
       {fences !== '' && (
         // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes is not interactive
         <g

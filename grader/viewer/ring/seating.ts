@@ -26,7 +26,7 @@ export interface Way {
 }
 
 export const RING_RADIUS = 150;
-const FENCE_RADIUS = 212;
+const FENCE_RADIUS = 200;
 /** The distance from the centre of a server to the end of a way, and to the far edge of its role, at scale 1. */
 const DOOR = 48;
 const LABEL = 74;
@@ -59,7 +59,7 @@ export function seatingOf(
   const top = -RING_RADIUS - LABEL * scale;
   const lowest = Math.max(...[...seats.values()].map(({ y }) => y + LABEL * scale));
   const bottom = Math.max(RING_RADIUS + 10, lowest);
-  const client = { x: -160, y: top + 34 };
+  const client = { x: -172, y: top + 34 };
   return { seats, scale, fences, client, viewBox: `-215 ${top} 430 ${bottom - top}` };
 }
 

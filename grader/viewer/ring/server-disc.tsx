@@ -7,7 +7,7 @@ import type { Countdown, RingServer } from './cluster-at.ts';
 import { menuOwner } from './menu.tsx';
 import { moveTo } from './seating.ts';
 import type { RingStage } from './stage.ts';
-import { roleText, serverFacts, serverTitle } from './texts.ts';
+import { machineText, roleText, serverFacts, serverTitle } from './texts.ts';
 
 const [DISC, ARC] = [34, 41];
 const CROWN = 'M-6 4.5-7.5-4-3.2-.8 0-6 3.2-.8 7.5-4 6 4.5Z';
@@ -26,6 +26,10 @@ export function ServerDisc({
   const role = roleText(one, shows);
   const hasTerm = shows.includes('terms') && !isPuppet;
   const { currentTerm } = state ?? disk;
+  // Without the table of logs, the state machine has no other place.
+  const hasMachine = shows.includes('state machines') && !shows.includes('logs');
+  const term = hasTerm ? `term ${currentTerm}` : null;
+  const caption = hasMachine ? shortened(machineText(one), 8) : term;
   const isOutside = role === 'follower' && !frame.cluster.members.includes(server);
   const menu = {
     title: serverTitle(one, shows),
@@ -40,6 +44,7 @@ export function ServerDisc({
       style={{ transform: `${moveTo(seat)} scale(${scale})` }}
       {...menuOwner(menu, openMenu)}
     >
+      <circle class="ring-base" r={ARC + 3} />
       <circle class="ring-halo" r={ARC + 6} />
       {role === 'leader' && <circle key={currentTerm} class="ring-ripple" r={DISC} />}
       <circle
@@ -50,10 +55,10 @@ export function ServerDisc({
       {shows.includes('timers') && countdown !== null && (
         <TimerArc key={countdown.timer} one={one} countdown={countdown} stage={stage} />
       )}
-      <text class="ring-name" y={hasTerm ? -7 : 0}>
+      <text class="ring-name" y={caption === null ? 0 : -7}>
         {shortened(server, 5)}
       </text>
-      {hasTerm && <text y={13}>term {currentTerm}</text>}
+      {caption !== null && <text y={13}>{caption}</text>}
       <g class="ring-role" transform={`translate(0 ${seat.y > 1 ? 60 : -60})`}>
         <RoleTag role={isOutside ? 'not a member' : role} />
       </g>
@@ -84,9 +89,9 @@ function Votes({ got, needed }: { readonly got: number; readonly needed: number 
         <circle
           key={place}
           class={place < got ? 'got' : undefined}
-          r={5}
-          cy={DISC - 2}
-          transform={`rotate(${((needed - 1) / 2 - place) * 22})`}
+          r={4.5}
+          cy={DISC}
+          transform={`rotate(${((needed - 1) / 2 - place) * 19})`}
         />
       ))}
     </g>

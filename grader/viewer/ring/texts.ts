@@ -2,6 +2,7 @@
 import type { Json, LogEntry, PersistentState } from '../../../skeleton/contract/index.ts';
 import { majority } from '../../checkers/servers.ts';
 import { logText } from '../../report/words.ts';
+import { shortened } from '../../run/shortened.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { arrowLabel } from '../drawing/labels.ts';
 import { leaderOf } from '../drawing/picture.ts';
@@ -58,6 +59,12 @@ export function messageTitle({ message }: Pick<ClickedMessage, 'message'>): stri
 /** A command without the quotes of a string. */
 export function commandText(command: Json): string {
   return typeof command === 'string' ? command : JSON.stringify(command);
+}
+
+/** The content of a state machine: its last command. */
+export function machineText({ applied }: RingServer): string {
+  const last = applied.at(-1) ?? null;
+  return last === null ? '–' : shortened(commandText(last), 80);
 }
 
 /** The command of an entry, or the members of a configuration. */

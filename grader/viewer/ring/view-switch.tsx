@@ -4,13 +4,13 @@ import { useEffect } from 'preact/hooks';
 import { onKey } from '../drawing/keys.ts';
 
 /** The ring shows one moment. The lanes show the whole run. */
-export type ViewName = 'ring' | 'lanes';
+export type PictureKind = 'ring' | 'lanes';
 
 /** The line of the switch in the help. */
 export const VIEW_KEY = ['V', 'switch between the ring and the lanes'] as const;
 
 /** A button that switches the view. The key V does the same. */
-export function ViewSwitch({ view }: { readonly view: Signal<ViewName> }) {
+export function ViewSwitch({ view }: { readonly view: Signal<PictureKind> }) {
   const toggle = (): void => {
     view.value = view.value === 'ring' ? 'lanes' : 'ring';
   };

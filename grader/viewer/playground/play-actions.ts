@@ -1,0 +1,137 @@
+/** The actions of the playground on a server, a message and the client. */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { keyOf } from '../../run/in-flight.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { leaderOf } from '../drawing/picture.ts';
+import type { ClickedMessage, RingAction, RingActions } from '../ring/actions.ts';
+import { type ClusterThen, clusterAt } from '../ring/cluster-at.ts';
+import type { Timetable } from '../ring/traffic.ts';
+import type { PlaygroundState } from './playground-state.ts';
+import type { NewStep, TimedMessage } from './protocol.ts';
+
+/** The actions after the newest event. After a failure, none is possible. */
+export function actionsOf(playground: PlaygroundState): RingActions {
+  const cluster = presentOf(playground);
+  const unlessFailed = (actions: readonly RingAction[]): readonly RingAction[] =>
+    playground.failure.value === null
+      ? actions
+      : actions.map((one) => ({ ...one, isPossible: false }));
+  return {
+    server: (server) => unlessFailed(serverActions(playground, cluster, server)),
+    message: (clicked) => unlessFailed(messageActions(playground, cluster, clicked)),
+    client: () => unlessFailed(clientActions(playground, cluster)),
+    whileOpen: () => playground.suspend(),
+  };
+}
+
+/** The cluster after the newest event. */
+export function presentOf({ runView }: PlaygroundState): ClusterThen {
+  return clusterAt(runView.selection.value.picture, Number.POSITIVE_INFINITY);
+}
+
+/** The number of the event that the user looks at; `null` if it is the newest. */
+export function pastEventOf({ runView: { current, selection } }: PlaygroundState): number | null {
+  const moment = current.value;
+  return moment === null || moment === selection.value.moments.at(-1) ? null : moment.event.n;
+}
+
+export function timetableOf(playground: PlaygroundState): Timetable {
+  return (journey) => {
+    const sent = waitingAs(playground, journey);
+    return sent && { at: sent.at, isHeld: playground.held.value.has(keyOf(sent.origin)) };
+  };
+}
+
+function waitingAs(
+  { waiting }: PlaygroundState,
+  { sentAt, nth, message: { type, to } }: ClickedMessage,
+): TimedMessage | undefined {
+  return waiting.value.find(
+    ({ origin, sentAt: at }) =>
+      at === sentAt && origin.type === type && origin.to === to && (origin.nth ?? 1) === nth,
+  );
+}
+
+function stepAction(playground: PlaygroundState) {
+  return (name: string, step: NewStep, isPossible = true): RingAction => ({
+    name,
+    isPossible,
+    run: () => playground.take(step),
+  });
+}
+
+function serverActions(
+  playground: PlaygroundState,
+  { servers, members }: ClusterThen,
+  server: ServerId,
+): readonly RingAction[] {
+  const { state = null, armed = {} } = servers.find((one) => one.server === server) ?? {};
+  const act = stepAction(playground);
+  const leader = leaderOf(servers);
+  const isMember = members.includes(server);
+  const changed = isMember ? members.filter((one) => one !== server) : [...members, server];
+  const isIsolated = playground.isolated.value.has(server);
+  return [
+    state === null
+      ? act('Restart', { does: 'restart', server })
+      : act('Crash', { does: 'crash', server }),
+    act(isIsolated ? 'Reconnect' : 'Partition', { does: 'partition', server }, servers.length > 1),
+    {
+      name: 'Send it a command',
+      isPossible: state !== null,
+      run: () => playground.propose(server),
+    },
+    act('Time out', { does: 'electionTimeout', server }, armed.election !== undefined),
+    act('Heartbeat', { does: 'heartbeatTimeout', server }, armed.heartbeat !== undefined),
+    act(
+      'Take a snapshot',
+      { does: 'takeSnapshot', server, behind: 0 },
+      (state?.lastApplied ?? 0) > 0,
+    ),
+    act(
+      isMember ? 'Remove from the cluster' : 'Add to the cluster',
+      { does: 'changeServers', server: leader?.server ?? server, servers: changed },
+      leader !== null && changed.length > 0,
+    ),
+  ];
+}
+
+function messageActions(
+  playground: PlaygroundState,
+  { servers }: ClusterThen,
+  clicked: ClickedMessage,
+): readonly RingAction[] {
+  const message = waitingAs(playground, clicked)?.origin;
+  if (message === undefined) return [];
+  const act = stepAction(playground);
+  const key = keyOf(message);
+  const isUp = servers.some(({ server, state }) => server === message.to && state !== null);
+  return [
+    act('Deliver', { does: 'deliver', message }, isUp),
+    act('Lose', { does: 'lose', message }),
+    {
+      name: playground.held.value.has(key) ? 'Release' : 'Hold',
+      run: () => playground.toggleHold(key),
+    },
+    act(
+      `Crash ${nameOf(message.to)} after its first effect`,
+      { does: 'deliver', message, crashAfter: 1 },
+      isUp,
+    ),
+  ];
+}
+
+/** The leader comes first. */
+function clientActions(
+  playground: PlaygroundState,
+  { servers }: ClusterThen,
+): readonly RingAction[] {
+  const leads = ({ state }: (typeof servers)[number]): number => Number(state?.role === 'leader');
+  return servers
+    .toSorted((one, other) => leads(other) - leads(one))
+    .map(({ server, state }) => ({
+      name: `Send a command to ${nameOf(server)}${state?.role === 'leader' ? ', a leader' : ''}`,
+      isPossible: state !== null,
+      run: () => playground.propose(server),
+    }));
+}

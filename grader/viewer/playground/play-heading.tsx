@@ -1,0 +1,60 @@
+/** The words above the playground: a broken rule, or else the state of the cluster and something to try. */
+import { leaderOf } from '../drawing/picture.ts';
+import { type ClusterThen, clusterAt } from '../ring/cluster-at.ts';
+import { situationText } from '../ring/texts.ts';
+import { pastEventOf } from './play-actions.ts';
+import type { PlaygroundState } from './playground-state.ts';
+
+export function PlayHeading({
+  title,
+  playground,
+}: {
+  /** `null` if the page has a heading of its own. */
+  readonly title: string | null;
+  readonly playground: PlaygroundState;
+}) {
+  const problem = playground.problem.value;
+  const failure = playground.failure.value;
+  if (problem !== null) return <h1>✗ {problem}</h1>;
+  if (failure?.verdict === 'not written yet') return <h1>Not written yet: {failure.text}</h1>;
+  if (failure !== null) {
+    return (
+      <>
+        <h1>✗ {failure.text}</h1>
+        {failure.rule !== null && (
+          <p class="seen">
+            Rule: {failure.rule.sentence} <small>{failure.rule.paper}</small>
+          </p>
+        )}
+      </>
+    );
+  }
+  const { current, selection } = playground.runView;
+  const n = current.value?.event.n;
+  const cluster = n === undefined ? null : clusterAt(selection.value.picture, n);
+  return (
+    <>
+      {title !== null && <h1>{title}</h1>}
+      <p class="play-status">
+        <span role="status">
+          {cluster === null ? 'The servers are starting.' : situationText(cluster)}
+        </span>{' '}
+        <b>{cluster !== null && suggestion(playground, cluster)}</b>
+      </p>
+    </>
+  );
+}
+
+/** The next thing that a newcomer can try; empty while the cluster is busy with the last one. */
+function suggestion(playground: PlaygroundState, { servers }: ClusterThen): string {
+  if (pastEventOf(playground) !== null) return '';
+  const { steps } = playground.schedule.value;
+  const leader = leaderOf(servers);
+  if (steps.length === 0 && !playground.isRunning.value) return 'Let time run, or click a server.';
+  if (leader === null) return '';
+  const down = servers.find(({ state }) => state === null);
+  if (down !== undefined) return `Send a command, then restart ${down.server}.`;
+  if (!steps.some(({ does }) => does === 'crash')) return `Click ${leader.server} and crash it.`;
+  if (!steps.some(({ does }) => does === 'partition')) return `Now partition ${leader.server}.`;
+  return 'Click a server or a message.';
+}
