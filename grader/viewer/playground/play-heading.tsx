@@ -1,5 +1,6 @@
 /** The words above the playground: a broken rule, or else the state of the cluster and something to try. */
 import { leaderOf } from '../drawing/picture.ts';
+import { Cited } from '../paper.tsx';
 import { type ClusterThen, clusterAt } from '../ring/cluster-at.ts';
 import { situationText } from '../ring/texts.ts';
 import { pastEventOf } from './play-actions.ts';
@@ -23,7 +24,10 @@ export function PlayHeading({
         <h1>✗ {failure.text}</h1>
         {failure.rule !== null && (
           <p class="seen">
-            Rule: {failure.rule.sentence} <small>{failure.rule.paper}</small>
+            Rule: {failure.rule.sentence}{' '}
+            <small>
+              <Cited text={failure.rule.paper} />
+            </small>
           </p>
         )}
       </>

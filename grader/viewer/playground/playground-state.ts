@@ -143,6 +143,7 @@ export class PlaygroundState {
 
   /** Starts again with another schedule. */
   open(schedule: Schedule): void {
+    this.#proposals = 0;
     this.#change({ schedule, held: new Set() }, 0);
   }
 

@@ -4,6 +4,7 @@ import { payloadText, spanText } from '../../report/words.ts';
 import { shortened } from '../../run/shortened.ts';
 import { entryAt, lastIndex, snapshotIndex, termAt } from '../../trace/log.ts';
 import { firstDifference } from '../drawing/log-difference.ts';
+import type { Picture } from '../drawing/picture.ts';
 import { termColour } from '../drawing/terms.ts';
 import type { RingServer } from './cluster-at.ts';
 import type { RingDetail } from './details.ts';
@@ -23,8 +24,10 @@ const WIDE_MIN = 540;
 
 export function LogTable({
   servers,
+  picture,
   shows: wanted,
 }: {
+  readonly picture: Picture;
   readonly servers: readonly RingServer[];
   readonly shows: readonly RingDetail[];
 }) {
@@ -67,7 +70,13 @@ export function LogTable({
         </thead>
         <tbody>
           {servers.map((one) => (
-            <LogRow key={one.server} one={one} columns={columns} shows={shows} />
+            <LogRow
+              key={one.server}
+              machine={machineText(one, picture)}
+              one={one}
+              columns={columns}
+              shows={shows}
+            />
           ))}
         </tbody>
       </table>
@@ -96,9 +105,8 @@ function useWidth() {
 }
 
 /** An event changes one server, so the other rows are not drawn again. */
-function LogRow({ one, columns, shows }: LogRowProps) {
+function LogRow({ one, columns, shows, machine }: LogRowProps & { readonly machine: string }) {
   const { server, state, disk } = one;
-  const machine = machineText(one);
   return useMemo(() => {
     const colour = shows.includes('terms') ? termColour((state ?? disk).currentTerm) : undefined;
     return (

@@ -61,7 +61,7 @@ export function RingView({
         )}
         {hasTable && servers.length > 0 && (
           <div class="ring-logs">
-            <LogTable servers={servers} shows={shows} />
+            <LogTable servers={servers} picture={frame.picture} shows={shows} />
             <Key shows={shows} />
           </div>
         )}

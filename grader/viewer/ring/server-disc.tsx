@@ -29,7 +29,7 @@ export function ServerDisc({
   // Without the table of logs, the state machine has no other place.
   const hasMachine = shows.includes('state machines') && !shows.includes('logs');
   const term = hasTerm ? `term ${currentTerm}` : null;
-  const caption = hasMachine ? shortened(machineText(one), 8) : term;
+  const caption = hasMachine ? shortened(machineText(one, frame.picture), 8) : term;
   const isOutside = role === 'follower' && !frame.cluster.members.includes(server);
   const menu = {
     title: serverTitle(one, shows),

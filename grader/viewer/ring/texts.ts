@@ -5,7 +5,8 @@ import { logText } from '../../report/words.ts';
 import { shortened } from '../../run/shortened.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { arrowLabel } from '../drawing/labels.ts';
-import { leaderOf } from '../drawing/picture.ts';
+import { leaderOf, type Picture } from '../drawing/picture.ts';
+import { valueAfter } from '../primer/calculator.ts';
 import type { ClickedMessage } from './actions.ts';
 import { type ClusterThen, groupsOf, type RingServer } from './cluster-at.ts';
 import type { RingDetail } from './details.ts';
@@ -61,10 +62,17 @@ export function commandText(command: Json): string {
   return typeof command === 'string' ? command : JSON.stringify(command);
 }
 
-/** The content of a state machine: its last command. */
-export function machineText({ applied }: RingServer): string {
+/** The content of a state machine: the value of the stories' calculator, or else its last command. */
+export function machineText({ state, applied }: RingServer, { moments }: Picture): string {
+  if (state === null) return '–';
   const last = applied.at(-1) ?? null;
-  return last === null ? '–' : shortened(commandText(last), 80);
+  if (last !== null) return valueAfter(applied) ?? shortened(commandText(last), 80);
+  // The first command of the run tells which kind of state machine is still empty.
+  for (const { event } of moments) {
+    if (event.kind !== 'step' || event.input.type !== 'clientRequest') continue;
+    return (valueAfter([event.input.command]) && valueAfter([])) ?? '–';
+  }
+  return '–';
 }
 
 /** The command of an entry, or the members of a configuration. */
