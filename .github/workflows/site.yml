@@ -19,7 +19,9 @@ jobs:
         with:
           node-version: 24
       - run: npm ci
-      - run: node grader/cli/raft-lab.mjs site
+      - id: pages
+        uses: actions/configure-pages@v5
+      - run: node grader/cli/raft-lab.mjs site --url "${{ steps.pages.outputs.base_url }}"
       - uses: actions/upload-pages-artifact@v5
         with:
           path: out/site

@@ -1,9 +1,6 @@
 /** `raft-lab site`: the annotated reference as a website. */
-import { rm } from 'node:fs/promises';
-import { setFlagsFromString } from 'node:v8';
-import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { ProgressLine } from './common/progress-line.ts';
-import { print } from './common/terminal.ts';
+import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { jobsOption } from './common/options.ts';
 import { inKit } from './places.ts';
 
 export function addSite(program: CommandUnknownOpts): void {
@@ -17,7 +14,12 @@ export function addSite(program: CommandUnknownOpts): void {
         .choices(['everybody', 'students'])
         .default('everybody' as const),
     )
-    .option('--serve', 'serve the site on this machine')
+    .option(
+      '--serve',
+      'serve the site on this machine at once; without --out, slow parts are made only on demand',
+    )
+    .option('--url <address>', 'where the site is published, for link previews', siteUrl)
+    .addOption(jobsOption())
     .addHelpText(
       'after',
       `
@@ -25,27 +27,20 @@ Examples:
   npx raft-lab site --serve
   npx raft-lab site --for students --out ../raft-site`,
     )
-    .action(async ({ out, for: audience, serve }) => {
-      const { makeSite } = await import('../site/make.ts');
-      const { checkNewFolder } = await import('./common/files.ts');
-      if (out === undefined) await rm(folder, { recursive: true, force: true });
-      else checkNewFolder(out);
-      const site = out ?? folder;
-      // As for `raft-lab spec`: inlining the checker's short functions costs V8 more time than it saves.
-      setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
-      const progress = new ProgressLine();
-      const leaks = await makeSite(site, audience, { onProgress: (text) => progress.show(text) });
-      progress.clear();
-      print(leaks.map(({ file, what }) => `${file}: ${what}`));
-      if (leaks.length > 0) {
-        print([`DO NOT PUBLISH ${site}. It contains parts that no student may get.`]);
-        process.exitCode = 1;
-        return;
-      }
-      print([`The site is ${site}. Its first page is index.html.`]);
-      if (serve !== true) return;
-      const { addressOf } = await import('./servers/page-server.ts');
-      const { startSiteServer } = await import('./servers/site-server.ts');
-      print([`It is at ${addressOf(await startSiteServer(site))} — to stop, press Ctrl-C.`]);
+    .action(async (options) => {
+      const { runSite } = await import('./servers/run-site.ts');
+      process.exitCode = await runSite(folder, options);
     });
+}
+
+/** Parses the address of a folder on the web, and ends it with `/`. */
+function siteUrl(text: string): string {
+  const url = URL.canParse(text) ? new URL(text) : null;
+  // An address with a password, a query or a fragment is longer than its origin and path.
+  if (url === null || !/^https?:$/.test(url.protocol) || url.href !== url.origin + url.pathname) {
+    throw new InvalidArgumentError(
+      'It must be a plain address, such as https://example.edu/raft/.',
+    );
+  }
+  return url.href.replace(/\/?$/, '/');
 }

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
+import type { Scenario } from '../run/scenario.ts';
 import type { Subject } from '../run/subject.ts';
 import type { Recording, RunResult } from '../run/verdict.ts';
-import type { Bundle } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
 import { labOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';
@@ -27,32 +27,36 @@ export async function failedRun(mutant: Mutant): Promise<FailedRun | null> {
 
 /** Like `failedRun`, but falls back to any other failed run. Prefers runs with short logs. */
 export async function clearestRun(mutant: Mutant): Promise<FailedRun | null> {
+  const { properties, scenarios } = labOf(mutant);
+  const subject = load(await codeOf(mutant));
+  const { causes, killers } = rowOf(mutant);
+  const breaksProperty =
+    causes.includes('crashed') || properties.some(({ id }) => causes.includes(id));
   const others: FailedRun[] = [];
-  for (const failed of failedRuns(mutant, await codeOf(mutant))) {
+  for (const scenario of killers.flatMap((id) => scenarios.filter((one) => one.id === id))) {
+    // A search takes seconds, so it is the last resort.
+    if (scenario.search !== undefined && killers.length > 1) continue;
+    // The row lists the broken properties of all scenarios but those that only the specification judges.
+    const mayBeBroken = breaksProperty || scenario.isSpecified === true;
+    if (!mayBeBroken && others.some(hasShortLogs)) continue;
+    const failed = firstFailedRun(scenario, { subject, properties });
+    if (failed === null) continue;
     if (isBroken(failed) && hasShortLogs(failed)) return failed;
     others.push(failed);
   }
   return others.find(isBroken) ?? others.find(hasShortLogs) ?? others[0] ?? null;
 }
 
-/** The first failed run of each scenario that kills the mutant, cheapest scenario first. */
-function* failedRuns(mutant: Mutant, code: Bundle): Generator<FailedRun> {
-  const lab = labOf(mutant);
-  const { properties, scenarios } = lab;
-  const subject = load(code);
-  const killers = killersOf(mutant);
-  for (const id of killers) {
-    const scenario = scenarios.find((one) => one.id === id);
-    // A search takes seconds, so it is the last resort.
-    if (scenario?.search !== undefined && killers.length > 1) continue;
-    for (let seed = 1; scenario !== undefined && seed <= scenario.seeds; seed++) {
-      const result = play({ scenario, seed, subject, properties, record: true });
-      const { verdict, recording } = result;
-      if (verdict === 'passed' || recording === null) continue;
-      yield { subject, properties, result, recording };
-      break;
-    }
+function firstFailedRun(
+  scenario: Scenario,
+  judged: Pick<FailedRun, 'subject' | 'properties'>,
+): FailedRun | null {
+  for (let seed = 1; seed <= scenario.seeds; seed++) {
+    const result = play({ ...judged, scenario, seed, record: true });
+    const { verdict, recording } = result;
+    if (verdict !== 'passed' && recording !== null) return { ...judged, result, recording };
   }
+  return null;
 }
 
 /** True for a crash or a broken property. Only properties blame a server; a scenario's rule may share their ids. */
@@ -65,10 +69,11 @@ function hasShortLogs({ recording }: FailedRun): boolean {
   return recording.events.every((event) => event.kind !== 'step' || event.state.log.length < 100);
 }
 
-/** The scenarios that kill a mutant, in the order of docs/mutants.md. */
-function killersOf({ id }: Mutant): readonly string[] {
+/** A mutant's row in docs/mutants.md: its broken rules and verdicts, and the scenarios that kill it, cheapest first. */
+function rowOf({ id }: Mutant): Readonly<Record<'causes' | 'killers', readonly string[]>> {
   const row = readFileSync(PAGE, 'utf8')
     .split('\n')
     .find((line) => line.startsWith(`| \`${id}\` |`));
-  return row?.split('|').at(-2)?.trim().split(' ') ?? [];
+  const [causes = '', killers = ''] = row?.split('|').slice(-3) ?? [];
+  return { causes: causes.trim().split(', '), killers: killers.trim().split(' ') };
 }

@@ -30,6 +30,11 @@ export interface Mutant extends EditedRaft {
    * entries per message.
    */
   readonly host?: 'batching';
+  /**
+   * True if the bug is known to lose committed data, or to make servers apply different commands. The site then searches
+   * for such a run and shows it, and its build fails if it finds none.
+   */
+  readonly losesData?: true;
 }
 
 /** A correct Raft that differs from the reference. */

@@ -1,8 +1,8 @@
 /** Caches expensive results until the files that they depend on change. */
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { gunzipSync, gzipSync } from 'node:zlib';
 import { KIT } from '../handout/kit-files.ts';
+import { writeWhole } from './whole-files.ts';
 
 const FOLDER = join(KIT, 'node_modules/.cache/raft-lab-site');
 
@@ -17,12 +17,12 @@ export async function kept<Result>(
   hash: string,
   make: () => Promise<Result>,
 ): Promise<Result> {
-  const file = join(FOLDER, `${name}.json.gz`);
-  const packed = await readFile(file).catch(() => null);
-  const before: Kept<Result> | null = packed && JSON.parse(`${gunzipSync(packed)}`);
+  const file = join(FOLDER, `${name}.json`);
+  const before: Kept<Result> | null = await readFile(file, 'utf8')
+    .then(JSON.parse)
+    .catch(() => null);
   if (before?.hash === hash) return before.result;
   const after: Kept<Result> = { hash, result: await make() };
-  await mkdir(FOLDER, { recursive: true });
-  await writeFile(file, gzipSync(JSON.stringify(after)));
+  await writeWhole(file, JSON.stringify(after));
   return after.result;
 }

@@ -1,41 +1,124 @@
-/** Makes the whole site, for students or for everybody. */
-
+/** Makes the site on all cores: whole, or as a draft whose slow parts follow when a browser asks for them. */
+import { readFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { filesOf } from '../handout/files.ts';
 import { KIT } from '../handout/kit-files.ts';
 import { type Leak, leaksIn } from '../handout/leaks.ts';
-import { reference } from './chapters/chapters.ts';
-import { guidesFor, type SiteAudience } from './guides.ts';
-import { homeFor } from './home.tsx';
-import { buildSite } from './site.ts';
-import { specification } from './specification.tsx';
-import { storiesFor } from './stories.tsx';
+import { defaultJobs } from '../process/capacity.ts';
+import { WorkQueue } from '../process/work-queue.ts';
+import type { SiteAudience } from './guides.ts';
+import type { SitePlan } from './plan.ts';
+import { type Findings, findingAddress, withFindings } from './slow/awaited.tsx';
+import { DRAFT, makesPath, type SiteTask, tasksOf } from './slow/tasks.ts';
+import { SiteThread, type SiteThreadData } from './slow/thread.ts';
+import { writeWhole } from './whole-files.ts';
 
-interface SiteOptions {
-  /** The number of mutants. Default: all. Tests need only some. */
-  readonly mutants?: number;
-  /** The number of weakenings. Default: all. */
-  readonly weakenings?: number;
-  /** Default: true. Students never get the API. */
-  readonly hasApi?: boolean;
-  /** Called before each slow step. */
-  readonly onProgress?: (text: string) => void;
+export interface SiteOptions extends Partial<Omit<SitePlan, 'audience'>> {
+  /** The number of worker threads. Default: {@link defaultJobs}. */
+  readonly jobs?: number | undefined;
 }
 
-/**
- * Writes the site into a new folder. For a student site, returns any places that leak the solution. The full site may
- * contain the solution, so its list is always empty.
- */
+/** An address of a draft that needs a task. */
+export interface SlowAddress {
+  /** The name of the task in "Making …". */
+  readonly title: string;
+  /** True once the task has ended, also with an error. */
+  readonly isReady: boolean;
+  /** Waits for the task. Returns the HTML of a finding, or `null` for a file in the site's folder. */
+  content(): Promise<string | null>;
+}
+
+/** Writes a whole site into a new folder. Returns the same as {@link SiteMaker.finish}. */
 export async function makeSite(
   out: string,
   audience: SiteAudience,
-  { mutants, weakenings, hasApi = true, onProgress = () => {} }: SiteOptions = {},
+  options: SiteOptions = {},
 ): Promise<readonly Leak[]> {
-  const isForStudents = audience === 'students';
-  const parts = [
-    ...(isForStudents ? [] : [await reference(out, onProgress, mutants)]),
-    await storiesFor(audience, out),
-    ...(isForStudents ? [] : [await specification(out, onProgress, weakenings)]),
-    ...(await guidesFor(audience)),
-  ];
-  await buildSite(out, { home: homeFor(audience), parts, hasApi: hasApi && !isForStudents });
-  return isForStudents ? await leaksIn(out, KIT) : [];
+  return (await SiteMaker.open(out, audience, options)).finish();
+}
+
+export class SiteMaker {
+  readonly #out: string;
+  readonly #plan: SitePlan;
+  readonly #tasks: readonly SiteTask[];
+  readonly #queue: WorkQueue<SiteThread>;
+  readonly #started = new Map<SiteTask, Promise<Findings>>();
+  readonly #ended = new Set<SiteTask>();
+
+  static async open(
+    out: string,
+    audience: SiteAudience,
+    { jobs = defaultJobs(), hasApi = true, ...options }: SiteOptions = {},
+  ): Promise<SiteMaker> {
+    const plan = { ...options, audience, hasApi: hasApi && audience !== 'students' };
+    return new SiteMaker({ out: resolve(out), plan }, await tasksOf(plan), jobs);
+  }
+
+  private constructor(data: SiteThreadData, tasks: readonly SiteTask[], jobs: number) {
+    this.#out = data.out;
+    this.#plan = data.plan;
+    this.#tasks = tasks;
+    this.#queue = new WorkQueue({
+      size: jobs,
+      open: () => new SiteThread(data),
+      close: (thread) => thread.close(),
+    });
+  }
+
+  /** Writes the pages that need no slow task. The threads then wait until {@link finish} or {@link close}. */
+  async draft(): Promise<void> {
+    await this.#queue.run((thread) => this.#perform(DRAFT, thread));
+  }
+
+  /** Starts the task that a path of a draft needs, ahead of all others. Returns `null` if it needs none. */
+  demand(path: string): SlowAddress | null {
+    const task = this.#tasks.find((one) => makesPath(one, path));
+    if (task === undefined) return null;
+    const done =
+      this.#started.get(task) ??
+      this.#queue.run((thread) => this.#perform(task, thread), { urgent: true });
+    // An error is reported to those who ask for the content.
+    done.catch(() => {});
+    const content = async (): Promise<string | null> =>
+      Object.entries(await done).find(([name]) => findingAddress(name) === path)?.[1] ?? null;
+    return { title: task.title, isReady: this.#ended.has(task), content };
+  }
+
+  /**
+   * Does all remaining tasks, and ends the threads. For a student site, returns any places that leak the solution. The
+   * full site may contain the solution, so its list is always empty.
+   */
+  async finish(onProgress?: (done: number, all: number) => void): Promise<readonly Leak[]> {
+    let done = 0;
+    const all = await this.#queue
+      .all(this.#tasks, async (task, thread) => {
+        const findings = await this.#perform(task, thread);
+        onProgress?.(++done, this.#tasks.length);
+        return findings;
+      })
+      .finally(() => this.close());
+    await addFindings(this.#out, Object.assign({}, ...all));
+    return this.#plan.audience === 'students' ? leaksIn(this.#out, KIT) : [];
+  }
+
+  close(): Promise<void> {
+    return this.#queue.close();
+  }
+
+  /** Does each task only once. */
+  #perform(task: SiteTask, thread: SiteThread): Promise<Findings> {
+    const started =
+      this.#started.get(task) ?? thread.perform(task.work).finally(() => this.#ended.add(task));
+    this.#started.set(task, started);
+    return started;
+  }
+}
+
+async function addFindings(out: string, findings: Findings): Promise<void> {
+  for (const path of await filesOf(out)) {
+    if (!path.endsWith('.html')) continue;
+    const page = await readFile(join(out, path), 'utf8');
+    const whole = withFindings(page, findings);
+    if (whole !== page) await writeWhole(join(out, path), whole);
+  }
 }

@@ -67,6 +67,12 @@ describe('the site for everybody', () => {
     expect(deadLinks(everybody)).toEqual([]);
   });
 
+  it('has every finding in its page', () => {
+    const awaits = (page: string): boolean =>
+      readFileSync(join(everybody, page), 'utf8').includes('data-awaited');
+    expect(pagesOf(everybody).filter(awaits)).toEqual([]);
+  });
+
   it('shows the rule, the mistake, and the run that it causes', () => {
     const page = readFileSync(join(everybody, 'specification/without.html'), 'utf8');
     expect(page).toContain('Disk(i) ==');

@@ -34,10 +34,20 @@ export interface SiteContent {
   readonly parts: readonly SitePart[];
   /** True if the site includes the API reference, which takes several seconds to build. */
   readonly hasApi: boolean;
+  /** True if the navigation links to an API reference that is built later. */
+  readonly awaitsApi?: boolean;
+  /** The address at which the site is published, for link previews. */
+  readonly url?: string | undefined;
 }
 
+const API_LINK: SitePart = {
+  title: 'API',
+  pages: [{ title: 'Where to start', path: 'modules', source: 'docs/api-start.md' }],
+};
+
 /** @throws Error if TypeDoc warns, for example about a link to a heading that does not exist. */
-export async function buildSite(out: string, { home, parts, hasApi }: SiteContent): Promise<void> {
+export async function buildSite(out: string, content: SiteContent): Promise<void> {
+  const { home, parts, hasApi, awaitsApi = false, url } = content;
   const app = await Application.bootstrap(
     {
       ...(hasApi ? { options: join(KIT, 'typedoc.json') } : { entryPoints: [] }),
@@ -48,7 +58,7 @@ export async function buildSite(out: string, { home, parts, hasApi }: SiteConten
       includeHierarchySummary: false,
       searchInComments: true,
       searchInDocuments: true,
-      // Recordings are written before the pages that link to them.
+      // The parts have already written their files.
       cleanOutputDir: false,
       theme: 'site',
       router: 'site',
@@ -65,7 +75,8 @@ export async function buildSite(out: string, { home, parts, hasApi }: SiteConten
     parts.flatMap(({ pages }) => pages),
   );
   app.renderer.defineRouter('site', routerFor(documents));
-  app.renderer.defineTheme('site', themeFor({ home, parts, documents }));
+  const toRender = { home, parts: awaitsApi ? [...parts, API_LINK] : parts, documents, url };
+  app.renderer.defineTheme('site', themeFor(toRender));
   await app.generateDocs(project, out);
   if (app.logger.hasErrors() || app.logger.hasWarnings()) {
     throw new Error('TypeDoc reported the problems above. Fix the pages that it names.');

@@ -1,16 +1,14 @@
 /** The pages of the specification: its guide, its modules, and what goes wrong without each rule. */
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { buildSpecPlayground } from '../pages/spec-playground.ts';
-import { readWeakenings } from '../tla/tlc/models.ts';
+import type { Weakening } from '../tla/tlc/models.ts';
 import { type Definitions, definitionsIn } from '../viewer/spec/definitions.ts';
-import { flightOfCounterexample, SPEC } from './counterexample.ts';
+import { SPEC } from './counterexample.ts';
 import { markdownPage } from './guides.ts';
 import type { MadePage, SitePart } from './page.ts';
-import { writeRecording } from './recordings.ts';
-import { weakeningFinding } from './slow/findings.tsx';
-import { counterexampleFor } from './weakenings.ts';
-import { type WeakeningCard, withoutPage } from './without-page.tsx';
+import { awaitedFinding } from './slow/awaited.tsx';
+import { SPEC_PLAYGROUND } from './slow/bundles.ts';
+import { withoutPage } from './without-page.tsx';
 
 const MODULES = ['Raft', 'RaftProperties'];
 
@@ -26,40 +24,24 @@ const LOOK_UP_PAGES = [
   'spec/ongaro.md',
 ];
 
-/** Builds the pages with all weakenings, or the first `limit`, and writes their counterexamples into the site. */
-export async function specification(
-  out: string,
-  onProgress: (text: string) => void,
-  limit?: number,
-): Promise<SitePart> {
-  const weakenings = (await readWeakenings(SPEC)).slice(0, limit);
+/** Builds the pages. The findings of the weakenings are added later. */
+export async function specification(weakenings: readonly Weakening[]): Promise<SitePart> {
   const modules = await Promise.all(MODULES.map(moduleOf));
   const definitions = definitionsIn(modules.map(({ text }) => text).join('\n'));
   const mistakes = definitionsIn((await moduleOf('weakenings/Weakenings')).text);
-  const cards: WeakeningCard[] = [];
-  for (const weakening of weakenings) {
-    onProgress(`The counterexample of ${weakening.name}`);
-    const told = await counterexampleFor(weakening);
-    const run =
-      told &&
-      (await writeRecording(
-        out,
-        `without/${weakening.name}`,
-        await flightOfCounterexample(weakening.name, told),
-      ));
-    const rules = Object.entries(weakening.breaks).map(([rule, replacement]) => ({
+  const cards = weakenings.map((weakening) => ({
+    weakening,
+    rules: Object.entries(weakening.breaks).map(([rule, replacement]) => ({
       rule: textOf(rule, definitions),
       replacement: textOf(replacement, mistakes),
-    }));
-    const finding = weakeningFinding(weakening, told && run ? { ...told, address: run } : null);
-    const card = { weakening, told, run, rules, finding };
-    cards.push(card);
-  }
+    })),
+    finding: awaitedFinding(`without/${weakening.name}`),
+  }));
   return {
     title: 'Specification',
     pages: [
       { ...(await markdownPage('specification', 'spec/README.md')), path: 'specification/guide' },
-      await playgroundPage(out),
+      playgroundPage(),
       withoutPage(cards),
       ...modules.map(modulePage),
       ...(await Promise.all(LOOK_UP_PAGES.map((source) => markdownPage('specification', source)))),
@@ -73,13 +55,8 @@ function textOf(name: string, definitions: Definitions): string {
   return definition.text;
 }
 
-/** The page on which users change a rule, and the files that it needs. */
-async function playgroundPage(out: string): Promise<MadePage> {
-  const folder = 'specification/playground';
-  await mkdir(join(out, folder), { recursive: true });
-  for (const [name, content] of await buildSpecPlayground()) {
-    await writeFile(join(out, folder, name), content);
-  }
+/** The page on which users change a rule. */
+function playgroundPage(): MadePage {
   return {
     path: 'specification/change',
     title: 'Change a rule',
@@ -94,7 +71,7 @@ async function playgroundPage(out: string): Promise<MadePage> {
         <iframe
           class="viewer tall"
           title="The specification, to change and check"
-          src={`${toRoot}${folder}/index.html`}
+          src={`${toRoot}${SPEC_PLAYGROUND}index.html`}
         />
       </>
     ),

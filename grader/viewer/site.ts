@@ -19,6 +19,25 @@ for (const box of document.querySelectorAll<HTMLElement>('main :is(pre, table)')
   if (box.scrollWidth > box.clientWidth) box.tabIndex = 0;
 }
 
+/** Under `site --serve`, fetches the finding of a mistake when its place comes into view. */
+const awaited = new IntersectionObserver((entries) => {
+  for (const { isIntersecting, target } of entries) if (isIntersecting) void fetchFinding(target);
+});
+for (const place of document.querySelectorAll('[data-awaited]')) awaited.observe(place);
+
+async function fetchFinding(place: Element): Promise<void> {
+  awaited.unobserve(place);
+  place.ariaLive = 'polite';
+  try {
+    const response = await fetch(place.getAttribute('data-awaited') ?? '');
+    const text = await response.text();
+    if (response.ok) place.innerHTML = text;
+    else place.textContent = `The run could not be recorded: ${text}`;
+  } catch {
+    place.textContent = 'The server has stopped. Start it again with npx raft-lab site --serve.';
+  }
+}
+
 /** Shows a run in a dialog. Without this script, the link opens the viewer as a page. */
 document.addEventListener('click', (event) => {
   const link = event.target instanceof Element ? event.target.closest('a.run') : null;

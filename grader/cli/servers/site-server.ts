@@ -1,8 +1,9 @@
-/** Serves a built site on this machine. */
+/** Serves a site on this machine. */
 import { readFile } from 'node:fs/promises';
-import type { Server } from 'node:http';
+import type { IncomingMessage, Server } from 'node:http';
 import { extname, join } from 'node:path';
-import { answer, startPageServer } from './page-server.ts';
+import type { SiteMaker } from '../../site/make.ts';
+import { answer, PageError, startPageServer } from './page-server.ts';
 
 const TYPES: ReadonlyMap<string, string> = new Map([
   ['.bin', 'application/octet-stream'],
@@ -15,23 +16,61 @@ const TYPES: ReadonlyMap<string, string> = new Map([
   ['.wasm', 'application/wasm'],
 ]);
 
+const MISSING = 'There is no such page.';
+
 /**
  * Serves the files of a folder.
  *
- * @param port - 0 means any free port.
+ * @param maker - Makes the files that the folder still lacks, if it is a draft.
  */
-export function startSiteServer(folder: string, port = 0): Promise<Server> {
-  return startPageServer(port, async ({ url = '/' }, response) => {
-    const { pathname } = new URL(url, 'http://localhost');
-    const path = decodeURIComponent(pathname).replace(/\/$/, '/index.html');
-    // Refuse paths that could leave the folder.
-    const type = path.includes('..') ? undefined : TYPES.get(extname(path));
-    const content =
-      type === undefined ? null : await readFile(join(folder, path)).catch(() => null);
-    if (type === undefined || content === null) {
-      answer(response, 404, 'text/plain', 'There is no such page.');
-    } else {
-      answer(response, 200, type, content);
+export function startSiteServer(
+  folder: string,
+  maker?: Pick<SiteMaker, 'demand'>,
+): Promise<Server> {
+  return startPageServer(0, async (request, response) => {
+    const path = pathOf(request);
+    const type = TYPES.get(extname(path));
+    if (type === undefined) throw new PageError(404, MISSING);
+    const slow = maker?.demand(path);
+    if (slow?.isReady === false && isNavigation(request)) {
+      response.setHeader('refresh', '1');
+      answer(response, 202, 'text/html', waitingPage(slow.title));
+      return;
     }
+    const content =
+      (await slow?.content()) ?? (await readFile(join(folder, path)).catch(() => null));
+    if (content === null) throw new PageError(404, MISSING);
+    answer(response, 200, type, content);
   });
+}
+
+/** The requested file, relative to the folder. */
+function pathOf({ url = '/' }: IncomingMessage): string {
+  const { pathname } = new URL(url, 'http://localhost');
+  const path = decodeURIComponent(pathname).replace(/\/$/, '/index.html');
+  // Refuse paths that could leave the folder.
+  if (path.includes('..')) throw new PageError(404, MISSING);
+  return path.slice(1);
+}
+
+/** True if a person waits for this page. Scripts and service workers get only the finished file. */
+function isNavigation({ headers }: IncomingMessage): boolean {
+  return headers['sec-fetch-dest'] === 'document' || headers['sec-fetch-dest'] === 'iframe';
+}
+
+/** @param title - A task's title, which needs no escaping. */
+function waitingPage(title: string): string {
+  return `<!doctype html>
+<html lang="en">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>Making ${title}…</title>
+<link rel="icon" href="data:,">
+<main style="margin: 30vh 24px 0; font: 17px/1.5 system-ui, sans-serif; text-align: center">
+<h1 style="font-size: 1.4rem">Making ${title}…</h1>
+<progress aria-label="Making ${title}"></progress>
+<p>This takes a few seconds. The page opens by itself.</p>
+</main>
+</html>
+`;
 }

@@ -10,6 +10,7 @@ export const mutants2ATerms = mutantsOf('2A', {
     story: `A vote request from an older term sets the server back to that term. The server forgets its votes in the
       newer terms and can vote in them again.`,
     source: 'Figure 2; WRaft#4',
+    losesData: true,
     edits: change.election(
       head('RequestVoteRequest'),
       head('RequestVoteRequest').replace(
@@ -22,6 +23,7 @@ export const mutants2ATerms = mutantsOf('2A', {
     story: `A server does not check the term of AppendEntries. When a partition heals, the leader of term 1 returns and
       deposes the leader of term 2.`,
     source: 'Figure 2, AppendEntries 1; MIT suite, mutant 33',
+    losesData: true,
     edits: [
       change.replication('m.term < s.currentTerm', 'false'),
       change.replication(
@@ -77,6 +79,7 @@ export const mutants2ATerms = mutantsOf('2A', {
     story: `A server starts an election without raising its term. After a split vote or a leader failure, the other
       servers have already voted in that term.`,
     source: 'Figure 2, Candidates',
+    losesData: true,
     edits: change.election('state.currentTerm + 1,', 'Math.max(1, state.currentTerm),'),
   },
   'voter-raises-the-term': {
@@ -92,12 +95,14 @@ export const mutants2ATerms = mutantsOf('2A', {
     story: `Terms are compared as strings, so term 10 counts as older than term 9. A server in term 9 does not adopt
       term 10.`,
     source: 'JavaScript',
+    losesData: true,
     edits: change.term('m.term > s.currentTerm', 'String(m.term) > String(s.currentTerm)'),
   },
   'keeps-its-role-in-a-newer-term': {
     story: `A server adopts a newer term but keeps its role. A leader of term 1 that learns of term 2 leads in term 2
       without an election.`,
     source: '§5.1; Figure 2, All Servers',
+    losesData: true,
     edits: change.term("null, role: 'follower', leaderId: null", 'null, leaderId: null'),
   },
   'candidate-ignores-the-winner': {

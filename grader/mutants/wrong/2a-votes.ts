@@ -8,6 +8,7 @@ export const mutants2AVotes = mutantsOf('2A', {
     story: `A server grants its vote even if it has already voted in that term. Two candidates in the same term both get
       the vote of the third server, and both become leader.`,
     source: 'Figure 2, RequestVote 2; akka-raft#56',
+    losesData: true,
     edits: [
       change.election('s.votedFor === null || s.votedFor === m.from', 'true'),
       change.election('grant && s.votedFor === null ?', 'grant && s.votedFor !== m.from ?'),
@@ -17,6 +18,7 @@ export const mutants2AVotes = mutantsOf('2A', {
     story: `A server clears its vote when it hears from the leader of its own term. A late request from another
       candidate of that term then gets a second vote.`,
     source: 'eliben/raft#27; CCF#8094; camunda#5356',
+    losesData: true,
     edits: change.replication("'follower', leaderId", "'follower', leaderId, votedFor: null"),
   },
   'no-vote-for-oneself-counted': {
@@ -29,18 +31,21 @@ export const mutants2AVotes = mutantsOf('2A', {
     story: `A candidate counts its own vote but does not record it in votedFor. It can also vote for another candidate
       of the same term, and both have two of three votes.`,
     source: 'nebula#3415',
+    losesData: true,
     edits: change.election('votedFor: env.id,', 'votedFor: null,'),
   },
   'counts-votes-of-older-terms': {
     story: `A candidate counts a late vote from an older term. The voter may have voted for another candidate in the
       current term. The term can then have two leaders.`,
     source: 'Xraft#33; little-raft#44; MIT suite, mutant 12',
+    losesData: true,
     edits: change.election('thisTerm && m.voteGranted && isNew', 'm.voteGranted && isNew'),
   },
   'counts-a-vote-twice': {
     story: `A candidate counts vote responses instead of voters. In a cluster of five, one vote that is delivered twice
       completes a majority with only two voters.`,
     source: 'Figure 2, Candidates',
+    losesData: true,
     edits: [
       change.election('thisTerm && m.voteGranted && isNew;', 'thisTerm && m.voteGranted;'),
       change.quorum(
@@ -53,24 +58,28 @@ export const mutants2AVotes = mutantsOf('2A', {
     story: `A candidate counts every response as a vote, including denied votes. It becomes a second leader, although
       the other servers denied their votes.`,
     source: 'Figure 2, Candidates',
+    losesData: true,
     edits: change.election('thisTerm && m.voteGranted && isNew;', 'thisTerm && isNew;'),
   },
   'two-of-five-are-a-majority': {
     story: `A majority is half of the servers, rounded down: 2 of 5, 1 of 3. In a partitioned cluster, each side elects
       a leader.`,
     source: 'openraft d60f1e85; MIT suite, mutant 14',
+    losesData: true,
     edits: change.quorum('Math.floor(servers / 2) + 1;', 'Math.max(1, Math.floor(servers / 2));'),
   },
   'half-is-a-majority': {
     story: `A majority is half of the servers, rounded up. This is correct for odd cluster sizes. In a partitioned
       cluster of four, each half elects a leader in the same term.`,
     source: 'hashicorp/raft 163a55f',
+    losesData: true,
     edits: change.quorum('Math.floor(servers / 2) + 1', 'Math.ceil(servers / 2)'),
   },
   'leader-gives-its-vote-away': {
     story: `A candidate clears its vote when it becomes leader. It can then vote for another candidate of the same term,
       which may get a second majority.`,
     source: 'etcd-raft 55d0016; DaosRaft#70',
+    losesData: true,
     edits: change.election("role: 'leader',\n", "role: 'leader',\n    votedFor: null,\n"),
   },
   'same-candidate-is-refused': {
@@ -148,6 +157,7 @@ export const mutants2AVotes = mutantsOf('2A', {
     story: `A candidate that starts another election keeps the votes from the previous one. It becomes leader with votes
       that were granted in another term.`,
     source: 'Figure 2, Candidates',
+    losesData: true,
     edits: change.election(
       'votesGranted: [env.id],',
       'votesGranted: [env.id, ...state.votesGranted.filter((id) => id !== env.id)],',
@@ -180,6 +190,7 @@ export const mutants2AVotes = mutantsOf('2A', {
     story: `Majorities come from a table in which the majority of six servers is three. A cluster of six can elect two
       leaders in one term. All other sizes are correct.`,
     source: '§5.2',
+    losesData: true,
     edits: change.quorum(MAJORITY, '[1, 1, 2, 2, 3, 3, 3, 4][servers] ?? 5'),
   },
 });

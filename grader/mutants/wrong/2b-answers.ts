@@ -33,6 +33,7 @@ export const mutants2BAnswers = mutantsOf('2B', {
     story: `A leader treats a late request from an old leader as an acknowledgement of the indexes that it covers. But
       the two servers have different entries at those indexes.`,
     source: '§5.3',
+    losesData: true,
     edits: change.replication(
       FROM_OLD_LEADER,
       `const shown = Math.min(lastIndex(s), m.prevLogIndex + m.entries.length);
@@ -78,6 +79,7 @@ export const mutants2BAnswers = mutantsOf('2B', {
     story: `A leader that steps down for a candidate votes for it without comparing the logs. The candidate may lack
       committed entries.`,
     source: '§5.4.1',
+    losesData: true,
     edits: change.election(
       'const logOk = isUpToDate(',
       "const logOk = state.role === 'leader' || isUpToDate(",

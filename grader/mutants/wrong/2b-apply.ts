@@ -37,12 +37,14 @@ export const mutants2BApply = mutantsOf('2B', {
   'commits-what-it-stores': {
     story: `A follower applies entries when it stores them. If the leader fails, the next leader may replace them.`,
     source: '§5.3',
+    losesData: true,
     edits: change.replication(FOLLOWER_COMMIT, 'Math.max(s.commitIndex, lastNewEntry)'),
   },
   'commits-what-it-refuses': {
     story: `A follower rejects a message that does not match its log, but still uses the leaderCommit of that message.
       It applies entries from an old leader.`,
     source: 'Figure 2, AppendEntries 2 and 5',
+    losesData: true,
     edits: change.replication(
       ': { state: follower, effects: [] };',
       ': commitTo(follower, Math.max(follower.commitIndex, Math.min(m.leaderCommit, lastIndex(follower))));',
@@ -52,6 +54,7 @@ export const mutants2BApply = mutantsOf('2B', {
     story: `When commitIndex advances, a server applies its log to the end. The next leader may replace the uncommitted
       entries.`,
     source: 'willemt/raft 30e4688',
+    losesData: true,
     edits: [
       change.commit('index <= commitIndex; index += 1', 'index <= lastIndex(s); index += 1'),
       change.commit('lastApplied: commitIndex }', 'lastApplied: lastIndex(s) }'),

@@ -35,6 +35,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A leader commits an entry with one copy fewer than a majority. A leader in a minority commits an entry that
       the next leader does not have.`,
     source: 'MIT suite, mutant 15',
+    losesData: true,
     edits: change.quorum(
       'descending[majority(reached.length) - 1]',
       'descending[Math.max(0, majority(reached.length) - 2)]',
@@ -54,11 +55,13 @@ export const mutants2BCommit = mutantsOf('2B', {
   'counts-what-was-sent': {
     story: `A leader counts copies by nextIndex instead of matchIndex. It commits entries that no follower has.`,
     source: 'Figure 2, Leaders; spec/weakenings, CountsWhatWasSent',
+    losesData: true,
     edits: change.commit('(s.matchIndex[server] ?? 0)', '(s.nextIndex[server] ?? 0)'),
   },
   'counts-one-too-many': {
     story: `A leader reads matchIndex as the index of the next entry. It commits one entry more than a majority has.`,
     source: 'Figure 2, Leaders; spec/weakenings, CountsOneTooMany',
+    losesData: true,
     edits: change.commit(
       '(s.matchIndex[server] ?? 0)',
       'Math.min(lastIndex(s), (s.matchIndex[server] ?? 0) + 1)',
@@ -83,6 +86,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `After a successful response, the leader sets matchIndex to the end of its own log. It counts copies of
       entries that it appended after it sent the request.`,
     source: "Students' Guide; MIT suite, mutant 32",
+    losesData: true,
     edits: change.replication('oldMatch, m.matchIndex', 'oldMatch, lastIndex(s)'),
   },
   'counts-answers-of-older-terms': {
@@ -95,6 +99,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A leader sorts the matchIndex values as strings, so 9 counts as more than 11. With 9, 10 and 11, it commits
       up to index 11, which only one server has.`,
     source: 'JavaScript',
+    losesData: true,
     edits: change.quorum('.sort((a, b) => b - a)', '.sort().reverse()'),
   },
   'numbers-as-names': {
@@ -111,6 +116,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A leader commits and applies a command as soon as it receives it. A partitioned leader confirms commands
       that are later lost.`,
     source: '§5.3',
+    losesData: true,
     edits: change.replication('leader, commitIndexOfLeader(leader, env)', 'leader, index'),
   },
   'names-another-place': {
@@ -123,6 +129,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A leader counts the responses for an entry instead of the servers that have it. In a cluster of five, one
       follower whose response arrives twice completes a majority.`,
     source: '§5.3; 6.824, counting replies',
+    losesData: true,
     edits: [
       change.replication(
         'if (matchIndex === oldMatch) return { state: s, effects: [] };',

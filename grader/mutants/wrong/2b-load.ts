@@ -69,6 +69,7 @@ ${APPENDS}`,
     story: `A leader omits large entries from any message with several entries. The entries after them get the wrong
       indexes.`,
     source: 'limits on the size of messages',
+    losesData: true,
     edits: change.replication(
       'entries: entriesFrom(s, prevLogIndex + 1, entriesPerMessageMax),',
       `entries: entriesFrom(s, prevLogIndex + 1, entriesPerMessageMax).filter((entry, _, all) => all.length === 1 || ${IS_SMALL}),`,
@@ -77,6 +78,7 @@ ${APPENDS}`,
   'large-entries-are-not-stored': {
     story: 'A follower does not store an entry that is too large, but acknowledges it.',
     source: 'limits on the size of messages',
+    losesData: true,
     edits: change.replication(
       'm.entries.slice(present)',
       `m.entries.slice(present).filter((entry) => ${IS_SMALL})`,

@@ -10,12 +10,14 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `Every AppendEntries, even a heartbeat, first deletes all entries after prevLogIndex. A late heartbeat
       deletes an entry that the follower has acknowledged and the leader has counted.`,
     source: "Students' Guide; akka-raft#66; openraft 9540c904",
+    losesData: true,
     edits: change.replication(STORE, 'replaceFrom(s, m.prevLogIndex + 1, m.entries)'),
   },
   'every-entry-cuts-the-log': {
     story: `A follower truncates its log after the last entry in a message, even without a conflict. It acknowledges
       entries 1 and 2, and then a late message with entry 1 alone deletes entry 2.`,
     source: 'Raft Q&A; MIT suite, mutant 02',
+    losesData: true,
     edits: change.replication(
       STORE,
       'm.entries.length === 0 ? s.log : replaceFrom(s, m.prevLogIndex + 1, m.entries)',
@@ -35,12 +37,14 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A follower stores the new entries of one message in reverse order. One entry per message hides the bug. With
       two entries, the follower acknowledges a log that no other server has.`,
     source: 'spec/weakenings, StoresInReverse',
+    losesData: true,
     edits: change.replication(STORE, STORE.replace('slice(present)', 'slice(present).reverse()')),
   },
   'first-message-replaces-the-log': {
     story: `A message with prevLogIndex 0 replaces the whole log. If the first message arrives late, it deletes all
       later entries.`,
     source: 'WRaft#118.1',
+    losesData: true,
     edits: change.replication(
       STORE,
       'm.prevLogIndex === 0 ? m.entries : complete ? s.log : replaceFrom(s, firstMissing, m.entries.slice(present))',
@@ -59,18 +63,21 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A follower keeps an existing entry even if its term differs from that of the leader’s entry. It acknowledges
       entries from an old leader.`,
     source: 'Figure 2, AppendEntries 3',
+    losesData: true,
     edits: change.log('!agreesAt(s, place)', 'place.index > lastIndex(s)'),
   },
   'appends-what-is-there': {
     story: `A follower appends all entries of a message, even those that it already has. An overlapping message
       duplicates entries.`,
     source: 'Figure 2, AppendEntries 4',
+    losesData: true,
     edits: change.replication('m.entries.slice(present)', 'm.entries'),
   },
   'never-cuts-the-log': {
     story: `A follower keeps conflicting entries and appends the missing entries after them. These entries end up at the
       wrong indexes.`,
     source: 'Figure 2, AppendEntries 3; spec/weakenings, NeverTruncates',
+    losesData: true,
     edits: change.replication(
       'complete ? s.log : replaceFrom(s, firstMissing, m.entries.slice(present))',
       'complete ? s.log : replaceFrom(s, Math.max(firstMissing, lastIndex(s) + 1), m.entries.slice(present))',
@@ -80,6 +87,7 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A follower stores entries with the term of the message instead of their own term. Two logs have different
       terms for the same entry.`,
     source: 'Figure 2, AppendEntries 4',
+    losesData: true,
     edits: change.replication(
       'replaceFrom(s, firstMissing, m.entries.slice(present));',
       'replaceFrom(s, firstMissing, m.entries.slice(present).map((entry) => ({ ...entry, term: m.term })));',
@@ -89,24 +97,28 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A follower checks only whether it has an entry at prevLogIndex, and not the term of that entry. It appends
       to a log that differs from the leader’s, and the earlier entries are never repaired.`,
     source: 'Figure 2, AppendEntries 2; MIT suite, mutant 21',
+    losesData: true,
     edits: change.replication(LOG_OK, 'const logOk = m.prevLogIndex <= lastIndex(follower);'),
   },
   'nothing-is-compared': {
     story: `A follower stores entries without any consistency check, even after a gap. Its log can have holes and
       entries of old leaders.`,
     source: 'Figure 2, AppendEntries 2',
+    losesData: true,
     edits: change.replication(LOG_OK, 'const logOk = m.prevLogIndex >= 0;'),
   },
   'heartbeats-are-not-compared': {
     story: `A follower accepts every heartbeat without a consistency check and advances commitIndex. The leader counts
       an entry from an old leader, and the follower applies it.`,
     source: "Students' Guide; MIT suite, mutant 22",
+    losesData: true,
     edits: change.replication(LOG_OK, `${LOG_OK.slice(0, -1)} || m.entries.length === 0;`),
   },
   'drops-the-tail-with-a-new-term': {
     story: `A server that enters a new term deletes all entries that it does not know to be committed. Other servers may
       have counted and committed these entries.`,
     source: 'CCF#5991',
+    losesData: true,
     edits: change.term(
       "return { ...s, currentTerm, votedFor: null, role: 'follower', leaderId: null };",
       "const log = s.log.slice(0, s.commitIndex);\n  return { ...s, log, currentTerm, votedFor: null, role: 'follower', leaderId: null };",
@@ -116,6 +128,7 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A follower acknowledges its whole log instead of the entries that the message covers. The extra entries may
       come from an old leader, but the new leader counts them as copies of its own.`,
     source: 'CCF#6001 and #6016',
+    losesData: true,
     edits: change.replication(
       'const matchIndex = m.prevLogIndex + m.entries.length;',
       'const matchIndex = lastIndex(s);',
@@ -135,6 +148,7 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A follower rejects a client’s command, but appends it to its own log in the current term. The leader never
       sent that entry.`,
     source: '§5.3, §8',
+    losesData: true,
     edits: change.replication(
       "if (s.role !== 'leader') return { state: s, effects: [rejected(s.leaderId)] };",
       `if (s.role !== 'leader') {
@@ -148,12 +162,14 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A voter compares only the lengths of the logs, and not their last terms. An old leader with many uncommitted
       entries wins and overwrites a committed entry.`,
     source: "§5.4.1; Students' Guide; MIT suite, mutant 08",
+    losesData: true,
     edits: change.log('return laterTerm || (sameTerm && notShorter);', 'return notShorter;'),
   },
   'latest-term-wins': {
     story: `A voter compares only the last terms of the logs, and not their lengths. A server without the last committed
       entry becomes leader.`,
     source: '§5.4.1; MIT suite, mutant 09',
+    losesData: true,
     edits: change.log('laterTerm || (sameTerm && notShorter)', 'laterTerm || sameTerm'),
   },
   'later-term-and-longer': {
@@ -169,12 +185,14 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A voter does not compare logs. A server that lacks a committed entry becomes leader, and the other servers
       delete the entry.`,
     source: '§5.4.1; MIT suite, mutant 07',
+    losesData: true,
     edits: change.log('return laterTerm || (sameTerm && notShorter);', 'return true;'),
   },
   'voter-compares-its-commit-index': {
     story: `A voter compares the candidate’s log with its own commitIndex instead of its own log. The new leader may
       lack a committed entry if the voters had not yet learned of the commit.`,
     source: '§5.4.1',
+    losesData: true,
     edits: change.election(
       'const logOk = isUpToDate({ term: m.lastLogTerm, index: m.lastLogIndex }, s);',
       'const logOk = m.lastLogTerm >= 0 && m.lastLogIndex >= s.commitIndex;',
@@ -190,6 +208,7 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A new leader deletes all entries that it does not know to be committed. A majority may have them, and the
       last leader may have committed them.`,
     source: '§5.3, Leader Append-Only',
+    losesData: true,
     edits: [
       change.election(
         "...candidate,\n    role: 'leader',",
@@ -202,6 +221,7 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A new leader changes the term of all its entries to its own term, so that it may commit them. The other
       servers have these entries with their original terms, and the logs never match.`,
     source: '§5.4.2, Log Matching',
+    losesData: true,
     edits: change.election(
       "...candidate,\n    role: 'leader',",
       "...candidate,\n    log: candidate.log.map((entry) => ({ ...entry, term: candidate.currentTerm })),\n    role: 'leader',",
@@ -211,6 +231,7 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A voter compares the lengths of logs as strings, so 9 counts as more than 10. A server with ten entries
       votes for a server with nine, and a committed entry is lost.`,
     source: 'JavaScript',
+    losesData: true,
     edits: change.log('last.index >= lastIndex(s);', 'String(last.index) >= String(lastIndex(s));'),
   },
   'term-and-index-in-one-number': {

@@ -52,6 +52,7 @@ export const mutants2BSending = mutantsOf('2B', {
     story: `leaderCommit is the end of the leader’s log instead of its commitIndex. Followers apply entries that are not
       committed.`,
     source: 'Figure 2, AppendEntries, Arguments',
+    losesData: true,
     edits: change.replication('leaderCommit: s.commitIndex,', 'leaderCommit: lastIndex(s),'),
   },
   'needs-a-hint': {

@@ -18,6 +18,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A server writes the term of its last entry to disk instead of its current term. After a restart, it follows
       leaders of past terms and votes in these terms again.`,
     source: 'Figure 2, "Persistent state"',
+    losesData: true,
     edits: change.effects(
       SAVE,
       "{ type: 'persist', state: { ...durable(s), currentTerm: s.log.at(-1)?.term ?? 0 } }",
@@ -27,12 +28,14 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A server writes its term and its vote to disk, but not its log. After all servers restart, the committed
       entries are lost.`,
     source: 'Figure 2, "Persistent state"',
+    losesData: true,
     edits: change.effects(SAVE, "{ type: 'persist', state: { ...durable(s), log: [] } }"),
   },
   'only-committed-entries-persisted': {
     story: `A server writes entries to disk only when they are committed. A crash before that loses entries that the
       server has acknowledged and the leader has counted.`,
     source: 'common mistake',
+    losesData: true,
     edits: change.effects(
       SAVE,
       "{ type: 'persist', state: { ...durable(s), log: s.log.slice(0, s.commitIndex ?? 0) } }",
@@ -54,6 +57,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A candidate does not write its new term and its vote to disk. After a crash, it votes for another candidate
       in that term.`,
     source: `${MIT_SUITE}, mutant 20`,
+    losesData: true,
     edits: change.election(ELECTION_EFFECTS, ELECTION_EFFECTS.replace('persist(candidate), ', '')),
   },
   'own-vote-not-persisted': {
@@ -69,12 +73,14 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A leader does not write the commands of its clients to disk. It commits an entry when one of two
       followers has it, although the entry is on only one disk.`,
     source: `openraft a9f696a9; hashicorp/raft#507; ${MIT_SUITE}, mutant 06`,
+    losesData: true,
     edits: change.replication('      persist(leader),\n', ''),
   },
   'follower-does-not-persist-entries': {
     story: `A follower acknowledges entries that are only in its memory. A crash loses them, although the leader has
       counted them.`,
     source: `${MIT_SUITE}, mutant 05`,
+    losesData: true,
     edits: change.replication(
       '...persistIfChanged(state, stored.state),',
       '...persistIfChanged(state, { ...stored.state, log: state.log }),',
@@ -164,6 +170,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A server that is alone in its cluster applies a command before the command is on disk. After a crash in
       between, the client has the result of a command that is lost.`,
     source: 'Figure 2, "Updated on stable storage before responding to RPCs"',
+    losesData: true,
     edits: [
       change.replication('      persist(leader),\n', ''),
       change.replication(
@@ -176,6 +183,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `After handling a message, a server persists its old state instead of its new state. The disk is always one
       step behind, and a crash loses that step.`,
     source: 'common mistake',
+    losesData: true,
     edits: change.term(IF_CHANGED, IF_CHANGED.replace('persist(after)', 'persist(before)')),
   },
 
@@ -211,6 +219,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A server clears the log on disk before it writes the new log. A crash in between loses all acknowledged
       entries.`,
     source: 'common mistake; files replaced without a rename',
+    losesData: true,
     edits: change.term(
       IF_CHANGED,
       'return sameTerm && sameVote && sameLog ? nothing : [persist({ ...after, log: [] }), persist(after)];',

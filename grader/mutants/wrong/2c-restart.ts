@@ -16,6 +16,7 @@ export const mutants2CRestart = mutantsOf('2C', {
     story: `A restarted server takes the term of its last entry as its current term. It forgets newer terms without
       entries, and its votes in them.`,
     source: 'MIT suite, mutant 17',
+    losesData: true,
     edits: change.restart(
       DURABLE,
       `${DURABLE}    currentTerm: saved.log.at(-1)?.term ?? 0,\n    votedFor: null,\n`,
@@ -25,17 +26,20 @@ export const mutants2CRestart = mutantsOf('2C', {
     story: `A server writes everything to disk but reads none of it back after a restart. It returns to term 0 with an
       empty log.`,
     source: 'MIT suite: the tester of 2025 passes it in four of eight tests',
+    losesData: true,
     edits: change.restart('const saved = disk ?? firstBoot;', 'const saved = firstBoot;'),
   },
   'log-not-restored': {
     story: `A restarted server reads its term and its vote from disk, but not its log. The next request replaces the log
       on disk with a shorter one.`,
     source: 'MIT suite: the tester of 2025 passes it in four of eight tests',
+    losesData: true,
     edits: change.restart(DURABLE, `${DURABLE}    log: [],\n`),
   },
   'last-entry-not-restored': {
     story: `A restarted server reads all entries but the last one from disk. An acknowledged entry is lost.`,
     source: 'common mistake',
+    losesData: true,
     edits: change.restart(DURABLE, `${DURABLE}    log: saved.log.slice(0, -1),\n`),
   },
   'begins-with-all-applied': {
@@ -59,6 +63,7 @@ export const mutants2CRestart = mutantsOf('2C', {
     story: `A restarted server applies its whole log. The last entries were never committed, and the next leader may
       replace them.`,
     source: 'MIT suite, mutant 35',
+    losesData: true,
     edits: change.restart(
       TIMER,
       `const commitIndex = baseIndex(saved) + saved.log.length;
@@ -84,6 +89,7 @@ export const mutants2CRestart = mutantsOf('2C', {
     story: `A restarted server that finds a vote for itself on disk becomes leader. It may never have been elected, and
       the other servers may follow another leader.`,
     source: 'openraft ff9a9335; etcd TestStartAsFollower',
+    losesData: true,
     edits: [
       change.restart(
         "    role: 'follower',\n    leaderId: null,",
@@ -108,6 +114,7 @@ export const mutants2CRestart = mutantsOf('2C', {
     story: `A restarted server writes an empty state to disk and then the state that it has read. A second power failure
       in between loses everything.`,
     source: 'common mistake; files replaced without a rename',
+    losesData: true,
     edits: change.restart(
       TIMER,
       "const writes = [firstBoot, durable(saved)].map((one) => ({ type: 'persist', state: one }));\n  return { state, effects: [...restored, ...writes, armElectionTimer(env)] };",
@@ -143,6 +150,7 @@ export const mutants2CRestart = mutantsOf('2C', {
     story: `A restarted server reads commands from disk as strings. Its state machine gets different values after the
       restart.`,
     source: 'JavaScript: lossy serialisation',
+    losesData: true,
     edits: change.restart(
       DURABLE,
       `${DURABLE}    log: saved.log.map(({ term, payload }) => ({
@@ -155,6 +163,7 @@ export const mutants2CRestart = mutantsOf('2C', {
     story: `A restarted server reads the commands false, 0 and the empty string as null. Its state machine gets
       different values after the restart.`,
     source: 'JavaScript: falsy values',
+    losesData: true,
     edits: change.restart(
       DURABLE,
       `${DURABLE}    log: saved.log.map(({ term, payload }) => ({

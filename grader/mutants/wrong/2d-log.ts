@@ -26,6 +26,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A server shortens its log before it reads the term of the last included entry. It gets the term of another
       entry or none.`,
     source: 'common mistake',
+    losesData: true,
     edits: change.snapshot(
       'const lastIncludedTerm = termAt(s, index);',
       'const lastIncludedTerm = termAt({ ...s, log: entriesAfter(s, index) }, index) ?? 0;',
@@ -35,6 +36,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A server deletes all applied entries instead of those in the snapshot. If a slow service delivers a snapshot
       up to index 5 when 8 entries are applied, entries 6 to 8 are lost.`,
     source: 'common mistake',
+    losesData: true,
     edits: change.snapshot(
       TAKEN,
       TAKEN.replace('entriesAfter(s, index)', 'entriesAfter(s, s.lastApplied)'),
@@ -44,6 +46,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A follower treats entries that its snapshot already covers as new. A late request overwrites later entries
       with them.`,
     source: 'openraft#511',
+    losesData: true,
     edits: change.log('!agreesAt(s, place)', 'termAt(s, place.index) !== place.term'),
   },
   'late-request-replaces-the-log': {
@@ -59,12 +62,14 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A server cuts its log at the index of the snapshot, as if the log started at index 1. The first snapshot is
       correct. The second one deletes entries that a majority needs.`,
     source: 'spec/weakenings, CutsAsIfItWereTheFirst',
+    losesData: true,
     edits: change.snapshot('log: entriesAfter(s, index)', 'log: s.log.slice(index)'),
   },
   'voter-counts-entries-after-its-snapshot': {
     story: `A voter compares the last index of a candidate with the number of entries after its own snapshot. A server
       without the last committed entry becomes leader.`,
     source: 'spec/weakenings, ForgetsTheLengthOfItsSnapshot',
+    losesData: true,
     edits: change.log(
       'const notShorter = last.index >= lastIndex(s);',
       'const notShorter = last.index >= s.log.length;',
@@ -118,6 +123,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A server writes the snapshot first and the shorter log second. After a crash in between, every entry has a
       wrong index.`,
     source: "camunda#10463; Students' Guide",
+    losesData: true,
     edits: change.snapshot(
       'return { state, effects: [persist(state)] };',
       'return { state, effects: [persist({ ...state, log: s.log }), persist(state)] };',
@@ -200,6 +206,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A leader sends its snapshot with lastIncludedTerm 0. The follower rejects the next entries, and it votes for
       any candidate while it has only the snapshot.`,
     source: 'MIT suite, mutant 29: "LastIncludedTerm sent as 0"',
+    losesData: true,
     edits: change.replication(
       'to, term, snapshot });',
       'to, term, snapshot: { ...snapshot, lastIncludedTerm: 0 } });',

@@ -33,6 +33,7 @@ export const mutants2DSending = mutantsOf('2D', {
     story: `A leader treats the response to a snapshot as an acknowledgement of its whole log. It commits newer entries
       that too few servers have.`,
     source: 'Students\' Guide, "the state has changed"',
+    losesData: true,
     edits: change.snapshot(
       'if (counts) return advance(s, m, env);',
       'if (counts) return advance(s, { ...m, matchIndex: baseIndex(s) + s.log.length }, env);',

@@ -16,6 +16,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A server accepts a snapshot of entries that it has not applied. The next leader may replace these entries,
       but the snapshot keeps them.`,
     source: '§7',
+    losesData: true,
     edits: [
       change.snapshot('const isApplied = index <= s.lastApplied;', 'const isApplied = true;'),
       change.snapshot('termAt(s, index)', 'termAt(s, index) ?? s.currentTerm'),
@@ -24,6 +25,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
   'takes-older-snapshots': {
     story: `A server accepts an older snapshot after a newer one. The entries between the two are lost.`,
     source: '6.824 Snapshot',
+    losesData: true,
     edits: [
       change.snapshot('const isNew = index > baseIndex(s);', 'const isNew = index > 0;'),
       change.snapshot('termAt(s, index)', 'termAt(s, index) ?? s.currentTerm'),
@@ -32,12 +34,14 @@ export const mutants2DSnapshots = mutantsOf('2D', {
   'drops-more-than-the-snapshot': {
     story: `A server deletes its whole log when it takes a snapshot. Acknowledged entries after the snapshot are lost.`,
     source: 'common mistake',
+    losesData: true,
     edits: change.snapshot('snapshot, log: entriesAfter(s, index)', 'snapshot, log: []'),
   },
   'current-term-in-the-snapshot': {
     story: `lastIncludedTerm is the server’s current term instead of the term of the last included entry. Other servers
       reject the next entry, or an older log looks newer than it is.`,
     source: 'common mistake',
+    losesData: true,
     edits: change.snapshot(
       'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm, servers, data };',
       'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm: s.currentTerm, servers, data };',
@@ -47,6 +51,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `lastIncludedTerm is one above the server’s current term. A log that ends with the snapshot looks newer than
       a log that continues after it.`,
     source: 'Figure 13; spec/weakenings, SnapshotOfThisTerm',
+    losesData: true,
     edits: change.snapshot(
       'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm, servers, data };',
       'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm: s.currentTerm + 1, servers, data };',
@@ -56,18 +61,21 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A server writes the shorter log to disk, but not the snapshot. After a restart, the start of its log is
       missing.`,
     source: 'redisraft#43',
+    losesData: true,
     edits: change.snapshot('persist(state)', 'persist({ ...state, snapshot: s.snapshot })'),
   },
   'no-index-without-a-log': {
     story: `If the log is empty, the last index is 0, even if there is a snapshot. The server votes for candidates that
       lack committed entries, and requests votes as if it had no entries.`,
     source: 'willemt/raft',
+    losesData: true,
     edits: change.log('return baseIndex(s) +', 'return s.log.length === 0 ? 0 : baseIndex(s) +'),
   },
   'no-term-without-a-log': {
     story: `The term before the first entry of the log is 0, even if there is a snapshot. A server that has only a
       snapshot votes for candidates with older logs.`,
     source: 'willemt/raft',
+    losesData: true,
     edits: change.log('s.snapshot === null ? 0 : s.snapshot.lastIncludedTerm', '0'),
   },
   'state-machine-starts-empty': {
@@ -85,6 +93,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
   'forgets-the-snapshot-at-restart': {
     story: `A server writes no snapshot to disk while its log is empty. After a restart, the snapshot is lost.`,
     source: '6.824 TestSnapshotInit',
+    losesData: true,
     edits: change.effects('snapshot: s.snapshot', 'snapshot: s.log.length > 0 ? s.snapshot : null'),
   },
   'no-snapshot-while-one-is-under-way': {

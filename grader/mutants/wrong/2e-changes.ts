@@ -27,6 +27,7 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A leader accepts a configuration change while the last change is uncommitted. Two concurrent single-server
       changes amount to a two-server change, and majorities need not overlap.`,
     source: 'dissertation §4.1; etcd-raft 7975987',
+    losesData: true,
     edits: change.membership(MAY_CHANGE, MAY_CHANGE.replace(' && !isUnderWay(s)', '')),
   },
   'several-servers-at-once': {
@@ -65,6 +66,7 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `Every server appends a configuration change, even if it does not lead. Two logs have different entries of
       the same term at the same index.`,
     source: 'dissertation §4.1',
+    losesData: true,
     edits: change.membership(MAY_CHANGE, MAY_CHANGE.replace("s.role === 'leader' && ", '')),
   },
   'no-entry-of-its-own': {
@@ -176,6 +178,7 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A server without a configuration assumes a cluster of one. It becomes leader and commits entries of its own
       before the leader of the cluster reaches it.`,
     source: 'hashicorp/raft 1979b11',
+    losesData: true,
     edits: change.configuration(
       'return s.snapshot?.servers ?? env.servers;',
       'return s.snapshot?.servers ?? (env.servers.length > 0 ? env.servers : [env.id]);',

@@ -12,6 +12,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `Majorities are counted among the servers of the first configuration. In a cluster that has grown from three
       to five servers, two of the first three elect leaders and commit entries.`,
     source: 'redisraft#17',
+    losesData: true,
     edits: [
       change.commit(REACHED, 'const reached = env.servers.map((server) =>'),
       change.election(ELECTED, ELECTED.replace('configuration(s, env)', 'env.servers')),
@@ -36,12 +37,14 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `Copies of entries are counted among the initial servers, but votes among the current servers. A leader can
       commit an entry without a majority of the current servers.`,
     source: 'dissertation §4.1',
+    losesData: true,
     edits: change.commit(REACHED, 'const reached = env.servers.map((server) =>'),
   },
   'counts-from-the-commit-on': {
     story: `A server uses a new configuration only when it is committed. A majority of the old configuration commits the
       change.`,
     source: 'dissertation §4.1; etcd#5004',
+    losesData: true,
     edits: change.configuration(NEWEST, 'return configurationAt(s, s.commitIndex, env);'),
   },
   'elects-by-the-committed-configuration': {
@@ -72,6 +75,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `A leader counts the copies on all servers, even those outside the configuration. An entry can be committed
       with one current server and one removed server.`,
     source: 'hashicorp/raft ccea1b4',
+    losesData: true,
     edits: change.commit(
       'const N = indexOfMajority(reached);',
       'const all = [lastIndex(s), ...Object.values(s.matchIndex)].sort((a, b) => b - a);\n  const N = indexOfMajority(all.slice(0, reached.length));',
@@ -81,6 +85,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `A leader that removes itself counts its own copy. It commits the change when only one of the two remaining
       servers has it, which is not a majority of the new configuration.`,
     source: 'RedisLabs/raft#13',
+    losesData: true,
     edits: change.commit(
       'const N = indexOfMajority(reached);',
       'const isMember = configuration(s, env).includes(env.id);\n  const N = indexOfMajority(isMember ? reached : [...reached, lastIndex(s)].sort((a, b) => b - a).slice(0, reached.length));',
@@ -90,6 +95,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `A candidate that is not in its own configuration counts its own vote. It becomes leader with only one vote
       from the three servers in the configuration.`,
     source: 'dissertation §4.2.2',
+    losesData: true,
     edits: change.quorum(
       'const inFavour = servers.filter((server) => supporters.includes(server)).length;',
       'const inFavour = supporters.length;',
@@ -150,6 +156,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `The search for the newest configuration ends one entry too early. It misses a configuration in the first
       entry of the log or in the first entry after a snapshot.`,
     source: 'common mistake',
+    losesData: true,
     edits: [
       change.configuration('at > baseIndex(s) && entryAt', 'at > baseIndex(s) + 1 && entryAt'),
       change.configuration(
@@ -162,6 +169,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `A snapshot has the servers of the first configuration. After it has replaced the log, majorities are counted
       among the initial servers.`,
     source: 'openraft dba24036; dissertation §5.1',
+    losesData: true,
     edits: change.snapshot('configurationAt(s, index, env)', 'env.servers'),
   },
   'newest-servers-in-the-snapshot': {
@@ -183,6 +191,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `If no entry of the log has a configuration, a server uses the first configuration instead of the one in the
       snapshot. It counts majorities of the wrong servers.`,
     source: 'openraft dba24036',
+    losesData: true,
     edits: change.configuration('s.snapshot?.servers ?? env.servers', 'env.servers'),
   },
   'replaced-configuration-stays-in-the-cache': {
@@ -190,6 +199,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
       server finds no configuration there and misses the committed one before it. It falls back to the initial servers,
       and the cluster can have two leaders.`,
     source: 'caches; dissertation §4.1',
+    losesData: true,
     edits: change.log('else if (before < kept)', 'else if (before <= kept)'),
   },
   'remembers-servers-by-the-last-index': {

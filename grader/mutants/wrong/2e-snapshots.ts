@@ -6,6 +6,7 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     story: `A leader that started as a one-server cluster lists only itself in its snapshots. A new server that installs
       one believes that the cluster has a single member, and so does the leader after a restart.`,
     source: 'caches; dissertation §4.1',
+    losesData: true,
     edits: change.snapshot(
       'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm, servers, data };',
       'const snapshot: Snapshot = { lastIncludedIndex: index, lastIncludedTerm, servers: env.servers.length === 1 ? env.servers : servers, data };',
@@ -49,6 +50,7 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     story: `A server that replaces the start of its log with a snapshot forgets that the remaining entries include a
       configuration. It uses the older configuration in the snapshot.`,
     source: 'caches; dissertation §4.1',
+    losesData: true,
     edits: change.log(
       'return entriesFrom(s, index + 1, s.log.length);',
       'const rest = entriesFrom(s, index + 1, s.log.length);\n  lastConfigurations.set(rest, -1);\n  return rest;',
@@ -76,6 +78,7 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     story: `A candidate wins at once if it is the only server in its snapshot. If the cluster has grown since, it
       leads without a majority.`,
     source: 'dissertation §4.1',
+    losesData: true,
     edits: change.election(
       'isQuorum(candidate.votesGranted, servers);',
       'isQuorum(candidate.votesGranted, servers) || isQuorum(candidate.votesGranted, state.snapshot?.servers ?? []);',

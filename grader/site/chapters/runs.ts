@@ -2,12 +2,11 @@
 import { losses, RandomSearch } from '../../explore/search.ts';
 import { shortestRun } from '../../explore/shortest-run.ts';
 import { type FailedSchedule, recordingOf } from '../../explore/shrink.ts';
-import { clearestRun } from '../../mutants/failed-run.ts';
+import { clearestRun, type FailedRun } from '../../mutants/failed-run.ts';
 import { labOf } from '../../mutants/labs.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
-import { codeOf } from '../../mutants/mutation-test.ts';
+import type { Subject } from '../../run/subject.ts';
 import { endingOf } from '../../run/verdict.ts';
-import { load } from '../../sandbox/load.ts';
 import type { RunEnding } from '../../trace/event.ts';
 import { traceText } from '../../trace/file.ts';
 import type { Flight } from '../../viewer/recorder/flight.ts';
@@ -21,37 +20,34 @@ export interface MutantRun {
   readonly ended: RunEnding;
 }
 
-/** The step limit when searching for data loss. Nine in ten losses are found in the first third. */
-const STEPS_MAX = 100_000;
+/** The step limit of the search for a loss. It finds most losses within 10,000 steps. */
+const STEPS_MAX = 1_000_000;
 
-/** @throws Error if the labs do not find the mutant. */
-export async function runOf(mutant: Mutant): Promise<MutantRun> {
-  const failed = await clearestRun(mutant);
-  if (failed === null) throw new Error(`no scenario of docs/mutants.md kills ${mutant.id}`);
-  const { result, recording } = failed;
-  const shortest = shortestRun(result, failed);
-  if (shortest === null) {
-    const { verdict, rule, text, since } = result;
-    const ended = { verdict, rule, text, since };
-    return { trace: traceText({ ...recording, ended }), steps: null, ended };
-  }
-  return shownRun(shortest);
+export interface MutantRuns {
+  /** The shortest run. It ends as soon as a rule is broken, often long before any data is lost. */
+  readonly run: MutantRun;
+  /** A run in which data is lost; `null` unless the mutant is known to lose data. */
+  readonly loss: MutantRun | null;
 }
 
-/**
- * Searches for a run in which the mutant loses data. The shortest run of a mutant ends as soon as a rule is broken, often
- * long before any data is lost.
- *
- * @param run - The shortest run of the mutant.
- * @returns `null` if that run breaks no rule, or if the search finds no loss.
- */
-export async function lossOf(
-  mutant: Mutant,
-  { steps, ended }: MutantRun,
-): Promise<MutantRun | null> {
-  if (steps === null || ended.rule === null) return null;
+/** @throws Error if the labs do not find the mutant, or the search does not find its loss. */
+export async function runsOf(mutant: Mutant): Promise<MutantRuns> {
+  const failed = await clearestRun(mutant);
+  if (failed === null) throw new Error(`no scenario of docs/mutants.md kills ${mutant.id}`);
+  return { run: shortened(failed), loss: mutant.losesData ? lossOf(mutant, failed.subject) : null };
+}
+
+function shortened(failed: FailedRun): MutantRun {
+  const shortest = shortestRun(failed.result, failed);
+  if (shortest !== null) return shownRun(shortest);
+  const { verdict, rule, text, since } = failed.result;
+  const ended = { verdict, rule, text, since };
+  return { trace: traceText({ ...failed.recording, ended }), steps: null, ended };
+}
+
+function lossOf(mutant: Mutant, subject: Subject): MutantRun {
   const search = new RandomSearch({
-    subject: load(await codeOf(mutant)),
+    subject,
     properties: losses,
     // Without replication, there is no data to lose.
     features: ['replication', ...(labOf(mutant).features ?? [])],
@@ -62,7 +58,7 @@ export async function lossOf(
     const found = search.advance();
     if (found !== null) return shownRun(found);
   }
-  return null;
+  throw new Error(`${mutant.id} loses no data in ${search.progress}. Remove its losesData.`);
 }
 
 function shownRun(failed: FailedSchedule): MutantRun {

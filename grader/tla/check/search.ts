@@ -35,6 +35,8 @@ export interface SearchOptions {
   readonly progress?: (counts: StateCounts) => void;
   /** Called with each state and all its successors, including known states and those outside the constraints. */
   readonly visit?: (state: readonly Value[], successors: readonly TraceState[]) => void;
+  /** Restricts the search: it leaves out a state if this returns false. The first step of a run has the number 1. */
+  readonly allows?: (state: readonly Value[], step: number) => boolean;
 }
 
 /** The default limit of distinct states. With 15 variables, that many states take about 1 GB. */
@@ -51,6 +53,7 @@ class BreadthFirstSearch {
   readonly #limit: number;
   readonly #progress: ((counts: StateCounts) => void) | undefined;
   readonly #visit: SearchOptions['visit'];
+  readonly #allows: SearchOptions['allows'];
   readonly #states: States;
   readonly #seen = new Fingerprints();
   #generated = 0;
@@ -65,12 +68,13 @@ class BreadthFirstSearch {
   #ended: CheckResult | null = null;
 
   constructor(model: Model, options: SearchOptions) {
-    const { stateLimit = STATE_LIMIT, progress, visit } = options;
+    const { stateLimit = STATE_LIMIT, progress, visit, allows } = options;
     this.#model = model;
     this.#check = new StateCheck(model);
     this.#limit = stateLimit;
     this.#progress = progress;
     this.#visit = visit;
+    this.#allows = allows;
     this.#states = new States(model.machine.variables.length);
   }
 
@@ -145,6 +149,8 @@ class BreadthFirstSearch {
     this.#isJudging = true;
     this.#generated += 1;
     this.#successors += 1;
+    if (!initial && this.#allows?.(machine.next as Value[], this.#level - 1) === false)
+      return false;
     if (this.#visit !== undefined && !initial) this.#made.push(judge.last());
     const isIn = judge.isInModel(initial);
     const isNew = !isIn || this.#isNew();

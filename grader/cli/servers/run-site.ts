@@ -1,0 +1,66 @@
+/** The work of `raft-lab site`. */
+import { rm } from 'node:fs/promises';
+import type { Server } from 'node:http';
+import { setFlagsFromString } from 'node:v8';
+import type { SiteAudience } from '../../site/guides.ts';
+import { SiteMaker } from '../../site/make.ts';
+import { checkNewFolder } from '../common/files.ts';
+import { ProgressLine } from '../common/progress-line.ts';
+import { print } from '../common/terminal.ts';
+import { addressOf } from './page-server.ts';
+import { startSiteServer } from './site-server.ts';
+
+interface SiteFlags {
+  readonly out?: string;
+  readonly for: SiteAudience;
+  readonly serve?: boolean;
+  readonly url?: string;
+  readonly jobs?: number;
+}
+
+/** @param usual - The folder without `--out`, which is replaced. */
+export async function runSite(usual: string, flags: SiteFlags): Promise<0 | 1> {
+  const { out, for: audience, serve = false, url, jobs } = flags;
+  if (out === undefined) await rm(usual, { recursive: true, force: true });
+  else checkNewFolder(out);
+  const folder = out ?? usual;
+  // Each mutant is new code that runs only briefly, so inlining costs V8 more time than it saves.
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
+  const maker = await SiteMaker.open(folder, audience, { url, jobs });
+  // A site for students is served only after its leak check.
+  if (!serve || audience === 'students') {
+    const code = await finish(maker, folder);
+    if (serve && code === 0) announce(await startSiteServer(folder));
+    return code;
+  }
+  await maker.draft();
+  const server = await startSiteServer(folder, maker);
+  announce(server);
+  if (out === undefined) {
+    print(['Recorded runs are made when you open them. To publish the site, leave out --serve.']);
+    return 0;
+  }
+  print([`${folder} is not complete yet.`]);
+  return finish(maker, folder).catch((error: unknown) => {
+    server.close().closeAllConnections();
+    throw error;
+  });
+}
+
+async function finish(maker: SiteMaker, folder: string): Promise<0 | 1> {
+  const progress = new ProgressLine();
+  const leaks = await maker
+    .finish((done, all) => progress.show(`Made ${done} of ${all} parts of the site`))
+    .finally(() => progress.clear());
+  print(leaks.map(({ file, what }) => `${file}: ${what}`));
+  if (leaks.length > 0) {
+    print([`DO NOT PUBLISH ${folder}. It contains parts that no student may get.`]);
+    return 1;
+  }
+  print([`The site is ${folder}. Its first page is index.html.`]);
+  return 0;
+}
+
+function announce(server: Server): void {
+  print([`It is at ${addressOf(server)} — to stop, press Ctrl-C.`]);
+}

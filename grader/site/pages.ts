@@ -1,0 +1,28 @@
+/** Lists the parts of the site, and writes their pages. */
+import { reference } from './chapters/chapters.ts';
+import { guidesFor } from './guides.ts';
+import { homeFor } from './home.tsx';
+import { mutantsIn, type SitePlan, weakeningsIn } from './plan.ts';
+import { buildSite } from './site.ts';
+import { specification } from './specification.tsx';
+import { storiesFor } from './stories.tsx';
+
+/** @param isDraft - Leaves out the API reference, which takes longer than all other pages together. */
+export async function writePages(out: string, plan: SitePlan, isDraft: boolean): Promise<void> {
+  const { audience, hasApi, url } = plan;
+  const isForStudents = audience === 'students';
+  const parts = [
+    ...(isForStudents ? [] : [await reference(mutantsIn(plan))]),
+    await storiesFor(audience, out),
+    ...(isForStudents ? [] : [await specification(await weakeningsIn(plan))]),
+    ...(await guidesFor(audience)),
+  ];
+  const home = await homeFor(audience);
+  await buildSite(out, {
+    home,
+    parts,
+    url,
+    hasApi: hasApi && !isDraft,
+    awaitsApi: hasApi && isDraft,
+  });
+}

@@ -1,0 +1,35 @@
+/**
+ * The place of a finding in a page. Pages are written without waiting for the runs. A build then puts each finding into
+ * its place. Under `--serve`, the page fetches it instead (`viewer/site.ts`).
+ */
+import type { VNode } from 'preact';
+
+/** The HTML of findings, by name: `mutants/falsy-vote`, `without/ForgetsItsVote`. */
+export type Findings = Readonly<Record<string, string>>;
+
+const AWAITED = /<div class="finding" data-awaited="\.\.\/findings\/([^"]+)\.html">.*?<\/div>/g;
+
+export function findingAddress(name: string): string {
+  return `findings/${name}.html`;
+}
+
+/** For a page one folder below the site's root. */
+export function awaitedFinding(name: string): VNode {
+  return (
+    <div class="finding" data-awaited={`../${findingAddress(name)}`}>
+      <p>
+        <label>
+          <progress /> Recording the run…
+        </label>
+      </p>
+    </div>
+  );
+}
+
+/** Puts the findings into their places in the HTML of a page. */
+export function withFindings(page: string, findings: Findings): string {
+  return page.replaceAll(AWAITED, (_, name: string) => {
+    if (findings[name] === undefined) throw new Error(`nothing has recorded ${name}`);
+    return `<div class="finding">${findings[name]}</div>`;
+  });
+}

@@ -1,0 +1,29 @@
+/** The applications of the site. Each has its own files, and takes seconds to build. */
+import { join } from 'node:path';
+import type { SiteAudience } from '../guides.ts';
+import { writeWhole } from '../whole-files.ts';
+
+export interface SiteBundle {
+  /** Its name in "Making …". */
+  readonly title: string;
+  /** Its files, and its folders with a `/` at the end. */
+  readonly paths: readonly string[];
+  readonly audiences: readonly SiteAudience[];
+  write(out: string, audience: SiteAudience): Promise<unknown>;
+}
+
+export const SPEC_PLAYGROUND = 'specification/playground/';
+
+export const BUNDLES: readonly SiteBundle[] = [
+  {
+    title: 'the playground of the specification',
+    paths: [SPEC_PLAYGROUND],
+    audiences: ['everybody'],
+    async write(out) {
+      const { buildSpecPlayground } = await import('../../pages/spec-playground.ts');
+      for (const [name, content] of await buildSpecPlayground()) {
+        await writeWhole(join(out, SPEC_PLAYGROUND, name), content);
+      }
+    },
+  },
+];

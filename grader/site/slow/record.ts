@@ -1,0 +1,70 @@
+/** Records the runs of mistakes, writes their pages, and returns their findings. The runs are cached. */
+import { renderToString } from 'preact-render-to-string';
+import { sourceHash } from '../../grade/source-hash.ts';
+import type { Mutant } from '../../mutants/mutant.ts';
+import { packed } from '../../pages/viewer-files.ts';
+import { temporaryFolder } from '../../process/cleanup.ts';
+import type { Weakening } from '../../tla/tlc/models.ts';
+import { flightOfMutant, type MutantRun, runsOf } from '../chapters/runs.ts';
+import { flightOfCounterexample, type RecordedCounterexample } from '../counterexample.ts';
+import { kept } from '../kept.ts';
+import { writeRecording } from '../recordings.ts';
+import { counterexampleFor } from '../weakenings.ts';
+import type { Findings } from './awaited.tsx';
+import { type LinkedRun, mutantFinding, weakeningFinding } from './findings.tsx';
+
+/** The sources that decide how a mutant fails. docs/mutants.md names the scenarios that find it. */
+const ENGINE = [
+  ...['reference', 'labs', 'grader/mutants', 'grader/run', 'grader/sim', 'grader/checkers'],
+  ...['grader/explore', 'grader/trace', 'grader/sandbox', 'skeleton/contract', 'docs/mutants.md'],
+  ...['grader/site/chapters/runs.ts', 'grader/site/slow/record.ts', 'grader/pages/viewer-files.ts'],
+];
+
+/** The specification, the checker, and the code that describes a counterexample. */
+const CHECKER = [
+  ...['spec', 'grader/tla', 'grader/conformance', 'grader/trace', 'grader/report'],
+  ...['labs/counterexamples.json', 'grader/site/counterexample.ts', 'grader/site/weakenings.ts'],
+];
+
+let engineHash: Promise<string> | null = null;
+
+/** A run with the data of its page instead of its trace, which can have many megabytes. */
+type PackedRun = Omit<MutantRun, 'trace'> & { readonly data: string };
+
+export async function recordMutant(out: string, mutant: Mutant): Promise<Findings> {
+  const name = `mutants/${mutant.id}`;
+  const pack = (run: MutantRun): PackedRun => {
+    return { steps: run.steps, ended: run.ended, data: packed(flightOfMutant(mutant, run)) };
+  };
+  const link = async (page: string, { data, ...run }: PackedRun): Promise<LinkedRun> => {
+    return { ...run, address: await writeRecording(out, page, { title: mutant.id, data }) };
+  };
+  engineHash ??= sourceHash(ENGINE);
+  const { run, loss } = await kept(name, await engineHash, async () => {
+    const runs = await runsOf(mutant);
+    return { run: pack(runs.run), loss: runs.loss && pack(runs.loss) };
+  });
+  const linkedLoss = loss && (await link(`${name}-loss`, loss));
+  return { [name]: renderToString(mutantFinding(mutant, await link(name, run), linkedLoss)) };
+}
+
+/**
+ * Records all weakenings in one go. The checker orders the elements of a set by the time when it first saw them, so a
+ * counterexample depends on all earlier ones of its thread.
+ */
+export async function recordWeakenings(out: string, all: readonly Weakening[]): Promise<Findings> {
+  const runs = await kept(`without/${all.length}`, await sourceHash(CHECKER), async () => {
+    const modules = temporaryFolder();
+    const found: (RecordedCounterexample | null)[] = [];
+    for (const weakening of all) found.push(await counterexampleFor(weakening, modules));
+    return found;
+  });
+  const findings = all.map(async (weakening, at) => {
+    const [title, name, run] = [weakening.name, `without/${weakening.name}`, runs[at] ?? null];
+    if (run === null) return [name, renderToString(weakeningFinding(weakening, null))];
+    const data = packed(await flightOfCounterexample(title, run));
+    const address = await writeRecording(out, name, { title, data });
+    return [name, renderToString(weakeningFinding(weakening, { ...run, address }))];
+  });
+  return Object.fromEntries(await Promise.all(findings));
+}

@@ -1,0 +1,42 @@
+/** A worker thread that does one task of a site after the other. It loads only the code that its tasks need. */
+import { parentPort, workerData } from 'node:worker_threads';
+import { mutantsIn, weakeningsIn } from '../plan.ts';
+import { addWhole } from '../whole-files.ts';
+import type { Findings } from './awaited.tsx';
+import { BUNDLES } from './bundles.ts';
+import type { SiteWork } from './tasks.ts';
+import type { SiteThreadData } from './thread.ts';
+
+const { out, plan }: SiteThreadData = workerData;
+
+// An error ends the thread, and `thread.ts` passes it on.
+parentPort?.on('message', async (work: SiteWork) => parentPort?.postMessage(await perform(work)));
+
+async function perform(work: SiteWork): Promise<Findings> {
+  switch (work.makes) {
+    case 'draft':
+    case 'pages': {
+      const { writePages } = await import('../pages.ts');
+      await addWhole(out, (folder) => writePages(folder, plan, work.makes === 'draft'));
+      return {};
+    }
+    case 'bundle': {
+      const bundle = found(BUNDLES.find(({ title }) => title === work.name));
+      await addWhole(out, (folder) => bundle.write(folder, plan.audience));
+      return {};
+    }
+    case 'weakenings': {
+      const { recordWeakenings } = await import('./record.ts');
+      return recordWeakenings(out, await weakeningsIn(plan));
+    }
+    case 'mutant': {
+      const { recordMutant } = await import('./record.ts');
+      return recordMutant(out, found(mutantsIn(plan).find(({ id }) => id === work.name)));
+    }
+  }
+}
+
+function found<Item>(item: Item | undefined): Item {
+  if (item === undefined) throw new Error('a task names something that the site does not have');
+  return item;
+}

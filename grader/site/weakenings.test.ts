@@ -1,0 +1,35 @@
+import { describe, expect, it } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
+import { temporaryFolder } from '../process/cleanup.ts';
+import { readWeakenings } from '../tla/tlc/models.ts';
+import { SPEC } from './counterexample.ts';
+import { counterexampleFor } from './weakenings.ts';
+
+const weakenings = await readWeakenings(SPEC);
+const modules = temporaryFolder();
+
+async function found(name: string, scheduleOf = name) {
+  const weakening = weakenings.find((one) => one.name === name) ?? expect.fail(name);
+  return counterexampleFor({ ...weakening, name: scheduleOf }, modules);
+}
+
+describe.runIf(TEST_ALL)('the counterexample of a weakening', () => {
+  it.each(['ForgetsItsVote', 'KeepsMatchIndex', 'InstallsOldSnapshots', 'LosesACommittedChange'])(
+    'follows the known schedule, and is as short as a search finds it: %s',
+    async (name) => {
+      const run = await found(name);
+      expect(run?.wasKnown).toBe(true);
+      const steps = run?.steps.filter((line) => /^#\d+ (?!.*crash)/.test(line));
+      expect(steps).toHaveLength(weakenings.find((one) => one.name === name)?.steps ?? 0);
+    },
+  );
+
+  it.each(['HalfIsEnough', 'NoSuchSchedule'])(
+    'is searched for if the schedule does not lead to it: %s',
+    async (schedule) => {
+      const run = await found('ForgetsItsVote', schedule);
+      expect(run?.wasKnown).toBe(false);
+      expect(run?.trace).toContain('OneVoteATerm');
+    },
+  );
+});
