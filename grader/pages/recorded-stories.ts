@@ -8,6 +8,8 @@ import { gunzipSync } from 'node:zlib';
 import { durability, safetyProperties } from '../checkers/index.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
+import { recordPrimer } from '../viewer/primer/narrator.ts';
+import { tenMinutes } from '../viewer/primer/ten-minutes.ts';
 import { stories } from '../viewer/stories/index.ts';
 import { recordStory } from '../viewer/stories/record.ts';
 
@@ -18,7 +20,7 @@ const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 
 let text: Promise<string> | null = null;
 
-/** The stories as JSON: a list of `RecordedStory`. Plays them once, or reads the prebuilt file in a handout. */
+/** The stories as JSON: a list of `AnyStory`. Plays them once, or reads the prebuilt file in a handout. */
 export function recordedStories(): Promise<string> {
   const before = fileURLToPath(new URL(STORIES_FILE, import.meta.url));
   text ??= existsSync(before)
@@ -29,6 +31,7 @@ export function recordedStories(): Promise<string> {
 
 async function recordAll(): Promise<string> {
   const subject = load(await bundle(REFERENCE));
-  const properties = [...safetyProperties, durability];
-  return JSON.stringify(stories.map((story) => recordStory(story, { subject, properties })));
+  const raft = { subject, properties: [...safetyProperties, durability] };
+  const told = stories.map((story) => recordStory(story, raft));
+  return JSON.stringify([recordPrimer(tenMinutes, raft), ...told]);
 }

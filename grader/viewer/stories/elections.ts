@@ -8,11 +8,15 @@ export const leaderElection: Story = {
   servers: ['s1', 's2', 's3'],
   scenes: [
     {
-      text: 'Three servers start as followers in term 0. Each has an election timer. Nobody leads yet.',
+      text: 'Three *servers* must choose one *leader*, which gives orders to the others, its *followers*. They have no leader yet, so all three are followers.',
       steps: [],
     },
     {
-      text: 'The timer of s1 fires first. s1 starts an election: it becomes a candidate, enters term 1, votes for itself, and asks the others for their votes.',
+      text: 'They choose in numbered rounds, called *terms*. The arc around each server is its *timer*: when it runs out, that server begins the next term.',
+      steps: [],
+    },
+    {
+      text: 'The timer of s1 runs out first. s1 enters term 1 as a *candidate*: it wants to lead. It asks the others for their support, or *vote*, and gives itself its own.',
       steps: [timesOut('s1')],
     },
     {
@@ -20,18 +24,19 @@ export const leaderElection: Story = {
       steps: [arrives('RequestVoteRequest', 's1', 's2')],
     },
     {
-      text: 's1 has two of three votes, which is a majority. It becomes the leader of term 1. It need not wait for s3.',
+      text: 's1 has two of three votes, which is a *majority*: more than half. It becomes the leader of term 1, and need not wait for s3.',
       steps: [arrives('RequestVoteResponse', 's2', 's1')],
     },
     {
-      text: 'The leader sends heartbeats. s3 learns of the leader from one of them, although it never voted. Each heartbeat restarts the follower’s election timer.',
+      text: 'The leader sends *heartbeats*, which say that it is still there. Each one refills a follower’s timer.',
+result: 's3 now knows the leader, although it never voted.',
       steps: [
         arrives('AppendEntriesRequest', 's1', 's3'),
         arrives('AppendEntriesRequest', 's1', 's2'),
       ],
     },
     {
-      text: 'While heartbeats arrive in time, no election timer fires, and s1 stays the leader.',
+      text: 'While heartbeats arrive in time, no timer runs out, and s1 stays the leader.',
       steps: [beats('s1'), ...replicates('s1', 's2', 's3')],
     },
   ],
@@ -48,7 +53,8 @@ export const splitVote: Story = {
       steps: [timesOut('s1'), timesOut('s2')],
     },
     {
-      text: 's3 votes for s1, and s4 votes for s2. Both candidates have two of four votes. A majority needs three, so nobody wins.',
+      text: 's3 votes for s1, and s4 votes for s2.',
+result: 'Both candidates have two of four votes. A majority needs three, so nobody wins.',
       steps: [...votes('s1', 's3'), ...votes('s2', 's4')],
     },
     {
@@ -59,7 +65,8 @@ export const splitVote: Story = {
       text: 'Election timeouts are random, so one candidate times out first. s1 starts a new election in term 2, in which everybody can vote again.',
       steps: [timesOut('s1')],
     },
-    { text: 's1 gets the votes of s2 and s3, and leads term 2.', steps: votes('s1', 's2', 's3') },
+    { text: 's2 and s3 vote for s1.',
+result: 's1 leads term 2.', steps: votes('s1', 's2', 's3') },
   ],
 };
 
@@ -79,11 +86,13 @@ export const crashBeforeReply: Story = {
       steps: [restarts('s2')],
     },
     {
-      text: 's3 starts an election in term 1, too, and asks s2. s2 denies its vote, because it already voted for s1 in this term.',
+      text: 's3 starts an election in term 1, too, and asks s2.',
+result: 's2 has denied its vote, because it already voted for s1 in this term.',
       steps: [timesOut('s3'), ...votes('s3', 's2')],
     },
     {
-      text: 'The network duplicates the request from s1, so it arrives again. s2 repeats its vote, and s1 leads term 1. Without the disk, s2 could have voted for both, and term 1 would have two leaders.',
+      text: 'The network duplicates the request from s1, and s2 repeats its vote.',
+result: 's1 leads term 1. Without the disk, s2 could have voted for both, and term 1 would have two leaders.',
       steps: [
         { does: 'again', type: 'RequestVoteRequest', from: 's1', to: 's2' },
         arrives('RequestVoteResponse', 's2', 's1'),

@@ -16,6 +16,7 @@ export const snapshotOvertakes: Story = {
   id: 'snapshot-overtakes',
   title: 'A snapshot overtakes an older message',
   paper: '§7, Figure 13',
+  focus: 'logs',
   servers: ['s1', 's2', 's3'],
   scenes: [
     {
@@ -24,13 +25,13 @@ export const snapshotOvertakes: Story = {
       isQuick: true,
     },
     {
-      text: 's2 gets the entries b and c, so they are committed. s1 takes a snapshot of its state machine and discards the entries that the snapshot covers.',
-      steps: [
-        proposes('s1', 'b'),
-        proposes('s1', 'c'),
-        ...replicates('s1', 's2'),
-        { does: 'takeSnapshot', server: 's1', behind: 0 },
-      ],
+      text: 's1 appends b and c, and s2 gets them.',
+      steps: [proposes('s1', 'b'), proposes('s1', 'c'), ...replicates('s1', 's2')],
+      result: 'Both are committed.',
+    },
+    {
+      text: 's1 takes a snapshot of its state machine, and discards the entries that the snapshot covers.',
+      steps: [{ does: 'takeSnapshot', server: 's1', behind: 0 }],
     },
     {
       text: 's3 needs entries that s1 no longer has. So the leader sends its snapshot instead.',
@@ -52,6 +53,7 @@ export const oneServerAtATime: Story = {
   id: 'one-server-at-a-time',
   title: 'One server at a time',
   paper: 'dissertation §4.1',
+  focus: 'logs',
   servers: ['s1', 's2', 's3', 's4'],
   initial: ['s1', 's2', 's3'],
   scenes: [
@@ -65,11 +67,13 @@ export const oneServerAtATime: Story = {
       steps: [{ does: 'changeServers', server: 's1', servers: ['s1', 's2', 's3', 's4'] }],
     },
     {
-      text: 'Any majority of the old three servers and any majority of the new four have a server in common. So the old and the new configuration cannot elect two leaders.',
+      text: 's2 and s4 get the new configuration.',
+result: 'Any majority of the old three servers and any majority of the new four have a server in common. So the old and the new configuration cannot elect two leaders.',
       steps: replicates('s1', 's2', 's4', 's4'),
     },
     {
-      text: 'The entry is committed. Only now can the next change begin.',
+      text: 's3 gets it, too.',
+result: 'The entry is committed. Only now can the next change begin.',
       steps: [...replicates('s1', 's3'), beats('s1'), ...replicates('s1', 's4')],
     },
   ],
@@ -79,6 +83,7 @@ export const bugOf2015: Story = {
   id: 'bug-of-2015',
   title: 'The bug of 2015',
   paper: 'raft-dev, July 2015',
+  focus: 'logs',
   servers: ['s1', 's2', 's3', 's4', 's5'],
   initial: ['s1', 's2', 's3', 's4'],
   scenes: [
@@ -100,25 +105,29 @@ export const bugOf2015: Story = {
       ],
     },
     {
-      text: 's2 wins term 2 with the votes of s3 and s4. It does not know that s1 added s5. An administrator asks s2 to remove s1, and s2 rejects the request.',
-      steps: [
-        ...elects('s2', 's3', 's4'),
-        { does: 'changeServers', server: 's2', servers: ['s2', 's3', 's4'] },
-      ],
+      text: 's2 starts an election, and s3 and s4 vote for it.',
+      steps: elects('s2', 's3', 's4'),
+      result: 's2 leads term 2. It does not know that s1 added s5.',
+    },
+    {
+      text: 'An administrator asks s2 to remove s1, and s2 rejects the request.',
+      steps: [{ does: 'changeServers', server: 's2', servers: ['s2', 's3', 's4'] }],
     },
     {
       text: 'Until 2015, Raft allowed this change. s2 and s3 could commit the removal, while s1, s4 and s5 could elect s1 under the other configuration. These two majorities have no server in common, so s1 would replace committed entries.',
       steps: [],
     },
     {
-      text: 'The fix is one rule: a leader must commit an entry from its own term before it changes the configuration. s2 has appended a no-op entry for this purpose. When s3 and s4 have it, their logs are newer than that of s1, and the change can begin.',
+      text: 'The fix is one rule: a leader must commit an entry from its own term before it changes the configuration. s2 has appended a no-op entry for this purpose.',
+result: 's3 and s4 have it now, so their logs are newer than that of s1, and the change has begun.',
       steps: [
         ...replicates('s2', 's3', 's4'),
         { does: 'changeServers', server: 's2', servers: ['s2', 's3', 's4'] },
       ],
     },
     {
-      text: 's1 restarts and starts an election. s4 denies its vote, because its own log is newer.',
+      text: 's1 restarts and starts an election.',
+result: 's4 has denied its vote, because its own log is newer.',
       steps: [
         restarts('s1'),
         timesOut('s1'),

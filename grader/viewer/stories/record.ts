@@ -2,10 +2,14 @@
 import { type Judged, Player } from '../../explore/player.ts';
 import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
 import { traceText } from '../../trace/file.ts';
+import type { RecordedPrimer } from '../primer/primer.ts';
 import { type Gesture, type Scene, type Story, stepFor } from './story.ts';
 
+/** A story of either kind. */
+export type AnyStory = RecordedPrimer | RecordedStory;
+
 /** A story as data, without any Raft code. */
-export interface RecordedStory extends Pick<Story, 'id' | 'title' | 'paper'> {
+export interface RecordedStory extends Pick<Story, 'id' | 'title' | 'paper' | 'focus'> {
   /** The run, as a trace file. */
   readonly trace: string;
   /** The steps as a schedule, to be continued on another Raft. */
@@ -15,14 +19,14 @@ export interface RecordedStory extends Pick<Story, 'id' | 'title' | 'paper'> {
   readonly scenes: readonly RecordedScene[];
 }
 
-export interface RecordedScene extends Pick<Scene, 'text' | 'isQuick'> {
+export interface RecordedScene extends Omit<Scene, 'steps'> {
   /** The number of events up to the end of the scene. */
   readonly events: number;
 }
 
 /** @throws Error if the Raft does not do what the story describes. */
 export function recordStory(story: Story, judged: Judged): RecordedStory {
-  const { id, title, paper, servers, initial = servers } = story;
+  const { id, title, paper, focus = 'ring', servers, initial = servers } = story;
   const run = { scenario: id, seed: 1, attempt: 1, servers, puppets: [], initial };
   const player = new Player(run, judged);
   const steps: ScheduleStep[] = [];
@@ -37,10 +41,10 @@ export function recordStory(story: Story, judged: Judged): RecordedStory {
     }
     steps.push(next);
   };
-  const scenes = story.scenes.map(({ text, isQuick = false, steps: gestures }): RecordedScene => {
+  const scenes = story.scenes.map(({ steps: gestures, ...words }): RecordedScene => {
     for (const gesture of gestures) take(gesture);
-    return { text, isQuick, events: player.events.length };
+    return { ...words, events: player.events.length };
   });
   const trace = traceText({ run, events: player.events, ended: null });
-  return { id, title, paper, trace, schedule: { ...run, steps }, starts, scenes };
+  return { id, title, paper, focus, trace, schedule: { ...run, steps }, starts, scenes };
 }

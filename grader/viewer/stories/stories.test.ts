@@ -50,7 +50,7 @@ it('figure-7 begins with the logs of the paper and ends with equal ones', () => 
 });
 
 it('figure-8 replaces an entry that three of five servers have, figure-8-e keeps it', () => {
-  expect(logsAfter(told('figure-8'), 4)).toEqual(['12', '12', '12', '1', '13']);
+  expect(logsAfter(told('figure-8'), 6)).toEqual(['12', '12', '12', '1', '13']);
   expect(logsAfter(told('figure-8'), -1)).toEqual(['12', '13', '13', '13', '13']);
   expect(logsAfter(told('figure-8-e'), -1)).toEqual(['124', '124', '124', '1', '13']);
 });

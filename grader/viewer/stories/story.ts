@@ -16,12 +16,17 @@ export interface Story {
   readonly servers: readonly ServerId[];
   /** The first configuration, by default all servers. */
   readonly initial?: readonly ServerId[];
+  /** The part of the picture that comes first, by default the ring. */
+  readonly focus?: 'ring' | 'logs';
   readonly scenes: readonly Scene[];
 }
 
 export interface Scene {
+  /** Describes the steps, and appears with the first of them. */
   readonly text: string;
   readonly steps: readonly Gesture[];
+  /** Describes the cluster after the steps, and appears after the last of them. */
+  readonly result?: string;
   /** True if the steps only prepare the next scene, and need no picture of their own. */
   readonly isQuick?: boolean;
 }
@@ -51,24 +56,29 @@ export function stepFor(gesture: Gesture, inFlight: InFlight): NewStep | null {
   };
 }
 
-export function timesOut(server: ServerId): Gesture {
+export function timesOut(server: ServerId): NewStep {
   return { does: 'electionTimeout', server };
 }
 
-export function beats(server: ServerId): Gesture {
+export function beats(server: ServerId): NewStep {
   return { does: 'heartbeatTimeout', server };
 }
 
-export function proposes(server: ServerId, command: Json): Gesture {
+export function proposes(server: ServerId, command: Json): NewStep {
   return { does: 'clientRequest', server, command };
 }
 
-export function crashes(server: ServerId): Gesture {
+export function crashes(server: ServerId): NewStep {
   return { does: 'crash', server };
 }
 
-export function restarts(server: ServerId): Gesture {
+export function restarts(server: ServerId): NewStep {
   return { does: 'restart', server };
+}
+
+/** A server is partitioned from the others, or joins them again. */
+export function partitions(server: ServerId): NewStep {
+  return { does: 'partition', server };
 }
 
 /** The newest message of a type arrives. */

@@ -1,13 +1,14 @@
 /** The menu of guided tours. */
-import type { RecordedStory } from '../stories/record.ts';
+import { Cited } from '../paper.tsx';
+import type { AnyStory } from './record.ts';
 
 export function StoryList({
   stories,
   onChoose,
   onClose,
 }: {
-  readonly stories: readonly RecordedStory[];
-  onChoose(story: RecordedStory): void;
+  readonly stories: readonly AnyStory[];
+  onChoose(story: AnyStory): void;
   /** `null` if there is no cluster to go back to. */
   readonly onClose: (() => void) | null;
 }) {
@@ -15,7 +16,7 @@ export function StoryList({
     <>
       <header class="fine">
         <h1>Stories</h1>
-        <p>Each one plays a part of the paper.</p>
+        <p>The first one needs no knowledge of Raft. Each of the others plays a part of the paper.</p>
         {onClose !== null && (
           <div class="bar">
             <button type="button" onClick={onClose}>
@@ -29,8 +30,11 @@ export function StoryList({
           {stories.map((story) => (
             <li key={story.id}>
               <button type="button" onClick={() => onChoose(story)}>
-                <b>{story.title}</b> <small>{story.paper}</small>
+                {story.title}
               </button>
+              <small>
+                <Cited text={'paper' in story ? story.paper : 'Start here'} />
+              </small>
             </li>
           ))}
         </ol>

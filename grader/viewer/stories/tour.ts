@@ -2,12 +2,13 @@
 import { computed, signal } from '@preact/signals';
 import type { Schedule } from '../../run/schedule.ts';
 import { readRecording } from '../../trace/lines.ts';
+import { prefersStill } from '../drawing/frames.ts';
 import { countWhile, pictureOf } from '../drawing/picture.ts';
 import { RunView } from '../drawing/run-view.ts';
-import type { RecordedScene, RecordedStory } from '../stories/record.ts';
+import type { RecordedScene, RecordedStory } from './record.ts';
 
 /** The shortest time between two events, in milliseconds. */
-const PACE = 900;
+const PACE = 750;
 /** The time to notice a new text, and the reading time per character (200 words per minute), in milliseconds. */
 const FINDING = 1_000;
 const READING = 50;
@@ -16,7 +17,7 @@ export class Tour {
   readonly story: RecordedStory;
   readonly runView: RunView;
   /** True while the tour goes on by itself. */
-  readonly isPlaying = signal(!matchMedia('(prefers-reduced-motion: reduce)').matches);
+  readonly isPlaying = signal(!prefersStill());
   /** The number of events of the whole story. */
   readonly #length: number;
   /** The number of events on the screen. */
@@ -24,8 +25,15 @@ export class Tour {
   /** The current scene, from 0. */
   readonly place = signal(0);
   readonly scene = computed(() => this.story.scenes[this.place.value] as RecordedScene);
+  /** The scene's result, once all its steps have been shown. */
+  readonly result = computed(() => {
+    const { events, result } = this.scene.value;
+    return this.#shown.value < events ? undefined : result;
+  });
   /** True at the end of the last scene. */
-  readonly isOver = computed(() => this.#shown.value >= this.#length);
+  readonly isOver = computed(
+    () => this.#shown.value >= this.#length && this.place.value === this.story.scenes.length - 1,
+  );
   /** The time between two events of this scene, chosen so that the user has time to read the scene's text. */
   #pace = PACE;
   #waited = 0;
@@ -51,7 +59,7 @@ export class Tour {
     if (this.#isBehind()) this.isPlaying.value = false;
     if (!this.isPlaying.value) return;
     this.#waited += ms;
-    if (this.#waited < this.#pace) return;
+    if (this.#waited < this.#pace + READING * (this.result.value?.length ?? 0)) return;
     if (this.#shown.value < this.scene.value.events) this.#show(this.#shown.value + 1);
     else this.#begin(this.place.value + 1);
   }

@@ -1,0 +1,126 @@
+/** Plays the chapters of a primer, once for each choice of the reader, and records what they say. */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { Judged } from '../../explore/player.ts';
+import { traceText } from '../../trace/file.ts';
+import type { RingDetail } from '../ring/details.ts';
+import {
+  type PrimerBranch,
+  type PrimerScene,
+  type RecordedChapter,
+  type RecordedPrimer,
+  splitAtDefinitions,
+} from './primer.ts';
+import { Stage } from './stage.ts';
+
+export interface Primer {
+  /** In kebab case. */
+  readonly id: string;
+  readonly title: string;
+  /** The details that the picture has from the start. Others appear when a scene defines their word. */
+  readonly shows: readonly RingDetail[];
+  readonly chapters: readonly PrimerChapter[];
+}
+
+export interface PrimerChapter {
+  readonly title: string;
+  readonly servers: readonly ServerId[];
+  /** The code of the servers, if it is not Raft. */
+  readonly code?: Judged;
+  /** The reader does not see the steps before the first sentence. */
+  play(stage: Stage, narrator: Narrator): void;
+}
+
+/** The detail of the picture that each word explains. */
+const EXPLAINS: Readonly<Record<string, RingDetail>> = {
+  client: 'client',
+  log: 'logs',
+  committed: 'commits',
+  followers: 'roles',
+  timer: 'timers',
+  term: 'terms',
+  disk: 'disks',
+};
+
+/** Each sentence appears after the steps that the stage has taken before it. */
+export class Narrator {
+  readonly scenes: PrimerScene[] = [];
+  /** The choices that lead to the branches that this one has passed by. */
+  readonly forks: (readonly ServerId[])[] = [];
+  readonly #stage: Stage;
+  readonly #wanted: readonly ServerId[];
+  readonly #chosen: ServerId[] = [];
+  #shows: readonly RingDetail[];
+
+  /** @param wanted - The first choices of the reader. After them, the reader takes the first target. */
+  constructor(stage: Stage, shows: readonly RingDetail[], wanted: readonly ServerId[]) {
+    this.#stage = stage;
+    this.#shows = shows;
+    this.#wanted = wanted;
+  }
+
+  /** @param during - Takes the steps that the sentence describes. They play while it is on the screen. */
+  say(text: string, during?: () => void): void {
+    const textAt = this.#stage.events.length;
+    during?.();
+    const words = splitAtDefinitions(text).filter((_, at) => at % 2 === 1);
+    this.#shows = [...this.#shows, ...words.flatMap((word) => EXPLAINS[word] ?? [])];
+    this.scenes.push({ text, textAt, events: this.#stage.events.length, shows: this.#shows });
+  }
+
+  /** Ends the last scene with a click on one of the targets, and returns that target. */
+  click(targets: readonly ServerId[], nameOf: (target: ServerId) => string): ServerId {
+    const [first = '', ...others] = targets;
+    const wanted = this.#wanted[this.#chosen.length];
+    if (wanted === undefined) this.forks.push(...others.map((other) => [...this.#chosen, other]));
+    const target = wanted ?? first;
+    this.#chosen.push(target);
+    this.#amend({ move: { target, name: nameOf(target) } });
+    return target;
+  }
+
+  /**
+   * Asks for a prediction.
+   *
+   * @param answers - Each answer, with the sentence that follows if it comes true.
+   * @param decide - Takes steps, and returns the answer that the cluster has given.
+   */
+  ask(question: string, answers: Readonly<Record<string, string>>, decide: () => string): void {
+    this.say(question);
+    this.#amend({ answers: Object.keys(answers) });
+    const outcome = decide();
+    const sentence = answers[outcome];
+    if (sentence === undefined) throw new Error(`"${question}" lacks the answer "${outcome}"`);
+    this.say(sentence);
+    this.#amend({ outcome });
+  }
+
+  #amend(more: Partial<PrimerScene>): void {
+    this.scenes.push({ ...(this.scenes.pop() as PrimerScene), ...more });
+  }
+}
+
+/** @throws Error if the Raft breaks a rule, or does not do what a chapter waits for. */
+export function recordPrimer({ id, title, shows, chapters }: Primer, raft: Judged): RecordedPrimer {
+  const recorded: RecordedChapter[] = [];
+  for (const chapter of chapters) {
+    const known = recorded.at(-1)?.branches[0]?.scenes.at(-1)?.shows ?? shows;
+    recorded.push({ title: chapter.title, branches: branchesOf(chapter, raft, known) });
+  }
+  return { id, title, chapters: recorded };
+}
+
+function branchesOf(
+  { title, servers, code, play }: PrimerChapter,
+  raft: Judged,
+  shows: readonly RingDetail[],
+): readonly PrimerBranch[] {
+  const run = { scenario: title, seed: 1, attempt: 1, servers, puppets: [], initial: servers };
+  const branchesFrom = (choices: readonly ServerId[]): readonly PrimerBranch[] => {
+    const stage = new Stage(run, code ?? raft);
+    const narrator = new Narrator(stage, shows, choices);
+    play(stage, narrator);
+    const trace = traceText({ run, events: stage.events, ended: null });
+    return [{ trace, scenes: narrator.scenes }, ...narrator.forks.flatMap(branchesFrom)];
+  };
+  return branchesFrom([]);
+}

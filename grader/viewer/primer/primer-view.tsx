@@ -1,0 +1,138 @@
+/** A primer: one sentence, the cluster, and what the reader can do next. */
+import { useEffect, useRef } from 'preact/hooks';
+import { everyFrame } from '../drawing/frames.ts';
+import { onKey } from '../drawing/keys.ts';
+import type { RingAction } from '../ring/actions.ts';
+import { RingView } from '../ring/ring-view.tsx';
+import { SceneText } from '../stories/scene-text.tsx';
+import type { Reading } from './reading.ts';
+
+interface PrimerProps {
+  readonly reading: Reading;
+  /** Leads to other stories. Without it, the primer offers to start again. */
+  readonly onEnd: (() => void) | null;
+}
+
+export function PrimerView({ reading, onEnd }: PrimerProps) {
+  useEffect(() => everyFrame((ms) => reading.pass(ms)), [reading]);
+  useEffect(() => {
+    return onKey(({ key }) => {
+      if (key === 'ArrowRight' || key.toLowerCase() === 'n') reading.next();
+      else if (key === 'ArrowLeft') reading.back();
+      else return false;
+      return true;
+    });
+  }, [reading]);
+  const actionsOf = (target: string): readonly RingAction[] =>
+    reading.moves
+      .filter((move) => move.target === target)
+      .slice(0, 1)
+      .map((move) => ({ name: move.name, run: () => reading.make(move) }));
+  // The words of a scene appear with the details that they explain.
+  const { shows } = reading.scenes[reading.place.value - Number(reading.isBeforeText)] ?? {};
+  return (
+    <main class="story primer">
+      <h1>{reading.primer.title}</h1>
+      {reading.primer.chapters.length > 1 && <Chapters reading={reading} />}
+      <div class="story-words">
+        <Sentence reading={reading} />
+        <Replies reading={reading} onEnd={onEnd} />
+      </div>
+      <RingView
+        runView={reading.runView}
+        now={reading.now}
+        shows={shows}
+        actions={{ server: actionsOf, client: () => actionsOf('client') }}
+        invites
+      />
+    </main>
+  );
+}
+
+/** The reader's place, and a menu of the chapters. */
+function Chapters({ reading }: Pick<PrimerProps, 'reading'>) {
+  const { chapters } = reading.primer;
+  const done = reading.chapter.value + (reading.place.value + 1) / reading.scenes.length;
+  return (
+    <div class="story-place">
+      <select
+        aria-label="Chapter"
+        value={reading.chapter.value}
+        onChange={({ currentTarget }) => reading.open(currentTarget.selectedIndex)}
+      >
+        {chapters.map(({ title }, at) => (
+          <option key={title} value={at}>
+            {at + 1}. {title}
+          </option>
+        ))}
+      </select>
+      <progress aria-label="Progress" max={chapters.length} value={done} />
+    </div>
+  );
+}
+
+/** The sentence of the scene. The previous one stays until the steps in between have been shown. */
+function Sentence({ reading }: Pick<PrimerProps, 'reading'>) {
+  const { isBeforeText, scenes, place } = reading;
+  const { text = '', outcome } = scenes[place.value - Number(isBeforeText)] ?? {};
+  const guess = reading.guess.value;
+  return (
+    <p class="story-text" aria-live="polite">
+      <span key={text} class={isBeforeText ? 'is-past' : 'is-new'}>
+        {outcome !== undefined && <Outcome outcome={outcome} guess={guess} />}
+        <SceneText text={text} />
+      </span>
+      {isBeforeText && guess !== null && <b> You say: {guess}.</b>}
+    </p>
+  );
+}
+
+function Outcome({ outcome, guess }: { readonly outcome: string; readonly guess: string | null }) {
+  if (guess === null) return <b>{outcome}. </b>;
+  if (guess === outcome) return <b class="is-right">{outcome}, as you said. </b>;
+  return <b class="is-wrong">Surprise: {outcome.toLowerCase()}. </b>;
+}
+
+/** The buttons. The first one after "Back" is always the same element, so that it keeps the focus. */
+function Replies({ reading, onEnd }: PrimerProps) {
+  const first = useRef<HTMLButtonElement>(null);
+  const replies = repliesOf(reading, onEnd);
+  return (
+    <div class="story-buttons">
+      <button
+        type="button"
+        disabled={reading.chapter.value === 0 && reading.place.value === 0}
+        onClick={() => reading.back()}
+      >
+        Back
+      </button>
+      {replies.map(({ name, run }, at) => (
+        <button
+          key={at}
+          ref={at === 0 ? first : null}
+          type="button"
+          class="main"
+          onClick={() => {
+            first.current?.focus();
+            run();
+          }}
+        >
+          {name}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function repliesOf(reading: Reading, onEnd: PrimerProps['onEnd']): readonly RingAction[] {
+  const [move] = reading.moves;
+  const { answers } = reading.scene.value;
+  if (move !== undefined) return [{ name: move.name, run: () => reading.make(move) }];
+  if (reading.isPlaying) return [{ name: 'Skip', run: () => reading.next() }];
+  if (answers !== undefined) {
+    return answers.map((name) => ({ name, run: () => reading.answer(name) }));
+  }
+  if (!reading.isOver) return [{ name: 'Next', run: () => reading.next() }];
+  if (onEnd !== null) return [{ name: 'More stories', run: onEnd }];
+  return [{ name: 'Again', run: () => reading.open(0) }];
+}

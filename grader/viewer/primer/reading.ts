@@ -1,0 +1,177 @@
+/** A reader's way through a primer: the scene, the choices so far, and the time on the screen. */
+import { batch, computed, signal } from '@preact/signals';
+import type { TraceEvent } from '../../trace/event.ts';
+import { readRecording } from '../../trace/lines.ts';
+import { pictureOf } from '../drawing/picture.ts';
+import { RunView } from '../drawing/run-view.ts';
+import {
+  DELAY,
+  type PrimerBranch,
+  type PrimerScene,
+  type ReaderMove,
+  type RecordedChapter,
+  type RecordedPrimer,
+} from './primer.ts';
+
+/** Real milliseconds: the flight of a message, the longest wait for a timer, and the wait for a crash or a command. */
+const [FLIGHT, WAIT_MAX, PROMPT] = [800, 2_500, 150];
+/** Real milliseconds per virtual millisecond while only timers run. */
+const IDLE = 12;
+
+export class Reading {
+  readonly primer: RecordedPrimer;
+  readonly runView: RunView;
+  /** The current chapter and its current scene, from 0. */
+  readonly chapter = signal(0);
+  readonly place = signal(0);
+  /** The virtual time in milliseconds. */
+  readonly now = signal(0);
+  /** The reader's answer to the last question. */
+  readonly guess = signal<string | null>(null);
+  readonly scene = computed(() => this.#branch.value.scenes[this.place.value] as PrimerScene);
+  readonly #branch = computed(() => this.#branches[this.#chosen.value] as PrimerBranch);
+  readonly #picture = computed(() => pictureOf(readRecording(this.#branch.value.trace)));
+  /** The index of the branch. */
+  readonly #chosen = signal(0);
+  /** The number of events on the screen. */
+  readonly #shown = signal(0);
+  readonly #isStill: boolean;
+
+  /** @param isStill - True for a reader who prefers less motion. Each scene then shows its end at once. */
+  constructor(primer: RecordedPrimer, isStill: boolean) {
+    this.primer = primer;
+    this.#isStill = isStill;
+    this.open(0);
+    this.runView = new RunView(
+      computed(() => {
+        const picture = this.#picture.value;
+        return { picture, moments: picture.moments.slice(0, this.#shown.value) };
+      }),
+    );
+  }
+
+  get scenes(): readonly PrimerScene[] {
+    return this.#branch.value.scenes;
+  }
+
+  /** True while steps of the scene are still to come. */
+  get isPlaying(): boolean {
+    return this.#shown.value < this.scene.value.events;
+  }
+
+  /** True until the steps that lead to the scene's text have been shown. */
+  get isBeforeText(): boolean {
+    return this.#shown.value < this.scene.value.textAt;
+  }
+
+  get isOver(): boolean {
+    const isLastChapter = this.chapter.value === this.primer.chapters.length - 1;
+    return isLastChapter && this.place.value === this.scenes.length - 1 && !this.isPlaying;
+  }
+
+  /** The moves that the reader can make now. */
+  get moves(): readonly ReaderMove[] {
+    if (this.isBeforeText) return [];
+    return this.#openBranches().flatMap(({ scenes }) => scenes[this.place.value]?.move ?? []);
+  }
+
+  /** Begins a chapter. */
+  open(chapter: number): void {
+    batch(() => {
+      this.chapter.value = chapter;
+      this.#chosen.value = 0;
+      this.#begin(0);
+    });
+  }
+
+  /** Lets real time pass, in milliseconds. */
+  pass(ms: number): void {
+    if (!this.isPlaying) return;
+    const shown = this.#shown.value;
+    const next = this.#eventAt(shown);
+    const gap = next.at - this.#eventAt(shown - 1).at;
+    this.now.value += (gap * ms) / realTimeBefore(next, gap);
+    if (this.now.value < next.at) return;
+    const rest = this.#picture.value.moments.slice(shown, this.scene.value.events);
+    this.#show(shown + rest.filter(({ event }) => event.at === next.at).length);
+  }
+
+  /** Shows the rest of the scene at once, or begins the next one. Only the reader answers a question. */
+  next(): void {
+    if (this.isPlaying) this.#show(this.scene.value.events);
+    else if (this.scene.value.answers !== undefined || this.isOver) return;
+    else if (this.place.value < this.scenes.length - 1) this.#begin(this.place.value + 1);
+    else this.open(this.chapter.value + 1);
+  }
+
+  /** Goes back to the end of the previous scene. */
+  back(): void {
+    batch(() => {
+      if (this.place.value > 0) this.place.value -= 1;
+      else if (this.chapter.value > 0) {
+        this.open(this.chapter.value - 1);
+        this.place.value = this.scenes.length - 1;
+      }
+      this.guess.value = null;
+      this.#show(this.scene.value.events);
+    });
+  }
+
+  /** Continues with the branch in which the reader has made this move. */
+  make({ target }: ReaderMove): void {
+    const place = this.place.value;
+    const branch = this.#openBranches().find(({ scenes }) => scenes[place]?.move?.target === target);
+    if (branch === undefined) return;
+    batch(() => {
+      this.#chosen.value = this.#branches.indexOf(branch);
+      this.#begin(place + 1);
+    });
+  }
+
+  answer(guess: string): void {
+    batch(() => {
+      this.#begin(this.place.value + 1);
+      this.guess.value = guess;
+    });
+  }
+
+  get #branches(): readonly PrimerBranch[] {
+    return (this.primer.chapters[this.chapter.value] as RecordedChapter).branches;
+  }
+
+  /** The branches that have the reader's moves so far. */
+  #openBranches(): readonly PrimerBranch[] {
+    const earlier = this.scenes.slice(0, this.place.value);
+    return this.#branches.filter(({ scenes }) =>
+      earlier.every(({ move }, at) => move?.target === scenes[at]?.move?.target),
+    );
+  }
+
+  #begin(place: number): void {
+    batch(() => {
+      this.place.value = place;
+      this.guess.value = null;
+      const { textAt, events } = this.scene.value;
+      this.#show(this.#isStill ? events : (this.scenes[place - 1]?.events ?? textAt));
+    });
+  }
+
+  #show(count: number): void {
+    batch(() => {
+      this.#shown.value = count;
+      this.now.value = this.#eventAt(count - 1).at;
+    });
+  }
+
+  #eventAt(index: number): TraceEvent {
+    return this.#picture.value.moments[index]?.event as TraceEvent;
+  }
+}
+
+/** The real milliseconds that stand for the virtual ones before an event. Time runs faster while no message travels. */
+function realTimeBefore(event: TraceEvent, gap: number): number {
+  const input = 'input' in event ? event.input.type : event.kind;
+  if (['clientRequest', 'crash', 'restart', 'world'].includes(input)) return PROMPT;
+  const flying = Math.min(gap, DELAY);
+  return Math.max(1, Math.min(WAIT_MAX, (FLIGHT * flying) / DELAY + IDLE * (gap - flying)));
+}

@@ -1,0 +1,201 @@
+/** The later chapters of "Raft in ten minutes": Raft's rules, and their limits. */
+import { beats, crashes, partitions, proposes, restarts, timesOut } from '../stories/story.ts';
+import {
+  begin,
+  commandByClick,
+  crashByClick,
+  electSuccessor,
+  FIVE,
+  submit,
+  THREE,
+  yesIf,
+} from './moves.ts';
+import type { PrimerChapter } from './narrator.ts';
+
+export const majorities: PrimerChapter = {
+  title: 'Majorities',
+  servers: FIVE,
+  play(stage, tell) {
+    const commits = (command: string) => (): string => {
+      submit(stage, command);
+      return yesIf(stage.committedOn('s1').includes(command));
+    };
+    begin(stage);
+    tell.say('These five servers follow Raft, and any three of them are a *majority*: more than half.');
+    tell.say('A new entry becomes final, or *committed*, when a majority has stored it.');
+    tell.say('Click the client, and watch how x changes only after the entry is committed.');
+    submit(stage, commandByClick(tell, 'x = 3'));
+    tell.say('s1 passed the entry on, counted the replies, and told the others that it is committed.');
+    tell.say('Now two servers crash.', () => stage.take(crashes('s4'), crashes('s5')));
+    tell.ask(
+      'Can the cluster still commit the command “x + 1”?',
+      {
+        Yes: 'Three of five servers are a majority, so the cluster works as before.',
+        No: 'The entry is not committed.',
+      },
+      commits('x + 1'),
+    );
+    tell.say('Click s2 or s3 to crash a third server.');
+    crashByClick(stage, tell, ['s2', 's3']);
+    tell.ask(
+      'Can the last two servers commit “x * 2”?',
+      {
+        Yes: 'The entry is committed.',
+        No: 'Both have stored the entry, but two of five are no majority, so x does not change.',
+      },
+      commits('x * 2'),
+    );
+    tell.say('They must wait, because from their view the silent three might be working without them.');
+    tell.say('Any two majorities share a server, so two groups can never decide separately.');
+  },
+};
+
+export const aLeader: PrimerChapter = {
+  title: 'A leader',
+  servers: FIVE,
+  play(stage, tell) {
+    begin(stage, 'x = 3');
+    tell.say('To get one order, Raft lets only one server take commands: the *leader*.');
+    tell.say('The other servers are *followers*, which copy the leader’s log.');
+    tell.ask(
+      '“x + 1” and “x * 2” arrive at the same moment again: will all servers reach the same x?',
+      {
+        Yes: 'Both commands went to the leader, which chose their order for everybody.',
+        No: 'The servers disagree.',
+      },
+      () => {
+        stage.take(proposes('s1', 'x + 1'), proposes('s1', 'x * 2')).settle();
+        return yesIf(stage.take(beats('s1')).settle().agrees());
+      },
+    );
+    tell.say('The leader regularly sends a *heartbeat*: a message that says “I am still here”.', () =>
+      stage.take(beats('s1')).settle(),
+    );
+    tell.say('Each follower has a *timer*, the arc around it, which every heartbeat refills.', () =>
+      stage.wait(50),
+    );
+    tell.say('Click the leader to crash it.');
+    crashByClick(stage, tell, ['s1']);
+    tell.say(
+      'The first follower whose timer runs out becomes a *candidate*: it wants to be the next leader.',
+      () => stage.waitUntil(() => stage.withRole('candidate').length > 0),
+    );
+    tell.say('It holds an *election*, in which it needs a yes, or *vote*, from a majority.', () =>
+      electSuccessor(stage, 's1'),
+    );
+    tell.say(`${stage.leader} has won, and the cluster works again without any help from you.`);
+    tell.say('Each timer runs for a random time, so two candidates rarely start at once.');
+  },
+};
+
+export const terms: PrimerChapter = {
+  title: 'Terms',
+  servers: FIVE,
+  play(stage, tell) {
+    begin(stage, 'x = 3');
+    tell.say('A broken network can split the cluster into groups, which is called a *partition*.');
+    tell.say('Click the leader to separate it from the others.');
+    stage.take(partitions(tell.click(['s1'], () => 'Separate s1')));
+    electSuccessor(stage, 's1');
+    const { leader } = stage;
+    tell.say(`The others have elected ${leader}, but s1 cannot know that, so there are two leaders.`);
+    tell.say('To tell old from new, Raft numbers its elections, and each number is a *term*.');
+    tell.say('A server votes only once in each term, so no term has two leaders.');
+    tell.ask(
+      `One client sends “x = 5” to s1, and another sends “x = 9” to ${leader}: which is committed?`,
+      {
+        'x = 5': 'The old leader has committed its entry.',
+        'x = 9': 'Only the new leader reaches a majority, so the old one can commit nothing.',
+        Both: 'Both leaders have committed their entries.',
+      },
+      () => {
+        stage.take(proposes('s1', 'x = 5'), proposes(leader, 'x = 9')).settle();
+        stage.take(beats(leader)).settle();
+        const committed = ['s1', leader].flatMap((server) => stage.committedOn(server).slice(1));
+        return committed.length > 1 ? 'Both' : committed.join();
+      },
+    );
+    tell.say('Every message carries a term, and a leader that sees a higher term becomes a follower.');
+    tell.say('Click s1 to repair the network.');
+    stage.take(partitions(tell.click(['s1'], () => 'Reconnect s1')));
+    stage.waitUntil(() => stage.agrees()).settle();
+    tell.say(`s1 now follows ${leader}, and has replaced the entry that was never committed.`);
+  },
+};
+
+export const whoMayLead: PrimerChapter = {
+  title: 'Who may lead',
+  servers: THREE,
+  play(stage, tell) {
+    begin(stage, 'x = 3');
+    submit(stage.take(partitions('s3')), 'x + 1');
+    stage.take(partitions('s3'));
+    tell.say('In this cluster, s3 has missed a committed entry, and now the leader crashes.', () =>
+      stage.take(crashes('s1')),
+    );
+    tell.say('Click s2 or s3 to choose whose timer runs out first.');
+    const candidate = tell.click(['s3', 's2'], (server) => `Choose ${server}`);
+    stage.take(timesOut(candidate));
+    tell.ask(
+      `${candidate} needs the vote of the other server: will it win?`,
+      {
+        Yes: `${candidate} got the vote, because its log is not behind the voter’s.`,
+        No: `${candidate} did not get the vote, because its log is behind the voter’s.`,
+      },
+      () => yesIf(stage.settle().withRole('leader').includes(candidate)),
+    );
+    tell.say(
+      'A log is *behind* another if its last entry has a lower term, or if that term is equal and the log is shorter.',
+    );
+    tell.say(
+      'Every majority includes a server with the committed entry, so only a candidate that has it can win.',
+      () => electSuccessor(stage, 's1'),
+    );
+    tell.say('This is Raft’s promise: a committed entry is never lost or replaced.');
+  },
+};
+
+export const stillWrong: PrimerChapter = {
+  title: 'What can still go wrong',
+  servers: THREE,
+  play(stage, tell) {
+    begin(stage, 'x = 3');
+    tell.say('Each server saves its log, term and vote on its *disk*, which survives a crash.');
+    tell.say('Click any server to cut the power of all three.');
+    tell.click(THREE, () => 'Cut the power');
+    stage.take(...THREE.map(crashes));
+    tell.ask(
+      'The servers start again, and a client sends “x + 1”: what will x be?',
+      {
+        'x = 1': 'The servers have forgotten the first command.',
+        'x = 4': 'The servers have read their logs from their disks, and carried out both commands.',
+      },
+      () => {
+        electSuccessor(stage.take(...THREE.map(restarts)), null);
+        submit(stage, 'x + 1');
+        return stage.valueOn(stage.leader);
+      },
+    );
+    const { leader } = stage;
+    tell.say('The client sends another “x + 1”, but the leader crashes before it can reply.', () =>
+      stage.take(proposes(leader, 'x + 1')).deliver().take(crashes(leader)).settle(),
+    );
+    tell.ask(
+      'The client hears nothing, so it repeats the command to the next leader: what will x be?',
+      {
+        'x = 5': 'The first attempt was lost, so the command counts once.',
+        'x = 6': 'The first attempt has survived in the logs, so the command counts twice.',
+      },
+      () => {
+        electSuccessor(stage, leader);
+        submit(stage, 'x + 1');
+        return stage.valueOn(stage.leader);
+      },
+    );
+    tell.say('Real clients therefore number their commands, and the state machine skips repeats (§8).');
+    tell.say('Raft also cannot help while a majority is down, or if a server lies or a disk forgets.');
+    tell.say(
+      'You now know Raft: a majority elects one leader per term, the leader orders the log, and a majority commits each entry.',
+    );
+  },
+};
