@@ -1,6 +1,11 @@
 /** The home page. */
-import { SITE_NAME } from './frame.tsx';
+import { readRecording } from '../trace/lines.ts';
+import { valueAfter } from '../viewer/primer/calculator.ts';
+import type { RecordedPrimer } from '../viewer/primer/primer.ts';
+import { tenMinutes } from '../viewer/primer/ten-minutes.ts';
+import { SITE_NAME, SITE_SENTENCE } from './frame.tsx';
 import type { SiteAudience } from './guides.ts';
+import { type HomeRuns, homeRuns } from './home-runs.ts';
 import type { MadePage } from './page.ts';
 
 /** A card on the home page that links one kind of user to a starting page. */
@@ -10,70 +15,55 @@ interface Door {
   readonly to: string;
 }
 
-const LABS: Door = {
-  title: 'Build it',
-  text: 'Six labs, from an empty skeleton to a cluster that survives crashes and partitions.',
-  to: 'labs/student-guide',
+const LEARN: Door = {
+  title: 'Learn',
+  text: 'Raft in ten minutes, one sentence at a time. You need to know nothing.',
+  to: `stories/${tenMinutes.id}`,
 };
-const STORIES: Door = {
-  title: 'Watch it',
-  text: 'The figures of the paper as runs: elections, lost leaders, and logs that disagree.',
-  to: 'stories/leader-election',
+const BUILD: Door = {
+  title: 'Build',
+  text: 'Write your own Raft in the browser, with nothing to install.',
+  to: 'lab',
 };
 const DOORS: Readonly<Record<SiteAudience, readonly Door[]>> = {
   everybody: [
+    LEARN,
+    BUILD,
     {
-      title: 'Understand it',
-      text: 'Each rule of Raft, and the shortest run that goes wrong without it.',
-      to: 'reference/raft',
-    },
-    LABS,
-    {
-      title: 'Teach it',
+      title: 'Teach',
       text: 'Hand out the labs, grade a class, and fill the gradebook.',
       to: 'teaching/instructor-guide',
     },
-  ],
-  students: [
-    LABS,
-    STORIES,
     {
-      title: 'Look it up',
-      text: 'The terms used in the paper and the labs, in one place.',
-      to: 'labs/glossary',
+      title: 'Check',
+      text: 'Change a rule of Raft, and let a model checker find what breaks.',
+      to: 'specification/playground',
+    },
+  ],
+  // The guides for instructors and the specification are not in this site.
+  students: [
+    LEARN,
+    BUILD,
+    {
+      title: 'Check',
+      text: 'Run the labs on your own machine, read a failure, and hand in.',
+      to: 'labs/student-guide',
     },
   ],
 };
 
-const SENTENCE =
-  'Raft keeps a replicated log alive while servers crash. See why each rule is there.';
-
-export function homeFor(audience: SiteAudience): MadePage {
-  const isForStudents = audience === 'students';
+export async function homeFor(audience: SiteAudience): Promise<MadePage> {
+  const runs = await homeRuns();
+  const cluster = audience === 'students' ? runs.recordedCluster.id : 'home';
   return {
     path: 'index',
     title: SITE_NAME,
-    text: SENTENCE,
+    text: SITE_SENTENCE,
     isWide: true,
     render: () => (
       <div class="home">
-        <h1>{SITE_NAME}</h1>
-        <p class="lead">{SENTENCE}</p>
-        <iframe
-          class="viewer"
-          title={isForStudents ? 'A leader election' : 'A running cluster'}
-          src={isForStudents ? 'play.html#leader-election' : 'play.html'}
-        />
-        <p class="hint">
-          {isForStudents ? (
-            'Play or pause the story, or press Next for the next scene.'
-          ) : (
-            <>
-              This cluster runs in your browser. Crash its leader, and see what happens. New to
-              Raft? <a href={`${STORIES.to}.html`}>Begin with a story.</a>
-            </>
-          )}
-        </p>
+        <h1>{SITE_SENTENCE}</h1>
+        <iframe class="viewer" title="A running cluster" src={`play.html#${cluster}`} />
         <ul class="doors">
           {DOORS[audience].map(({ title, text, to }) => (
             <li key={to}>
@@ -84,13 +74,71 @@ export function homeFor(audience: SiteAudience): MadePage {
             </li>
           ))}
         </ul>
-        <h2>On your own machine</h2>
-        <pre>
-          {isForStudents
-            ? 'npm ci\nnpx raft-lab lab 2A --watch'
-            : 'npm ci && npm run demo\nnpx raft-lab lab 2A --watch'}
-        </pre>
+        <WithoutThis runs={runs} audience={audience} />
       </div>
     ),
   };
+}
+
+function WithoutThis({
+  runs: { withRule, withoutRule },
+  audience,
+}: {
+  readonly runs: HomeRuns;
+  readonly audience: SiteAudience;
+}) {
+  const [right, wrong] = [leadersLog(withRule), leadersLog(withoutRule)];
+  const lost = right.filter((command) => !wrong.includes(command));
+  return (
+    <section class="without-this" aria-labelledby="without-this">
+      <div>
+        <h2 id="without-this">Without this rule, data is lost</h2>
+        <blockquote>A server votes only for a server whose log is not behind its own.</blockquote>
+        <p>
+          Two clusters get the same commands, and lose their leader. One of them lacks this rule
+          (§5.4.1). It loses “{lost.join('”, “')}”, although the client was told that it is done.
+        </p>
+        <a class="run" href={`play.html#${withoutRule.id}`} title={withoutRule.title}>
+          See it happen
+        </a>{' '}
+        {audience === 'everybody' && <a href="reference/raft.html">Every rule, and its reason</a>}
+      </div>
+      <div>
+        <FinalLog caption="With the rule" commands={right} lost={[]} />
+        <FinalLog caption="Without it" commands={right} lost={lost} />
+      </div>
+    </section>
+  );
+}
+
+function FinalLog({
+  caption,
+  commands,
+  lost,
+}: {
+  readonly caption: string;
+  readonly commands: readonly string[];
+  readonly lost: readonly string[];
+}) {
+  return (
+    <figure>
+      <figcaption>{caption}</figcaption>
+      {commands.map((command) =>
+        lost.includes(command) ? (
+          <del key={command}>{command}</del>
+        ) : (
+          <span key={command}>{command}</span>
+        ),
+      )}
+      <b>→ {valueAfter(commands.filter((command) => !lost.includes(command)))}</b>
+    </figure>
+  );
+}
+
+/** The commands in the log of the last leader of a run. */
+function leadersLog({ chapters }: RecordedPrimer): readonly string[] {
+  const { events } = readRecording(chapters[0]?.branches[0]?.trace ?? '');
+  const states = events.flatMap((event) => (event.kind === 'step' ? [event.state] : []));
+  const log = states.findLast(({ role }) => role === 'leader')?.log ?? [];
+  return log.flatMap(({ payload }) => (payload.kind === 'command' ? [`${payload.command}`] : []));
 }
