@@ -17,11 +17,17 @@ interface FrameProps extends FramedPage {
   readonly path: string;
   readonly toRoot: string;
   readonly parts: readonly SitePart<PageHead>[];
+  /** The address of the site's root, with a slash at its end, if it is known. */
+  readonly url: string | undefined;
 }
 
 export const SITE_NAME = 'Raft, rule by rule';
+export const SITE_SENTENCE =
+  'Raft lets servers agree on one list of commands, even while some crash.';
+/** The picture of link previews, relative to the site's root. */
+export const PREVIEW = 'assets/preview.png';
 
-export function Frame({ title, main, aside, isWide, path, toRoot, parts }: FrameProps) {
+export function Frame({ title, main, aside, isWide, path, toRoot, parts, url }: FrameProps) {
   const isHome = path === 'index';
   return (
     <html lang="en" data-base={toRoot || './'} data-theme="os">
@@ -30,6 +36,7 @@ export function Frame({ title, main, aside, isWide, path, toRoot, parts }: Frame
         <meta http-equiv="Content-Security-Policy" content={POLICY} />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
         <title>{isHome ? title : `${title} · ${SITE_NAME}`}</title>
+        <Preview title={title} path={path} url={url} />
         <link rel="icon" href={ICON} />
         {/* Delays the first paint until the text is parsed. Otherwise, the parts of the header move as they arrive. */}
         <link rel="expect" href="#main" {...{ blocking: 'render' }} />
@@ -78,6 +85,27 @@ export function Frame({ title, main, aside, isWide, path, toRoot, parts }: Frame
         </div>
       </body>
     </html>
+  );
+}
+
+/** The tags for link previews (https://ogp.me). Their addresses must be absolute, so those need the site's address. */
+function Preview({ title, path, url }: Pick<FrameProps, 'title' | 'path' | 'url'>) {
+  return (
+    <>
+      <meta name="description" content={SITE_SENTENCE} />
+      <meta name="twitter:card" content={url === undefined ? 'summary' : 'summary_large_image'} />
+      <meta property="og:type" content="website" />
+      <meta property="og:site_name" content={SITE_NAME} />
+      <meta property="og:title" content={title} />
+      <meta property="og:description" content={SITE_SENTENCE} />
+      {url !== undefined && (
+        <>
+          <meta property="og:url" content={path === 'index' ? url : `${url}${path}.html`} />
+          <meta property="og:image" content={`${url}${PREVIEW}`} />
+          <meta property="og:image:alt" content="Servers in a ring, and their logs" />
+        </>
+      )}
+    </>
   );
 }
 

@@ -7,7 +7,14 @@ import { codeOf } from '../mutants/mutation-test.ts';
 import type { Schedule } from '../run/schedule.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
-import { begin, crashByClick, electSuccessor, FIVE, submit, THREE } from '../viewer/primer/moves.ts';
+import {
+  begin,
+  crashByClick,
+  electSuccessor,
+  FIVE,
+  submit,
+  THREE,
+} from '../viewer/primer/moves.ts';
 import { type Primer, recordPrimer } from '../viewer/primer/narrator.ts';
 import type { RecordedPrimer } from '../viewer/primer/primer.ts';
 import { RING_DETAILS } from '../viewer/ring/details.ts';
@@ -73,7 +80,9 @@ const recordedCluster: Primer = {
         electSuccessor(stage, victim);
         submit(stage, 'x + 2');
         const { leader } = stage;
-        tell.say(`${victim} is down, but ${leader} leads, and has reached ${stage.valueOn(leader)}.`);
+        tell.say(
+          `${victim} is down, but ${leader} leads, and has reached ${stage.valueOn(leader)}.`,
+        );
       },
     },
   ],

@@ -17,7 +17,7 @@ interface Door {
 
 const LEARN: Door = {
   title: 'Learn',
-  text: 'Raft in ten minutes, one sentence at a time. You need to know nothing.',
+  text: 'Raft in ten minutes, for readers who start from zero.',
   to: `stories/${tenMinutes.id}`,
 };
 const BUILD: Door = {
@@ -36,8 +36,8 @@ const DOORS: Readonly<Record<SiteAudience, readonly Door[]>> = {
     },
     {
       title: 'Check',
-      text: 'Change a rule of Raft, and let a model checker find what breaks.',
-      to: 'specification/playground',
+      text: 'Change a rule, and let a model checker find the bug.',
+      to: 'specification/change',
     },
   ],
   // The guides for instructors and the specification are not in this site.

@@ -101,7 +101,7 @@ describe('the site for students', () => {
     };
     const out = join(folder, 'planted');
     await buildSite(out, {
-      home: homeFor('students'),
+      home: await homeFor('students'),
       parts: [{ title: 'Notes', pages: [planted] }],
       hasApi: false,
     });

@@ -10,17 +10,21 @@ import {
 } from 'typedoc';
 import { Frame, type FramedPage } from './frame.tsx';
 import type { MadePage, PageHead, SitePage, SitePart } from './page.ts';
+import { withPaperLinks } from './paper-links.ts';
 
 export interface SiteToRender {
   readonly home: MadePage;
   readonly parts: readonly SitePart[];
   readonly documents: ReadonlyMap<Reflection, SitePage>;
+  /** The address of the site's root, with a slash at its end. */
+  readonly url?: string | undefined;
 }
 
 export function themeFor({
   home,
   parts,
   documents,
+  url,
 }: SiteToRender): new (
   renderer: Renderer,
 ) => DefaultTheme {
@@ -35,7 +39,9 @@ export function themeFor({
           ? this.#madePage(page, event, toRoot)
           : this.#typedocPage(event);
       const navigation = [...parts, ...this.#api(event.project)];
-      return `<!doctype html>\n${renderToString(Frame({ ...content, path, toRoot, parts: navigation }))}\n`;
+      const main = withPaperLinks(content.main);
+      const frame = Frame({ ...content, main, path, toRoot, parts: navigation, url });
+      return `<!doctype html>\n${renderToString(frame)}\n`;
     }
 
     /** The modules of the kit that other code uses. */

@@ -1,18 +1,27 @@
 /** The playground: a cluster that the user drives by hand, and stories that the user can take over. */
 import { type Signal, signal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import type { RecordedStory } from '../stories/record.ts';
+import { PrimerView } from '../primer/primer-view.tsx';
+import { Reading } from '../primer/reading.ts';
+import type { AnyStory } from '../stories/record.ts';
+import { StoryList } from '../stories/story-list.tsx';
+import { Tour } from '../stories/tour.ts';
+import { TourView } from '../stories/tour-view.tsx';
 import { PlayView } from './play-view.tsx';
 import type { PlaygroundState } from './playground-state.ts';
 import type { TimedSchedule } from './protocol.ts';
-import { StoryList } from './story-list.tsx';
-import { Tour } from './tour.ts';
-import { TourView } from './tour-view.tsx';
 
 export type PlaygroundView =
   | { readonly does: 'play' }
-  | { readonly does: 'choose'; readonly stories: readonly RecordedStory[] }
-  | { readonly does: 'tell'; readonly tour: Tour };
+  | { readonly does: 'choose'; readonly stories: readonly AnyStory[] }
+  | { readonly does: 'tell'; readonly tour: Tour }
+  | { readonly does: 'guide'; readonly reading: Reading };
+
+export function viewOfStory(story: AnyStory): PlaygroundView {
+  return 'chapters' in story
+    ? { does: 'guide', reading: new Reading(story) }
+    : { does: 'tell', tour: new Tour(story) };
+}
 
 export interface PlaygroundProps {
   /** The heading while no rule is broken. */
@@ -22,7 +31,9 @@ export interface PlaygroundProps {
   /** Another Raft that gets the same steps. */
   readonly beside: Signal<PlaygroundState | null>;
   readonly first?: PlaygroundView;
-  loadStories(): Promise<readonly RecordedStory[]>;
+  loadStories(): Promise<readonly AnyStory[]>;
+  /** Opens a story that the user has chosen. By default, it replaces the list. */
+  readonly openStory?: ((story: AnyStory) => void) | undefined;
   /** Saves a schedule as a test, and returns what happened. */
   readonly save: ((schedule: TimedSchedule) => Promise<string>) | null;
 }
@@ -33,6 +44,7 @@ export function Playground({
   beside,
   first = { does: 'play' },
   loadStories,
+  openStory,
   save,
 }: PlaygroundProps) {
   const view = useRef(signal(first)).current;
@@ -41,6 +53,9 @@ export function Playground({
   };
   const play = (): void => {
     view.value = { does: 'play' };
+  };
+  const tell = (story: AnyStory): void => {
+    view.value = viewOfStory(story);
   };
   const { value } = view;
   switch (value.does) {
@@ -59,12 +74,12 @@ export function Playground({
       return (
         <StoryList
           stories={value.stories}
-          onChoose={(story) => {
-            view.value = { does: 'tell', tour: new Tour(story) };
-          }}
+          onChoose={openStory ?? tell}
           onClose={playground === null ? null : play}
         />
       );
+    case 'guide':
+      return <PrimerView reading={value.reading} onEnd={choose} />;
     case 'tell':
       return (
         <TourView

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { render } from 'preact';
 import type { Bundle } from '../../sandbox/bundle.ts';
-import type { RecordedStory } from '../stories/record.ts';
+import type { AnyStory } from '../stories/record.ts';
 import { Playground } from './playground-app.tsx';
 import type { PlaygroundState } from './playground-state.ts';
 import type { TimedSchedule } from './protocol.ts';
@@ -15,9 +15,9 @@ const WORKER = '/worker.js';
 const playground = newPlayground(WORKER);
 /** Another Raft that gets the same steps. */
 const beside = signal<PlaygroundState | null>(null);
-let stories: readonly RecordedStory[] | null = null;
+let stories: readonly AnyStory[] | null = null;
 
-async function loadStories(): Promise<readonly RecordedStory[]> {
+async function loadStories(): Promise<readonly AnyStory[]> {
   stories ??= await (await fetch('/stories')).json();
   return stories ?? [];
 }

@@ -1,15 +1,28 @@
 /** The first chapters of "Raft in ten minutes": the problem that Raft solves. */
 import { proposes } from '../stories/story.ts';
 import { copier } from './copier.ts';
-import { commandByClick, crashByClick, THREE, yesIf } from './moves.ts';
+import { begin, commandByClick, crashByClick, FIVE, submit, THREE, yesIf } from './moves.ts';
 import type { PrimerChapter } from './narrator.ts';
+
+export const theGoal: PrimerChapter = {
+  title: 'The goal',
+  servers: FIVE,
+  preview: ['logs'],
+  play(stage, tell) {
+    begin(stage, 'x = 3', 'x + 1');
+    tell.say(
+      'These five computers keep the same list even if some of them fail, and in ten minutes you will know how.',
+      () => submit(stage, 'x * 2'),
+    );
+  },
+};
 
 export const oneServer: PrimerChapter = {
   title: 'One server',
   servers: ['s1'],
   code: copier,
   play(stage, tell) {
-    tell.say('This circle is a *server*: a computer that keeps data, here a single number x.');
+    tell.say('We start with one *server*: a computer that keeps data, here a single number x.');
     tell.say('A *client* is a program that uses the server, such as an app on your phone.');
     tell.say('Click the client to send a *command*, which tells the server how to change x.');
     stage.take(proposes('s1', commandByClick(tell, 'x = 3')));
@@ -72,12 +85,12 @@ export const theLog: PrimerChapter = {
   play(stage, tell) {
     stage.take(proposes('s1', 'x = 3')).settle();
     stage.take(...RACE).settle();
-    tell.say('To see the order, each server keeps a *log*: the list of its commands.');
-    tell.say('Each item of a log is an *entry*, and these logs differ from the second entry on.');
     tell.say(
       'A *state machine* is a program whose data depends only on its commands and their order, as our x does.',
     );
-    tell.say('So two servers with the same log, such as s1 and s2, always reach the same x.');
+    tell.say('To see the order, each server keeps a *log*: the list of its commands.');
+    tell.say('Each item of a log is an *entry*, and these logs differ from the second entry on.');
+    tell.say('Two servers with the same log, such as s1 and s2, always reach the same x.');
     tell.say(
       'If all copies follow the same log, they are a *replicated state machine*: to clients, they look like one reliable server.',
     );

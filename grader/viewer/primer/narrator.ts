@@ -26,6 +26,8 @@ export interface PrimerChapter {
   readonly servers: readonly ServerId[];
   /** The code of the servers, if it is not Raft. */
   readonly code?: Judged;
+  /** The details of a chapter that looks ahead, in place of those that have been explained. */
+  readonly preview?: readonly RingDetail[];
   /** The reader does not see the steps before the first sentence. */
   play(stage: Stage, narrator: Narrator): void;
 }
@@ -101,11 +103,12 @@ export class Narrator {
 
 /** @throws Error if the Raft breaks a rule, or does not do what a chapter waits for. */
 export function recordPrimer({ id, title, shows, chapters }: Primer, raft: Judged): RecordedPrimer {
-  const recorded: RecordedChapter[] = [];
-  for (const chapter of chapters) {
-    const known = recorded.at(-1)?.branches[0]?.scenes.at(-1)?.shows ?? shows;
-    recorded.push({ title: chapter.title, branches: branchesOf(chapter, raft, known) });
-  }
+  let explained = shows;
+  const recorded = chapters.map((chapter): RecordedChapter => {
+    const branches = branchesOf(chapter, raft, chapter.preview ?? explained);
+    if (chapter.preview === undefined) explained = branches[0]?.scenes.at(-1)?.shows ?? explained;
+    return { title: chapter.title, branches };
+  });
   return { id, title, chapters: recorded };
 }
 

@@ -62,7 +62,7 @@ function Chapters({ reading }: Pick<PrimerProps, 'reading'>) {
       >
         {chapters.map(({ title }, at) => (
           <option key={title} value={at}>
-            {at + 1}. {title}
+            {title}
           </option>
         ))}
       </select>
@@ -90,7 +90,7 @@ function Sentence({ reading }: Pick<PrimerProps, 'reading'>) {
 function Outcome({ outcome, guess }: { readonly outcome: string; readonly guess: string | null }) {
   if (guess === null) return <b>{outcome}. </b>;
   if (guess === outcome) return <b class="is-right">{outcome}, as you said. </b>;
-  return <b class="is-wrong">Surprise: {outcome.toLowerCase()}. </b>;
+  return <b class="is-wrong">Not quite: the answer is {outcome.toLowerCase()}. </b>;
 }
 
 /** The buttons. The first one after "Back" is always the same element, so that it keeps the focus. */

@@ -2,6 +2,7 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { TraceEvent } from '../../trace/event.ts';
 import { readRecording } from '../../trace/lines.ts';
+import { prefersStill } from '../drawing/frames.ts';
 import { pictureOf } from '../drawing/picture.ts';
 import { RunView } from '../drawing/run-view.ts';
 import {
@@ -38,7 +39,7 @@ export class Reading {
   readonly #isStill: boolean;
 
   /** @param isStill - True for a reader who prefers less motion. Each scene then shows its end at once. */
-  constructor(primer: RecordedPrimer, isStill: boolean) {
+  constructor(primer: RecordedPrimer, isStill = prefersStill()) {
     this.primer = primer;
     this.#isStill = isStill;
     this.open(0);
@@ -120,7 +121,9 @@ export class Reading {
   /** Continues with the branch in which the reader has made this move. */
   make({ target }: ReaderMove): void {
     const place = this.place.value;
-    const branch = this.#openBranches().find(({ scenes }) => scenes[place]?.move?.target === target);
+    const branch = this.#openBranches().find(
+      ({ scenes }) => scenes[place]?.move?.target === target,
+    );
     if (branch === undefined) return;
     batch(() => {
       this.#chosen.value = this.#branches.indexOf(branch);

@@ -40,7 +40,9 @@ export class Stage {
 
   /** The leader of the newest term. */
   get leader(): ServerId {
-    const leader = leaderOf(this.running.map((server) => ({ server, state: this.stateOf(server) })));
+    const leader = leaderOf(
+      this.running.map((server) => ({ server, state: this.stateOf(server) })),
+    );
     if (leader === null) throw new Error(`${this.run.scenario}: there is no leader`);
     return leader.server;
   }

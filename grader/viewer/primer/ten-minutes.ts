@@ -1,5 +1,5 @@
 /** The introduction for readers who know nothing about Raft. */
-import { copies, disagreement, oneServer, theLog } from './before-raft.ts';
+import { copies, disagreement, oneServer, theGoal, theLog } from './before-raft.ts';
 import type { Primer } from './narrator.ts';
 import { aLeader, majorities, stillWrong, terms, whoMayLead } from './with-raft.ts';
 
@@ -8,6 +8,7 @@ export const tenMinutes: Primer = {
   title: 'Raft in ten minutes',
   shows: ['state machines'],
   chapters: [
+    theGoal,
     oneServer,
     copies,
     disagreement,

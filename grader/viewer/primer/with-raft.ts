@@ -21,11 +21,15 @@ export const majorities: PrimerChapter = {
       return yesIf(stage.committedOn('s1').includes(command));
     };
     begin(stage);
-    tell.say('These five servers follow Raft, and any three of them are a *majority*: more than half.');
+    tell.say(
+      'These five servers follow Raft, and any three of them are a *majority*: more than half.',
+    );
     tell.say('A new entry becomes final, or *committed*, when a majority has stored it.');
     tell.say('Click the client, and watch how x changes only after the entry is committed.');
     submit(stage, commandByClick(tell, 'x = 3'));
-    tell.say('s1 passed the entry on, counted the replies, and told the others that it is committed.');
+    tell.say(
+      's1 passed the entry on, counted the replies, and told the others that it is committed.',
+    );
     tell.say('Now two servers crash.', () => stage.take(crashes('s4'), crashes('s5')));
     tell.ask(
       'Can the cluster still commit the command “x + 1”?',
@@ -45,7 +49,9 @@ export const majorities: PrimerChapter = {
       },
       commits('x * 2'),
     );
-    tell.say('They must wait, because from their view the silent three might be working without them.');
+    tell.say(
+      'They must wait, because from their view the silent three might be working without them.',
+    );
     tell.say('Any two majorities share a server, so two groups can never decide separately.');
   },
 };
@@ -68,8 +74,9 @@ export const aLeader: PrimerChapter = {
         return yesIf(stage.take(beats('s1')).settle().agrees());
       },
     );
-    tell.say('The leader regularly sends a *heartbeat*: a message that says “I am still here”.', () =>
-      stage.take(beats('s1')).settle(),
+    tell.say(
+      'The leader regularly sends a *heartbeat*: a message that says “I am still here”.',
+      () => stage.take(beats('s1')).settle(),
     );
     tell.say('Each follower has a *timer*, the arc around it, which every heartbeat refills.', () =>
       stage.wait(50),
@@ -98,7 +105,9 @@ export const terms: PrimerChapter = {
     stage.take(partitions(tell.click(['s1'], () => 'Separate s1')));
     electSuccessor(stage, 's1');
     const { leader } = stage;
-    tell.say(`The others have elected ${leader}, but s1 cannot know that, so there are two leaders.`);
+    tell.say(
+      `The others have elected ${leader}, but s1 cannot know that, so there are two leaders.`,
+    );
     tell.say('To tell old from new, Raft numbers its elections, and each number is a *term*.');
     tell.say('A server votes only once in each term, so no term has two leaders.');
     tell.ask(
@@ -115,7 +124,9 @@ export const terms: PrimerChapter = {
         return committed.length > 1 ? 'Both' : committed.join();
       },
     );
-    tell.say('Every message carries a term, and a leader that sees a higher term becomes a follower.');
+    tell.say(
+      'Every message carries a term, and a leader that sees a higher term becomes a follower.',
+    );
     tell.say('Click s1 to repair the network.');
     stage.take(partitions(tell.click(['s1'], () => 'Reconnect s1')));
     stage.waitUntil(() => stage.agrees()).settle();
@@ -133,6 +144,9 @@ export const whoMayLead: PrimerChapter = {
     tell.say('In this cluster, s3 has missed a committed entry, and now the leader crashes.', () =>
       stage.take(crashes('s1')),
     );
+    tell.say(
+      'The log of s3 is *behind* that of s2, which means that it ends with a lower term or, as here, with the same term but earlier.',
+    );
     tell.say('Click s2 or s3 to choose whose timer runs out first.');
     const candidate = tell.click(['s3', 's2'], (server) => `Choose ${server}`);
     stage.take(timesOut(candidate));
@@ -144,9 +158,7 @@ export const whoMayLead: PrimerChapter = {
       },
       () => yesIf(stage.settle().withRole('leader').includes(candidate)),
     );
-    tell.say(
-      'A log is *behind* another if its last entry has a lower term, or if that term is equal and the log is shorter.',
-    );
+    tell.say('A server never votes for a candidate whose log is behind its own.');
     tell.say(
       'Every majority includes a server with the committed entry, so only a candidate that has it can win.',
       () => electSuccessor(stage, 's1'),
@@ -168,7 +180,8 @@ export const stillWrong: PrimerChapter = {
       'The servers start again, and a client sends “x + 1”: what will x be?',
       {
         'x = 1': 'The servers have forgotten the first command.',
-        'x = 4': 'The servers have read their logs from their disks, and carried out both commands.',
+        'x = 4':
+          'The servers have read their logs from their disks, and carried out both commands.',
       },
       () => {
         electSuccessor(stage.take(...THREE.map(restarts)), null);
@@ -192,8 +205,12 @@ export const stillWrong: PrimerChapter = {
         return stage.valueOn(stage.leader);
       },
     );
-    tell.say('Real clients therefore number their commands, and the state machine skips repeats (§8).');
-    tell.say('Raft also cannot help while a majority is down, or if a server lies or a disk forgets.');
+    tell.say(
+      'Real clients therefore number their commands, and the state machine skips repeats (§8).',
+    );
+    tell.say(
+      'Raft also cannot help while a majority is down, or if a server lies or a disk forgets.',
+    );
     tell.say(
       'You now know Raft: a majority elects one leader per term, the leader orders the log, and a majority commits each entry.',
     );

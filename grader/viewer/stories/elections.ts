@@ -8,7 +8,7 @@ export const leaderElection: Story = {
   servers: ['s1', 's2', 's3'],
   scenes: [
     {
-      text: 'Three *servers* must choose one *leader*, which gives orders to the others, its *followers*. They have no leader yet, so all three are followers.',
+      text: 'Three computers, or *servers*, each keep a *log*: a list of what to do. They must choose one *leader* to fill it. Until then, all three are *followers*: they wait for a leader.',
       steps: [],
     },
     {
@@ -29,7 +29,7 @@ export const leaderElection: Story = {
     },
     {
       text: 'The leader sends *heartbeats*, which say that it is still there. Each one refills a follower’s timer.',
-result: 's3 now knows the leader, although it never voted.',
+      result: 's3 now knows the leader, although it never voted.',
       steps: [
         arrives('AppendEntriesRequest', 's1', 's3'),
         arrives('AppendEntriesRequest', 's1', 's2'),
@@ -54,7 +54,7 @@ export const splitVote: Story = {
     },
     {
       text: 's3 votes for s1, and s4 votes for s2.',
-result: 'Both candidates have two of four votes. A majority needs three, so nobody wins.',
+      result: 'Both candidates have two of four votes. A majority needs three, so nobody wins.',
       steps: [...votes('s1', 's3'), ...votes('s2', 's4')],
     },
     {
@@ -65,8 +65,7 @@ result: 'Both candidates have two of four votes. A majority needs three, so nobo
       text: 'Election timeouts are random, so one candidate times out first. s1 starts a new election in term 2, in which everybody can vote again.',
       steps: [timesOut('s1')],
     },
-    { text: 's2 and s3 vote for s1.',
-result: 's1 leads term 2.', steps: votes('s1', 's2', 's3') },
+    { text: 's2 and s3 vote for s1.', result: 's1 leads term 2.', steps: votes('s1', 's2', 's3') },
   ],
 };
 
@@ -74,6 +73,7 @@ export const crashBeforeReply: Story = {
   id: 'crash-before-reply',
   title: 'A crash between persist and send',
   paper: 'Figure 2 “State”',
+  alsoShows: ['disks'],
   servers: ['s1', 's2', 's3'],
   scenes: [
     { text: 's1 starts an election in term 1.', steps: [timesOut('s1')] },
@@ -87,12 +87,13 @@ export const crashBeforeReply: Story = {
     },
     {
       text: 's3 starts an election in term 1, too, and asks s2.',
-result: 's2 has denied its vote, because it already voted for s1 in this term.',
+      result: 's2 has denied its vote, because it already voted for s1 in this term.',
       steps: [timesOut('s3'), ...votes('s3', 's2')],
     },
     {
       text: 'The network duplicates the request from s1, and s2 repeats its vote.',
-result: 's1 leads term 1. Without the disk, s2 could have voted for both, and term 1 would have two leaders.',
+      result:
+        's1 leads term 1. Without the disk, s2 could have voted for both, and term 1 would have two leaders.',
       steps: [
         { does: 'again', type: 'RequestVoteRequest', from: 's1', to: 's2' },
         arrives('RequestVoteResponse', 's2', 's1'),

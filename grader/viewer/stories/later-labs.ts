@@ -17,6 +17,7 @@ export const snapshotOvertakes: Story = {
   title: 'A snapshot overtakes an older message',
   paper: '§7, Figure 13',
   focus: 'logs',
+  alsoShows: ['commits', 'state machines'],
   servers: ['s1', 's2', 's3'],
   scenes: [
     {
@@ -54,6 +55,7 @@ export const oneServerAtATime: Story = {
   title: 'One server at a time',
   paper: 'dissertation §4.1',
   focus: 'logs',
+  alsoShows: ['commits'],
   servers: ['s1', 's2', 's3', 's4'],
   initial: ['s1', 's2', 's3'],
   scenes: [
@@ -68,12 +70,13 @@ export const oneServerAtATime: Story = {
     },
     {
       text: 's2 and s4 get the new configuration.',
-result: 'Any majority of the old three servers and any majority of the new four have a server in common. So the old and the new configuration cannot elect two leaders.',
+      result:
+        'Any majority of the old three servers and any majority of the new four have a server in common. So the old and the new configuration cannot elect two leaders.',
       steps: replicates('s1', 's2', 's4', 's4'),
     },
     {
       text: 's3 gets it, too.',
-result: 'The entry is committed. Only now can the next change begin.',
+      result: 'The entry is committed. Only now can the next change begin.',
       steps: [...replicates('s1', 's3'), beats('s1'), ...replicates('s1', 's4')],
     },
   ],
@@ -84,6 +87,7 @@ export const bugOf2015: Story = {
   title: 'The bug of 2015',
   paper: 'raft-dev, July 2015',
   focus: 'logs',
+  alsoShows: ['commits'],
   servers: ['s1', 's2', 's3', 's4', 's5'],
   initial: ['s1', 's2', 's3', 's4'],
   scenes: [
@@ -119,7 +123,8 @@ export const bugOf2015: Story = {
     },
     {
       text: 'The fix is one rule: a leader must commit an entry from its own term before it changes the configuration. s2 has appended a no-op entry for this purpose.',
-result: 's3 and s4 have it now, so their logs are newer than that of s1, and the change has begun.',
+      result:
+        's3 and s4 have it now, so their logs are newer than that of s1, and the change has begun.',
       steps: [
         ...replicates('s2', 's3', 's4'),
         { does: 'changeServers', server: 's2', servers: ['s2', 's3', 's4'] },
@@ -127,7 +132,7 @@ result: 's3 and s4 have it now, so their logs are newer than that of s1, and the
     },
     {
       text: 's1 restarts and starts an election.',
-result: 's4 has denied its vote, because its own log is newer.',
+      result: 's4 has denied its vote, because its own log is newer.',
       steps: [
         restarts('s1'),
         timesOut('s1'),

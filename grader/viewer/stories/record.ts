@@ -3,6 +3,7 @@ import { type Judged, Player } from '../../explore/player.ts';
 import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
 import { traceText } from '../../trace/file.ts';
 import type { RecordedPrimer } from '../primer/primer.ts';
+import type { RingDetail } from '../ring/details.ts';
 import { type Gesture, type Scene, type Story, stepFor } from './story.ts';
 
 /** A story of either kind. */
@@ -10,6 +11,7 @@ export type AnyStory = RecordedPrimer | RecordedStory;
 
 /** A story as data, without any Raft code. */
 export interface RecordedStory extends Pick<Story, 'id' | 'title' | 'paper' | 'focus'> {
+  readonly shows: readonly RingDetail[];
   /** The run, as a trace file. */
   readonly trace: string;
   /** The steps as a schedule, to be continued on another Raft. */
@@ -26,7 +28,7 @@ export interface RecordedScene extends Omit<Scene, 'steps'> {
 
 /** @throws Error if the Raft does not do what the story describes. */
 export function recordStory(story: Story, judged: Judged): RecordedStory {
-  const { id, title, paper, focus = 'ring', servers, initial = servers } = story;
+  const { id, title, paper, focus = 'ring', alsoShows = [], servers, initial = servers } = story;
   const run = { scenario: id, seed: 1, attempt: 1, servers, puppets: [], initial };
   const player = new Player(run, judged);
   const steps: ScheduleStep[] = [];
@@ -46,5 +48,6 @@ export function recordStory(story: Story, judged: Judged): RecordedStory {
     return { ...words, events: player.events.length };
   });
   const trace = traceText({ run, events: player.events, ended: null });
-  return { id, title, paper, focus, trace, schedule: { ...run, steps }, starts, scenes };
+  const shows = ['roles', 'terms', 'timers', 'logs', ...alsoShows] as const;
+  return { id, title, paper, focus, shows, trace, schedule: { ...run, steps }, starts, scenes };
 }

@@ -3,6 +3,7 @@ import type { Judged } from '../../explore/player.ts';
 import { judgedReference } from '../../explore/schedules.test-helper.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { pictureOf, serverAt } from '../drawing/picture.ts';
+import { usedTooEarly } from '../primer/words.test-helper.ts';
 import { stories } from './index.ts';
 import { type RecordedStory, recordStory } from './record.ts';
 
@@ -65,4 +66,16 @@ it('a story that does not fit its Raft names the step', () => {
   expect(() => recordStory(impossible, reference)).toThrow(
     'story leader-election, step 1, {"does":"heartbeatTimeout","server":"s1"}: it is impossible',
   );
+});
+
+it('the first story defines each word before it is used', () => {
+  const texts = stories[0]?.scenes.flatMap(({ text, result = '' }) => [text, result]) ?? [];
+  expect(texts).not.toEqual([]);
+  expect(usedTooEarly(texts)).toEqual([]);
+});
+
+it('the stories in which a log grows show the logs first', () => {
+  for (const { id, focus = 'ring' } of stories) {
+    expect(focus, id).toBe(logsAfter(told(id), -1).join('') === '' ? 'ring' : 'logs');
+  }
 });

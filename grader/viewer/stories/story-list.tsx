@@ -16,7 +16,9 @@ export function StoryList({
     <>
       <header class="fine">
         <h1>Stories</h1>
-        <p>The first one needs no knowledge of Raft. Each of the others plays a part of the paper.</p>
+        <p>
+          The first one needs no knowledge of Raft. Each of the others plays a part of the paper.
+        </p>
         {onClose !== null && (
           <div class="bar">
             <button type="button" onClick={onClose}>

@@ -6,6 +6,7 @@
 import type { Json, Message, ServerId } from '../../../skeleton/contract/index.ts';
 import type { InFlight } from '../../run/in-flight.ts';
 import type { NewStep } from '../playground/protocol.ts';
+import type { RingDetail } from '../ring/details.ts';
 
 export interface Story {
   /** In kebab case. */
@@ -18,6 +19,8 @@ export interface Story {
   readonly initial?: readonly ServerId[];
   /** The part of the picture that comes first, by default the ring. */
   readonly focus?: 'ring' | 'logs';
+  /** The details that the story needs, besides roles, terms, timers and logs. */
+  readonly alsoShows?: readonly RingDetail[];
   readonly scenes: readonly Scene[];
 }
 

@@ -9,7 +9,7 @@ import { Servers } from '../drawing/servers.tsx';
 import { Step } from '../drawing/step.tsx';
 import { Cited } from '../paper.tsx';
 import { RingView } from '../ring/ring-view.tsx';
-import { type ViewName, ViewSwitch } from '../ring/view-switch.tsx';
+import { type PictureKind, ViewSwitch } from '../ring/view-switch.tsx';
 import { SceneText } from './scene-text.tsx';
 import type { Tour } from './tour.ts';
 
@@ -22,7 +22,7 @@ interface TourProps {
 
 export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
   const { runView, story } = tour;
-  const view = useSignal<ViewName>('ring');
+  const view = useSignal<PictureKind>('ring');
   useEffect(() => everyFrame((ms) => tour.pass(ms)), [tour]);
   useEffect(() => {
     return onKey((event) => {
@@ -59,7 +59,7 @@ export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
         </div>
       </div>
       {view.value === 'ring' ? (
-        <RingView runView={runView} focus={story.focus} />
+        <RingView runView={runView} focus={story.focus} shows={story.shows} />
       ) : (
         <div>
           <Lanes runView={runView} failure={null} />
