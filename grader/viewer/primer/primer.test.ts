@@ -62,19 +62,18 @@ describe('"Raft in ten minutes"', () => {
     expect(outcomesOf(recordPrimer(short, { subject, properties: [] }))).toEqual(['Yes']);
   });
 
-  it('takes eight to eleven minutes at 200 words per minute, with all animations', () => {
+  it('fits into ten minutes at 200 words per minute, with all animations and 15 s for each question', () => {
     const reading = new Reading(primer, false);
     let ms = 0;
     for (;;) {
       for (; reading.isPlaying; ms += 50) reading.pass(50);
       const { text, answers: [guess] = [] } = reading.scene.value;
-      ms += 300 * text.split(' ').length;
+      ms += 300 * text.split(' ').length + (guess === undefined ? 0 : 15_000);
       if (reading.isOver) break;
       if (guess === undefined) reading.next();
       else reading.answer(guess);
     }
-    expect(ms / 60_000).toBeGreaterThan(8);
-    expect(ms / 60_000).toBeLessThan(11);
+    expect(ms / 60_000).toBeLessThan(10);
   });
 });
 
