@@ -22,6 +22,10 @@ export function addBench(program: CommandUnknownOpts): void {
       '--grading <folder>',
       'instead, compare the processor time of a grading with that in another installed clone of the kit; needs Linux',
     )
+    .option(
+      '--site <folder>',
+      'instead, time site --serve, and compare the processor time of a whole site with that in another installed clone; needs Linux, replaces out/site and empties the caches of both clones',
+    )
     .option('--shrink', 'measure the shortening of failed runs instead, on all mutants')
     .option('--viewer', 'instead, measure the speed of the pictures in Chromium')
     .option(
@@ -44,13 +48,16 @@ Examples:
   npx raft-lab bench
   npx raft-lab bench --checker MCElected
   npx raft-lab bench --grading ../older-kit
+  npx raft-lab bench --site ../older-kit
   npx raft-lab bench --search 600`,
     )
-    .action(async ({ checker, grading, shrink, search, etcd, viewer, watch }) => {
+    .action(async ({ checker, grading, site, shrink, search, etcd, viewer, watch }) => {
       if (etcd) {
         await measureWrites();
       } else if (grading !== undefined) {
         await measureGrading(grading);
+      } else if (site !== undefined) {
+        await measureSite(site);
       } else if (viewer) {
         const { measureViewer } = await import('./bench/viewer.ts');
         for await (const line of measureViewer()) print([line]);
@@ -90,6 +97,16 @@ async function measureGrading(other: string): Promise<void> {
   requireClone(other);
   print(['Measuring. The two clones take turns, and each grades its reference in all labs.', '']);
   for await (const line of compareGradings(inKit('.'), other)) print([line]);
+}
+
+async function measureSite(other: string): Promise<void> {
+  const { canMeasure } = await import('./bench/cost.ts');
+  const { requireClone } = await import('./bench/grading.ts');
+  const { compareSites } = await import('./bench/site.ts');
+  if (!canMeasure) throw new UsageError('bench --site needs Linux.');
+  requireClone(other);
+  print(['Measuring. Each clone builds its whole site without a cache, which takes minutes.', '']);
+  for await (const line of compareSites(inKit('.'), other)) print([line]);
 }
 
 async function measureWrites(): Promise<void> {

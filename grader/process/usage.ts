@@ -3,7 +3,7 @@
  *
  * Linux has these figures in files. On other systems, they come from a table that is refreshed every second.
  */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { ProcessTable, TABLE_COMMANDS, type Usage } from './process-table.ts';
 
 /** Linux counts processor time in hundredths of a second. */
@@ -11,15 +11,19 @@ const TICK_MS = 10;
 
 let table: ProcessTable | null = null;
 
-/** Returns `null` if the process has ended, or if nothing is known about it yet. */
-export function usageOf(pid: number): Usage | null {
-  if (process.platform === 'linux') return usageInFiles(pid);
+/**
+ * Returns `null` if the process has ended, or if nothing is known about it yet.
+ *
+ * @param hasWorkers - True if worker threads may start children, too. Linux lists the children of each thread apart.
+ */
+export function usageOf(pid: number, hasWorkers = false): Usage | null {
+  if (process.platform === 'linux') return usageInFiles(pid, hasWorkers);
   const { unix, windows } = TABLE_COMMANDS;
   table ??= ProcessTable.ofSystem(process.platform === 'win32' ? windows : unix);
   return table.usageOf(pid);
 }
 
-function usageInFiles(pid: number): Usage | null {
+function usageInFiles(pid: number, hasWorkers: boolean): Usage | null {
   try {
     // The name of the program comes first, in parentheses. It can contain anything.
     const fields = read(pid, 'stat')
@@ -32,8 +36,11 @@ function usageInFiles(pid: number): Usage | null {
       memoryMb: sum(kilobytes.map(([, size]) => Number(size))) / 1_024,
       processorMs: sum(ticks) * TICK_MS,
     };
-    const children = read(pid, `task/${pid}/children`).split(' ').filter(Boolean).map(Number);
-    const all = [own, ...children.map(usageInFiles).filter((usage) => usage !== null)];
+    const threads = hasWorkers ? readdirSync(`/proc/${pid}/task`) : [pid];
+    const children = threads
+      .flatMap((thread) => read(pid, `task/${thread}/children`).split(' ').filter(Boolean))
+      .map((child) => usageInFiles(Number(child), false));
+    const all = [own, ...children.filter((usage) => usage !== null)];
     return {
       memoryMb: sum(all.map(({ memoryMb }) => memoryMb)),
       processorMs: sum(all.map(({ processorMs }) => processorMs)),

@@ -47,6 +47,12 @@ const API_LINK: SitePart = {
 
 /** @throws Error if TypeDoc warns, for example about a link to a heading that does not exist. */
 export async function buildSite(out: string, content: SiteContent): Promise<void> {
+  // esbuild is another process, so it works while TypeDoc does. Neither may outlast a failure of the other.
+  const results = await Promise.allSettled([addAssets(out), renderPages(out, content)]);
+  for (const result of results) if (result.status === 'rejected') throw result.reason;
+}
+
+async function renderPages(out: string, content: SiteContent): Promise<void> {
   const { home, parts, hasApi, awaitsApi = false, url } = content;
   const app = await Application.bootstrap(
     {
@@ -81,7 +87,6 @@ export async function buildSite(out: string, content: SiteContent): Promise<void
   if (app.logger.hasErrors() || app.logger.hasWarnings()) {
     throw new Error('TypeDoc reported the problems above. Fix the pages that it names.');
   }
-  await addAssets(out);
 }
 
 /** Adds our styles and scripts to those of TypeDoc. */

@@ -32,7 +32,7 @@ export async function costOf(command: string, args: readonly string[], cwd: stri
   const seen = { processor: 0, memory: 0 };
   const looking = setInterval(() => {
     // A sample misses a child that is just ending, so the largest one counts.
-    seen.processor = Math.max(seen.processor, (usageOf(pid)?.processorMs ?? 0) / 1_000);
+    seen.processor = Math.max(seen.processor, (usageOf(pid, true)?.processorMs ?? 0) / 1_000);
     seen.memory = Math.max(seen.memory, peakMemory(pid));
   }, LOOK_MS);
   const { all: output, failed } = await running;

@@ -6,7 +6,7 @@ import { type Cost, costOf } from './cost.ts';
 import { median } from './median.ts';
 
 const ROUNDS = 5;
-const COMMAND = 'grader/cli/raft-lab.mjs';
+export const COMMAND = 'grader/cli/raft-lab.mjs';
 
 /** Throws a {@link UsageError} unless the folder is an installed clone. */
 export function requireClone(folder: string): void {
@@ -33,8 +33,8 @@ export async function* compareGradings(own: string, other: string): AsyncGenerat
   yield line(ratio, `processor time of all processes, this clone / ${other}: the median`);
 }
 
-function line(ratio: number, what: string): string {
-  return `${ratio.toFixed(2).padStart(8)}  ${what}`;
+export function line(figure: number, what: string): string {
+  return `${figure.toFixed(2).padStart(8)}  ${what}`;
 }
 
 /** A grading that failed may have ended early, so its time would mean nothing. */

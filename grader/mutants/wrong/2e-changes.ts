@@ -34,6 +34,7 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A leader accepts any configuration. When three servers become five, two of the old three and the other three
       servers are both majorities.`,
     source: 'dissertation §4.1, Figure 4.2',
+    losesData: true,
     edits: change.membership(ONE_STEP, ONE_STEP.replace('=== 1', '>= 1')),
   },
   'one-in-and-one-out': {

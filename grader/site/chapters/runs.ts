@@ -20,7 +20,7 @@ export interface MutantRun {
   readonly ended: RunEnding;
 }
 
-/** The step limit of the search for a loss. It finds most losses within 10,000 steps. */
+/** The step limit of the search for a loss: far more than any known loss needs. */
 const STEPS_MAX = 1_000_000;
 
 export interface MutantRuns {

@@ -1,4 +1,5 @@
 /** Records the runs of mistakes, writes their pages, and returns their findings. The runs are cached. */
+import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { sourceHash } from '../../grade/source-hash.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
@@ -8,6 +9,7 @@ import type { Weakening } from '../../tla/tlc/models.ts';
 import { flightOfMutant, type MutantRun, runsOf } from '../chapters/runs.ts';
 import { flightOfCounterexample, type RecordedCounterexample } from '../counterexample.ts';
 import { kept } from '../kept.ts';
+import { withPaperLinks } from '../paper-links.ts';
 import { writeRecording } from '../recordings.ts';
 import { counterexampleFor } from '../weakenings.ts';
 import type { Findings } from './awaited.tsx';
@@ -45,7 +47,7 @@ export async function recordMutant(out: string, mutant: Mutant): Promise<Finding
     return { run: pack(runs.run), loss: runs.loss && pack(runs.loss) };
   });
   const linkedLoss = loss && (await link(`${name}-loss`, loss));
-  return { [name]: renderToString(mutantFinding(mutant, await link(name, run), linkedLoss)) };
+  return { [name]: htmlOf(mutantFinding(mutant, await link(name, run), linkedLoss)) };
 }
 
 /**
@@ -61,10 +63,14 @@ export async function recordWeakenings(out: string, all: readonly Weakening[]): 
   });
   const findings = all.map(async (weakening, at) => {
     const [title, name, run] = [weakening.name, `without/${weakening.name}`, runs[at] ?? null];
-    if (run === null) return [name, renderToString(weakeningFinding(weakening, null))];
+    if (run === null) return [name, htmlOf(weakeningFinding(weakening, null))];
     const data = packed(await flightOfCounterexample(title, run));
     const address = await writeRecording(out, name, { title, data });
-    return [name, renderToString(weakeningFinding(weakening, { ...run, address }))];
+    return [name, htmlOf(weakeningFinding(weakening, { ...run, address }))];
   });
   return Object.fromEntries(await Promise.all(findings));
+}
+
+function htmlOf(finding: VNode): string {
+  return withPaperLinks(renderToString(finding));
 }
