@@ -103,7 +103,8 @@ export async function minified(name: string, options: BuildOptions): Promise<Bun
   return { files: new Map(outputFiles.map(({ path, text }) => [pathOf(path), text])), inputs };
 }
 
-function refuseSecrets(name: string, inputs: readonly string[]): void {
+/** @throws Error if a built file has code from a folder that no student gets. */
+export function refuseSecrets(name: string, inputs: readonly string[]): void {
   const secret = secretsAmong(inputs);
   if (secret.length === 0) return;
   throw new Error(`${name} imports ${secret.join(', ')}, which no student gets`);

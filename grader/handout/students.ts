@@ -86,7 +86,7 @@ export async function studentFiles({ lab2T }: HandoutOptions): Promise<FileMap> 
     ['.gitignore', 'node_modules/\nout/\n*.jsonl\npnpm-lock.yaml\n!raft-lab.tgz\n'],
     // Without this file, pnpm warns or stops. esbuild works without its installation script.
     ['pnpm-workspace.yaml', "packages: ['.']\nallowBuilds:\n  esbuild: false\n"],
-    ['tsconfig.json', await tsconfig()],
+    ['tsconfig.json', await studentTsconfig()],
     [LAUNCH, (await kitText(LAUNCH)).replace('grader/cli/raft-lab.mjs', COMMAND)],
     ...(lab2T ? await filesOfLab2T() : []),
   ]);
@@ -102,7 +102,7 @@ async function filesOfLab2T(): Promise<FileMap> {
 }
 
 /** The kit's compiler options, with the types of a submission in place of those of Node.js. */
-async function tsconfig(): Promise<string> {
+export async function studentTsconfig(): Promise<string> {
   const { compilerOptions }: { readonly compilerOptions: object } = JSON.parse(
     await kitText('tsconfig.json'),
   );

@@ -3,17 +3,25 @@
 /** The texts of files by their paths, such as `raft.ts`. */
 export type SourceFiles = Readonly<Record<string, string>>;
 
+/** The file that exports the Raft. */
+export const MAIN_FILE = 'raft.ts';
+
 /** The addresses of the page's files, relative to the page. */
 export const LAB_FILES = {
+  page: 'lab.html',
+  /** The page in the frame for pictures and the playground. */
+  viewer: 'lab-viewer.html',
+  /** The recorded stories. */
+  stories: 'lab/stories.json',
   /** A {@link LabSiteData}. */
   data: 'lab/data.json',
   /** The parsed specification. */
   specification: 'lab/specification.json',
-  /** TypeScript's `lib.*.d.ts`, as {@link SourceFiles}. Only the type checker loads them. */
+  /** TypeScript's `lib.*.d.ts` and `globals.d.ts`, as {@link SourceFiles}. Only the type checker loads them. */
   libraries: 'lab/libraries.json',
-  /** The workers are modules: start them with `{ type: 'module' }`. */
+  /** A module, which `IsolatedWorker` starts. */
   jobWorker: 'lab/job-worker.js',
-  compileWorker: 'lab/compile-worker.js',
+  /** These two are plain scripts. */
   playgroundWorker: 'lab/playground-worker.js',
   typesWorker: 'lab/types-worker.js',
   /** It is beside the page, because a service worker serves only its own folder. */
@@ -37,7 +45,15 @@ export interface WebHandout {
   /** The text before the first section, as HTML. Links are relative to the page. */
   readonly introduction: string;
   /** The first one is step 1. */
-  readonly steps: readonly { readonly title: string; readonly html: string }[];
+  readonly steps: readonly HandoutSection[];
+  /** All other sections. */
+  readonly sections: readonly HandoutSection[];
+}
+
+export interface HandoutSection {
+  /** The heading, without `Step 1: `. */
+  readonly title: string;
+  readonly html: string;
 }
 
 export async function loadLabSite(): Promise<LabSiteData> {

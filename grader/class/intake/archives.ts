@@ -13,7 +13,8 @@ import {
   type ZipFile,
 } from 'yauzl';
 import { isIgnored } from '../../sandbox/import-rules.ts';
-import { isCode, isMachineFault, originalName } from './code-files.ts';
+import { originalName } from '../../sandbox/saved-files.ts';
+import { isCode, isMachineFault } from './code-files.ts';
 import { isExportName } from './export-names.ts';
 import { checkedFiles, FILES_MAX, type HandedInFile, refused } from './handed-in.ts';
 import { printable, UnreadableError } from './unreadable.ts';

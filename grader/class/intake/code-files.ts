@@ -1,20 +1,13 @@
 /** Recognizes the files of a submission that are code, and errors that no submission can cause. */
 import { isUtf8 } from 'node:buffer';
 import { extname } from 'node:path';
+import { decodedText } from '../../sandbox/saved-files.ts';
 
 const TEXTS = new Set(['.ts', '.mts', '.js', '.mjs']);
 
 /** True if a grade can depend on the file. */
 export function isCode(name: string): boolean {
   return isText(name) || extname(name) === '.json';
-}
-
-/**
- * Returns `log.ts` for `log (1).ts`, `log.ts.txt` and `log.txt`. Browsers, platforms and students rename files in this
- * way.
- */
-export function originalName(path: string): string {
-  return path.replace(/(\.ts)?\.txt$/i, '.ts').replace(/ ?\(\d+\)(?=\.\w+$)/, '');
 }
 
 /** True if the file must be text. */
@@ -29,10 +22,8 @@ export function isText(name: string): boolean {
  */
 export function asUtf8(content: Buffer): Buffer | null {
   if (isUtf8(content)) return content;
-  const mark = content.subarray(0, 2).toString('hex');
-  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[mark] ?? 'windows-1252';
-  const text = new TextDecoder(encoding).decode(content);
-  return text.includes('\0') ? null : Buffer.from(text);
+  const text = decodedText(content);
+  return text === null ? null : Buffer.from(text);
 }
 
 const MACHINE = new Set(['ENOSPC', 'EDQUOT', 'EROFS', 'EMFILE', 'ENFILE', 'ENOMEM', 'EIO']);

@@ -1,6 +1,7 @@
 /** Reads a Raft's files: the main file, and all files that it imports from its folder. */
 import { posix } from 'node:path';
-import { asUtf8, isText, originalName } from './code-files.ts';
+import { originalName } from '../../sandbox/saved-files.ts';
+import { asUtf8, isText } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { UnreadableError } from './unreadable.ts';
 

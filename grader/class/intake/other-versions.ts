@@ -1,8 +1,9 @@
 /** Finds files that a student may have wanted graded, such as `log (1).ts` beside `log.ts`. */
 import { posix } from 'node:path';
 import { checksumOf } from '../../sandbox/contract.ts';
+import { originalName } from '../../sandbox/saved-files.ts';
 import { FILE_MAX } from '../../sandbox/source-limits.ts';
-import { asUtf8, originalName } from './code-files.ts';
+import { asUtf8 } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
 
 /** The maximum number of files that are compared, and that are returned. */

@@ -1,0 +1,79 @@
+/** Bundles the scripts and styles of the lab page. */
+import { basename } from 'node:path';
+import { type BuildOptions, build } from 'esbuild';
+import { type Bundles, refuseSecrets } from '../handout/engine.ts';
+import { KIT } from '../handout/kit-files.ts';
+import { LAB_FILES } from '../web-lab/lab-site.ts';
+
+/** The modules of Node.js for which `web-lab/engine/node-parts.ts` stands in. */
+const NODE_PARTS = ['console', 'inspector', 'stream', 'util', 'v8', 'vm'];
+
+/** The modules and styles by their names in `lab/`. Code that several modules need is in shared chunks. */
+const MODULES = [
+  ['page', 'grader/web-lab/page/lab-page.tsx'],
+  ['page', 'grader/web-lab/page/style.css'],
+  ['viewer', 'grader/web-lab/page/viewer-frame.tsx'],
+  ['viewer', 'grader/viewer/style.css'],
+  ['colours', 'grader/viewer/colours.ts'],
+  [nameOf(LAB_FILES.jobWorker), 'grader/web-lab/engine/job-worker.ts'],
+] as const;
+
+export function labScripts(): Promise<readonly Bundles[]> {
+  const script = (address: string, source: string): BuildOptions => ({
+    entryPoints: { [nameOf(address)]: source },
+    format: 'iife',
+  });
+  return Promise.all([
+    forBrowser({
+      entryPoints: MODULES.map(([out, source]) => ({ out, in: source })),
+      splitting: true,
+      chunkNames: 'chunk-[hash]',
+      alias: Object.fromEntries(
+        NODE_PARTS.map((name) => [`node:${name}`, './grader/web-lab/engine/node-parts.ts']),
+      ),
+      define: { 'process.versions.node': '""' },
+    }),
+    forBrowser(script(LAB_FILES.playgroundWorker, 'grader/viewer/playground/playground-worker.ts')),
+    forBrowser(script(LAB_FILES.typesWorker, 'grader/web-lab/types/types-worker.ts')),
+  ]);
+}
+
+/** @param files - The hash of each file to keep, by its address. */
+export async function serviceWorker(
+  version: string,
+  files: Readonly<Record<string, string>>,
+): Promise<string> {
+  const built = await forBrowser({
+    entryPoints: ['grader/web-lab/offline/service-worker.ts'],
+    format: 'iife',
+    define: { LAB_BUILD: JSON.stringify({ version, files }) },
+  });
+  return [...built.files.values()].join('');
+}
+
+async function forBrowser(options: BuildOptions): Promise<Bundles> {
+  const { outputFiles, metafile } = await build({
+    absWorkingDir: KIT,
+    outdir: 'lab',
+    bundle: true,
+    minify: true,
+    format: 'esm',
+    platform: 'browser',
+    target: 'es2022',
+    jsx: 'automatic',
+    jsxImportSource: 'preact',
+    legalComments: 'none',
+    logLevel: 'error',
+    ...options,
+    write: false,
+    metafile: true,
+  });
+  const inputs = Object.keys(metafile.inputs);
+  refuseSecrets('the lab page', inputs);
+  const files = new Map(outputFiles.map(({ path, text }) => [`lab/${basename(path)}`, text]));
+  return { files, inputs };
+}
+
+function nameOf(address: string): string {
+  return basename(address, '.js');
+}

@@ -1,0 +1,103 @@
+/** Builds the page on which a visitor does the labs, see `web-lab/`. It is the same in both sites. */
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import ts from 'typescript';
+import { specSource } from '../conformance/spec-source.ts';
+import { type FileMap, filesOf, writeFiles } from '../handout/files.ts';
+import { KIT, kitText } from '../handout/kit-files.ts';
+import { licensesOf } from '../handout/licenses.ts';
+import { studentTsconfig } from '../handout/students.ts';
+import { recordedStories } from '../pages/recorded-stories.ts';
+import { BUILT_INS, GLOBALS } from '../types/submission-types.ts';
+import { FRAME_SCRIPT } from '../web-lab/engine/frame-script.ts';
+import { LAB_FILES, type LabSiteData, type SourceFiles } from '../web-lab/lab-site.ts';
+import { webHandouts } from './lab-handouts.ts';
+import { labScripts, serviceWorker } from './lab-scripts.ts';
+
+/** The frames of the workers inherit this policy, and compile the student's code. CodeMirror adds styles. */
+const POLICY = [
+  "default-src 'self'",
+  `script-src 'self' 'unsafe-eval' blob: '${hashOf(FRAME_SCRIPT)}'`,
+  "worker-src 'self' blob:",
+  "style-src 'self' 'unsafe-inline'",
+  "img-src 'self' data:",
+].join('; ');
+
+export async function buildLabPage(out: string): Promise<void> {
+  await writeFiles(out, await withServiceWorker(await labFiles()));
+}
+
+/** The files of the page by their paths in the site, without the service worker. */
+export async function labFiles(): Promise<FileMap> {
+  const [scripts, { handouts, pictures }] = await Promise.all([labScripts(), webHandouts()]);
+  const { compilerOptions } = JSON.parse(await studentTsconfig());
+  const data: LabSiteData = { ...(await skeletonAndContract()), compilerOptions, handouts };
+  return new Map<string, string | Uint8Array>([
+    [LAB_FILES.page, htmlOf('Write Raft in your browser', 'page')],
+    [LAB_FILES.viewer, htmlOf('Your Raft, step by step', 'viewer')],
+    [LAB_FILES.data, JSON.stringify(data)],
+    [LAB_FILES.specification, JSON.stringify(await specSource())],
+    [LAB_FILES.stories, await recordedStories()],
+    [LAB_FILES.libraries, JSON.stringify(await libraries())],
+    [LICENSES, await licensesOf(scripts.flatMap(({ inputs }) => inputs))],
+    ...scripts.flatMap(({ files }) => [...files]),
+    ...pictures,
+  ]);
+}
+
+const LICENSES = 'lab/LICENSES.txt';
+
+/** Adds the worker that keeps these files in the browser. It changes with them, which is how a browser finds an update. */
+export async function withServiceWorker(files: FileMap): Promise<FileMap> {
+  const kept = [...files].filter(([path]) => path !== LICENSES);
+  const hashes = Object.fromEntries(kept.map(([path, content]) => [path, hashOf(content)]));
+  const worker = await serviceWorker(hashOf(JSON.stringify(hashes)), hashes);
+  return new Map([...files, [LAB_FILES.serviceWorker, worker]]);
+}
+
+async function skeletonAndContract(): Promise<Pick<LabSiteData, 'skeleton' | 'contract'>> {
+  const skeleton: Record<string, string> = {};
+  const contract: Record<string, string> = {};
+  for (const path of await filesOf(join(KIT, 'skeleton'))) {
+    if (path.includes('.test') || !path.endsWith('.ts')) continue;
+    (path.startsWith('contract/') ? contract : skeleton)[path] = await kitText(`skeleton/${path}`);
+  }
+  return { skeleton, contract };
+}
+
+/** The declarations of all globals that a submission has. */
+async function libraries(): Promise<SourceFiles> {
+  const folder = dirname(ts.getDefaultLibFilePath({}));
+  const files: Record<string, string> = { 'globals.d.ts': GLOBALS };
+  const names = new Set(BUILT_INS);
+  for (const name of names) {
+    const text = await readFile(join(folder, `lib.${name}.d.ts`), 'utf8');
+    files[`lib.${name}.d.ts`] = text;
+    for (const [, other = ''] of text.matchAll(/<reference lib="(.+?)"/g)) names.add(other);
+  }
+  return files;
+}
+
+/** @param name - The name of the page's script and style in `lab/`. */
+function htmlOf(title: string, name: string): string {
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title}</title>
+<link rel="icon" href="data:,">
+<link rel="stylesheet" href="lab/${name}.css">
+<script type="module" src="lab/colours.js"></script>
+<script type="module" src="lab/${name}.js"></script>
+<div id="app"></div>
+<noscript>This page runs your Raft in the browser, so it needs JavaScript.</noscript>
+</html>
+`;
+}
+
+/** The hash of a file, as a security policy and `integrity` want it. */
+function hashOf(content: string | Uint8Array): string {
+  return `sha256-${createHash('sha256').update(content).digest('base64')}`;
+}

@@ -1,0 +1,134 @@
+/** One worker of the lab page, as the page sees it. It is replaced if it hangs, dies, or works on outdated code. */
+import type { LabJob } from '../../round/jobs.ts';
+import { KilledJob } from '../../round/player.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import type { Bundle } from '../../sandbox/bundle.ts';
+import { LAB_FILES, type SourceFiles } from '../lab-site.ts';
+import { IsolatedWorker, textAt } from './isolated-worker.ts';
+import type { WebAnswer, WebRequest } from './protocol.ts';
+
+/** The watchdog counts its own ticks, and reads no clock. So a laptop can sleep during a job. */
+const TICK_MS = 250;
+/** The limits of a job, in ticks. A browser does not tell processor time, so they are wider than those of `lab`. */
+const TICKS_MAX = { outdated: 1, unanswered: 20, silent: 40, job: 2_400 } as const;
+
+/** The reason why the watchdog has ended a worker. */
+type WorkerEnd = keyof typeof TICKS_MAX;
+
+type FinalWebAnswer = Exclude<WebAnswer, { kind: 'alive' }>;
+
+export class WatchedWorker {
+  #worker: IsolatedWorker | null = null;
+  /** The bundle that the worker has loaded. */
+  #bundle: Bundle | null = null;
+
+  /** @throws SubmissionError if the code does not compile. */
+  async compile(files: SourceFiles, signal: AbortSignal): Promise<Bundle> {
+    this.#bundle = null;
+    try {
+      return (await this.#do(() => ({ kind: 'compile', files }), signal)) as Bundle;
+    } catch (error) {
+      if (!(error instanceof KilledJob)) throw error;
+      throw new SubmissionError('the code makes the compiler crash.');
+    }
+  }
+
+  /** Returns the output of a job. See `JobPlayer` for the errors. */
+  async do(job: LabJob, bundle: Bundle, signal: AbortSignal): Promise<unknown> {
+    const request = (): WebRequest => {
+      const isLoaded = bundle === this.#bundle;
+      this.#bundle = null;
+      return isLoaded ? { kind: 'job', job } : { kind: 'job', job, bundle };
+    };
+    const output = await this.#do(request, signal);
+    this.#bundle = bundle;
+    return output;
+  }
+
+  close(): void {
+    this.#worker?.terminate();
+    this.#worker = null;
+    this.#bundle = null;
+  }
+
+  async #do(request: () => WebRequest, signal: AbortSignal): Promise<unknown> {
+    let answer = await this.#ask(request, signal);
+    // Another job may have filled the memory, or the system may have ended the process.
+    if (answer === 'unanswered' && !signal.aborted) answer = await this.#ask(request, signal);
+    signal.throwIfAborted();
+    if (typeof answer === 'string') throw killedFor(answer);
+    if (answer.kind === 'done') return answer.output;
+    throw answer.kind === 'unloadable' ? new SubmissionError(answer.text) : new Error(answer.text);
+  }
+
+  async #ask(request: () => WebRequest, signal: AbortSignal): Promise<FinalWebAnswer | WorkerEnd> {
+    this.#worker ??= await started();
+    signal.throwIfAborted();
+    const answer = await answerOf(this.#worker, request(), endsFor(signal));
+    if (typeof answer === 'string' || answer.kind === 'fault') this.close();
+    return answer;
+  }
+}
+
+/** Starts a worker. No code of the student runs yet, so a failure is not a verdict. */
+async function started(): Promise<IsolatedWorker> {
+  const specification = JSON.parse(await textAt(LAB_FILES.specification));
+  const worker = new IsolatedWorker(LAB_FILES.jobWorker);
+  const answer = await answerOf(worker, { kind: 'start', specification }, ({ job }) =>
+    job > TICKS_MAX.job ? 'job' : undefined,
+  );
+  if (typeof answer !== 'string' && answer.kind === 'done') return worker;
+  worker.terminate();
+  throw new Error(
+    `a worker cannot start: ${typeof answer === 'string' ? 'it does not answer' : answer.text}`,
+  );
+}
+
+/** The ticks since the last answer to a ping, the last sign of life, and the start of the job. */
+type TickCounts = Record<Exclude<WorkerEnd, 'outdated'>, number>;
+
+/** A worker reads no message while it plays. So an outdated job gets one tick to end, and then its worker is replaced. */
+function endsFor(signal: AbortSignal): (ticks: TickCounts) => WorkerEnd | undefined {
+  let outdated = 0;
+  return (ticks) => {
+    if (signal.aborted) outdated += 1;
+    const counts = { ...ticks, outdated };
+    return (Object.keys(TICKS_MAX) as WorkerEnd[]).find((end) => counts[end] > TICKS_MAX[end]);
+  };
+}
+
+function answerOf(
+  worker: IsolatedWorker,
+  request: WebRequest,
+  endAt: (ticks: TickCounts) => WorkerEnd | undefined,
+): Promise<FinalWebAnswer | WorkerEnd> {
+  return new Promise((resolve) => {
+    const ticks = { silent: 0, job: 0 };
+    const watchdog = setInterval(() => {
+      worker.ping();
+      ticks.silent += 1;
+      ticks.job += 1;
+      const end = endAt({ ...ticks, unanswered: Math.min(worker.unansweredPings, ticks.silent) });
+      if (end !== undefined) finish(end);
+    }, TICK_MS);
+    function finish(answer: FinalWebAnswer | WorkerEnd): void {
+      clearInterval(watchdog);
+      resolve(answer);
+    }
+    worker.onerror = ({ message }) => finish({ kind: 'fault', text: message });
+    worker.onmessage = ({ data }: { readonly data: WebAnswer }) => {
+      if (data.kind === 'alive') ticks.silent = 0;
+      else finish(data);
+    };
+    worker.postMessage(request);
+  });
+}
+
+function killedFor(end: WorkerEnd): KilledJob {
+  if (end === 'silent') return KilledJob.silent();
+  const text =
+    end === 'job'
+      ? `the scenario takes more than ${(TICKS_MAX.job * TICK_MS) / 60_000} minutes`
+      : 'the submission needs more memory than the browser has, so its process ended twice';
+  return new KilledJob('out of budget', text);
+}

@@ -1,0 +1,144 @@
+/** Plays a lab in the browser, with the rounds of `raft-lab lab --watch`. */
+import { type ReadonlySignal, signal } from '@preact/signals';
+import { WorkQueue } from '../../process/work-queue.ts';
+import type { FailureDetails } from '../../report/failure-text.ts';
+import { type JobPlayer, pooledPlayer } from '../../round/player.ts';
+import { type LabResults, labsBefore } from '../../round/results.ts';
+import { type FailureKeeper, LabRound } from '../../round/round.ts';
+import type { Lab } from '../../run/lab.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import type { Bundle } from '../../sandbox/bundle.ts';
+import { type Flight, type FlightTraces, flightOf } from '../../viewer/recorder/flight.ts';
+import type { LabSiteData, SourceFiles } from '../lab-site.ts';
+import { markPlaying, watchForCrash } from './crash-mark.ts';
+import { WatchedWorker } from './watched-worker.ts';
+
+/** The maximum number of workers. They share the memory of one process. */
+const WORKERS_MAX = 4;
+
+const CRASHED =
+  'the tab crashed while this code ran, probably because the code filled the memory. It runs again when you change it.';
+
+export interface WebReport {
+  readonly failure: FailureDetails;
+  /** `null` if there is no run to look at. */
+  readonly flight: Flight | null;
+}
+
+export class WebGrader {
+  readonly #results = signal<LabResults | null>(null);
+  readonly #bundle = signal<Bundle | null>(null);
+  readonly #flight = signal<Flight | null>(null);
+  readonly #fault = signal<string | null>(null);
+  readonly results: ReadonlySignal<LabResults | null> = this.#results;
+  /** The last code that compiled. */
+  readonly bundle: ReadonlySignal<Bundle | null> = this.#bundle;
+  /** The picture of the next thing. It comes at the end of a round. */
+  readonly flight: ReadonlySignal<Flight | null> = this.#flight;
+  /** A failure of the page or the browser. It is no verdict. */
+  readonly fault: ReadonlySignal<string | null> = this.#fault;
+
+  readonly #contract: SourceFiles;
+  readonly #size = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX);
+  readonly #queue = new WorkQueue({ size: this.#size, open: () => new WatchedWorker() });
+  #hasCrashed = watchForCrash();
+  #running = new AbortController();
+  #round: LabRound | null = null;
+  /** The scenario that failed last. */
+  #first: string | undefined;
+
+  constructor({ contract }: Pick<LabSiteData, 'contract'>) {
+    this.#contract = contract;
+  }
+
+  /** Plays a lab, and then the earlier labs briefly. It drops the round before. */
+  async play(files: SourceFiles, lab: Lab): Promise<void> {
+    this.stop();
+    const running = new AbortController();
+    this.#running = running;
+    const before = this.#round?.results;
+    this.#first = before?.next?.grade.id ?? this.#first;
+    const choice = {
+      labs: [lab],
+      earlier: labsBefore([lab]),
+      folder: 'skeleton',
+      isWhole: true,
+      past: [],
+    };
+    this.#round = new LabRound(choice, {
+      players: { open: () => this.#open(files, running.signal) },
+      keeper: this.#keeper,
+      before,
+      signal: running.signal,
+      onResults: (results) => {
+        this.#results.value = results;
+      },
+    });
+    this.#flight.value = null;
+    this.#fault.value = null;
+    markPlaying(true);
+    try {
+      await this.#round.play(this.#first);
+    } catch (error) {
+      if (!running.signal.aborted) this.#fail(error);
+    }
+    if (!running.signal.aborted) markPlaying(false);
+  }
+
+  /** The report of any scenario of this round; `null` if it has no failed run, or if the round is dropped meanwhile. */
+  async report(scenario: string): Promise<WebReport | null> {
+    const { signal: dropped } = this.#running;
+    try {
+      const traced = await this.#round?.report(scenario);
+      if (!traced || dropped.aborted) return null;
+      return { failure: traced.details, flight: pictureOf(traced.details, traced.traces) };
+    } catch (error) {
+      if (!dropped.aborted) this.#fail(error);
+      return null;
+    }
+  }
+
+  /** Drops the round. Its results so far stay. */
+  stop(): void {
+    this.#running.abort();
+    markPlaying(false);
+    const results = this.#results.peek();
+    if (results?.isPlaying) this.#results.value = { ...results, isPlaying: false };
+  }
+
+  readonly #keeper: FailureKeeper = {
+    withPicture: async (failure, traces) => {
+      this.#flight.value = pictureOf(failure, traces);
+      return failure;
+    },
+    keep: async () => null,
+  };
+
+  async #open(files: SourceFiles, dropped: AbortSignal): Promise<JobPlayer> {
+    if (this.#hasCrashed) {
+      this.#hasCrashed = false;
+      throw new SubmissionError(CRASHED);
+    }
+    const all = { ...files, ...this.#contract };
+    const bundle = await this.#queue.run((worker) => worker.compile(all, dropped), {
+      urgent: true,
+    });
+    dropped.throwIfAborted();
+    this.#bundle.value = bundle;
+    return pooledPlayer({ queue: this.#queue, size: this.#size }, dropped, (job, worker) =>
+      worker.do(job, bundle, dropped),
+    );
+  }
+
+  #fail(error: unknown): void {
+    this.stop();
+    const text = error instanceof Error ? error.message : `${error}`;
+    this.#fault.value = `The page cannot play the scenarios, and your code is not to blame: ${text}. Reload the page.`;
+  }
+}
+
+function pictureOf(failure: FailureDetails, traces: FlightTraces): Flight | null {
+  const hasRun = traces.shortest !== null || traces.whole !== null;
+  // The command that replays the run needs a terminal.
+  return hasRun ? { ...flightOf(failure, traces), replay: null } : null;
+}

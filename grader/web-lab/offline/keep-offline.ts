@@ -1,0 +1,33 @@
+/** Installs the service worker that keeps the lab page for use without a network. */
+import { type ReadonlySignal, signal } from '@preact/signals';
+import { LAB_FILES } from '../lab-site.ts';
+
+export interface OfflineState {
+  /** True once the browser has all files of the page. It stays false on a site without HTTPS. */
+  readonly isReady: ReadonlySignal<boolean>;
+  /** True if a reload would show a newer version of the page. */
+  readonly hasNewer: ReadonlySignal<boolean>;
+}
+
+export function keepOffline(): OfflineState {
+  const [isReady, hasNewer] = [signal(false), signal(false)];
+  async function install(): Promise<void> {
+    const { serviceWorker } = navigator;
+    isReady.value = serviceWorker.controller !== null;
+    serviceWorker.addEventListener('controllerchange', () => {
+      hasNewer.value = isReady.value;
+      isReady.value = true;
+    });
+    // The scope is a prefix: it has `lab.html` and `lab/`, and not the home page.
+    const registration = await serviceWorker.register(LAB_FILES.serviceWorker, {
+      scope: 'lab',
+      updateViaCache: 'none',
+    });
+    // A reload with Shift bypasses the worker.
+    if (serviceWorker.controller === null) registration.active?.postMessage('claim');
+    await registration.update();
+  }
+  // The page works without the worker, and an update fails whenever there is no network.
+  install().catch(() => {});
+  return { isReady, hasNewer };
+}
