@@ -4,8 +4,8 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
 import { specSource } from '../conformance/spec-source.ts';
-import { type FileMap, filesOf, writeFiles } from '../handout/files.ts';
-import { KIT, kitText } from '../handout/kit-files.ts';
+import { type FileMap, writeFiles } from '../handout/files.ts';
+import { kitSkeleton } from '../handout/kit-files.ts';
 import { licensesOf } from '../handout/licenses.ts';
 import { studentTsconfig } from '../handout/students.ts';
 import { recordedStories } from '../pages/recorded-stories.ts';
@@ -59,9 +59,9 @@ export async function withServiceWorker(files: FileMap): Promise<FileMap> {
 async function skeletonAndContract(): Promise<Pick<LabSiteData, 'skeleton' | 'contract'>> {
   const skeleton: Record<string, string> = {};
   const contract: Record<string, string> = {};
-  for (const path of await filesOf(join(KIT, 'skeleton'))) {
-    if (path.includes('.test') || !path.endsWith('.ts')) continue;
-    (path.startsWith('contract/') ? contract : skeleton)[path] = await kitText(`skeleton/${path}`);
+  for (const [file, text] of await kitSkeleton()) {
+    const path = file.slice('skeleton/'.length);
+    (path.startsWith('contract/') ? contract : skeleton)[path] = `${text}`;
   }
   return { skeleton, contract };
 }

@@ -40,7 +40,7 @@ export function parseModule(path: string, saved: string): ParsedModule | Compile
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     const at = 'pos' in error && typeof error.pos === 'number' ? error.pos : 0;
-    return problemAt(file, lineAt(code, at), inWordsOfEsbuild(error.message, code.slice(at)));
+    return problemAt(file, lineAt(code, at), inWordsOfEsbuild(error.message, code, at));
   }
 }
 
@@ -73,14 +73,29 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   [/^Cannot use keyword 'await' .*/, '"await" can only be used inside an "async" function'],
 ];
 
-/** @param rest - The code from the wrong token on. */
-function inWordsOfEsbuild(message: string, rest: string): string {
-  const [token] = /[\w$]+|=>|\.\.\.|[=!]==?|&&|\|\||\S/u.exec(rest) ?? [];
-  const plain = message.replace(/ \(\d+:\d+\)$/, '');
+/** @param at - The position of the wrong token. */
+function inWordsOfEsbuild(message: string, code: string, at: number): string {
+  const [token] = /[\w$]+|=>|\.\.\.|[=!]==?|&&|\|\||\S/u.exec(code.slice(at)) ?? [];
+  const plain = message
+    .replace(/ \(\d+:\d+\)$/, '')
+    .replace('expected ","', `expected "${closingBracketAfter(code.slice(0, at))}"`);
   const [pattern, words = plain] = WORDS.find(([known]) => known.test(plain)) ?? [];
   return (pattern === undefined ? plain : plain.replace(pattern, words)).replace('$token', () =>
     token === undefined ? 'end of file' : JSON.stringify(token),
   );
+}
+
+const COMMENT_OR_STRING = /\/\/.*|\/\*[\s\S]*?\*\/|(['"`])(?:\\.|(?!\1)[^\\\n])*\1/g;
+
+/** Where a list lacks a comma, esbuild asks for the end of the list. */
+function closingBracketAfter(code: string): string {
+  const open: string[] = [];
+  for (const [bracket] of code.replace(COMMENT_OR_STRING, '').matchAll(/[([{}\])]/g)) {
+    const closing = { '(': ')', '[': ']', '{': '}' }[bracket];
+    if (closing === undefined) open.pop();
+    else open.push(closing);
+  }
+  return open.at(-1) ?? ',';
 }
 
 export function problemIn(module: ParsedModule, at: number, text: string): CompileProblem {

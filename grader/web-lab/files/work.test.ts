@@ -1,0 +1,240 @@
+import { strToU8, zipSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import type { SourceFiles } from '../lab-site.ts';
+import { Work, type WorkWindow } from './work.ts';
+import { WorkError } from './work-error.ts';
+
+const SKELETON = { 'raft.ts': 'raft\n', 'log.ts': 'log\n', 'term.ts': 'term\n' };
+const CONTRACT = { 'contract/index.ts': 'types\n' };
+
+/** One browser with one storage. Events reach its tabs only when a test sends them. */
+class FakeBrowser {
+  readonly items = new Map<string, string>();
+  readonly #events = new EventTarget();
+  /** The largest item that fits, in characters. */
+  room = Infinity;
+  isDenied = false;
+
+  open(skeleton: SourceFiles = SKELETON, pathname = '/course/lab.html'): Work {
+    const check = (length: number): void => {
+      if (this.isDenied || length > this.room) throw new DOMException('no room');
+    };
+    const page: WorkWindow = {
+      location: { pathname },
+      addEventListener: this.#events.addEventListener.bind(this.#events),
+      localStorage: {
+        getItem: (key) => {
+          check(0);
+          return this.items.get(key) ?? null;
+        },
+        setItem: (key, text) => {
+          check(text.length);
+          this.items.set(key, text);
+        },
+      },
+    };
+    return new Work({ skeleton, contract: CONTRACT }, page);
+  }
+
+  /** Returns false if a tab prevents the event. */
+  send(type: string): boolean {
+    return this.#events.dispatchEvent(new Event(type, { cancelable: true }));
+  }
+}
+
+function zipOf(files: Readonly<Record<string, string | Uint8Array>>): File {
+  const entries = Object.entries(files).map(([path, content]) => [
+    path,
+    typeof content === 'string' ? strToU8(content) : content,
+  ]);
+  return new File([zipSync(Object.fromEntries(entries))], 'my.zip');
+}
+
+describe('the storage', () => {
+  it('has each change at the next visit of the same site', () => {
+    const browser = new FakeBrowser();
+    const work = browser.open();
+    work.write('log.ts', 'mine');
+    work.add('votes.ts');
+    work.remove('term.ts');
+    expect(browser.open().files.value).toEqual({
+      'raft.ts': 'raft\n',
+      'log.ts': 'mine',
+      'votes.ts': '',
+    });
+    expect(browser.open(SKELETON, '/other/lab.html').files.value).toEqual(SKELETON);
+    expect(browser.send('beforeunload')).toBe(true);
+  });
+
+  it('opens version 1 of its format', () => {
+    const browser = new FakeBrowser();
+    browser.items.set(
+      'raft-lab:/course/:work',
+      '{"version":1,"files":{"raft.ts":"a"},"skeleton":{"raft.ts":"b"}}',
+    );
+    browser.items.set(
+      'raft-lab:/course/:earlier',
+      '{"version":1,"versions":[{"time":5,"reason":"r","files":{"raft.ts":"c"}}]}',
+    );
+    const { files, earlier } = browser.open({ 'raft.ts': 'b' });
+    expect(files.value).toEqual({ 'raft.ts': 'a' });
+    expect(earlier.value).toEqual([{ time: 5, reason: 'r', files: { 'raft.ts': 'c' } }]);
+  });
+
+  it('combines the changes of two tabs, and keeps both versions of one file', () => {
+    const browser = new FakeBrowser();
+    const [one, other] = [browser.open(), browser.open()];
+    one.write('log.ts', 'one');
+    other.write('term.ts', 'other');
+    browser.send('storage');
+    expect(one.files.value).toEqual({ ...SKELETON, 'log.ts': 'one', 'term.ts': 'other' });
+    expect(other.files.value).toEqual(one.files.value);
+    expect(other.notice.value).toBeNull();
+    one.write('log.ts', 'first');
+    other.write('log.ts', 'second');
+    const { files, earlier } = browser.open();
+    expect([files.value['log.ts'], earlier.value[0]?.files['log.ts']]).toEqual(['second', 'first']);
+    expect(other.notice.value).toContain('Another tab');
+  });
+
+  it('says when it is denied, and the page still works', () => {
+    const browser = new FakeBrowser();
+    browser.isDenied = true;
+    const work = browser.open();
+    work.write('log.ts', 'mine');
+    expect(work.notice.value).toContain('not saved');
+    expect(browser.send('beforeunload')).toBe(false);
+    work.reset();
+    expect(work.earlier.value[0]?.files['log.ts']).toBe('mine');
+  });
+
+  it('keeps the stored work if its earlier version does not fit, and catches up later', () => {
+    const browser = new FakeBrowser();
+    const work = browser.open();
+    work.write('log.ts', 'x'.repeat(500));
+    browser.room = 400;
+    work.reset();
+    expect(work.notice.value).toContain('not saved');
+    expect(browser.open().files.value['log.ts']).toHaveLength(500);
+    browser.room = Infinity;
+    work.write('term.ts', 'mine');
+    expect(work.notice.value).toBeNull();
+    const { files, earlier } = browser.open();
+    expect(files.value).toEqual({ ...SKELETON, 'term.ts': 'mine' });
+    expect(earlier.value[0]?.files['log.ts']).toHaveLength(500);
+  });
+
+  it.each([
+    ['{"version":2,"work":"mine"}', 'a newer version of this page'],
+    ['{"version":1,"files":{"raft.ts":"mi', 'damaged'],
+  ])('never overwrites %s', (stored, notice) => {
+    const browser = new FakeBrowser();
+    browser.items.set('raft-lab:/course/:work', stored);
+    const work = browser.open();
+    work.write('log.ts', 'new');
+    expect(work.notice.value).toContain(notice);
+    expect([...browser.items.values()]).toContain(stored);
+  });
+
+  it('takes the untouched files from a changed skeleton, once', () => {
+    const browser = new FakeBrowser();
+    const old = browser.open();
+    old.write('log.ts', 'mine');
+    const newer = { 'raft.ts': 'raft 2', 'log.ts': 'log 2', 'kv.ts': 'kv' };
+    const { files, notice, earlier } = browser.open(newer);
+    expect(files.value).toEqual({ ...newer, 'log.ts': 'mine' });
+    expect(notice.value).toContain(
+      'Updated: raft.ts, term.ts, kv.ts. Kept as you wrote it: log.ts.',
+    );
+    expect(earlier.value[0]?.files).toEqual({ ...SKELETON, 'log.ts': 'mine' });
+    old.write('log.ts', 'more');
+    const again = browser.open(newer);
+    expect([again.files.value, again.notice.value]).toEqual([{ ...newer, 'log.ts': 'more' }, null]);
+  });
+});
+
+it.each(['Log.ts', 'notes.txt', '../a.ts', '/a.ts', '.a.ts', 'a:b.ts', 'contract/a.ts', ''])(
+  'a new file cannot be named "%s"',
+  (name) => {
+    expect(() => new FakeBrowser().open().add(name)).toThrow(WorkError);
+  },
+);
+
+describe('loading', () => {
+  const MINE = { 'raft.ts': 'é\nraft\n', 'lib/own.ts': 'own\n' };
+  const below = (folder: string, files: SourceFiles): SourceFiles =>
+    Object.fromEntries(Object.entries(files).map(([path, text]) => [folder + path, text]));
+
+  it.each<readonly [string, Record<string, string | Uint8Array>]>([
+    [
+      'a folder above',
+      {
+        'hw/': '',
+        ...below('hw/skeleton/', { ...MINE, 'contract/index.ts': 'x' }),
+        'hw/labs/a.ts': 'a',
+      },
+    ],
+    [
+      'the files of macOS and npm',
+      { ...MINE, '__MACOSX/raft.ts': '', '._raft.ts': '\0', 'node_modules/a/raft.ts': '' },
+    ],
+    ['the paths of Windows', { 'hw\\Raft.ts': MINE['raft.ts'], 'hw\\lib\\own.ts': 'own\n' }],
+    ['BOM and CRLF', { ...MINE, 'raft.ts': '\uFEFFé\r\nraft\r\n' }],
+    ['UTF-16', { ...MINE, 'raft.ts': Buffer.from('\uFEFFé\nraft\n', 'utf16le') }],
+    ['Windows-1252', { ...MINE, 'raft.ts': Buffer.from('é\nraft\n', 'latin1') }],
+    ['an untouched skeleton beside it', { ...below('a/', SKELETON), ...below('b/', MINE) }],
+  ])('finds the Raft in a zip with %s', async (_, files) => {
+    const work = new FakeBrowser().open();
+    expect(await work.load([zipOf(files)])).toBe('Loaded 2 files from my.zip.');
+    expect(work.files.value).toEqual(MINE);
+  });
+
+  it('gives back a download, and keeps the work that it replaces', async () => {
+    const [from, work] = [new FakeBrowser().open(), new FakeBrowser().open()];
+    from.write('votes.ts', 'é');
+    work.write('log.ts', 'mine');
+    expect(await work.load([from.download()])).toContain('earlier versions');
+    expect(work.files.value).toEqual(from.files.value);
+    work.restore(work.earlier.value[0] ?? expect.fail());
+    expect(work.files.value).toEqual({ ...SKELETON, 'log.ts': 'mine' });
+    expect(work.earlier.value[0]?.files).toEqual(from.files.value);
+  });
+
+  it('adds the files that pack leaves out, and names those that it leaves out itself', async () => {
+    const work = new FakeBrowser().open();
+    const zip = zipOf({ 'raft.ts': 'mine', 'log.test.ts': '', 'schedules/a.json': '{}' });
+    expect(await work.load([zip])).toContain('Left out: log.test.ts, schedules/a.json.');
+    expect(work.files.value).toEqual({ ...SKELETON, 'raft.ts': 'mine' });
+  });
+
+  it('replaces only the single files that are picked', async () => {
+    const work = new FakeBrowser().open();
+    work.write('term.ts', 'mine');
+    await work.load([new File(['a\r\n'], 'log (1).ts'), new File(['b'], 'votes.ts')]);
+    expect(work.files.value).toEqual({
+      ...SKELETON,
+      'term.ts': 'mine',
+      'log.ts': 'a\n',
+      'votes.ts': 'b',
+    });
+  });
+
+  const many = Object.fromEntries(
+    Array.from({ length: 11 }, (_, at) => [`${at}.ts`, 'x'.repeat(1e5)]),
+  );
+  it.each<readonly [string, readonly File[]]>([
+    ['there is no raft.ts in my.zip. Found instead: raft.js.', [zipOf({ 'raft.js': '' })]],
+    ['several Rafts: a/raft.ts, b/raft.ts', [zipOf({ 'a/raft.ts': 'a', 'b/raft.ts': 'b' })]],
+    ['raft.ts: the file has 196 KB', [zipOf({ 'raft.ts': 'x'.repeat(200_000) })]],
+    ['more than 1 MB of code', [zipOf({ 'raft.ts': '', ...many })]],
+    ['raft.ts is not text', [zipOf({ 'raft.ts': new Uint8Array([0, 1, 200]) })]],
+    ['a.zip is damaged', [new File([zipOf(MINE).slice(0, 90)], 'a.zip')]],
+    ['empty.zip is damaged', [new File([], 'empty.zip')]],
+    ['a.tar.gz is not a .ts file', [new File([''], 'a.tar.gz')]],
+    ['two files are versions of log.ts', [new File([''], 'log.ts'), new File([''], 'log (2).ts')]],
+  ])('changes nothing, and says "%s"', async (text, picked) => {
+    const work = new FakeBrowser().open();
+    await expect(work.load(picked)).rejects.toThrow(text);
+    expect(work.files.value).toEqual(SKELETON);
+  });
+});

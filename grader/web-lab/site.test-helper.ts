@@ -1,0 +1,21 @@
+/** The skeleton and other Rafts as the lab page holds them. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { filesOf } from '../handout/files.ts';
+import { KIT } from '../handout/kit-files.ts';
+import type { SourceFiles } from './lab-site.ts';
+
+/** The files of a folder, without tests and the contract. */
+export async function filesIn(folder: string, prefix = ''): Promise<SourceFiles> {
+  const files: Record<string, string> = {};
+  for (const path of await filesOf(folder)) {
+    if (path.includes('.test') || path.startsWith('contract/')) continue;
+    files[prefix + path] = await readFile(join(folder, path), 'utf8');
+  }
+  return files;
+}
+
+export const SITE = {
+  skeleton: await filesIn(join(KIT, 'skeleton')),
+  contract: await filesIn(join(KIT, 'skeleton/contract'), 'contract/'),
+};
