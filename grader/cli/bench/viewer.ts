@@ -29,6 +29,8 @@ const LENGTHS = [5_000, 50_000];
 const PAUSE = 20_000;
 /** The number of times that the cursor moves, for each run. */
 const MOVES = 100;
+/** The number of frames of the ring that are measured. */
+const FRAMES = 600;
 /** The number of times that a bug is introduced and fixed. */
 const SAVES = 10;
 
@@ -42,6 +44,7 @@ export async function* measureViewer(): AsyncGenerator<string> {
   try {
     for (const length of LENGTHS)
       yield* openLongRun(browser, join(folder, `${length}.html`), length);
+    yield await ringCost(browser);
     yield spreadLine('ms from a saved file to the new picture', await savesOf(browser, folder));
   } finally {
     await browser.close();
@@ -90,6 +93,30 @@ async function* openLongRun(
   }
   yield spreadLine(`ms of processor time for a step of the cursor, ${length} events`, moves, 1);
   await page.close();
+}
+
+/** The processor time for a frame of the playground's ring, while a leader of five servers sends heartbeats. */
+async function ringCost(browser: Browser): Promise<string> {
+  const server = await startPlayServer(inKit('reference'));
+  const page = await browser.newPage();
+  try {
+    await page.goto(addressOf(server));
+    await page.getByRole('button', { name: 'More' }).click();
+    await page.getByRole('combobox').selectOption('5');
+    await page.getByRole('button', { name: 'Let time run' }).click();
+    await page.locator('[data-role=leader]').first().waitFor();
+    const processorTime = await processorTimeOf(page);
+    const before = await processorTime();
+    await page.evaluate(
+      `(async () => { for (let n = 0; n < ${FRAMES}; n++) await new Promise(requestAnimationFrame); })()`,
+    );
+    const each = ((await processorTime()) - before) / FRAMES;
+    return `${each.toFixed(1).padStart(9)} ms of processor time for a frame of the ring`;
+  } finally {
+    await page.close();
+    server.closeAllConnections();
+    server.close();
+  }
 }
 
 /** Returns a function that returns the processor time of the page's main thread so far, in milliseconds. */
@@ -142,6 +169,7 @@ async function savesOf(browser: Browser, folder: string): Promise<readonly Measu
   try {
     const page = await browser.newPage();
     await page.goto(addressOf(server));
+    await page.getByRole('button', { name: 'Lanes' }).click();
     for (const name of ['Time out: s1', 's1 → s2 vote?', 's2 → s1 vote']) {
       await page.getByRole('button', { name, exact: true }).click();
     }

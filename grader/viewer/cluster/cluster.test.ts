@@ -43,6 +43,10 @@ withBrowser('the page of a running cluster', () => {
     const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
     /** Resolves when the page has the button. */
     const button = (name: string) => page.getByRole('button', { name, exact: true }).waitFor();
+    const choose = async (name: string, action: string) => {
+      await page.locator(`[data-server=${name}]`).click();
+      await page.getByRole('menuitem', { name: action, exact: true }).click();
+    };
     /** The leader, as soon as it is another server. */
     const leaderOtherThan = async (old: string) => {
       const status = page.getByText(/^s\d is the leader of term \d+\.$/);
@@ -64,15 +68,16 @@ withBrowser('the page of a running cluster', () => {
     it('kills the leader, shows the next one, and starts the old one again', async () => {
       const killed = await leaderOtherThan('nobody');
       const pid = cluster.pidOf(killed) ?? 0;
-      await click(`Kill: ${killed}`);
+      await choose(killed, 'Kill');
       await leaderOtherThan(killed);
       expect(() => process.kill(pid, 0)).toThrow('ESRCH');
-      await page.getByRole('row', { name: `${killed} down` }).waitFor();
-      await click(`Start: ${killed}`);
-      await button(`Kill: ${killed}`);
+      await page.getByRole('button', { name: `${killed}: down` }).waitFor();
+      await choose(killed, 'Start');
+      await page.getByRole('button', { name: `${killed}: follower` }).waitFor();
     });
 
-    it('pauses a server and cuts it off', async () => {
+    it('pauses a server and cuts it off, in the lanes', async () => {
+      await click('Lanes');
       await click('Pause: s1');
       await click('Resume: s1');
       await button('Pause: s1');
@@ -130,7 +135,7 @@ withBrowser('the page of a running cluster', () => {
       server.close();
       server.closeAllConnections();
       await page.getByText('The cluster has stopped.').waitFor();
-      expect(await page.getByRole('button', { name: /^Kill/ }).count()).toBe(0);
+      expect(await page.getByRole('button', { name: /^s\d/ }).count()).toBe(0);
     });
   });
 });

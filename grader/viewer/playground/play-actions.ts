@@ -77,19 +77,15 @@ function serverActions(
       : act('Crash', { does: 'crash', server }),
     act(isIsolated ? 'Reconnect' : 'Partition', { does: 'partition', server }, servers.length > 1),
     {
-      name: 'Send it a command',
+      name: 'Propose',
       isPossible: state !== null,
       run: () => playground.propose(server),
     },
     act('Time out', { does: 'electionTimeout', server }, armed.election !== undefined),
     act('Heartbeat', { does: 'heartbeatTimeout', server }, armed.heartbeat !== undefined),
+    act('Snapshot', { does: 'takeSnapshot', server, behind: 0 }, (state?.lastApplied ?? 0) > 0),
     act(
-      'Take a snapshot',
-      { does: 'takeSnapshot', server, behind: 0 },
-      (state?.lastApplied ?? 0) > 0,
-    ),
-    act(
-      isMember ? 'Remove from the cluster' : 'Add to the cluster',
+      isMember ? 'Remove' : 'Add',
       { does: 'changeServers', server: leader?.server ?? server, servers: changed },
       leader !== null && changed.length > 0,
     ),

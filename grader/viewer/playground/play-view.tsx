@@ -33,6 +33,16 @@ export function PlayView(props: PlayViewProps) {
   const showHelp = (): void => help.current?.showModal();
   useEffect(() => onKey((event) => playByKey(playground, event, showHelp)), [playground]);
   useEffect(() => everyFrame((ms) => playground.pass(ms)), [playground]);
+  // The lanes show how it came to a failure.
+  const hasFailed = (playground.failure.value?.verdict ?? 'not written yet') !== 'not written yet';
+  useEffect(() => {
+    if (!hasFailed) return;
+    const before = view.value;
+    view.value = 'lanes';
+    return () => {
+      view.value = before;
+    };
+  }, [hasFailed]);
   const isFine = playground.failure.value === null && playground.problem.value === null;
   const [Top, Middle] = compact ? (['div', 'div'] as const) : (['header', 'main'] as const);
   return (

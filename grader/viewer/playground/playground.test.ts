@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../../all-cases.test-helper.ts';
-import { brokenRules, openPage, withBrowser } from '../../browser.test-helper.ts';
+import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { startPlayServer } from '../../cli/servers/play-server.ts';
@@ -32,7 +32,7 @@ withBrowser('the playground', () => {
     beforeAll(async () => {
       server = await startPlayServer(folder);
       browser = await openBrowser();
-      page = await openPage(browser, { bypassCSP: true });
+      page = await openPage(browser, { bypassCSP: true, reducedMotion: 'reduce' });
       await page.goto(addressOf(server));
     });
     afterAll(async () => {
@@ -41,34 +41,55 @@ withBrowser('the playground', () => {
       server.close();
     });
     const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
-    /** The row of a server in the table, as soon as it has this text. */
-    const row = (text: string) => page.getByRole('row', { name: text }).waitFor();
+    /** Waits for a server of the ring, such as `s1: leader, term 1`. */
+    const disc = (name: string) => page.getByLabel(name, { exact: true }).first().waitFor();
+    const item = (name: string) => page.getByRole('menuitem', { name, exact: true });
+    /** Chooses from the menu of a server, a message or the client. */
+    const choose = async (owner: string, action: string) => {
+      await page.getByRole('button', { name: new RegExp(`^${owner}`) }).click();
+      await item(action).click();
+    };
+    const more = async (name: string) => {
+      await click('More');
+      await click(name);
+    };
+    const elect = async () => {
+      await choose('s1:', 'Time out');
+      await disc('s1: candidate, term 1');
+      await choose('s1 → s2 vote', 'Deliver');
+      await choose('s2 → s1 vote', 'Deliver');
+      await disc('s1: leader, term 1');
+    };
 
-    it('plays an election by clicks', async () => {
-      await click('Time out: s1');
-      await row('s1 candidate 1 s1');
-      await click('s1 → s2 vote?');
-      await click('s2 → s1 vote');
-      await row('s1 leader 1 s1');
+    it('plays an election by clicks on servers and messages', async () => {
+      await elect();
+      expect(await page.getByRole('status').first().textContent()).toBe(
+        's1 is the leader of term 1.',
+      );
     });
 
     it('goes back and forth by keys', async () => {
       await page.keyboard.press('z');
-      await row('s1 candidate 1 s1');
+      await disc('s1: candidate, term 1');
       // As the help names it, or with Caps Lock.
       await page.keyboard.press('Y');
-      await row('s1 leader 1 s1');
+      await disc('s1: leader, term 1');
     });
 
-    it('crashes and restarts a server', async () => {
-      await click('Crash: s1');
-      await row('s1 down 1 s1');
+    it('crashes a server by keys in the ring, and restarts it in the lanes', async () => {
+      await page.getByRole('button', { name: /^s1:/ }).press('Enter');
+      await item('Crash').waitFor();
+      for (const key of ['ArrowUp', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+      await disc('s1: down, term 1');
+      expect(await page.locator(':focus').getAttribute('data-server')).toBe('s1');
+      await page.keyboard.press('v');
       await click('Restart: s1');
-      await row('s1 follower 1 s1');
+      await page.getByRole('row', { name: 's1 follower 1 s1' }).waitFor();
+      await click('Ring');
     });
 
     it('saves the steps as a test', async () => {
-      await click('Save as a test');
+      await more('Save as a test');
       const saved = await page.getByText(/^Saved as /).textContent();
       const [, file = ''] = /^Saved as (\S+)\./.exec(saved ?? '') ?? [];
       expect(readSchedule(readFileSync(file, 'utf8')).steps).toHaveLength(5);
@@ -90,58 +111,94 @@ withBrowser('the playground', () => {
       expect(code).toContain(OWN_TERM);
       writeFileSync(file, code.replace(OWN_TERM, 'true'));
       await page.reload();
-      await row('s1 follower 0');
-      await click('Find a way to break it');
+      await disc('s1: follower, term 0');
+      await more('Find a way to break it');
       await page.getByText(/^This breaks a rule: /).waitFor();
       await page.getByRole('heading', { name: /^✗ s\d, leader of term \d, committed/ }).waitFor();
       await page.getByRole('button', { name: 'Let time run', disabled: true }).waitFor();
+      await page.getByRole('img', { name: /^The run as a picture/ }).waitFor();
       writeFileSync(file, code);
       await page.getByRole('heading', { name: 'Your Raft, step by step' }).waitFor();
     });
 
-    it.runIf(TEST_ALL)('shows the newest entries of the logs beside the buttons', async () => {
-      await page.reload();
-      await row('s1 follower 0');
-      await click('Time out: s1');
-      await click('s1 → s2 vote?');
-      await click('s2 → s1 vote');
-      for (let count = 0; count < 6; count++) await click('Propose: s1');
-      const newest = page.getByRole('columnheader', { name: '6', exact: true });
-      await newest.waitFor();
-      const [cell, table] = await Promise.all([
-        newest.boundingBox(),
-        page.getByRole('region', { name: 'Servers' }).boundingBox(),
-      ]);
-      expect((cell?.x ?? 0) + (cell?.width ?? 0)).toBeLessThanOrEqual(
-        (table?.x ?? 0) + (table?.width ?? 0),
-      );
+    it.runIf(TEST_ALL)(
+      'commits a command of the client, and animates the message that carries it',
+      async () => {
+        await page.emulateMedia({ reducedMotion: 'no-preference' });
+        await page.reload();
+        await elect();
+        await choose('s1 → s2 heartbeat', 'Deliver');
+        await choose('s2 → s1 match 0', 'Deliver');
+        await choose('client', 'Send a command to s1, a leader');
+        await page.getByTitle('"x = 1", uncommitted').waitFor();
+        const carrier = page.getByRole('button', { name: 's1 → s2 append 1' });
+        await carrier.waitFor();
+        expect(await carrier.evaluate((one) => getComputedStyle(one).transitionProperty)).toBe(
+          'transform',
+        );
+        await page.emulateMedia({ reducedMotion: 'reduce' });
+        expect(await carrier.evaluate((one) => getComputedStyle(one).transitionProperty)).toBe(
+          'none',
+        );
+        await choose('s1 → s2 append 1', 'Deliver');
+        await choose('s2 → s1 match 1', 'Deliver');
+        await page.getByTitle('"x = 1", committed').waitFor();
+        await disc('client: x = 1 ✓ done');
+      },
+    );
+
+    it.runIf(TEST_ALL)('draws a partition, and continues from an earlier event', async () => {
+      await choose('s3:', 'Partition');
+      const fence = page.getByRole('img', { name: 'Partition: s1, s2 | s3' });
+      await fence.waitFor();
+      await page.getByRole('slider', { name: 'History' }).press('ArrowLeft');
+      await fence.waitFor({ state: 'detached' });
+      await click('Continue from here');
+      await page.getByRole('button', { name: 'Let time run' }).waitFor();
+      expect(await fence.count()).toBe(0);
     });
 
     it('lets time run at any speed, and steps back', async () => {
       await page.reload();
-      await row('s1 follower 0');
+      await disc('s1: follower, term 0');
       const speed = page.getByRole('slider', { name: 'Speed' });
       await speed.press('End');
       expect(await speed.getAttribute('aria-valuetext')).toBe('50 ×');
       await page.keyboard.press('p');
-      await page.getByRole('row', { name: / leader .* heartbeat / }).waitFor();
+      await page.getByRole('button', { name: /^s\d: leader/ }).waitFor();
       await page.keyboard.press('p');
-      await click('New server');
-      await row('s4 follower 0');
+      await more('New server');
+      await page.getByRole('button', { name: /^s4: follower/ }).waitFor();
       await page.keyboard.press('z');
       await page.getByRole('row', { name: 's4' }).waitFor({ state: 'detached' });
     });
 
-    it('has all buttons on the screen of a phone', async () => {
-      await page.setViewportSize({ width: 390, height: 844 });
-      const buttons = await page.getByRole('row', { name: 's1' }).getByRole('button').all();
-      const boxes = await Promise.all(buttons.map((button) => button.boundingBox()));
-      expect(boxes).toHaveLength(7);
-      for (const box of boxes) expect((box?.x ?? 390) + (box?.width ?? 0)).toBeLessThanOrEqual(390);
+    it.runIf(TEST_ALL).each([
+      [1, 390, 800],
+      [9, 390, 800],
+      [9, 1366, 768],
+    ])('shows %i servers and their logs in %i × %i pixels', async (count, width, height) => {
+      await page.setViewportSize({ width, height });
+      await click('More');
+      await page.getByRole('combobox').selectOption(`${count}`);
+      await page.keyboard.press('Escape');
+      await page.locator('[data-server]').nth(count).waitFor({ state: 'detached' });
+      await disc(`s${count}: follower, term 0`);
+      const parts = await page.locator('[data-server], tbody tr').all();
+      expect(parts).toHaveLength(2 * count);
+      for (const part of parts) {
+        const { x = -1, y = -1, ...size } = (await part.boundingBox()) ?? { width, height };
+        expect(
+          Math.min(x, y, width - x - size.width, height - y - size.height),
+        ).toBeGreaterThanOrEqual(0);
+      }
+      expect(await page.locator('button:visible').count()).toBeLessThanOrEqual(8);
     });
 
-    it('breaks no rule of accessibility', async () => {
-      expect(await brokenRules(page)).toEqual([]);
+    it('breaks no rule of accessibility, with an open menu', async () => {
+      await page.getByRole('button', { name: /^s1:/ }).press('Enter');
+      await item('Crash').waitFor();
+      expect(await brokenRulesInLightAndDark(page)).toEqual([]);
     });
 
     it('names the function that is not written yet', async () => {

@@ -31,6 +31,8 @@ const [WAITING, HELD] = [0.32, 0.8];
 const [GAP, QUEUE_MAX] = [0.27, 3];
 /** The virtual milliseconds for which a lost message fades. */
 const FADING = 15;
+/** A partition loses a message when it is sent. It is drawn as if its way took this many virtual milliseconds. */
+const DELAY_MIN = 20;
 
 /** The messages to draw in a frame, newest first. */
 export function passagesOf(frame: RingFrame, timetable?: Timetable): readonly Passage[] {
@@ -55,10 +57,13 @@ export function passagesOf(frame: RingFrame, timetable?: Timetable): readonly Pa
   });
 }
 
-function isPresent({ start, end }: Journey, { n, at, motion }: RingFrame): boolean {
+function isPresent({ start, end }: Journey, { n, at, motion, cluster }: RingFrame): boolean {
   if (start.n > n) return false;
   if (end === null || end.n > n) return true;
-  return end.kind === 'lost' && (motion === 'clock' ? at - end.at < FADING : end.n === n);
+  if (end.kind !== 'lost') return false;
+  if (motion === 'clock') return at < Math.max(end.at, start.at + DELAY_MIN) + FADING;
+  // The messages of one step are lost together.
+  return end.at === at && n - end.n < cluster.servers.length;
 }
 
 /** `null` if the message is addressed to a server that does not exist. */
@@ -86,16 +91,14 @@ export function progressOf(
   now: number | undefined,
 ): { readonly part: number; readonly isLost: boolean } {
   const last = lostAfter ?? 1;
-  if (end !== null && end.n <= (coming?.n ?? n)) return { part: last, isLost: end.n <= n };
-  const due = expected?.at ?? end?.at;
-  const hasTime = now !== undefined && due !== undefined && due > start.at;
-  const byTime = hasTime ? (now - start.at) / (due - start.at) : 0;
-  const part = motion === 'clock' && hasTime ? byTime : Math.max(byTime, WAITING + GAP * newer);
+  const isClock = motion === 'clock' && now !== undefined;
+  if (!isClock && end !== null && end.n <= (coming?.n ?? n)) return { part: last, isLost: end.n <= n };
+  const recorded = end?.kind === 'lost' ? Math.max(end.at, start.at + DELAY_MIN) : end?.at;
+  const delay = (expected?.at ?? recorded ?? start.at) - start.at;
+  const byTime = now === undefined || delay <= 0 ? null : (now - start.at) / delay;
+  const part = isClock && byTime !== null ? byTime : Math.max(byTime ?? 0, WAITING + GAP * newer);
   if (expected?.isHeld) return { part: Math.min(part, last, HELD), isLost: false };
-  return {
-    part: Math.min(part, last),
-    isLost: motion === 'clock' && lostAfter !== null && byTime >= last,
-  };
+  return { part: Math.min(part, last), isLost: isClock && lostAfter !== null && part >= last };
 }
 
 /** One message for each way among those after event `since`: the newest, or the newest that is no heartbeat. */
