@@ -115,7 +115,11 @@ describe('messages', () => {
     const frame = frameOf(played(3, on('partition', 's3'), on('electionTimeout', 's1'), 30), 5);
     const [blocked, free] = passagesOf(frame).map((passage) => (part: number) => {
       const { start, end } = passage.journey;
-      return progressOf(passage, frame, start.at + part * (end?.kind === 'step' ? end.at - start.at : 20));
+      return progressOf(
+        passage,
+        frame,
+        start.at + part * (end?.kind === 'step' ? end.at - start.at : 20),
+      );
     });
     for (const part of [0, 0.3, 0.9])
       expect(free?.(part)).toEqual({ part: expect.closeTo(part), isLost: false });

@@ -92,7 +92,8 @@ export function progressOf(
 ): { readonly part: number; readonly isLost: boolean } {
   const last = lostAfter ?? 1;
   const isClock = motion === 'clock' && now !== undefined;
-  if (!isClock && end !== null && end.n <= (coming?.n ?? n)) return { part: last, isLost: end.n <= n };
+  if (!isClock && end !== null && end.n <= (coming?.n ?? n))
+    return { part: last, isLost: end.n <= n };
   const recorded = end?.kind === 'lost' ? Math.max(end.at, start.at + DELAY_MIN) : end?.at;
   const delay = (expected?.at ?? recorded ?? start.at) - start.at;
   const byTime = now === undefined || delay <= 0 ? null : (now - start.at) / delay;
