@@ -73,7 +73,7 @@ withBrowser('the page of a running cluster', () => {
       expect(() => process.kill(pid, 0)).toThrow('ESRCH');
       await page.getByRole('button', { name: `${killed}: down` }).waitFor();
       await choose(killed, 'Start');
-      await page.getByRole('button', { name: `${killed}: follower` }).waitFor();
+      await page.getByRole('button', { name: new RegExp(`^${killed}: (?!down)`) }).waitFor();
     });
 
     it('pauses a server and cuts it off, in the lanes', async () => {

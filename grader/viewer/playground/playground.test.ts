@@ -42,7 +42,7 @@ withBrowser('the playground', () => {
     });
     const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
     /** Waits for a server of the ring, such as `s1: leader, term 1`. */
-    const disc = (name: string) => page.getByLabel(name, { exact: true }).first().waitFor();
+    const disc = (name: string) => page.getByRole('button', { name, exact: true }).waitFor();
     const item = (name: string) => page.getByRole('menuitem', { name, exact: true });
     /** Chooses from the menu of a server, a message or the client. */
     const choose = async (owner: string, action: string) => {

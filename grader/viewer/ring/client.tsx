@@ -1,7 +1,7 @@
 /** The client beside the ring, with its newest request. */
 import { shortened } from '../../run/shortened.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { menuOwner } from './menu.tsx';
+import { menuOwner } from './menu-content.ts';
 import { Pill } from './message-shape.tsx';
 import { type RequestThen, requestAt } from './request-at.ts';
 import { moveTo, type Spot } from './seating.ts';
@@ -13,8 +13,7 @@ const OUTCOMES = { waiting: 'waits', done: '✓ done', refused: 'refused', unkno
 const FRESH = { clock: 40, samples: 1_000 };
 
 export function ClientBox({ stage }: { readonly stage: RingStage }) {
-  const { frame, actions, openMenu } = stage;
-  const { picture, n, coming, seating } = frame;
+  const { picture, n, coming, seating } = stage.frame;
   const isAsking = coming?.kind === 'step' && coming.input.type === 'clientRequest';
   const found = requestAt(picture, isAsking ? coming.n : n);
   const request: RequestThen | null =
@@ -29,8 +28,9 @@ export function ClientBox({ stage }: { readonly stage: RingStage }) {
         data-client
         data-outcome={request?.outcome}
         style={{ transform: moveTo(seating.client) }}
-        {...menuOwner({ title, facts: [], actions: actions.client?.() ?? [] }, openMenu)}
+        {...menuOwner({ kind: 'client' }, stage)}
       >
+        <title>{title}</title>
         <rect class="ring-halo" x={-42} y={-36} width={84} height={74} rx={12} />
         <text class="ring-status" y={-26}>
           client

@@ -1,48 +1,10 @@
 /** The menu of a server, a message or the client. */
-import type { SVGAttributes, TargetedKeyboardEvent } from 'preact';
+import type { TargetedKeyboardEvent } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import type { RingAction } from './actions.ts';
-
-export interface MenuContent {
-  readonly title: string;
-  readonly facts: readonly string[];
-  readonly actions: readonly RingAction[];
-}
-
-/** Opens a menu beside an element. */
-export type OpenMenu = (owner: SVGElement, content: MenuContent) => void;
+import type { MenuContent } from './menu-content.ts';
 
 /** The least distance to the edges of the window, in pixels. */
 const MARGIN = 8;
-
-/** The attributes of a shape that opens a menu. Without actions, it is only a picture. */
-export function menuOwner(offer: MenuContent, open: OpenMenu): SVGAttributes<SVGGElement> {
-  const content = {
-    ...offer,
-    actions: offer.actions.filter(({ isPossible = true }) => isPossible),
-  };
-  if (content.actions.length === 0) return { role: 'img', 'aria-label': content.title };
-  return {
-    role: 'button',
-    tabindex: 0,
-    'aria-label': content.title,
-    // A message moves on before the mouse button is released.
-    onPointerDown(event) {
-      if (event.button !== 0 || !event.currentTarget.matches('.ring-message')) return;
-      event.preventDefault();
-      open(event.currentTarget, content);
-    },
-    // Assistive technology clicks without a pointer.
-    onClick({ currentTarget, detail }) {
-      if (detail === 0 || !currentTarget.matches('.ring-message')) open(currentTarget, content);
-    },
-    onKeyDown(event) {
-      if (event.key !== 'Enter' && event.key !== ' ') return;
-      event.preventDefault();
-      open(event.currentTarget, content);
-    },
-  };
-}
 
 export function Menu({
   owner,
@@ -72,9 +34,9 @@ export function Menu({
     <div ref={card} class="ring-menu" popover="manual">
       <b>{title}</b>
       <div role="menu" aria-label={title} onKeyDown={(event) => moveInMenu(event, close)}>
-        {actions.map(({ name, run }) => (
+        {actions.map(({ name, run }, place) => (
           <button
-            key={name}
+            key={place}
             type="button"
             role="menuitem"
             tabIndex={-1}

@@ -1,12 +1,11 @@
 /** The messages between the servers of the ring. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { messageText } from '../../report/words.ts';
 import { prefersStill } from '../drawing/frames.ts';
 import { arrowClass } from '../drawing/labels.ts';
 import { TRAVEL } from './frame.ts';
 import { isReply, type Journey } from './journeys.ts';
-import { menuOwner } from './menu.tsx';
+import { menuOwner } from './menu-content.ts';
 import { MessageShape } from './message-shape.tsx';
 import { along, moveTo, type Way } from './seating.ts';
 import type { RingStage } from './stage.ts';
@@ -31,23 +30,18 @@ function MessageInFlight({
   readonly passage: Passage;
   readonly stage: RingStage;
 }) {
-  const { frame, now, shows, actions, openMenu } = stage;
+  const { frame, now } = stage;
   const { journey, way, expected } = passage;
   const { part, isLost } = progressOf(passage, frame, now?.value);
   // A message that appeared while the clock ran must not set out again when the clock stops.
   const setsOut = useRef(frame.motion === 'steps').current;
   const [owner, shape] = useMemo(() => {
-    const menu = {
-      title: messageTitle(journey),
-      facts: shows.includes('disks') ? [messageText(journey.message)] : [],
-      actions: actions.message?.(journey) ?? [],
-    };
     const body = (
       <Body key="body" journey={journey} way={way} stage={stage}>
         {expected?.isHeld && <text y={-19}>held</text>}
       </Body>
     );
-    return [menuOwner(menu, openMenu), body] as const;
+    return [menuOwner({ kind: 'message', journey }, stage), body] as const;
   }, [passage]);
   const spot = along(
     way,
@@ -59,6 +53,7 @@ function MessageInFlight({
       style={{ transform: moveTo(spot), '--from': moveTo(way.from) }}
       {...owner}
     >
+      <title>{messageTitle(journey)}</title>
       {shape}
     </g>
   );

@@ -6,8 +6,10 @@ import type { RingActions } from './actions.ts';
 import { RING_DETAILS, type RingDetail } from './details.ts';
 import { type RingMotion, useFrame } from './frame.ts';
 import { LogTable } from './log-table.tsx';
-import { Menu, type MenuContent, type OpenMenu } from './menu.tsx';
+import { Menu } from './menu.tsx';
+import { menuOf } from './menu-content.ts';
 import { Ring } from './ring.tsx';
+import type { MenuSubject, RingStage } from './stage.ts';
 import type { Timetable } from './traffic.ts';
 
 export interface RingViewProps {
@@ -39,13 +41,17 @@ export function RingView({
   shows = RING_DETAILS,
 }: RingViewProps) {
   const frame = useFrame(runView, motion);
-  const [menu, setMenu] = useState<{ owner: SVGElement; content: MenuContent } | null>(null);
-  const openMenu: OpenMenu = (owner, content) => {
-    const [only, second] = content.actions;
+  const [open, setOpen] = useState<{ owner: SVGElement; subject: MenuSubject } | null>(null);
+  const stage: RingStage = { frame, now, timetable, shows, actions, openMenu };
+  function openMenu(owner: SVGElement, subject: MenuSubject): void {
+    const [only, second] = menuOf(subject, stage).actions;
     if (invites && second === undefined) only?.run();
-    else setMenu({ owner, content });
-  };
-  useEffect(() => (menu === null ? undefined : actions.whileOpen?.()), [menu === null]);
+    else setOpen({ owner, subject });
+  }
+  const menu = open === null ? null : menuOf(open.subject, stage);
+  const isOpen = menu !== null && menu.actions.length > 0;
+  useEffect(() => (isOpen ? actions.whileOpen?.() : setOpen(null)), [isOpen]);
+  const hasStarted = frame.picture.moments.length > 0;
   const servers = frame.cluster.servers.filter(({ isPuppet }) => !isPuppet);
   const hasTable = shows.includes('logs');
   return (
@@ -56,17 +62,17 @@ export function RingView({
       style={{ '--servers': Math.max(3, servers.length) }}
     >
       <div class="ring-parts" data-focus={hasTable ? focus : undefined}>
-        {frame.cluster.servers.length > 0 && (
-          <Ring stage={{ frame, now, timetable, shows, actions, openMenu }} />
-        )}
-        {hasTable && servers.length > 0 && (
+        {hasStarted && <Ring stage={stage} />}
+        {hasStarted && hasTable && (
           <div class="ring-logs">
             <LogTable servers={servers} picture={frame.picture} shows={shows} />
             <Key shows={shows} />
           </div>
         )}
       </div>
-      {menu !== null && <Menu {...menu} onClose={() => setMenu(null)} />}
+      {open !== null && isOpen && (
+        <Menu owner={open.owner} content={menu} onClose={() => setOpen(null)} />
+      )}
     </div>
   );
 }

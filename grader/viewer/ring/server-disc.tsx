@@ -4,10 +4,10 @@ import { shortened } from '../../run/shortened.ts';
 import { prefersStill } from '../drawing/frames.ts';
 import { termColour } from '../drawing/terms.ts';
 import type { Countdown, RingServer } from './cluster-at.ts';
-import { menuOwner } from './menu.tsx';
+import { menuOwner } from './menu-content.ts';
 import { moveTo } from './seating.ts';
 import type { RingStage } from './stage.ts';
-import { machineText, roleText, serverFacts, serverTitle } from './texts.ts';
+import { machineText, roleText, serverTitle } from './texts.ts';
 
 const [DISC, ARC] = [34, 41];
 const CROWN = 'M-6 4.5-7.5-4-3.2-.8 0-6 3.2-.8 7.5-4 6 4.5Z';
@@ -19,7 +19,7 @@ export function ServerDisc({
   readonly one: RingServer;
   readonly stage: RingStage;
 }) {
-  const { frame, shows, actions, openMenu } = stage;
+  const { frame, shows } = stage;
   const { server, state, disk, countdown, isPuppet } = one;
   const { seats, scale } = frame.seating;
   const seat = seats.get(server) ?? { x: 0, y: 0 };
@@ -31,19 +31,15 @@ export function ServerDisc({
   const term = hasTerm ? `term ${currentTerm}` : null;
   const caption = hasMachine ? shortened(machineText(one, frame.picture), 8) : term;
   const isOutside = role === 'follower' && !frame.cluster.members.includes(server);
-  const menu = {
-    title: serverTitle(one, shows),
-    facts: shows.includes('disks') ? serverFacts(one) : [],
-    actions: actions.server?.(server) ?? [],
-  };
   return (
     <g
       class="ring-server"
       data-server={server}
       data-role={role}
       style={{ transform: `${moveTo(seat)} scale(${scale})` }}
-      {...menuOwner(menu, openMenu)}
+      {...menuOwner({ kind: 'server', server }, stage)}
     >
+      <title>{serverTitle(one, shows)}</title>
       <circle class="ring-base" r={ARC + 3} />
       <circle class="ring-halo" r={ARC + 6} />
       {role === 'leader' && <circle key={currentTerm} class="ring-ripple" r={DISC} />}

@@ -1,10 +1,17 @@
 /** Everything that the parts of the ring are drawn from. */
 import type { ReadonlySignal } from '@preact/signals';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { RingActions } from './actions.ts';
 import type { RingDetail } from './details.ts';
 import type { RingFrame } from './frame.ts';
-import type { OpenMenu } from './menu.tsx';
+import type { Journey } from './journeys.ts';
 import type { Timetable } from './traffic.ts';
+
+/** A part of the ring that has a menu. */
+export type MenuSubject =
+  | { readonly kind: 'server'; readonly server: ServerId }
+  | { readonly kind: 'message'; readonly journey: Journey }
+  | { readonly kind: 'client' };
 
 export interface RingStage {
   readonly frame: RingFrame;
@@ -13,5 +20,6 @@ export interface RingStage {
   readonly timetable: Timetable | undefined;
   readonly shows: readonly RingDetail[];
   readonly actions: RingActions;
-  readonly openMenu: OpenMenu;
+  /** Opens a menu beside an element. */
+  openMenu(owner: SVGElement, subject: MenuSubject): void;
 }
