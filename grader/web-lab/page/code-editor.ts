@@ -1,0 +1,113 @@
+/** The editor. Each file keeps its own text, cursor, scroll position and history. */
+import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
+import { typescriptLanguage } from '@codemirror/lang-javascript';
+import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
+import { lintKeymap } from '@codemirror/lint';
+import { search, searchKeymap } from '@codemirror/search';
+import { EditorState, type Extension, type StateEffect } from '@codemirror/state';
+import {
+  EditorView,
+  highlightActiveLine,
+  highlightActiveLineGutter,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from '@codemirror/view';
+import { classHighlighter } from '@lezer/highlight';
+import type { ReadonlySignal } from '@preact/signals';
+import type { SourceFiles } from '../lab-site.ts';
+import { checkAgain, EditorTypes } from '../types/editor-types.ts';
+import type { TypesClient } from '../types/types-client.ts';
+
+/** The files that an editor works on. */
+export interface EditedFiles {
+  readonly files: ReadonlySignal<SourceFiles>;
+  isReadOnly(path: string): boolean;
+  write(path: string, text: string): void;
+}
+
+/** Tab only accepts a completion. Otherwise it leaves the editor, as everywhere on a page. */
+const SHARED: Extension = [
+  lineNumbers(),
+  highlightActiveLine(),
+  highlightActiveLineGutter(),
+  highlightSpecialChars(),
+  history(),
+  indentOnInput(),
+  bracketMatching(),
+  closeBrackets(),
+  search({ top: true }),
+  typescriptLanguage,
+  syntaxHighlighting(classHighlighter),
+  EditorView.lineWrapping,
+  keymap.of([
+    { key: 'Tab', run: acceptCompletion },
+    ...closeBracketsKeymap,
+    ...defaultKeymap,
+    ...historyKeymap,
+    ...searchKeymap,
+    ...lintKeymap,
+  ]),
+];
+
+export class CodeEditor {
+  readonly view = new EditorView();
+  readonly #edited: EditedFiles;
+  readonly #types: TypesClient;
+  /** The files that were open earlier. */
+  readonly #left = new Map<string, { state: EditorState; scroll: StateEffect<unknown> }>();
+  #path: string | null = null;
+
+  constructor(edited: EditedFiles, types: TypesClient) {
+    this.#edited = edited;
+    this.#types = types;
+    types.status.subscribe(() => this.view.dispatch({ effects: checkAgain.of(null) }));
+  }
+
+  /** Shows a file. If something else has changed its text, such as a reset, the user can undo that change. */
+  show(path: string): void {
+    const { view } = this;
+    const text = this.#edited.files.peek()[path] ?? '';
+    if (path !== this.#path) {
+      if (this.#path !== null)
+        this.#left.set(this.#path, { state: view.state, scroll: view.scrollSnapshot() });
+      this.#path = path;
+      const earlier = this.#left.get(path);
+      view.setState(earlier?.state ?? this.#newState(path, text));
+      view.dispatch({
+        effects: [checkAgain.of(null), earlier?.scroll ?? EditorView.scrollIntoView(0)],
+      });
+    }
+    const { doc } = view.state;
+    const insert = view.state.toText(text);
+    if (doc.eq(insert)) return;
+    const changes = { from: 0, to: doc.length, insert };
+    view.dispatch({ changes, annotations: isolateHistory.of('full') });
+  }
+
+  /** Scrolls to a line, and places the cursor at its first word. */
+  goTo(line: number): void {
+    const { doc } = this.view.state;
+    const { from, text } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+    const anchor = from + Math.max(text.search(/\S/), 0);
+    const effects = EditorView.scrollIntoView(anchor, { y: 'center' });
+    this.view.dispatch({ selection: { anchor }, effects });
+  }
+
+  #newState(path: string, doc: string): EditorState {
+    const edited = this.#edited;
+    return EditorState.create({
+      doc,
+      extensions: [
+        SHARED,
+        new EditorTypes(this.#types, path, () => edited.files.peek()).extension,
+        EditorState.readOnly.of(edited.isReadOnly(path)),
+        EditorView.contentAttributes.of({ 'aria-label': path, tabindex: '0' }),
+        EditorView.updateListener.of(({ docChanged, state }) => {
+          if (docChanged) edited.write(path, state.doc.toString());
+        }),
+      ],
+    });
+  }
+}

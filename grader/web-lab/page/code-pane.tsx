@@ -1,0 +1,98 @@
+/** The editor with its tabs, and the commands that add and remove files. */
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { visible } from '../../report/visible.ts';
+import { MAIN_FILE } from '../lab-site.ts';
+import type { TypesClient } from '../types/types-client.ts';
+import { CodeEditor } from './code-editor.ts';
+import { MenuChoice, PopoverMenu, QuestionDialog } from './dialogs.tsx';
+import { Tabs } from './tabs.tsx';
+import type { BenchProps } from './workbench.ts';
+
+export function CodePane({ bench, types }: BenchProps & { readonly types: TypesClient }) {
+  const editor = useMemo(() => new CodeEditor(bench, types), [bench, types]);
+  const panel = useRef<HTMLDivElement>(null);
+  const [path, files, wanted] = [bench.path.value, bench.files.value, bench.wanted.value];
+  useLayoutEffect(() => panel.current?.append(editor.view.dom), [editor]);
+  useLayoutEffect(() => editor.show(path), [editor, path, files]);
+  useLayoutEffect(() => {
+    if (wanted.line !== null) editor.goTo(wanted.line);
+    if (wanted.takesFocus) editor.view.focus();
+  }, [editor, wanted]);
+  return (
+    <section class="code" aria-label="Code">
+      <div class="file-bar">
+        <Tabs
+          label="Files"
+          panel="editor"
+          names={Object.keys(files)}
+          chosen={path}
+          onChoose={(name) => bench.open({ path: name, line: null }, false)}
+          draw={visible}
+        />
+        <FileMenu bench={bench} />
+      </div>
+      {bench.isReadOnly(path) && (
+        <p class="read-only">
+          This file is part of the contract. You can read it, but not change it.
+        </p>
+      )}
+      <div id="editor" role="tabpanel" aria-label="Editor" ref={panel} />
+    </section>
+  );
+}
+
+function FileMenu({ bench }: BenchProps) {
+  const asked = useSignal<'add' | 'remove' | null>(null);
+  const ask = (question: typeof asked.value) => (): void => {
+    asked.value = question;
+  };
+  const path = bench.path.value;
+  const add = (fields: FormData): void => {
+    const before = bench.files.value;
+    bench.work.add(String(fields.get('path')).trim());
+    const added = Object.keys(bench.files.value).find((name) => !Object.hasOwn(before, name));
+    if (added !== undefined) bench.open({ path: added, line: null });
+  };
+  return (
+    <>
+      <PopoverMenu label="Files">
+        <MenuChoice onChoose={ask('add')}>New file…</MenuChoice>
+        {path !== MAIN_FILE && !bench.isReadOnly(path) && (
+          <MenuChoice onChoose={ask('remove')}>Remove {visible(path)}…</MenuChoice>
+        )}
+        <hr />
+        {Object.keys(bench.files.value).map((name) => (
+          <MenuChoice key={name} onChoose={() => bench.open({ path: name, line: null })}>
+            <code>{visible(name)}</code> {bench.isReadOnly(name) && <small>read-only</small>}
+          </MenuChoice>
+        ))}
+      </PopoverMenu>
+      {asked.value === 'add' && (
+        <QuestionDialog title="New file" verb="Add" onConfirm={add} onClose={ask(null)}>
+          <label>
+            Name
+            <input
+              name="path"
+              placeholder="roles.ts"
+              required
+              autocomplete="off"
+              autocapitalize="off"
+              spellcheck={false}
+            />
+          </label>
+        </QuestionDialog>
+      )}
+      {asked.value === 'remove' && (
+        <QuestionDialog
+          title={`Remove ${visible(path)}?`}
+          verb="Remove"
+          onConfirm={() => bench.work.remove(path)}
+          onClose={ask(null)}
+        >
+          <p>You can get it back from the earlier versions under “My work”.</p>
+        </QuestionDialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,127 @@
+/** The labs in a browser. The address can name a lab: `lab.html#2B`. */
+import { computed, effect } from '@preact/signals';
+import { render } from 'preact';
+import { visible } from '../../report/visible.ts';
+import type { Lab } from '../../run/lab.ts';
+import { type LabSiteData, loadLabSite } from '../lab-site.ts';
+import { keepOffline } from '../offline/keep-offline.ts';
+import { TypesClient } from '../types/types-client.ts';
+import { CodePane } from './code-pane.tsx';
+import { Guide } from './guide.tsx';
+import { ResultPane } from './result-pane.tsx';
+import { TopBar } from './top-bar.tsx';
+import { labsOf, Workbench } from './workbench.ts';
+
+const PANES = [
+  ['guide', 'Guide'],
+  ['code', 'Code'],
+  ['result', 'Result'],
+] as const;
+const TYPES_TEXTS = {
+  loading: 'Loading types…',
+  ready: 'Types ready',
+  unavailable: 'No types: reload when you are online',
+} as const;
+
+const app = document.getElementById('app') as HTMLElement;
+const site = await loadLabSite().catch((error: unknown) => {
+  app.textContent = 'The lab cannot be loaded. Check your connection, and reload the page.';
+  throw error;
+});
+const bench = new Workbench(site, labInAddress(site));
+const types = new TypesClient();
+const offline = keepOffline();
+
+function labInAddress(site: LabSiteData): Lab {
+  const labs = labsOf(site);
+  const lab = labs.find(({ id }) => `#${id}` === location.hash.toUpperCase()) ?? labs[0];
+  if (lab === undefined) throw new Error('the site has no labs');
+  return lab;
+}
+
+function run(): void {
+  bench.run();
+  bench.pane.value = 'result';
+}
+
+function LabPage() {
+  return (
+    <div
+      class="lab"
+      data-pane={bench.pane}
+      data-offline={offline.isReady.value ? 'ready' : undefined}
+    >
+      <TopBar bench={bench} onRun={run} />
+      <main>
+        <Notices />
+        <Guide bench={bench} />
+        <CodePane bench={bench} types={types} />
+        <ResultPane bench={bench}>
+          <small data-types={types.status.value}>{TYPES_TEXTS[types.status.value]}</small>
+        </ResultPane>
+      </main>
+      <nav class="panes" aria-label="Parts of the page">
+        {PANES.map(([pane, name]) => (
+          <button
+            key={pane}
+            type="button"
+            aria-current={bench.pane.value === pane}
+            onClick={() => {
+              bench.pane.value = pane;
+            }}
+          >
+            {name}
+          </button>
+        ))}
+      </nav>
+    </div>
+  );
+}
+
+function Notices() {
+  const { message, work } = bench;
+  return (
+    <div class="notices" role="status">
+      {work.notice.value !== null && <p>{visible(work.notice.value)}</p>}
+      {offline.hasNewer.value && <p>There is a newer version of this page. Reload to get it.</p>}
+      {message.value !== '' && (
+        <p>
+          {message}
+          <button
+            type="button"
+            onClick={() => {
+              message.value = '';
+            }}
+          >
+            Dismiss
+          </button>
+        </p>
+      )}
+    </div>
+  );
+}
+
+addEventListener('hashchange', () => bench.begin(labInAddress(site)));
+addEventListener(
+  'keydown',
+  (event) => {
+    const isCommand = (event.ctrlKey || event.metaKey) && !event.altKey && !event.shiftKey;
+    if (!isCommand || !['s', 'enter'].includes(event.key.toLowerCase())) return;
+    event.preventDefault();
+    event.stopPropagation();
+    run();
+  },
+  // The editor has its own meaning for Ctrl+Enter.
+  { capture: true },
+);
+effect(() => {
+  document.title = `Lab ${bench.lab.value.id}: ${bench.lab.value.title}`;
+});
+render(<LabPage />, app);
+
+// TypeScript is several times as large as the page, so it waits for the first verdict.
+const hasVerdict = computed(
+  () => (bench.results.value?.grades.size ?? 0) > 0 || bench.results.value?.isPlaying === false,
+);
+await new Promise((resolve) => hasVerdict.subscribe((has) => has && resolve(null)));
+await types.load(site.compilerOptions);

@@ -1,0 +1,48 @@
+/** Finds the places in the student's code that a handout, a hint or a report names. */
+import type { SourceFiles } from '../lab-site.ts';
+
+export interface CodePlace {
+  readonly path: string;
+  /** Starts at 1; `null` means the file as a whole. */
+  readonly line: number | null;
+}
+
+/** A part of a sentence. */
+export interface LinkedPart {
+  readonly text: string;
+  /** True if the sentence had it between backticks. */
+  readonly isCode: boolean;
+  readonly place: CodePlace | null;
+}
+
+/** A name between backticks, or a file with its lines: `election.ts:32-35,39`. */
+const MENTION = /(`[^`\n]+`|(?<![\p{L}\p{N}_./-])[\p{L}\p{N}_./-]+\.\w+:\d+(?:[-,:]\d+)*)/u;
+
+/** The place of `election.ts`, `skeleton/election.ts:32`, or the declaration of `electionTimeout`. */
+export function placeOf(name: string, files: SourceFiles): CodePlace | null {
+  const [, path = '', line] = /^(?:skeleton\/|\.\/)?([^:]*)(?::(\d+))?/.exec(name) ?? [];
+  const file = [path, `contract/${path}`].find((one) => Object.hasOwn(files, one));
+  if (file !== undefined) return { path: file, line: line === undefined ? null : Number(line) };
+  if (!/^\w+$/.test(name)) return null;
+  const declaration = new RegExp(`^(export )?(function|const|interface|type) ${name}\\b`);
+  for (const [path, text] of Object.entries(files)) {
+    const at = text.split(/\r\n?|\n/).findIndex((line) => declaration.test(line));
+    if (at >= 0) return { path, line: at + 1 };
+  }
+  return null;
+}
+
+/** Splits a sentence at the names and places that it mentions. */
+export function linkedParts(sentence: string, files: SourceFiles): readonly LinkedPart[] {
+  return sentence.split(MENTION).map((part, at) => {
+    const isMention = at % 2 === 1;
+    const isCode = isMention && part.startsWith('`');
+    const text = isCode ? part.slice(1, -1) : part;
+    return { text, isCode, place: isMention ? placeOf(text, files) : null };
+  });
+}
+
+/** The first place that a sentence mentions. */
+export function firstPlaceIn(sentence: string, files: SourceFiles): CodePlace | null {
+  return linkedParts(sentence, files).find(({ place }) => place !== null)?.place ?? null;
+}

@@ -1,0 +1,129 @@
+/** The state of the lab page: the lab, the step, the open file and the scenario that the student looks at. */
+import { batch, computed, effect, signal, untracked } from '@preact/signals';
+import { labs } from '../../../labs/index.ts';
+import { pathOf } from '../../round/path.ts';
+import type { LabResults } from '../../round/results.ts';
+import type { Lab } from '../../run/lab.ts';
+import { WebGrader } from '../engine/web-grader.ts';
+import { Work } from '../files/work.ts';
+import { type LabSiteData, MAIN_FILE, type SourceFiles } from '../lab-site.ts';
+import { type CodePlace, firstPlaceIn, placeOf } from './places.ts';
+
+/** The labs that this site has handouts for. */
+export function labsOf({ handouts }: LabSiteData): readonly Lab[] {
+  return labs.filter(({ id }) => id in handouts);
+}
+
+export class Workbench {
+  readonly site: LabSiteData;
+  readonly work: Work;
+  readonly grader: WebGrader;
+  readonly lab;
+  /** The number of the handout's step that is shown. */
+  readonly step = signal(1);
+  /** The id of the scenario that the student has chosen in place of the next thing. */
+  readonly picked = signal<string | null>(null);
+  /** The part of the page that a narrow screen shows. */
+  readonly pane = signal<'guide' | 'code' | 'result'>('guide');
+  /** The answer to the student's last command. */
+  readonly message = signal('');
+  /** The last request to show a place in the editor. */
+  readonly wanted = signal<CodePlace & { readonly takesFocus: boolean }>({
+    path: MAIN_FILE,
+    line: null,
+    takesFocus: false,
+  });
+  /** The student's files, and then those of the contract. */
+  readonly files = computed(
+    (): SourceFiles => ({ ...this.work.files.value, ...this.site.contract }),
+  );
+  /** The open file. Another tab of the browser may have removed the wanted one. */
+  readonly path = computed(() => {
+    const paths = Object.keys(this.files.value);
+    return [this.wanted.value.path, MAIN_FILE, ...paths].find((one) => paths.includes(one)) ?? '';
+  });
+  readonly results = computed(() => {
+    const results = this.grader.results.value;
+    return results?.labs.at(-1)?.id === this.lab.value.id ? results : null;
+  });
+  readonly steps = computed(() => pathOf(this.lab.value, true));
+  readonly handout = computed(() => this.site.handouts[this.lab.value.id]);
+  /** True if the code has changed since the scenarios were played. */
+  readonly isOutdated = computed(() => this.#played.value !== this.work.files.value);
+  readonly #played = signal<SourceFiles | null>(null);
+  /** True until the first result has said where the student is, or the student has gone somewhere. */
+  #isFollowing = true;
+
+  constructor(site: LabSiteData, lab: Lab) {
+    this.site = site;
+    this.work = new Work(site);
+    this.grader = new WebGrader(site);
+    this.lab = signal(lab);
+    this.begin(lab);
+    effect(() => {
+      const results = this.results.value;
+      if (results !== null && this.#isFollowing) untracked(() => this.#follow(results));
+    });
+  }
+
+  /** Plays a lab, and goes to its first step that fails. */
+  begin(lab: Lab): void {
+    batch(() => {
+      this.lab.value = lab;
+      this.showStep(1);
+      this.run();
+      this.#isFollowing = true;
+    });
+  }
+
+  run(): void {
+    const files = this.work.files.value;
+    this.#played.value = files;
+    this.message.value = '';
+    void this.grader.play(files, this.lab.value);
+  }
+
+  /** Shows a step of the handout, and the first function or file that it names. */
+  showStep(number: number): void {
+    this.#isFollowing = false;
+    this.step.value = number;
+    this.picked.value = null;
+    const html = this.handout.value?.steps[number - 1]?.html ?? '';
+    const names = new DOMParser().parseFromString(html, 'text/html').querySelectorAll('code');
+    const [place] = [...names].flatMap(
+      (name) => placeOf(name.textContent, this.work.files.value) ?? [],
+    );
+    if (place !== undefined) this.wanted.value = { ...place, takesFocus: false };
+  }
+
+  open(place: CodePlace, takesFocus = true): void {
+    this.#isFollowing = false;
+    batch(() => {
+      this.wanted.value = { ...place, takesFocus };
+      this.pane.value = 'code';
+    });
+  }
+
+  write(path: string, text: string): void {
+    if (text === this.files.value[path]) return;
+    this.#isFollowing = false;
+    this.work.write(path, text);
+  }
+
+  isReadOnly(path: string): boolean {
+    return Object.hasOwn(this.site.contract, path);
+  }
+
+  #follow({ next, problem, isPlaying }: LabResults): void {
+    if (next === null && isPlaying) return;
+    if (problem === null) this.showStep(next?.step?.number ?? this.steps.value.length);
+    this.#isFollowing = false;
+    const place = firstPlaceIn(problem ?? next?.grade.failure?.text ?? '', this.work.files.value);
+    if (place !== null) this.wanted.value = { ...place, takesFocus: false };
+  }
+}
+
+/** The properties of most parts of the page. */
+export interface BenchProps {
+  readonly bench: Workbench;
+}

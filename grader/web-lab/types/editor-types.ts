@@ -1,0 +1,129 @@
+/** Completion, descriptions and type errors in the editor. */
+import {
+  autocompletion,
+  type Completion,
+  type CompletionContext,
+  type CompletionResult,
+  insertCompletionText,
+  pickedCompletion,
+} from '@codemirror/autocomplete';
+import { type Diagnostic, linter } from '@codemirror/lint';
+import { type EditorState, type Extension, StateEffect } from '@codemirror/state';
+import { type EditorView, hoverTooltip, type Tooltip } from '@codemirror/view';
+import type { SourceFiles } from '../lab-site.ts';
+import type { NameDescription, NameSuggestion, SourcePosition } from './protocol.ts';
+import type { TypesClient } from './types-client.ts';
+
+/** Makes an editor ask for its type errors again, although its own text is the same. */
+export const checkAgain = StateEffect.define<null>();
+
+/** The rank of a local variable. Fields that an object lacks come before it, and globals after it. */
+const LOCAL_RANK = 11;
+
+/** The connection between the editor of one file and TypeScript. */
+export class EditorTypes {
+  readonly #types: TypesClient;
+  readonly #path: string;
+  readonly #files: () => SourceFiles;
+
+  constructor(types: TypesClient, path: string, files: () => SourceFiles) {
+    this.#types = types;
+    this.#path = path;
+    this.#files = files;
+  }
+
+  get extension(): Extension {
+    return [
+      autocompletion({ override: [(context) => this.#complete(context)], icons: false }),
+      hoverTooltip((view, at) => this.#describe(view.state, at)),
+      linter((view) => this.#check(view.state), {
+        needsRefresh: ({ transactions }) =>
+          transactions.some(({ effects }) => effects.some((effect) => effect.is(checkAgain))),
+      }),
+    ];
+  }
+
+  #position({ doc }: EditorState, at: number): SourcePosition {
+    return { files: { ...this.#files(), [this.#path]: doc.toString() }, path: this.#path, at };
+  }
+
+  async #check(state: EditorState): Promise<readonly Diagnostic[]> {
+    const problems = await this.#types.ask('problems', this.#position(state, 0));
+    return (problems ?? []).map(({ fixes, ...problem }) => ({
+      ...problem,
+      severity: 'error',
+      actions: fixes.map(({ title, edits }) => ({
+        name: title,
+        apply(view) {
+          // The edits fit only the text that was checked.
+          if (view.state.doc.eq(state.doc)) view.dispatch({ changes: edits });
+          view.focus();
+        },
+      })),
+    }));
+  }
+
+  async #describe(state: EditorState, at: number): Promise<Tooltip | null> {
+    const found = await this.#types.ask('hover', this.#position(state, at));
+    if (found === null) return null;
+    return { pos: found.from, end: found.to, create: () => ({ dom: elementOf(found) }) };
+  }
+
+  async #complete(context: CompletionContext): Promise<CompletionResult | null> {
+    if (!context.explicit && context.matchBefore(/(?:[A-Za-z_$][\w$]*|[\w\])?]\.)$/) === null)
+      return null;
+    const position = this.#position(context.state, context.pos);
+    const found = await this.#types.ask('suggestions', position);
+    if (found === null) return null;
+    const options = found.names.map((name) => this.#option(name, position));
+    // TypeScript offers only those imports that begin like the typed word, so a shorter word needs a new list.
+    const typed = context.state.sliceDoc(found.from, context.pos);
+    const validFor = (word: string): boolean => word.startsWith(typed) && /^[\w$]*$/.test(word);
+    return { from: found.from, options, validFor };
+  }
+
+  #option({ name, source, rank }: NameSuggestion, position: SourcePosition): Completion {
+    const option: Completion = {
+      label: name,
+      boost: Math.max(LOCAL_RANK - rank, -99),
+      info: async () => {
+        const details = await this.#types.ask('details', { ...position, name, source });
+        return details?.signature === name || details === null ? null : elementOf(details);
+      },
+    };
+    if (source === null) return option;
+    return {
+      ...option,
+      detail: source,
+      apply: (view, picked, from, to) => {
+        const insertion = insertCompletionText(view.state, name, from, to);
+        view.dispatch({ ...insertion, annotations: pickedCompletion.of(picked) });
+        void this.#import(view, { name, source }, from + name.length);
+      },
+    };
+  }
+
+  /** Adds the import of a name that ends at a position. */
+  async #import(
+    view: EditorView,
+    name: Pick<NameSuggestion, 'name' | 'source'>,
+    at: number,
+  ): Promise<void> {
+    const { state } = view;
+    const details = await this.#types.ask('details', { ...this.#position(state, at), ...name });
+    if (details === null) return;
+    // The user may have gone on typing. That is harmless behind the import.
+    const end = Math.max(at, ...details.edits.map(({ to }) => to));
+    const isSame = view.state.sliceDoc(0, end) === state.sliceDoc(0, end);
+    if (isSame) view.dispatch({ changes: details.edits, userEvent: 'input.complete' });
+  }
+}
+
+function elementOf({ signature, comment }: NameDescription): HTMLElement {
+  const element = (tag: string, textContent: string): HTMLElement =>
+    Object.assign(document.createElement(tag), { textContent });
+  const description = Object.assign(document.createElement('div'), { className: 'description' });
+  const paragraphs = comment.split('\n\n').filter((text) => text !== '');
+  description.append(element('code', signature), ...paragraphs.map((text) => element('p', text)));
+  return description;
+}
