@@ -1,5 +1,6 @@
 /** Builds the page on which a visitor does the labs, see `web-lab/`. It is the same in both sites. */
 import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
@@ -70,7 +71,9 @@ async function skeletonAndContract(): Promise<Pick<LabSiteData, 'skeleton' | 'co
 async function libraries(): Promise<SourceFiles> {
   const folder = dirname(ts.getDefaultLibFilePath({}));
   const files: Record<string, string> = { 'globals.d.ts': GLOBALS };
-  const names = new Set(BUILT_INS);
+  // This TypeScript is older than the kit's checker, and has those of 2026 under another name, if at all.
+  const known = BUILT_INS.map((name) => name.replace('es2026', 'esnext'));
+  const names = new Set(known.filter((name) => existsSync(join(folder, `lib.${name}.d.ts`))));
   for (const name of names) {
     const text = await readFile(join(folder, `lib.${name}.d.ts`), 'utf8');
     files[`lib.${name}.d.ts`] = text;
