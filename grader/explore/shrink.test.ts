@@ -31,6 +31,17 @@ function brokenBy(commands: readonly number[]): Property {
   };
 }
 
+it('keeps the last server of a run that stalls', () => {
+  const schedule = scheduleWith();
+  const stalled = {
+    ...schedule,
+    healing: { servers: schedule.servers, until: 'elected' },
+  } as const;
+  const shrunk = shrink(stalled, { subject: subjectOf(serverThat()), properties: [] });
+  expect(shrunk?.ended.verdict).toBe('no progress');
+  expect(shrunk?.schedule.servers).toHaveLength(1);
+});
+
 describe('on a rule that needs certain steps', () => {
   const subject = subjectOf(serverThat());
   const command = fc.integer({ min: 1, max: 5 });

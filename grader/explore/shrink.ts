@@ -73,7 +73,9 @@ class Shrinker {
   shrink(): Schedule {
     this.#leaveOutSteps();
     for (const server of this.#best.schedule.servers) {
-      this.#try(withoutServer(this.#best.schedule, server));
+      const smaller = withoutServer(this.#best.schedule, server);
+      // Without a server to heal, no Raft makes progress.
+      if ((smaller.healing ?? smaller).servers.length > 0) this.#try(smaller);
     }
     this.#try(withWholeSteps(this.#best.schedule));
     this.#leaveOutSteps();
