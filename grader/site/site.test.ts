@@ -76,7 +76,7 @@ describe('the site for everybody', () => {
   it('shows the rule, the mistake, and the run that it causes', () => {
     const page = readFileSync(join(everybody, 'specification/without.html'), 'utf8');
     expect(page).toContain('Disk(i) ==');
-    expect(page).toContain('ForgetsItsVote(i) ==');
+    expect(page).toContain('<mark>Nil</mark>');
     expect(page).toContain('href="../runs/without/ForgetsItsVote.html"');
   });
 });

@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import type { Weakening } from '../tla/tlc/models.ts';
 import { changedWords } from './changed-words.tsx';
 import { Tla } from './chapters/code.tsx';
+import { narrowTla } from './narrow-tla.ts';
 import type { MadePage } from './page.ts';
 import { inWords } from './slow/findings.tsx';
 
@@ -49,21 +50,31 @@ function Card({ weakening: { name, story, source }, rules, finding }: WeakeningC
   );
 }
 
+/** The number of characters in a line: beside each other on a laptop, and below each other on a phone. */
+const WIDTHS = { roomy: 60, tight: 43 };
+
 /** A rule beside its replacement, which gets the name of the rule, so that only the mistake differs. */
 export function RulePair({ rule, replacement }: WeakeningCard['rules'][number]) {
   const [name = ''] = /^\w+/.exec(rule) ?? [];
-  const [right, wrong] = changedWords(rule, renamed(replacement, name));
+  const mistake = renamed(replacement, name);
   return (
-    <div class="pair">
-      <figure class="removes">
-        <figcaption>The rule</figcaption>
-        <Tla>{right}</Tla>
-      </figure>
-      <figure class="adds">
-        <figcaption>Without it</figcaption>
-        <Tla>{wrong}</Tla>
-      </figure>
-    </div>
+    <>
+      {Object.entries(WIDTHS).map(([room, width]) => {
+        const [right, wrong] = changedWords(narrowTla(rule, width), narrowTla(mistake, width));
+        return (
+          <div key={room} class={`pair ${room}`}>
+            <figure class="removes">
+              <figcaption>The rule</figcaption>
+              <Tla>{right}</Tla>
+            </figure>
+            <figure class="adds">
+              <figcaption>Without it</figcaption>
+              <Tla>{wrong}</Tla>
+            </figure>
+          </div>
+        );
+      })}
+    </>
   );
 }
 

@@ -3,6 +3,7 @@ import { Fragment, type VNode } from 'preact';
 import type { Mutant } from '../../mutants/mutant.ts';
 import type { Definitions, DefinitionText } from '../../viewer/spec/definitions.ts';
 import { changedWords } from '../changed-words.tsx';
+import { narrowTla } from '../narrow-tla.ts';
 import type { MadePage, PageTools } from '../page.ts';
 import { Code, highlightedLines, type MarginNote, Tla } from './code.tsx';
 import type { Chapter, ChapterRule } from './source.ts';
@@ -71,14 +72,12 @@ interface RuleProps {
   readonly tools: PageTools;
 }
 
-/** The number of characters of TLA+ that fit beside the code. Wider definitions stand below it. */
+/** The number of characters of TLA+ that fit beside the code. */
 const BESIDE_MAX = 58;
 
 function RuleSection({ rule, definitions, all, tools }: RuleProps) {
   const { name, text, paper, code } = rule;
   const hasBeside = paper !== '' || definitions.length > 0;
-  const lines = definitions.flatMap((definition) => definition.text.split('\n'));
-  const isWide = lines.some(({ length }) => length > BESIDE_MAX);
   return (
     <section class={hasBeside ? 'rule beside' : 'rule'} aria-labelledby={name}>
       <div>
@@ -97,12 +96,7 @@ function RuleSection({ rule, definitions, all, tools }: RuleProps) {
               <blockquote>{paper}</blockquote>
             </figure>
           )}
-          {definitions.length > 0 && !isWide && <Specified definitions={definitions} />}
-        </div>
-      )}
-      {isWide && (
-        <div class="sources below">
-          <Specified definitions={definitions} />
+          {definitions.length > 0 && <Specified definitions={definitions} />}
         </div>
       )}
     </section>
@@ -116,7 +110,7 @@ function Specified({ definitions }: Pick<RuleProps, 'definitions'>) {
       {definitions.map(({ comment, text }) => (
         <Fragment key={text}>
           {comment !== '' && <p>{comment}</p>}
-          <Tla>{text}</Tla>
+          <Tla>{narrowTla(text, BESIDE_MAX)}</Tla>
         </Fragment>
       ))}
     </figure>
