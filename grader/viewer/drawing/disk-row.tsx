@@ -9,14 +9,11 @@ import { Entry } from './entry.tsx';
 export function DiskRow({
   then: { label, disk },
   state,
-  gap,
   indexes,
 }: {
   readonly then: DiskThen;
   /** The memory; `null` while the server is down. */
   readonly state: ServerState | null;
-  /** The number of columns between the vote and the log. */
-  readonly gap: number;
   readonly indexes: readonly number[];
 }) {
   const memory = label === 'disk before' ? disk : (state ?? disk);
@@ -36,7 +33,6 @@ export function DiskRow({
       </th>
       {field('currentTerm')}
       {field('votedFor')}
-      {gap > 0 && <td colSpan={gap} />}
       {indexes.map((index) =>
         isMissing(index) ? (
           <td key={index} class="entry behind">

@@ -9,6 +9,7 @@ const SIGNS: readonly (readonly [sign: string, meaning: string])[] = [
   ['small boxes', 'the end of a changed log; each number is a term'],
   ['red curve', 'leads to the earlier event that the failure contradicts'],
   ['red underline', 'the server has no timer, so it never acts on its own'],
+  ['dashed panel', 'steps that only repeat earlier ones; click to unfold them'],
   ['timer bar', 'the time that is left until the timer fires'],
   ['by test', 'the test plays this server; it does not run your code'],
 ];

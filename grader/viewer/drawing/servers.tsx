@@ -26,6 +26,7 @@ export function Servers({
   isFollowing = false,
   entriesMax = 8,
   diskOf,
+  machineOf = null,
   actions,
 }: {
   readonly runView: RunView;
@@ -35,8 +36,10 @@ export function Servers({
   readonly isFollowing?: boolean;
   /** The maximum number of entries to show per log. */
   readonly entriesMax?: number;
-  /** The server whose disk gets rows of its own. */
+  /** The server whose disk gets rows of its own. Not together with `actions`. */
   readonly diskOf?: ServerId | null | undefined;
+  /** A column with the state machines, after the logs. */
+  readonly machineOf?: ((server: ServerId) => ComponentChildren) | null;
   /** A column with buttons. It comes before the logs, so that it does not move as they grow. */
   actions?(server: ServerId): ComponentChildren;
 }) {
@@ -53,7 +56,8 @@ export function Servers({
     entriesMax,
   );
   const leader = leaderOf(servers);
-  const hasTimers = Object.keys(picture.longestTimers).length > 0;
+  // Next to a disk, the log matters more than the timers, and a phone has room for only one of them.
+  const hasTimers = disks.length === 0 && Object.keys(picture.longestTimers).length > 0;
   const hasPuppets = servers.length < picture.lanes.length;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it can be scrolled by keys
@@ -73,6 +77,7 @@ export function Servers({
                 {index}
               </th>
             ))}
+            {machineOf !== null && <th scope="col">state machine</th>}
           </tr>
         </thead>
         <tbody>
@@ -100,16 +105,11 @@ export function Servers({
                   now={then}
                   matchIndex={leader?.state.matchIndex[server] ?? null}
                 />
+                {machineOf !== null && <td>{machineOf(server)}</td>}
               </tr>
               {server === diskOf &&
                 disks.map((one) => (
-                  <DiskRow
-                    key={one.label}
-                    then={one}
-                    state={then.state}
-                    gap={Number(hasTimers) + Number(actions !== undefined)}
-                    indexes={indexes}
-                  />
+                  <DiskRow key={one.label} then={one} state={then.state} indexes={indexes} />
                 ))}
             </Fragment>
           ))}

@@ -62,7 +62,7 @@ function foldLines(fold: Fold): readonly string[] {
   const [steps, times] = foldWords(fold);
   return [
     `${steps} from before, ${times}`,
-    'Only the servers and numbers such as terms and indexes can differ.',
+    'They differ only in their servers, terms, indexes and commands.',
   ];
 }
 

@@ -1,34 +1,20 @@
 /** The flight recorder: shows why a run failed. */
 import { computed, useSignal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { durability } from '../../checkers/durability.ts';
 import { capitalized } from '../../report/words.ts';
-import { type Recorded, recordedIn, type TraceLine } from '../../trace/lines.ts';
 import { Help } from '../drawing/help.tsx';
 import { moveByKey, onKey, RUN_KEYS } from '../drawing/keys.ts';
-import { Lanes } from '../drawing/lanes.tsx';
 import { Moves } from '../drawing/moves.tsx';
 import { Overview } from '../drawing/overview.tsx';
-import { type FailedMoment, type Picture, pictureOf } from '../drawing/picture.ts';
 import { RunView, type ShownRun } from '../drawing/run-view.ts';
-import { Servers } from '../drawing/servers.tsx';
-import { stalledRun } from '../drawing/stall.ts';
-import { Step } from '../drawing/step.tsx';
 import { momentsOf, type ViewName, withoutStarts } from '../drawing/views.ts';
-import { RingView } from '../ring/ring-view.tsx';
-import { VIEW_KEY, ViewSwitch } from '../ring/view-switch.tsx';
+import { Cited } from '../paper.tsx';
+import { type PictureKind, VIEW_KEY, ViewSwitch } from '../ring/view-switch.tsx';
 import { StepRules } from '../spec/step-rules.tsx';
+import { type Film, FilmView, filmOf } from './film.tsx';
 import type { FlightData } from './flight.ts';
 
 type AboutRun = FlightData['about'];
-
-/** A run with its picture. */
-interface Film {
-  readonly recorded: Recorded;
-  readonly picture: Picture;
-  /** The folded run, if it made no progress. */
-  readonly stalled: ShownRun | null;
-}
 
 /** A view that the user can select: a run, and how much of it to show. */
 interface Choice {
@@ -54,7 +40,7 @@ export function Recorder({ data }: { readonly data: FlightData }) {
   const choices = useMemo(() => choicesOf(films), [films]);
   const choice = useSignal(choices[0] as Choice);
   const runView = useMemo(() => new RunView(computed(() => choice.value.select())), [choice]);
-  const view = useSignal<'ring' | 'lanes'>('lanes');
+  const view = useSignal<PictureKind>('lanes');
   const help = useRef<HTMLDialogElement>(null);
   useEffect(
     () =>
@@ -71,7 +57,6 @@ export function Recorder({ data }: { readonly data: FlightData }) {
   );
   const { film } = choice.value;
   const { ended } = film.recorded;
-  const failure = failureOf(film);
   const isPassed = ended?.verdict === 'passed';
   return (
     <>
@@ -83,7 +68,10 @@ export function Recorder({ data }: { readonly data: FlightData }) {
         </h1>
         {ended?.rule && (
           <p class="seen">
-            Rule: {ended.rule.sentence} <small>{ended.rule.paper}</small>
+            Rule: {ended.rule.sentence}{' '}
+            <small>
+              <Cited text={ended.rule.paper} />
+            </small>
           </p>
         )}
         <div class="bar">
@@ -108,23 +96,7 @@ export function Recorder({ data }: { readonly data: FlightData }) {
       </header>
       <main>
         {choice.value.film === films.whole && <Overview runView={runView} />}
-        {view.value === 'lanes' ? (
-          <Lanes runView={runView} failure={failure} />
-        ) : (
-          <div class="recorded-ring">
-            <RingView runView={runView} />
-          </div>
-        )}
-        <div class="below">
-          <Step runView={runView} failure={failure} />
-          {view.value === 'lanes' && (
-            <Servers
-              runView={runView}
-              now={film === films.whole ? runView.now : undefined}
-              diskOf={ended?.rule?.id === durability.id ? failure?.moment.server : null}
-            />
-          )}
-        </div>
+        <FilmView runView={runView} film={film} kind={view.value} isTimed={film === films.whole} />
         <StepRules runView={runView} rulesOf={({ n }) => about.rules?.[n] ?? []} />
         <About about={about} isOfShortest={films.shortest !== null && film === films.whole} />
       </main>
@@ -174,14 +146,6 @@ function choiceOf(name: string, film: Film, view: ViewName): Choice {
   return { name, film, select };
 }
 
-function failureOf({ picture: { moments }, recorded: { ended } }: Film): FailedMoment | null {
-  const moment = moments.at(-1);
-  if (moment === undefined || ended === null || ended.verdict === 'passed') return null;
-  if (ended.verdict === 'no progress') return null;
-  const since = ended.since === null ? null : (moments[ended.since - 1] ?? null);
-  return { moment, since, text: ended.text };
-}
-
 function headingOf(verdict: string | undefined): string {
   return verdict === undefined ? 'A run' : capitalized(verdict);
 }
@@ -215,12 +179,4 @@ function About({
       )}
     </footer>
   );
-}
-
-function filmOf(lines: readonly TraceLine[] | null): Film | null {
-  if (lines === null) return null;
-  const recorded = recordedIn(lines);
-  const picture = pictureOf(recorded);
-  const stalled = recorded.ended?.verdict === 'no progress' ? stalledRun(picture) : null;
-  return { recorded, picture, stalled };
 }

@@ -12,7 +12,7 @@ import { shortestRun } from '../../explore/shortest-run.ts';
 import { clearestRun } from '../../mutants/failed-run.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { recorderPage, viewerFile } from '../../pages/viewer-files.ts';
-import { flightFor } from '../pictures.test-helper.ts';
+import { failedIn, flightFor } from '../pictures.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-recorder-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -27,6 +27,13 @@ async function pageOfFailure(name: string): Promise<string> {
     file,
     await recorderPage(flightFor(failed.result, shortestRun(failed.result, failed))),
   );
+  return pathToFileURL(file).href;
+}
+
+/** Writes the page of a mutant's whole run in a scenario, and returns its address. */
+async function pageOfRun(name: string, scenario: string): Promise<string> {
+  const file = join(folder, `${name}-${scenario}.html`);
+  writeFileSync(file, await recorderPage(flightFor(await failedIn(name, scenario), null)));
   return pathToFileURL(file).href;
 }
 
@@ -102,6 +109,70 @@ withBrowser('the flight recorder', () => {
       await gap.click();
       await other.getByRole('heading', { name: `${n} s` }).waitFor();
       await other.close();
+    });
+
+    it.runIf(TEST_ALL).each([
+      [1366, 768],
+      [390, 800],
+    ])(
+      'opens a run without progress at its step, and unfolds it, at %ix%i',
+      async (width, height) => {
+        const other = await openPage(browser, { bypassCSP: true, viewport: { width, height } });
+        await other.goto(await pageOfRun('believes-in-its-leader-for-ever', '2E.17'));
+        await other.getByRole('heading', { name: /#83 s4 .* gets RequestVoteRequest/ }).waitFor();
+        await other.getByText('From #84 on, the same 3 steps repeat 9 times').waitFor();
+        await other.waitForFunction(`(({ left, right }) => left > 0 && right < innerWidth)(
+        document.querySelector('.fault-column').getBoundingClientRect())`);
+        await other.keyboard.press('End');
+        await other
+          .getByRole('heading', { name: '#87–#110 3 steps from before, 8 more times' })
+          .waitFor();
+        expect(await brokenRulesInLightAndDark(other)).toEqual([]);
+        await other.locator('.fold.current').click();
+        await other.getByRole('heading', { name: /#87 s4/ }).waitFor();
+        await other.keyboard.press('u');
+        await other.getByRole('button', { name: 'Unfold 24 events' }).waitFor();
+        await other.close();
+      },
+    );
+
+    it.runIf(TEST_ALL)('shows the disk of a server that sends before it persists', async () => {
+      const other = await openPage(browser, { bypassCSP: true });
+      await other.goto(await pageOfRun('acknowledges-before-it-persists', '2C.17'));
+      const row = other.getByRole('row', { name: 'disk when it sends' });
+      await row.waitFor();
+      expect(await row.locator('.behind').allTextContents()).toEqual(['0', 'missing']);
+      expect(await brokenRulesInLightAndDark(other)).toEqual([]);
+      await other.close();
+    });
+
+    it.runIf(TEST_ALL)(
+      'names the members of a configuration, and draws state machines',
+      async () => {
+        const other = await openPage(browser);
+        await other.goto(await pageOfRun('first-servers-commit', '2E.8'));
+        await other
+          .getByRole('cell', { name: /^\{s\d(, s\d)*\}/ })
+          .first()
+          .waitFor();
+        await other.goto(await pageOfRun('commit-index-never-in-heartbeats', '2B.2'));
+        await other.getByRole('columnheader', { name: 'state machine' }).waitFor();
+        expect(await other.locator('.machine-box').allTextContents()).toEqual([
+          '…, all, all · index 7',
+          '…, all, all · index 6',
+          '…, all, all · index 6',
+        ]);
+        await other.close();
+      },
+    );
+
+    it('opens with the lanes, and has the ring one key away', async () => {
+      const [lanes, ring] = [page.locator('.lanes'), page.locator('.ring-view')];
+      expect([await lanes.count(), await ring.count()]).toEqual([1, 0]);
+      await page.keyboard.press('v');
+      await ring.locator('[data-server]').first().waitFor();
+      await page.keyboard.press('v');
+      await lanes.waitFor();
     });
 
     it('moves by keys', async () => {

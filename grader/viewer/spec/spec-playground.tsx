@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import { render } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { placeText } from '../../tla/error.ts';
+import { Cited } from '../paper.tsx';
 import { Counterexample } from './counterexample.tsx';
 import { changedText, definitionsIn } from './definitions.ts';
 import type { CheckResponse, PreparedChange, SpecExamples } from './protocol.ts';
@@ -86,7 +87,10 @@ function Playground({ examples }: { readonly examples: SpecExamples }) {
         </div>
         {change.value !== null && (
           <p class="change">
-            {change.value.story} <small>{change.value.source}</small>
+            {change.value.story}{' '}
+            <small>
+              <Cited text={change.value.source} />
+            </small>
           </p>
         )}
       </header>

@@ -1,0 +1,90 @@
+/** One run of the flight recorder: its picture, the current step, and the servers after it. */
+import { useMemo } from 'preact/hooks';
+import { durability } from '../../checkers/durability.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { type Recorded, recordedIn, type TraceLine } from '../../trace/lines.ts';
+import { Lanes } from '../drawing/lanes.tsx';
+import { type FailedMoment, type Picture, pictureOf } from '../drawing/picture.ts';
+import type { RunView, ShownRun } from '../drawing/run-view.ts';
+import { Servers } from '../drawing/servers.tsx';
+import { stalledRun } from '../drawing/stall.ts';
+import { Step } from '../drawing/step.tsx';
+import { clusterAt } from '../ring/cluster-at.ts';
+import { RingView } from '../ring/ring-view.tsx';
+import type { PictureKind } from '../ring/view-switch.tsx';
+import { Machine } from './machine.tsx';
+
+/** A run with its picture. */
+export interface Film {
+  readonly recorded: Recorded;
+  readonly picture: Picture;
+  /** The folded run, if it made no progress. */
+  readonly stalled: ShownRun | null;
+}
+
+export function filmOf(lines: readonly TraceLine[] | null): Film | null {
+  if (lines === null) return null;
+  const recorded = recordedIn(lines);
+  const picture = pictureOf(recorded);
+  const stalled = recorded.ended?.verdict === 'no progress' ? stalledRun(picture) : null;
+  return { recorded, picture, stalled };
+}
+
+export function FilmView({
+  runView,
+  film,
+  kind,
+  isTimed,
+}: {
+  readonly runView: RunView;
+  readonly film: Film;
+  readonly kind: PictureKind;
+  /** False for a shortest run, whose steps have no times. */
+  readonly isTimed: boolean;
+}) {
+  const failure = useMemo(() => failureOf(film), [film]);
+  const applies = useMemo(() => film.recorded.events.some(isApplying), [film]);
+  const isAboutDisk = film.recorded.ended?.rule?.id === durability.id;
+  const n = runView.current.value?.event.n ?? 0;
+  const machines = applies ? clusterAt(film.picture, n).servers : null;
+  return (
+    <>
+      {kind === 'lanes' ? (
+        <Lanes runView={runView} failure={failure} />
+      ) : (
+        <div class="recorded-ring">
+          <RingView runView={runView} />
+        </div>
+      )}
+      <div class="below">
+        <Step runView={runView} failure={failure} />
+        {(kind === 'lanes' || isAboutDisk) && (
+          <Servers
+            runView={runView}
+            now={isTimed ? runView.now : undefined}
+            diskOf={isAboutDisk ? failure?.moment.server : null}
+            machineOf={
+              machines &&
+              ((name) => <Machine of={machines.find(({ server }) => server === name)} />)
+            }
+          />
+        )}
+      </div>
+    </>
+  );
+}
+
+function isApplying(event: TraceEvent): boolean {
+  return (
+    event.kind === 'step' &&
+    event.effects.some(({ type }) => type === 'apply' || type === 'restore')
+  );
+}
+
+function failureOf({ picture: { moments }, recorded: { ended } }: Film): FailedMoment | null {
+  const moment = moments.at(-1);
+  if (moment === undefined || ended === null || ended.verdict === 'passed') return null;
+  if (ended.verdict === 'no progress') return null;
+  const since = ended.since === null ? null : (moments[ended.since - 1] ?? null);
+  return { moment, since, text: ended.text };
+}
