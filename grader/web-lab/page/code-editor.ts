@@ -3,7 +3,7 @@ import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirro
 import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
-import { lintKeymap } from '@codemirror/lint';
+import { diagnosticCount, lintKeymap, openLintPanel } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
 import { EditorState, type Extension, type StateEffect } from '@codemirror/state';
 import {
@@ -13,9 +13,10 @@ import {
   highlightSpecialChars,
   keymap,
   lineNumbers,
+  scrollPastEnd,
 } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
-import type { ReadonlySignal } from '@preact/signals';
+import { type ReadonlySignal, signal } from '@preact/signals';
 import type { SourceFiles } from '../lab-site.ts';
 import { checkAgain, EditorTypes } from '../types/editor-types.ts';
 import type { TypesClient } from '../types/types-client.ts';
@@ -33,6 +34,7 @@ const SHARED: Extension = [
   highlightActiveLine(),
   highlightActiveLineGutter(),
   highlightSpecialChars(),
+  scrollPastEnd(),
   history(),
   indentOnInput(),
   bracketMatching(),
@@ -53,6 +55,8 @@ const SHARED: Extension = [
 
 export class CodeEditor {
   readonly view = new EditorView();
+  /** The number of type errors in the open file. */
+  readonly errors = signal(0);
   readonly #edited: EditedFiles;
   readonly #types: TypesClient;
   /** The files that were open earlier. */
@@ -95,6 +99,10 @@ export class CodeEditor {
     this.view.dispatch({ selection: { anchor }, effects });
   }
 
+  listErrors(): void {
+    openLintPanel(this.view);
+  }
+
   #newState(path: string, doc: string): EditorState {
     const edited = this.#edited;
     return EditorState.create({
@@ -105,6 +113,7 @@ export class CodeEditor {
         EditorState.readOnly.of(edited.isReadOnly(path)),
         EditorView.contentAttributes.of({ 'aria-label': path, tabindex: '0' }),
         EditorView.updateListener.of(({ docChanged, state }) => {
+          this.errors.value = diagnosticCount(state);
           if (docChanged) edited.write(path, state.doc.toString());
         }),
       ],

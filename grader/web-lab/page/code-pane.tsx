@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { visible } from '../../report/visible.ts';
+import { counted } from '../../report/words.ts';
 import { MAIN_FILE } from '../lab-site.ts';
 import type { TypesClient } from '../types/types-client.ts';
 import { CodeEditor } from './code-editor.ts';
@@ -38,7 +39,35 @@ export function CodePane({ bench, types }: BenchProps & { readonly types: TypesC
         </p>
       )}
       <div id="editor" role="tabpanel" aria-label="Editor" ref={panel} />
+      <TypeStatus editor={editor} types={types} />
     </section>
+  );
+}
+
+const TYPES_TEXTS = {
+  loading: 'Loading types…',
+  ready: 'No type errors',
+  unavailable: 'Types cannot be loaded',
+} as const;
+
+function TypeStatus({
+  editor,
+  types,
+}: {
+  readonly editor: CodeEditor;
+  readonly types: TypesClient;
+}) {
+  const [status, errors] = [types.status.value, editor.errors.value];
+  return (
+    <p class="type-status" data-types={status}>
+      {errors === 0 ? (
+        TYPES_TEXTS[status]
+      ) : (
+        <button type="button" class="failed" onClick={() => editor.listErrors()}>
+          {counted(errors, 'type error')}
+        </button>
+      )}
+    </p>
   );
 }
 

@@ -17,11 +17,6 @@ const PANES = [
   ['code', 'Code'],
   ['result', 'Result'],
 ] as const;
-const TYPES_TEXTS = {
-  loading: 'Loading types…',
-  ready: 'Types ready',
-  unavailable: 'No types: reload when you are online',
-} as const;
 
 const app = document.getElementById('app') as HTMLElement;
 const site = await loadLabSite().catch((error: unknown) => {
@@ -56,9 +51,7 @@ function LabPage() {
         <Notices />
         <Guide bench={bench} />
         <CodePane bench={bench} types={types} />
-        <ResultPane bench={bench}>
-          <small data-types={types.status.value}>{TYPES_TEXTS[types.status.value]}</small>
-        </ResultPane>
+        <ResultPane bench={bench} />
       </main>
       <nav class="panes" aria-label="Parts of the page">
         {PANES.map(([pane, name]) => (

@@ -48,14 +48,15 @@ const ADDED: Readonly<Record<string, object>> = {
 
 /** It looks for its place at the click, because the lines move as the student types. */
 function CodeLink({ bench, name }: BenchProps & { readonly name: string }) {
-  const open = (): void => {
+  const open = (event: Event): void => {
+    event.preventDefault();
     const place = placeOf(name, bench.files.value);
     if (place !== null) bench.open(place);
     else bench.message.value = `Your files no longer have ${name}.`;
   };
   return (
-    <button type="button" class="code-link" title="Show in the editor" onClick={open}>
+    <a href={`#${bench.lab.peek().id}`} class="code-link" title="Show in the editor" onClick={open}>
       {name}
-    </button>
+    </a>
   );
 }

@@ -48,6 +48,12 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
       {hints.value
         .map((stage) => <HintStage key={stage[0]} bench={bench} stage={stage} />)
         .reverse()}
+      {verdict === 'not written yet' && (
+        <p>
+          Replace its call of <code>notWrittenYet</code> with your code, and run it. The comment
+          above the function says what it must do.
+        </p>
+      )}
       {rule !== null && (
         <p>
           <b>Rule broken:</b> {rule.sentence} <small>{rule.paper}</small>

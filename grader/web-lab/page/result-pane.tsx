@@ -15,10 +15,7 @@ import { LinkedText } from './linked-text.tsx';
 import { PickedReport, ScenarioReport } from './report.tsx';
 import { type BenchProps, labsOf } from './workbench.ts';
 
-export function ResultPane({
-  bench,
-  children,
-}: BenchProps & { readonly children: ComponentChildren }) {
+export function ResultPane({ bench }: BenchProps) {
   const isLarge = useSignal(false);
   const results = bench.results.value;
   const fault = bench.grader.fault.value;
@@ -26,7 +23,6 @@ export function ResultPane({
     <section class={isLarge.value ? 'result large' : 'result'} aria-label="Result">
       <div class="result-bar">
         <p role="status">{statusOf(bench)}</p>
-        {children}
         {bench.picked.value !== null && (
           <button
             type="button"
