@@ -2,7 +2,7 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { pointsText } from '../../report/lab-screen.ts';
 import { labGradeOf, progressText } from '../../round/results.ts';
-import { HandoutText } from './linked-text.tsx';
+import { ActionLink, HandoutText } from './linked-text.tsx';
 import { ScenarioList, standingOf } from './scenario-list.tsx';
 import { Tabs } from './tabs.tsx';
 import type { BenchProps } from './workbench.ts';
@@ -74,11 +74,8 @@ function StepPage({ bench, onHandout }: BenchProps & { onHandout(): void }) {
       </h2>
       {number === 1 && (
         <p class="welcome">
-          New to this lab?{' '}
-          <button type="button" onClick={onHandout}>
-            Read how to start
-          </button>
-          . A blue name opens its code.
+          New to this lab? <ActionLink text="Read how to start" onClick={onHandout} />. A blue name
+          opens its code.
         </p>
       )}
       <HandoutText bench={bench} html={html} />

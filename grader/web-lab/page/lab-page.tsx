@@ -10,6 +10,7 @@ import { CodePane } from './code-pane.tsx';
 import { Guide } from './guide.tsx';
 import { ResultPane } from './result-pane.tsx';
 import { TopBar } from './top-bar.tsx';
+import { PlaygroundDialog, StoryDialog } from './viewer-dialog.tsx';
 import { labsOf, Workbench } from './workbench.ts';
 
 const PANES = [
@@ -67,6 +68,8 @@ function LabPage() {
           </button>
         ))}
       </nav>
+      <PlaygroundDialog bench={bench} />
+      <StoryDialog bench={bench} />
     </div>
   );
 }

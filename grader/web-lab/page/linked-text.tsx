@@ -28,14 +28,53 @@ export function HandoutText({ bench, html }: BenchProps & { readonly html: strin
 
 function childrenOf({ childNodes }: Element, bench: Workbench): ComponentChildren {
   return [...childNodes].map((node) => {
-    if (!(node instanceof Element)) return node instanceof Text ? node.data : null;
+    if (!(node instanceof Element)) return node instanceof Text ? withStoryLink(node, bench) : null;
     const { localName, attributes, textContent } = node;
     const isName = localName === 'code' && node.closest('pre, a, summary') === null;
+    if (isName && textContent === 'play')
+      return <ActionLink text="the playground" onClick={() => bench.openPlayground()} />;
     if (isName && placeOf(textContent, bench.files.peek()) !== null)
       return <CodeLink bench={bench} name={textContent} />;
     const props = Object.fromEntries([...attributes].map(({ name, value }) => [name, value]));
     return h(localName, { ...props, ...ADDED[localName] }, childrenOf(node, bench));
   });
+}
+
+/** A step names its story like this: `**Story:** “Leader election”.` */
+function withStoryLink({ data, previousSibling }: Text, bench: Workbench): ComponentChildren {
+  const [, title, rest] = /^ “(.+?)”(.*)/s.exec(data) ?? [];
+  if (previousSibling?.textContent !== 'Story:' || title === undefined) return data;
+  const open = (): void => {
+    bench.story.value = title.replace(/\s+/g, ' ');
+  };
+  return (
+    <>
+      {' '}
+      <ActionLink text={title} onClick={open} />
+      {rest}
+    </>
+  );
+}
+
+/** A link within the page. A button would not flow with the text around it. */
+export function ActionLink({
+  text,
+  onClick,
+}: {
+  readonly text: ComponentChildren;
+  onClick(): void;
+}) {
+  return (
+    <a
+      href={location.href}
+      onClick={(event) => {
+        event.preventDefault();
+        onClick();
+      }}
+    >
+      {text}
+    </a>
+  );
 }
 
 /** Attributes by tag. A block that scrolls must be reachable by keyboard. */
@@ -48,15 +87,10 @@ const ADDED: Readonly<Record<string, object>> = {
 
 /** It looks for its place at the click, because the lines move as the student types. */
 function CodeLink({ bench, name }: BenchProps & { readonly name: string }) {
-  const open = (event: Event): void => {
-    event.preventDefault();
+  const open = (): void => {
     const place = placeOf(name, bench.files.value);
     if (place !== null) bench.open(place);
     else bench.message.value = `Your files no longer have ${name}.`;
   };
-  return (
-    <a href={`#${bench.lab.peek().id}`} class="code-link" title="Show in the editor" onClick={open}>
-      {name}
-    </a>
-  );
+  return <ActionLink text={<code>{name}</code>} onClick={open} />;
 }

@@ -1,8 +1,5 @@
 /** The bar above the page: the lab, its points, the playground, the work and the button that runs it. */
-import { useSignal } from '@preact/signals';
-import { useEffect, useMemo } from 'preact/hooks';
 import { labGradeOf } from '../../round/results.ts';
-import { ViewerDialog } from './viewer-dialog.tsx';
 import { WorkMenu } from './work-menu.tsx';
 import { type BenchProps, labsOf } from './workbench.ts';
 
@@ -26,7 +23,9 @@ export function TopBar({ bench, onRun }: BenchProps & { onRun(): void }) {
         ))}
       </select>
       <Points bench={bench} />
-      <PlaygroundButton bench={bench} />
+      <button type="button" onClick={() => bench.openPlayground()}>
+        Playground
+      </button>
       <WorkMenu bench={bench} />
       <button
         type="button"
@@ -58,41 +57,5 @@ function Points({ bench }: BenchProps) {
       <progress aria-label="Points" value={earned} max={points} />
       {earned} of {points} points
     </p>
-  );
-}
-
-function PlaygroundButton({ bench }: BenchProps) {
-  const state = useSignal<'unused' | 'open' | 'closed'>('unused');
-  const bundle = bench.grader.bundle.value;
-  const content = useMemo(() => bundle && { bundle }, [bundle]);
-  const isBroken = bench.results.value?.problem != null;
-  const open = (): void => {
-    if (bench.isOutdated.value) bench.run();
-    state.value = 'open';
-  };
-  const close = (): void => {
-    state.value = 'closed';
-  };
-  useEffect(() => {
-    // The last code that compiled would pass for the current one.
-    if (!isBroken || state.value !== 'open') return;
-    close();
-    bench.message.value = 'The playground needs code that can be loaded.';
-    bench.pane.value = 'result';
-  });
-  return (
-    <>
-      <button type="button" class="playground" onClick={open}>
-        Playground
-      </button>
-      {state.value !== 'unused' && content !== null && (
-        <ViewerDialog
-          title="Playground"
-          content={content}
-          isOpen={state.value === 'open'}
-          onClose={close}
-        />
-      )}
-    </>
   );
 }

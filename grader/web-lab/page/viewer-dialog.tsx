@@ -1,11 +1,15 @@
-/** Shows a picture or the playground over the page. They are in an iframe, because the viewer has its own styles and keys. */
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+/** Shows a picture, a story or the playground over the page. They are in an iframe, because the viewer has its own styles and keys. */
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import type { Flight } from '../../viewer/recorder/flight.ts';
 import { LAB_FILES } from '../lab-site.ts';
+import type { BenchProps } from './workbench.ts';
 
 /** A message to `viewer-frame.tsx`. */
-export type FrameContent = { readonly flight: Flight } | { readonly bundle: Bundle };
+export type FrameContent =
+  | { readonly flight: Flight }
+  | { readonly bundle: Bundle }
+  | { readonly story: string };
 
 interface ViewerDialogProps {
   readonly title: string;
@@ -39,4 +43,39 @@ export function ViewerDialog({ title, content, isOpen, onClose }: ViewerDialogPr
       <iframe ref={frame} title={title} src={LAB_FILES.viewer} onLoad={send} />
     </dialog>
   );
+}
+
+export function PlaygroundDialog({ bench }: BenchProps) {
+  const state = bench.playground;
+  const bundle = bench.grader.bundle.value;
+  const content = useMemo(() => bundle && { bundle }, [bundle]);
+  const isBroken = bench.results.value?.problem != null;
+  const close = (): void => {
+    state.value = 'closed';
+  };
+  useEffect(() => {
+    // The last code that compiled would pass for the current one.
+    if (!isBroken || state.value !== 'open') return;
+    close();
+    bench.message.value = 'The playground needs code that can be loaded.';
+    bench.pane.value = 'result';
+  });
+  if (state.value === 'unused' || content === null) return null;
+  return (
+    <ViewerDialog
+      title="Playground"
+      content={content}
+      isOpen={state.value === 'open'}
+      onClose={close}
+    />
+  );
+}
+
+export function StoryDialog({ bench }: BenchProps) {
+  const story = bench.story.value;
+  const content = useMemo(() => (story === null ? null : { story }), [story]);
+  const close = (): void => {
+    bench.story.value = null;
+  };
+  return content && <ViewerDialog title="A story" content={content} isOpen onClose={close} />;
 }

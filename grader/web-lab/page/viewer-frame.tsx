@@ -1,12 +1,17 @@
-/** The page in the iframe of `viewer-dialog.tsx`: the flight recorder, or the playground on the student's code. */
+/** The page in the iframe of `viewer-dialog.tsx`: the flight recorder, a story, or the playground on the student's code. */
 import { signal } from '@preact/signals';
 import { render } from 'preact';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import type { TraceLine } from '../../trace/lines.ts';
-import { Playground } from '../../viewer/playground/playground-app.tsx';
+import {
+  Playground,
+  type PlaygroundView,
+  viewOfStory,
+} from '../../viewer/playground/playground-app.tsx';
 import { newPlayground } from '../../viewer/playground/worker-runner.ts';
 import type { Flight } from '../../viewer/recorder/flight.ts';
 import { Recorder } from '../../viewer/recorder/recorder-view.tsx';
+import type { AnyStory } from '../../viewer/stories/record.ts';
 import { LAB_FILES } from '../lab-site.ts';
 import type { FrameContent } from './viewer-dialog.tsx';
 
@@ -35,17 +40,39 @@ function showPlayground(bundle: Bundle): void {
       title="Your Raft, step by step"
       playground={playground}
       beside={signal(null)}
-      loadStories={async () => (await fetch(LAB_FILES.stories)).json()}
+      loadStories={loadStories}
       save={null}
     />,
     app,
   );
 }
 
+async function showStory(title: string): Promise<void> {
+  const stories = await loadStories();
+  const story = stories.find((one) => one.title === title);
+  const first: PlaygroundView = story ? viewOfStory(story) : { does: 'choose', stories };
+  render(
+    <Playground
+      title={title}
+      playground={null}
+      beside={signal(null)}
+      first={first}
+      loadStories={loadStories}
+      save={null}
+    />,
+    app,
+  );
+}
+
+async function loadStories(): Promise<readonly AnyStory[]> {
+  return await (await fetch(LAB_FILES.stories)).json();
+}
+
 addEventListener('message', ({ source, origin, data }: MessageEvent<FrameContent>) => {
   // A bundle is code, so only the lab page may send one.
   if (source !== parent || origin !== location.origin) return;
   if ('flight' in data) showFlight(data.flight);
+  else if ('story' in data) void showStory(data.story);
   else showPlayground(data.bundle);
 });
 

@@ -25,6 +25,9 @@ export class Workbench {
   readonly picked = signal<string | null>(null);
   /** The part of the page that a narrow screen shows. */
   readonly pane = signal<'guide' | 'code' | 'result'>('guide');
+  readonly playground = signal<'unused' | 'open' | 'closed'>('unused');
+  /** The title of the story that is open. */
+  readonly story = signal<string | null>(null);
   /** The answer to the student's last command. */
   readonly message = signal('');
   /** The last request to show a place in the editor. */
@@ -102,6 +105,11 @@ export class Workbench {
       this.wanted.value = { ...place, takesFocus };
       this.pane.value = 'code';
     });
+  }
+
+  openPlayground(): void {
+    if (this.isOutdated.value) this.run();
+    this.playground.value = 'open';
   }
 
   write(path: string, text: string): void {
