@@ -72,9 +72,13 @@ async function choose(name: string, action: string): Promise<void> {
   await page.locator(`[data-server=${name}]`).blur();
 }
 
-async function sendCommand(): Promise<void> {
-  await page.getByText('Send a command').dispatchEvent('click');
-  await pass(2_600);
+/** Sends it right behind a heartbeat. Otherwise the next heartbeat repeats the entry, and the ring is crowded. */
+async function sendCommand(ms = 2_200): Promise<void> {
+  const heartbeats = page.locator('.ring-message:not(.is-lost) circle.ring-request');
+  while ((await heartbeats.count()) > 1) await pass(FRAME);
+  while ((await heartbeats.count()) <= 1) await pass(FRAME);
+  await page.getByText('Send a command', { exact: true }).dispatchEvent('click');
+  await pass(ms);
 }
 
 await page.addInitScript(COUNT_REQUESTS);
@@ -91,32 +95,27 @@ await page.addStyleTag({
 await page.clock.pauseAt(3_600_000);
 await page.keyboard.press('p');
 const first = await nextLeader();
-await pass(1_200);
+await sendCommand();
 await sendCommand();
 
 isFilming = true;
-await pass(500);
 await sendCommand();
 await choose(first, 'Crash');
 await pass(FRAME);
 await nextLeader();
-await pass(1_100);
 await sendCommand();
 await choose(first, 'Restart');
-await pass(3_500);
+await pass(3_000);
 isFilming = false;
 
 await page.setViewportSize({ width: 1200, height: 630 });
-await page.getByText('Send a command').dispatchEvent('click');
-await pass(1_200);
-await page.getByText('Send a command').dispatchEvent('click');
-await pass(5 * FRAME);
+await sendCommand(4 * FRAME);
 await page.screenshot({ path: here('preview.png') });
 await browser.close();
 server.closeAllConnections();
 server.close();
 
-const palette = 'split[a][b];[a]palettegen=max_colors=64[p];[b][p]paletteuse=dither=none';
+const palette = 'split[a][b];[a]palettegen=max_colors=48[p];[b][p]paletteuse=dither=none';
 const film = join(folder, '%d.png');
 await execa`ffmpeg -y -framerate ${1000 / FRAME} -i ${film} -vf ${palette} ${here('cluster.gif')}`;
 rmSync(folder, { recursive: true });

@@ -9,6 +9,7 @@ import { Step } from '../drawing/step.tsx';
 import { ActionButtons } from '../ring/action-buttons.tsx';
 import type { RingAction, RingActions } from '../ring/actions.ts';
 import { type ClusterThen, groupsOf } from '../ring/cluster-at.ts';
+import { RING_DETAILS } from '../ring/details.ts';
 import { RingView } from '../ring/ring-view.tsx';
 import { situationText } from '../ring/texts.ts';
 import { type PictureKind, ViewSwitch } from '../ring/view-switch.tsx';
@@ -17,6 +18,9 @@ import type { Live } from './live.ts';
 
 /** The picture stops following the cluster when the user scrolls back by more than this many pixels. */
 const END = 200;
+
+/** The servers do not report idle heartbeats, so the page does not know how much time a timer has left. */
+const SHOWN = RING_DETAILS.filter((detail) => detail !== 'timers');
 
 export function ClusterView({
   live,
@@ -72,6 +76,7 @@ export function ClusterView({
       <main class="play-middle">
         {view.value === 'ring' ? (
           <RingView
+            shows={SHOWN}
             runView={runView}
             motion={isFollowing ? 'samples' : 'steps'}
             actions={actions}

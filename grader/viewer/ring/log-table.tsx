@@ -8,7 +8,7 @@ import type { Picture } from '../drawing/picture.ts';
 import { termColour } from '../drawing/terms.ts';
 import type { RingServer } from './cluster-at.ts';
 import type { RingDetail } from './details.ts';
-import { logColumns } from './log-columns.ts';
+import { logLayout } from './log-columns.ts';
 import { diskText, entryText, machineText, roleText, voteText } from './texts.ts';
 
 interface LogRowProps {
@@ -17,34 +17,32 @@ interface LogRowProps {
   readonly shows: readonly RingDetail[];
 }
 
-/** The widths of the columns in pixels, in a wide table and in a narrow one. */
-const WIDE = { name: 54, entry: 62, machine: 80, disk: 104 };
-const NARROW = { name: 40, entry: 46, machine: 62, disk: 0 };
-const WIDE_MIN = 540;
-
 export function LogTable({
   servers,
   picture,
   shows: wanted,
+  isWhole,
 }: {
-  readonly picture: Picture;
   readonly servers: readonly RingServer[];
+  readonly picture: Picture;
   readonly shows: readonly RingDetail[];
+  /** True if the whole logs matter more than their commands. */
+  readonly isWhole: boolean;
 }) {
   const [box, width] = useWidth();
-  const widths = width < WIDE_MIN ? NARROW : WIDE;
-  const shows = wanted.filter((detail) => detail !== 'disks' || widths.disk > 0);
-  const [hasMachines, hasDisks] = [shows.includes('state machines'), shows.includes('disks')];
-  const room =
-    width - widths.name - (hasMachines ? widths.machine : 0) - (hasDisks ? widths.disk : 0);
-  const count = Math.max(2, Math.floor(room / widths.entry));
-  const columns = logColumns(
-    servers.map(({ state, disk }) => state ?? disk),
-    count,
+  const logs = servers.map(({ state, disk }) => state ?? disk);
+  const {
+    indexes: columns,
+    isDense,
+    ...widths
+  } = logLayout(logs, width, { shows: wanted, isWhole });
+  const [hasMachines, hasDisks] = [widths.machine > 0, widths.disk > 0];
+  const shows = wanted.filter(
+    (detail) => (detail !== 'disks' || hasDisks) && (detail !== 'state machines' || hasMachines),
   );
   const unsaved = wanted.includes('disks') && !hasDisks ? servers.filter(isUnsaved) : [];
   return (
-    <div ref={box} class="log-table">
+    <div ref={box} class={isDense ? 'log-table is-dense' : 'log-table'}>
       <table aria-label="Logs">
         <thead>
           <tr>

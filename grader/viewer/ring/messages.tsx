@@ -45,7 +45,7 @@ function MessageInFlight({
   }, [passage]);
   const spot = along(
     way,
-    frame.motion === 'clock' && prefersStill() ? Math.min(0.5, passage.lostAfter ?? 1) : part,
+    frame.motion === 'clock' && prefersStill() ? Math.min(0.3, passage.lostAfter ?? 1) : part,
   );
   return (
     <g
@@ -95,11 +95,15 @@ export function MessageSamples({ stage }: { readonly stage: RingStage }) {
   newest.current = stage.frame;
   useEffect(() => {
     let since = newest.current.n;
-    const timer = setInterval(() => {
-      setSamples(samplesOf(newest.current, since));
+    let timer: ReturnType<typeof setTimeout>;
+    const sample = (): void => {
+      const found = samplesOf(newest.current, since);
       since = newest.current.n;
-    }, 2.5 * TRAVEL);
-    return () => clearInterval(timer);
+      setSamples((old) => (old.length + found.length === 0 ? old : found));
+      timer = setTimeout(sample, found.length === 0 ? TRAVEL / 2 : 2.5 * TRAVEL);
+    };
+    sample();
+    return () => clearTimeout(timer);
   }, []);
   return (
     <g>

@@ -65,7 +65,12 @@ export function RingView({
         {hasStarted && <Ring stage={stage} />}
         {hasStarted && hasTable && (
           <div class="ring-logs">
-            <LogTable servers={servers} picture={frame.picture} shows={shows} />
+            <LogTable
+              servers={servers}
+              picture={frame.picture}
+              isWhole={focus === 'logs'}
+              shows={shows}
+            />
             <Key shows={shows} />
           </div>
         )}

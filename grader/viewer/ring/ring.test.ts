@@ -8,9 +8,10 @@ import { scheduleFor } from '../playground/playground-state.ts';
 import type { NewStep } from '../playground/protocol.ts';
 import { TimedPlayer } from '../playground/timed-player.ts';
 import { clusterAt, groupsOf } from './cluster-at.ts';
+import { RING_DETAILS } from './details.ts';
 import type { RingFrame } from './frame.ts';
 import { journeysOf } from './journeys.ts';
-import { logColumns } from './log-columns.ts';
+import { logLayout } from './log-columns.ts';
 import { requestAt } from './request-at.ts';
 import { along, partBeforeFence, seatingOf, wayBetween } from './seating.ts';
 import { machineText, situationText } from './texts.ts';
@@ -188,6 +189,12 @@ describe('the columns of the logs', () => {
       [1, 2, 3, 5, 6, 7],
     ],
   ])('show the end, and the first difference, for lengths %j', (lengths, columns) => {
-    expect(logColumns(lengths.map(logOf), 6)).toEqual(columns);
+    const layout = logLayout(lengths.map(logOf), 320, { shows: ['logs'], isWhole: false });
+    expect(layout.indexes).toEqual(columns);
+  });
+
+  it('show all 12 terms of Figure 7 on a phone, if the logs are in focus', () => {
+    const layout = logLayout([logOf(12)], 366, { shows: RING_DETAILS, isWhole: true });
+    expect(layout).toMatchObject({ indexes: { length: 12 }, isDense: true, machine: 0 });
   });
 });
