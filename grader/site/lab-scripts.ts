@@ -16,13 +16,10 @@ const MODULES = [
   ['viewer', 'grader/viewer/style.css'],
   ['colours', 'grader/viewer/colours.ts'],
   [nameOf(LAB_FILES.jobWorker), 'grader/web-lab/engine/job-worker.ts'],
+  [nameOf(LAB_FILES.playgroundWorker), 'grader/viewer/playground/playground-worker.ts'],
 ] as const;
 
 export function labScripts(): Promise<readonly Bundles[]> {
-  const script = (address: string, source: string): BuildOptions => ({
-    entryPoints: { [nameOf(address)]: source },
-    format: 'iife',
-  });
   return Promise.all([
     forBrowser({
       entryPoints: MODULES.map(([out, source]) => ({ out, in: source })),
@@ -33,8 +30,9 @@ export function labScripts(): Promise<readonly Bundles[]> {
       ),
       define: { 'process.versions.node': '""' },
     }),
-    forBrowser(script(LAB_FILES.playgroundWorker, 'grader/viewer/playground/playground-worker.ts')),
-    forBrowser(script(LAB_FILES.typesWorker, 'grader/web-lab/types/types-worker.ts')),
+    forBrowser({
+      entryPoints: { [nameOf(LAB_FILES.typesWorker)]: 'grader/web-lab/types/types-worker.ts' },
+    }),
   ]);
 }
 

@@ -19,9 +19,8 @@ export const LAB_FILES = {
   specification: 'lab/specification.json',
   /** TypeScript's `lib.*.d.ts` and `globals.d.ts`, as {@link SourceFiles}. Only the type checker loads them. */
   libraries: 'lab/libraries.json',
-  /** A module, which `IsolatedWorker` starts. */
+  /** `IsolatedWorker` starts these two. */
   jobWorker: 'lab/job-worker.js',
-  /** These two are plain scripts. */
   playgroundWorker: 'lab/playground-worker.js',
   typesWorker: 'lab/types-worker.js',
   /** It is beside the page, because a service worker serves only its own folder. */

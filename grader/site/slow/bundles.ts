@@ -1,7 +1,8 @@
 /** The applications of the site. Each has its own files, and takes seconds to build. */
 import { join } from 'node:path';
+import { LAB_FILES } from '../../web-lab/lab-site.ts';
 import type { SiteAudience } from '../guides.ts';
-import { writeWhole } from '../whole-files.ts';
+import { addWhole, writeWhole } from '../whole-files.ts';
 
 export interface SiteBundle {
   /** Its name in "Making …". */
@@ -24,6 +25,15 @@ export const BUNDLES: readonly SiteBundle[] = [
       for (const [name, content] of await buildSpecPlayground()) {
         await writeWhole(join(out, SPEC_PLAYGROUND, name), content);
       }
+    },
+  },
+  {
+    title: 'the lab page',
+    paths: [LAB_FILES.page, LAB_FILES.viewer, LAB_FILES.serviceWorker, 'lab/'],
+    audiences: ['everybody', 'students'],
+    async write(out) {
+      const { buildLabPage } = await import('../labs.ts');
+      await addWhole(out, buildLabPage);
     },
   },
 ];

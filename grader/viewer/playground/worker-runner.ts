@@ -5,9 +5,20 @@ import type { PlayRequest, PlayResponse } from './protocol.ts';
 /** The request timeout, in milliseconds. A slower worker is assumed to be stuck or running out of memory. */
 const RESPONSE_MAX = 10_000;
 
-/** Creates a playground whose servers run in a worker. `address` is the URL of the worker's script. */
-export function newPlayground(address: string): PlaygroundState {
-  const runner = new WorkerRunner(address);
+/** The members of a `Worker` that the playground uses. */
+export interface PlayWorker {
+  onmessage: ((event: never) => void) | null;
+  onerror: ((event: never) => void) | null;
+  postMessage(request: PlayRequest): void;
+  terminate(): void;
+}
+
+/** The URL of the worker's script, or a function that starts the worker. */
+type WorkerSource = string | (() => PlayWorker);
+
+/** Creates a playground whose servers run in a worker. */
+export function newPlayground(source: WorkerSource): PlaygroundState {
+  const runner = new WorkerRunner(source);
   const playground = new PlaygroundState(runner);
   runner.onResponse = (response) => playground.receive(response);
   return playground;
@@ -15,24 +26,24 @@ export function newPlayground(address: string): PlaygroundState {
 
 export class WorkerRunner implements ServerRunner {
   onResponse: (response: PlayResponse) => void = () => {};
-  readonly #address: string;
-  #worker: Worker | null = null;
+  readonly #source: WorkerSource;
+  #worker: PlayWorker | null = null;
   #unanswered = 0;
   #watchdog: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(address: string) {
-    this.#address = address;
+  constructor(source: WorkerSource) {
+    this.#source = source;
   }
 
   restart(): void {
     this.#end();
-    this.#worker = new Worker(this.#address);
+    this.#worker = typeof this.#source === 'string' ? new Worker(this.#source) : this.#source();
     this.#worker.onmessage = ({ data }: MessageEvent<PlayResponse>) => {
       this.#unanswered = data.does === 'refused' ? 0 : Math.max(0, this.#unanswered - 1);
       this.#watch();
       this.onResponse(data);
     };
-    this.#worker.onerror = ({ message }) => this.#refuse(message);
+    this.#worker.onerror = ({ message }: ErrorEvent) => this.#refuse(message);
   }
 
   send(request: PlayRequest): void {

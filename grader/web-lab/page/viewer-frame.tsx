@@ -12,11 +12,12 @@ import { newPlayground } from '../../viewer/playground/worker-runner.ts';
 import type { Flight } from '../../viewer/recorder/flight.ts';
 import { Recorder } from '../../viewer/recorder/recorder-view.tsx';
 import type { AnyStory } from '../../viewer/stories/record.ts';
+import { IsolatedWorker } from '../engine/isolated-worker.ts';
 import { LAB_FILES } from '../lab-site.ts';
 import type { FrameContent } from './viewer-dialog.tsx';
 
 const app = document.getElementById('app') as HTMLElement;
-const playground = newPlayground(LAB_FILES.playgroundWorker);
+const playground = newPlayground(() => new IsolatedWorker(LAB_FILES.playgroundWorker));
 const dialog = frameElement?.closest('dialog');
 
 function showFlight({ traces, ...about }: Flight): void {
