@@ -70,14 +70,13 @@ async function gradeOfDownload(page: Page, options: readonly string[]): Promise<
     'class',
     'grade',
     'class',
-    '--traces',
-    '0',
+
   ];
   await execa(process.execPath, [...command, ...options], {
     cwd,
     env: { RAFT_LAB_SALT: undefined },
   });
-  return JSON.parse(await readFile(join(cwd, 'results/students/ada/results.json'), 'utf8'));
+  return JSON.parse(await readFile(join(cwd, 'results/submissions/ada/result.json'), 'utf8'));
 }
 
 /** Gives jobs to the worker that the page has, and returns their outputs. */
@@ -86,7 +85,11 @@ function outputsOfWorker(
   files: SourceFiles,
   jobs: readonly LabJob[],
 ): Promise<unknown[]> {
-  const input = { files: { ...files, ...SITE.contract }, jobs, addresses: LAB_FILES };
+  const input = {
+    files: { ...files, ...SITE.contract },
+    jobs: jobs as object[],
+    addresses: LAB_FILES,
+  };
   return page.evaluate(async ({ files, jobs, addresses }) => {
     const worker = new Worker(addresses.jobWorker, { type: 'module' });
     const ask = (request: WebRequest): Promise<never> =>
@@ -103,7 +106,7 @@ function outputsOfWorker(
     });
     const bundle = await ask({ kind: 'compile', files });
     const outputs: unknown[] = [];
-    for (const job of jobs)
+    for (const job of jobs as LabJob[])
       outputs.push(await ask({ kind: 'job', job, ...(outputs.length === 0 ? { bundle } : {}) }));
     return outputs;
   }, input);
@@ -147,7 +150,9 @@ withBrowser('the labs in a browser', () => {
       await passed.waitFor();
       await page.reload();
       await page.getByRole('tab', { name: 'restart.ts', exact: true }).click();
-      expect(await page.locator('.cm-content').innerText()).toContain('150 + 150 * _env.random()');
+      expect(await page.locator('.cm-content').textContent()).toContain(
+        '150 + 150 * _env.random()',
+      );
       await page.getByRole('tab', { name: 'Scenarios' }).click();
       await passed.waitFor();
       const points = await pointsOn(page);
@@ -189,7 +194,7 @@ withBrowser('the labs in a browser', () => {
         .getByText('The skeleton has changed since your last visit. Updated: raft.ts.')
         .waitFor();
       await page.getByRole('tab', { name: 'log.ts', exact: true }).click();
-      expect(await page.locator('.cm-content').innerText()).toBe('// mine');
+      expect(await page.locator('.cm-content').textContent()).toBe('// mine');
     });
 
     it('gives the reference the points of class grade, and the run hashes of Node.js', {
@@ -247,7 +252,7 @@ withBrowser('the labs in a browser', () => {
       await round.play();
       expect(await pointsOn(page)).toBe(labGradeOf(lab, round.results).earned);
       const { scenario, run, code = [] } = round.results.next?.failure ?? expect.fail();
-      expect(await page.getByRole('region', { name: 'Result' }).innerText()).toContain(run.text);
+      expect(await page.getByRole('region', { name: 'Result' }).textContent()).toContain(run.text);
       const input = { scenario, result: scenario.failure ?? expect.fail() };
       const job: LabJob<'describe'> = { kind: 'describe', lab: lab.id, past: [], input };
       const inNode = await doLabJob(job, submission);

@@ -33,7 +33,7 @@ async function withBoth(folder: string, use: (one: Bundle) => unknown): Promise<
 }
 
 /** The value of `seen` in `raft.ts`, which `restart` returns. */
-async function seenBy(top: string, others: SourceFiles): Promise<unknown[]> {
+async function seenBy(top: string, others: SourceFiles = {}): Promise<unknown[]> {
   const main = `${raftText({ top })}\nraft.restart = () => seen;`;
   return withBoth(await writeSubmission({ 'raft.ts': main, ...others }), (one) =>
     Reflect.apply(load(one).boot().raft.restart, null, []),
@@ -102,8 +102,8 @@ describe('code gives the same values as with esbuild:', () => {
       "import { t } from './t.ts'; const seen = t;",
       { 't.ts': '\uFEFFexport const t = `a\r\nb`;\r\n' },
     ],
-  ])('%s', async (_, top, others = {}) => {
-    const [inBrowser, inNode] = await seenBy(top, others);
+  ])('%s', async (...[, ...code]: CompileCase) => {
+    const [inBrowser, inNode] = await seenBy(...code);
     expect(inBrowser).toEqual(inNode);
     expect(`${JSON.stringify(inNode)}`).not.toMatch(/^undefined|crashed|forbidden/);
   });
@@ -138,8 +138,8 @@ describe('a mistake gets the same message as with esbuild:', () => {
     ],
     ['an endless loop at the top', 'const seen = 1;\nwhile (seen) {}'],
     ['a file that is too large', "import './a.ts';", { 'a.ts': '//'.repeat(70_000) }],
-  ])('%s', async (_, top, others = {}) => {
-    const [inBrowser, inNode] = await seenBy(top, others);
+  ])('%s', async (...[, ...code]: CompileCase) => {
+    const [inBrowser, inNode] = await seenBy(...code);
     expect(inBrowser).toEqual(inNode);
     expect(inNode).toMatch(/^(crashed|forbidden): \w+\.ts:\d+/);
   });

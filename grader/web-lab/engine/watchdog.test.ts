@@ -92,7 +92,7 @@ withBrowser('endless loops on the lab page', () => {
       await page.reload();
       await page.getByText('the tab crashed while this code ran').waitFor();
       await page.keyboard.press('Control+Enter');
-      expect(await page.getByRole('alert').innerText()).toMatch(
+      expect(await page.getByRole('alert').textContent()).toMatch(
         /not to blame: a worker cannot start.*broken/,
       );
     });
