@@ -257,7 +257,10 @@ module.exports = {
       severity: 'error',
       // The skeleton has helpers ready that students need later.
       // The pages of the site load their scripts by their names.
-      from: { orphan: true, pathNot: ['^skeleton/', '^grader/viewer/(site|colours)[.]ts$'] },
+      from: {
+        orphan: true,
+        pathNot: ['^skeleton/', '^grader/viewer/(site|colours)[.]ts$', '/service-worker[.]ts$'],
+      },
       to: {},
     },
     {

@@ -28,10 +28,16 @@ export function labScripts(): Promise<readonly Bundles[]> {
       alias: Object.fromEntries(
         NODE_PARTS.map((name) => [`node:${name}`, './grader/web-lab/engine/node-parts.ts']),
       ),
+      // Only the sandbox of a grading loads it.
+      external: ['ses'],
       define: { 'process.versions.node': '""' },
     }),
     forBrowser({
       entryPoints: { [nameOf(LAB_FILES.typesWorker)]: 'grader/web-lab/types/types-worker.ts' },
+      // TypeScript writes the comment for source maps in pieces. Joined, they would look like a leak.
+      minify: false,
+      minifyWhitespace: true,
+      minifyIdentifiers: true,
     }),
   ]);
 }

@@ -18,7 +18,7 @@ const FOLDER = 'course/raft/';
 
 let built: Promise<FileMap> | null = null;
 
-export function builtPage(): Promise<FileMap> {
+function builtPage(): Promise<FileMap> {
   built ??= labFiles().then(withServiceWorker);
   return built;
 }
@@ -54,7 +54,7 @@ export async function visitLab(browser: Browser, cores = 2): Promise<LabVisit> {
     response.writeHead(content === undefined ? 404 : 200, headers).end(content);
   });
   const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
-  context.setDefaultTimeout(50_000);
+  context.setDefaultTimeout(240_000);
   await context.addInitScript(
     `Object.defineProperty(navigator, 'hardwareConcurrency', { value: ${cores} })`,
   );

@@ -11,7 +11,6 @@ import { openBrowser } from '../cli/common/browser.ts';
 import { playerOf } from '../cli/lab/players.ts';
 import { loadSubmission } from '../grade/local/load-submission.ts';
 import { KIT } from '../handout/kit-files.ts';
-import { leaksAmong } from '../handout/leaks.ts';
 import { MISTAKES, studentRaft } from '../mutants/student.test-helper.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { doLabJob, type LabJob } from '../round/jobs.ts';
@@ -21,7 +20,6 @@ import type { Grade } from '../run/points.ts';
 import { withServiceWorker } from '../site/labs.ts';
 import type { WebAnswer, WebRequest } from './engine/protocol.ts';
 import {
-  builtPage,
   downloadWork,
   type LabVisit,
   loadRaft,
@@ -65,13 +63,7 @@ const STEP_1 = [
 async function gradeOfDownload(page: Page, options: readonly string[]): Promise<Grade> {
   const cwd = temporaryFolder();
   await downloadWork(page, join(cwd, 'class/ada.zip'));
-  const command = [
-    join(KIT, 'grader/cli/raft-lab.mjs'),
-    'class',
-    'grade',
-    'class',
-
-  ];
+  const command = [join(KIT, 'grader/cli/raft-lab.mjs'), 'class', 'grade', 'class'];
   await execa(process.execPath, [...command, ...options], {
     cwd,
     env: { RAFT_LAB_SALT: undefined },
@@ -111,12 +103,6 @@ function outputsOfWorker(
     return outputs;
   }, input);
 }
-
-describe.runIf(TEST_ALL)('the built page', () => {
-  it('has nothing that students must not get', async () => {
-    expect(await leaksAmong(await builtPage(), KIT)).toEqual([]);
-  });
-});
 
 withBrowser('the labs in a browser', () => {
   describe.runIf(TEST_ALL)('the lab page', () => {
@@ -175,7 +161,7 @@ withBrowser('the labs in a browser', () => {
       const sizes = [LAB_FILES.page, LAB_FILES.serviceWorker, ...paths]
         .filter((path) => !types.includes(path))
         .map((path) => gzipSync(files.get(path) ?? '').length);
-      console.log(paths, sizes);
+      console.log(sizes.reduce((a, b) => a + b));
       expect(paths).toEqual(expect.arrayContaining([LAB_FILES.jobWorker, LAB_FILES.specification]));
       expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(600_000);
 

@@ -45,7 +45,7 @@ type CompileCase = readonly [name: string, top: string, others?: SourceFiles];
 const B = { 'b.ts': 'export const b = 1;\nexport let count = 0;\nexport interface T { t: 1 }' };
 
 describe('code gives the same values as with esbuild:', () => {
-  it.each<CompileCase>([
+  it.for<CompileCase>([
     ['an alias', "import { b as c } from './b'; const seen = ((b) => ({ b, c }))(2);", B],
     ['one name in two files', "import './b.js'; const { b = 3 } = {}; const seen = { b };", B],
     [
@@ -102,7 +102,7 @@ describe('code gives the same values as with esbuild:', () => {
       "import { t } from './t.ts'; const seen = t;",
       { 't.ts': '\uFEFFexport const t = `a\r\nb`;\r\n' },
     ],
-  ])('%s', async (...[, ...code]: CompileCase) => {
+  ])('%s', async ([, ...code]) => {
     const [inBrowser, inNode] = await seenBy(...code);
     expect(inBrowser).toEqual(inNode);
     expect(`${JSON.stringify(inNode)}`).not.toMatch(/^undefined|crashed|forbidden/);
@@ -110,7 +110,7 @@ describe('code gives the same values as with esbuild:', () => {
 });
 
 describe('a mistake gets the same message as with esbuild:', () => {
-  it.each<CompileCase>([
+  it.for<CompileCase>([
     ['a missing operand', 'const a = 1;\nconst seen = a + ;'],
     ['a missing comma', 'const seen = {\n  a: 1\n  b: 2,\n};'],
     ['a missing bracket', 'const seen = Math.max(1, 2;'],
@@ -138,7 +138,7 @@ describe('a mistake gets the same message as with esbuild:', () => {
     ],
     ['an endless loop at the top', 'const seen = 1;\nwhile (seen) {}'],
     ['a file that is too large', "import './a.ts';", { 'a.ts': '//'.repeat(70_000) }],
-  ])('%s', async (...[, ...code]: CompileCase) => {
+  ])('%s', async ([, ...code]) => {
     const [inBrowser, inNode] = await seenBy(...code);
     expect(inBrowser).toEqual(inNode);
     expect(inNode).toMatch(/^(crashed|forbidden): \w+\.ts:\d+/);

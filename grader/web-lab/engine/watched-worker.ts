@@ -17,6 +17,12 @@ type WorkerEnd = keyof typeof TICKS_MAX;
 
 type FinalWebAnswer = Exclude<WebAnswer, { kind: 'alive' }>;
 
+let noteStart = (): void => {};
+/** Resolves when the page has all the files that it needs to play. */
+export const firstWorkerStart = new Promise<void>((resolve) => {
+  noteStart = resolve;
+});
+
 export class WatchedWorker {
   #worker: IsolatedWorker | null = null;
   /** The bundle that the worker has loaded. */
@@ -63,6 +69,7 @@ export class WatchedWorker {
 
   async #ask(request: () => WebRequest, signal: AbortSignal): Promise<FinalWebAnswer | WorkerEnd> {
     this.#worker ??= await started();
+    noteStart();
     signal.throwIfAborted();
     const answer = await answerOf(this.#worker, request(), endsFor(signal));
     if (typeof answer === 'string' || answer.kind === 'fault') this.close();

@@ -1,5 +1,6 @@
 /** Installs the service worker that keeps the lab page for use without a network. */
 import { type ReadonlySignal, signal } from '@preact/signals';
+import { firstWorkerStart } from '../engine/watched-worker.ts';
 import { LAB_FILES } from '../lab-site.ts';
 
 export interface OfflineState {
@@ -18,6 +19,8 @@ export function keepOffline(): OfflineState {
       hasNewer.value = isReady.value;
       isReady.value = true;
     });
+    // The first installation fetches all files, and must not delay the first verdict.
+    if (!isReady.value) await firstWorkerStart;
     // The scope is a prefix: it has `lab.html` and `lab/`, and not the home page.
     const registration = await serviceWorker.register(LAB_FILES.serviceWorker, {
       scope: 'lab',
