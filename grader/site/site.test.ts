@@ -79,6 +79,13 @@ describe('the site for everybody', () => {
     expect(page).toContain('<mark>Nil</mark>');
     expect(page).toContain('href="../runs/without/ForgetsItsVote.html"');
   });
+
+  it.runIf(TEST_ALL)('says where the API begins, and what each module is for', () => {
+    const page = readFileSync(join(everybody, 'modules.html'), 'utf8');
+    expect(page).toMatch(/Where to begin.*href="[^"]*gradeFolder\.html"/s);
+    expect(page).toContain('The contract between a Raft server and everything around it.');
+    expect(page).not.toContain('<dd class="tsd-member-summary"></dd>');
+  });
 });
 
 describe('the site for students', () => {
