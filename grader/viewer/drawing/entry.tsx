@@ -59,7 +59,7 @@ export function Entry({
 }
 
 /** A command in a few characters, or the members of a configuration: `{s1, s2}`. */
-export function payloadOf({ payload }: LogEntry): string {
+function payloadOf({ payload }: LogEntry): string {
   if (payload.kind === 'config') return `{${payload.servers.map(nameOf).join(', ')}}`;
   if (payload.kind === 'noop') return payload.kind;
   const text =
