@@ -95,8 +95,13 @@ export class CodeEditor {
     const { doc } = this.view.state;
     const { from, text } = doc.line(Math.max(1, Math.min(line, doc.lines)));
     const anchor = from + Math.max(text.search(/\S/), 0);
-    const effects = EditorView.scrollIntoView(anchor, { y: 'center' });
-    this.view.dispatch({ selection: { anchor }, effects });
+    this.view.dispatch({ selection: { anchor } });
+    this.showCursor();
+  }
+
+  showCursor(): void {
+    const { head } = this.view.state.selection.main;
+    this.view.dispatch({ effects: EditorView.scrollIntoView(head, { y: 'center' }) });
   }
 
   listErrors(): void {

@@ -20,6 +20,11 @@ export function CodePane({ bench, types }: BenchProps & { readonly types: TypesC
     if (wanted.line !== null) editor.goTo(wanted.line);
     if (wanted.takesFocus) editor.view.focus();
   }, [editor, wanted]);
+  // On a narrow screen, the editor could not scroll while it was hidden.
+  const isShown = bench.pane.value === 'code';
+  useLayoutEffect(() => {
+    if (isShown && wanted.line !== null) editor.showCursor();
+  }, [editor, isShown]);
   return (
     <section class="code" aria-label="Code">
       <div class="file-bar">

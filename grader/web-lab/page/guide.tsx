@@ -118,6 +118,11 @@ function HandoutPage({ bench }: BenchProps) {
     <>
       <h2>{bench.lab.value.title}</h2>
       <HandoutText bench={bench} html={handout.introduction} />
+      <p class="translation">
+        You need no terminal for the commands below. “Run” replaces <code>lab</code> and{' '}
+        <code>grade</code>, “Hint” replaces <code>hint</code>, and “Playground” replaces{' '}
+        <code>play</code>. Skip the unit tests and the other commands.
+      </p>
       {handout.sections.map(({ title, html }) => (
         <details key={title} class="section">
           <summary>{title}</summary>

@@ -2,6 +2,7 @@
 import { type ComponentChildren, h } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { visible } from '../../report/visible.ts';
+import { Cited } from '../../viewer/paper.tsx';
 import { linkedParts, placeOf } from './places.ts';
 import type { BenchProps, Workbench } from './workbench.ts';
 
@@ -11,7 +12,7 @@ export function LinkedText({ bench, text }: BenchProps & { readonly text: string
     <>
       {linkedParts(visible(text), bench.files.peek()).map(({ text, isCode, place }) => {
         if (place !== null) return <CodeLink bench={bench} name={text} />;
-        return isCode ? <code>{text}</code> : text;
+        return isCode ? <code>{text}</code> : <Cited text={text} />;
       })}
     </>
   );
@@ -28,7 +29,7 @@ export function HandoutText({ bench, html }: BenchProps & { readonly html: strin
 
 function childrenOf({ childNodes }: Element, bench: Workbench): ComponentChildren {
   return [...childNodes].map((node) => {
-    if (!(node instanceof Element)) return node instanceof Text ? withStoryLink(node, bench) : null;
+    if (!(node instanceof Element)) return node instanceof Text ? withLinks(node, bench) : null;
     const { localName, attributes, textContent } = node;
     const isName = localName === 'code' && node.closest('pre, a, summary') === null;
     if (isName && textContent === 'play')
@@ -40,10 +41,15 @@ function childrenOf({ childNodes }: Element, bench: Workbench): ComponentChildre
   });
 }
 
-/** A step names its story like this: `**Story:** “Leader election”.` */
-function withStoryLink({ data, previousSibling }: Text, bench: Workbench): ComponentChildren {
-  const [, title, rest] = /^ “(.+?)”(.*)/s.exec(data) ?? [];
-  if (previousSibling?.textContent !== 'Story:' || title === undefined) return data;
+/** Links the citations in a text, and the story of a step: `**Story:** “Leader election”.` */
+function withLinks(
+  { data, previousSibling, parentElement }: Text,
+  bench: Workbench,
+): ComponentChildren {
+  if (parentElement?.closest('a, code, summary')) return data;
+  const [, title, rest = ''] = /^ “(.+?)”(.*)/s.exec(data) ?? [];
+  if (previousSibling?.textContent !== 'Story:' || title === undefined)
+    return <Cited text={data} />;
   const open = (): void => {
     bench.story.value = title.replace(/\s+/g, ' ');
   };
@@ -51,7 +57,7 @@ function withStoryLink({ data, previousSibling }: Text, bench: Workbench): Compo
     <>
       {' '}
       <ActionLink text={title} onClick={open} />
-      {rest}
+      <Cited text={rest} />
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** The result of one scenario: its verdict, the report of a failure, its picture and its hints. */
+/** A scenario that has not passed: its verdict, the report of a failure, its picture and its hints. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import { type FailureDetails, failureText } from '../../report/failure-text.ts';
@@ -19,7 +19,7 @@ interface ReportProps extends BenchProps {
 export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
   const { id, title, verdict } = grade;
   const hints = useSignal<readonly (readonly string[])[]>([]);
-  const hasMoreHints = useSignal(verdict !== 'passed');
+  const hasMoreHints = useSignal(true);
   const addHint = async (): Promise<void> => {
     const { hintsFor } = await import('../../round/hints.ts');
     const stages = hintsFor(id, () => 'the handout');
@@ -38,11 +38,10 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
         </div>
         <div class="buttons">
           {flight !== null && <PictureButton flight={flight} />}
-          {verdict !== 'passed' && (
-            <button type="button" disabled={!hasMoreHints.value} onClick={addHint}>
-              {hints.value.length === 0 ? 'Hint' : 'Next hint'}
-            </button>
-          )}
+
+          <button type="button" disabled={!hasMoreHints.value} onClick={addHint}>
+            {hints.value.length === 0 ? 'Hint' : 'Next hint'}
+          </button>
         </div>
       </div>
       {hints.value
@@ -56,7 +55,10 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
       )}
       {rule !== null && (
         <p>
-          <b>Rule broken:</b> {rule.sentence} <small>{rule.paper}</small>
+          <b>Rule broken:</b> {rule.sentence}{' '}
+          <small>
+            <LinkedText bench={bench} text={rule.paper} />
+          </small>
         </p>
       )}
       {failure !== null && <Details bench={bench} failure={failure} />}
@@ -83,7 +85,7 @@ export function PickedReport({ bench, grade }: Pick<ReportProps, 'bench' | 'grad
 
 function Verdict({ bench, grade, failure }: Omit<ReportProps, 'flight'>) {
   const run = failure?.run ?? grade.violation ?? grade.failure;
-  if (run === null) return <h2 class="passed">✓ Passed with every seed</h2>;
+  if (run === null) return null;
   const text = <LinkedText bench={bench} text={run.text} />;
   if (run.verdict === 'not written yet') return <h2>Next, write {text}</h2>;
   return (

@@ -89,10 +89,16 @@ function NextToDo({ bench, results }: ResultsProps) {
     );
   }
   const picked = results.grades.get(bench.picked.value ?? '');
-  if (picked !== undefined) return <PickedReport bench={bench} grade={picked} />;
+  if (picked !== undefined && picked.verdict !== 'passed')
+    return <PickedReport bench={bench} grade={picked} />;
   const notes = [...brokenLabLines(results), ...warningLines(results)];
   return (
     <>
+      {picked !== undefined && (
+        <p class="passed">
+          ✓ Scenario {picked.id} passes with every seed: {picked.title}
+        </p>
+      )}
       {next === null ? (
         <NoFailure bench={bench} results={results} />
       ) : (
@@ -117,6 +123,8 @@ function NextFailure({ bench, results }: ResultsProps) {
     const goOn = (): void => {
       bench.showStep(number);
       bench.pane.value = 'guide';
+      // This button disappears, and would take the focus with it.
+      requestAnimationFrame(() => document.getElementById('guide')?.focus());
     };
     return (
       <GoodNews

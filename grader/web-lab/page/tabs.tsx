@@ -17,7 +17,12 @@ export function Tabs<Name extends string>(props: TabsProps<Name>) {
   const row = useRef<HTMLDivElement>(null);
   const at = names.indexOf(chosen);
   useEffect(() => {
-    row.current?.children[at]?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    // A hidden row cannot scroll. The observer reports its size at once, and again when it appears.
+    const observer = new ResizeObserver(() =>
+      row.current?.children[at]?.scrollIntoView({ block: 'nearest', inline: 'nearest' }),
+    );
+    if (row.current !== null) observer.observe(row.current);
+    return () => observer.disconnect();
   }, [at]);
   const move = (event: KeyboardEvent): void => {
     const to = { ArrowLeft: at - 1, ArrowRight: (at + 1) % names.length, Home: 0, End: -1 }[

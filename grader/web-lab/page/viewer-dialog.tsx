@@ -37,7 +37,7 @@ export function ViewerDialog({ title, content, isOpen, onClose }: ViewerDialogPr
       <form method="dialog">
         <h2>{title}</h2>
         <button type="submit">
-          Back to the code <kbd>Esc</kbd>
+          Close <kbd>Esc</kbd>
         </button>
       </form>
       <iframe ref={frame} title={title} src={LAB_FILES.viewer} onLoad={send} />
