@@ -28,12 +28,13 @@ export function QuestionDialog({ title, verb, children, onConfirm, onClose }: Qu
   return (
     <dialog ref={dialog} class="question" aria-label={title} onClose={onClose}>
       <form
-        method="dialog"
         onSubmit={(event) => {
+          event.preventDefault();
           try {
             onConfirm(new FormData(event.currentTarget));
+            // It closes before the page is drawn again, which may move the focus.
+            dialog.current?.close();
           } catch (error) {
-            event.preventDefault();
             complaint.value = complaintOf(error);
           }
         }}
