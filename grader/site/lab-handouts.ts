@@ -14,15 +14,17 @@ const STEP = /^Step \d+: /;
 
 const markdown = new MarkdownIt({ html: true });
 
-/** Returns the handouts by the ids of their labs, and their pictures by their paths in the site. */
+/** Returns the handouts and their other sections by the ids of their labs, and their pictures by their paths in the site. */
 export async function webHandouts(): Promise<{
   readonly handouts: Readonly<Record<string, WebHandout>>;
+  readonly sections: Readonly<Record<string, readonly HandoutSection[]>>;
   readonly pictures: FileMap;
 }> {
   const pages = (await guidesFor('students')).flatMap((part) => part.pages);
   const addressOf = (source: string): string | undefined =>
     pages.find((page) => 'source' in page && page.source === source)?.path.concat('.html');
   const handouts: Record<string, WebHandout> = {};
+  const sections: Record<string, readonly HandoutSection[]> = {};
   const sources = new Map<string, string>();
   for (const { id } of labs) {
     const source = `labs/${id}/README.md`;
@@ -33,21 +35,25 @@ export async function webHandouts(): Promise<{
       if (mark !== '') sources.set(address, file);
       return `${mark}[${label}](${address}${anchor})`;
     });
-    handouts[id] = { address: addressOf(source) ?? '', ...partsOf(text) };
+    const { others, ...parts } = partsOf(text);
+    handouts[id] = { address: addressOf(source) ?? '', ...parts, sections: others };
+    sections[id] = others;
   }
   const pictures = new Map<string, Uint8Array>();
   for (const [address, file] of sources) pictures.set(address, await readFile(join(KIT, file)));
-  return { handouts, pictures };
+  return { handouts, sections, pictures };
 }
 
-function partsOf(text: string): Omit<WebHandout, 'address'> {
+function partsOf(
+  text: string,
+): Pick<WebHandout, 'introduction' | 'steps'> & { readonly others: readonly HandoutSection[] } {
   const [introduction = '', ...sections] = text.replace(/^# .*/, '').split(/^## /m);
   const stepsIn = (section: string): readonly string[] =>
     section.split(/^### /m).filter((part) => STEP.test(part));
   return {
     introduction: markdown.render(introduction),
     steps: sections.flatMap(stepsIn).map(sectionOf),
-    sections: sections.filter((section) => stepsIn(section).length === 0).map(sectionOf),
+    others: sections.filter((section) => stepsIn(section).length === 0).map(sectionOf),
   };
 }
 

@@ -31,13 +31,17 @@ export async function buildLabPage(out: string): Promise<void> {
 
 /** The files of the page by their paths in the site, without the service worker. */
 export async function labFiles(): Promise<FileMap> {
-  const [scripts, { handouts, pictures }] = await Promise.all([labScripts(), webHandouts()]);
+  const [scripts, { handouts, sections, pictures }] = await Promise.all([
+    labScripts(),
+    webHandouts(),
+  ]);
   const { compilerOptions } = JSON.parse(await studentTsconfig());
   const data: LabSiteData = { ...(await skeletonAndContract()), compilerOptions, handouts };
   return new Map<string, string | Uint8Array>([
     [LAB_FILES.page, htmlOf('Write Raft in your browser', 'page')],
     [LAB_FILES.viewer, htmlOf('Your Raft, step by step', 'viewer')],
     [LAB_FILES.data, JSON.stringify(data)],
+    [LAB_FILES.sections, JSON.stringify(sections)],
     [LAB_FILES.specification, JSON.stringify(await specSource())],
     [LAB_FILES.stories, await recordedStories()],
     [LAB_FILES.libraries, JSON.stringify(await libraries())],

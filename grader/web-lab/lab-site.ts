@@ -15,6 +15,8 @@ export const LAB_FILES = {
   stories: 'lab/stories.json',
   /** A {@link LabSiteData}. */
   data: 'lab/data.json',
+  /** The other sections of the handouts, see {@link loadSections}. */
+  sections: 'lab/sections.json',
   /** The parsed specification. */
   specification: 'lab/specification.json',
   /** TypeScript's `lib.*.d.ts` and `globals.d.ts`, as {@link SourceFiles}. Only the type checker loads them. */
@@ -53,6 +55,11 @@ export interface HandoutSection {
   /** The heading, without `Step 1: `. */
   readonly title: string;
   readonly html: string;
+}
+
+/** The sections of a handout besides its steps. They are large, so they load when the student opens them. */
+export async function loadSections(lab: string): Promise<readonly HandoutSection[]> {
+  return (await (await fetch(LAB_FILES.sections)).json())[lab] ?? [];
 }
 
 export async function loadLabSite(): Promise<LabSiteData> {

@@ -29,9 +29,7 @@ export class IsolatedWorker {
       else if ('error' in message) this.onerror?.({ message: message.error });
       else this.onmessage?.({ data: message.data as never });
     };
-    this.#start(new URL(address, document.baseURI), port2).catch((error: unknown) =>
-      this.onerror?.({ message: `${error}` }),
-    );
+    this.#start(address, port2).catch((error: unknown) => this.onerror?.({ message: `${error}` }));
   }
 
   postMessage(data: unknown): void {
@@ -49,24 +47,31 @@ export class IsolatedWorker {
     this.#frame.remove();
   }
 
-  async #start(address: URL, port: MessagePort): Promise<void> {
+  async #start(address: string, port: MessagePort): Promise<void> {
     const frame = this.#frame;
     frame.hidden = true;
     frame.sandbox.add('allow-scripts');
     frame.srcdoc = `<meta http-equiv="Content-Security-Policy" content="${POLICY}"><script>${FRAME_SCRIPT}</script>`;
     const loaded = new Promise((resolve) => frame.addEventListener('load', resolve));
     document.body.append(frame);
-    const scripts: Record<string, string> = {};
-    async function add(name: string): Promise<void> {
-      if (name in scripts) return;
-      scripts[name] = '';
-      const text = await textAt(new URL(name, address).href);
-      scripts[name] = text;
-      await Promise.all([...text.matchAll(CHUNK_IMPORT)].map(([, chunk = '']) => add(chunk)));
-    }
-    await Promise.all([add(address.href), loaded]);
-    frame.contentWindow?.postMessage({ main: address.href, scripts }, '*', [port]);
+    const [scripts] = await Promise.all([scriptsOf(address), loaded]);
+    frame.contentWindow?.postMessage({ main: address, scripts }, '*', [port]);
   }
+}
+
+/** The texts of a built module and of its chunks, by the names that import them. */
+export async function scriptsOf(address: string): Promise<Readonly<Record<string, string>>> {
+  const scripts: Record<string, string> = {};
+  async function add(name: string, url: URL): Promise<void> {
+    if (name in scripts) return;
+    scripts[name] = '';
+    const text = await textAt(url.href);
+    scripts[name] = text;
+    const chunks = [...text.matchAll(CHUNK_IMPORT)];
+    await Promise.all(chunks.map(([, chunk = '']) => add(chunk, new URL(chunk, url))));
+  }
+  await add(address, new URL(address, document.baseURI));
+  return scripts;
 }
 
 const texts = new Map<string, Promise<string>>();

@@ -4,13 +4,15 @@ import { KilledJob } from '../../round/player.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import { LAB_FILES, type SourceFiles } from '../lab-site.ts';
-import { IsolatedWorker, textAt } from './isolated-worker.ts';
+import { IsolatedWorker, scriptsOf, textAt } from './isolated-worker.ts';
 import type { WebAnswer, WebRequest } from './protocol.ts';
 
 /** The watchdog counts its own ticks, and reads no clock. So a laptop can sleep during a job. */
 const TICK_MS = 250;
 /** The limits of a job, in ticks. A browser does not tell processor time, so they are wider than those of `lab`. */
 const TICKS_MAX = { outdated: 1, unanswered: 20, silent: 40, job: 2_400 } as const;
+/** The time for each attempt to start a worker, in ticks. */
+const START_TICKS = [40, 120, 480];
 
 /** The reason why the watchdog has ended a worker. */
 type WorkerEnd = keyof typeof TICKS_MAX;
@@ -77,18 +79,22 @@ export class WatchedWorker {
   }
 }
 
-/** Starts a worker. No code of the student runs yet, so a failure is not a verdict. */
+/** Starts a worker. No code of the student runs in it yet, so a failure is not a verdict. */
 async function started(): Promise<IsolatedWorker> {
-  const specification = JSON.parse(await textAt(LAB_FILES.specification));
-  const worker = new IsolatedWorker(LAB_FILES.jobWorker);
-  const answer = await answerOf(worker, { kind: 'start', specification }, ({ job }) =>
-    job > TICKS_MAX.job ? 'job' : undefined,
-  );
-  if (typeof answer !== 'string' && answer.kind === 'done') return worker;
-  worker.terminate();
-  throw new Error(
-    `a worker cannot start: ${typeof answer === 'string' ? 'it does not answer' : answer.text}`,
-  );
+  const [text] = await Promise.all([
+    textAt(LAB_FILES.specification),
+    scriptsOf(LAB_FILES.jobWorker),
+  ]);
+  const request: WebRequest = { kind: 'start', specification: JSON.parse(text) };
+  // Workers share a process, so another one can end this one while it starts.
+  for (const limit of START_TICKS) {
+    const worker = new IsolatedWorker(LAB_FILES.jobWorker);
+    const answer = await answerOf(worker, request, ({ job }) => (job > limit ? 'job' : undefined));
+    if (typeof answer !== 'string' && answer.kind === 'done') return worker;
+    worker.terminate();
+    if (typeof answer !== 'string') throw new Error(`a worker cannot start: ${answer.text}`);
+  }
+  throw new Error('a worker cannot start: it does not answer');
 }
 
 /** The ticks since the last answer to a ping, the last sign of life, and the start of the job. */

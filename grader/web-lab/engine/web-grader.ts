@@ -76,7 +76,8 @@ export class WebGrader {
     });
     this.#flight.value = null;
     this.#fault.value = null;
-    markPlaying(true);
+    // A browser may discard a hidden tab.
+    markPlaying(!document.hidden);
     try {
       await this.#round.play(this.#first);
     } catch (error) {
