@@ -3,9 +3,14 @@ import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { keyOf } from '../../run/in-flight.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { leaderOf } from '../drawing/picture.ts';
-import type { ClickedMessage, RingAction, RingActions } from '../ring/actions.ts';
+import {
+  type ClickedMessage,
+  isSameMessage,
+  type RingAction,
+  type RingActions,
+} from '../ring/actions.ts';
 import { type ClusterThen, clusterAt } from '../ring/cluster-at.ts';
-import type { Timetable } from '../ring/traffic.ts';
+import type { Expected } from '../ring/traffic.ts';
 import type { PlaygroundState } from './playground-state.ts';
 import type { NewStep, TimedMessage } from './protocol.ts';
 
@@ -35,21 +40,16 @@ export function pastEventOf({ runView: { current, selection } }: PlaygroundState
   return moment === null || moment === selection.value.moments.at(-1) ? null : moment.event.n;
 }
 
-export function timetableOf(playground: PlaygroundState): Timetable {
-  return (journey) => {
-    const sent = waitingAs(playground, journey);
-    return sent && { at: sent.at, isHeld: playground.held.value.has(keyOf(sent.origin)) };
-  };
-}
-
-function waitingAs(
-  { waiting }: PlaygroundState,
-  { sentAt, nth, message: { type, to } }: ClickedMessage,
-): TimedMessage | undefined {
-  return waiting.value.find(
-    ({ origin, sentAt: at }) =>
-      at === sentAt && origin.type === type && origin.to === to && (origin.nth ?? 1) === nth,
-  );
+/** The messages that have not arrived yet. */
+export function timetableOf({
+  waiting,
+  held,
+}: PlaygroundState): readonly (TimedMessage & Expected)[] {
+  return waiting.value.map((sent) => ({
+    ...sent,
+    nth: sent.origin.nth ?? 1,
+    isHeld: held.value.has(keyOf(sent.origin)),
+  }));
 }
 
 function stepAction(playground: PlaygroundState) {
@@ -97,7 +97,7 @@ function messageActions(
   { servers }: ClusterThen,
   clicked: ClickedMessage,
 ): readonly RingAction[] {
-  const message = waitingAs(playground, clicked)?.origin;
+  const message = timetableOf(playground).find((one) => isSameMessage(one, clicked))?.origin;
   if (message === undefined) return [];
   const act = stepAction(playground);
   const key = keyOf(message);

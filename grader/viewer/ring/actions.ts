@@ -9,13 +9,23 @@ export interface RingAction {
   run(): void;
 }
 
-/** A message that a user has clicked. */
+/** A message, with the facts that tell it from all others in its run. */
 export interface ClickedMessage {
   readonly message: Message;
   /** The number of the event that sent it. */
   readonly sentAt: number;
   /** Its position among that event's messages with the same type and receiver, from 1. */
   readonly nth: number;
+}
+
+export function isSameMessage(one: ClickedMessage, other: ClickedMessage): boolean {
+  const { type, to } = one.message;
+  return (
+    one.sentAt === other.sentAt &&
+    one.nth === other.nth &&
+    type === other.message.type &&
+    to === other.message.to
+  );
 }
 
 /** A part without a possible action cannot be clicked. */

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { menuOwner } from './menu-content.ts';
 import { Pill } from './message-shape.tsx';
 import { type RequestThen, requestAt } from './request-at.ts';
-import { moveTo, type Spot } from './seating.ts';
+import { moveTo, type RingPoint, wayBetween } from './seating.ts';
 import type { RingStage } from './stage.ts';
 import { commandText } from './texts.ts';
 
@@ -62,7 +62,10 @@ function Exchange({
   const seat = seats.get(server) ?? client;
   const isFresh = (event: TraceEvent, step: number | undefined): boolean =>
     motion === 'steps' ? event.n === step : at - event.at < FRESH[motion];
-  const flight = (from: Spot, to: Spot) => ({ '--from': moveTo(from), '--to': moveTo(to) });
+  const flight = (start: RingPoint, end: RingPoint) => {
+    const { from, to } = wayBetween(start, end, 0.75);
+    return { '--from': moveTo(from), '--to': moveTo(to) };
+  };
   const isDone = outcome === 'done';
   const isLate = motion === 'samples' || (motion === 'clock' && answered === asked);
   return (

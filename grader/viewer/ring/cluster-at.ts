@@ -38,7 +38,17 @@ export interface ClusterThen {
   readonly cut: readonly Link[];
 }
 
-export function clusterAt({ run, lanes, moments }: Picture, n: number): ClusterThen {
+/** The cluster after the last event of each picture. Several parts of a page ask for it. */
+const newest = new WeakMap<Picture, ClusterThen>();
+
+export function clusterAt(picture: Picture, n: number): ClusterThen {
+  if (n < (picture.moments.at(-1)?.event.n ?? n)) return clusterAfter(picture, n);
+  const cluster = newest.get(picture) ?? clusterAfter(picture, n);
+  newest.set(picture, cluster);
+  return cluster;
+}
+
+function clusterAfter({ run, lanes, moments }: Picture, n: number): ClusterThen {
   const paused = new Set<ServerId>();
   let cut: readonly Link[] = [];
   for (const { event } of moments) {
@@ -83,9 +93,10 @@ function appliedUpTo(last: RunMoment): readonly Json[] {
   for (let moment: RunMoment | null = last; moment !== null; moment = moment.previous) {
     const { event } = moment;
     if (event.kind !== 'step') continue;
-    for (const effect of event.effects.toReversed()) {
-      if (effect.type === 'restore') return [effect.snapshot.data, ...newestFirst.reverse()];
-      if (effect.type === 'apply') newestFirst.push(...commandIn(effect.entry));
+    for (let place = event.effects.length - 1; place >= 0; place--) {
+      const effect = event.effects[place];
+      if (effect?.type === 'restore') return [effect.snapshot.data, ...newestFirst.reverse()];
+      if (effect?.type === 'apply') newestFirst.push(...commandIn(effect.entry));
     }
     if (event.input.type === 'restart') return [...summedUp(event), ...newestFirst.reverse()];
   }

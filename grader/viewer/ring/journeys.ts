@@ -1,7 +1,7 @@
 /** The messages of a run, each from the event that sent it to the one in which it arrived or was lost. */
 import type { Message } from '../../../skeleton/contract/index.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { messageOf, type Picture, type RunMoment } from '../drawing/picture.ts';
+import { countWhile, messageOf, type Picture, type RunMoment } from '../drawing/picture.ts';
 
 export interface Journey {
   /** Unique in its run. */
@@ -13,7 +13,7 @@ export interface Journey {
   readonly nth: number;
   /** The event at which it sets out. For the copy of a message that has arrived, this is the one before it arrives. */
   readonly start: TraceEvent;
-  /** `null` if the run ends first. */
+  /** `null` if it is not among the events that were searched. */
   readonly end: TraceEvent | null;
   /** True for a heartbeat, and for the reply that accepts one. */
   readonly isIdle: boolean;
@@ -21,34 +21,39 @@ export interface Journey {
 
 type OpenJourney = Omit<Journey, 'end'> & { end: TraceEvent | null };
 
-const known = new WeakMap<Picture, readonly Journey[]>();
-
-/** In the order of their starts. */
-export function journeysOf(picture: Picture): readonly Journey[] {
-  const journeys = known.get(picture) ?? followMessages(picture.moments);
-  known.set(picture, journeys);
-  return journeys;
-}
-
-function followMessages(moments: readonly RunMoment[]): readonly Journey[] {
+/** The messages that set out or end between two events, in the order of their starts. */
+export function journeysBetween(
+  { moments }: Picture,
+  from: number,
+  to: number,
+): readonly Journey[] {
   const journeys: Journey[] = [];
   const bySender = new Map<RunMoment | null, readonly OpenJourney[]>();
-  for (const [place, moment] of moments.entries()) {
+  const follow = (moment: RunMoment): void => {
+    const sent = sentIn(moment.event, messageOf(moment));
+    bySender.set(moment, sent);
+    for (const journey of sent) journeys.push(journey);
+  };
+  const first = countWhile(moments, ({ event }) => event.n < from);
+  const part = moments.slice(
+    first,
+    countWhile(moments, ({ event }) => event.n <= to),
+  );
+  for (const [place, moment] of part.entries()) {
     const { event, sender } = moment;
     const message = messageOf(moment);
+    if (sender !== null && !bySender.has(sender)) follow(sender);
     const same = (bySender.get(sender) ?? []).filter((one) => isLike(one.message, message));
     const open = same.find(({ end }) => end === null);
     const [original] = same;
     if (open !== undefined) open.end = event;
     else if (original !== undefined) {
-      const start = moments[place - 1]?.event ?? event;
+      const start = part[place - 1]?.event ?? event;
       journeys.push({ ...original, key: `copy ${event.n}`, start, end: event });
     }
-    const sent = sentIn(event, message);
-    bySender.set(moment, sent);
-    for (const journey of sent) journeys.push(journey);
+    follow(moment);
   }
-  return journeys;
+  return journeys.sort((one, other) => one.start.n - other.start.n);
 }
 
 function sentIn(start: TraceEvent, received: Message | null): readonly OpenJourney[] {

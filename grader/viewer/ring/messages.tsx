@@ -10,29 +10,29 @@ import { MessageShape } from './message-shape.tsx';
 import { along, moveTo, type Way } from './seating.ts';
 import type { RingStage } from './stage.ts';
 import { messageTitle } from './texts.ts';
-import { lossOf, type Passage, passagesOf, progressOf, samplesOf, wayOf } from './traffic.ts';
+import { lossOf, progressOf, samplesOf, type Transit, transitsOf, wayOf } from './traffic.ts';
 
 export function MessagesInFlight({ stage }: { readonly stage: RingStage }) {
-  const passages = passagesOf(stage.frame, stage.timetable).toReversed();
+  const transits = transitsOf(stage.frame, stage.timetable).toReversed();
   return (
     <g>
-      {passages.map((passage) => (
-        <MessageInFlight key={passage.journey.key} passage={passage} stage={stage} />
+      {transits.map((transit) => (
+        <MessageInFlight key={transit.journey.key} transit={transit} stage={stage} />
       ))}
     </g>
   );
 }
 
 function MessageInFlight({
-  passage,
+  transit,
   stage,
 }: {
-  readonly passage: Passage;
+  readonly transit: Transit;
   readonly stage: RingStage;
 }) {
   const { frame, now } = stage;
-  const { journey, way, expected } = passage;
-  const { part, isLost } = progressOf(passage, frame, now?.value);
+  const { journey, way, expected } = transit;
+  const { part, isLost } = progressOf(transit, frame, now?.value);
   // A message that appeared while the clock ran must not set out again when the clock stops.
   const setsOut = useRef(frame.motion === 'steps').current;
   const [owner, shape] = useMemo(() => {
@@ -42,10 +42,10 @@ function MessageInFlight({
       </Body>
     );
     return [menuOwner({ kind: 'message', journey }, stage), body] as const;
-  }, [passage]);
+  }, [transit]);
   const spot = along(
     way,
-    frame.motion === 'clock' && prefersStill() ? Math.min(0.3, passage.lostAfter ?? 1) : part,
+    frame.motion === 'clock' && prefersStill() ? Math.min(0.3, transit.lostAfter ?? 1) : part,
   );
   return (
     <g

@@ -10,12 +10,12 @@ import { TimedPlayer } from '../playground/timed-player.ts';
 import { clusterAt, groupsOf } from './cluster-at.ts';
 import { RING_DETAILS } from './details.ts';
 import type { RingFrame } from './frame.ts';
-import { journeysOf } from './journeys.ts';
+import { journeysBetween } from './journeys.ts';
 import { logLayout } from './log-columns.ts';
 import { requestAt } from './request-at.ts';
 import { along, partBeforeFence, seatingOf, wayBetween } from './seating.ts';
 import { machineText, situationText } from './texts.ts';
-import { passagesOf, progressOf, samplesOf } from './traffic.ts';
+import { progressOf, samplesOf, transitsOf } from './traffic.ts';
 
 const reference = await judgedReference();
 const END = Number.POSITIVE_INFINITY;
@@ -102,9 +102,11 @@ describe('the cluster after an event', () => {
 describe('messages', () => {
   it('are followed to their arrival, and a second arrival is a copy', () => {
     const deliver = { does: 'deliver', message: VOTE_REQUEST } as const;
-    const requests = journeysOf(played(3, on('electionTimeout', 's1'), deliver, deliver)).filter(
-      ({ message }) => message.from === 's1',
-    );
+    const requests = journeysBetween(
+      played(3, on('electionTimeout', 's1'), deliver, deliver),
+      5,
+      END,
+    ).filter(({ message }) => message.from === 's1');
     expect(requests.map(({ message, start, end }) => [message.to, start.n, end?.n])).toEqual([
       ['s2', 4, 5],
       ['s3', 4, undefined],
@@ -112,12 +114,25 @@ describe('messages', () => {
     ]);
   });
 
+  it('stay in the picture for as long as they are held, and are forgotten otherwise', () => {
+    const waits = Array.from({ length: 150 }, () => on('restart', 's2'));
+    const picture = played(3, on('electionTimeout', 's1'), ...waits);
+    const frame = frameOf(picture, picture.moments.length);
+    const held = journeysBetween(picture, 4, 4)
+      .slice(0, 1)
+      .map((one) => ({ ...one, at: 20, isHeld: true }));
+    expect(transitsOf(frame)).toEqual([]);
+    expect(transitsOf(frame, held).map((one) => progressOf(one, frame, 500))).toEqual([
+      { part: 0.8, isLost: false },
+    ]);
+  });
+
   it('travel with the clock, and end at the fence of a partition', () => {
     const frame = frameOf(played(3, on('partition', 's3'), on('electionTimeout', 's1'), 30), 5);
-    const [blocked, free] = passagesOf(frame).map((passage) => (part: number) => {
-      const { start, end } = passage.journey;
+    const [blocked, free] = transitsOf(frame).map((transit) => (part: number) => {
+      const { start, end } = transit.journey;
       return progressOf(
-        passage,
+        transit,
         frame,
         start.at + part * (end?.kind === 'step' ? end.at - start.at : 20),
       );

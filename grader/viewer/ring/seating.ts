@@ -2,27 +2,27 @@
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 
 /** A place in the drawing. The centre of the ring is at 0, 0, and y grows downwards. */
-export interface Spot {
+export interface RingPoint {
   readonly x: number;
   readonly y: number;
 }
 
 /** A parabola that separates some neighbours from the other servers. The centre of the ring is its control point. */
-export type Fence = readonly [start: Spot, end: Spot];
+export type Fence = readonly [start: RingPoint, end: RingPoint];
 
 export interface Seating {
-  readonly seats: ReadonlyMap<ServerId, Spot>;
+  readonly seats: ReadonlyMap<ServerId, RingPoint>;
   /** The size of a server. It is 1 for five servers. */
   readonly scale: number;
   readonly fences: readonly Fence[];
-  readonly client: Spot;
+  readonly client: RingPoint;
   readonly viewBox: string;
 }
 
 /** The straight way of a message. */
 export interface Way {
-  readonly from: Spot;
-  readonly to: Spot;
+  readonly from: RingPoint;
+  readonly to: RingPoint;
 }
 
 export const RING_RADIUS = 150;
@@ -45,7 +45,7 @@ export function seatingOf(
   const count = servers.length;
   const isTogether = groups.every((group) => firstsOf(group, servers).length <= 1);
   const order = isTogether ? servers : groups.flat();
-  const at = (place: number, radius: number): Spot => {
+  const at = (place: number, radius: number): RingPoint => {
     const angle = 2 * Math.PI * (place / count - (count === 2 ? 0.25 : 0));
     return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) };
   };
@@ -70,10 +70,10 @@ function firstsOf(group: readonly ServerId[], order: readonly ServerId[]): reado
 }
 
 /** The way from the edge of one server to the edge of another. */
-export function wayBetween(from: Spot, to: Spot, scale: number): Way {
+export function wayBetween(from: RingPoint, to: RingPoint, scale: number): Way {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
-  const at = (distance: number): Spot => ({
+  const at = (distance: number): RingPoint => ({
     x: from.x + dx * distance - dy * KERB * scale,
     y: from.y + dy * distance + dx * KERB * scale,
   });
@@ -81,7 +81,7 @@ export function wayBetween(from: Spot, to: Spot, scale: number): Way {
 }
 
 /** The place after a part of a way, from 0 to 1. */
-export function along({ from, to }: Way, part: number): Spot {
+export function along({ from, to }: Way, part: number): RingPoint {
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
 }
 
@@ -94,7 +94,7 @@ export function partBeforeFence(way: Way, fences: readonly Fence[]): number {
   return 0.5;
 }
 
-function isBehind([start, end]: Fence, { x, y }: Spot): boolean {
+function isBehind([start, end]: Fence, { x, y }: RingPoint): boolean {
   const width = Math.hypot(end.x - start.x, end.y - start.y) / 2;
   const [dx, dy] = [(end.x - start.x) / (2 * width), (end.y - start.y) / (2 * width)];
   const [across, outwards] = [x * dx + y * dy, x * dy - y * dx];
@@ -103,6 +103,6 @@ function isBehind([start, end]: Fence, { x, y }: Spot): boolean {
 }
 
 /** A CSS transform that moves to a spot. */
-export function moveTo({ x, y }: Spot): string {
+export function moveTo({ x, y }: RingPoint): string {
   return `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 }

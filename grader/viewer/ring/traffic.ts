@@ -1,21 +1,21 @@
 /** The messages that the ring draws, and how far each has come. */
+import { type ClickedMessage, isSameMessage } from './actions.ts';
 import { isCut } from './cluster-at.ts';
 import type { RingFrame } from './frame.ts';
-import { type Journey, journeysOf } from './journeys.ts';
+import { type Journey, journeysBetween } from './journeys.ts';
 import { partBeforeFence, type Way, wayBetween } from './seating.ts';
 
-/** The future of a message that the run does not record yet. */
-export interface Expected {
+/** A message whose arrival the run does not record yet. */
+export interface Expected extends ClickedMessage {
   /** The virtual time of its arrival in milliseconds. */
   readonly at: number;
   readonly isHeld: boolean;
 }
 
-/** Returns `undefined` for a message that is not expected to arrive. */
-export type Timetable = (journey: Journey) => Expected | undefined;
+export type Timetable = readonly Expected[];
 
 /** A message on its way. */
-export interface Passage {
+export interface Transit {
   readonly journey: Journey;
   readonly way: Way;
   readonly expected: Expected | undefined;
@@ -29,21 +29,27 @@ export interface Passage {
 const [WAITING, HELD] = [0.32, 0.8];
 /** The distance between waiting messages, and their greatest number on one way. */
 const [GAP, QUEUE_MAX] = [0.27, 3];
+/** The number of events before and after the current one in which messages are followed. */
+const SEARCHED = 100;
 /** The virtual milliseconds for which a lost message fades. */
 const FADING = 15;
 /** A partition loses a message when it is sent. It is drawn as if its way took this many virtual milliseconds. */
 const DELAY_MIN = 20;
 
 /** The messages to draw in a frame, newest first. */
-export function passagesOf(frame: RingFrame, timetable?: Timetable): readonly Passage[] {
+export function transitsOf(frame: RingFrame, timetable: Timetable = []): readonly Transit[] {
   const { picture, n, coming, cluster } = frame;
   const counts = new Map<string, number>();
-  const present = journeysOf(picture).filter((journey) => isPresent(journey, frame));
+  const from = timetable.reduce((least, { sentAt }) => Math.min(least, sentAt), n - SEARCHED);
+  const present = journeysBetween(picture, from, n + SEARCHED).filter((journey) =>
+    isPresent(journey, frame),
+  );
   return present.toReversed().flatMap((journey) => {
     const { message, end, sentAt } = journey;
     const link = `${message.from}\n${message.to}`;
     const newer = counts.get(link) ?? 0;
-    const expected = timetable?.(journey);
+    const expected =
+      end === null ? timetable.find((one) => isSameMessage(one, journey)) : undefined;
     // A schedule does not mention the messages that never arrive. They give way to newer ones.
     const isForgotten =
       end === null &&
@@ -86,7 +92,7 @@ export function lossOf({ message, end }: Journey, way: Way, frame: RingFrame): n
  * @param now - The virtual time in milliseconds, if the run has a clock.
  */
 export function progressOf(
-  { journey: { start, end }, expected, lostAfter, newer }: Passage,
+  { journey: { start, end }, expected, lostAfter, newer }: Transit,
   { n, coming, motion }: RingFrame,
   now: number | undefined,
 ): { readonly part: number; readonly isLost: boolean } {
@@ -105,7 +111,7 @@ export function progressOf(
 /** One message for each way among those after event `since`: the newest, or the newest that is no heartbeat. */
 export function samplesOf({ picture }: RingFrame, since: number): readonly Journey[] {
   const samples = new Map<string, Journey>();
-  for (const journey of journeysOf(picture)) {
+  for (const journey of journeysBetween(picture, since + 1, Number.POSITIVE_INFINITY)) {
     const link = `${journey.message.from}\n${journey.message.to}`;
     const isDuller = journey.isIdle && samples.get(link)?.isIdle === false;
     if (journey.sentAt > since && !isDuller) samples.set(link, journey);
