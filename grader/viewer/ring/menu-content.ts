@@ -28,7 +28,7 @@ function wholeMenuOf(subject: MenuSubject, { frame, shows, actions }: RingStage)
       return { title: 'client', facts: [], actions: actions.client?.() ?? [] };
     case 'message':
       return {
-        title: messageTitle(subject.journey),
+        title: messageTitle(subject.journey, shows),
         facts: [messageText(subject.journey.message)],
         actions: actions.message?.(subject.journey) ?? [],
       };

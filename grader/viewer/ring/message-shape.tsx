@@ -43,8 +43,7 @@ function Entries({
 }) {
   const cards = entries.slice(-3);
   const top = entries.at(-1);
-  const label = top?.payload.kind === 'config' ? 'members' : top && entryText(top);
-  const text = shortened(label ?? '', 8);
+  const text = top === undefined ? '' : shortened(entryText(top), 8);
   const width = widthOf(text);
   return (
     <g class="ring-entries">

@@ -7,7 +7,7 @@ import { TRAVEL } from './frame.ts';
 import { isReply, type Journey } from './journeys.ts';
 import { menuOwner } from './menu-content.ts';
 import { MessageShape } from './message-shape.tsx';
-import { along, moveTo, type Way } from './seating.ts';
+import { along, moveTo, type RingWay } from './seating.ts';
 import type { RingStage } from './stage.ts';
 import { messageTitle } from './texts.ts';
 import { lossOf, progressOf, samplesOf, type Transit, transitsOf, wayOf } from './traffic.ts';
@@ -53,7 +53,7 @@ function MessageInFlight({
       style={{ transform: moveTo(spot), '--from': moveTo(way.from) }}
       {...owner}
     >
-      <title>{messageTitle(journey)}</title>
+      <title>{messageTitle(journey, stage.shows)}</title>
       {shape}
     </g>
   );
@@ -66,7 +66,7 @@ function Body({
   children,
 }: {
   readonly journey: Journey;
-  readonly way: Way;
+  readonly way: RingWay;
   readonly stage: RingStage;
   readonly children?: ComponentChildren;
 }) {

@@ -5,6 +5,7 @@ import type { RunView } from '../drawing/run-view.ts';
 import type { RingActions } from './actions.ts';
 import { RING_DETAILS, type RingDetail } from './details.ts';
 import { type RingMotion, useFrame } from './frame.ts';
+import { RingLegend } from './legend.tsx';
 import { LogTable } from './log-table.tsx';
 import { Menu } from './menu.tsx';
 import { menuOf } from './menu-content.ts';
@@ -71,7 +72,7 @@ export function RingView({
               isWhole={focus === 'logs'}
               shows={shows}
             />
-            <Key shows={shows} />
+            <RingLegend stage={stage} />
           </div>
         )}
       </div>
@@ -79,27 +80,5 @@ export function RingView({
         <Menu owner={open.owner} content={menu} onClose={() => setOpen(null)} />
       )}
     </div>
-  );
-}
-
-/** Explains the signs that have no words beside them. */
-function Key({ shows }: { readonly shows: readonly RingDetail[] }) {
-  const signs = [
-    ['commits', 'committed', 'committed'],
-    ['commits', 'uncommitted', 'not yet'],
-    ['timers', 'timer', 'timer'],
-    ['timers', 'heartbeat', 'heartbeat'],
-    ['timers', 'reply', 'reply'],
-  ] as const;
-  return (
-    <p class="ring-key">
-      {signs
-        .filter(([detail]) => shows.includes(detail))
-        .map(([, sign, text]) => (
-          <span key={sign} data-sign={sign}>
-            {text}
-          </span>
-        ))}
-    </p>
   );
 }

@@ -14,7 +14,7 @@ import { journeysBetween } from './journeys.ts';
 import { logLayout } from './log-columns.ts';
 import { requestAt } from './request-at.ts';
 import { along, partBeforeFence, seatingOf, wayBetween } from './seating.ts';
-import { machineText, situationText } from './texts.ts';
+import { machineText, membersText, situationText } from './texts.ts';
 import { progressOf, samplesOf, transitsOf } from './traffic.ts';
 
 const reference = await judgedReference();
@@ -97,6 +97,15 @@ describe('the cluster after an event', () => {
   ])('has a request that is %s', (outcome, steps) => {
     expect(requestAt(played(3, ...ELECTION, ...steps), END)?.outcome).toBe(outcome);
   });
+});
+
+it.each([
+  ['s1 s2 s3 s4 s5', 's1–s5'],
+  ['s5 s1 s2', 's1 s2 s5'],
+  ['s11 s9 s10 s2', 's2 s9–s11'],
+  ['a b c', '"a" "b" "c"'],
+])('writes the configuration %s as %s', (servers, text) => {
+  expect(membersText(servers.split(' '))).toBe(text);
 });
 
 describe('messages', () => {

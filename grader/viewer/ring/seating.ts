@@ -20,7 +20,7 @@ export interface Seating {
 }
 
 /** The straight way of a message. */
-export interface Way {
+export interface RingWay {
   readonly from: RingPoint;
   readonly to: RingPoint;
 }
@@ -70,7 +70,7 @@ function firstsOf(group: readonly ServerId[], order: readonly ServerId[]): reado
 }
 
 /** The way from the edge of one server to the edge of another. */
-export function wayBetween(from: RingPoint, to: RingPoint, scale: number): Way {
+export function wayBetween(from: RingPoint, to: RingPoint, scale: number): RingWay {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
   const at = (distance: number): RingPoint => ({
@@ -81,12 +81,12 @@ export function wayBetween(from: RingPoint, to: RingPoint, scale: number): Way {
 }
 
 /** The place after a part of a way, from 0 to 1. */
-export function along({ from, to }: Way, part: number): RingPoint {
+export function along({ from, to }: RingWay, part: number): RingPoint {
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
 }
 
 /** The part of a way before its first fence; half of it if there is none. */
-export function partBeforeFence(way: Way, fences: readonly Fence[]): number {
+export function partBeforeFence(way: RingWay, fences: readonly Fence[]): number {
   for (let part = 0; part < 1; part += 0.04) {
     const spot = along(way, part);
     if (fences.some((fence) => isBehind(fence, spot) !== isBehind(fence, way.from))) return part;

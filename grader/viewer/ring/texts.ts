@@ -1,5 +1,10 @@
 /** The words of the cluster view. */
-import type { Json, LogEntry, PersistentState } from '../../../skeleton/contract/index.ts';
+import type {
+  Json,
+  LogEntry,
+  PersistentState,
+  ServerId,
+} from '../../../skeleton/contract/index.ts';
 import { majority } from '../../checkers/servers.ts';
 import { logText } from '../../report/words.ts';
 import { shortened } from '../../run/shortened.ts';
@@ -9,7 +14,7 @@ import { leaderOf, type Picture } from '../drawing/picture.ts';
 import { valueAfter } from '../primer/calculator.ts';
 import type { ClickedMessage } from './actions.ts';
 import { type ClusterThen, groupsOf, type RingServer } from './cluster-at.ts';
-import type { RingDetail } from './details.ts';
+import { RING_DETAILS, type RingDetail } from './details.ts';
 
 /** The role of a server, or the reason why it has none. Empty if roles are hidden. */
 export function roleText(one: RingServer, shows: readonly RingDetail[]): string {
@@ -52,9 +57,13 @@ export function voteText({ votedFor }: PersistentState): string {
   return votedFor === null ? 'no vote' : `vote ${nameOf(votedFor)}`;
 }
 
-/** `s1 → s2 vote?`. */
-export function messageTitle({ message }: Pick<ClickedMessage, 'message'>): string {
-  return `${nameOf(message.from)} → ${nameOf(message.to)} ${arrowLabel(message)}`;
+/** `s1 → s2 vote?`. A view that hides the terms has not explained the kinds of messages either. */
+export function messageTitle(
+  { message }: Pick<ClickedMessage, 'message'>,
+  shows: readonly RingDetail[] = RING_DETAILS,
+): string {
+  const route = `${nameOf(message.from)} → ${nameOf(message.to)}`;
+  return shows.includes('terms') ? `${route} ${arrowLabel(message)}` : route;
 }
 
 /** A command without the quotes of a string. */
@@ -78,7 +87,22 @@ export function machineText({ state, applied }: RingServer, { moments }: Picture
 /** The command of an entry, or the members of a configuration. */
 export function entryText({ payload }: LogEntry): string {
   if (payload.kind === 'command') return commandText(payload.command);
-  return payload.kind === 'noop' ? 'no-op' : payload.servers.map(nameOf).join(' ');
+  return payload.kind === 'noop' ? 'no-op' : membersText(payload.servers);
+}
+
+/** The members of a configuration, with three or more consecutive names as a range: `s1–s3 s5`. */
+export function membersText(servers: readonly ServerId[]): string {
+  const runs: ServerId[][] = [];
+  for (const server of servers.toSorted((one, other) =>
+    one.localeCompare(other, 'en', { numeric: true }),
+  )) {
+    const run = runs.at(-1);
+    const next = run?.at(-1)?.replace(/\d+$/, (digits) => `${Number(digits) + 1}`);
+    if (next === server) run?.push(server);
+    else runs.push([server]);
+  }
+  const names = runs.map((run) => run.map(nameOf));
+  return names.map((run) => (run.length < 3 ? run.join(' ') : `${run[0]}–${run.at(-1)}`)).join(' ');
 }
 
 /** The state of the cluster in one or two sentences. */

@@ -3,7 +3,7 @@ import { type ClickedMessage, isSameMessage } from './actions.ts';
 import { isCut } from './cluster-at.ts';
 import type { RingFrame } from './frame.ts';
 import { type Journey, journeysBetween } from './journeys.ts';
-import { partBeforeFence, type Way, wayBetween } from './seating.ts';
+import { partBeforeFence, type RingWay, wayBetween } from './seating.ts';
 
 /** A message whose arrival the run does not record yet. */
 export interface Expected extends ClickedMessage {
@@ -17,7 +17,7 @@ export type Timetable = readonly Expected[];
 /** A message on its way. */
 export interface Transit {
   readonly journey: Journey;
-  readonly way: Way;
+  readonly way: RingWay;
   readonly expected: Expected | undefined;
   /** The part of the way after which it is lost; `null` if it is not. */
   readonly lostAfter: number | null;
@@ -73,12 +73,12 @@ function isPresent({ start, end }: Journey, { n, at, motion, cluster }: RingFram
 }
 
 /** `null` if the message is addressed to a server that does not exist. */
-export function wayOf({ message }: Journey, { seating }: RingFrame): Way | null {
+export function wayOf({ message }: Journey, { seating }: RingFrame): RingWay | null {
   const [from, to] = [seating.seats.get(message.from), seating.seats.get(message.to)];
   return from === undefined || to === undefined ? null : wayBetween(from, to, seating.scale);
 }
 
-export function lossOf({ message, end }: Journey, way: Way, frame: RingFrame): number | null {
+export function lossOf({ message, end }: Journey, way: RingWay, frame: RingFrame): number | null {
   const isBlocked = end === null && isCut(frame.cluster.cut, message.from, message.to);
   const why = end?.kind === 'lost' ? end.why : null;
   if (isBlocked || why === 'partition') return partBeforeFence(way, frame.seating.fences);

@@ -1,0 +1,35 @@
+/** Explains those signs on the screen that have no words beside them. */
+import { lastIndex, snapshotIndex } from '../../trace/log.ts';
+import { leaderOf } from '../drawing/picture.ts';
+import type { RingStage } from './stage.ts';
+import { transitsOf } from './traffic.ts';
+
+export function RingLegend({ stage: { frame, shows, timetable } }: { readonly stage: RingStage }) {
+  const { servers } = frame.cluster;
+  const states = shows.includes('commits') ? servers.flatMap(({ state }) => state ?? []) : [];
+  const hasTimers = shows.includes('timers');
+  // While time runs, heartbeats come and go too quickly for a legend.
+  const hasHeartbeats =
+    frame.motion === 'steps'
+      ? transitsOf(frame, timetable).some(({ journey }) => journey.isIdle)
+      : leaderOf(servers) !== null && servers.length > 1;
+  const signs = [
+    ['timer', hasTimers && servers.some(({ countdown }) => countdown !== null)],
+    ['heartbeat', hasTimers && hasHeartbeats],
+    ['reply', hasTimers && hasHeartbeats],
+    ['committed', states.some((state) => state.commitIndex > snapshotIndex(state))],
+    ['uncommitted', states.some((state) => state.commitIndex < lastIndex(state))],
+  ] as const;
+  return (
+    <p class="ring-key">
+      {signs.map(
+        ([sign, isShown]) =>
+          isShown && (
+            <span key={sign} data-sign={sign}>
+              {sign}
+            </span>
+          ),
+      )}
+    </p>
+  );
+}
