@@ -24,9 +24,9 @@ export async function openPage(
   return page;
 }
 
-/** The accessibility rules that a page breaks. The page must ignore its content security policy. */
+/** The accessibility rules that a page or its frames break. The page must ignore its content security policy. */
 export async function brokenRules(page: Page): Promise<readonly string[]> {
-  await page.evaluate(axe.source);
+  for (const frame of page.frames()) await frame.evaluate(axe.source);
   const { violations }: axe.AxeResults = await page.evaluate('axe.run()');
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
 }

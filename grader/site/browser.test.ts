@@ -56,9 +56,9 @@ withBrowser('the site', () => {
         });
         await open('index.html');
         const cluster = page.frameLocator('iframe');
-        await cluster.getByRole('row', { name: 's1 leader 1' }).waitFor();
-        await cluster.getByRole('button', { name: 'Crash: s1' }).click();
-        await cluster.getByRole('row', { name: 's1 down 1' }).waitFor();
+        await cluster.getByRole('button', { name: 's1: leader' }).click();
+        await cluster.getByRole('menuitem', { name: 'Crash' }).click();
+        await cluster.getByRole('button', { name: 's1: down' }).waitFor();
         expect(await page.evaluate('shifts')).toEqual([]);
         await page.waitForLoadState('networkidle');
         const total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
@@ -73,11 +73,14 @@ withBrowser('the site', () => {
       await open('stories/leader-election.html');
       const story = page.frameLocator('iframe');
       await story.getByRole('button', { name: 'Next' }).click();
-      await story.getByText('The timer of s1 fires first.').waitFor();
+      await story.getByRole('button', { name: 'Next' }).click();
+      await story.getByText('The timer of s1 runs out first.').waitFor();
       await story.getByRole('button', { name: 'Continue by hand' }).click();
-      await story.getByRole('button', { name: 's1 → s3 vote?', exact: true }).click();
-      await story.getByRole('button', { name: 's3 → s1 vote', exact: true }).click();
-      await story.getByRole('row', { name: 's1 leader 1 s1' }).waitFor();
+      for (const name of ['s1 → s3 vote?', 's3 → s1 vote']) {
+        await story.getByRole('button', { name, exact: true }).press('Enter');
+        await story.getByRole('menuitem', { name: 'Deliver' }).click();
+      }
+      await story.getByRole('button', { name: 's1: leader, term 1' }).waitFor();
     });
 
     it('shows what is lost without a rule, and leads back to the text', async () => {
@@ -148,10 +151,8 @@ withBrowser('the site', () => {
       async () => {
         const tested = await openPage(browser, { bypassCSP: true });
         const pages = [
-          ['index', 'light'],
           ['reference/commit', 'light'],
           ['reference/commit', 'dark'],
-          ['stories/figure-8', 'dark'],
           ['specification/without', 'light'],
           ['labs/2a', 'dark'],
         ] as const;

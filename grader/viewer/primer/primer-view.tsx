@@ -31,7 +31,7 @@ export function PrimerView({ reading, onEnd }: PrimerProps) {
   // The words of a scene appear with the details that they explain.
   const { shows } = reading.scenes[reading.place.value - Number(reading.isBeforeText)] ?? {};
   return (
-    <main class="story primer">
+    <main class="story primer" aria-label={reading.primer.title}>
       <h1>{reading.primer.title}</h1>
       {reading.primer.chapters.length > 1 && <Chapters reading={reading} />}
       <div class="story-words">

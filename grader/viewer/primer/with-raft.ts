@@ -84,10 +84,10 @@ export const aLeader: PrimerChapter = {
     tell.say('Click the leader to crash it.');
     crashByClick(stage, tell, ['s1']);
     tell.say(
-      'The first follower whose timer runs out becomes a *candidate*: it wants to be the next leader.',
+      'The first follower whose timer runs out becomes a *candidate*: it asks the others to *vote* for it as their next leader.',
       () => stage.waitUntil(() => stage.withRole('candidate').length > 0),
     );
-    tell.say('It holds an *election*, in which it needs a yes, or *vote*, from a majority.', () =>
+    tell.say('This is an *election*, and the candidate wins it with the votes of a majority.', () =>
       electSuccessor(stage, 's1'),
     );
     tell.say(`${stage.leader} has won, and the cluster works again without any help from you.`);

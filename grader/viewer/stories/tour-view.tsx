@@ -34,7 +34,7 @@ export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
     });
   }, [tour]);
   return (
-    <main class="story">
+    <main class="story" aria-label={story.title}>
       <h1>
         {story.title}{' '}
         <small>
