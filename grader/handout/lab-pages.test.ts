@@ -4,6 +4,7 @@ import { join, posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { isNamed } from '../../labs/steps.ts';
+import { tenMinutes } from '../viewer/primer/ten-minutes.ts';
 import { stories } from '../viewer/stories/index.ts';
 import { KIT } from './kit-files.ts';
 import { STUDENT_PAGES } from './students.ts';
@@ -52,8 +53,9 @@ describe.each(labs)('lab $id', ({ id, steps = [], scenarios }) => {
     const titles = [...page.matchAll(/“(.*?)”/gs)].map(([, title = '']) =>
       title.replace(/\s+/g, ' '),
     );
+    const known = [tenMinutes, ...stories].map(({ title }) => title);
     expect(titles).not.toEqual([]);
-    expect(titles.filter((title) => stories.every((story) => story.title !== title))).toEqual([]);
+    expect(titles.filter((title) => !known.includes(title))).toEqual([]);
   });
 
   it('links to the paper, and only to pictures and pages that students get', () => {

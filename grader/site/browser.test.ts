@@ -62,6 +62,7 @@ withBrowser('the site', () => {
         expect(await page.evaluate('shifts')).toEqual([]);
         await page.waitForLoadState('networkidle');
         const total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
+        console.info(`The home page loads ${Math.round(total / 1000)} KB.`);
         expect(total).toBeGreaterThan(10_000);
         expect(total).toBeLessThan(FIRST_PAGE_MAX);
       },

@@ -105,7 +105,7 @@ withBrowser('the first screens of the site', () => {
       await page.setViewportSize(PHONE);
       await open(`students/${PRIMER}`);
       const button = inFrame('button.main').first();
-      await button.press('Enter');
+      await button.focus();
       const defined: string[] = [];
       while ((await button.textContent()) !== 'More stories') {
         defined.push(...(await inFrame('dfn').allTextContents()).map((word) => `*${word}*`));

@@ -11,7 +11,7 @@ export const theGoal: PrimerChapter = {
   play(stage, tell) {
     begin(stage, 'x = 3', 'x + 1');
     tell.say(
-      'These five computers keep the same list even if some of them fail, and in ten minutes you will know how.',
+      'These five computers keep the same list, their *log*, even if some of them fail, and in ten minutes you will know how.',
       () => submit(stage, 'x * 2'),
     );
   },
@@ -88,7 +88,7 @@ export const theLog: PrimerChapter = {
     tell.say(
       'A *state machine* is a program whose data depends only on its commands and their order, as our x does.',
     );
-    tell.say('To see the order, each server keeps a *log*: the list of its commands.');
+    tell.say('This order is what the *log* records: it is the list of a server’s commands.');
     tell.say('Each item of a log is an *entry*, and these logs differ from the second entry on.');
     tell.say('Two servers with the same log, such as s1 and s2, always reach the same x.');
     tell.say(

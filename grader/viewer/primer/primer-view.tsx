@@ -52,7 +52,6 @@ export function PrimerView({ reading, onEnd }: PrimerProps) {
 /** The reader's place, and a menu of the chapters. */
 function Chapters({ reading }: Pick<PrimerProps, 'reading'>) {
   const { chapters } = reading.primer;
-  const done = reading.chapter.value + (reading.place.value + 1) / reading.scenes.length;
   return (
     <div class="story-place">
       <select
@@ -66,7 +65,7 @@ function Chapters({ reading }: Pick<PrimerProps, 'reading'>) {
           </option>
         ))}
       </select>
-      <progress aria-label="Progress" max={chapters.length} value={done} />
+      <progress aria-label="Progress" value={reading.progress} />
     </div>
   );
 }
@@ -128,7 +127,7 @@ function repliesOf(reading: Reading, onEnd: PrimerProps['onEnd']): readonly Ring
   const [move] = reading.moves;
   const { answers } = reading.scene.value;
   if (move !== undefined) return [{ name: move.name, run: () => reading.make(move) }];
-  if (reading.isPlaying) return [{ name: 'Skip', run: () => reading.next() }];
+  if (reading.isBeforeText) return [{ name: 'Skip', run: () => reading.next() }];
   if (answers !== undefined) {
     return answers.map((name) => ({ name, run: () => reading.answer(name) }));
   }

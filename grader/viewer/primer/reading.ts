@@ -70,6 +70,13 @@ export class Reading {
     return isLastChapter && this.place.value === this.scenes.length - 1 && !this.isPlaying;
   }
 
+  /** The part of the primer's scenes that lie behind the reader, from 0 to 1. */
+  get progress(): number {
+    const lengths = this.primer.chapters.map(({ branches }) => branches[0]?.scenes.length ?? 0);
+    const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
+    return (sum(lengths.slice(0, this.chapter.value)) + this.place.value + 1) / sum(lengths);
+  }
+
   /** The moves that the reader can make now. */
   get moves(): readonly ReaderMove[] {
     if (this.isBeforeText) return [];
@@ -97,11 +104,12 @@ export class Reading {
     this.#show(shown + rest.filter(({ event }) => event.at === next.at).length);
   }
 
-  /** Shows the rest of the scene at once, or begins the next one. Only the reader answers a question. */
+  /** Skips the remaining steps, and begins the next scene if this one's text was on the screen. A question waits. */
   next(): void {
-    if (this.isPlaying) this.#show(this.scene.value.events);
-    else if (this.scene.value.answers !== undefined || this.isOver) return;
-    else if (this.place.value < this.scenes.length - 1) this.#begin(this.place.value + 1);
+    const { isBeforeText } = this;
+    this.#show(this.scene.value.events);
+    if (isBeforeText || this.scene.value.answers !== undefined || this.isOver) return;
+    if (this.place.value < this.scenes.length - 1) this.#begin(this.place.value + 1);
     else this.open(this.chapter.value + 1);
   }
 

@@ -145,7 +145,7 @@ export const whoMayLead: PrimerChapter = {
       stage.take(crashes('s1')),
     );
     tell.say(
-      'The log of s3 is *behind* that of s2, which means that it ends with a lower term or, as here, with the same term but earlier.',
+      'The log of s3 is *behind* that of s2: its last entry has a lower term or, as here, the same term and an earlier place.',
     );
     tell.say('Click s2 or s3 to choose whose timer runs out first.');
     const candidate = tell.click(['s3', 's2'], (server) => `Choose ${server}`);
