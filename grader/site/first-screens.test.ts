@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -141,6 +141,7 @@ withBrowser('the first screens of the site', () => {
         url: `${URL_OF_SITE}${PRIMER}.html`,
         image: `${URL_OF_SITE}assets/preview.png`,
       });
+      expect(existsSync(join(folder, 'everybody/assets/preview.png'))).toBe(true);
       expect(Object.keys(tagsOf('students/index'))).toEqual([
         'type',
         'site_name',

@@ -1,5 +1,5 @@
 /** Builds the site. TypeDoc is the generator, see docs/decisions/0018-site.md. */
-import { writeFile } from 'node:fs/promises';
+import { copyFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import {
@@ -13,7 +13,7 @@ import {
 import { KIT } from '../handout/kit-files.ts';
 import { buildViewerScript } from '../pages/viewer-files.ts';
 import { addDocuments } from './documents.ts';
-import { SITE_NAME } from './frame.tsx';
+import { PREVIEW, SITE_NAME } from './frame.tsx';
 import type { MadePage, SitePart } from './page.ts';
 import { routerFor } from './router.ts';
 import { themeFor } from './theme.ts';
@@ -89,7 +89,7 @@ async function renderPages(out: string, content: SiteContent): Promise<void> {
   }
 }
 
-/** Adds our styles and scripts to those of TypeDoc. */
+/** Adds our styles, scripts and picture to the files of TypeDoc. */
 async function addAssets(out: string): Promise<void> {
   await build({
     absWorkingDir: KIT,
@@ -100,6 +100,7 @@ async function addAssets(out: string): Promise<void> {
     target: 'es2022',
     logLevel: 'error',
   });
+  await copyFile(join(KIT, 'docs/images/preview.png'), join(out, PREVIEW));
   for (const [name, source] of Object.entries(SCRIPTS)) {
     const { script } = await buildViewerScript(`grader/viewer/${source}`);
     await writeFile(join(out, `assets/${name}.js`), script);

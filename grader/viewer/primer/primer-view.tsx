@@ -110,7 +110,7 @@ function Replies({ reading, onEnd }: PrimerProps) {
           key={at}
           ref={at === 0 ? first : null}
           type="button"
-          class="main"
+          class={reading.isBeforeText ? undefined : 'main'}
           onClick={() => {
             first.current?.focus();
             run();

@@ -144,9 +144,8 @@ export const whoMayLead: PrimerChapter = {
     tell.say('In this cluster, s3 has missed a committed entry, and now the leader crashes.', () =>
       stage.take(crashes('s1')),
     );
-    tell.say(
-      'The log of s3 is *behind* that of s2: its last entry has a lower term or, as here, the same term and an earlier place.',
-    );
+    tell.say('The log of s3 is *behind* that of s2: both end in the same term, but it is shorter.');
+    tell.say('A log that ends in a lower term is behind, too, however long it is.');
     tell.say('Click s2 or s3 to choose whose timer runs out first.');
     const candidate = tell.click(['s3', 's2'], (server) => `Choose ${server}`);
     stage.take(timesOut(candidate));

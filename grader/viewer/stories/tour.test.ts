@@ -63,6 +63,7 @@ withBrowser('stories', () => {
       await click(page, 'Next');
       await page.getByText('2 of 5').waitFor();
       await click(page, 'Continue by hand');
+      await page.clock.resume();
       await control(page, 's3: follower, term 1').waitFor();
       await control(page, 's4: follower, term 0').waitFor();
     });
@@ -74,6 +75,7 @@ withBrowser('stories', () => {
       await page.getByText('5 of 7').waitFor();
       await page.keyboard.press('ArrowLeft');
       await click(page, 'Continue by hand');
+      await page.clock.resume();
       await control(page, 's1: candidate, term 1').waitFor();
     });
 
