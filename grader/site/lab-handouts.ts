@@ -36,7 +36,7 @@ export async function webHandouts(): Promise<{
       return `${mark}[${label}](${address}${anchor})`;
     });
     const { others, ...parts } = partsOf(text);
-    handouts[id] = { address: addressOf(source) ?? '', ...parts, sections: others };
+    handouts[id] = { address: addressOf(source) ?? '', ...parts };
     sections[id] = others;
   }
   const pictures = new Map<string, Uint8Array>();

@@ -47,8 +47,6 @@ export interface WebHandout {
   readonly introduction: string;
   /** The first one is step 1. */
   readonly steps: readonly HandoutSection[];
-  /** All other sections. */
-  readonly sections: readonly HandoutSection[];
 }
 
 export interface HandoutSection {

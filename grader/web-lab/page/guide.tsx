@@ -1,7 +1,9 @@
 /** The column beside the editor: the current step, all scenarios, and the rest of the handout. */
 import { useSignal, useSignalEffect } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
 import { pointsText } from '../../report/lab-screen.ts';
 import { labGradeOf, progressText } from '../../round/results.ts';
+import { type HandoutSection, loadSections } from '../lab-site.ts';
 import { ActionLink, HandoutText } from './linked-text.tsx';
 import { ScenarioList, standingOf } from './scenario-list.tsx';
 import { Tabs } from './tabs.tsx';
@@ -113,6 +115,16 @@ function ScenariosPage({ bench }: BenchProps) {
 
 function HandoutPage({ bench }: BenchProps) {
   const handout = bench.handout.value;
+  const { id } = bench.lab.value;
+  const sections = useSignal<readonly HandoutSection[]>([]);
+  useEffect(() => {
+    loadSections(id).then(
+      (loaded) => {
+        sections.value = loaded;
+      },
+      () => bench.reportOffline('The handout'),
+    );
+  }, [id]);
   if (handout === undefined) return null;
   return (
     <>
@@ -123,7 +135,7 @@ function HandoutPage({ bench }: BenchProps) {
         <code>grade</code>, “Hint” replaces <code>hint</code>, and “Playground” replaces{' '}
         <code>play</code>. Skip the unit tests and the other commands.
       </p>
-      {handout.sections.map(({ title, html }) => (
+      {sections.value.map(({ title, html }) => (
         <details key={title} class="section">
           <summary>{title}</summary>
           <HandoutText bench={bench} html={html} />

@@ -75,7 +75,12 @@ withBrowser('the editor and the reports of the lab page', () => {
       expect(await brokenRulesInLightAndDark(page)).toEqual([]);
     });
 
-    it("opens the step's story", async () => {
+    it("opens the handout and the step's story", async () => {
+      await page.getByRole('link', { name: 'Read how to start' }).click();
+      await page.getByText('One handler, worked through').click();
+      await page.getByRole('link', { name: 'skeleton/replication.ts' }).first().click();
+      await page.getByRole('tab', { name: 'replication.ts', selected: true }).waitFor();
+      await tab('Step').click();
       await page.getByRole('link', { name: 'Leader election' }).click();
       await framed().getByRole('heading', { name: 'Leader election' }).waitFor();
       await closeFrame();

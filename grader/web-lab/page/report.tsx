@@ -39,7 +39,11 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
         <div class="buttons">
           {flight !== null && <PictureButton flight={flight} />}
 
-          <button type="button" disabled={!hasMoreHints.value} onClick={addHint}>
+          <button
+            type="button"
+            disabled={!hasMoreHints.value}
+            onClick={() => addHint().catch(() => bench.reportOffline('The hint'))}
+          >
             {hints.value.length === 0 ? 'Hint' : 'Next hint'}
           </button>
         </div>

@@ -118,6 +118,11 @@ export class Workbench {
     this.work.write(path, text);
   }
 
+  /** @param part - The name of a part of the page that loads late. */
+  reportOffline(part: string): void {
+    this.message.value = `${part} cannot be loaded. Check your connection, and reload the page.`;
+  }
+
   isReadOnly(path: string): boolean {
     return Object.hasOwn(this.site.contract, path);
   }
