@@ -1,4 +1,5 @@
 /** The messages that the ring draws, and how far each has come. */
+import { countWhile } from '../drawing/picture.ts';
 import { type ClickedMessage, isSameMessage } from './actions.ts';
 import { isCut } from './cluster-at.ts';
 import type { RingFrame } from './frame.ts';
@@ -38,29 +39,39 @@ const DELAY_MIN = 20;
 
 /** The messages to draw in a frame, newest first. */
 export function transitsOf(frame: RingFrame, timetable: Timetable = []): readonly Transit[] {
-  const { picture, n, coming, cluster } = frame;
+  const { picture, n, coming } = frame;
   const counts = new Map<string, number>();
   const from = timetable.reduce((least, { sentAt }) => Math.min(least, sentAt), n - SEARCHED);
   const present = journeysBetween(picture, from, n + SEARCHED).filter((journey) =>
     isPresent(journey, frame),
   );
   return present.toReversed().flatMap((journey) => {
-    const { message, end, sentAt } = journey;
+    const { message, end } = journey;
     const link = `${message.from}\n${message.to}`;
     const newer = counts.get(link) ?? 0;
     const expected =
       end === null ? timetable.find((one) => isSameMessage(one, journey)) : undefined;
-    // A schedule does not mention the messages that never arrive. They give way to newer ones.
+    // A schedule does not mention the messages that never arrive.
     const isForgotten =
-      end === null &&
-      expected === undefined &&
-      (newer > 0 || n - sentAt > 2 * cluster.servers.length);
+      end === null && expected === undefined && (newer > 0 || isStale(journey, frame));
     const isComing = coming !== null && end?.n === coming.n;
     const way = wayOf(journey, frame);
     if (way === null || isForgotten || (newer >= QUEUE_MAX && !isComing)) return [];
     counts.set(link, newer + 1);
     return [{ journey, way, expected, lostAfter: lossOf(journey, way, frame), newer }];
   });
+}
+
+/** True if many events have happened since the message was sent, or its sender has restarted. */
+function isStale({ sentAt, message }: Journey, { picture, n }: RingFrame): boolean {
+  if (n - sentAt > 2 * picture.lanes.length) return true;
+  const first = countWhile(picture.moments, ({ event }) => event.n <= sentAt);
+  return picture.moments
+    .slice(first, first + n - sentAt)
+    .some(
+      ({ event, server }) =>
+        server === message.from && 'input' in event && event.input.type === 'restart',
+    );
 }
 
 function isPresent({ start, end }: Journey, { n, at, motion, cluster }: RingFrame): boolean {
