@@ -161,9 +161,10 @@ withBrowser('the labs in a browser', () => {
       const sizes = [LAB_FILES.page, LAB_FILES.serviceWorker, ...paths]
         .filter((path) => !types.includes(path))
         .map((path) => gzipSync(files.get(path) ?? '').length);
-      console.log(sizes.reduce((a, b) => a + b));
       expect(paths).toEqual(expect.arrayContaining([LAB_FILES.jobWorker, LAB_FILES.specification]));
-      expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(600_000);
+      const total = sizes.reduce((sum, size) => sum + size);
+      console.info(`The lab page loads ${Math.ceil(total / 1_000)} KB before types.`);
+      expect(total).toBeLessThanOrEqual(600_000);
 
       await page.locator('[data-offline="ready"]').waitFor();
       await typeFile(page, 'log.ts', '// mine');
@@ -196,29 +197,31 @@ withBrowser('the labs in a browser', () => {
         await page.waitForFunction((start) => document.title.startsWith(start), `Lab ${id}`);
         await page.getByRole('heading', { name: `Lab ${id} is done` }).waitFor();
         points.push(await pointsOn(page));
-        console.log(id, performance.now());
       }
       expect(points).toEqual(labs.map(() => 100));
-      expect((await gradeOfDownload(page, [])).labs.map(({ earned }) => earned)).toEqual(points);
-      console.log('graded', performance.now());
+      // The suites of `labs/` show that the reference has all points in Node.js. The last lab needs all files.
+      const graded = await gradeOfDownload(page, ['--lab', labs.at(-1)?.id ?? '', '--seeds', '1']);
+      expect(graded.labs.map(({ earned }) => earned)).toEqual([100]);
 
+      // A search that finds nothing has no run to hash. The next test compares one that finds a failure.
       const jobs = labs.flatMap((lab) =>
-        lab.scenarios.map(
-          ({ id }): LabJob<'hash'> => ({
-            kind: 'hash',
-            lab: lab.id,
-            past: [],
-            input: { scenario: id, seed: 1 },
-          }),
-        ),
+        lab.scenarios
+          .filter(({ search }) => search === undefined)
+          .map(
+            ({ id }): LabJob<'hash'> => ({
+              kind: 'hash',
+              lab: lab.id,
+              past: [],
+              input: { scenario: id, seed: 1 },
+            }),
+          ),
       );
       const inBrowser = outputsOfWorker(page, files, jobs);
       const submission = await loadSubmission(folder);
       const inNode: string[] = [];
       for (const job of jobs) inNode.push(await doLabJob(job, submission));
       expect(await inBrowser).toEqual(inNode);
-      expect(new Set(inNode).size).toBeGreaterThan(jobs.length * 0.9);
-      console.log('hashed', performance.now(), jobs.length, new Set(inNode).size);
+      expect(new Set(inNode).size).toBe(jobs.length);
     });
 
     it('gives a wrong Raft the points and the report of lab', async () => {
@@ -242,7 +245,17 @@ withBrowser('the labs in a browser', () => {
       const input = { scenario, result: scenario.failure ?? expect.fail() };
       const job: LabJob<'describe'> = { kind: 'describe', lab: lab.id, past: [], input };
       const inNode = await doLabJob(job, submission);
-      expect(await outputsOfWorker(page, files, [job])).toEqual([inNode]);
+      const search = lab.scenarios.find((one) => one.search !== undefined)?.id ?? expect.fail();
+      const finding: LabJob<'hash'> = {
+        ...job,
+        kind: 'hash',
+        input: { scenario: search, seed: 1 },
+      };
+      expect(round.results.grades.get(search)?.verdict).not.toBe('passed');
+      expect(await outputsOfWorker(page, files, [job, finding])).toEqual([
+        inNode,
+        await doLabJob(finding, submission),
+      ]);
       expect(code[0]).toContain('State outside the state: `seen` (election.ts:');
       expect(inNode.details.steps?.join()).toContain('of: Map(1) { 1 => 2 }');
     });

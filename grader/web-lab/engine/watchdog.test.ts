@@ -38,7 +38,7 @@ withBrowser('endless loops on the lab page', () => {
       await result.getByText(/restart.ts:\d+.*cannot be loaded. EndlessLoop/).waitFor();
       await loadRaft(page, raftWith({ inside: 'for (;;) {}' }), '2.zip');
       await result
-        .getByText(/more than 10,000,000 loop turns/)
+        .getByText(/restart.* never returns.*restart.ts:/)
         .first()
         .waitFor();
       await loadRaft(page, raftWith({ after: BACKTRACKING }), '3.zip');
@@ -71,7 +71,6 @@ withBrowser('endless loops on the lab page', () => {
       const isVerdict = (path: string): boolean =>
         /^verdict.(out of budget|endless loop)/.test(path);
       await vi.waitUntil(() => requested.some(isVerdict), { timeout: 240_000, interval: 200 });
-      console.log(requested.filter(isVerdict));
       expect(requested.filter(isVerdict)).not.toEqual([]);
     });
 

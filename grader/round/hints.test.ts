@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { hints } from '../../../labs/hints/index.ts';
-import { labs } from '../../../labs/index.ts';
-import { hintsFor, similarNames } from '../../round/hints.ts';
-import { ROOT } from '../places.ts';
+import { hints } from '../../labs/hints/index.ts';
+import { labs } from '../../labs/index.ts';
+import { ROOT } from '../cli/places.ts';
+import { hintsFor, similarNames } from './hints.ts';
 
 const scenarios = labs.flatMap((lab) => lab.scenarios);
 
