@@ -10,7 +10,7 @@ import {
   type RecordedPrimer,
   splitAtDefinitions,
 } from './primer.ts';
-import { Stage } from './stage.ts';
+import { ChapterStage } from './stage.ts';
 
 export interface Primer {
   /** In kebab case. */
@@ -29,7 +29,7 @@ export interface PrimerChapter {
   /** The details of a chapter that looks ahead, in place of those that have been explained. */
   readonly preview?: readonly RingDetail[];
   /** The reader does not see the steps before the first sentence. */
-  play(stage: Stage, narrator: Narrator): void;
+  play(stage: ChapterStage, narrator: Narrator): void;
 }
 
 /** The detail of the picture that each word explains. */
@@ -48,13 +48,13 @@ export class Narrator {
   readonly scenes: PrimerScene[] = [];
   /** The choices that lead to the branches that this one has passed by. */
   readonly forks: (readonly ServerId[])[] = [];
-  readonly #stage: Stage;
+  readonly #stage: ChapterStage;
   readonly #wanted: readonly ServerId[];
   readonly #chosen: ServerId[] = [];
   #shows: readonly RingDetail[];
 
   /** @param wanted - The first choices of the reader. After them, the reader takes the first target. */
-  constructor(stage: Stage, shows: readonly RingDetail[], wanted: readonly ServerId[]) {
+  constructor(stage: ChapterStage, shows: readonly RingDetail[], wanted: readonly ServerId[]) {
     this.#stage = stage;
     this.#shows = shows;
     this.#wanted = wanted;
@@ -119,7 +119,7 @@ function branchesOf(
 ): readonly PrimerBranch[] {
   const run = { scenario: title, seed: 1, attempt: 1, servers, puppets: [], initial: servers };
   const branchesFrom = (choices: readonly ServerId[]): readonly PrimerBranch[] => {
-    const stage = new Stage(run, code ?? raft);
+    const stage = new ChapterStage(run, code ?? raft);
     const narrator = new Narrator(stage, shows, choices);
     play(stage, narrator);
     const trace = traceText({ run, events: stage.events, ended: null });

@@ -17,7 +17,7 @@ interface DueStep {
   readonly at: number;
 }
 
-export class Stage {
+export class ChapterStage {
   readonly run: RunInfo;
   readonly #player: Player;
   /** The messages on their way, in the order of their arrival. */

@@ -9,6 +9,7 @@ export const RING_DETAILS = [
   'disks',
   'state machines',
   'client',
+  'message kinds',
 ] as const;
 
 export type RingDetail = (typeof RING_DETAILS)[number];

@@ -57,13 +57,13 @@ export function voteText({ votedFor }: PersistentState): string {
   return votedFor === null ? 'no vote' : `vote ${nameOf(votedFor)}`;
 }
 
-/** `s1 → s2 vote?`. A view that hides the terms has not explained the kinds of messages either. */
+/** `s1 → s2 vote?`. */
 export function messageTitle(
   { message }: Pick<ClickedMessage, 'message'>,
   shows: readonly RingDetail[] = RING_DETAILS,
 ): string {
   const route = `${nameOf(message.from)} → ${nameOf(message.to)}`;
-  return shows.includes('terms') ? `${route} ${arrowLabel(message)}` : route;
+  return shows.includes('message kinds') ? `${route} ${arrowLabel(message)}` : route;
 }
 
 /** A command without the quotes of a string. */

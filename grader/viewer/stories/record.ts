@@ -48,6 +48,6 @@ export function recordStory(story: Story, judged: Judged): RecordedStory {
     return { ...words, events: player.events.length };
   });
   const trace = traceText({ run, events: player.events, ended: null });
-  const shows = ['roles', 'terms', 'timers', 'logs', ...alsoShows] as const;
+  const shows = ['roles', 'terms', 'timers', 'logs', 'message kinds', ...alsoShows] as const;
   return { id, title, paper, focus, shows, trace, schedule: { ...run, steps }, starts, scenes };
 }

@@ -19,7 +19,7 @@ export interface Story {
   readonly initial?: readonly ServerId[];
   /** The part of the picture that comes first, by default the ring. */
   readonly focus?: 'ring' | 'logs';
-  /** The details that the story needs, besides roles, terms, timers and logs. */
+  /** The details that the story needs, besides roles, terms, timers, logs and the kinds of messages. */
   readonly alsoShows?: readonly RingDetail[];
   readonly scenes: readonly Scene[];
 }
