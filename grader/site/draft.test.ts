@@ -33,6 +33,8 @@ describe.runIf(TEST_ALL)('a served draft of the site', () => {
   it('has its pages before any run is recorded', async () => {
     expect((await get('')).status).toBe(200);
     expect(await (await get('reference/election.html')).text()).toContain('Recording the run…');
+    const index = await (await get('assets/search.js')).text();
+    expect(index.length).toBeGreaterThan(100_000);
     expect(existsSync(join(draft, 'runs'))).toBe(false);
   });
 

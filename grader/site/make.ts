@@ -1,4 +1,5 @@
 /** Makes the site on all cores: whole, or as a draft whose slow parts follow when a browser asks for them. */
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { filesOf } from '../handout/files.ts';
@@ -9,7 +10,7 @@ import { WorkQueue } from '../process/work-queue.ts';
 import type { SiteAudience } from './guides.ts';
 import type { SitePlan } from './plan.ts';
 import { type Findings, findingAddress, withFindings } from './slow/awaited.tsx';
-import { DRAFT, makesPath, type SiteTask, tasksOf } from './slow/tasks.ts';
+import { DRAFT, HOME, makesPath, type SiteTask, tasksOf } from './slow/tasks.ts';
 import { SiteThread, type SiteThreadData } from './slow/thread.ts';
 import { writeWhole } from './whole-files.ts';
 
@@ -65,20 +66,21 @@ export class SiteMaker {
     });
   }
 
-  /** Writes the pages that need no slow task. The threads then wait until {@link finish} or {@link close}. */
+  /**
+   * Writes the home page, and starts on the other pages of a draft. The threads run until {@link finish} or
+   * {@link close}.
+   */
   async draft(): Promise<void> {
-    await this.#queue.run((thread) => this.#perform(DRAFT, thread));
+    await this.#start(HOME);
+    void this.#start(DRAFT);
   }
 
-  /** Starts the task that a path of a draft needs, ahead of all others. Returns `null` if it needs none. */
+  /** Starts the task that a path of a draft needs. Returns `null` if it needs none. */
   demand(path: string): SlowAddress | null {
-    const task = this.#tasks.find((one) => makesPath(one, path));
-    if (task === undefined) return null;
-    const done =
-      this.#started.get(task) ??
-      this.#queue.run((thread) => this.#perform(task, thread), { urgent: true });
-    // An error is reported to those who ask for the content.
-    done.catch(() => {});
+    const own = this.#tasks.find((one) => makesPath(one, path));
+    if (own === undefined && existsSync(join(this.#out, path))) return null;
+    const task = own ?? DRAFT;
+    const done = this.#start(task);
     const content = async (): Promise<string | null> =>
       Object.entries(await done).find(([name]) => findingAddress(name) === path)?.[1] ?? null;
     return { title: task.title, isReady: this.#ended.has(task), content };
@@ -105,10 +107,25 @@ export class SiteMaker {
     return this.#queue.close();
   }
 
+  /** Runs a task ahead of all that wait. */
+  #start(task: SiteTask): Promise<Findings> {
+    const done =
+      this.#started.get(task) ??
+      this.#queue.run((thread) => this.#perform(task, thread), { urgent: true });
+    // An error is reported to those who wait for the task.
+    done.catch(() => {});
+    return done;
+  }
+
   /** Does each task only once. */
   #perform(task: SiteTask, thread: SiteThread): Promise<Findings> {
+    // The final pages replace those of a draft, so they must come second.
+    const before = task.work.makes === 'pages' ? this.#started.get(DRAFT) : null;
     const started =
-      this.#started.get(task) ?? thread.perform(task.work).finally(() => this.#ended.add(task));
+      this.#started.get(task) ??
+      Promise.resolve(before)
+        .then(() => thread.perform(task.work))
+        .finally(() => this.#ended.add(task));
     this.#started.set(task, started);
     return started;
   }

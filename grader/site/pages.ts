@@ -3,12 +3,11 @@ import { reference } from './chapters/chapters.ts';
 import { guidesFor } from './guides.ts';
 import { homeFor } from './home.tsx';
 import { mutantsIn, type SitePlan, weakeningsIn } from './plan.ts';
-import { buildSite } from './site.ts';
+import { buildSite, type PagesExtent } from './site.ts';
 import { specification } from './specification.tsx';
 import { storiesFor } from './stories.tsx';
 
-/** @param isDraft - Leaves out the API reference, which takes longer than all other pages together. */
-export async function writePages(out: string, plan: SitePlan, isDraft: boolean): Promise<void> {
+export async function writePages(out: string, plan: SitePlan, extent: PagesExtent): Promise<void> {
   const { audience, hasApi, url } = plan;
   const isForStudents = audience === 'students';
   const parts = [
@@ -18,11 +17,5 @@ export async function writePages(out: string, plan: SitePlan, isDraft: boolean):
     ...(await guidesFor(audience)),
   ];
   const home = await homeFor(audience);
-  await buildSite(out, {
-    home,
-    parts,
-    url,
-    hasApi: hasApi && !isDraft,
-    awaitsApi: hasApi && isDraft,
-  });
+  await buildSite(out, { home, parts, hasApi, extent, url });
 }

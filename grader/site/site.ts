@@ -1,5 +1,5 @@
 /** Builds the site. TypeDoc is the generator, see docs/decisions/0018-site.md. */
-import { copyFile, writeFile } from 'node:fs/promises';
+import { copyFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import {
@@ -29,13 +29,16 @@ const SCRIPTS = {
 /** The languages in the code blocks of the kit. */
 const LANGUAGES = ['bash', 'css', 'html', 'json', 'jsonl', 'sh', 'ts', 'tsx', 'yaml'];
 
+/** The pages to write: only the home page, all but the API reference, or all. */
+export type PagesExtent = 'home' | 'draft' | 'all';
+
 export interface SiteContent {
   readonly home: MadePage;
   readonly parts: readonly SitePart[];
   /** True if the site includes the API reference, which takes several seconds to build. */
   readonly hasApi: boolean;
-  /** True if the navigation links to an API reference that is built later. */
-  readonly awaitsApi?: boolean;
+  /** Default: `all`. The navigation also links to the pages that are left out. */
+  readonly extent?: PagesExtent;
   /** The address at which the site is published, for link previews. */
   readonly url?: string | undefined;
 }
@@ -53,7 +56,8 @@ export async function buildSite(out: string, content: SiteContent): Promise<void
 }
 
 async function renderPages(out: string, content: SiteContent): Promise<void> {
-  const { home, parts, hasApi, awaitsApi = false, url } = content;
+  const { home, parts, extent = 'all', url } = content;
+  const hasApi = content.hasApi && extent === 'all';
   const app = await Application.bootstrap(
     {
       ...(hasApi ? { options: join(KIT, 'typedoc.json') } : { entryPoints: [] }),
@@ -78,15 +82,17 @@ async function renderPages(out: string, content: SiteContent): Promise<void> {
   project.readme ??= [{ kind: 'text', text: SITE_NAME }];
   const documents = await addDocuments(
     project,
-    parts.flatMap(({ pages }) => pages),
+    extent === 'home' ? [] : parts.flatMap(({ pages }) => pages),
   );
   app.renderer.defineRouter('site', routerFor(documents));
-  const toRender = { home, parts: awaitsApi ? [...parts, API_LINK] : parts, documents, url };
-  app.renderer.defineTheme('site', themeFor(toRender));
+  const linked = content.hasApi && !hasApi ? [...parts, API_LINK] : parts;
+  app.renderer.defineTheme('site', themeFor({ home, parts: linked, documents, url }));
   await app.generateDocs(project, out);
   if (app.logger.hasErrors() || app.logger.hasWarnings()) {
     throw new Error('TypeDoc reported the problems above. Fix the pages that it names.');
   }
+  // The search must wait for an index that has the other pages.
+  if (extent === 'home') await rm(join(out, 'assets/search.js'));
 }
 
 /** Adds our styles, scripts and picture to the files of TypeDoc. */

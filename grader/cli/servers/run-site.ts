@@ -33,7 +33,7 @@ export async function runSite(usual: string, flags: SiteFlags): Promise<0 | 1> {
     if (serve && code === 0) announce(await startSiteServer(folder));
     return code;
   }
-  print(['Making the pages…']);
+  print(['Making the home page…']);
   await maker.draft();
   const server = await startSiteServer(folder, maker);
   announce(server);

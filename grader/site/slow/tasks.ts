@@ -1,11 +1,13 @@
 /** Divides a site into tasks. They are independent, so they can run in any order, or only when they are needed. */
 import { mutantsIn, type SitePlan, weakeningsIn } from '../plan.ts';
+import type { PagesExtent } from '../site.ts';
 import { findingAddress } from './awaited.tsx';
 import { BUNDLES } from './bundles.ts';
 
 /** The work of a task, see `worker.ts`. */
 export type SiteWork =
-  | { readonly makes: 'draft' | 'pages' | 'weakenings' }
+  | { readonly makes: 'pages'; readonly extent: PagesExtent }
+  | { readonly makes: 'weakenings' }
   | { readonly makes: 'bundle' | 'mutant'; readonly name: string };
 
 export interface SiteTask {
@@ -16,13 +18,22 @@ export interface SiteTask {
   readonly paths: readonly string[];
 }
 
-/** All pages but the API reference, with places for the findings. */
-export const DRAFT: SiteTask = { work: { makes: 'draft' }, title: 'the pages', paths: [] };
+/** A draft begins with these two tasks. A whole site needs neither. */
+export const HOME: SiteTask = {
+  work: { makes: 'pages', extent: 'home' },
+  title: 'the home page',
+  paths: [],
+};
+export const DRAFT: SiteTask = {
+  work: { makes: 'pages', extent: 'draft' },
+  title: 'the pages',
+  paths: [],
+};
 
 /** Returns the tasks of a whole site. The long ones come first, so that no core is idle at the end. */
 export async function tasksOf(plan: SitePlan): Promise<readonly SiteTask[]> {
   const pages: SiteTask = {
-    work: { makes: 'pages' },
+    work: { makes: 'pages', extent: 'all' },
     title: 'the API reference',
     paths: plan.hasApi ? ['modules.html', 'api/'] : [],
   };

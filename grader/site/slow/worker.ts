@@ -14,10 +14,9 @@ parentPort?.on('message', async (work: SiteWork) => parentPort?.postMessage(awai
 
 async function perform(work: SiteWork): Promise<Findings> {
   switch (work.makes) {
-    case 'draft':
     case 'pages': {
       const { writePages } = await import('../pages.ts');
-      await addWhole(out, (folder) => writePages(folder, plan, work.makes === 'draft'));
+      await addWhole(out, (folder) => writePages(folder, plan, work.extent));
       return {};
     }
     case 'bundle': {
