@@ -1,19 +1,20 @@
 /** Records what goes wrong with a mutant. */
+import { allCounterexamples } from '../../../labs/counterexamples.ts';
 import { losses, RandomSearch } from '../../explore/search.ts';
 import { shortestRun } from '../../explore/shortest-run.ts';
 import { type FailedSchedule, recordingOf } from '../../explore/shrink.ts';
 import { clearestRun, type FailedRun } from '../../mutants/failed-run.ts';
 import { labOf } from '../../mutants/labs.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
-import type { Subject } from '../../run/subject.ts';
 import { endingOf } from '../../run/verdict.ts';
 import type { RunEnding } from '../../trace/event.ts';
-import { traceText } from '../../trace/file.ts';
+import { headerOf, LineWriter, type Recorded, type TraceLine } from '../../trace/lines.ts';
 import type { Flight } from '../../viewer/recorder/flight.ts';
+import { quickLoss } from './quick-loss.ts';
 
 /** A run in which a mutant fails. */
 export interface MutantRun {
-  /** A trace file. */
+  /** A trace file without its hash. */
   readonly trace: string;
   /** The number of steps of a shortened run; `null` if only the whole run shows the failure. */
   readonly steps: number | null;
@@ -34,7 +35,7 @@ export interface MutantRuns {
 export async function runsOf(mutant: Mutant): Promise<MutantRuns> {
   const failed = await clearestRun(mutant);
   if (failed === null) throw new Error(`no scenario of docs/mutants.md kills ${mutant.id}`);
-  return { run: shortened(failed), loss: mutant.losesData ? lossOf(mutant, failed.subject) : null };
+  return { run: shortened(failed), loss: mutant.losesData ? lossOf(mutant, failed) : null };
 }
 
 function shortened(failed: FailedRun): MutantRun {
@@ -42,15 +43,22 @@ function shortened(failed: FailedRun): MutantRun {
   if (shortest !== null) return shownRun(shortest);
   const { verdict, rule, text, since } = failed.result;
   const ended = { verdict, rule, text, since };
-  return { trace: traceText({ ...failed.recording, ended }), steps: null, ended };
+  return { trace: unhashedTrace({ ...failed.recording, ended }), steps: null, ended };
 }
 
-function lossOf(mutant: Mutant, subject: Subject): MutantRun {
+/** The quick search finds most losses. The general one takes longer, but also tries long runs and bursts. */
+function lossOf(mutant: Mutant, { subject, properties }: FailedRun): MutantRun {
+  // Without replication, there is no data to lose.
+  const features = ['replication', ...(labOf(mutant).features ?? [])] as const;
+  const openings = allCounterexamples
+    .filter(({ lab }) => lab <= mutant.lab || lab === '2B')
+    .map(({ schedule }) => schedule);
+  const quick = quickLoss({ subject, properties, features, openings });
+  if (quick !== null) return shownRun(quick);
   const search = new RandomSearch({
     subject,
     properties: losses,
-    // Without replication, there is no data to lose.
-    features: ['replication', ...(labOf(mutant).features ?? [])],
+    features,
     harmOnly: true,
     seed: 1,
   });
@@ -63,7 +71,18 @@ function lossOf(mutant: Mutant, subject: Subject): MutantRun {
 
 function shownRun(failed: FailedSchedule): MutantRun {
   const steps = failed.schedule.steps.length;
-  return { trace: traceText(recordingOf(failed)), steps, ended: endingOf(failed.ended) };
+  return { trace: unhashedTrace(recordingOf(failed)), steps, ended: endingOf(failed.ended) };
+}
+
+/** No page reads the hash, and it costs more than playing the run. */
+function unhashedTrace({ run, events, ended }: Recorded): string {
+  const writer = new LineWriter();
+  const lines: readonly TraceLine[] = [
+    headerOf(run),
+    ...events.map((event) => writer.lineOf(event)),
+    { kind: 'end', events: events.length, hash: '', ...ended },
+  ];
+  return lines.map((line) => JSON.stringify(line)).join('\n');
 }
 
 export function flightOfMutant({ id, story }: Mutant, { trace, steps }: MutantRun): Flight {

@@ -19,7 +19,7 @@ import { type LinkedRun, mutantFinding, weakeningFinding } from './findings.tsx'
 const ENGINE = [
   ...['reference', 'labs', 'grader/mutants', 'grader/run', 'grader/sim', 'grader/checkers'],
   ...['grader/explore', 'grader/trace', 'grader/sandbox', 'skeleton/contract', 'docs/mutants.md'],
-  ...['grader/site/chapters/runs.ts', 'grader/site/slow/record.ts', 'grader/pages/viewer-files.ts'],
+  ...['grader/site/chapters', 'grader/site/slow/record.ts', 'grader/pages/viewer-files.ts'],
 ];
 
 /** The specification, the checker, and the code that describes a counterexample. */
