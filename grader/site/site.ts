@@ -87,12 +87,27 @@ async function renderPages(out: string, content: SiteContent): Promise<void> {
   app.renderer.defineRouter('site', routerFor(documents));
   const linked = content.hasApi && !hasApi ? [...parts, API_LINK] : parts;
   app.renderer.defineTheme('site', themeFor({ home, parts: linked, documents, url }));
-  await app.generateDocs(project, out);
+  await withStoppedClock(() => app.generateDocs(project, out));
   if (app.logger.hasErrors() || app.logger.hasWarnings()) {
     throw new Error('TypeDoc reported the problems above. Fix the pages that it names.');
   }
   // The search must wait for an index that has the other pages.
   if (extent === 'home') await rm(join(out, 'assets/search.js'));
+}
+
+/**
+ * TypeDoc's highlighter gives up on a line after half a second, and TypeDoc has no option for that. A busy machine would
+ * write other pages.
+ */
+async function withStoppedClock(work: () => Promise<void>): Promise<void> {
+  const { now } = Date;
+  const began = now();
+  Date.now = () => began;
+  try {
+    await work();
+  } finally {
+    Date.now = now;
+  }
 }
 
 /** Adds our styles, scripts and picture to the files of TypeDoc. */
