@@ -99,6 +99,7 @@ const LAYERS = {
     'mutants',
   ],
   site: [
+    'sim',
     'trace',
     'checkers',
     'run',
