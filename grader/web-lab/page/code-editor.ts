@@ -3,7 +3,7 @@ import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirro
 import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
-import { diagnosticCount, lintKeymap, openLintPanel } from '@codemirror/lint';
+import { diagnosticCount, lintKeymap, nextDiagnostic } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
 import { EditorState, type Extension, type StateEffect } from '@codemirror/state';
 import {
@@ -104,8 +104,9 @@ export class CodeEditor {
     this.view.dispatch({ effects: EditorView.scrollIntoView(head, { y: 'center' }) });
   }
 
-  listErrors(): void {
-    openLintPanel(this.view);
+  showNextError(): void {
+    this.view.focus();
+    nextDiagnostic(this.view);
   }
 
   #newState(path: string, doc: string): EditorState {

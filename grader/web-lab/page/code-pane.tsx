@@ -68,7 +68,7 @@ function TypeStatus({
       {errors === 0 ? (
         TYPES_TEXTS[status]
       ) : (
-        <button type="button" class="failed" onClick={() => editor.listErrors()}>
+        <button type="button" class="failed" onClick={() => editor.showNextError()}>
           {counted(errors, 'type error')}
         </button>
       )}

@@ -95,11 +95,17 @@ withBrowser('the editor and the reports of the lab page', () => {
       await page.keyboard.insertText('([], []);');
       await line('won').getByText('won').hover();
       await page.locator('.description', { hasText: 'const won: string' }).waitFor();
-      await button('1 type error').click();
+      await page.keyboard.press('Control+Shift+M');
       await page
         .getByRole('option', { name: "Type 'boolean' is not assignable to type 'string'" })
         .waitFor();
       await page.keyboard.press('Escape');
+      await page.keyboard.press('Control+End');
+      await page.keyboard.insertText(' armHeartbeatTimer();');
+      await button('2 type errors').click();
+      await page.keyboard.press('F8');
+      await page.getByRole('button', { name: 'Add import from "./timing.ts"' }).click();
+      await line("import { armHeartbeatTimer } from './timing.ts';").waitFor();
     });
 
     it('keeps the history of each file, protects the contract, and lets Tab leave', async () => {
