@@ -50,7 +50,7 @@ export class Writable {
 const PRINTING = ['log', 'info', 'debug', 'warn', 'error', 'dir', 'table', 'trace', 'group'];
 
 /** From `node:console`. It has every method, and these print values as Node.js does. */
-export class Console {
+class TextConsole {
   constructor({ stdout }: { readonly stdout: Writable }) {
     const print = (...values: unknown[]): void => stdout.write(`${format(...values)}\n`);
     for (const name of Object.keys(console)) {
@@ -58,3 +58,5 @@ export class Console {
     }
   }
 }
+
+export { TextConsole as Console };
