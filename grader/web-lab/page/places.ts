@@ -1,7 +1,7 @@
 /** Finds the places in the student's code that a handout, a hint or a report names. */
 import type { SourceFiles } from '../lab-site.ts';
 
-export interface CodePlace {
+export interface EditorPlace {
   readonly path: string;
   /** Starts at 1; `null` means the file as a whole. */
   readonly line: number | null;
@@ -12,14 +12,14 @@ export interface LinkedPart {
   readonly text: string;
   /** True if the sentence had it between backticks. */
   readonly isCode: boolean;
-  readonly place: CodePlace | null;
+  readonly place: EditorPlace | null;
 }
 
 /** A name between backticks, or a file with its lines: `election.ts:32-35,39`. */
 const MENTION = /(`[^`\n]+`|(?<![\p{L}\p{N}_./-])[\p{L}\p{N}_./-]+\.\w+:\d+(?:[-,:]\d+)*)/u;
 
 /** The place of `election.ts`, `skeleton/election.ts:32`, or the declaration of `electionTimeout`. */
-export function placeOf(name: string, files: SourceFiles): CodePlace | null {
+export function placeOf(name: string, files: SourceFiles): EditorPlace | null {
   const [, path = '', line] = /^(?:skeleton\/|\.\/)?([^:]*)(?::(\d+))?/.exec(name) ?? [];
   const file = [path, `contract/${path}`].find((one) => Object.hasOwn(files, one));
   if (file !== undefined) return { path: file, line: line === undefined ? null : Number(line) };
@@ -43,6 +43,6 @@ export function linkedParts(sentence: string, files: SourceFiles): readonly Link
 }
 
 /** The first place that a sentence mentions. */
-export function firstPlaceIn(sentence: string, files: SourceFiles): CodePlace | null {
+export function firstPlaceIn(sentence: string, files: SourceFiles): EditorPlace | null {
   return linkedParts(sentence, files).find(({ place }) => place !== null)?.place ?? null;
 }

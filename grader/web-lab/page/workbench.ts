@@ -7,7 +7,7 @@ import type { Lab } from '../../run/lab.ts';
 import { WebGrader } from '../engine/web-grader.ts';
 import { Work } from '../files/work.ts';
 import { type LabSiteData, MAIN_FILE, type SourceFiles } from '../lab-site.ts';
-import { type CodePlace, firstPlaceIn, placeOf } from './places.ts';
+import { type EditorPlace, firstPlaceIn, placeOf } from './places.ts';
 
 /** The labs that this site has handouts for. */
 export function labsOf({ handouts }: LabSiteData): readonly Lab[] {
@@ -31,7 +31,7 @@ export class Workbench {
   /** The answer to the student's last command. */
   readonly message = signal('');
   /** The last request to show a place in the editor. */
-  readonly wanted = signal<CodePlace & { readonly takesFocus: boolean }>({
+  readonly wanted = signal<EditorPlace & { readonly takesFocus: boolean }>({
     path: MAIN_FILE,
     line: null,
     takesFocus: false,
@@ -99,7 +99,7 @@ export class Workbench {
     if (place !== undefined) this.wanted.value = { ...place, takesFocus: false };
   }
 
-  open(place: CodePlace, takesFocus = true): void {
+  open(place: EditorPlace, takesFocus = true): void {
     this.#isFollowing = false;
     batch(() => {
       this.wanted.value = { ...place, takesFocus };
