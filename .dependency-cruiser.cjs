@@ -18,6 +18,7 @@ const LAYERS = {
   checkers: ['trace'],
   run: ['trace', 'sim', 'checkers'],
   report: ['trace', 'checkers', 'run'],
+  course: ['trace', 'run', 'report'],
   explore: ['trace', 'sim', 'checkers', 'run', 'report'],
   tla: [],
   conformance: ['trace', 'sim', 'checkers', 'run', 'explore', 'tla'],
@@ -65,6 +66,7 @@ const LAYERS = {
   pages: ['checkers', 'run', 'tla', 'conformance', 'sandbox', 'viewer', 'grade'],
   cluster: ['trace', 'sim', 'checkers', 'run', 'report', 'explore', 'sandbox', 'process'],
   class: [
+    'course',
     'trace',
     'run',
     'report',
@@ -87,6 +89,7 @@ const LAYERS = {
     'student-tests',
   ],
   handout: [
+    'course',
     'run',
     'conformance',
     'sandbox',
@@ -99,6 +102,7 @@ const LAYERS = {
     'mutants',
   ],
   site: [
+    'course',
     'sim',
     'trace',
     'checkers',

@@ -20,6 +20,9 @@ export function upTo(max: number): (text: string) => number {
 
 // Each command needs its own Option objects, because commander stores the help group in the option.
 
+export const courseOption = () =>
+  new Option('--course <file>', 'course file (default: course.yaml, if there is one)');
+
 export const labOption = () =>
   new Option('--lab <id...>', 'only these labs, such as 2A 2B').argParser(upperCase);
 

@@ -1,0 +1,62 @@
+/** A course: the choices of an instructor, as the course file states them. See docs/course-file.md. */
+
+export interface Course {
+  /** The path of the course file, as the user named it. */
+  readonly file: string;
+  /** The labs that count, in the kit's order. */
+  readonly labs: readonly CourseLab[];
+  /** The maximum for a lab in which a safety rule was broken, in percent of its points. */
+  readonly safetyCap: number;
+  /** `null` if the course deducts nothing for late submissions. */
+  readonly late: CourseLatePolicy | null;
+  /** Empty if the course names no columns. */
+  readonly columns: readonly CourseColumn[];
+}
+
+export interface CourseLab {
+  readonly id: string;
+  /** `null` for the kit's title. */
+  readonly title: string | null;
+  /** Multiplies the points of the lab. Grades already include it, so a sum of labs needs no weights. */
+  readonly weight: number;
+  /** An ISO 8601 time with its zone; `null` if the file has none. */
+  readonly due: string | null;
+  /** The weights of scenarios, by id. All others have the weight 1. */
+  readonly weights: Readonly<Record<string, number>>;
+  /** The ids of the scenarios that are not played. */
+  readonly drop: readonly string[];
+  readonly privateFiles: readonly PrivateFile[];
+  /** The weighted points of private scenarios whose files the reader does not have, as in the students' folder. */
+  readonly withheld: number;
+}
+
+/** A file of the instructor with private scenarios. */
+export interface PrivateFile {
+  /** An absolute path. */
+  readonly path: string;
+  /** The line that names the file, such as `course.yaml:12`, for error messages. */
+  readonly place: string;
+}
+
+/** The fields are those of docs/late-days.md. */
+export interface CourseLatePolicy {
+  readonly graceMinutes: number;
+  readonly freeDays: number;
+  readonly percentPerDay: number;
+  readonly daysMax: number;
+  readonly budgetDays?: number;
+  readonly extensions?: Readonly<Record<string, number | Readonly<Record<string, number>>>>;
+}
+
+/** A column in the gradebook of a course platform. */
+export interface CourseColumn {
+  /** The heading of the column, or the platform's id for it. */
+  readonly column: string;
+  /** The points for a full score; `null` for those that the platform's export states. */
+  readonly points: number | null;
+  /** The labs whose points the column adds up. */
+  readonly labs: readonly string[];
+}
+
+/** A mistake in the course file, or stored results that do not fit it. */
+export class CourseError extends Error {}
