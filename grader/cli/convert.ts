@@ -10,7 +10,7 @@ export function addConvert(program: CommandUnknownOpts): void {
     .argument('<results...>', 'files from grade --json, or result.json files of a class')
     .addOption(formatOption('format of the new file').makeOptionMandatory())
     .option('--out <file>', 'write to this file instead of the terminal')
-    .option('--folder <folder>', 'submission folder in the replay commands', 'skeleton')
+    .option('--folder <folder>', 'submission folder in SARIF and in replay commands')
     .addOption(audienceOption())
     .addOption(safetyCapOption())
     .addHelpText(
@@ -24,7 +24,7 @@ docs/grading-formats.md describes the formats.`,
     )
     .action(async (files, { out, safetyCap, ...conversion }) => {
       const { checkOutput, readResultsFile } = await import('./common/files.ts');
-      const { convert } = await import('./common/formats.ts');
+      const { convert, sourceOf } = await import('./common/formats.ts');
       const { cappedAt } = await import('../run/points.ts');
       const { redactFor } = await import('../report/formats/redact.ts');
       if (out !== undefined) checkOutput(out);
@@ -32,7 +32,9 @@ docs/grading-formats.md describes the formats.`,
       const visible = all.map((results) =>
         redactFor(conversion.audience, cappedAt(safetyCap, results)),
       );
-      const document = convert(visible, conversion);
+      const [first] = all;
+      const source = first === undefined ? {} : { source: sourceOf(files[0], first) };
+      const document = convert(visible, { ...source, ...conversion });
       if (out === undefined) process.stdout.write(document);
       else await writeFile(out, document);
     });

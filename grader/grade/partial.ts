@@ -14,7 +14,7 @@ import {
 } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { type SeedChoice, seedsOf } from '../run/seeds.ts';
-import { resultWithoutRun } from '../run/verdict.ts';
+import { NOT_PLAYED, resultWithoutRun } from '../run/verdict.ts';
 
 /** @param grading - `done` holds the graded scenarios by their ids. */
 export function partialGrade(grading: {
@@ -40,5 +40,3 @@ function unplayed(scenario: Scenario, seedChoice: SeedChoice): ScenarioGrade {
   );
   return gradeScenario(scenario, runs);
 }
-
-const NOT_PLAYED = 'not judged, because the grading was stopped before this scenario';

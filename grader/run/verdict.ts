@@ -120,3 +120,6 @@ export function resultWithoutRun(
     recording: null,
   };
 }
+
+/** The text of a run that an interrupted grading never played. The autograders' scripts search the results for it. */
+export const NOT_PLAYED = 'not judged, because the grading was stopped before this scenario';

@@ -1,5 +1,6 @@
 /** Results in the format of a course platform. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import type { Audience } from '../../report/formats/audience.ts';
 import { readEarlierSubmissions } from '../../report/formats/earlier.ts';
 import { formatsOfMany, formatsOfOne } from '../../report/formats/index.ts';
@@ -13,8 +14,10 @@ export interface Conversion {
   /** The name of the format. */
   readonly to: string;
   readonly audience: Audience;
-  /** The submission's folder in the replay commands. */
+  /** The submission's folder in the document. Default: `source` for SARIF and for the staff, otherwise `skeleton`. */
   readonly folder?: string;
+  /** The folder with the graded code on this machine, if it is known. */
+  readonly source?: string;
   /** See `FormatContext`. */
   readonly people?: ReadonlyMap<string, readonly Person[]>;
   /** Remarks on submissions, by their names. */
@@ -27,7 +30,7 @@ export interface Conversion {
  * @param all - The results without anything that the audience may not see.
  */
 export function convert(all: readonly Results[], conversion: Conversion): string {
-  const { to, folder = 'skeleton', ...others } = conversion;
+  const { to, source: _, folder = defaultFolder(conversion), ...others } = conversion;
   const { env: environment } = process;
   const earlier = readEarlierSubmissions(textOrNothing(environment['SUBMISSION_METADATA']));
   const now = new Date().toISOString();
@@ -36,6 +39,27 @@ export function convert(all: readonly Results[], conversion: Conversion): string
   } catch (error) {
     return refuseOn(ResultsError, to)(error);
   }
+}
+
+/** Students replay a run in their own folder, wherever a platform has put their code. */
+function defaultFolder({ to, audience, source }: Conversion): string {
+  if (source === undefined || (to !== 'sarif' && audience !== 'staff')) return 'skeleton';
+  // Code scanning matches paths from the root of the repository, which is the current folder in CI.
+  const path = relative('.', source);
+  return (path.split(sep)[0] === '..' ? source : path || '.').replaceAll(sep, '/');
+}
+
+/**
+ * Finds the code that a results file is about. The file has only the name of the graded folder, so this looks beside
+ * the file and in the current folder.
+ */
+export function sourceOf(file: string, { submission }: Results): string {
+  const here = basename(resolve()) === submission ? ['.'] : [];
+  const folder = dirname(file);
+  const stored = basename(file) === 'result.json' ? [join(folder, 'code')] : [];
+  const beside = basename(resolve(folder)) === submission ? [folder] : [];
+  const places = [...stored, submission, join(folder, submission), ...beside, ...here];
+  return places.find((place) => existsSync(join(place, 'raft.ts'))) ?? submission;
 }
 
 function documentOf(to: string, all: readonly Results[], context: FormatContext): string {

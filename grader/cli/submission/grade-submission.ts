@@ -92,7 +92,7 @@ async function gradeAndPrint(
   const other =
     beside === undefined ? {} : { beside: await bundleBeside(beside, { programs, sandbox }) };
   const name = basename(resolve(folder));
-  const write = resultsFile(options, new Map([[name, notes.join(' ')]]));
+  const write = resultsFile(options, folder, new Map([[name, notes.join(' ')]]));
   const done = new Map<string, ScenarioGrade>();
   const writePartial = (): void => {
     write(partialGrade({ submission: name, labs, seedChoice: seeds, done }));
@@ -151,6 +151,7 @@ async function bundleBeside(
  */
 function resultsFile(
   { json, to, audience }: GradeOptions,
+  source: string,
   notes: ReadonlyMap<string, string>,
 ): (grade: Grade) => void {
   if (json === undefined) return () => {};
@@ -158,7 +159,7 @@ function resultsFile(
     const text =
       to === undefined
         ? resultsText(grade)
-        : convert([redactFor(audience, grade)], { to, audience, notes });
+        : convert([redactFor(audience, grade)], { to, audience, source, notes });
     writeFileSync(`${json}.unfinished`, text);
     renameSync(`${json}.unfinished`, json);
   };

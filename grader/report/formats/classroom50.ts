@@ -1,5 +1,5 @@
 /**
- * classroom50: `result.json` with the schema `classroom50/result/v1`.
+ * Classroom 50: `result.json` with the schema `classroom50/result/v1`.
  *
  * Its scores must be integers, so every score is in tenths of a point.
  */
@@ -7,37 +7,44 @@ import { type Results, ResultsError } from './results.ts';
 import { type FormatContext, testResults, titleOf } from './test-result.ts';
 import { jsonDocument } from './text.ts';
 
-/** The environment variables that classroom50's workflow sets. */
+/** The environment variables that the runner of Classroom 50 sets, and that have no default. */
 const NEEDED = [
   'CLASSROOM',
   'ASSIGNMENT',
   'SUBMISSION_TAG',
-  'USERNAME',
+  'OWNER',
   'COMMIT_URL',
   'RELEASE_URL',
-  'REVIEW_URL',
 ] as const;
 
 export function classroom50(results: Results, context: FormatContext): string {
-  const missing = NEEDED.filter((name) => (context.environment[name] ?? '') === '');
+  const { environment } = context;
+  // Earlier runners set only USERNAME. For a group, it has several names.
+  const users = (environment['USERNAME'] ?? '').split(',').map((name) => name.trim());
+  const defaults: FormatContext['environment'] = {
+    OWNER: users[0],
+    ASSIGNMENT_TYPE: users.length > 1 ? 'group' : 'individual',
+    REVIEW_URL: environment['COMMIT_URL'],
+  };
+  const value = (name: string): string => environment[name] || defaults[name] || '';
+  const missing = NEEDED.filter((name) => value(name) === '');
   if (missing.length > 0) {
     throw new ResultsError(
-      `environment variables are missing: ${missing.join(', ')}; run it in a classroom50 workflow`,
+      `environment variables are missing: ${missing.join(', ')}; run it in an autograder of Classroom 50`,
     );
   }
-  const value = (name: (typeof NEEDED)[number]): string => context.environment[name] ?? '';
   return jsonDocument({
     schema: 'classroom50/result/v1',
     classroom: value('CLASSROOM'),
     assignment: value('ASSIGNMENT'),
-    usernames: value('USERNAME')
-      .split(',')
-      .map((name) => name.trim()),
+    assignment_type: value('ASSIGNMENT_TYPE'),
+    owner: value('OWNER'),
     submission: value('SUBMISSION_TAG'),
     commit: value('COMMIT_URL'),
     release: value('RELEASE_URL'),
     review: value('REVIEW_URL'),
-    datetime: context.now,
+    // The schema allows no fraction of a second. The runner replaces this time with that of the commit.
+    datetime: context.now.replace(/\.\d+Z$/, 'Z'),
     score: tenths(results.earned),
     'max-score': tenths(results.points),
     tests: testResults(results, context).map((test) => ({

@@ -9,14 +9,15 @@ import type { Results } from './results.ts';
 import { type FormatContext, testResults, titleOf, unplayable } from './test-result.ts';
 
 export function githubClassroom(results: Results, context: FormatContext): string {
-  const complete = results.earned === results.points;
+  const tests = testResults(results, context);
+  const complete = tests.every(({ status }) => status === 'passed');
   const stopped = unplayable(results) !== null;
   const document = {
     version: 1,
     status: stopped ? 'error' : complete ? 'pass' : 'fail',
     max_score: results.points,
     tests: [
-      ...testResults(results, context).map((test) => ({
+      ...tests.map((test) => ({
         name: titleOf(test),
         status: stopped ? 'error' : test.status === 'passed' ? 'pass' : 'fail',
         score: test.scenario.earned,

@@ -13,12 +13,13 @@ import { redactFor } from './redact.ts';
 import type { Results } from './results.ts';
 import {
   type FormatContext,
+  interruptionText,
   type TestResult,
   testResults,
   titleOf,
   unplayable,
 } from './test-result.ts';
-import { jsonDocument } from './text.ts';
+import { jsonDocument, withoutEscapes } from './text.ts';
 
 export function gradescope(results: Results, context: FormatContext): string {
   return jsonDocument({
@@ -26,9 +27,12 @@ export function gradescope(results: Results, context: FormatContext): string {
     output: [
       ...sums(redactFor('student', results)),
       ...problemOf(results),
-      ...[context.notes?.get(results.submission) ?? ''].filter((note) => note !== ''),
+      interruptionText(results),
+      withoutEscapes(context.notes?.get(results.submission) ?? ''),
       ...before(context),
-    ].join('\n'),
+    ]
+      .filter((line) => line !== '')
+      .join('\n'),
     output_format: 'text',
     test_output_format: 'text',
     visibility: 'visible',

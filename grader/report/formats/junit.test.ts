@@ -3,10 +3,10 @@ import { junit } from './junit.ts';
 import { context, NASTY, perfect, REPLAY, sample, unloaded } from './samples.test-helper.ts';
 import { type Element, readXml } from './xml.test-helper.ts';
 
-/** The elements of junit-10.xsd with their children and attributes. */
+/** The elements that we use, with children and attributes that junit-10.xsd allows. */
 const elements: Readonly<Record<string, { attributes: string[]; children: string[] }>> = {
   testsuites: {
-    attributes: ['name', 'tests', 'failures', 'errors', 'skipped', 'time'],
+    attributes: ['name', 'tests', 'failures', 'errors', 'time'],
     children: ['testsuite'],
   },
   testsuite: {
@@ -17,7 +17,7 @@ const elements: Readonly<Record<string, { attributes: string[]; children: string
   property: { attributes: ['name', 'value'], children: [] },
   testcase: {
     attributes: ['name', 'classname', 'time'],
-    children: ['properties', 'failure', 'skipped'],
+    children: ['failure', 'skipped'],
   },
   failure: { attributes: ['message', 'type'], children: [] },
   skipped: { attributes: ['message'], children: [] },
@@ -35,8 +35,7 @@ function check(element: Element): void {
 const cases = (root: Element): Element[] =>
   root.children.flatMap(({ children }) => children.filter(({ name }) => name === 'testcase'));
 
-const ending = (testcase: Element | undefined): Element | undefined =>
-  testcase?.children.find(({ name }) => name !== 'properties');
+const ending = (testcase: Element | undefined): Element | undefined => testcase?.children[0];
 
 describe('junit', () => {
   it('is well-formed, with the published elements and attributes', () => {
@@ -47,10 +46,11 @@ describe('junit', () => {
 
   it('counts failed and skipped tests', () => {
     const root = readXml(junit(sample(), context));
-    expect(root.attributes).toMatchObject({ tests: '6', failures: '2', errors: '0', skipped: '1' });
+    expect(root.attributes).toMatchObject({ tests: '6', failures: '2', errors: '0' });
     expect(root.children[0]?.attributes).toMatchObject({
       name: 'Lab 2A Leader election',
       tests: '5',
+      skipped: '1',
       timestamp: '2026-01-02T03:04:05',
     });
   });
@@ -70,22 +70,22 @@ describe('junit', () => {
     expect(ending(all[5])).toBe(undefined);
   });
 
-  it('has points, seed, replay command, rule and paper as properties', () => {
-    const [, , third] = cases(readXml(junit(sample(), context)));
-    const properties = third?.children[0]?.children.map(({ attributes }) => attributes);
-    expect(properties).toEqual([
-      { name: 'points', value: '4' },
-      { name: 'score', value: '2' },
-      { name: 'seed', value: '2' },
-      { name: 'replay', value: REPLAY },
-      { name: 'rule', value: 'one-vote' },
-      { name: 'paper', value: '§5.2' },
+  it('has points, seed, replay command, rule and paper as properties of the suite', () => {
+    const [suite] = readXml(junit(sample(), context)).children;
+    const properties = suite?.children[0]?.children.map(({ attributes }) => attributes);
+    expect(properties?.filter(({ name }) => name?.startsWith('2A.3.'))).toEqual([
+      { name: '2A.3.points', value: '4' },
+      { name: '2A.3.score', value: '2' },
+      { name: '2A.3.seed', value: '2' },
+      { name: '2A.3.replay', value: REPLAY },
+      { name: '2A.3.rule', value: 'one-vote' },
+      { name: '2A.3.paper', value: '§5.2' },
     ]);
   });
 
   it('keeps every text that XML can hold', () => {
     const [first] = cases(readXml(junit(sample({ text: NASTY }), context)));
-    const seen = NASTY.replace('\0\u001b\ud800', '\ufffd\ufffd\ufffd');
+    const seen = NASTY.replace('\0\u001b\ud800', '\ufffd\ufffd\ufffd').replace('\r', '');
     expect(ending(first)?.attributes['message']).toBe(`no progress: ${seen}`);
   });
 });

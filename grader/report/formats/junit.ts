@@ -1,7 +1,8 @@
 /**
- * JUnit XML, which most CI services read. Each lab is a suite.
+ * JUnit XML, which most CI services read. It follows junit-10.xsd, the schema of Jenkins. Each lab is a suite.
  *
- * Points are in `properties`. Times are virtual, because the results contain no wall-clock times.
+ * The schema allows `properties` only in a suite, so a scenario's facts are there, with names such as `2A.3.score`.
+ * Times are virtual, because the results contain no wall-clock times.
  */
 import type { LabGrade } from '../../run/points.ts';
 import { capText } from '../failure-text.ts';
@@ -19,9 +20,10 @@ import { xmlText } from './text.ts';
 export function junit(results: Results, context: FormatContext): string {
   const suites = results.labs.map((lab) => ({ lab, cases: testResultsOfLab(lab, context) }));
   const all = suites.flatMap(({ cases }) => cases);
+  const { skipped: _, ...totals } = counts(all);
   const lines = [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites${attributes({ name: results.submission, ...counts(all) })}>`,
+    `<testsuites${attributes({ name: results.submission, ...totals })}>`,
     ...suites.flatMap(({ lab, cases }) => suiteLines(lab, cases, context)),
     '</testsuites>',
   ];
@@ -35,9 +37,10 @@ function suiteLines(lab: LabGrade, cases: readonly TestResult[], { now }: Format
   return [
     `  <testsuite${attributes({ name, ...counts(cases), timestamp, hostname: 'localhost' })}>`,
     '    <properties>',
-    `  ${property('points', lab.points)}`,
-    `  ${property('earned', lab.earned)}`,
-    ...(remark === '' ? [] : [`  ${property('remark', remark)}`]),
+    property('points', lab.points),
+    property('earned', lab.earned),
+    ...(remark === '' ? [] : [property('remark', remark)]),
+    ...cases.flatMap(propertiesOf),
     '    </properties>',
     ...cases.flatMap(caseLines),
     '  </testsuite>',
@@ -50,9 +53,6 @@ function caseLines(test: TestResult): string[] {
   const time = seconds(scenario.virtualMs);
   return [
     `    <testcase${attributes({ name, classname: `raft.${lab.id}`, time })}>`,
-    '      <properties>',
-    ...propertiesOf(test).map((line) => `    ${line}`),
-    '      </properties>',
     ...endingLines(test),
     '    </testcase>',
   ];
@@ -60,7 +60,7 @@ function caseLines(test: TestResult): string[] {
 
 function propertiesOf(test: TestResult): string[] {
   return Object.entries(dataOf(test)).flatMap(([name, value]) =>
-    value === null ? [] : [property(name, value)],
+    value === null ? [] : [property(`${test.scenario.id}.${name}`, value)],
   );
 }
 
@@ -85,7 +85,7 @@ function counts(cases: readonly TestResult[]): Readonly<Record<string, string | 
 }
 
 function property(name: string, value: string | number): string {
-  return `    <property${attributes({ name, value })}/>`;
+  return `      <property${attributes({ name, value })}/>`;
 }
 
 function attributes(values: Readonly<Record<string, string | number>>): string {

@@ -5,7 +5,13 @@
  */
 import { capText } from '../failure-text.ts';
 import type { Results } from './results.ts';
-import { type FormatContext, testResults, titleOf, unplayable } from './test-result.ts';
+import {
+  type FormatContext,
+  interruptionText,
+  testResults,
+  titleOf,
+  unplayable,
+} from './test-result.ts';
 import { atMost, jsonDocument } from './text.ts';
 
 /** PrairieLearn rejects documents over 1 MB. These limits keep ours well below that. */
@@ -24,7 +30,11 @@ export function prairielearn(results: Results, context: FormatContext): string {
   return jsonDocument({
     gradable: true,
     score: results.points === 0 ? 0 : results.earned / results.points,
-    message: [`${results.earned} of ${results.points} points`, ...results.labs.map(capText)]
+    message: [
+      `${results.earned} of ${results.points} points`,
+      interruptionText(results),
+      ...results.labs.map(capText),
+    ]
       .filter((line) => line !== '')
       .join('\n'),
     tests: testResults(results, context).map((test) => ({

@@ -12,7 +12,7 @@ import {
 } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { scenarioOf } from '../../run/scenarios.test-helper.ts';
-import { type RunResult, resultWithoutRun, type Verdict } from '../../run/verdict.ts';
+import { NOT_PLAYED, type RunResult, resultWithoutRun, type Verdict } from '../../run/verdict.ts';
 import { resultsText } from '../results.ts';
 import { type Results, readResults } from './results.ts';
 import type { FormatContext } from './test-result.ts';
@@ -25,7 +25,8 @@ export const context: FormatContext = {
     CLASSROOM: 'cs-101',
     ASSIGNMENT: 'raft',
     SUBMISSION_TAG: 'submit/20260102T030405Z-0123456',
-    USERNAME: 'ada',
+    OWNER: 'ada',
+    ASSIGNMENT_TYPE: 'individual',
     COMMIT_URL: 'https://example.org/commit',
     RELEASE_URL: 'https://example.org/release',
     REVIEW_URL: 'https://example.org/review',
@@ -81,6 +82,12 @@ export function unloaded(text = 'raft.ts:1: unexpected end of file'): Results {
   const first = graded(election, 'crashed', { text });
   const second = skipIfBasisFailed(graded(again, 'crashed', { text }), ['2A.1'], [first]);
   return stored([gradeLab(lab('2A', 'Leader election'), [first, second])]);
+}
+
+/** Results of a grading that was stopped after one scenario, which passed. */
+export function interrupted(points: number = again.points): Results {
+  const unplayed = graded({ ...again, points }, 'not judged', { text: NOT_PLAYED });
+  return stored([gradeLab(lab('2A', 'Leader election'), [graded(election, 'passed'), unplayed])]);
 }
 
 function stored(labs: readonly LabGrade[], submission = 'ada'): Results {

@@ -26,6 +26,7 @@ const schema = fields({
           rules: { type: 'array', items: fields({ id: text, shortDescription: message }) },
         }),
       }),
+      invocations: { type: 'array', items: fields({ executionSuccessful: { const: true } }) },
       columnKind: { enum: ['utf16CodeUnits', 'unicodeCodePoints'] },
       results: {
         type: 'array',
@@ -44,8 +45,8 @@ interface Document {
   readonly runs: readonly { readonly results: readonly object[] }[];
 }
 
-function findingsOf(results: Results): readonly object[] {
-  const document = sarif(results, context);
+function findingsOf(results: Results, folder = 'skeleton'): readonly object[] {
+  const document = sarif(results, { ...context, folder });
   expect(complaints(schema, JSON.parse(document))).toEqual([]);
   return (JSON.parse(document) as Document).runs[0]?.results ?? [];
 }
@@ -97,6 +98,17 @@ it('has each error with its file and line', () => {
       locations: at('skeleton/raft.ts', 1),
     },
   ]);
+});
+
+it.each([
+  ['.', 'raft.ts'],
+  ['./work/my raft/', 'work/my%20raft/raft.ts'],
+  ['work\\ada', 'work/ada/raft.ts'],
+  ['/work/ada', 'file:///work/ada/raft.ts'],
+  ['C:\\work', 'file:///C:/work/raft.ts'],
+])('names a file in the folder %s as %s', (folder, uri) => {
+  const findings = findingsOf(refused('crashed', 'raft.ts:2: no'), folder);
+  expect(findings).toMatchObject([{ locations: at(uri, 2) }]);
 });
 
 it('has no results of runs', () => {

@@ -5,8 +5,8 @@
  * `raft.ts:12: message`.
  */
 import type { Results } from './results.ts';
-import { type FormatContext, unplayable } from './test-result.ts';
-import { jsonDocument, wellFormed } from './text.ts';
+import { type FormatContext, interruptionText, unplayable } from './test-result.ts';
+import { jsonDocument, withoutEscapes } from './text.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/os/schemas/sarif-schema-2.1.0.json';
 
@@ -20,10 +20,19 @@ export function sarif(results: Results, { folder }: FormatContext): string {
   const driver = { name: 'raft-lab-kit', version: `${results.version}`, rules };
   const run = {
     tool: { driver },
+    invocations: [invocationOf(results)],
     results: findingsOf(results, folder),
     columnKind: 'utf16CodeUnits',
   };
   return jsonDocument({ $schema: SCHEMA, version: '2.1.0', runs: [run] });
+}
+
+/** An empty list of findings means "no errors" only if the execution was successful. */
+function invocationOf(results: Results): object {
+  const text = interruptionText(results);
+  if (text === '') return { executionSuccessful: true };
+  const notification = { level: 'error', message: { text } };
+  return { executionSuccessful: false, toolExecutionNotifications: [notification] };
 }
 
 function findingsOf(results: Results, folder: string): readonly object[] {
@@ -34,7 +43,7 @@ function findingsOf(results: Results, folder: string): readonly object[] {
   return found(text).map(({ file, line, message }) => ({
     ruleId,
     level: 'error',
-    message: { text: wellFormed(message) },
+    message: { text: message },
     locations: [
       {
         physicalLocation: {
@@ -69,9 +78,14 @@ function found(text: string): readonly SarifFinding[] {
   return findings;
 }
 
+/** Returns a relative reference, or a `file:` URI if the folder is absolute. */
 function uriOf(folder: string, file: string): string {
-  return [...folder.split('/'), ...file.split('/')]
-    .filter((part) => part !== '')
+  const [root = '', drive] = /^(?:([a-z]:)?[\\/])?/i.exec(folder) ?? [];
+  const path = withoutEscapes(`${folder.slice(root.length)}/${file}`)
+    .split(/[\\/]/)
+    .filter((part) => part !== '' && part !== '.')
     .map(encodeURIComponent)
     .join('/');
+  if (root === '') return path;
+  return drive === undefined ? `file:///${path}` : `file:///${drive}/${path}`;
 }

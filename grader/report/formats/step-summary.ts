@@ -2,23 +2,32 @@
 import type { LabGrade } from '../../run/points.ts';
 import { capText } from '../failure-text.ts';
 import type { Results } from './results.ts';
-import { type FormatContext, type TestResult, testResultsOfLab, titleOf } from './test-result.ts';
-import { wellFormed } from './text.ts';
+import {
+  type FormatContext,
+  interruptionText,
+  isUnplayed,
+  type TestResult,
+  testResultsOfLab,
+  titleOf,
+} from './test-result.ts';
+import { withoutEscapes } from './text.ts';
 
-/** GitHub drops a summary over 1 MiB, and a character takes up to four bytes. */
-const LENGTH_MAX = 250_000;
+/** The text also serves as the body of a release, which GitHub limits to 125,000 characters. */
+const LENGTH_MAX = 120_000;
 
 const SIGN = { passed: '✅', failed: '❌', 'not judged': '⏭️' } as const;
 
 export function stepSummary(results: Results, context: FormatContext): string {
+  const interruption = interruptionText(results);
   const head = [
     `## ${inline(results.submission)}: ${results.earned} of ${results.points} points`,
+    ...(interruption === '' ? [] : ['', `**${interruption}**`]),
     ...results.labs.flatMap((lab) => tableLines(lab, context)),
   ].join('\n');
   let text = `${head}\n`;
   for (const lab of results.labs) {
     for (const test of testResultsOfLab(lab, context)) {
-      if (test.status !== 'failed') continue;
+      if (test.status !== 'failed' || isUnplayed(test.scenario)) continue;
       const next = details(test);
       if (text.length + next.length > LENGTH_MAX)
         return `${text}\nThere are more failures in the results.\n`;
@@ -70,7 +79,7 @@ function inline(text: string): string {
  * This includes newlines, which would end an HTML block.
  */
 function html(text: string): string {
-  return wellFormed(text).replace(
+  return withoutEscapes(text).replace(
     /[^\p{L}\p{N} −.,;:()§–—-]/gu,
     (character) => `&#${character.codePointAt(0)};`,
   );

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { context, NASTY, REPLAY, sample } from './samples.test-helper.ts';
 import { tap } from './tap.ts';
+import { withoutEscapes } from './text.ts';
 
 interface Point {
   readonly ok: boolean;
@@ -63,7 +64,7 @@ it('stays valid with any text of a submission', () => {
   const text = tap(sample({ text: NASTY }), context);
   const points = readTap(text);
   expect(points.length).toBe(6);
-  expect(points[0]?.values['message']).toContain(NASTY);
+  expect(points[0]?.values['message']).toContain(withoutEscapes(NASTY));
   expect(text).not.toMatch(
     /[^\n\u0020-\u007E\u00A0-\u2027\u202A-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/u,
   );

@@ -3,16 +3,17 @@
  * fields.
  */
 import type { LabGrade, ScenarioGrade } from '../../run/points.ts';
-import type { RunVerdict } from '../../run/verdict.ts';
+import { NOT_PLAYED, type RunVerdict } from '../../run/verdict.ts';
 import { failureText, seedsText } from '../failure-text.ts';
 import { replayHint } from '../replay-hint.ts';
 import type { Audience } from './audience.ts';
 import type { Person } from './person.ts';
 import type { Results } from './results.ts';
+import { withoutEscapes } from './text.ts';
 
 /** Everything that a format needs besides the results. Formats read no clock and no environment. */
 export interface FormatContext {
-  /** The submission's folder, as replay commands show it. */
+  /** The submission's folder, as replay commands and SARIF show it. */
   readonly folder: string;
   /** The time of writing, in ISO 8601 and UTC. */
   readonly now: string;
@@ -34,9 +35,10 @@ export interface EarlierSubmission {
   readonly score: number;
 }
 
+/** Formats skip a test that is "not judged", so that status needs another test that failed. */
 export type TestStatus = 'passed' | 'failed' | 'not judged';
 
-/** One scenario as a test of a course platform. */
+/** One scenario as a test of a course platform. Its texts have no terminal escapes. */
 export interface TestResult {
   readonly lab: LabGrade;
   readonly scenario: ScenarioGrade;
@@ -60,16 +62,16 @@ export function testResultsOfLab(lab: LabGrade, { folder }: FormatContext): Test
   return lab.scenarios.map((scenario) => {
     const status = statusOf(scenario);
     const run = scenario.violation ?? scenario.failure;
-    const isVisible = run !== null && status !== 'not judged' && !isUnloaded(run);
-    const replay = isVisible ? replayHint(folder, run) : null;
+    const isVisible = run !== null && run.verdict !== 'not judged' && !isUnloaded(run);
+    const replay = isVisible ? withoutEscapes(replayHint(folder, run)) : null;
     return {
       lab,
       scenario,
       status,
       run,
       replay,
-      reason: reasonOf(scenario, run),
-      text: textOf(scenario, run, replay).join('\n').trim(),
+      reason: withoutEscapes(reasonOf(scenario, run)),
+      text: withoutEscapes(textOf(scenario, run, replay).join('\n')).trim(),
     };
   });
 }
@@ -104,7 +106,20 @@ export function unplayable(results: Results): string | null {
     if (failure === null || !hasNoEvents(failure)) return false;
     return failure.verdict === 'not judged' || failure.text === first.text;
   });
-  return same ? first.text : null;
+  return same ? withoutEscapes(first.text) : null;
+}
+
+/** A sentence for the top of a document if the grading was interrupted; otherwise empty. */
+export function interruptionText({ labs }: Results): string {
+  const isInterrupted = labs.some(({ scenarios }) => scenarios.some(isUnplayed));
+  return isInterrupted
+    ? 'The grading did not finish. Scenarios that were not played have no points.'
+    : '';
+}
+
+/** True if the grading was interrupted before this scenario. */
+export function isUnplayed({ failure }: ScenarioGrade): boolean {
+  return failure?.verdict === 'not judged' && failure.text === NOT_PLAYED;
 }
 
 function isUnloaded(run: RunVerdict): boolean {
@@ -115,7 +130,9 @@ function hasNoEvents({ events, server }: RunVerdict): boolean {
   return events === 0 && server === null;
 }
 
-function statusOf({ verdict }: ScenarioGrade): TestStatus {
+function statusOf(scenario: ScenarioGrade): TestStatus {
+  if (isUnplayed(scenario)) return 'failed';
+  const { verdict } = scenario;
   return verdict === 'passed' || verdict === 'not judged' ? verdict : 'failed';
 }
 

@@ -1,4 +1,16 @@
 /** Escapes texts for the formats. A submission may have put anything into them. */
+import { visible } from '../visible.ts';
+
+/** Control sequences of ECMA-48, such as colors, and commands that end with a terminator, such as links. */
+const TERMINAL_ESCAPE =
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what it finds
+  /(?:\u001B\[|\u009B)[0-?]*[ -/]*[@-~]|\u001B\]\P{Cc}*(?:\u0007|\u001B\\)/gu;
+
+/** Removes terminal escapes. Other control characters become U+FFFD, except newlines and tabs. */
+export function withoutEscapes(text: string): string {
+  const lines = text.replace(TERMINAL_ESCAPE, '').replaceAll('\r\n', '\n');
+  return lines.split('\t').map(visible).join('\t');
+}
 
 /** Replaces lone surrogates with U+FFFD, because UTF-8 cannot encode them. */
 export function wellFormed(text: string): string {
@@ -18,10 +30,10 @@ export function jsonDocument(document: object): string {
  * Escapes a text for XML 1.0, in attributes and between tags.
  *
  * Newlines and tabs become character references, because XML readers turn them into spaces in attributes. Characters
- * that XML 1.0 does not allow become U+FFFD.
+ * that XML 1.0 does not allow become U+FFFD, and terminal escapes are removed.
  */
 export function xmlText(text: string): string {
-  return text
+  return withoutEscapes(text)
     .replace(NOT_IN_XML, '\uFFFD')
     .replace(/[&<>"'\t\n\r]/g, (character) => `&#${character.codePointAt(0)};`);
 }
