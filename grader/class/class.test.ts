@@ -88,9 +88,7 @@ describe('a class', () => {
     expect(feedback).toContain('--scenario 2A.11 --seed 1 --seeds 1');
     const staff = readFileSync(join(whole, 'submissions/bob/staff.txt'), 'utf8');
     expect(staff).toMatch(/^All failures with their seeds:\n {2}2A\.11 +one-vote-per-term +1$/m);
-    expect(staff).toContain(
-      'raft-lab grade results/submissions/bob/code --scenario 2A.11 --seed 1',
-    );
+    expect(staff).toContain('raft-lab grade submissions/bob/code --scenario 2A.11 --seed 1');
     const page = readFileSync(join(whole, 'submissions/bob/failures.html'), 'utf8');
     expect(page).toContain('<section id="2A.11">');
     expect(page).toContain('href="traces/2A.11-seed-1.jsonl.gz"');

@@ -23,7 +23,7 @@ import type { Grade } from '../run/points.ts';
 import type { RunVerdict } from '../run/verdict.ts';
 import { flightOf, PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
 import type { SubmissionFiles } from './directory.ts';
-import { failuresPage } from './report/failures-page.tsx';
+import { failuresPage, WHERE_TO_REPLAY } from './report/failures-page.tsx';
 import { FAILURES_PAGE } from './report/report-data.ts';
 
 /** The number of failures that a text describes. Students fix one at a time. */
@@ -146,9 +146,12 @@ function pictureName({ scenario, seed }: RunVerdict): string {
   return `pictures/${scenario}-seed-${seed}.html`;
 }
 
-/** The folder with the graded code, for commands that the staff copies. */
+/**
+ * The folder with the graded code, for commands that the staff copies. It is relative to the results folder, which can
+ * be renamed, moved or merged.
+ */
 function storedCode({ submission }: Grade): string {
-  return `results/submissions/${submission}/code`;
+  return `submissions/${submission}/code`;
 }
 
 function storyOf(labs: readonly Lab[], wanted: string): string {
@@ -196,7 +199,7 @@ function seedLines({ labs }: Grade): string[] {
     const what = result.rule?.id ?? result.verdict;
     return `  ${scenario.id.padEnd(6)} ${what.padEnd(30)} ${scenario.failedSeeds.join(' ')}`;
   });
-  return ['All failures with their seeds:', ...lines, ''];
+  return [WHERE_TO_REPLAY, '', 'All failures with their seeds:', ...lines, ''];
 }
 
 function failuresIn({ labs }: Grade): readonly DistinctFailure[] {

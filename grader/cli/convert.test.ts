@@ -1,9 +1,9 @@
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { formatsOfMany, formatsOfOne } from '../report/formats/index.ts';
-import { context, sample } from '../report/formats/samples.test-helper.ts';
+import { context, sample, unloaded } from '../report/formats/samples.test-helper.ts';
 import { raftLab } from './run.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-convert-'));
@@ -33,6 +33,24 @@ describe('convert', () => {
     const out = join(folder, 'out.tap');
     expect((await raftLab('convert', ada, '--to', 'tap', '--out', out)).text).toBe('');
     expect(readFileSync(out, 'utf8')).toBe((await raftLab('convert', ada, '--to', 'tap')).text);
+  });
+
+  it('names the stored code of a class in SARIF and for the staff, but not for students', async () => {
+    mkdirSync(join(folder, 'code'));
+    fileOf('code/raft.ts', '');
+    const file = fileOf('result.json', JSON.stringify(sample()));
+    const staff = await raftLab('convert', file, '--to', 'tap', '--audience', 'staff');
+    expect(staff.text).toContain(`${basename(folder)}/code --scenario`);
+    expect((await raftLab('convert', file, '--to', 'tap')).text).toContain('grade skeleton --');
+    fileOf('result.json', JSON.stringify(unloaded()));
+    const { text } = await raftLab('convert', file, '--to', 'sarif');
+    expect(text).toContain(`${basename(folder)}/code/raft.ts"`);
+  });
+
+  it('names the graded folder in SARIF, unless --folder names another', async () => {
+    const args = ['convert', fileOf('unloaded.json', JSON.stringify(unloaded())), '--to', 'sarif'];
+    expect((await raftLab(...args)).text).toContain('"ada/raft.ts"');
+    expect((await raftLab(...args, '--folder', 'src')).text).toContain('"src/raft.ts"');
   });
 
   const other = fileOf('other.json', '{"version": 7}');

@@ -32,9 +32,8 @@ docs/grading-formats.md describes the formats.`,
       const visible = all.map((results) =>
         redactFor(conversion.audience, cappedAt(safetyCap, results)),
       );
-      const [first] = all;
-      const source = first === undefined ? {} : { source: sourceOf(files[0], first) };
-      const document = convert(visible, { ...source, ...conversion });
+      const source = sourceOf(files[0] ?? '', all[0]?.submission ?? '');
+      const document = convert(visible, { source, ...conversion });
       if (out === undefined) process.stdout.write(document);
       else await writeFile(out, document);
     });

@@ -25,6 +25,7 @@ const COPIED = {
   LICENSE: 'LICENSE',
   'grader/action/action.yml': 'grader/handout/action/action.yml',
   'grader/report/results.schema.json': 'grader/report/results.schema.json',
+  'grader/classroom50/autograder.py': 'grader/handout/classroom50/autograder.py',
   'setup.sh': 'grader/handout/gradescope/setup.sh',
   run_autograder: 'grader/handout/gradescope/run_autograder',
 };
@@ -39,8 +40,13 @@ let built: Promise<FileMap> | null = null;
 
 /** Returns the archive. The same options give the same bytes. */
 export async function autograderZip(options: AutograderOptions): Promise<Uint8Array> {
+  return zipped(new Map([['settings.sh', settings(options)], ...(await builtAutograder())]));
+}
+
+/** The files that are the same for every course. They have no salt and no private scenario. */
+export function builtAutograder(): Promise<FileMap> {
   built ??= IS_PACKAGE ? readPrebuilt('autograder').then(unzipped) : autograderFiles();
-  return zipped(new Map([['settings.sh', settings(options)], ...(await built)]));
+  return built;
 }
 
 /** Makes all files but the settings from the sources. */

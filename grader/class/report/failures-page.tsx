@@ -6,6 +6,9 @@ import { renderPage } from './page.tsx';
 
 const plain: Painter = (_, text) => text;
 
+export const WHERE_TO_REPLAY =
+  'Run the commands in the results folder, or put its path before submissions/.';
+
 export interface FailuresPage {
   /** The name of the submission. */
   readonly id: string;
@@ -41,6 +44,7 @@ export function failuresPage({ id, problem, failures }: FailuresPage): string {
         </Separated>
       </nav>
       {problem !== null && <p>This submission cannot be graded: {problem}</p>}
+      {failures.length > 0 && <p id="where">{WHERE_TO_REPLAY}</p>}
       {failures.map((failure) => (
         <FailureSection {...failure} />
       ))}

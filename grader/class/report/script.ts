@@ -1,4 +1,7 @@
-/** The script of each page. It sorts tables by a column, and filters students by name. Pages also work without it. */
+/**
+ * The script of each page. It sorts tables by a column, filters students by name, and puts the path of the results
+ * folder into replay commands. Pages also work without it.
+ */
 export const SCRIPT = `
 for (const head of document.querySelectorAll('table.sorted thead th')) {
   const button = document.createElement('button');
@@ -16,6 +19,16 @@ for (const head of document.querySelectorAll('table.sorted thead th')) {
     });
     body.append(...rows);
   });
+}
+const where = document.querySelector('#where');
+if (where !== null && location.protocol === 'file:' && location.host === '') {
+  const path = decodeURIComponent(new URL('../..', location).pathname).replace(/^\\/(?=\\w:)/, '');
+  const quoted = (word) => /^[\\w./:-]+$/.test(word) ? word : "'" + word.replaceAll("'", "'\\\\''") + "'";
+  const command = /(?<=^ *npx raft-lab grade )(?='?submissions\\/)/gm;
+  for (const report of document.querySelectorAll('section pre')) {
+    report.textContent = report.textContent.replace(command, () => quoted(path));
+  }
+  where.hidden = true;
 }
 const search = document.querySelector('#search');
 if (search !== null) {

@@ -53,7 +53,7 @@ function defaultFolder({ to, audience, source }: Conversion): string {
  * Finds the code that a results file is about. The file has only the name of the graded folder, so this looks beside
  * the file and in the current folder.
  */
-export function sourceOf(file: string, { submission }: Results): string {
+export function sourceOf(file: string, submission: string): string {
   const here = basename(resolve()) === submission ? ['.'] : [];
   const folder = dirname(file);
   const stored = basename(file) === 'result.json' ? [join(folder, 'code')] : [];
