@@ -182,7 +182,8 @@ function textFor(
   const failures = problem === null ? failuresIn(shown).slice(0, DESCRIBED) : [];
   for (const { scenario, result: run, others } of failures) {
     const about = storyOf(labs, scenario.id);
-    const replay = replayHint(folder, run);
+    // Students do not have the file of a private scenario.
+    const replay = audience === 'staff' || !scenario.isPrivate ? replayHint(folder, run) : null;
     const failure = { scenario, ...withSteps(run, descriptions), about, replay, others };
     lines.push(...failureReport(failure, plain), '');
   }

@@ -1,4 +1,5 @@
 /** Grades a class. Each submission is graded separately and stored immediately. */
+
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Kit } from '../grade/kit.ts';
@@ -6,6 +7,7 @@ import { WorkQueue } from '../process/work-queue.ts';
 import { csv } from '../report/formats/csv.ts';
 import { visible } from '../report/visible.ts';
 import { InstallationError } from '../run/installation-error.ts';
+import { PrivateScenarioError } from '../run/private-script.ts';
 import { isInside } from '../sandbox/paths.ts';
 import { ClassError } from './class-error.ts';
 import { ResultsDirectory, type SubmissionFiles, type SubmissionRecord } from './directory.ts';
@@ -114,8 +116,13 @@ async function gradeCohort(grading: ClassGrading, found: Cohort): Promise<ClassO
   const before = submissions.length - missing.length;
   const total = submissions.length;
   if (before > 0) print(`Already graded: ${before} of ${total}.`);
+  const isMixed = earlier !== null && earlier.from.manifest.privateHash !== manifest.privateHash;
+  if (isMixed)
+    print(
+      `The private scenarios differ from those of ${earlier.from.path}, so no grade is reused.`,
+    );
   const waiting =
-    earlier === null ? missing : await reuseGrades(earlier, directory, missing, opener);
+    earlier === null || isMixed ? missing : await reuseGrades(earlier, directory, missing, opener);
   const reused = missing.length - waiting.length;
   if (reused > 0) {
     print(`Reused the unchanged grades of ${earlier?.from.path}: ${reused} of ${total}.`);
@@ -244,6 +251,8 @@ async function gradeAll(
     const text = await grade.catch((error: unknown) => {
       // Stop if the machine fails, because every other submission would fail too.
       if (error instanceof InstallationError) throw error;
+      // The fix changes the scenario, and then everybody must be graded again.
+      if (error instanceof PrivateScenarioError) throw error;
       if (error instanceof Error && isMachineFault(error)) throw error;
       faults.push(id);
       return `NOT GRADED, an error in the kit: ${error instanceof Error ? error.message : error}`;

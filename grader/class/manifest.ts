@@ -3,9 +3,11 @@
  *
  * It has no times and no paths, so two gradings of the same class have the same manifest, byte for byte.
  */
+
 import { scryptSync } from 'node:crypto';
 import { Ajv, type JTDDataType } from 'ajv/dist/jtd.js';
 import type { Kit } from '../grade/kit.ts';
+import { privateHash } from '../grade/private/load.ts';
 import type { Lab } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
@@ -52,6 +54,8 @@ const SCHEMA = {
     attempt: { enum: ['best'] },
     /** Absent without a class list. */
     hasClassList: { type: 'boolean' },
+    /** A hash of the code of the private scenarios. Absent without any. */
+    privateHash: text,
   },
 } as const;
 
@@ -71,6 +75,7 @@ export function manifestOf(
 ): Manifest {
   const { kit, labs, sandbox, shard, regrade, attempt, list = null } = grading;
   const { firstSeed, seeds = null, salt } = grading.seedChoice;
+  const hash = privateHash(labs);
   return {
     version: 1,
     kit: kit.version,
@@ -85,6 +90,7 @@ export function manifestOf(
     regrade,
     ...(attempt === 'best' ? { attempt } : {}),
     ...(list === null ? {} : { hasClassList: true }),
+    ...(hash === null ? {} : { privateHash: hash }),
   };
 }
 
@@ -132,6 +138,7 @@ function settingsOf(manifest: Manifest): ReadonlyMap<string, unknown> {
     ['sandbox', sandbox],
     ['attempt that counts', manifest.attempt ?? 'last'],
     ['labs or scenarios', labs],
+    ['private scenarios', [manifest.privateHash]],
     ['shard', shard?.index ?? 'none'],
     ['number of shards', shard?.of ?? 'none'],
     ['names of the submissions', [shard?.class]],

@@ -1,4 +1,5 @@
 /** The rules that all commands share: how they read their command line, and how they exit. */
+
 import {
   Command,
   CommanderError,
@@ -8,6 +9,7 @@ import {
 import kit from '../../package.json' with { type: 'json' };
 import { ClassError } from '../class/class-error.ts';
 import { InstallationError, REINSTALL } from '../run/installation-error.ts';
+import { PrivateScenarioError } from '../run/private-script.ts';
 import { inCurrentSpelling } from './aliases.ts';
 
 /** A command line that cannot be carried out. The message says what is wrong and what to do. */
@@ -76,7 +78,11 @@ export async function run(
   } catch (error) {
     if (error instanceof CommanderError) {
       process.exitCode = error.exitCode === 0 ? 0 : 2;
-    } else if (error instanceof UsageError || error instanceof ClassError) {
+    } else if (
+      error instanceof UsageError ||
+      error instanceof ClassError ||
+      error instanceof PrivateScenarioError
+    ) {
       console.error(`error: ${error.message}`);
       process.exitCode = 2;
     } else if (error instanceof InstallationError) {

@@ -1,7 +1,9 @@
 /** The worker processes of a grading, one for each core. */
+
 import type { SpecSource } from '../conformance/spec-query.ts';
 import { ProcessorTime } from '../process/watched-process.ts';
 import { WorkQueue } from '../process/work-queue.ts';
+import type { PrivateScript } from '../run/private-script.ts';
 import type { RunResult } from '../run/verdict.ts';
 import {
   type JobReport,
@@ -25,6 +27,7 @@ export interface PoolOptions {
   readonly rafts: Rafts;
   /** See `WorkerStart`. */
   readonly specification?: SpecSource | null;
+  readonly privateScripts?: readonly PrivateScript[];
   /** The number of processes. */
   readonly size: number;
   /** The heap of each process, in megabytes; {@link MEMORY_MB} by default. */

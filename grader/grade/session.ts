@@ -6,7 +6,7 @@ import { judged } from '../conformance/judged-scenario.ts';
 import { compiledOnce } from '../conformance/spec-query.ts';
 import { checkSpecification } from '../conformance/spec-source.ts';
 import { defaultJobs } from '../process/capacity.ts';
-import type { Lab } from '../run/lab.ts';
+import { type Lab, privateScriptsOf } from '../run/lab.ts';
 import {
   type Grade,
   gradeAll,
@@ -33,6 +33,7 @@ import {
 } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
 import { Pool } from './pool.ts';
+import { blameScenario } from './private/places.ts';
 import type { Reader } from './reader-process.ts';
 import { verifyPass } from './verify-pass.ts';
 
@@ -207,7 +208,11 @@ export class Session {
   }
 
   async #do(job: RunJob): Promise<JobReport> {
-    if (this.#pool !== null) return this.#pool.do(job);
+    if (this.#pool !== null) {
+      const scenarios = this.#options.labs.flatMap((lab) => lab.scenarios);
+      const scenario = scenarios.find(({ id }) => id === job.scenario);
+      return this.#pool.do(job).catch(blameScenario(scenario, `seed ${job.seed} on ${this.name}`));
+    }
     const { message = '', verdict = 'crashed' } = this.#broken ?? {};
     return reportOf(job, resultWithoutRun(job, verdict, message));
   }
@@ -221,6 +226,7 @@ function poolOf(options: SessionOptions, bundle: Bundle): Pool {
     program: programs.worker,
     rafts: { bundle, beside, sandbox },
     specification: programs.specification,
+    privateScripts: privateScriptsOf(labs),
     size: options.jobs ?? defaultJobs(),
     processorMs: PROCESSOR_MS.other + runs * (options.runMs ?? PROCESSOR_MS.run),
     ...(memoryMb === undefined ? {} : { memoryMb }),

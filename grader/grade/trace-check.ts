@@ -1,6 +1,7 @@
 /** The reader task that checks the trace of a passed run. */
 
 import type { SpecSource } from '../conformance/spec-query.ts';
+import type { PrivateScript } from '../run/private-script.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { isRecord } from '../trace/json.ts';
 import { isText, type Task } from './reader-messages.ts';
@@ -22,6 +23,8 @@ export interface PieceToCheck {
   readonly piece: string;
   /** Needed only if the specification judges the scenario. */
   readonly specification?: SpecSource | null;
+  /** Needed only for a private scenario. */
+  readonly privateScripts?: readonly PrivateScript[];
 }
 
 /** The facts are `null` until the end of the trace, and if the text is not a trace. */

@@ -49,7 +49,12 @@ async function checkedReplay(
   passed: RunResult,
   { scenario, specification, pool, reader }: Verification,
 ): Promise<{ readonly again: RunResult; readonly facts: TraceFacts | null }> {
-  const input = { scenario: scenario.id, ...(scenario.isSpecified && { specification }) };
+  const { id, isSpecified, privateScript } = scenario;
+  const input = {
+    scenario: id,
+    ...(isSpecified && { specification }),
+    ...(privateScript && { privateScripts: [privateScript] }),
+  };
   let length = 0;
   const { result } = await pool.record(passed, async (piece) => {
     length += piece.length;

@@ -12,6 +12,7 @@
  * (`instrument.ts`) ends endless loops much earlier, even on a slow machine. So the watchdog is necessary only for code
  * that hangs in a built-in function.
  */
+
 import type { SpecSource } from '../conformance/spec-query.ts';
 import { cannotStart } from '../process/startup.ts';
 import {
@@ -23,6 +24,7 @@ import {
   signalOf,
   WatchedProcess,
 } from '../process/watched-process.ts';
+import type { PrivateScript } from '../run/private-script.ts';
 import { launch } from '../sandbox/launch.ts';
 import {
   type JobReport,
@@ -52,6 +54,7 @@ export interface WorkerProcessOptions {
   readonly rafts: Rafts;
   /** See {@link WorkerStart}. */
   readonly specification?: SpecSource | null;
+  readonly privateScripts?: readonly PrivateScript[];
   /** The heap limit of the process, in megabytes. */
   readonly memoryMb: number;
   /** The processor time for all runs of the submission. */
@@ -151,7 +154,8 @@ export class WorkerProcess {
 
   #start(announce: boolean): WatchedProcess {
     const { program, rafts, specification = null, memoryMb, silentMs = SILENT_MS } = this.#options;
-    const start: Omit<WorkerStart, 'token'> = { rafts, specification };
+    const { privateScripts = [] } = this.#options;
+    const start: Omit<WorkerStart, 'token'> = { rafts, specification, privateScripts };
     return new WatchedProcess({
       launch: launch(rafts.sandbox, { program, memoryMb }),
       first: start,

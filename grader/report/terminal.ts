@@ -26,6 +26,8 @@ export function scenarioLine(grade: ScenarioGrade, paint: Painter): string {
   const mark = passed ? paint('green', 'ok  ') : paint('red', 'FAIL');
   const name = `${grade.id.padEnd(6)} ${grade.name}`.padEnd(NAME);
   const points = `${grade.earned}/${grade.points}`.padStart(8);
+  // The sum of private scenarios has no runs, and no verdict of its own.
+  if (grade.seeds === 0) return `${mark} ${name}${points}`;
   const seeds = `${grade.passed}/${grade.seeds}`.padStart(10);
   const head = `${mark} ${name}${points}${seeds}`;
   if (!passed) return `${head}  ${paint('yellow', plainly(briefly(grade)))}`;

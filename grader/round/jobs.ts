@@ -1,4 +1,5 @@
 /** The work of `raft-lab lab` that runs the student's code. Inputs and outputs are JSON, so any process can do it. */
+
 import { labs } from '../../labs/index.ts';
 import { explained } from '../conformance/explained.ts';
 import { judged } from '../conformance/judged-scenario.ts';
@@ -17,6 +18,7 @@ import type { Failure } from '../report/failures.ts';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import type { ScenarioGrade } from '../run/points.ts';
+import type { PrivateScript } from '../run/private-script.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { Schedule } from '../run/schedule.ts';
 import { traceText } from '../trace/file.ts';
@@ -56,12 +58,16 @@ export interface LabJob<Kind extends keyof LabJobs = keyof LabJobs> {
   /** The rules that are not judged. */
   readonly past: readonly string[];
   readonly input: LabJobs[Kind][0];
+  /** The files of the lab's private scenarios. */
+  readonly privateScripts?: readonly PrivateScript[];
 }
 
 /** The services of the process or the Web Worker that does a job. */
 export interface JobHost {
   /** Plays the schedules in the submission's folder. A browser has no folder. */
   playSaved?(submission: LoadedSubmission, lab: Lab): Promise<SavedRuns>;
+  /** Returns the labs with private scenarios. A browser has none. */
+  labsWith?(scripts: readonly PrivateScript[]): readonly Lab[];
   /** Called often while no handler runs. */
   alive?(): void;
   /** Repeats the first run of each scenario, as a grading does, see `run/determinism.ts`. */
@@ -110,11 +116,11 @@ const HANDLERS: {
 };
 
 export async function doLabJob<Kind extends keyof LabJobs>(
-  { kind, lab: id, past, input }: LabJob<Kind>,
+  { kind, lab: id, past, input, privateScripts = [] }: LabJob<Kind>,
   submission: LoadedSubmission,
   host: JobHost = {},
 ): Promise<LabJobs[Kind][1]> {
-  const whole = labs.find((one) => one.id === id);
+  const whole = (host.labsWith?.(privateScripts) ?? labs).find((one) => one.id === id);
   if (whole === undefined) throw new Error(`there is no lab ${id}`);
   const lab = { ...whole, properties: whole.properties.filter((rule) => !past.includes(rule.id)) };
   return await HANDLERS[kind](input, { ...host, lab, submission });

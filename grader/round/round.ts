@@ -3,16 +3,17 @@
  * order, then the earlier labs. It reports each result as soon as it is known.
  */
 
+import { blameScenario } from '../grade/private/places.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import { type Failure, failuresOf } from '../report/failures.ts';
 import { replayHint, shellWord } from '../report/replay-hint.ts';
-import type { Lab } from '../run/lab.ts';
+import { type Lab, privateScriptsOf } from '../run/lab.ts';
 import { gradeScenario, type ScenarioGrade } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { resultWithoutRun } from '../run/verdict.ts';
 import type { FlightTraces } from '../viewer/recorder/flight.ts';
-import type { LabJobs, TracedFailure } from './jobs.ts';
+import type { LabJob, LabJobs, TracedFailure } from './jobs.ts';
 import { type PathStep, pathOf, plainestOf } from './path.ts';
 import { type JobPlayer, type JobPlayers, KilledJob } from './player.ts';
 import { doneLabs, failedOf, type LabChoice, type LabResults, noResults } from './results.ts';
@@ -141,12 +142,15 @@ export class LabRound {
   /** Plays a scenario, at most once in a round. */
   #grade(player: JobPlayer, lab: Lab, scenario: Scenario, isBrief = false): Promise<ScenarioGrade> {
     const { id } = scenario;
-    const { past } = this.#results;
     const played =
       this.#plays.get(id) ??
       player
-        .do({ kind: 'play', lab: lab.id, past, input: { scenario: id, isBrief } })
+        .do({ kind: 'play', ...this.#about(lab), input: { scenario: id, isBrief } })
         .catch(ifKilled((killed) => this.#killedGrade(scenario, killed)))
+        .catch((error: unknown) => {
+          if (this.#options.signal.aborted) throw error;
+          return blameScenario(scenario, `on ${this.#results.folder}`)(error);
+        })
         .then((grade) => {
           this.#update({ grades: new Map(this.#results.grades).set(id, grade) });
           return grade;
@@ -251,11 +255,15 @@ export class LabRound {
 
   #urgently<Kind extends keyof LabJobs>(
     player: JobPlayer,
-    { id }: Lab,
+    lab: Lab,
     kind: Kind,
     input: LabJobs[Kind][0],
   ): Promise<LabJobs[Kind][1]> {
-    return player.do({ kind, lab: id, past: this.#results.past, input }, true);
+    return player.do({ kind, ...this.#about(lab), input }, true);
+  }
+
+  #about(lab: Lab): Omit<LabJob, 'kind' | 'input'> {
+    return { lab: lab.id, past: this.#results.past, privateScripts: privateScriptsOf([lab]) };
   }
 
   #update(change: Partial<LabResults>): void {

@@ -1,6 +1,8 @@
 /** A lab: its scenarios, and the properties that are checked at every event. */
+
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { Property } from '../checkers/property.ts';
+import type { PrivateScript } from './private-script.ts';
 import type { Scenario } from './scenario.ts';
 
 /** A part of Raft beyond leader election. */
@@ -35,4 +37,10 @@ export function firstLabWith(labs: readonly Lab[], features: readonly Feature[])
   const lab = labs.find((one) => features.every((feature) => hasFeature(one, feature)));
   if (lab === undefined) throw new Error(`no lab has ${features.join(' and ')}`);
   return lab;
+}
+
+/** The scripts of the private scenarios among the labs, each once. */
+export function privateScriptsOf(labs: readonly Lab[]): readonly PrivateScript[] {
+  const scenarios = labs.flatMap((lab) => lab.scenarios);
+  return [...new Set(scenarios.flatMap(({ privateScript }) => privateScript ?? []))];
 }

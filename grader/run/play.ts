@@ -122,6 +122,7 @@ class Run {
 
   #observe(event: TraceEvent): void {
     if (this.#options.record === true) this.#events.push(event);
+    this.#options.scenario.onEvent?.();
     this.#milestones.observe(event);
     const violation = this.#judge(event);
     if (violation !== null) throw verdictOfViolation(violation);

@@ -30,6 +30,8 @@ export interface ScenarioGrade {
   /** The first run with the verdict "wrong", by seed. */
   readonly violation: RunVerdict | null;
   readonly failedSeeds: readonly number[];
+  /** Set for an instructor's private scenario, see `report/formats/redact.ts`. */
+  readonly isPrivate?: true;
 }
 
 /**
@@ -83,7 +85,7 @@ export interface Grade {
 
 /** Grades one scenario. If one run is nondeterministic, all of them fail, because the others may fail the next time. */
 export function gradeScenario(
-  scenario: Pick<Scenario, 'id' | 'name' | 'title' | 'kind' | 'points'>,
+  scenario: Pick<Scenario, 'id' | 'name' | 'title' | 'kind' | 'points' | 'privateScript'>,
   runs: readonly RunResult[],
 ): ScenarioGrade {
   const nondeterministic = runs.find(({ verdict }) => verdict === 'nondeterministic');
@@ -109,6 +111,7 @@ export function gradeScenario(
     failure: nondeterministic ?? failed[0] ?? null,
     violation: failed.find(({ verdict }) => verdict === 'wrong') ?? null,
     failedSeeds: failed.map(({ seed }) => seed),
+    ...(scenario.privateScript && { isPrivate: true }),
   };
 }
 

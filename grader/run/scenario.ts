@@ -6,6 +6,7 @@
  * on individual timers. The only exception is a schedule (`schedule.ts`), which fixes the order of all messages and
  * timers.
  */
+
 import type {
   Json,
   LogEntry,
@@ -18,11 +19,13 @@ import type {
 import type { Rule } from '../checkers/property.ts';
 import type { ServicePlan } from '../sim/service.ts';
 import type { Weather } from '../trace/event.ts';
+import type { PrivateScript } from './private-script.ts';
 import type { ScenarioSearch } from './scenario-search.ts';
 import type { ScheduleStep } from './schedule.ts';
 
 export type { ServicePlan, StateMachine } from '../sim/service.ts';
 export type { Weather } from '../trace/event.ts';
+export type { PrivateScript } from './private-script.ts';
 export type { ScenarioSearch } from './scenario-search.ts';
 
 /**
@@ -95,6 +98,10 @@ export interface Scenario {
   readonly isSpecified?: true;
   /** Runs before `setup` and `play`. If it finds a run that fails, that run is the result. */
   readonly search?: ScenarioSearch;
+  /** The file of a private scenario, which students do not see before the due date. The kit sets it. */
+  readonly privateScript?: PrivateScript;
+  /** Called at each event of a run. The kit sets it, to find endless loops in a private scenario. */
+  onEvent?(): void;
   /** Chooses the cluster. `random` gives the same numbers for the same seed. */
   setup(random: Random, seed: number): Setup;
   play(world: World): void;

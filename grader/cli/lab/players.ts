@@ -1,4 +1,5 @@
 /** The places where the jobs of `raft-lab lab` run: warm workers on all cores, or this process. */
+
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
@@ -13,6 +14,7 @@ import { doLabJob } from '../../round/jobs.ts';
 import { type JobPlayer, type JobPlayers, pooledPlayer } from '../../round/player.ts';
 import { bundle } from '../../sandbox/bundle.ts';
 import { LabWorker } from './lab-worker.ts';
+import { labsWith } from './private-labs.ts';
 
 /** Plays in this process, where a debugger sees the code. */
 export const inThisProcess: JobPlayers = {
@@ -28,7 +30,7 @@ export function playerOf(submission: LoadedSubmission, signal: AbortSignal): Job
       queue.run(
         async () => {
           await setImmediate(undefined, { signal });
-          return await doLabJob(job, submission, { playSaved: playSavedSchedules });
+          return await doLabJob(job, submission, { labsWith, playSaved: playSavedSchedules });
         },
         { urgent },
       ),

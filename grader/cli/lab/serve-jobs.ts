@@ -4,6 +4,7 @@
  * Each request names the file with the bundle. The command removes this file when a save outdates it. The worker
  * notices that between two handler calls, and drops its job.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import type { SpecSource } from '../../conformance/spec-query.ts';
 import type { LoadedSubmission } from '../../grade/local/in-process.ts';
@@ -12,6 +13,7 @@ import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts
 import { BundleLoader } from '../../round/bundle-loader.ts';
 import { doLabJob, type LabJob } from '../../round/jobs.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { labsWith } from './private-labs.ts';
 
 /** The file descriptor of the pipe for answers. */
 const ANSWERS = 3;
@@ -71,6 +73,7 @@ class JobServer {
       this.#file = file;
       this.#submission ??= this.#load(folder);
       const output = await doLabJob(job, this.#submission, {
+        labsWith,
         playSaved: playSavedSchedules,
         alive: () => this.#tick(),
       });

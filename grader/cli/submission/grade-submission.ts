@@ -1,4 +1,5 @@
 /** Grades one submission, and prints its points and failures. */
+
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
@@ -18,6 +19,7 @@ import { failureReport, labHeading, plainly, scenarioLine, totals } from '../../
 import { InstallationError } from '../../run/installation-error.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { Grade, ScenarioGrade } from '../../run/points.ts';
+import { PrivateScenarioError } from '../../run/private-script.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import type { SandboxLevel } from '../../sandbox/level.ts';
@@ -55,7 +57,8 @@ interface RaftPlace {
 
 /**
  * @param found - Without it, the folder must contain `raft.ts`.
- * @throws {@link InstallationError} if the machine cannot grade. The `--json` file is then as it was before.
+ * @throws {@link InstallationError} if the machine cannot grade. The `--json` file is then as it was before, and so it
+ *   is after a mistake in a private scenario.
  */
 export async function gradeSubmission(
   folder: string,
@@ -69,7 +72,7 @@ export async function gradeSubmission(
   try {
     return await gradeAndPrint(folder, options, found);
   } catch (error) {
-    if (!(error instanceof InstallationError)) throw error;
+    if (!(error instanceof InstallationError || error instanceof PrivateScenarioError)) throw error;
     if (before === null) rmSync(json, { force: true });
     else writeFileSync(json, before);
     throw error;

@@ -1,4 +1,5 @@
 /** Checks the trace of a passed run in a process in which no submission runs. */
+
 import { type Violation, watchAll } from '../../checkers/judge.ts';
 import { type JudgedScenario, judgedById } from '../../conformance/judged-scenario.ts';
 import { compiledOnce } from '../../conformance/spec-query.ts';
@@ -6,6 +7,7 @@ import type { Lab } from '../../run/lab.ts';
 import { Milestones } from '../../run/milestones.ts';
 import type { Milestone } from '../../run/scenario.ts';
 import { TraceError, TraceParser } from '../../trace/file.ts';
+import { type ScenarioLibrary, withScripts } from '../private/load.ts';
 import { CHECK_TRACE, type TraceFacts } from '../trace-check.ts';
 import { handlerOf, type TaskHandler } from './serve.ts';
 
@@ -61,13 +63,17 @@ class TraceJudge {
   }
 }
 
-/** @param labs - All labs. */
-export function traceChecking(labs: readonly Lab[]): TaskHandler {
+/**
+ * @param labs - All labs.
+ * @param library - The module that private scenarios import.
+ */
+export function traceChecking(labs: readonly Lab[], library: ScenarioLibrary = {}): TaskHandler {
   let current: TraceJudge | 'invalid' | null = null;
   return handlerOf(CHECK_TRACE, async (input) => {
     const isEnd = input.piece === '';
     const specification = compiledOnce(input.specification ?? null);
-    const judge = current ?? new TraceJudge(judgedById(labs, input.scenario, specification));
+    const all = current === null ? withScripts(labs, input.privateScripts ?? [], library) : labs;
+    const judge = current ?? new TraceJudge(judgedById(all, input.scenario, specification));
     current = isEnd ? null : judge;
     if (judge === 'invalid') return { facts: null };
     try {

@@ -5,6 +5,7 @@
  * standard error are free for `console.log`. During a run the worker reports every second that it is alive, so that
  * the grader can kill a process that hangs inside a call.
  */
+
 import { explained } from '../../conformance/explained.ts';
 import { type JudgedScenario, judgedById } from '../../conformance/judged-scenario.ts';
 import { compiledOnce, type OpenSpecification } from '../../conformance/spec-query.ts';
@@ -44,6 +45,7 @@ import {
   type WorkerMessage,
   type WorkerStart,
 } from '../jobs.ts';
+import { type ScenarioLibrary, withScripts } from '../private/load.ts';
 import { describeFailedRun } from './describe-run.ts';
 import { explainRun } from './explain-run.ts';
 import { replayRun } from './replay-run.ts';
@@ -56,14 +58,18 @@ const SIGN_MS = 1_000;
 
 type SendToGrader = (message: WorkerMessage | TracePiece) => void;
 
-/** Serves jobs until standard input ends. */
-export function serve(labs: readonly Lab[]): void {
+/**
+ * Serves jobs until standard input ends.
+ *
+ * @param library - The module that private scenarios import.
+ */
+export function serve(labs: readonly Lab[], library: ScenarioLibrary = {}): void {
   const reader = new FrameReader(null);
   let context: Promise<WorkerContext> | null = null;
   process.stdin.on('end', () => process.exit());
   process.stdin.on('data', (piece: Buffer) => {
     for (const frame of reader.read(piece)) {
-      if (context === null) context = openContext(labs, frame as WorkerStart);
+      if (context === null) context = openContext(labs, library, frame as WorkerStart);
       else void context.then((opened) => answer(opened, frame as JobRequest | typeof NEXT_PIECE));
     }
   });
@@ -71,7 +77,8 @@ export function serve(labs: readonly Lab[]): void {
 
 async function openContext(
   labs: readonly Lab[],
-  { rafts, specification, token }: WorkerStart,
+  library: ScenarioLibrary,
+  { rafts, specification, privateScripts = [], token }: WorkerStart,
 ): Promise<WorkerContext> {
   const send: SendToGrader = (message) => writeFrame(REPORTS, frameOf(token, message));
   const { bundle, beside, sandbox } = rafts;
@@ -83,7 +90,7 @@ async function openContext(
   try {
     const subject = mixedSubject(subjectOf(bundle, confined), beside, confined);
     return {
-      labs,
+      labs: withScripts(labs, privateScripts, library),
       send,
       subject,
       specification: compiledOnce(specification),

@@ -41,7 +41,8 @@ export function gradescope(results: Results, context: FormatContext): string {
     ...(context.environment['LEADERBOARD'] === '1' ? { leaderboard: leaderboard(results) } : {}),
     tests: testResults(results, context).map((test) => ({
       ...testOf(test),
-      visibility: isHidden(results) ? VISIBILITY[context.audience] : 'visible',
+      visibility:
+        isHidden(results) || test.scenario.isPrivate ? VISIBILITY[context.audience] : 'visible',
     })),
   });
 }
@@ -58,7 +59,10 @@ function sums({ earned, points, labs }: Results): string[] {
     ...labs.flatMap((lab) => {
       const cap = capText(lab);
       const sum = `Lab ${lab.id} ${lab.title}: ${lab.earned} of ${lab.points} points`;
-      return cap === '' ? [sum] : [sum, `  ${cap}`];
+      const hidden = lab.scenarios
+        .filter(({ isPrivate }) => isPrivate)
+        .map((one) => `  Private scenarios: ${one.earned} of ${one.points} points`);
+      return [sum, ...hidden, ...(cap === '' ? [] : [`  ${cap}`])];
     }),
   ];
 }

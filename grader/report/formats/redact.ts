@@ -3,7 +3,9 @@
  *
  * Tests are hidden when a salt is used. Before the due date a student sees, for each lab, the points and the
  * number of passed runs. After the due date, a student sees each failure with one seed that replays it. The staff sees
- * everything. Without a salt nothing is hidden, because students can run the same tests.
+ * everything. Without a salt they are not hidden, because students can run the same tests.
+ *
+ * Private scenarios are hidden with and without a salt. Before the due date a student sees only their sum in each lab.
  */
 import { earnedBy, type LabGrade, type ScenarioGrade } from '../../run/points.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
@@ -12,11 +14,56 @@ import type { Results } from './results.ts';
 import { unplayable } from './test-result.ts';
 
 export function redactFor(audience: Audience, results: Results): Results {
-  if (audience === 'staff' || !isHidden(results)) return results;
-  if (audience === 'after') return { ...results, labs: results.labs.map(withOneSeed) };
+  if (audience === 'staff') return results;
+  if (audience === 'after') {
+    return isHidden(results) ? { ...results, labs: results.labs.map(withOneSeed) } : results;
+  }
   const unloaded = unplayable(results) === null ? null : firstFailure(results);
-  return { ...results, labs: results.labs.map((lab) => asOneScenario(lab, unloaded)) };
+  const labs = results.labs.map((lab) => withPrivateSum(lab, unloaded));
+  return {
+    ...results,
+    labs: isHidden(results) ? labs.map((lab) => asOneScenario(lab, unloaded)) : labs,
+  };
 }
+
+/**
+ * Replaces the private scenarios of a lab by their sum. It has no runs, and its verdict says only whether points were
+ * lost.
+ */
+function withPrivateSum(lab: LabGrade, unloaded: RunVerdict | null): LabGrade {
+  const hidden = lab.scenarios.filter(({ isPrivate }) => isPrivate);
+  if (hidden.length === 0) return lab;
+  const id = `${lab.id}.private`;
+  const failed = hidden.filter(({ verdict }) => verdict !== 'passed');
+  const verdict = failed.every((one) => one.verdict === 'not judged') ? 'not judged' : 'wrong';
+  const whole: ScenarioGrade = {
+    ...NO_DETAILS,
+    id,
+    name: 'private-scenarios',
+    title: `The private scenarios of lab ${lab.id}`,
+    points: hidden.reduce((tenths, { points }) => tenths + Math.round(points * 10), 0) / 10,
+    earned: earnedBy(hidden),
+    seeds: 0,
+    passed: 0,
+    verdict: failed.length === 0 ? 'passed' : (unloaded?.verdict ?? verdict),
+    failure: unloaded === null ? null : { ...unloaded, scenario: id, seed: 1 },
+    isPrivate: true,
+  };
+  const { cap } = lab;
+  const isCause = cap !== null && hidden.some((one) => one.id === cap.scenario);
+  const scenarios = [...lab.scenarios.filter(({ isPrivate }) => !isPrivate), whole];
+  return { ...lab, cap: isCause ? { ...cap, scenario: id } : cap, scenarios };
+}
+
+/** The fields that are the same in every summary. */
+const NO_DETAILS = {
+  kind: 'safety',
+  virtualMs: 0,
+  messages: 0,
+  elections: 0,
+  violation: null,
+  failedSeeds: [],
+} as const;
 
 function firstFailure({ labs }: Results): RunVerdict | null {
   return labs.flatMap(({ scenarios }) => scenarios)[0]?.failure ?? null;
@@ -46,21 +93,16 @@ function asOneScenario(lab: LabGrade, unloaded: RunVerdict | null): LabGrade {
   // "Not judged" here would say that the whole lab was not judged.
   const verdict = failed.find((one) => one.verdict !== 'not judged')?.verdict ?? 'no progress';
   const whole: ScenarioGrade = {
+    ...NO_DETAILS,
     id,
     name: 'hidden-tests',
     title: `All tests of lab ${id}, with hidden seeds`,
-    kind: 'safety',
     points,
     earned: forfeit ? lab.earned : earnedBy(scenarios),
     seeds: sum(({ seeds }) => seeds),
     passed: sum(({ passed }) => passed),
     verdict: failed.length === 0 ? 'passed' : (unloaded?.verdict ?? verdict),
-    virtualMs: 0,
-    messages: 0,
-    elections: 0,
     failure: unloaded === null ? null : { ...unloaded, scenario: id, seed: 1 },
-    violation: null,
-    failedSeeds: [],
   };
   return { ...shown, cap: cap === null ? null : { ...cap, scenario: id }, scenarios: [whole] };
 }

@@ -58,12 +58,14 @@ export function testResults(results: Results, context: FormatContext): TestResul
   return results.labs.flatMap((lab) => testResultsOfLab(lab, context));
 }
 
-export function testResultsOfLab(lab: LabGrade, { folder }: FormatContext): TestResult[] {
+export function testResultsOfLab(lab: LabGrade, { folder, audience }: FormatContext): TestResult[] {
   return lab.scenarios.map((scenario) => {
     const status = statusOf(scenario);
     const run = scenario.violation ?? scenario.failure;
     const isVisible = run !== null && run.verdict !== 'not judged' && !isUnloaded(run);
-    const replay = isVisible ? withoutEscapes(replayHint(folder, run)) : null;
+    // Students do not have the file of a private scenario.
+    const canPlay = audience === 'staff' || !scenario.isPrivate;
+    const replay = isVisible && canPlay ? withoutEscapes(replayHint(folder, run)) : null;
     return {
       lab,
       scenario,
@@ -150,5 +152,7 @@ function textOf(scenario: ScenarioGrade, run: RunVerdict | null, replay: string 
 
 /** A failure without a run is hidden from this audience, see `redact.ts`. */
 function hiddenText(scenario: ScenarioGrade): string {
+  // If all counted runs passed, a private scenario failed.
+  if (scenario.passed === scenario.seeds) return 'Private scenarios stay hidden until the due date.';
   return `${seedsText(scenario)} The failed tests are hidden.`;
 }

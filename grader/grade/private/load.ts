@@ -1,0 +1,119 @@
+/**
+ * Adds private scenarios to the labs. The command, each worker and each reader do this with the same scripts.
+ *
+ * The scripts are the instructor's, so they run outside the sandbox of a submission.
+ */
+import { createHash } from 'node:crypto';
+import { Script } from 'node:vm';
+import { type Lab, privateScriptsOf } from '../../run/lab.ts';
+import { PrivateScenarioError, type PrivateScript } from '../../run/private-script.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { RunEnded } from '../../run/verdict.ts';
+import type { Guarded } from '../../sandbox/instrument.ts';
+import { isRecord } from '../../trace/json.ts';
+import { PRIVATE_SCRIPT_NAME, placeOfText, thrownIn } from './places.ts';
+import { isWholeRule, mistakeIn } from './shape.ts';
+
+/** The exports of `raft-lab-kit/scenario`. */
+export type ScenarioLibrary = Readonly<Record<string, unknown>>;
+
+/** The function with which a script gets an export of the library. */
+export const LIBRARY_NAME = '$library';
+
+/**
+ * Returns the labs with the scenarios of the scripts after their own.
+ *
+ * @throws {@link PrivateScenarioError} if a script throws, has a scenario of the wrong shape, or repeats an id.
+ */
+export function withScripts(
+  labs: readonly Lab[],
+  scripts: readonly PrivateScript[],
+  library: ScenarioLibrary,
+): readonly Lab[] {
+  return labs.map((lab) => {
+    const scenarios = [...lab.scenarios];
+    for (const script of scripts.filter((one) => one.lab === lab.id)) {
+      for (const scenario of scenariosOf(script, library)) {
+        refuseTwin(scenario, script, scenarios);
+        scenarios.push(scenario);
+      }
+    }
+    return { ...lab, scenarios };
+  });
+}
+
+/** The hash of the private scenarios; `null` without any. Comments, layout and the place of a file do not count. */
+export function privateHash(labs: readonly Lab[]): string | null {
+  const codes = privateScriptsOf(labs).map(({ code }) => code);
+  if (codes.length === 0) return null;
+  return createHash('sha256').update(JSON.stringify(codes.sort())).digest('hex');
+}
+
+function refuseTwin({ id }: Scenario, script: PrivateScript, earlier: readonly Scenario[]): void {
+  const twin = earlier.find((one) => one.id === id);
+  if (twin === undefined) return;
+  throw new PrivateScenarioError(
+    `${placeOfText(script, id)}: the id ${id} is already that of ${twin.name} in ${twin.privateScript?.file ?? 'the kit'}. Choose another one.`,
+  );
+}
+
+function scenariosOf(script: PrivateScript, library: ScenarioLibrary): readonly Scenario[] {
+  const start: () => Guarded = new Script(`(${LIBRARY_NAME})=>\n${script.code}`, {
+    filename: PRIVATE_SCRIPT_NAME,
+    lineOffset: -1,
+  }).runInThisContext()((name: string) => library[name]);
+  const found = exportOf(loaded(script, start));
+  if (found.length === 0) {
+    throw new PrivateScenarioError(
+      `${script.file}: the file has no scenarios. Add \`export const scenarios: Scenario[] = [ … ]\`.`,
+    );
+  }
+  return found.map((scenario: unknown, at) => {
+    const mistake = mistakeIn(scenario, script.lab);
+    if (mistake === null) return { ...afreshEachTry(start, at), privateScript: script };
+    const place = placeOfText(script, isRecord(scenario) ? scenario['id'] : null);
+    throw new PrivateScenarioError(`${place}: ${mistake}.`);
+  });
+}
+
+function loaded(script: PrivateScript, start: () => Guarded): Guarded {
+  try {
+    return start();
+  } catch (error) {
+    const { place, what } = thrownIn(script, error);
+    throw new PrivateScenarioError(`${place ?? script.file}: the file ${what}.`);
+  }
+}
+
+function exportOf({ exports }: Guarded): readonly unknown[] {
+  const scenarios = isRecord(exports) ? exports['scenarios'] : null;
+  return Array.isArray(scenarios) ? scenarios : [];
+}
+
+/**
+ * Returns a scenario whose file runs afresh before each try. Otherwise a variable of the file could make the same seed
+ * give another run, and the grader would call the submission nondeterministic.
+ */
+function afreshEachTry(start: () => Guarded, at: number): Scenario {
+  let guarded = start();
+  const current = (): Scenario => exportOf(guarded)[at] as Scenario;
+  return {
+    ...current(),
+    story: current().story.replace(/\s+/g, ' '),
+    // The loop guard counts from one event to the next, so a long run is no endless loop.
+    onEvent: () => guarded.beginCall(),
+    setup(random, seed) {
+      guarded = start();
+      return current().setup(random, seed);
+    },
+    play(world) {
+      try {
+        current().play(world);
+      } catch (error) {
+        const isWrong = error instanceof RunEnded && error.verdict === 'wrong';
+        if (!isWrong || isWholeRule(error.blame.rule)) throw error;
+        throw new TypeError('a rule must have the texts `id`, `sentence` and `paper`');
+      }
+    },
+  };
+}
