@@ -85,7 +85,7 @@ export interface Grade {
 
 /** Grades one scenario. If one run is nondeterministic, all of them fail, because the others may fail the next time. */
 export function gradeScenario(
-  scenario: Pick<Scenario, 'id' | 'name' | 'title' | 'kind' | 'points' | 'privateScript'>,
+  scenario: Pick<Scenario, 'id' | 'name' | 'title' | 'kind' | 'points' | 'isPrivate'>,
   runs: readonly RunResult[],
 ): ScenarioGrade {
   const nondeterministic = runs.find(({ verdict }) => verdict === 'nondeterministic');
@@ -111,7 +111,7 @@ export function gradeScenario(
     failure: nondeterministic ?? failed[0] ?? null,
     violation: failed.find(({ verdict }) => verdict === 'wrong') ?? null,
     failedSeeds: failed.map(({ seed }) => seed),
-    ...(scenario.privateScript && { isPrivate: true }),
+    ...(scenario.isPrivate && { isPrivate: true }),
   };
 }
 

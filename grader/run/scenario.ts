@@ -98,7 +98,9 @@ export interface Scenario {
   readonly isSpecified?: true;
   /** Runs before `setup` and `play`. If it finds a run that fails, that run is the result. */
   readonly search?: ScenarioSearch;
-  /** The file of a private scenario, which students do not see before the due date. The kit sets it. */
+  /** Marks a scenario of an instructor, which students do not see before the due date. The kit sets it. */
+  readonly isPrivate?: true;
+  /** The file of a private scenario. The kit sets it. */
   readonly privateScript?: PrivateScript;
   /** Called at each event of a run. The kit sets it, to find endless loops in a private scenario. */
   onEvent?(): void;

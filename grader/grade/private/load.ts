@@ -70,7 +70,8 @@ function scenariosOf(script: PrivateScript, library: ScenarioLibrary): readonly 
   }
   return found.map((scenario: unknown, at) => {
     const mistake = mistakeIn(scenario, script.lab);
-    if (mistake === null) return { ...afreshEachTry(start, at), privateScript: script };
+    if (mistake === null)
+      return { ...afreshEachTry(start, at), isPrivate: true, privateScript: script };
     const place = placeOfText(script, isRecord(scenario) ? scenario['id'] : null);
     throw new PrivateScenarioError(`${place}: ${mistake}.`);
   });

@@ -18,6 +18,8 @@ export function redactFor(audience: Audience, results: Results): Results {
   if (audience === 'after') {
     return isHidden(results) ? { ...results, labs: results.labs.map(withOneSeed) } : results;
   }
+  const hasPrivate = results.labs.some(({ scenarios }) => scenarios.some((one) => one.isPrivate));
+  if (!hasPrivate && !isHidden(results)) return results;
   const unloaded = unplayable(results) === null ? null : firstFailure(results);
   const labs = results.labs.map((lab) => withPrivateSum(lab, unloaded));
   return {
