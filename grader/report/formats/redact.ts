@@ -11,7 +11,7 @@ import { earnedBy, type LabGrade, type ScenarioGrade } from '../../run/points.ts
 import type { RunVerdict } from '../../run/verdict.ts';
 import { type Audience, isHidden } from './audience.ts';
 import type { Results } from './results.ts';
-import { unplayable } from './test-result.ts';
+import { isUnplayed, unplayable } from './test-result.ts';
 
 export function redactFor(audience: Audience, results: Results): Results {
   if (audience === 'staff') return results;
@@ -48,7 +48,7 @@ function withPrivateSum(lab: LabGrade, unloaded: RunVerdict | null): LabGrade {
     seeds: 0,
     passed: 0,
     verdict: failed.length === 0 ? 'passed' : (unloaded?.verdict ?? verdict),
-    failure: unloaded === null ? null : { ...unloaded, scenario: id, seed: 1 },
+    failure: harmlessFailure(id, hidden, unloaded),
     isPrivate: true,
   };
   const { cap } = lab;
@@ -66,6 +66,16 @@ const NO_DETAILS = {
   violation: null,
   failedSeeds: [],
 } as const;
+
+/** The failure that a summary shows: the submission does not load, or the grading was interrupted. */
+function harmlessFailure(
+  id: string,
+  scenarios: readonly ScenarioGrade[],
+  unloaded: RunVerdict | null,
+): RunVerdict | null {
+  const shown = unloaded ?? scenarios.find(isUnplayed)?.failure ?? null;
+  return shown === null ? null : { ...shown, scenario: id, seed: 1 };
+}
 
 function firstFailure({ labs }: Results): RunVerdict | null {
   return labs.flatMap(({ scenarios }) => scenarios)[0]?.failure ?? null;
@@ -104,7 +114,7 @@ function asOneScenario(lab: LabGrade, unloaded: RunVerdict | null): LabGrade {
     seeds: sum(({ seeds }) => seeds),
     passed: sum(({ passed }) => passed),
     verdict: failed.length === 0 ? 'passed' : (unloaded?.verdict ?? verdict),
-    failure: unloaded === null ? null : { ...unloaded, scenario: id, seed: 1 },
+    failure: harmlessFailure(id, scenarios, unloaded),
   };
   return { ...shown, cap: cap === null ? null : { ...cap, scenario: id }, scenarios: [whole] };
 }

@@ -153,6 +153,7 @@ function textOf(scenario: ScenarioGrade, run: RunVerdict | null, replay: string 
 /** A failure without a run is hidden from this audience, see `redact.ts`. */
 function hiddenText(scenario: ScenarioGrade): string {
   // If all counted runs passed, a private scenario failed.
-  if (scenario.passed === scenario.seeds) return 'Private scenarios stay hidden until the due date.';
+  if (scenario.passed === scenario.seeds)
+    return 'Private scenarios stay hidden until the due date.';
   return `${seedsText(scenario)} The failed tests are hidden.`;
 }
