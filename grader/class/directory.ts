@@ -83,7 +83,7 @@ export class ResultsDirectory {
   readonly path: string;
   readonly manifest: Manifest;
 
-  private constructor(path: string, manifest: Manifest) {
+  protected constructor(path: string, manifest: Manifest) {
     this.path = path;
     this.manifest = manifest;
   }

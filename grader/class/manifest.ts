@@ -4,7 +4,7 @@
  * It has no times and no paths, so two gradings of the same class have the same manifest, byte for byte.
  */
 
-import { scryptSync } from 'node:crypto';
+import { createHash, scryptSync } from 'node:crypto';
 import { Ajv, type JTDDataType } from 'ajv/dist/jtd.js';
 import type { Kit } from '../grade/kit.ts';
 import { privateHash } from '../grade/private/load.ts';
@@ -54,6 +54,8 @@ const SCHEMA = {
     attempt: { enum: ['best'] },
     /** Absent without a class list. */
     hasClassList: { type: 'boolean' },
+    /** A hash of the titles, points and caps of the labs; absent unless a course file has changed them. */
+    course: text,
     /** A hash of the code of the private scenarios. Absent without any. */
     privateHash: text,
   },
@@ -85,13 +87,29 @@ export function manifestOf(
     seeds,
     saltHash: salt === undefined ? null : saltHash(salt),
     sandbox,
-    labs: labs.map(({ id, scenarios }) => ({ id, scenarios: scenarios.map((one) => one.id) })),
+    ...scoringOf(labs),
     shard,
     regrade,
     ...(attempt === 'best' ? { attempt } : {}),
     ...(list === null ? {} : { hasClassList: true }),
     ...(hash === null ? {} : { privateHash: hash }),
   };
+}
+
+/** The fields of a manifest that say which scenarios count, and how much. */
+export function scoringOf(labs: readonly Lab[]): Pick<Manifest, 'labs' | 'course'> {
+  const played = labs.map(({ id, scenarios }) => ({
+    id,
+    scenarios: scenarios.map((one) => one.id),
+  }));
+  if (labs.every(({ scoring }) => scoring === undefined)) return { labs: played };
+  const scores = labs.map(({ title, scoring, scenarios }) => [
+    title,
+    scoring,
+    scenarios.map(({ points }) => points),
+  ]);
+  const course = createHash('sha256').update(JSON.stringify(scores)).digest('hex');
+  return { labs: played, course };
 }
 
 /** A slow hash, because a fast one would make the salt easier to guess. */
@@ -138,6 +156,7 @@ function settingsOf(manifest: Manifest): ReadonlyMap<string, unknown> {
     ['sandbox', sandbox],
     ['attempt that counts', manifest.attempt ?? 'last'],
     ['labs or scenarios', labs],
+    ['titles, weights or cap of the course file', [manifest.course]],
     ['private scenarios', [manifest.privateHash]],
     ['shard', shard?.index ?? 'none'],
     ['number of shards', shard?.of ?? 'none'],

@@ -1,9 +1,14 @@
-/** Merges the shards of a class. The result is the same as if the whole class had been graded on one machine. */
+/**
+ * Makes a new results folder from stored ones. Merged shards are the same as if the whole class had been graded on one
+ * machine.
+ */
 import { readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { AppliedCourse } from '../course/applied-course.ts';
 import { ClassError } from './class-error.ts';
 import { namesIn, ResultsDirectory } from './directory.ts';
 import { differences, type Manifest } from './manifest.ts';
+import { asScoredBy } from './rescored.ts';
 import { type OtherGradings, writeSummaries } from './summaries.ts';
 
 /**
@@ -14,11 +19,35 @@ import { type OtherGradings, writeSummaries } from './summaries.ts';
 export async function merge(
   paths: readonly string[],
   out: string,
-  others: OtherGradings = {},
+  { course = null, ...others }: OtherGradings & { readonly course?: AppliedCourse | null } = {},
 ): Promise<number> {
   const shards = await Promise.all(paths.map((path) => ResultsDirectory.open(path)));
-  const manifest = mergedManifest(shards);
-  for (const path of paths) {
+  checkShards(shards);
+  const scored = shards.map((shard) => asScoredBy(course, shard));
+  return writeAll(scored, out, others);
+}
+
+/** Writes a copy of a results folder, as `asScoredBy` shows it. Returns the number of submissions. */
+export async function rescore(
+  from: ResultsDirectory,
+  out: string,
+  others: OtherGradings,
+): Promise<number> {
+  if (from.manifest.shard !== null) {
+    throw new ClassError(`${from.path} is a shard; merge the shards first`);
+  }
+  return writeAll([from], out, others);
+}
+
+/** Writes the submissions of all parts into a new folder, which appears only when it is complete. */
+async function writeAll(
+  parts: readonly ResultsDirectory[],
+  out: string,
+  others: OtherGradings,
+): Promise<number> {
+  const [first] = parts;
+  if (first === undefined) throw new ClassError('name the folders of all shards');
+  for (const { path } of parts) {
     // A grading writes this file after its last submission.
     if ((await namesIn(path)).includes('grades.csv')) continue;
     throw new ClassError(`the grading in ${path} is not finished; continue it with --resume`);
@@ -28,21 +57,27 @@ export async function merge(
   }
   const unfinished = `${out.replace(/[\\/]+$/, '')}.unfinished`;
   await rm(unfinished, { recursive: true, force: true });
+  const manifest = { ...first.manifest, shard: null };
   const merged = await ResultsDirectory.begin(unfinished, manifest, { resume: false });
-  for (const shard of shards) {
-    for (const id of await shard.ids()) await merged.store(id, await shard.filesOf(id));
-    const timings = await readFile(join(shard.path, 'timings.csv'), 'utf8').catch(() => '');
-    await merged.addTimings(timings);
+  try {
+    for (const part of parts) {
+      for (const id of await part.ids()) await merged.store(id, await part.filesOf(id));
+      const timings = await readFile(join(part.path, 'timings.csv'), 'utf8').catch(() => '');
+      await merged.addTimings(timings);
+    }
+    await writeSummaries(merged, others);
+  } catch (error) {
+    await rm(unfinished, { recursive: true, force: true });
+    throw error;
   }
-  await writeSummaries(merged, others);
   const { length } = await merged.ids();
   await rename(unfinished, out);
   return length;
 }
 
-function mergedManifest(shards: readonly ResultsDirectory[]): Manifest {
+function checkShards(shards: readonly ResultsDirectory[]): void {
   const [first] = shards;
-  if (first === undefined) throw new ClassError('name the folders of all shards');
+  if (first === undefined) return;
   const paths = new Map<number, string>();
   for (const { path, manifest } of shards) {
     const { shard } = manifest;
@@ -60,7 +95,7 @@ function mergedManifest(shards: readonly ResultsDirectory[]): Manifest {
   }
   const of = first.manifest.shard?.of ?? 0;
   const missing = Array.from({ length: of }, (_, at) => at + 1).filter((at) => !paths.has(at));
-  if (missing.length === 0) return { ...first.manifest, shard: null };
+  if (missing.length === 0) return;
   throw new ClassError(
     `no results for shard ${missing.map((at) => `${at}/${of}`).join(', shard ')}; grade each shard with --shard, then name all ${of} results folders`,
   );

@@ -40,7 +40,7 @@ export async function labsOf(from: ResultsDirectory, all: readonly Lab[]): Promi
   const [id] = await from.ids();
   const graded = id === undefined ? [] : (await from.read(id)).results.labs;
   return all.flatMap((lab) => {
-    const points = lab.scenarios.reduce((sum, scenario) => sum + scenario.points, 0);
+    const points = lab.scenarios.reduce((sum, one) => sum + Math.round(10 * one.points), 0) / 10;
     if (graded.some((one) => one.id === lab.id && one.points === points)) return [lab];
     const ids = from.manifest.labs.flatMap(({ scenarios }) => scenarios);
     const scenarios = lab.scenarios.filter((scenario) => ids.includes(scenario.id));

@@ -10,6 +10,7 @@ import { plainly } from '../report/terminal.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
 import { UsageError } from './command-line.ts';
 import {
+  courseOption,
   jobsOption,
   labOption,
   saltOption,
@@ -32,6 +33,7 @@ export function addClass(program: CommandUnknownOpts): void {
     .description('Grade many submissions, and fill the gradebook.');
   addGrade(group);
   addRegrade(group);
+  addRescore(group);
   addMerge(group);
   addCompare(group);
   addReport(group);
@@ -83,6 +85,7 @@ function addGrade(group: CommandUnknownOpts): void {
     .addOption(earlierOption())
     .addOption(resumeOption())
     .option('--shard <i/n>', 'grade only part i of n; class merge joins the parts')
+    .addOption(courseOption())
     .addOption(labOption())
     .addOption(scenarioOption())
     .addOption(seedOption())
@@ -112,10 +115,13 @@ that some cannot run and will get 0 points.`,
       const { isSubmission } = await import('../class/grade-class.ts');
       const { readShard } = await import('../class/shard.ts');
       const { selectLabs } = await import('./common/selection.ts');
+      const { openCourse } = await import('./common/course.ts');
       if (isSubmission(folder)) {
         const command = `npx raft-lab grade ${folder}`;
         throw new UsageError(`${folder} is a single submission. To grade it: ${command}`);
       }
+      const course = await openCourse(selection.course);
+      const labs = selectLabs({ ...selection, ...(course && { from: course.labs }) });
       const source = { folder, attempt, list: await readList(roster) };
       if (check) {
         const { checkClass } = await import('../class/check-class.ts');
@@ -134,7 +140,7 @@ that some cannot run and will get 0 points.`,
         sandbox,
         traces,
         ...(jobs === undefined ? {} : { jobs }),
-        labs: selectLabs(selection),
+        labs,
         seedChoice: seedChoice(selection),
         shard: shard === undefined ? null : readShard(shard),
         earlier: null,
@@ -161,6 +167,7 @@ function addRegrade(group: CommandUnknownOpts): void {
     )
     .option('--whole-class', 'drop the earlier submissions that are not in <submissions>')
     .addOption(saltOption('salt of the earlier grading'))
+    .addOption(courseOption())
     .addOption(listOption())
     .addOption(attemptOption())
     .addOption(earlierOption())
@@ -171,7 +178,7 @@ function addRegrade(group: CommandUnknownOpts): void {
       'after',
       `
 The labs, seeds, sandbox, class list and --attempt are those of the earlier
-grading. Repeat --salt if you used it.
+grading. Repeat --salt if you used it. All grades get the points of the course file.
 
 Examples:
   npx raft-lab class regrade results submissions --only latest --out results-2
@@ -186,12 +193,17 @@ Examples:
         roster,
         earlier,
         wholeClass = false,
+        course: named,
         ...options
       } = all;
       const { ResultsDirectory } = await import('../class/directory.ts');
+      const { asScoredBy, requireCourse } = await import('../class/rescored.ts');
+      const { openCourse } = await import('./common/course.ts');
       const { classListOf, labsOf, seedChoiceOf } = await import('../class/regrade.ts');
       const { selectLabs } = await import('./common/selection.ts');
-      const from = await ResultsDirectory.open(results);
+      const course = await openCourse(named);
+      const from = asScoredBy(course, await ResultsDirectory.open(results));
+      requireCourse(course, from);
       const { sandbox } = from.manifest;
       await gradeAll({
         folder,
@@ -201,7 +213,7 @@ Examples:
         ...options,
         attempt: options.attempt ?? from.manifest.attempt ?? 'last',
         list: (await readList(roster)) ?? (await classListOf(from)),
-        labs: await labsOf(from, selectLabs({})),
+        labs: await labsOf(from, course?.labs ?? selectLabs({})),
         seedChoice: seedChoiceOf(from, salt),
         shard: null,
         earlier: { from, only, isWholeClass: wholeClass },
@@ -252,20 +264,50 @@ async function gradeAll(grading: GradeAll): Promise<void> {
   print([kitLine(kit)]);
 }
 
+function addRescore(group: CommandUnknownOpts): void {
+  group
+    .command('rescore')
+    .description('Apply a changed course file to grades and feedback, without playing again.')
+    .argument('<results>', 'folder of the earlier results, which stays as it is')
+    .requiredOption('--out <folder>', 'new folder for the results')
+    .addOption(courseOption())
+    .addHelpText('after', '\nExample:\n  npx raft-lab class rescore results --out results-2')
+    .action(async (results, { out, course: named }) => {
+      const { rescore } = await import('../class/merge.ts');
+      const { openCourse } = await import('./common/course.ts');
+      const { openResults } = await import('./common/stored-results.ts');
+      const course = await openCourse(named);
+      if (course === null) {
+        throw new UsageError('There is no course.yaml here. Name the file: --course <file>');
+      }
+      const earlierClasses = await openEarlier(undefined, [results]);
+      const count = await rescore(await openResults(results, course), out, { earlierClasses });
+      print([
+        `Rescored ${counted(count, 'submission')}. See ${out}/report.html and ${out}/grades.csv.`,
+      ]);
+    });
+}
+
 function addMerge(group: CommandUnknownOpts): void {
   group
     .command('merge')
     .description('Join the parts of a class that was graded with --shard.')
     .argument('<results...>', 'folders of all parts')
     .requiredOption('--out <folder>', 'new folder for the whole class')
+    .addOption(courseOption())
     .addOption(earlierOption())
     .addHelpText(
       'after',
       '\nExample:\n  npx raft-lab class merge part-1 part-2 part-3 part-4 --out results',
     )
-    .action(async (parts, { out, earlier }) => {
+    .action(async (parts, { out, earlier, course: named }) => {
       const { merge } = await import('../class/merge.ts');
-      const count = await merge(parts, out, { earlierClasses: await openEarlier(earlier, parts) });
+      const { openCourse } = await import('./common/course.ts');
+      const course = await openCourse(named);
+      const count = await merge(parts, out, {
+        course,
+        earlierClasses: await openEarlier(earlier, parts),
+      });
       print([
         `Merged ${counted(count, 'submission')}. See ${out}/report.html and ${out}/grades.csv.`,
       ]);
@@ -278,6 +320,7 @@ function addCompare(group: CommandUnknownOpts): void {
     .description('Explain each grade that differs between two results.')
     .argument('<before>', 'folder of results')
     .argument('<after>', 'folder of results')
+    .option('--course <file>', 'score both by this course file (default: the stored points)')
     .addHelpText(
       'after',
       `
@@ -286,8 +329,8 @@ Example:
 
 Exit code: 0 if all grades are the same, otherwise 1.`,
     )
-    .action(async (before, after) => {
-      process.exitCode = (await compareResults(before, after)) === 0 ? 0 : 1;
+    .action(async (before, after, { course }) => {
+      process.exitCode = (await compareResults(before, after, course)) === 0 ? 0 : 1;
     });
 }
 
@@ -298,6 +341,7 @@ function addReport(group: CommandUnknownOpts): void {
       'Show progress across several results folders. Updates the report in the last one.',
     )
     .argument('<results...>', 'folders of results, the oldest first')
+    .addOption(courseOption())
     .addOption(earlierOption())
     .addHelpText(
       'after',
@@ -306,24 +350,33 @@ Examples:
   npx raft-lab class report results-2A results-2B results
   npx raft-lab class report results --earlier ../2025/results`,
     )
-    .action(async (paths, { earlier }) => {
-      const { ResultsDirectory } = await import('../class/directory.ts');
+    .action(async (paths, { earlier, course: named }) => {
+      const { openCourse } = await import('./common/course.ts');
+      const { openResults } = await import('./common/stored-results.ts');
+      const { isRescored } = await import('../class/rescored.ts');
       const { writeSummaries } = await import('../class/summaries.ts');
-      const directories = await Promise.all(paths.map((path) => ResultsDirectory.open(path)));
+      const course = await openCourse(named);
+      const directories = await Promise.all(paths.map((path) => openResults(path, course)));
       const last = directories.at(-1);
       if (last === undefined) return;
       const earlierClasses = await openEarlier(earlier, [last.path]);
       await writeSummaries(last, { before: directories.slice(0, -1), earlierClasses });
       print([`See ${last.path}/report.html.`]);
+      if (!isRescored(last)) return;
+      const command = `npx raft-lab class rescore ${last.path} --out <folder>`;
+      print([`The files of each submission have the earlier points. To rewrite them: ${command}`]);
     });
 }
 
 /** Prints the differences, and returns how many grades differ. */
-async function compareResults(before: string, after: string): Promise<number> {
+async function compareResults(before: string, after: string, file?: string): Promise<number> {
   const { compare } = await import('../class/compare.ts');
   const { ResultsDirectory } = await import('../class/directory.ts');
+  const { asScoredBy } = await import('../class/rescored.ts');
+  const { openCourse } = await import('./common/course.ts');
+  const course = file === undefined ? null : await openCourse(file);
   const grading = async (name: string) => {
-    const directory = await ResultsDirectory.open(name);
+    const directory = asScoredBy(course, await ResultsDirectory.open(name));
     return { name, manifest: directory.manifest, all: await directory.readAll() };
   };
   const { moved, lines } = compare(await grading(before), await grading(after));

@@ -8,6 +8,7 @@ import {
 } from '@commander-js/extra-typings';
 import kit from '../../package.json' with { type: 'json' };
 import { ClassError } from '../class/class-error.ts';
+import { CourseError } from '../course/course.ts';
 import { InstallationError, REINSTALL } from '../run/installation-error.ts';
 import { PrivateScenarioError } from '../run/private-script.ts';
 import { inCurrentSpelling } from './aliases.ts';
@@ -81,6 +82,7 @@ export async function run(
     } else if (
       error instanceof UsageError ||
       error instanceof ClassError ||
+      error instanceof CourseError ||
       error instanceof PrivateScenarioError
     ) {
       console.error(`error: ${error.message}`);

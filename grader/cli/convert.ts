@@ -1,9 +1,10 @@
 /** `raft-lab convert`: results in the format of a course platform. */
 import { writeFile } from 'node:fs/promises';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { audienceOption, formatOption, safetyCapOption } from './common/options.ts';
+import { audienceOption, courseOption, formatOption, safetyCapOption } from './common/options.ts';
 
-export function addConvert(program: CommandUnknownOpts): void {
+/** @param findsCourse - False in an autograder, whose current folder belongs to the student. */
+export function addConvert(program: CommandUnknownOpts, { findsCourse = true } = {}): void {
   program
     .command('convert')
     .description('Convert results for a course platform.')
@@ -12,6 +13,7 @@ export function addConvert(program: CommandUnknownOpts): void {
     .option('--out <file>', 'write to this file instead of the terminal')
     .option('--folder <folder>', 'submission folder in SARIF and in replay commands')
     .addOption(audienceOption())
+    .addOption(courseOption())
     .addOption(safetyCapOption())
     .addHelpText(
       'after',
@@ -22,13 +24,20 @@ Examples:
 
 docs/grading-formats.md describes the formats.`,
     )
-    .action(async (files, { out, safetyCap, ...conversion }) => {
+    .action(async (files, { out, course: named, safetyCap = null, ...conversion }) => {
       const { checkOutput, readResultsFile } = await import('./common/files.ts');
       const { convert, sourceOf } = await import('./common/formats.ts');
       const { cappedAt } = await import('../run/points.ts');
       const { redactFor } = await import('../report/formats/redact.ts');
       if (out !== undefined) checkOutput(out);
-      const all = await Promise.all(files.map(readResultsFile));
+      const { openCourse } = await import('./common/course.ts');
+      const course = findsCourse || named !== undefined ? await openCourse(named) : null;
+      const all = await Promise.all(
+        files.map(async (file) => {
+          const stored = await readResultsFile(file);
+          return course?.rescore(stored, file) ?? stored;
+        }),
+      );
       const visible = all.map((results) =>
         redactFor(conversion.audience, cappedAt(safetyCap, results)),
       );

@@ -5,6 +5,7 @@ import { DEFAULT_LEVEL } from '../sandbox/level.ts';
 import { UsageError } from './command-line.ts';
 import {
   audienceOption,
+  courseOption,
   formatOption,
   jobsOption,
   labOption,
@@ -17,10 +18,17 @@ import {
 } from './common/options.ts';
 import type { GradeOptions } from './submission/grade-submission.ts';
 
-type GradeFolder = (folder: string, options: GradeOptions) => Promise<Grade>;
+type GradeFolder = (
+  folder: string,
+  options: GradeOptions & { readonly course?: string },
+) => Promise<Grade>;
 
-const inFolder: GradeFolder = async (folder, options) =>
-  (await import('./submission/grade-submission.ts')).gradeSubmission(folder, options);
+const inFolder: GradeFolder = async (folder, options) => {
+  const { labsOnOffer, openCourse } = await import('./common/course.ts');
+  const { gradeSubmission } = await import('./submission/grade-submission.ts');
+  const from = labsOnOffer(await openCourse(options.course), options);
+  return gradeSubmission(folder, { ...options, from });
+};
 
 /** @param grade - Grades the folder that the command line names. */
 export function addGrade(program: CommandUnknownOpts, grade = inFolder): void {
@@ -30,6 +38,7 @@ export function addGrade(program: CommandUnknownOpts, grade = inFolder): void {
     .argument('<folder>', 'folder that contains raft.ts')
     .addOption(labOption())
     .addOption(scenarioOption())
+    .addOption(courseOption())
     .addOption(seedOption())
     .addOption(seedsOption())
     .addOption(saltOption())

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { formatsOfMany } from '../report/formats/index.ts';
 import { UsageError } from './command-line.ts';
-import { audienceOption, labOption, safetyCapOption } from './common/options.ts';
+import { audienceOption, courseOption, labOption, safetyCapOption } from './common/options.ts';
 
 const WORKSHEET = 'moodle-worksheet';
 const FEEDBACK = 'moodle-feedback';
@@ -17,7 +17,8 @@ A policy for late submissions is a file such as
   percentPerDay  deducted for each full or partial day
   daysMax        a submission that is later than this earns 0
 
-It can also contain
+The course file can have the policy and the due dates; the options win over it.
+A policy can also contain
   budgetDays     additional late days without penalty, for all labs together
   due            due dates, such as {"2A": "2026-11-30T23:59:00+01:00"}
   extensions     additional days for a student, such as {"ada": 3, "bob": {"2A": 7}}
@@ -28,7 +29,7 @@ Examples:
     --out import.csv
   npx raft-lab class gradebook results --late policy.json --due 2026-11-30T23:59:00+01:00`;
 
-export function addGradebook(group: CommandUnknownOpts): void {
+const gradebookCommand = (group: CommandUnknownOpts) =>
   group
     .command('gradebook')
     .description('Apply late penalties, and write the gradebook. Stored grades do not change.')
@@ -44,6 +45,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
     .option('--worksheet <csv>', 'grading worksheet from Moodle, to be filled in')
     .addOption(labOption())
     .addOption(audienceOption())
+    .addOption(courseOption())
     .addOption(safetyCapOption())
     .optionsGroup('Late days:')
     .option('--late <file>', 'policy for late submissions')
@@ -52,75 +54,87 @@ export function addGradebook(group: CommandUnknownOpts): void {
       '--submitted <csv...>',
       'submission times, if the export had none; one list for each folder of results',
     )
-    .addHelpText('after', HELP)
-    .action(async (results, options) => {
-      const { to, out, worksheet, lab, audience, safetyCap, late, due } = options;
-      const { checkOutput, read } = await import('./common/files.ts');
-      const { readClassList, readTable } = await import('../class/intake/class-list.ts');
-      const { ResultsDirectory } = await import('../class/directory.ts');
-      const gradebooks = await import('../class/gradebook/gradebook.ts');
-      const policies = await import('../class/gradebook/late.ts');
-      if (out !== undefined) checkOutput(out);
-      checkLateOptions(options, results);
-      const book = {
-        gradings: await Promise.all(results.map((path) => ResultsDirectory.open(path))),
-        audience,
-        safetyCap,
-        policy: late === undefined ? null : policies.readPolicy(await read(late)),
-        due: due ?? null,
-        times: await Promise.all(
-          listsOfTimes(options, results).map(async (path) => readClassList(await read(path), path)),
+    .addHelpText('after', HELP);
+
+export function addGradebook(group: CommandUnknownOpts): void {
+  gradebookCommand(group).action(async (results, options) => {
+    const { to, out, worksheet, lab, audience, safetyCap = null, late, due } = options;
+    const { checkOutput, read } = await import('./common/files.ts');
+    const { readClassList, readTable } = await import('../class/intake/class-list.ts');
+    const { openCourse } = await import('./common/course.ts');
+    const { openResults } = await import('./common/stored-results.ts');
+    const { policyOf } = await import('../class/gradebook/course-policy.ts');
+    const gradebooks = await import('../class/gradebook/gradebook.ts');
+    const policies = await import('../class/gradebook/late.ts');
+    if (out !== undefined) checkOutput(out);
+    const applied = await openCourse(options.course);
+    const course = applied?.course ?? null;
+    const named = late === undefined ? null : policies.readPolicy(await read(late));
+    const policy = policyOf(course, { policy: named, due });
+    const lateOptions = { ...options, hasPolicy: policy !== null };
+    checkLateOptions(lateOptions, results);
+    const book = {
+      gradings: await Promise.all(results.map((path) => openResults(path, applied))),
+      audience,
+      safetyCap,
+      policy,
+      due: due ?? null,
+      times: await Promise.all(
+        listsOfTimes(lateOptions, results).map(async (path) =>
+          readClassList(await read(path), path),
         ),
-      };
-      const whole = await gradebooks.readGradebook(book);
-      const all = lab === undefined ? whole : gradebooks.onlyLabs(lab, whole);
-      const notes = policies.lateNotes(all);
-      const document = async (): Promise<string | Uint8Array> => {
-        if (to === undefined) return gradebooks.gradebookCsv(all);
-        if (to === WORKSHEET) {
-          const { fillWorksheet } = await import('../class/gradebook/moodle.ts');
-          const rows = worksheet === undefined ? null : readTable(await read(worksheet), worksheet);
-          return fillWorksheet(all, rows, console.error);
-        }
-        if (to === FEEDBACK) {
-          const { feedbackZip } = await import('../class/gradebook/moodle.ts');
-          const gradings =
-            lab === undefined ? book.gradings : gradebooks.gradingsOf(lab, book.gradings);
-          return feedbackZip(
-            all,
-            await gradebooks.feedbackTexts(all, { ...book, gradings }, notes),
-          );
-        }
-        const { resultsOf } = await import('../class/gradebook/students.ts');
-        const { convert } = await import('./common/formats.ts');
-        for (const line of gradebooks.missingIds(to, all)) console.error(line);
-        const people = new Map(all.map(({ id, person }) => [id, [person]]));
-        return convert(all.map(resultsOf), { to, audience, notes, people });
-      };
-      if (out !== undefined) await writeFile(out, await document());
-      else if (to !== FEEDBACK) process.stdout.write(await document());
-      else throw new UsageError(`--to ${FEEDBACK} makes a zip file. Name it: --out <file>`);
-    });
+      ),
+    };
+    const whole = await gradebooks.readGradebook(book);
+    const all = lab === undefined ? whole : gradebooks.onlyLabs(lab, whole);
+    const notes = policies.lateNotes(all);
+    const document = async (): Promise<string | Uint8Array> => {
+      if (to === undefined) return gradebooks.gradebookCsv(all);
+      if (to === WORKSHEET) {
+        const { fillWorksheet } = await import('../class/gradebook/moodle.ts');
+        const rows = worksheet === undefined ? null : readTable(await read(worksheet), worksheet);
+        return fillWorksheet(all, rows, console.error);
+      }
+      if (to === FEEDBACK) {
+        const { feedbackZip } = await import('../class/gradebook/moodle.ts');
+        const gradings =
+          lab === undefined ? book.gradings : gradebooks.gradingsOf(lab, book.gradings);
+        return feedbackZip(all, await gradebooks.feedbackTexts(all, { ...book, gradings }, notes));
+      }
+      const { resultsOf } = await import('../class/gradebook/students.ts');
+      const { convert } = await import('./common/formats.ts');
+      for (const line of gradebooks.missingIds(to, all)) console.error(line);
+      const people = new Map(all.map(({ id, person }) => [id, [person]]));
+      return convert(all.map(resultsOf), { to, audience, notes, people });
+    };
+    if (out !== undefined) await writeFile(out, await document());
+    else if (to !== FEEDBACK) process.stdout.write(await document());
+    else throw new UsageError(`--to ${FEEDBACK} makes a zip file. Name it: --out <file>`);
+  });
 }
 
 /** The files with submission times. The default is Moodle's worksheet, which contains the times. */
 function listsOfTimes(
   {
-    late,
+    hasPolicy,
     submitted,
     worksheet,
-  }: { late?: string; submitted?: readonly string[]; worksheet?: string },
+  }: { hasPolicy: boolean; submitted?: readonly string[]; worksheet?: string },
   results: readonly string[],
 ): readonly string[] {
-  const isEnough = late !== undefined && worksheet !== undefined && results.length === 1;
+  const isEnough = hasPolicy && worksheet !== undefined && results.length === 1;
   return submitted ?? (isEnough ? [worksheet] : []);
 }
 
 function checkLateOptions(
-  { late, due, submitted }: { late?: string; due?: string; submitted?: readonly string[] },
+  {
+    hasPolicy,
+    due,
+    submitted,
+  }: { hasPolicy: boolean; due?: string; submitted?: readonly string[] },
   results: readonly string[],
 ): void {
-  if (late === undefined && (due ?? submitted) !== undefined) {
+  if (!hasPolicy && (due ?? submitted) !== undefined) {
     throw new UsageError('--due and --submitted need a policy. Add --late <file>');
   }
   if (submitted !== undefined && submitted.length !== results.length) {

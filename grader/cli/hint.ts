@@ -1,7 +1,7 @@
 /** `raft-lab hint`: explains a scenario or a rule without running anything. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { UsageError } from './command-line.ts';
-import { upTo } from './common/options.ts';
+import { courseOption, upTo } from './common/options.ts';
 import { paint, print } from './common/terminal.ts';
 import { handoutOf } from './places.ts';
 
@@ -14,6 +14,7 @@ export function addHint(program: CommandUnknownOpts): void {
     .description('Explain a scenario or a rule, in three stages.')
     .argument('<name>', 'id or name of a scenario, or name of a rule')
     .option('--stage <n>', '1: what it checks, 2: where to look, 3: the usual mistakes', upTo(3), 1)
+    .addOption(courseOption())
     .addHelpText(
       'after',
       `
@@ -22,11 +23,13 @@ Examples:
   npx raft-lab hint one-vote-per-term
   npx raft-lab hint monotonic --stage 2`,
     )
-    .action(async (name, { stage }) => {
+    .action(async (name, { stage, course }) => {
       const { hintsFor } = await import('../round/hints.ts');
       const { wrapText } = await import('../report/terminal.ts');
       const { shellWord } = await import('../report/replay-hint.ts');
-      const stages = hintsFor(name, handoutOf);
+      const { labsOnOffer, openCourse } = await import('./common/course.ts');
+      const labs = labsOnOffer(await openCourse(course), { scenario: [name] });
+      const stages = hintsFor(name, handoutOf, labs);
       if (stages.length === 0) await refuse(name);
       const [heading, ...paragraphs] = stages[stage - 1] ?? [];
       if (heading === undefined)
@@ -43,7 +46,8 @@ Examples:
 /** Throws the error for an unknown name. */
 async function refuse(name: string): Promise<never> {
   const { selectLabs } = await import('./common/selection.ts');
-  const { similarNames } = await import('../round/hints.ts');
+  const { hintsFor, similarNames } = await import('../round/hints.ts');
+  if (hintsFor(name).length > 0) throw new UsageError(`${name} does not count in this course.`);
   // This error lists the ids of all scenarios.
   if (/^\d[a-z](\.\d*)?$/i.test(name)) selectLabs({ scenario: [name] });
   const similar = similarNames(name);

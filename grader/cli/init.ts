@@ -3,6 +3,7 @@ import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../handout/prebuilt.ts';
 import { TESTING_LAB } from '../student-tests/scenarios.ts';
 import { needsClone } from './common/clone-only.ts';
+import { courseOption } from './common/options.ts';
 import { print } from './common/terminal.ts';
 
 const withOption = () =>
@@ -20,6 +21,7 @@ export function addInit(program: CommandUnknownOpts): void {
     .argument('<folder>', 'new or empty folder; with --update, an existing one')
     .addOption(withOption())
     .addOption(updateOption())
+    .addOption(courseOption())
     .addHelpText(
       'after',
       `
@@ -37,6 +39,7 @@ export function addStudents(group: CommandUnknownOpts): void {
     .requiredOption('--out <folder>', 'new or empty folder; with --update, an existing one')
     .addOption(withOption())
     .addOption(updateOption())
+    .addOption(courseOption())
     .addHelpText(
       'after',
       `
@@ -49,14 +52,19 @@ Examples:
 
 async function makeStudentsFolder(
   out: string,
-  options: { readonly with?: string; readonly update?: true },
+  options: { readonly with?: string; readonly update?: true; readonly course?: string },
 ): Promise<void> {
-  const { hasLab2T, writeStudentsFolder } = await import('../handout/students.ts');
+  const { hasLab2T, writePublicCourse, writeStudentsFolder } = await import(
+    '../handout/students.ts'
+  );
+  const { openCourse } = await import('./common/course.ts');
   const { checkNewFolder, checkStudentsFolder } = await import('./common/files.ts');
   if (options.update) checkStudentsFolder(out);
   else checkNewFolder(out);
   const lab2T = options.with !== undefined || hasLab2T(out);
   if (lab2T && IS_PACKAGE) throw needsClone('A folder with lab 2T');
+  const course = await openCourse(options.course);
+  if (course !== null) await writePublicCourse(out, course);
   await writeStudentsFolder(out, { lab2T });
   // The package was searched when it was built.
   if (!IS_PACKAGE && (await hasLeaks(out))) {
@@ -70,7 +78,7 @@ async function makeStudentsFolder(
   const later = 'Lab 2T is not in it; to add it later, use --update --with 2T.';
   print([
     `The students' folder is ${out}. ${contents}${lab2T || IS_PACKAGE ? '' : ` ${later}`}`,
-    'In that folder, start with: npm ci && npx raft-lab lab 2A',
+    `In that folder, start with: npm ci && npx raft-lab lab ${course?.labs[0]?.id ?? '2A'}`,
   ]);
 }
 

@@ -1,13 +1,14 @@
 /** `raft-lab lab`: plays the scenarios of a lab on a student's Raft. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import type { Lab } from '../run/lab.ts';
 import { TESTING_LAB } from '../student-tests/scenarios.ts';
 import { UsageError } from './command-line.ts';
 import { needsClone } from './common/clone-only.ts';
-import { jobsOption } from './common/options.ts';
+import { courseOption, jobsOption } from './common/options.ts';
 import { inProject, usualRaft } from './places.ts';
 
 const ONLY_2T = ['file', 'subjects', 'raft'];
-const NOT_2T = ['folder', 'watch', 'past', 'open', 'coverage', 'ui'];
+const NOT_2T = ['folder', 'watch', 'past', 'open', 'coverage', 'ui', 'course'];
 
 /** Opens labs in a browser, see `vitest-ui.ts`. */
 export type OpenLabs = typeof import('./lab/vitest-ui.ts').openLabs;
@@ -33,6 +34,7 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .addOption(
       new Option('--ui', 'show the scenarios in Vitest UI').hideHelp(openLabs === undefined),
     )
+    .addOption(courseOption())
     .addOption(jobsOption())
     .optionsGroup('Lab 2T, which runs your own scenarios on right and wrong Rafts:')
     .option('--file <file>', 'file with your scenarios', inProject('labs/2T/scenarios.ts'))
@@ -71,10 +73,9 @@ Examples:
         });
         return;
       }
-      const { selectByName } = await import('./common/selection.ts');
       const { checkSubmission } = await import('./common/files.ts');
       if (ui && openLabs === undefined) throw needsClone('--ui');
-      const labs = selectByName(id, options.test);
+      const { labs, course } = await labsToPlay(id, options);
       checkSubmission(options.folder);
       if (coverage) {
         const { printCoverage } = await import('./debug/coverage.ts');
@@ -84,7 +85,19 @@ Examples:
       const { runLabs } = await import('./lab/run-labs.ts');
       const passed = ui
         ? await openLabs?.(labs, options.folder)
-        : await runLabs(labs, { ...options, jobs });
+        : await runLabs(labs, { ...options, course, jobs });
       process.exitCode = passed ? 0 : 1;
     });
+}
+
+/** Returns the selected labs, and all labs of the course. */
+async function labsToPlay(
+  id: string | undefined,
+  { test = '', course: named }: { readonly test?: string; readonly course?: string },
+): Promise<{ readonly labs: readonly Lab[]; readonly course: readonly Lab[] }> {
+  const { labsOnOffer, openCourse } = await import('./common/course.ts');
+  const { selectByName } = await import('./common/selection.ts');
+  const selection = { lab: id === undefined ? [] : [id], scenario: test === '' ? [] : [test] };
+  const course = labsOnOffer(await openCourse(named), selection);
+  return { labs: selectByName(id, test, course), course };
 }

@@ -1,6 +1,6 @@
 /** `raft-lab pack`: writes the file to hand in, and grades it. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { jobsOption, labOption } from './common/options.ts';
+import { courseOption, jobsOption, labOption } from './common/options.ts';
 import { inProject, usualRaft } from './places.ts';
 
 export function addPack(program: CommandUnknownOpts): void {
@@ -9,6 +9,7 @@ export function addPack(program: CommandUnknownOpts): void {
     .description('Write the file to hand in, and grade it.')
     .argument('[folder]', 'folder that contains raft.ts', usualRaft())
     .addOption(labOption())
+    .addOption(courseOption())
     // Not beside skeleton/: in a repository that is handed in whole, an old file there would be a second Raft.
     .option('--out <file>', 'zip file to write', inProject('out/raft.zip'))
     .addOption(jobsOption())

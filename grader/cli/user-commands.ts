@@ -3,6 +3,7 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { addClass } from './class.ts';
 import { addCluster } from './cluster.ts';
 import { addConvert } from './convert.ts';
+import { addCourse } from './course.ts';
 import { addDebug } from './debug.ts';
 import { addDoctor } from './doctor.ts';
 import { addExplain } from './explain.ts';
@@ -32,6 +33,7 @@ export function addUserCommands(program: CommandUnknownOpts, openLabs?: OpenLabs
   addReplay(program);
   addExplain(program);
   program.commandsGroup('Instructors:');
+  addCourse(program);
   addClass(program);
   addConvert(program);
   addKit(program);

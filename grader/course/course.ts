@@ -1,12 +1,15 @@
 /** A course: the choices of an instructor, as the course file states them. See docs/course-file.md. */
 
+/** The names under which commands find a course file. They write the first. */
+export const COURSE_FILES = ['course.yaml', 'course.yml'] as const;
+
 export interface Course {
   /** The path of the course file, as the user named it. */
   readonly file: string;
   /** The labs that count, in the kit's order. */
   readonly labs: readonly CourseLab[];
-  /** The maximum for a lab in which a safety rule was broken, in percent of its points. */
-  readonly safetyCap: number;
+  /** The maximum for a lab in which a safety rule was broken, in percent of its points; `null` for the kit's. */
+  readonly safetyCap: number | null;
   /** `null` if the course deducts nothing for late submissions. */
   readonly late: CourseLatePolicy | null;
   /** Empty if the course names no columns. */
@@ -28,6 +31,10 @@ export interface CourseLab {
   readonly privateFiles: readonly PrivateFile[];
   /** The weighted points of private scenarios whose files the reader does not have, as in the students' folder. */
   readonly withheld: number;
+  /** The line of the lab, such as `course.yaml:12`, for error messages. */
+  readonly place: string;
+  /** The line of each id in `weights` and `drop`. */
+  readonly places: Readonly<Record<string, string>>;
 }
 
 /** A file of the instructor with private scenarios. */

@@ -1,8 +1,11 @@
 /** The students' folder: the skeleton, the handouts of the labs, and the built grader. */
 import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { labs } from '../../labs/index.ts';
+import type { AppliedCourse } from '../course/applied-course.ts';
+import { COURSE_FILES, CourseError } from '../course/course.ts';
+import { COPY_HEADING, publicCourseText } from '../course/public-part.ts';
 import { subjectsText } from '../student-tests/test-subjects.ts';
 import { BUILT_INS } from '../types/submission-types.ts';
 import { ALL_PROGRAMS, COMMAND, ENGINE, engineFiles } from './engine.ts';
@@ -65,6 +68,22 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
       : isUpdate && /^skeleton\/(?!contract\/)/.test(path);
   await rm(join(out, ENGINE), { recursive: true, force: true });
   await writeFiles(out, new Map([...files].filter(([path]) => !isKept(path))));
+}
+
+/**
+ * Writes the public part of a course into the students' folder.
+ *
+ * @throws CourseError if the folder has a course file that the kit has not written.
+ */
+export async function writePublicCourse(out: string, applied: AppliedCourse): Promise<void> {
+  for (const path of COURSE_FILES.map((name) => join(out, name))) {
+    if (!existsSync(path) || (await readFile(path, 'utf8')).includes(COPY_HEADING)) continue;
+    throw new CourseError(
+      `${path} is your own course file, which students must not get. Move it out of ${out}, and name it with --course.`,
+    );
+  }
+  const text = publicCourseText(applied.course, applied.known);
+  await writeFiles(out, new Map([[COURSE_FILES[0], text]]));
 }
 
 /** Makes the files of the students' folder from the sources. */

@@ -4,6 +4,7 @@ import { hints } from '../../labs/hints/index.ts';
 import { labs } from '../../labs/index.ts';
 import { firstStepFor } from '../../labs/steps.ts';
 import type { Rule } from '../checkers/property.ts';
+import { SIMILARITY_MIN, similarity } from '../report/similar-words.ts';
 import type { Lab } from '../run/lab.ts';
 import { milestoneClauses } from '../run/milestones.ts';
 import type { Scenario } from '../run/scenario.ts';
@@ -12,17 +13,15 @@ import { rules } from './rules.ts';
 
 const PUPPETS = 'Your code runs on one server only, "the server". The scenario plays its peers.';
 const SUGGESTIONS_MAX = 3;
-/** The lowest similarity of a suggested name. */
-const SIMILARITY_MIN = 0.45;
 
 interface LabScenario {
   readonly lab: Lab;
   readonly scenario: Scenario;
 }
 
-const ALL: readonly LabScenario[] = labs.flatMap((lab) =>
-  lab.scenarios.map((scenario) => ({ lab, scenario })),
-);
+function scenariosIn(from: readonly Lab[]): readonly LabScenario[] {
+  return from.flatMap((lab) => lab.scenarios.map((scenario) => ({ lab, scenario })));
+}
 
 /**
  * Returns the stages of a hint, each as paragraphs: what is checked, where to look, and the usual mistakes. The first
@@ -30,13 +29,17 @@ const ALL: readonly LabScenario[] = labs.flatMap((lab) =>
  *
  * @param name - The id or the name of a scenario, or the id of a rule.
  * @param handoutOf - Names the handout of a lab.
+ * @param course - The labs, with the points of the course.
  */
 export function hintsFor(
   name: string,
   handoutOf = (lab: string): string => `labs/${lab}/README.md`,
+  course = labs,
 ): readonly (readonly string[])[] {
   const key = keyOf(name);
-  const named = ALL.filter(({ scenario }) => [keyOf(scenario.id), scenario.name].includes(key));
+  const named = scenariosIn(course).filter(({ scenario }) =>
+    [keyOf(scenario.id), scenario.name].includes(key),
+  );
   const namedRules = rules.filter(({ id }) => id === key);
   const checks = checksOf(named, namedRules, handoutOf);
   if (checks.length === 0) return [];
@@ -59,7 +62,7 @@ export function hintsFor(
 export function similarNames(name: string): readonly string[] {
   const key = keyOf(name);
   const names = new Set([
-    ...ALL.map(({ scenario }) => scenario.name),
+    ...scenariosIn(labs).map(({ scenario }) => scenario.name),
     ...rules.map(({ id }) => id),
   ]);
   return [...names]
@@ -102,6 +105,7 @@ function checksOf(
 function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly string[] {
   const { id, name, title, story, sometimes, points, kind } = scenario;
   const { servers, puppets = [] } = scenario.setup(new Stream(id, 'hint'), 1);
+  const { weight = 1 } = lab.scoring ?? {};
   const step = firstStepFor(lab, [id]);
   const needs = sometimes.map((milestone) => milestoneClauses[milestone]);
   return [
@@ -112,7 +116,7 @@ function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly
     step === null
       ? `${id} belongs to the last step in ${handout}.`
       : `${id} belongs to step ${step.number} of ${step.of} in ${handout}. ${step.text}`,
-    `${id} tests ${kind}, and is worth ${points} of 100 points.`,
+    `${id} tests ${kind}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
     `To run it: npx raft-lab lab ${lab.id} --test ${id}`,
   ];
 }
@@ -131,14 +135,4 @@ function placesOf({ read, lookAt }: Hint): readonly string[] {
     `Read ${read}.`,
     `Look at ${lookAt.length === 0 ? 'the handler of the last step in the report' : functions}.`,
   ];
-}
-
-/** The Dice coefficient of the pairs of adjacent letters: 0 if two names share none, and 1 if they share all. */
-function similarity(a: string, b: string): number {
-  const [ofA, ofB] = [pairsOf(a), pairsOf(b)];
-  return (2 * [...ofA].filter((pair) => ofB.has(pair)).length) / (ofA.size + ofB.size);
-}
-
-function pairsOf(name: string): ReadonlySet<string> {
-  return new Set([...`-${name}`].map((letter, at) => letter + (name[at] ?? '-')));
 }

@@ -5,7 +5,13 @@ import { shellWord } from '../report/replay-hint.ts';
 import { plainly } from '../report/terminal.ts';
 import { counted } from '../report/words.ts';
 import { hasFeature, type Lab } from '../run/lab.ts';
-import { gradeLab, type LabGrade, type ScenarioGrade, skipIfBasisFailed } from '../run/points.ts';
+import {
+  earnedBy,
+  gradeLab,
+  type LabGrade,
+  type ScenarioGrade,
+  skipIfBasisFailed,
+} from '../run/points.ts';
 import type { SavedResults } from './jobs.ts';
 import type { PathStep } from './path.ts';
 
@@ -17,6 +23,8 @@ export interface LabChoice {
   readonly labs: readonly Lab[];
   /** The labs that are played briefly afterwards, to see whether a change has broken them. */
   readonly earlier: readonly Lab[];
+  /** All labs of the course; the kit's by default. */
+  readonly course?: readonly Lab[] | undefined;
   /** The folder that contains `raft.ts`. */
   readonly folder: string;
   /** True if the labs have all their scenarios and properties. Otherwise the points are unknown. */
@@ -95,9 +103,9 @@ export function labGradeOf(lab: Lab, results: LabResults): LabGrade {
 }
 
 /** The labs of the course that come before these. */
-export function labsBefore(labs: readonly Lab[]): readonly Lab[] {
-  const first = allLabs.findIndex(({ id }) => id === labs[0]?.id);
-  return allLabs.slice(0, Math.max(first, 0));
+export function labsBefore(labs: readonly Lab[], course = allLabs): readonly Lab[] {
+  const first = course.findIndex(({ id }) => id === labs[0]?.id);
+  return course.slice(0, Math.max(first, 0));
 }
 
 /** `2A: 37 of 38 passed; 2A.33 fails since your last change.` for each earlier lab that fails. */
@@ -174,9 +182,11 @@ export function doneLabs(results: LabResults): readonly Lab[] {
 }
 
 /** The lab after those that are done. */
-export function labAfter(done: readonly Lab[]): Lab | undefined {
+export function labAfter(results: LabResults): Lab | undefined {
+  const { course = allLabs } = results;
+  const done = doneLabs(results);
   if (done.length === 0) return undefined;
-  return allLabs[allLabs.findIndex(({ id }) => id === done.at(-1)?.id) + 1];
+  return course[course.findIndex(({ id }) => id === done.at(-1)?.id) + 1];
 }
 
 /** `Lab 2A is done: 100 of 100 points.`, and what to try next. Empty if no lab is done. */
@@ -184,12 +194,12 @@ export function doneLines(results: LabResults, usualFolder: string): readonly st
   const done = doneLabs(results);
   const [first, last] = [done[0], done.at(-1)];
   if (first === undefined || last === undefined) return [];
-  const points = done.reduce((sum, lab) => sum + labGradeOf(lab, results).points, 0);
+  const points = earnedBy(done.flatMap((lab) => labGradeOf(lab, results).scenarios));
   const who = first === last ? `Lab ${first.id} is` : `Labs ${first.id} to ${last.id} are`;
   const folder = plainly(shellWord(results.folder));
   const [argument, option] =
     results.folder === usualFolder ? ['', ''] : [` ${folder}`, ` --folder ${folder}`];
-  const after = labAfter(done);
+  const after = labAfter(results);
   const ids = done.map(({ id }) => id).join(' ');
   return [
     `${who} done: ${points} of ${points} points. What to try next:`,

@@ -8,7 +8,7 @@ import type { FailureDetails } from '../report/failure-text.ts';
 import { type Failure, failuresOf } from '../report/failures.ts';
 import { replayHint, shellWord } from '../report/replay-hint.ts';
 import { type Lab, privateScriptsOf } from '../run/lab.ts';
-import { gradeScenario, type ScenarioGrade } from '../run/points.ts';
+import { gradeScenario, type ScenarioGrade, worth } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { resultWithoutRun } from '../run/verdict.ts';
@@ -151,7 +151,9 @@ export class LabRound {
           if (this.#options.signal.aborted) throw error;
           return blameScenario(scenario, `on ${this.#results.folder}`)(error);
         })
-        .then((grade) => {
+        .then((unweighted) => {
+          // A worker knows only the kit's points.
+          const grade = worth(scenario.points, unweighted);
           this.#update({ grades: new Map(this.#results.grades).set(id, grade) });
           return grade;
         });

@@ -13,7 +13,7 @@ export { gradeAll, gradeScenario, skipIfBasisFailed as judged } from './points.t
 export function gradeLab(
   lab: Lab,
   scenarios: readonly points.ScenarioGrade[],
-): Required<points.LabGrade> {
+): points.LabGrade & Required<Pick<points.LabGrade, 'forfeit'>> {
   const grade = points.gradeLab(lab, scenarios);
   const unsafe = scenarios.find(({ id }) => id === grade.cap?.scenario);
   const rule = unsafe?.violation?.rule;

@@ -26,6 +26,8 @@ export interface Lab {
   readonly basis: readonly string[];
   /** In the order of the report. Their points add up to 100. */
   readonly scenarios: readonly Scenario[];
+  /** Only in a lab that a course file has changed. The points of its scenarios already include the weight. */
+  readonly scoring?: { readonly weight: number; readonly safetyCap: number | null };
 }
 
 export function hasFeature({ features = [] }: Pick<Lab, 'features'>, feature: Feature): boolean {

@@ -67,6 +67,10 @@ export interface LabGrade {
   readonly cap: SafetyCap | null;
   /** Only in grades from version 0.1.0, which have no cap. It is already deducted from `earned`. */
   readonly forfeit?: Forfeit | null;
+  /** The lab's weight in a course file, unless it is 1. All points already include it. */
+  readonly weight?: number;
+  /** Only in grades from before version 0.4.0 that a course file has changed: the original points, by scenario. */
+  readonly basePoints?: Readonly<Record<string, number>>;
   readonly scenarios: readonly ScenarioGrade[];
 }
 
@@ -113,6 +117,12 @@ export function gradeScenario(
     failedSeeds: failed.map(({ seed }) => seed),
     ...(scenario.isPrivate && { isPrivate: true }),
   };
+}
+
+/** The same grade for a scenario with other points. */
+export function worth(points: number, grade: ScenarioGrade): ScenarioGrade {
+  const { verdict, passed, seeds } = grade;
+  return { ...grade, points, earned: verdict === 'not judged' ? 0 : share(points, passed, seeds) };
 }
 
 /**
@@ -162,27 +172,31 @@ export function gradeLab(lab: Lab, scenarios: readonly ScenarioGrade[]): LabGrad
     const hasOwnRules = kind === 'safety' && !specified.some((scenario) => scenario.id === id);
     return hasOwnRules || properties.has(rule.id);
   });
+  const { weight = 1, safetyCap = null } = lab.scoring ?? {};
   const graded: LabGrade = {
     id: lab.id,
     title: lab.title,
     points: sum(scenarios, ({ points }) => points),
     earned: earnedBy(scenarios),
     cap: unsafe === undefined ? null : { points: SAFETY_CAP, scenario: unsafe.id },
+    ...(weight === 1 ? {} : { weight }),
     scenarios,
   };
-  return capped(graded, SAFETY_CAP);
+  return capped(graded, safetyCap ?? SAFETY_CAP);
 }
 
-/** Applies a cap to the grade of a lab. It replaces an earlier cap. */
-export function capped(lab: LabGrade, points: number): LabGrade {
+/** Applies a cap, in percent of the whole lab, to the grade of a lab. It replaces an earlier cap. */
+export function capped(lab: LabGrade, percent: number): LabGrade {
   if (lab.cap === null) return lab;
+  const points = Math.round(10 * percent * (lab.weight ?? 1)) / 10;
   const earned = Math.min(earnedBy(lab.scenarios), points);
   return { ...lab, earned, cap: { ...lab.cap, points } };
 }
 
-/** Applies a cap to stored grades. */
-export function cappedAt(points: number, grade: Grade): Grade {
-  const labs = grade.labs.map((lab) => capped(lab, points));
+/** Applies a cap to stored grades. With `null`, they keep theirs. */
+export function cappedAt(percent: number | null, grade: Grade): Grade {
+  if (percent === null) return grade;
+  const labs = grade.labs.map((lab) => capped(lab, percent));
   return { ...grade, labs, earned: sum(labs, ({ earned }) => earned) };
 }
 
@@ -209,7 +223,7 @@ export function gradeAll(
 }
 
 function share(points: number, passed: number, of: number): number {
-  return Math.floor((points * passed * 10) / of) / 10;
+  return Math.floor((Math.round(points * 10) * passed) / of) / 10;
 }
 
 /** Adds in tenths, so that 0.1 + 0.2 is 0.3. */

@@ -183,7 +183,7 @@ function dueOf(lab: string, { policy, due }: LateRules): string {
   const own = policy.due?.[lab] ?? due;
   if (own !== null) return own;
   throw new ClassError(
-    `lab ${lab} has no due date; add it to the late policy, or add --due <time>`,
+    `lab ${lab} has no due date; add it to the late policy or the course file, or add --due <time>`,
   );
 }
 

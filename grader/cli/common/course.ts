@@ -1,18 +1,89 @@
 /** The course that a command obeys. */
 import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { labs } from '../../../labs/index.ts';
-import type { Course } from '../../course/course.ts';
+import { AppliedCourse } from '../../course/applied-course.ts';
+import { applyCourse, isSameId } from '../../course/apply.ts';
+import { COURSE_FILES, type Course, CourseError } from '../../course/course.ts';
+import { plainly } from '../../report/terminal.ts';
+import type { Lab } from '../../run/lab.ts';
+import { inProject, ROOT } from '../places.ts';
+import type { Selection } from './selection.ts';
 
 /**
- * Reads the file of `--course`, or else the course file in the current folder, and says so on standard error.
+ * Reads the file of `--course`, or else the course file in the current folder or in the students' folder around it.
+ * Says so on standard error.
  *
  * @returns `null` if there is no course file.
  */
 export async function findCourse(named: string | undefined): Promise<Course | null> {
-  const file = named ?? ['course.yaml', 'course.yml'].find((name) => existsSync(name));
+  const file = named ?? courseFileIn('.') ?? courseFileIn(inProject('.'));
   if (file === undefined) return null;
   const { readCourse } = await import('../../course/read.ts');
   const course = await readCourse(file, labs);
-  console.error(`Using ${file}: labs ${course.labs.map(({ id }) => id).join(', ')}.`);
+  if (named === undefined) refuseHandedInCode(course);
+  const ids = course.labs.map(({ id }) => id).join(', ');
+  const counting = course.labs.length === 1 ? `lab ${ids} counts` : `labs ${ids} count`;
+  const rest = course.labs.some(({ withheld }) => withheld > 0)
+    ? ' Private scenarios of your instructor have the remaining points.'
+    : '';
+  console.error(plainly(`Using ${file}: ${counting}.${rest}`));
   return course;
+}
+
+/** Finds the course as {@link findCourse} does, and applies it to the kit's labs. */
+export async function openCourse(named: string | undefined): Promise<AppliedCourse | null> {
+  const course = await findCourse(named);
+  return course === null ? null : new AppliedCourse(course, await labsWithPrivate(course));
+}
+
+/** The labs that count, with their private scenarios and their points. */
+export async function courseLabs(course: Course | null): Promise<readonly Lab[]> {
+  return course === null ? labs : applyCourse(course, await labsWithPrivate(course));
+}
+
+/** All labs of the kit, and the private scenarios of the course in them. */
+export async function labsWithPrivate(course: Course): Promise<readonly Lab[]> {
+  if (course.labs.every(({ privateFiles }) => privateFiles.length === 0)) return labs;
+  const { withPrivateScenarios } = await import('./private-scenarios.ts');
+  return withPrivateScenarios(labs, course);
+}
+
+/**
+ * The labs that a command line can select from. A lab that does not count is among them if the command line names it,
+ * so that a student can do it for practice.
+ */
+export function labsOnOffer(applied: AppliedCourse | null, selection: Selection): readonly Lab[] {
+  if (applied === null) return labs;
+  const { course } = applied;
+  const { lab: named = [], scenario: scenarios = [] } = selection;
+  for (const { drop, places } of course.labs) {
+    const id = drop.find((dropped) => scenarios.some((one) => isSameId(one, dropped)));
+    if (id !== undefined) throw new CourseError(`${places[id]}: the course drops ${id}.`);
+  }
+  const wanted = [...named, ...scenarios.map((id) => id.replace(/\..*/, ''))];
+  return labs.flatMap((lab) => {
+    const counting = applied.labs.find(({ id }) => id === lab.id);
+    if (counting !== undefined || !wanted.some((id) => isSameId(id, lab.id))) return counting ?? [];
+    console.error(`Lab ${lab.id} does not count in this course.`);
+    return [lab];
+  });
+}
+
+/** The course file in a folder, if it has one. */
+export function courseFileIn(folder: string): string | undefined {
+  const found = COURSE_FILES.map((name) => join(folder, name)).filter((path) => existsSync(path));
+  if (found.length <= 1) return found[0];
+  throw new CourseError(`There are two course files, ${found.join(' and ')}. Remove one.`);
+}
+
+/** Private scenarios are trusted code, and a course file beside a Raft may come from a student. */
+function refuseHandedInCode({ file, labs: counting }: Course): void {
+  const folder = resolve(dirname(file));
+  const hasRaft = ['raft.ts', 'skeleton/raft.ts'].some((name) => existsSync(join(folder, name)));
+  const [first] = counting.flatMap(({ privateFiles }) => privateFiles);
+  if (first === undefined || !hasRaft || folder === resolve(ROOT)) return;
+  throw new CourseError(
+    `${first.place}: this course file lies beside a Raft, and names code to run. If it is your own, add --course ${file}`,
+  );
 }

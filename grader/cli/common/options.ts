@@ -78,9 +78,10 @@ export const audienceOption = () =>
     .default('student' as const);
 
 export const safetyCapOption = () =>
-  new Option('--safety-cap <points>', 'maximum points for a lab in which a safety rule was broken')
-    .argParser(upTo(100))
-    .default(SAFETY_CAP);
+  new Option(
+    '--safety-cap <points>',
+    `maximum points of 100 for a lab in which a safety rule was broken (default: set by the course, or ${SAFETY_CAP})`,
+  ).argParser(upTo(100));
 
 export const otherModelOption = () =>
   new Option(

@@ -8,21 +8,25 @@ import { UsageError } from '../command-line.ts';
 export interface Selection {
   readonly lab?: readonly string[];
   readonly scenario?: readonly string[];
+  /** The labs to select from, see `labsOnOffer`; the kit's by default. */
+  readonly from?: readonly Lab[];
 }
 
 /** The selected labs with their selected scenarios. An unknown id is an error. */
-export function selectLabs({ lab = [], scenario: typed = [] }: Selection): readonly Lab[] {
+export function selectLabs(selection: Selection): readonly Lab[] {
+  const { lab = [], scenario: typed = [], from = labs } = selection;
   const scenario = typed.map((id) => id.toUpperCase());
   const ids = lab.map((id) => id.toUpperCase());
-  const unknown = ids.find((id) => labs.every((one) => one.id !== id));
+  const unknown = ids.find((id) => from.every((one) => one.id !== id));
   if (unknown !== undefined) {
-    const known = labs.map(({ id }) => id).join(', ');
+    const known = from.map(({ id }) => id).join(', ');
     throw new UsageError(`There is no lab ${unknown}. Labs: ${known}.`);
   }
-  const chosen = labs.filter(({ id }) => ids.length === 0 || ids.includes(id));
+  const chosen = from.filter(({ id }) => ids.length === 0 || ids.includes(id));
   const missing = scenario.find((id) => scenarioOf(chosen, id) === undefined);
   if (missing !== undefined) {
-    const known = chosen.map(({ id, scenarios }) => `${id}.1 to ${id}.${scenarios.length}`);
+    const whole = labs.filter(({ id }) => chosen.some((one) => one.id === id));
+    const known = whole.map(({ id, scenarios }) => `${id}.1 to ${id}.${scenarios.length}`);
     const where = ids.length === 0 ? '' : ` in lab ${ids.join(', ')}`;
     throw new UsageError(
       `There is no scenario ${missing}${where}. Scenarios: ${known.join(', ')}.`,
@@ -35,9 +39,9 @@ export function selectLabs({ lab = [], scenario: typed = [] }: Selection): reado
  * The scenarios of a lab, or of all labs, whose names contain a text. An id selects only itself: 2A.3 does not select
  * 2A.30.
  */
-export function selectByName(id: string | undefined, text = ''): readonly Lab[] {
-  const lab = id === undefined ? {} : { lab: [id] };
-  if (scenarioOf(labs, text.toUpperCase()) !== undefined)
+export function selectByName(id: string | undefined, text = '', from = labs): readonly Lab[] {
+  const lab = { from, lab: id === undefined ? [] : [id] };
+  if (scenarioOf(from, text.toUpperCase()) !== undefined)
     return selectLabs({ ...lab, scenario: [text] });
   const chosen = withScenarios(selectLabs(lab), (one) =>
     `${one.id} ${one.name}: ${one.title}`.includes(text),

@@ -37,7 +37,7 @@ const program = emptyProgram();
 addGrade(program, findAndGrade);
 addReplay(program);
 addExplain(program);
-addConvert(program);
+addConvert(program, { findsCourse: false });
 addDoctor(program);
 
 export const main = (): Promise<void> => run(program);

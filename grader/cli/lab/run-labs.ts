@@ -17,6 +17,8 @@ import { inThisProcess, inWorkers } from './players.ts';
 export interface LabOptions {
   /** The folder that contains `raft.ts`. */
   readonly folder: string;
+  /** See `LabChoice`. */
+  readonly course?: readonly Lab[];
   readonly watch?: true;
   /** The text that selected the scenarios. */
   readonly test?: string;
@@ -30,10 +32,11 @@ export interface LabOptions {
 
 /** Returns whether all scenarios passed. With `watch`, returns `true` when the user quits. */
 export async function runLabs(selected: readonly Lab[], options: LabOptions): Promise<boolean> {
-  const { folder, watch, test, past = [], open = false, jobs = defaultJobs() } = options;
+  const { folder, course, watch, test, past = [], open = false, jobs = defaultJobs() } = options;
   const labs = withoutRules(selected, past);
   const isWhole = test === undefined && past.length === 0;
-  const choice = { labs, earlier: isWhole ? labsBefore(labs) : [], folder, past, isWhole };
+  const earlier = isWhole ? labsBefore(labs, course) : [];
+  const choice = { labs, earlier, course, folder, past, isWhole };
   // No change to the submission would help if one of these is broken.
   await Promise.all([checkCompiler(), readableSpec()]);
   const { length } = [...choice.earlier, ...labs].flatMap(({ scenarios }) => scenarios);

@@ -6,6 +6,7 @@ import { importedFiles } from '../../class/intake/imported-files.ts';
 import { withOpen } from '../../class/intake/open-submission.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
+import { Session, type SessionOptions } from '../../grade/session.ts';
 import { type FileMap, zipped } from '../../handout/files.ts';
 import { shellWord } from '../../report/replay-hint.ts';
 import { plainly, totals } from '../../report/terminal.ts';
@@ -16,22 +17,25 @@ import { bundle } from '../../sandbox/bundle.ts';
 import { contractNotes } from '../../sandbox/contract.ts';
 import { DEFAULT_LEVEL } from '../../sandbox/level.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
+import { labsOnOffer, openCourse } from '../common/course.ts';
 import { checkOutput, checkSubmission } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { selectLabs } from '../common/selection.ts';
 import { paint, print } from '../common/terminal.ts';
-import { gradeFolder } from '../library.ts';
+import { checkLevel } from '../doctor.ts';
 
 /** The options of `raft-lab pack`. */
 export interface PackOptions {
   readonly out: string;
   readonly lab?: readonly string[];
+  readonly course?: string;
   readonly jobs?: number;
 }
 
 export async function packSubmission(folder: string, options: PackOptions): Promise<Grade> {
   const { out } = options;
-  selectLabs(options);
+  const from = labsOnOffer(await openCourse(options.course), options);
+  const labs = selectLabs({ ...options, from });
   checkSubmission(folder);
   if (!/\.zip$/i.test(out)) throw new UsageError(`--out ${out}: the name must end in .zip.`);
   const refuse = refuseOn(SubmissionError, `Nothing was packed. ${folder} cannot be loaded`);
@@ -49,7 +53,7 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
     await writeFile(out, archive);
     print([`Wrote ${counted(code.size, 'file')} to ${out}. Grading it now.`]);
     print((await contractNotes(path)).map((note) => paint('yellow', plainly(`Note: ${note}`))));
-    const grade = await gradeWithProgress(path, options);
+    const grade = await gradeWithProgress({ folder: path, labs, programs }, options);
     const lost = grade.labs.find(({ earned, points }) => earned < points);
     const why = `To see the failures: npx raft-lab grade ${shellWord(folder)} --lab ${lost?.id}`;
     print([
@@ -70,15 +74,23 @@ async function raftIn(folder: string): Promise<FileMap> {
   return importedFiles(main, 'raft.ts', files);
 }
 
-async function gradeWithProgress(path: string, { lab = [], jobs }: PackOptions): Promise<Grade> {
+async function gradeWithProgress(
+  grading: Pick<SessionOptions, 'folder' | 'labs' | 'programs'>,
+  { jobs }: PackOptions,
+): Promise<Grade> {
+  checkLevel(DEFAULT_LEVEL);
   const progress = new ProgressLine();
+  const session = await Session.open({
+    ...grading,
+    ...(jobs === undefined ? {} : { jobs }),
+    seedChoice: { firstSeed: 1 },
+    sandbox: DEFAULT_LEVEL,
+    onScenario: (_lab, { id }) => progress.show(`Graded ${id}.`),
+  });
   try {
-    return await gradeFolder(path, {
-      labs: lab,
-      ...(jobs === undefined ? {} : { jobs }),
-      onScenario: ({ id }) => progress.show(`Graded ${id}.`),
-    });
+    return await session.grade();
   } finally {
     progress.clear();
+    await session.close();
   }
 }

@@ -54,7 +54,7 @@ export class WatchedRounds {
 
   /** Goes on with other labs in the same folder. */
   switchTo(labs: LabChoice['labs']): void {
-    this.#choice = { ...this.#choice, labs, earlier: labsBefore(labs) };
+    this.#choice = { ...this.#choice, labs, earlier: labsBefore(labs, this.#choice.course) };
     this.start();
   }
 

@@ -5,7 +5,6 @@ import { type Painter, plainly } from '../../report/terminal.ts';
 import { pathOf } from '../../round/path.ts';
 import {
   brokenLabLines,
-  doneLabs,
   failedOf,
   gradesOf,
   intactLabLines,
@@ -17,6 +16,7 @@ import {
   progressText,
 } from '../../round/results.ts';
 import type { Lab } from '../../run/lab.ts';
+import { gradeAll } from '../../run/points.ts';
 import { markOf, pageOf, type ScreenState, type Span, verdictRows } from './views.ts';
 
 /** The heights from which the screen has a title and keys, and from which it also has the steps and a status. */
@@ -86,7 +86,7 @@ function currentLab({ next, labs }: LabResults): Lab | undefined {
 /** `Lab 2B Log replication          2A ✓  2B 54/69  2C ·  2D ·  2E ·` */
 function titleOf(results: LabResults, columns: number): readonly Span[] {
   const lab = currentLab(results);
-  const shown = results.isWhole ? allLabs : results.labs;
+  const shown = results.isWhole ? (results.course ?? allLabs) : results.labs;
   const progress = shown.map((one): Span => {
     const [style, mark] = markOf(one, results);
     const passed = gradesOf(one, results).length - failedOf(one, results).length;
@@ -129,8 +129,8 @@ function statusOf({ results, notice }: ScreenState): Span {
 function pointsOf(results: LabResults): readonly Span[] {
   if (results.isPlaying || !results.isWhole || results.problem !== null) return [];
   const grades = results.labs.map((lab) => labGradeOf(lab, results));
-  const earned = grades.reduce((sum, grade) => sum + Math.round(grade.earned * 10), 0) / 10;
-  return [['bold', `${earned} of ${grades.reduce((sum, { points }) => sum + points, 0)} points`]];
+  const { earned, points } = gradeAll(results.folder, null, grades);
+  return [['bold', `${earned} of ${points} points`]];
 }
 
 /** `── left ─────── right ──`. The right part goes first if both do not fit. */
@@ -159,7 +159,7 @@ function keysOf({ results, view, hint }: ScreenState, columns: number): readonly
     ['o', 'picture', hasRun],
     ['l', view === 'list' ? 'back' : 'list', true],
     ['d', 'debug', hasRun],
-    ['n', 'next lab', labAfter(doneLabs(results)) !== undefined],
+    ['n', 'next lab', labAfter(results) !== undefined],
     ['esc', 'back', view === 'hint'],
     ['q', 'quit', true],
   ] as const;

@@ -3,13 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import type { JobPlayers } from '../../round/player.ts';
-import {
-  doneLabs,
-  type LabChoice,
-  type LabResults,
-  labAfter,
-  noResults,
-} from '../../round/results.ts';
+import { type LabChoice, type LabResults, labAfter, noResults } from '../../round/results.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { paint, print } from '../common/terminal.ts';
 import { PlainPrinter } from '../lab/play-labs.ts';
@@ -124,7 +118,7 @@ class WatchScreen {
 
   #press(key: string): void {
     this.#state = { ...this.#state, notice: null };
-    const after = labAfter(doneLabs(this.#state.results));
+    const after = labAfter(this.#state.results);
     if (key === 'q' || key === 'ctrl-d') {
       this.#close();
       this.#options.quit();

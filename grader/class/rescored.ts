@@ -1,0 +1,114 @@
+/** A results folder as a course scores it. The stored files do not change. */
+import { isDeepStrictEqual } from 'node:util';
+import type { AppliedCourse } from '../course/applied-course.ts';
+import { AUDIENCES, type Audience } from '../report/formats/audience.ts';
+import { redactFor } from '../report/formats/redact.ts';
+import { unplayable } from '../report/formats/test-result.ts';
+import { resultsText } from '../report/results.ts';
+import { labHeading, type Painter, scenarioLine, totals } from '../report/terminal.ts';
+import type { Grade } from '../run/points.ts';
+import { ClassError } from './class-error.ts';
+import { ResultsDirectory, type StoredSubmission, type SubmissionFiles } from './directory.ts';
+import { scoringOf } from './manifest.ts';
+
+const plain: Painter = (_, text) => text;
+
+/** Returns the folder with the points of a course. Without a course, it keeps the stored points. */
+export function asScoredBy(course: AppliedCourse | null, from: ResultsDirectory): ResultsDirectory {
+  return course === null ? from : new RescoredDirectory(from, course);
+}
+
+/**
+ * Refuses to go on without the course of an earlier grading.
+ *
+ * @throws ClassError if the folder was graded with a course file, and there is none now.
+ */
+export function requireCourse(course: AppliedCourse | null, from: ResultsDirectory): void {
+  if (course !== null || from.manifest.course === undefined) return;
+  throw new ClassError(`${from.path} was graded with a course file; add --course <file>`);
+}
+
+/** True if a course scores the folder otherwise than its grading did. */
+export function isRescored(directory: ResultsDirectory): boolean {
+  return directory instanceof RescoredDirectory && directory.isChanged;
+}
+
+class RescoredDirectory extends ResultsDirectory {
+  readonly isChanged: boolean;
+  readonly #course: AppliedCourse;
+
+  constructor({ path, manifest }: ResultsDirectory, course: AppliedCourse) {
+    const { course: _, ...others } = manifest;
+    const played = manifest.labs.flatMap(({ scenarios }) => scenarios);
+    const labs = course.labs
+      .map((lab) => ({ ...lab, scenarios: lab.scenarios.filter(({ id }) => played.includes(id)) }))
+      .filter(({ scenarios }) => scenarios.length > 0);
+    super(path, { ...others, ...scoringOf(labs) });
+    this.#course = course;
+    this.isChanged =
+      this.manifest.course !== manifest.course || labs.length !== manifest.labs.length;
+  }
+
+  override async read(id: string): Promise<StoredSubmission> {
+    const stored = await super.read(id);
+    return { ...stored, results: this.#course.rescore(stored.results, this.path) };
+  }
+
+  override async textOf(id: string, name: string): Promise<string | null> {
+    const text = await super.textOf(id, name);
+    const audience = AUDIENCES.find((one) => name === `${one}.txt`);
+    if (text === null || audience === undefined) return text;
+    const change = await this.#changeOf(id);
+    return change === null ? text : rewritten(text, audience, change);
+  }
+
+  override async filesOf(id: string): Promise<SubmissionFiles> {
+    const files = new Map(await super.filesOf(id));
+    const change = await this.#changeOf(id);
+    if (change === null) return files;
+    for (const audience of AUDIENCES) {
+      const text = files.get(`${audience}.txt`);
+      if (text !== undefined) files.set(`${audience}.txt`, rewritten(`${text}`, audience, change));
+    }
+    return files.set('result.json', resultsText(change.after));
+  }
+
+  /** `null` if the course gives the stored grade. */
+  async #changeOf(id: string): Promise<GradeChange | null> {
+    const { results: before } = await super.read(id);
+    const after = this.#course.rescore(before, this.path);
+    return isDeepStrictEqual(before, after) ? null : { before, after };
+  }
+}
+
+interface GradeChange {
+  readonly before: Grade;
+  readonly after: Grade;
+}
+
+/**
+ * Replaces the tables and the totals of a feedback text. It keeps the reports of failures that still count, because
+ * only a replay could write them again.
+ */
+function rewritten(text: string, audience: Audience, { before, after }: GradeChange): string {
+  const idsIn = ({ labs }: Grade): readonly string[] =>
+    labs.flatMap(({ scenarios }) => scenarios.map(({ id }) => id));
+  const counting = new Set(idsIn(after));
+  const gone = new Set(idsIn(before).filter((id) => !counting.has(id)));
+  const counts = (line: string): boolean => !gone.has(line.trimStart().split(' ')[0] ?? '');
+  // A block is a line, and the indented or empty lines after it.
+  const kept = text
+    .split(/(?<=\n)(?=\S)/)
+    .filter((block) => !/^(Lab \w+ |ok {3}|FAIL |Total: )/.test(block) && counts(block))
+    .map((block) =>
+      block.startsWith('All failures') ? block.split('\n').filter(counts).join('\n') : block,
+    );
+  const shown = redactFor(audience, after);
+  const tables = (unplayable(shown) === null ? shown.labs : []).flatMap((lab) => [
+    ...labHeading(`Lab ${lab.id} ${lab.title}`, after.submission, plain),
+    ...lab.scenarios.map((scenario) => scenarioLine(scenario, plain)),
+    '',
+  ]);
+  const ended = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+  return ended(tables) + kept.join('') + ended(totals(shown, plain));
+}
