@@ -83,7 +83,7 @@ async function makeStudentsFolder(
 }
 
 /** Prints the leaks in a folder. Its own repository is none: instructors update the folder in place. */
-async function hasLeaks(folder: string): Promise<boolean> {
+export async function hasLeaks(folder: string): Promise<boolean> {
   const { KIT } = await import('../handout/kit-files.ts');
   const { leaksIn } = await import('../handout/leaks.ts');
   const leaks = await leaksIn(folder, KIT, (path) => !path.startsWith('.git/'));

@@ -3,6 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../handout/prebuilt.ts';
+import { addClassroom50 } from './classroom50.ts';
 import { needsClone } from './common/clone-only.ts';
 import { labOption, saltOption, seedsOption, upTo } from './common/options.ts';
 import { print } from './common/terminal.ts';
@@ -13,6 +14,7 @@ export function addKit(program: CommandUnknownOpts): void {
   const group = program.command('kit').description("Make the students' folder or an autograder.");
   addStudents(group);
   addGradescope(group);
+  addClassroom50(group);
   addSubjects(group);
 }
 

@@ -314,7 +314,7 @@ describe('the action for GitHub', () => {
   it('is a composite action whose inputs, steps and outputs have matching names', () => {
     expect(action.runs.using).toBe('composite');
     const named = [...text.matchAll(/\$\{\{ inputs\.(\w+) \}\}/g)].map(([, name]) => name);
-    expect(named.sort()).toEqual(Object.keys(action.inputs).sort());
+    expect([...new Set(named)].sort()).toEqual(Object.keys(action.inputs).sort());
     for (const [name, { value }] of Object.entries(action.outputs)) {
       expect(value).toBe(`\${{ steps.grade.outputs.${name} }}`);
       expect(script).toContain(`echo "${name}=`);

@@ -28,7 +28,7 @@ it('no script, workflow or recipe lets npx fetch a package by its name', () => {
     'grader/handout/action',
     'grader/handout/gradescope',
   ];
-  const recipes = ['docs/scaling.md', 'docs/course/github-classroom.md'];
+  const recipes = ['docs/scaling.md', 'docs/classroom50.md', 'docs/autograders.md'];
   const paths = [...scripts.flatMap(filesIn), 'Dockerfile', 'package.json', ...recipes];
   const found = paths.flatMap((path) => {
     const commands = commandsIn(path);

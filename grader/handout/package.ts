@@ -16,6 +16,7 @@ import { declarations } from './types.ts';
 const INSTRUCTOR_PAGES = [
   'docs/autograders.md',
   'docs/class-options.md',
+  'docs/classroom50.md',
   'docs/cli.md',
   'docs/gradebooks.md',
   'docs/grading-formats.md',

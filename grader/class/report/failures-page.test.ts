@@ -30,8 +30,8 @@ async function checkReplay(): Promise<void> {
   try {
     const page = await browser.newPage();
     await page.goto(pathToFileURL(file).href);
-    const text = await page.locator('main').innerText();
-    expect(text).not.toContain(WHERE_TO_REPLAY);
+    expect(await page.getByText(WHERE_TO_REPLAY).isHidden()).toBe(true);
+    const text = (await page.locator('main').textContent()) ?? '';
     const [, word] = /npx raft-lab grade (.*) --scenario/.exec(text) ?? [];
     expect((await execa('sh', ['-c', `printf %s ${word}`])).stdout).toBe(join(results, code));
   } finally {

@@ -1,5 +1,5 @@
 name: Raft labs
-description: Grades a Raft, writes the step summary, and returns the result for GitHub Classroom.
+description: Grades a Raft, writes the step summary, and returns the points.
 inputs:
   folder:
     description: The folder that contains raft.ts.
@@ -12,7 +12,7 @@ inputs:
     default: ""
 outputs:
   result:
-    description: The input of autograding-grading-reporter, in base64.
+    description: The results in the format github-classroom, for workflows that still use autograding-grading-reporter.
     value: ${{ steps.grade.outputs.result }}
   points:
     description: The earned points.
@@ -46,6 +46,7 @@ runs:
       working-directory: ${{ github.action_path }}/../..
       env:
         FOLDER: ${{ github.workspace }}/${{ inputs.folder }}
+        SHOWN: ${{ inputs.folder }}
         LABS: ${{ inputs.labs }}
         SALT: ${{ inputs.salt }}
       run: |
@@ -62,7 +63,7 @@ runs:
         echo "::$end::"
         # A grader that crashed halfway also ends with exit code 1.
         if grep -qs 'the grading was stopped before' "$grade"; then exit 2; fi
-        node grader/engine/raft-lab.mjs convert "$grade" --to step-summary >> "$GITHUB_STEP_SUMMARY"
+        node grader/engine/raft-lab.mjs convert "$grade" --folder "${SHOWN:-skeleton}" --to step-summary >> "$GITHUB_STEP_SUMMARY"
         # Variables, because a command that fails within echo does not fail the step.
         result="$(node grader/engine/raft-lab.mjs convert "$grade" --to github-classroom)"
         points="$(node -p 'JSON.parse(require("fs").readFileSync(process.argv[1], "utf8")).earned' "$grade")"

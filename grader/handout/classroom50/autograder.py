@@ -32,7 +32,7 @@ def run(program, *args, seconds, stdout=None):
     path = shutil.which(program)
     if path is None:
         raise Fault(f'{program} is missing. Set the runtime of the assignment to {{"node": "24"}}.')
-    # Everybody can read the log, and so a salt would be no secret.
+    # Students can read the log, so a salt of the machine must not choose the seeds.
     environment = {name: value for name, value in os.environ.items() if name != "RAFT_LAB_SALT"}
     return subprocess.run([path, *args], cwd=BUNDLE, env=environment, timeout=seconds, stdout=stdout)
 
