@@ -8,7 +8,7 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
 import { type ClassSource, findCohort } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
-import { type OpeningOptions, withOpen } from './intake/open-submission.ts';
+import { emptyDesk, type OpeningOptions, withDesk, withOpen } from './intake/open-submission.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
 import { unreadableSummary } from './unreadable-summary.ts';
 
@@ -21,6 +21,9 @@ export interface ClassCheck extends ClassSource {
   print(line: string): void;
 }
 
+/** The maximum number of submissions that share a reader. Starting one takes longer than checking a submission. */
+const BATCH_MAX = 25;
+
 /**
  * Prints a line for each submission and a summary. Returns the number of submissions that cannot be read or cannot run.
  */
@@ -30,7 +33,20 @@ export async function checkClass(check: ClassCheck): Promise<number> {
   const { submissions, remarks, close } = await findCohort(check);
   const queue = new WorkQueue({ size: check.jobs, open: () => null });
   try {
-    const all = await queue.all(submissions, (one) => checkOne(one, opener));
+    const size = Math.min(BATCH_MAX, Math.ceil(submissions.length / check.jobs));
+    const batches = Array.from({ length: Math.ceil(submissions.length / size) }, (_, at) =>
+      submissions.slice(at * size, (at + 1) * size),
+    );
+    let done = 0;
+    const checked = await queue.all(batches, async (batch) => {
+      const results = await checkBatch(batch, opener);
+      const hundreds = Math.floor(done / 100);
+      done += batch.length;
+      if (Math.floor(done / 100) > hundreds)
+        check.print(`Checked ${done} of ${submissions.length}.`);
+      return results;
+    });
+    const all = checked.flat();
     const isReady = (one: CheckedSubmission): boolean => one.unreadable === null && !one.isBroken;
     const ready = all.filter(isReady);
     // Submissions with a problem come last, where they are easy to see.
@@ -57,6 +73,25 @@ interface CheckedSubmission {
   readonly unreadable: string | null;
   /** True if the Raft was found, but cannot be built. */
   readonly isBroken: boolean;
+  /** See `FoundRaft`. */
+  readonly hasSkippedUpload?: boolean;
+}
+
+function checkBatch(
+  batch: readonly ClassSubmission[],
+  opener: OpeningOptions,
+): Promise<readonly CheckedSubmission[]> {
+  return withDesk(opener, async (desk) => {
+    const results: CheckedSubmission[] = [];
+    for (const submission of batch) {
+      const result = await checkOne(submission, { ...opener, desk });
+      results.push(result);
+      // A bad submission may have left the reader short of memory.
+      if (result.unreadable !== null || result.isBroken) desk.reader.close();
+      await emptyDesk(desk);
+    }
+    return results;
+  });
 }
 
 function checkOne(
@@ -64,7 +99,7 @@ function checkOne(
   opener: OpeningOptions,
 ): Promise<CheckedSubmission> {
   return withOpen(attempts.at(-1) ?? null, opener, async (open) => {
-    const { path, reader, folder, notes, problem } = open;
+    const { path, reader, folder, notes, problem, hasSkippedUpload } = open;
     if (problem !== null) {
       return { id, line: problem.message, unreadable: problem.reason, isBroken: false };
     }
@@ -77,6 +112,6 @@ function checkOne(
     );
     const found = [`found ${posix.join(folder, 'raft.ts')}.`, ...notes].join(' ');
     const line = error?.message ?? found;
-    return { id, line, unreadable: null, isBroken: error !== null };
+    return { id, line, unreadable: null, isBroken: error !== null, hasSkippedUpload };
   });
 }

@@ -40,6 +40,8 @@ export interface SubmissionRecord {
   readonly fromReference: number;
   /** See `FoundRaft`. */
   readonly hasUnusedFiles: boolean;
+  /** See `FoundRaft`. */
+  readonly hasSkippedUpload?: true;
   /** See `ClassSubmission`. */
   readonly exported?: readonly Person[];
   /** See `ClassSubmission`. */

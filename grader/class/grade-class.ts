@@ -219,7 +219,7 @@ async function reuseGrades(
 function updated(files: SubmissionFiles, submission: ClassSubmission): SubmissionFiles {
   const { people, exported, match, attempts } = submission;
   const stored: SubmissionRecord = JSON.parse(`${files.get('submission.json')}`);
-  const attempt = attempts.length === 1 ? attempts[0] : undefined;
+  const attempt = attempts.length === 1 && !stored.hasSkippedUpload ? attempts[0] : undefined;
   const submitted = stored.submitted ?? attempt?.submitted ?? null;
   const isLate = attempt?.isLate === false ? false : (stored.isLate ?? attempt?.isLate ?? null);
   const record = { ...stored, people, exported, match, submitted, isLate };

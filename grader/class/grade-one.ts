@@ -55,11 +55,11 @@ export async function gradeOne(
   const { id, people, exported, match, attempts } = submission;
   const graded: GradedAttempt[] = [];
   for (const attempt of attempts.length === 0 ? [null] : attempts) {
-    const { submitted = null, isLate = null } = attempt ?? {};
     const grade = async (open: OpenSubmission): Promise<GradedAttempt> => ({
       ...(await gradeAttempt(settings, { id, open, jobs, known })),
-      submitted,
-      isLate,
+      submitted: open.submitted,
+      isLate: open.isLate,
+      ...(open.hasSkippedUpload ? { hasSkippedUpload: true } : {}),
     });
     const opener: OpeningOptions = { ...settings, skeleton: known.files };
     graded.push(await withOpen(attempt, opener, grade));
@@ -77,6 +77,7 @@ export async function gradeOne(
     unreadable,
     fromReference,
     hasUnusedFiles,
+    ...(best.hasSkippedUpload ? { hasSkippedUpload: true } : {}),
     ...(exported === undefined ? {} : { exported }),
     ...(match === undefined ? {} : { match }),
   };

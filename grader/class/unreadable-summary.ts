@@ -1,10 +1,12 @@
 /** The last lines of a grading: who has no regular grade, and why. */
+import { SEVERAL_RAFTS } from './intake/find-raft.ts';
 import { NOTHING } from './intake/open-submission.ts';
 
 interface Summarized {
   readonly id: string;
   /** See `SubmissionRecord`. */
   readonly unreadable: string | null;
+  readonly hasSkippedUpload?: boolean;
 }
 
 /** Returns the number of submissions in which the grader found no Raft, and lines about them. */
@@ -14,7 +16,10 @@ export function unreadableSummary(all: readonly Summarized[]): {
 } {
   const reasons = new Map<string, string[]>();
   for (const { id, unreadable } of all) {
-    if (unreadable !== null) reasons.set(unreadable, [...(reasons.get(unreadable) ?? []), id]);
+    if (unreadable === null) continue;
+    const ids = reasons.get(unreadable) ?? [];
+    ids.push(id);
+    reasons.set(unreadable, ids);
   }
   const absent = reasons.get(NOTHING) ?? [];
   reasons.delete(NOTHING);
@@ -22,12 +27,20 @@ export function unreadableSummary(all: readonly Summarized[]): {
   const unreadable = largest.reduce((sum, [, ids]) => sum + ids.length, 0);
   const total = all.length - absent.length;
   const causes = largest.map(([reason, ids]) => `${ids.length} × ${reason}`).join(', ');
+  const crowded = [SEVERAL_RAFTS, 'too many archives'].flatMap((one) => reasons.get(one) ?? []);
+  const skipped = all.filter(({ hasSkippedUpload }) => hasSkippedUpload).map(({ id }) => id);
   return {
     unreadable,
     lines: [
       ...(unreadable === 0
         ? []
         : [`${unreadable} of ${total} submissions could not be read: ${causes}.`]),
+      ...(2 * crowded.length > total
+        ? ['If these hold several students, name the folder with one entry for each student.']
+        : []),
+      ...(skipped.length === 0
+        ? []
+        : [`An earlier upload counts, because the last one has no Raft: ${skipped.join(', ')}.`]),
       ...(absent.length === 0
         ? []
         : [`Handed in nothing: ${absent.length} (${absent.join(', ')}).`]),

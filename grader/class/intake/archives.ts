@@ -107,8 +107,12 @@ async function filesOfClass(zip: ZipFile): Promise<readonly HandedInFile[]> {
   const limit = new FileLimit();
   const ignored = new Set<string>();
   for await (const entry of zip.eachEntry()) {
-    const path = nameOf(entry);
-    if (path.endsWith('/')) continue;
+    // Folders and archives keep their spelling, because two students can differ in nothing else.
+    const name = nameOf(entry).replace(/(?<=\/)[^/]+$/, (file) =>
+      isCode(file) ? file.normalize('NFC') : file,
+    );
+    if (name.endsWith('/')) continue;
+    const path = isArchive(name) ? unusedPath(name, files) : name;
     const parts = path.split('/');
     const place = parts.findIndex(isIgnored);
     const folder = parts.slice(0, place + 1).join('/');
@@ -122,28 +126,49 @@ async function filesOfClass(zip: ZipFile): Promise<readonly HandedInFile[]> {
   return [...files.values()];
 }
 
-/** Counts the files of each submission in the archive of a class, and admits one more than a submission may have. */
+/** Counts the files in the archive of a class, and admits one more than a submission may have. */
 class FileLimit {
-  /** The number of files by top folder, and by the name below it. */
-  readonly #counts = new Map<string, Map<string, number>>();
+  /** The number of files in each folder that a platform has named, and the names in each other folder. */
+  readonly #files = new Map<string, number>();
+  readonly #names = new Map<string, Set<string>>();
 
-  admits([top = '', below = '']: readonly string[]): boolean {
-    // A top folder that no platform has named is either one submission or the whole class.
-    const name = isExportName(top) ? '' : below;
-    const counts = this.#counts.get(top) ?? new Map<string, number>();
-    this.#counts.set(top, counts);
-    const count = counts.get(name) ?? 0;
-    if (count > FILES_MAX || counts.size > FILES_MAX) return false;
-    counts.set(name, count + 1);
+  admits(parts: readonly string[]): boolean {
+    // Any other folder can be a submission, the class, or a folder above the class.
+    let folder = '';
+    for (const name of parts.slice(0, LEVELS_COUNTED)) {
+      const path = `${folder}/${name}`;
+      const files = this.#files.get(path);
+      if (files !== undefined || isExportName(name)) {
+        this.#files.set(path, (files ?? 0) + 1);
+        return (files ?? 0) <= FILES_MAX;
+      }
+      const names = this.#names.get(folder) ?? new Set();
+      if (names.size > FILES_MAX && !names.has(name)) return false;
+      this.#names.set(folder, names.add(name));
+      folder = path;
+    }
     return true;
   }
+}
+
+/** A path with more parts makes its submission unreadable. */
+const LEVELS_COUNTED = 30;
+
+/** Returns `raft (2).zip` if there is a `raft.zip` already. The two can be from different students. */
+function unusedPath(path: string, files: ReadonlyMap<string, HandedInFile>): string {
+  const start = withoutEnding(path);
+  let unused = path;
+  for (let count = 2; files.has(unused); count += 1) {
+    unused = `${start} (${count})${path.slice(start.length)}`;
+  }
+  return unused;
 }
 
 async function filesInZip(zip: ZipFile): Promise<readonly HandedInFile[]> {
   const files = new Map<string, HandedInFile>();
   for await (const entry of zip.eachEntry()) {
     if (zip.entriesRead > ENTRIES_MAX) throw new Error('too many files');
-    const path = nameOf(entry);
+    const path = nameOf(entry).normalize('NFC');
     if (path.endsWith('/')) continue;
     if (files.has(path) && isCode(path)) throw new Error(`it contains ${printable(path)} twice`);
     files.set(path, fileInZip(zip, entry, path));
@@ -174,7 +199,7 @@ function fileInZip(zip: ZipFile, entry: Entry, path: string): HandedInFile {
 /** Decodes an entry's name. Archives from a Mac use UTF-8 without setting the UTF-8 flag. */
 function nameOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): string {
   const flags = isUtf8(fileNameRaw) ? generalPurposeBitFlag | 0x800 : generalPurposeBitFlag;
-  return getFileNameLowLevel(flags, fileNameRaw, extraFields, false).normalize('NFC');
+  return getFileNameLowLevel(flags, fileNameRaw, extraFields, false);
 }
 
 /** Lists the files of a tar. A tar has no table of contents, so all files that may be needed stay in memory. */

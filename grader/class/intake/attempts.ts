@@ -1,6 +1,7 @@
 /** Separates the attempts of a student, if an export has more than one. */
 import { isArchive } from './archives.ts';
 import type { ClassEntry } from './class-entries.ts';
+import { isText } from './code-files.ts';
 import { checkedFiles, type HandedInFile } from './handed-in.ts';
 
 /** A file or folder that somebody handed in. */
@@ -38,6 +39,20 @@ export function attemptsOf(parts: readonly Part[]): readonly (readonly Part[])[]
     }
     return [...latest.values()].map(({ part }) => part);
   });
+}
+
+/** True if the code of an attempt is marked as late. A late report does not make a Raft late. */
+export function isLateAttempt(parts: readonly Part[]): boolean | null {
+  const sources = parts.filter(({ file }) => isText(file));
+  const archives = parts.filter(({ file }) => isArchive(file));
+  const [deciding = parts[0]] = [
+    ...sources.filter(({ isLate }) => isLate),
+    // One archive can be the Raft, and another the report.
+    ...archives.filter(({ isLate }) => !isLate),
+    ...archives,
+    ...sources,
+  ];
+  return deciding?.isLate ?? null;
 }
 
 /** Lists the files of an attempt. The files of a folder are listed as if they had been handed in one by one. */

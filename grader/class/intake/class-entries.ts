@@ -1,10 +1,8 @@
-/** Lists the top-level files and folders of a class's submissions, in a folder or an exported archive. */
+/** Lists the files and folders of a class level by level, in a folder or an exported archive. */
 import { lstat, readdir, readFile } from 'node:fs/promises';
-import { basename, extname, join } from 'node:path';
-import { isIgnored } from '../../sandbox/import-rules.ts';
+import { basename, extname, join, resolve } from 'node:path';
 import { ClassError } from '../class-error.ts';
 import { allFilesIn, isArchive, openZip } from './archives.ts';
-import { isExportName } from './export-names.ts';
 import { filesInFolder, type HandedInFile } from './handed-in.ts';
 import { UnreadableError } from './unreadable.ts';
 
@@ -24,65 +22,15 @@ export interface ClassEntries {
   close(): void;
 }
 
-/** The file in which Gradescope names the students of each submission. */
-export const GRADESCOPE_METADATA = 'submission_metadata.yml';
-
-/** Lists a folder or archive of submissions. Unwraps any inner folder or archive that holds the whole class. */
-export async function openClass(path: string): Promise<ClassEntries> {
+/** Returns the folder or archive that the instructor has named. */
+export async function entryAt(path: string): Promise<ClassEntry> {
   const found = await lstat(path).catch((error: NodeJS.ErrnoException) => {
     throw new ClassError(`cannot read the submissions in ${path} (${error.code})`);
   });
   if (found.isFile() && !isArchive(path)) {
     throw new ClassError(`${path} is not a folder or an archive; name one with all submissions`);
   }
-  const named = found.isFile() ? fileOnDisk(path, found.size) : folderOnDisk(path);
-  const opened = await named.open().catch((error: unknown) => {
-    if (!(error instanceof UnreadableError)) throw error;
-    throw new ClassError(`cannot read the submissions: ${error.message}`);
-  });
-  const inner = await unwrapped(opened);
-  // The archive of a single submission.
-  if (found.isFile() && !(await isClass(inner.entries))) {
-    inner.close();
-    return { entries: [named], close: () => {} };
-  }
-  return inner;
-}
-
-async function unwrapped(opened: ClassEntries): Promise<ClassEntries> {
-  const [entry, ...others] = opened.entries.filter(({ name }) => !isIgnored(name));
-  if (entry === undefined || others.length > 0) return opened;
-  if (!entry.isFolder && !isArchive(entry.name)) return opened;
-  const inner = await entry.open().catch((error: unknown) => {
-    if (error instanceof UnreadableError) return opened;
-    throw error;
-  });
-  if (inner === opened) return opened;
-  // An archive often has a single folder that contains the class.
-  const found = entry.isFolder ? inner : await unwrapped(inner);
-  if (!(await isClass(found.entries))) return opened;
-  const close = (): void => {
-    found.close();
-    opened.close();
-  };
-  return unwrapped({ entries: found.entries, close });
-}
-
-/** True if the names come from a course platform, or if several entries look like submissions. */
-async function isClass(entries: readonly ClassEntry[]): Promise<boolean> {
-  const shown = entries.filter(({ name }) => !isIgnored(name));
-  if (shown.some(({ name }) => name === GRADESCOPE_METADATA || isExportName(name))) {
-    return true;
-  }
-  // The folder of one student can contain several copies of a Raft.
-  if (shown.some(({ name }) => name === 'raft.ts' || name === 'package.json')) return false;
-  let submissions = 0;
-  for (const entry of shown.filter(({ name }) => name !== 'skeleton')) {
-    const files = await entry.files().catch(() => []);
-    if (files.some(({ path }) => isArchive(path) || basename(path) === 'raft.ts')) submissions += 1;
-    if (submissions > 1) return true;
-  }
-  return false;
+  return found.isFile() ? fileOnDisk(path, found.size) : folderOnDisk(resolve(path));
 }
 
 function folderOnDisk(path: string): ClassEntry {

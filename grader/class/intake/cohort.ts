@@ -1,7 +1,8 @@
 /** Everybody in a class: the submissions, and the people on the class list who handed in nothing. */
 
-import type { Person } from '../../report/formats/person.ts';
+import { PERSON_FIELDS, type Person } from '../../report/formats/person.ts';
 import { ClassError } from '../class-error.ts';
+import { isKnownTime } from './folder-times.ts';
 import {
   GROUP_MAX,
   idFor,
@@ -11,7 +12,7 @@ import {
   withoutReplaced,
 } from './list-match.ts';
 import { isSamePerson } from './people.ts';
-import { type ClassSubmission, findSubmissions } from './submissions.ts';
+import { type Attempt, type ClassSubmission, findSubmissions } from './submissions.ts';
 import { printable } from './unreadable.ts';
 
 /** The location of a class, and the settings for finding its submissions. */
@@ -43,8 +44,10 @@ export async function findCohort(
 ): Promise<Cohort> {
   const { folder, attempt } = source;
   const list = source.list === null ? null : tidied(source.list);
-  const { submissions: found, ignored, close } = await findSubmissions(folder, earlier);
-  const all = [...found, ...earlier.filter(({ id }) => !found.some((one) => one.id === id))];
+  const handedIn = await findSubmissions(folder, earlier);
+  const { submissions: found, ignored, close } = handedIn;
+  const current = new Map(found.flatMap((one) => idsOf(one, earlier).map((id) => [id, one])));
+  const all = [...found, ...earlier.filter(({ id }) => !current.has(id))];
   all.sort((one, other) => (one.id < other.id ? -1 : 1));
   const { submissions, partners } =
     list === null ? { submissions: withoutReplaced(all), partners: [] } : withClassList(all, list);
@@ -54,15 +57,34 @@ export async function findCohort(
       `no submissions found in ${folder}; it must contain a folder or archive for each`,
     );
   }
-  const graded =
-    attempt === 'best'
-      ? submissions
-      : submissions.map((one) => ({ ...one, attempts: one.attempts.slice(-1) }));
+  const known =
+    list === null || earlier.length === 0 ? earlier : withClassList(earlier, list).submissions;
+  const graded = submissions.map((one) => {
+    const replaced = known.filter((old) =>
+      current.has(old.id)
+        ? current.get(old.id)?.id === one.id
+        : !one.isEarlier && shareStudent(old, one),
+    );
+    return withCountingAttempts(one, replaced, attempt);
+  });
+  const untimed = found.flatMap(({ id, attempts }) => {
+    const time = attempts.find(({ submitted }) => submitted !== null && !isKnownTime(submitted));
+    return time === undefined ? [] : `${id} (${time.submitted})`;
+  });
   const strangers = submissions.filter(({ match }) => match === 'none').map(({ id }) => id);
   const guesses = submissions
     .filter(({ match }) => match === 'partial')
     .map(({ id, people }) => `${id} → ${people.map((one) => one.name ?? idFor(one)).join(' + ')}`);
   const remarks = [
+    ...remark('Found the submissions in this folder', [handedIn.guessedPlace].filter(Boolean)),
+    ...remark(
+      'Counted as one submission, but may hold several students; if so, move them up',
+      handedIn.nested,
+    ),
+    ...remark(
+      'Times that cannot be read, so the last attempt is unknown; use --attempt best, or export in English',
+      untimed,
+    ),
     ...remark('Ignored, because it is not a submission', ignored),
     ...remark(
       'Kept from the earlier grading; --whole-class drops them',
@@ -80,6 +102,43 @@ export async function findCohort(
   return { submissions: graded, remarks, close };
 }
 
+/** Returns the id of a submission, and the one that it had in version 0.3.2, which kept one of Brightspace's numbers. */
+function idsOf(
+  { id, attempts }: ClassSubmission,
+  earlier: readonly ClassSubmission[],
+): readonly string[] {
+  const former = id.replace(/_\d+-(\d+)$/, '_$1');
+  // Namesakes had the same id, so only the time tells whose grade it is. That version stored unknown months as 00.
+  const withoutMonth = ({ submitted }: Attempt): string => `${submitted}`.replace(/-\d\d-/, '');
+  const [old] = earlier.find((one) => one.id === former)?.attempts ?? [];
+  const isOwn =
+    old !== undefined && attempts.some((one) => withoutMonth(one) === withoutMonth(old));
+  return isOwn ? [id, former] : [id];
+}
+
+/** True if a student surely has a part in both submissions. */
+function shareStudent(one: ClassSubmission, other: ClassSubmission): boolean {
+  if (one.match === 'partial' || other.match === 'partial') return false;
+  return one.people.some((person) => other.people.some((known) => isSamePerson(person, known)));
+}
+
+/**
+ * Keeps the attempts to grade. The last one falls back on the others, and then on the Raft of an earlier grading.
+ *
+ * @param replaced - The submissions of the same students in an earlier grading.
+ */
+function withCountingAttempts(
+  submission: ClassSubmission,
+  replaced: readonly ClassSubmission[],
+  choice: ClassSource['attempt'],
+): ClassSubmission {
+  const last = submission.attempts.at(-1);
+  if (last === undefined) return submission;
+  const others = submission.attempts.slice(0, -1);
+  const before = [...replaced.flatMap(({ attempts }) => attempts), ...others].reverse();
+  return { ...submission, attempts: [...(choice === 'best' ? others : []), { ...last, before }] };
+}
+
 const NAMES_SHOWN = 50;
 
 /** One line about the names, or no line if there are none. */
@@ -92,9 +151,18 @@ function remark(text: string, names: readonly string[]): readonly string[] {
 
 /** Returns a text such as `bob + bob (1)` for each person with several submissions. */
 function doublesIn(all: readonly ClassSubmission[]): readonly string[] {
-  const doubles = all
-    .flatMap(({ people }) => people)
-    .map((person) => all.filter(({ people }) => people.some((one) => isSamePerson(person, one))))
-    .filter((own) => own.length > 1);
-  return [...new Set(doubles.map((own) => own.map(({ id }) => id).join(' + ')))];
+  const owners = new Map<string, Set<string>>();
+  for (const { id, people } of all) {
+    for (const key of people.flatMap(keysOf))
+      owners.set(key, (owners.get(key) ?? new Set()).add(id));
+  }
+  const doubles = [...owners.values()].filter(({ size }) => size > 1);
+  return [...new Set(doubles.map((ids) => [...ids].join(' + ')))];
+}
+
+/** Returns the fields that identify a person, as `isSamePerson` compares them. */
+function keysOf(person: Person): readonly string[] {
+  return PERSON_FIELDS.filter((field) => field !== 'name' && field !== 'group').flatMap((field) =>
+    person[field] === undefined ? [] : `${field} ${person[field].trim().toLowerCase()}`,
+  );
 }

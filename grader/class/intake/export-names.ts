@@ -1,5 +1,6 @@
 /** The names of files and folders in the exports of course platforms. They say who handed something in, and when. */
 import type { Person } from '../../report/formats/person.ts';
+import { folderTime } from './folder-times.ts';
 import { defined } from './people.ts';
 
 export interface ExportName {
@@ -32,15 +33,17 @@ const PLATFORMS: readonly (readonly RegExp[])[] = [
     /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?:(?<late>LATE|late)_)?(?<canvas>\d+)_(?:\d+_)(?<file>.+)$/su,
     /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?:(?<late>LATE|late)_)?(?<canvas>\d+)_(?<file>(?:text|link)\.html)$/u,
   ],
-  // Brightspace: `39451-12345 - Ada Lovelace - Nov 30, 2026 1015 PM`, a folder or the start of a file's name. In some
-  // countries, the time is `30 November, 2026 2215`. Other exports have no time.
+  // Brightspace: `39451-12345 - Ada Lovelace - Nov 30, 2026 1015 PM`, a folder or the start of a file's name. The time
+  // can be in any language: it has a year, and does not end like a file. Other exports have no time.
   [
-    /^\d+-(?<number>\d+) - (?<name>.+?) - (?<time>\w+ \w+, \d{4} \d{3,4}(?: [AP]M)?)(?: - (?<file>.+))?$/s,
+    /^(?<number>\d+-\d+) - (?<name>.+?) - (?<time>(?=(?:(?! - ).)*20\d\d)(?:(?! - ).){8,60})(?<!\.(?:[a-z]\w+|7z))(?: - (?<file>.+))?$/is,
   ],
-  [/^\d+-(?<number>\d+) - (?<name>.+?) - (?<file>.+\.\w+)$/s],
+  [/^(?<number>\d+-\d+) - (?<name>.+?) - (?<file>.+\.\w+)$/s],
   // Sakai: `Lovelace, Ada(ada)`, a folder
   [/^(?<name>[^(]+, [^(]+)\((?<login>[^()]+)\)(?<file>)$/],
 ];
+
+const PATTERNS = PLATFORMS.flat();
 
 /** The maximum length of a name, in characters. No platform writes longer ones, and they would be slow to match. */
 const NAME_MAX = 1_000;
@@ -75,7 +78,7 @@ export function readExportNames(
 
 /** True if a platform writes such names. */
 export function isExportName(text: string): boolean {
-  return readExportName(text, PLATFORMS.flat()) !== null;
+  return readExportName(text, PATTERNS) !== null;
 }
 
 function readExportName(text: string, patterns: readonly RegExp[]): ExportName | null {
@@ -91,26 +94,10 @@ function readExportName(text: string, patterns: readonly RegExp[]): ExportName |
       id: parts.join('_'),
       person: defined({ name, login, canvas, moodle }),
       isLate: 'late' in found ? late !== undefined : null,
-      submitted: time === undefined ? null : timeOf(time),
+      submitted: time === undefined ? null : folderTime(time),
       file,
       attempt,
     };
   }
   return null;
-}
-
-const MONTHS = 'janfebmaraprmayjunjulaugsepoctnovdec';
-
-/** Returns `2026-11-30T22:15:00` for `2026-11-30-22-15-00`, `Nov 30, 2026 1015 PM` and `30 November, 2026 2215`. */
-function timeOf(text: string): string {
-  const [, date, ...clock] = /^(\d{4}-\d\d-\d\d)-(\d\d)-(\d\d)-(\d\d)$/.exec(text) ?? [];
-  if (date !== undefined) return `${date}T${clock.join(':')}`;
-  const [, year = '', hour = '', minute = '', half] =
-    /, (\d{4}) (\d{1,2})(\d\d)(?: ([AP])M)?$/.exec(text) ?? [];
-  const [day = ''] = /\d+/.exec(text) ?? [];
-  const [month = ''] = /[a-z]{3}/i.exec(text) ?? [];
-  const two = (number: number | string): string => `${number}`.padStart(2, '0');
-  const hours = half === undefined ? hour : (Number(hour) % 12) + (half === 'P' ? 12 : 0);
-  const place = Math.floor(MONTHS.indexOf(month.toLowerCase()) / 3) + 1;
-  return `${year}-${two(place)}-${two(day)}T${two(hours)}:${minute}:00`;
 }

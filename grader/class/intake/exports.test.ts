@@ -310,15 +310,15 @@ describe('an export of', () => {
       ...under('39451-12345 - Bo Li - 30 November, 2026 2215', raft('old')),
     } as Files;
     expect((await read(onDisk(files))).all).toEqual([
-      { id: 'Ada Lovelace_12345', people: [{ name: 'Ada Lovelace' }], rafts: ['a'] },
+      { id: 'Ada Lovelace_39451-12345', people: [{ name: 'Ada Lovelace' }], rafts: ['a'] },
       {
-        id: 'Bo Li_12345',
+        id: 'Bo Li_39451-12345',
         people: [{ name: 'Bo Li' }],
         submitted: '2026-12-01T09:15:00',
         rafts: ['new'],
       },
       {
-        id: 'Cleo_12345',
+        id: 'Cleo_39451-12345',
         people: [{ name: 'Cleo' }],
         submitted: '2026-11-30T00:05:00',
         rafts: ['c'],
@@ -335,7 +335,7 @@ describe('an export of', () => {
     const { all, remarks } = await read(onDisk(files));
     expect(all).toEqual([
       {
-        id: 'Ada Lovelace_12345',
+        id: 'Ada Lovelace_39451-12345',
         people: [{ name: 'Ada Lovelace' }],
         submitted: '2026-11-30T22:15:00',
         rafts: ['a'],

@@ -19,9 +19,11 @@ export interface FoundRaft {
   readonly notes: readonly string[];
   /** True if another version of a graded file was handed in, too. A note names it. */
   readonly hasUnusedFiles: boolean;
+  /** True if a later upload has no Raft, so that an earlier one counts. A note says why. */
+  readonly hasSkippedUpload: boolean;
 }
 
-type Candidate = Omit<FoundRaft, 'hasUnusedFiles'>;
+type Candidate = Omit<FoundRaft, 'hasUnusedFiles' | 'hasSkippedUpload'>;
 
 const MAIN_FILE = 'raft.ts';
 
@@ -48,11 +50,38 @@ export async function findRaft(
   handedIn: readonly HandedInFile[],
   skeleton: ReadonlySet<string>,
 ): Promise<FoundRaft> {
+  let files = checkedFiles(handedIn);
+  let last: UnreadableError | undefined;
+  for (let tries = 1; ; tries += 1) {
+    const newest = lastVersions(files);
+    try {
+      const raft = await raftIn(newest, skeleton);
+      const notes = last === undefined ? raft.notes : [...raft.notes, skippedNote(last.message)];
+      return { ...raft, notes, hasSkippedUpload: last !== undefined };
+    } catch (error) {
+      if (!(error instanceof UnreadableError)) throw error;
+      last ??= error;
+      if (newest.length === files.length || tries === RAFTS_MAX) throw last;
+      const tried = new Set(newest.filter(({ path }) => VERSION.test(path)));
+      files = files.filter((file) => !tried.has(file));
+    }
+  }
+}
+
+/** Returns the note for a Raft that counts because of a problem with the last upload. */
+export function skippedNote(problem: string): string {
+  return `An earlier upload counts, because the last one has no Raft to grade: ${problem}`;
+}
+
+/** The note for a Raft in which the student has written nothing. */
+export const UNTOUCHED = 'All files are unchanged from the skeleton.';
+
+async function raftIn(
+  handedIn: readonly HandedInFile[],
+  skeleton: ReadonlySet<string>,
+): Promise<Omit<FoundRaft, 'hasSkippedUpload'>> {
   const opener = new ArchiveOpener();
-  let files = await opener.open(
-    lastVersions(checkedFiles(handedIn)),
-    (path) => !path.includes('/'),
-  );
+  let files = await opener.open(handedIn, (path) => !path.includes('/'));
   let mains = await mainFilesIn(files, skeleton);
   while (files.some(({ path }) => isArchive(path)) && !(await hasOwnCode(mains, files, skeleton))) {
     files = await opener.open(files, () => true);
@@ -94,10 +123,13 @@ function isUntouched(code: FoundRaft['code'], skeleton: ReadonlySet<string>): bo
   return [...code.values()].every((content) => skeleton.has(checksumOf(content.toString('utf8'))));
 }
 
-/** Keeps only the last attempt. Microsoft Teams puts each one into its own folder: `Version 1`, `Version 2`, … */
+/** Microsoft Teams puts each attempt into its own folder: `Version 1`, `Version 2`, … */
+const VERSION = /^(.*\/)?Version (\d+)\//;
+
+/** Keeps only the last attempt. */
 function lastVersions(files: readonly HandedInFile[]): readonly HandedInFile[] {
   const versionIn = (path: string): readonly [place: string, version: number] => {
-    const [, place = '', version = 0] = /^(.*\/)?Version (\d+)\//.exec(path) ?? [];
+    const [, place = '', version = 0] = VERSION.exec(path) ?? [];
     return [place, Number(version)];
   };
   const last = new Map<string, number>();
@@ -222,7 +254,7 @@ function theOnlyOne(all: readonly Candidate[], skeleton: ReadonlySet<string>): C
   const whole = rafts.find((one) => rafts.every((other) => includes(one, other)));
   if (whole !== undefined && begun.length > 0) return whole;
   if (whole !== undefined) {
-    return { ...whole, notes: [...whole.notes, 'All files are unchanged from the skeleton.'] };
+    return { ...whole, notes: [...whole.notes, UNTOUCHED] };
   }
   throw severalRafts(rafts.map(({ folder }) => folder));
 }

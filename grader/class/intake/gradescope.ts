@@ -3,6 +3,8 @@ import { parseAllDocuments } from 'yaml';
 import type { Person } from '../../report/formats/person.ts';
 import { defined } from './people.ts';
 
+export const GRADESCOPE_METADATA = 'submission_metadata.yml';
+
 export interface GradescopeSubmission {
   readonly people: readonly Person[];
   readonly submitted: string | null;

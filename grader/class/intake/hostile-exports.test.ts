@@ -67,7 +67,7 @@ it('a student cannot add a time to a Brightspace export that has none', async ()
   const { all } = await read(
     onDisk(Object.fromEntries(names.map((name) => [name, zip(raft('a'))]))),
   );
-  expect(all[1]).toEqual({ id: 'Mal_102', people: [{ name: 'Mal' }], rafts: ['a'] });
+  expect(all[1]).toEqual({ id: 'Mal_9-102', people: [{ name: 'Mal' }], rafts: ['a'] });
 });
 
 it('only the last 100 attempts of a student are graded', async () => {

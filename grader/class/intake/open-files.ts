@@ -49,7 +49,13 @@ export function unopened(problem: UnreadableError): OpenedFiles {
   return { ...NO_RAFT, hash, problem };
 }
 
-const NO_RAFT: FoundRaft = { folder: '', code: new Map(), notes: [], hasUnusedFiles: false };
+const NO_RAFT: FoundRaft = {
+  folder: '',
+  code: new Map(),
+  notes: [],
+  hasUnusedFiles: false,
+  hasSkippedUpload: false,
+};
 
 /** Converts a file error to a submission's problem. Rethrows system errors and unexpected errors. */
 export function problemOf(error: unknown): UnreadableError {

@@ -1,5 +1,5 @@
 /** Opens a submission in a reader (a sandboxed process), and writes its Raft to a temporary folder. */
-import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Programs } from '../../grade/build.ts';
 import { readerOf } from '../../grade/bundle-task.ts';
@@ -7,6 +7,7 @@ import type { FileProvider, Reader } from '../../grade/reader-process.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { SandboxLevel } from '../../sandbox/level.ts';
+import { skippedNote, UNTOUCHED } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { type OpenedFiles, problemOf, unopened } from './open-files.ts';
 import { OPEN, problemData, problemFrom } from './reader-tasks.ts';
@@ -21,9 +22,18 @@ export interface OpeningOptions {
   readonly skeleton: ReadonlySet<string>;
   /** Computes the hash as version 0.1.0 did, see old-hash.ts. */
   readonly hasOldHash?: boolean;
+  /** A reader for several submissions, which saves its start. By default, each submission gets its own. */
+  readonly desk?: ReaderDesk;
 }
 
-export interface OpenSubmission extends OpenedFiles {
+/** A reader, and the temporary folder that it may read. */
+interface ReaderDesk {
+  readonly reader: Reader;
+  readonly folder: string;
+}
+
+/** The time and the late mark are those of the attempt that the Raft is from. */
+export interface OpenSubmission extends OpenedFiles, Pick<Attempt, 'submitted' | 'isLate'> {
   /** A temporary folder with the Raft and nothing else. */
   readonly path: string;
   /** A reader that may read this folder. */
@@ -42,31 +52,80 @@ export async function hashOf(
   return hashes.join('-');
 }
 
+/** An attempt, or just files. */
+type Openable = Pick<Attempt, 'files'> & Partial<Attempt>;
+
 /**
- * Searches an attempt for a Raft. Its files and the reader exist until `use` is done.
+ * Searches an attempt for a Raft. If it has none, searches the attempts before it. The files and the reader exist until
+ * `use` is done.
  *
  * @param attempt - `null` if nothing was handed in.
  */
 export async function withOpen<T>(
-  attempt: Pick<Attempt, 'files'> | null,
-  { skeleton, hasOldHash = false, ...options }: OpeningOptions,
+  attempt: Openable | null,
+  options: OpeningOptions,
   use: (submission: OpenSubmission) => Promise<T>,
+): Promise<T> {
+  const { desk, skeleton, hasOldHash = false } = options;
+  if (desk === undefined) {
+    return withDesk(options, (own) => withOpen(attempt, { ...options, desk: own }, use));
+  }
+  const { reader } = desk;
+  const openOne = async (one: Openable | null): Promise<OpenSubmission> => {
+    const path = join(await mkdtemp(join(desk.folder, 'attempt-')), 'raft');
+    await mkdir(path);
+    const { submitted = null, isLate = null } = one ?? {};
+    const opened = await open(one, { reader, path, skeleton, hasOldHash });
+    return { ...opened, path, reader, submitted, isLate };
+  };
+  const last = await openOne(attempt);
+  const problem = lackOf(last);
+  if (problem === null) return use(last);
+  for (const one of attempt?.before ?? []) {
+    const earlier = await openOne(one);
+    if (lackOf(earlier) === null) {
+      const notes = [...earlier.notes, skippedNote(problem)];
+      // The hash covers both, so that a regrade notices the later upload.
+      return use({
+        ...earlier,
+        hash: `${earlier.hash}+${last.hash}`,
+        notes,
+        hasSkippedUpload: true,
+      });
+    }
+    await remove(dirname(earlier.path));
+  }
+  return use(last);
+}
+
+/** Returns the reason why an attempt has no Raft of the student's own, or `null`. */
+function lackOf({ problem, notes }: OpenedFiles): string | null {
+  return problem?.message ?? (notes.includes(UNTOUCHED) ? 'it is the unchanged skeleton.' : null);
+}
+
+/** Starts a reader in a new temporary folder. Both exist until `use` is done. */
+export async function withDesk<T>(
+  options: OpeningOptions,
+  use: (desk: ReaderDesk) => Promise<T>,
 ): Promise<T> {
   const folder = temporaryFolder();
   const reader = readerOf(folder, options);
-  const path = join(folder, 'raft');
   try {
-    await mkdir(path);
-    return await use({
-      ...(await open(attempt, { reader, path, skeleton, hasOldHash })),
-      path,
-      reader,
-    });
+    return await use({ reader, folder });
   } finally {
     reader.close();
-    // On Windows, a killed reader keeps its files open for a moment.
-    await rm(folder, { recursive: true, force: true, maxRetries: 5 });
+    await remove(folder);
   }
+}
+
+/** Removes the files of the submissions that were opened so far. */
+export async function emptyDesk({ folder }: ReaderDesk): Promise<void> {
+  for (const name of await readdir(folder)) await remove(join(folder, name));
+}
+
+function remove(folder: string): Promise<void> {
+  // On Windows, a killed reader keeps its files open for a moment.
+  return rm(folder, { recursive: true, force: true, maxRetries: 5 });
 }
 
 async function open(

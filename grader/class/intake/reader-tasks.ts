@@ -29,7 +29,10 @@ export interface Problem extends ErrorData {
   readonly reason: string;
 }
 
-type OpenOutput = Pick<OpenedFiles, 'folder' | 'notes' | 'hasUnusedFiles' | 'hash'> & {
+type OpenOutput = Pick<
+  OpenedFiles,
+  'folder' | 'notes' | 'hasUnusedFiles' | 'hasSkippedUpload' | 'hash'
+> & {
   /** Names and contents. The contents are in base64. */
   readonly code: readonly (readonly [name: string, content: string])[];
   readonly problem: Problem | null;
@@ -39,17 +42,20 @@ export const OPEN: Task<OpenInput, OpenOutput> = {
   name: 'open',
   check(output) {
     if (!isRecord(output)) return null;
-    const { folder, notes, hasUnusedFiles, hash, code } = output;
+    const { folder, notes, hasUnusedFiles, hasSkippedUpload, hash, code } = output;
     const problem = output['problem'] === null ? null : parseProblem(output['problem']);
     const isRight =
       isText(folder) &&
       isTexts(notes) &&
       typeof hasUnusedFiles === 'boolean' &&
+      typeof hasSkippedUpload === 'boolean' &&
       isText(hash) &&
       Array.isArray(code) &&
       code.every(isCodeFile) &&
       (problem !== null || output['problem'] === null);
-    return isRight ? { folder, notes, hasUnusedFiles, hash, code, problem } : null;
+    return isRight
+      ? { folder, notes, hasUnusedFiles, hasSkippedUpload, hash, code, problem }
+      : null;
   },
 };
 

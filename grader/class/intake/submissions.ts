@@ -4,11 +4,12 @@ import type { Person } from '../../report/formats/person.ts';
 import { visible } from '../../report/visible.ts';
 import { isIgnored } from '../../sandbox/import-rules.ts';
 import { isArchive, withoutEnding } from './archives.ts';
-import { attemptsOf, filesOf, type Part } from './attempts.ts';
-import { type ClassEntry, GRADESCOPE_METADATA, openClass } from './class-entries.ts';
+import { attemptsOf, filesOf, isLateAttempt, type Part } from './attempts.ts';
+import type { ClassEntry } from './class-entries.ts';
 import { isText } from './code-files.ts';
 import { type ExportName, readExportNames } from './export-names.ts';
-import { type GradescopeSubmission, readGradescope } from './gradescope.ts';
+import { holdsClass, isExport, openClass } from './find-class.ts';
+import { GRADESCOPE_METADATA, type GradescopeSubmission, readGradescope } from './gradescope.ts';
 import type { HandedInFile } from './handed-in.ts';
 
 export interface ClassSubmission {
@@ -35,6 +36,8 @@ export interface Attempt {
   /** `null` if the platform does not say. */
   readonly isLate: boolean | null;
   files(): Promise<readonly HandedInFile[]>;
+  /** The attempts that are tried if this one has no Raft, newest first. */
+  readonly before?: readonly Attempt[];
 }
 
 /** A class as it was handed in. */
@@ -43,6 +46,10 @@ export interface HandedInClass {
   readonly submissions: readonly ClassSubmission[];
   /** The names of files and folders that belong to no submission. */
   readonly ignored: readonly string[];
+  /** The path of the class in the export, if no platform has named the submissions there; otherwise empty. */
+  readonly guessedPlace: string;
+  /** The names of the folders that count as one submission, but look like several. */
+  readonly nested: readonly string[];
   /** Closes the archive with the submissions. */
   close(): void;
 }
@@ -56,7 +63,7 @@ export async function findSubmissions(
   path: string,
   earlier: readonly ClassSubmission[] = [],
 ): Promise<HandedInClass> {
-  const { entries, close } = await openClass(path);
+  const { entries, way, beside, close } = await openClass(path);
   const metadata = await metadataIn(entries);
   // The other platforms put a number into the names.
   const mayBeBlackboard = !earlier.some(
@@ -67,34 +74,52 @@ export async function findSubmissions(
     mayBeBlackboard,
   );
   const blackboard = await blackboardLogins(entries, names);
-  const found = new Map<string, { readonly people: readonly Person[]; readonly parts: Part[] }>();
-  const ignored: string[] = [];
+  const found = new Map<string, Upload & { readonly parts: Part[] }>();
+  const ignored = [...beside];
+  const nested: string[] = [];
+  const isGuessed = !isExport(entries);
   for (const entry of entries) {
     if (entry.name === GRADESCOPE_METADATA) continue;
-    const about = describe(entry, { metadata, names, blackboard });
-    if (about === null) {
+    const upload = describe(entry, { metadata, names, blackboard });
+    if (upload === null) {
       ignored.push(entry.name);
       continue;
     }
-    const same = found.get(about.id);
-    if (same === undefined) found.set(about.id, { people: about.people, parts: [about.part] });
-    else same.parts.push(about.part);
+    if (isGuessed && (await holdsClass(entry))) nested.push(entry.name);
+    const same = found.get(upload.owner);
+    if (same === undefined) found.set(upload.owner, { ...upload, parts: [upload.part] });
+    else same.parts.push(upload.part);
   }
   const logins = await loginsOf(entries, earlier);
-  const submissions = [...found].map(([id, { people, parts }]): ClassSubmission => {
-    const login = logins.get(id);
+  const ids = distinctIds([...found.values()].map(({ name }) => idOf(name)));
+  const submissions = [...found.values()].map(({ name, people, parts }, at): ClassSubmission => {
+    const login = logins.get(name);
     return {
-      id,
+      id: ids[at] ?? name,
       people: login === undefined ? people : [{ login }],
       attempts: attemptsOf(parts).map((attempt) => ({
         submitted: attempt[0]?.submitted ?? null,
-        isLate: attempt[0]?.isLate ?? null,
+        isLate: isLateAttempt(attempt),
         files: () => filesOf(attempt),
       })),
     };
   });
   submissions.sort((one, other) => (one.id < other.id ? -1 : 1));
-  return { submissions, ignored, close };
+  return { submissions, ignored, guessedPlace: isGuessed ? way.join('/') : '', nested, close };
+}
+
+/** Numbers the ids that repeat. Different names can give the same id, such as `a:b` and `a-b`. */
+function distinctIds(ids: readonly string[]): readonly string[] {
+  const all = new Set(ids);
+  const used = new Set<string>();
+  return ids.map((id) => {
+    let own = id;
+    for (let count = 2; used.has(own) || (own !== id && all.has(own)); count += 1) {
+      own = `${id} (${count})`;
+    }
+    used.add(own);
+    return own;
+  });
 }
 
 /**
@@ -114,13 +139,19 @@ async function loginsOf(
     if (inner?.entries.some((one) => one.name === '.git') === true) names.push(name);
   }
   const known = earlier.filter(({ id, people }) => id.endsWith(`-${people[0]?.login}`));
-  const [first = '', ...others] = [...names, ...known.map(({ id }) => id)];
-  let start = first.lastIndexOf('-') + 1;
-  while (start > 0 && !others.every((name) => name.startsWith(first.slice(0, start)))) {
-    start = first.slice(0, start - 1).lastIndexOf('-') + 1;
-  }
-  if (start === 0 || others.length === 0) return new Map();
+  const all = [...names, ...known.map(({ id }) => id)];
+  const start = commonStart(all, '-');
+  if (start === 0 || all.length < 2) return new Map();
   return new Map(names.map((name) => [name, name.slice(start)]));
+}
+
+/** Returns the length of the longest start that all names share, and that ends with the separator. */
+function commonStart([first = '', ...others]: readonly string[], separator: string): number {
+  let start = first.lastIndexOf(separator) + 1;
+  while (start > 0 && !others.every((name) => name.startsWith(first.slice(0, start)))) {
+    start = first.slice(0, start - 1).lastIndexOf(separator) + 1;
+  }
+  return start;
 }
 
 /** The maximum size of the text file of a Blackboard attempt, in bytes. It contains the student's comments. */
@@ -129,12 +160,16 @@ const RECEIPT_MAX = 1_000_000;
 /**
  * Returns the login for each Blackboard attempt. Reads it from the attempt's text file, which begins with `Name: Ada
  * Lovelace (ada)`. In a file name, a login such as `a_l` cannot be separated from the assignment name.
+ * Without that text file, the login is the part of the name that follows the start of all attempts.
  */
 async function blackboardLogins(
   entries: readonly ClassEntry[],
   names: ReadonlyMap<string, ExportName>,
 ): Promise<ReadonlyMap<string, string>> {
-  const logins = new Map<string, string>();
+  const starts = [...names.values()].flatMap(({ attempt }) => attempt ?? []);
+  const owners = starts.map((attempt) => attempt.slice(0, attempt.lastIndexOf('_attempt_')));
+  const common = commonStart(owners, '_');
+  const logins = new Map(starts.map((attempt, at) => [attempt, owners[at]?.slice(common) ?? '']));
   for (const { name, files } of entries) {
     const attempt = names.get(name)?.attempt ?? null;
     if (attempt === null || name !== `${attempt}.txt`) continue;
@@ -162,11 +197,18 @@ interface ExportFacts {
   readonly blackboard: ReadonlyMap<string, string>;
 }
 
-/** Returns who handed in a file or folder; `null` if it is not a submission. */
-function describe(
-  entry: ClassEntry,
-  { metadata, names, blackboard }: ExportFacts,
-): { readonly id: string; readonly people: readonly Person[]; readonly part: Part } | null {
+/** A file or folder, and who handed it in. */
+interface Upload {
+  /** The same for all uploads of one submission, and for no others. */
+  readonly owner: string;
+  /** The name of the submission, before `idOf`. */
+  readonly name: string;
+  readonly people: readonly Person[];
+  readonly part: Part;
+}
+
+/** Returns `null` if a file or folder is not a submission. */
+function describe(entry: ClassEntry, { metadata, names, blackboard }: ExportFacts): Upload | null {
   const { name, isFolder } = entry;
   if (isIgnored(name)) return null;
   const exported = names.get(name);
@@ -174,8 +216,8 @@ function describe(
     const { id, person, file, attempt, ...about } = exported;
     const part = { entry, ...about, file: isFolder ? '' : file || name };
     const login = blackboard.get(attempt ?? '');
-    if (login !== undefined) return { id: idOf(login), people: [{ login }], part };
-    return { id: idOf(id), people: [person], part };
+    if (login !== undefined) return { owner: login, name: login, people: [{ login }], part };
+    return { owner: id.normalize('NFC'), name: id, people: [person], part };
   }
   if (!isFolder && !isArchive(name) && !isText(name)) return null;
   const { people = [], submitted = null } = metadata.get(name) ?? {};
@@ -183,7 +225,8 @@ function describe(
   const number = first?.student ?? first?.email ?? name;
   const id = first === undefined ? nameOf(entry) : `${namesOf(people)}_${number}`;
   const part = { entry, file: isFolder ? '' : name, submitted, isLate: null };
-  return { id: idOf(id), people, part };
+  // Namesakes can share a placeholder as their student number.
+  return { owner: [id, ...people.map(({ email }) => email)].join('/'), name: id, people, part };
 }
 
 /** Returns `ada` for `ada`, `ada.zip` and `ada.ts`. */

@@ -13,7 +13,8 @@ export function HeatMap({ all }: ClassProps) {
       <h2 id="scenarios">Scenarios</h2>
       <p>
         Each failed cell links to the failure and its seeds, with either a recording of a similar
-        run or the command to record one. Submissions that need attention are left out.
+        run or the command to record one. Submissions that cannot run or have nothing written are
+        left out.
       </p>
       <p class="key">
         <Separated by=" ">

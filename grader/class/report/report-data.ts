@@ -62,12 +62,21 @@ export function percentOf({ results }: Pick<StoredSubmission, 'results'>): numbe
 export function concernsOf(one: StoredSubmission): readonly string[] {
   const { match, hasUnusedFiles, results } = one;
   const concerns = [
-    problemOf(one),
+    problemOf(one) ?? (results.earned === 0 && results.points > 0 && zeroRemark(results.labs)),
+    one.hasSkippedUpload && 'an earlier upload was graded, because the last one has no Raft',
     match === 'none' && 'not on the class list',
     match === 'partial' && 'matched to the class list by a part of the name',
     hasUnusedFiles && results.earned < results.points && 'another version of a file was not graded',
   ];
   return concerns.filter((concern) => typeof concern === 'string');
+}
+
+/** Returns a remark such as `0 points: 2A.1 failed (no progress)` for a Raft that runs. */
+function zeroRemark(labs: readonly LabGrade[]): string {
+  const first = labs
+    .flatMap(({ scenarios }) => scenarios)
+    .find(({ verdict }) => verdict !== 'passed' && verdict !== 'not judged');
+  return first === undefined ? '0 points' : `0 points: ${first.id} failed (${first.verdict})`;
 }
 
 /** Groups the submissions by their concerns, largest group first. */

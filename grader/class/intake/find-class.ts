@@ -1,0 +1,176 @@
+/** Finds the level of an export that has a file or folder for each student. It can lie several folders deep. */
+import { basename } from 'node:path';
+import { isIgnored } from '../../sandbox/import-rules.ts';
+import { ClassError } from '../class-error.ts';
+import { isArchive, withoutEnding } from './archives.ts';
+import { type ClassEntries, type ClassEntry, entryAt } from './class-entries.ts';
+import { isExportName, readExportNames } from './export-names.ts';
+import { GRADESCOPE_METADATA } from './gradescope.ts';
+import { UnreadableError } from './unreadable.ts';
+
+export interface FoundClass extends ClassEntries {
+  /** The names of the folders and archives that lead to the entries. */
+  readonly way: readonly string[];
+  /** The paths of the files and folders beside that way. */
+  readonly beside: readonly string[];
+}
+
+/** The maximum number of folders and archives above a class. */
+const DEPTH_MAX = 8;
+/** The maximum number of Rafts in one project, and of exports side by side. A level with more is a class. */
+const FEW = 10;
+
+/** Lists the submissions in a folder or archive. */
+export async function openClass(path: string): Promise<FoundClass> {
+  const named = await entryAt(path);
+  const top = await named.open().catch((error: unknown) => {
+    if (!(error instanceof UnreadableError)) throw error;
+    throw new ClassError(`cannot read the submissions: ${error.message}`);
+  });
+  const found = await classIn(top, 0);
+  if (found !== null) return found;
+  // A folder can be a class of one student. An archive without a class is a single submission.
+  if (named.isFolder && !isKitProject(top.entries)) return { ...top, way: [], beside: [] };
+  top.close();
+  return { entries: [named], way: [], beside: [], close: () => {} };
+}
+
+/** True if a folder that counts as one submission looks like a class itself. */
+export async function holdsClass(entry: ClassEntry): Promise<boolean> {
+  const inner = entry.isFolder ? await opened(entry) : null;
+  return inner !== null && !isProject(inner.entries) && areStudents(await holdersIn(inner.entries));
+}
+
+/** @returns `null` if there is no class. The level stays open then. */
+async function classIn(level: ClassEntries, depth: number): Promise<FoundClass | null> {
+  const here: FoundClass = { ...level, way: [], beside: [] };
+  if (isExport(level.entries)) return here;
+  if (isProject(level.entries) || depth > DEPTH_MAX) return null;
+  const holders = await holdersIn(level.entries);
+  const [only, ...others] = holders;
+  if (only === undefined) return null;
+  const below =
+    others.length === 0 ? await classBelow(only, depth) : await joinedExports(holders, depth);
+  if (below === null) return areStudents(holders) ? here : null;
+  const rest = shown(level.entries).filter((entry) => !holders.includes(entry));
+  // Among many students without a Raft, the only one with Rafts is still a student.
+  const folders = rest.filter(({ isFolder }) => isFolder).length;
+  if (!isExport(below.entries) && folders >= below.entries.length) {
+    below.close();
+    return here;
+  }
+  const close = (): void => {
+    below.close();
+    level.close();
+  };
+  return { ...below, beside: [...rest.map(({ name }) => name), ...below.beside], close };
+}
+
+async function classBelow(entry: ClassEntry, depth: number): Promise<FoundClass | null> {
+  const inner = await opened(entry);
+  const found = inner === null ? null : await classIn(inner, depth + 1);
+  if (found === null) {
+    inner?.close();
+    return null;
+  }
+  const beside = found.beside.map((name) => `${entry.name}/${name}`);
+  return { ...found, way: [entry.name, ...found.way], beside };
+}
+
+/** Joins the exports of several sections. Returns `null` unless all entries are exports with different students. */
+async function joinedExports(
+  holders: readonly ClassEntry[],
+  depth: number,
+): Promise<FoundClass | null> {
+  if (holders.length > FEW) return null;
+  const parts: FoundClass[] = [];
+  const close = (): void => {
+    for (const part of parts) part.close();
+  };
+  const seen = new Set<string>();
+  for (const holder of holders) {
+    const part = await classBelow(holder, depth);
+    if (part !== null) parts.push(part);
+    const names = readExportNames(part?.entries.map(({ name }) => name) ?? [], true);
+    const ids = [...names.values()].map(({ id }) => id);
+    if (ids.length === 0 || ids.some((id) => seen.has(id))) {
+      close();
+      return null;
+    }
+    for (const id of ids) seen.add(id);
+  }
+  const entries = parts.flatMap((part) => part.entries);
+  return { entries, way: [], beside: parts.flatMap(({ beside }) => beside), close };
+}
+
+function opened(entry: ClassEntry): Promise<ClassEntries | null> {
+  return entry.open().catch((error: unknown) => {
+    if (error instanceof UnreadableError) return null;
+    throw error;
+  });
+}
+
+function shown(entries: readonly ClassEntry[]): readonly ClassEntry[] {
+  return entries.filter(({ name }) => !isIgnored(name));
+}
+
+/** True if a course platform has named the entries. */
+export function isExport(entries: readonly ClassEntry[]): boolean {
+  return shown(entries).some(({ name }) => name === GRADESCOPE_METADATA || isExportName(name));
+}
+
+function isProject(entries: readonly ClassEntry[]): boolean {
+  return entries.some(({ name }) => name === 'raft.ts' || name === 'package.json');
+}
+
+/** True for the folder that a student works in, if nothing in it is named like another student. */
+function isKitProject(entries: readonly ClassEntry[]): boolean {
+  const folders = shown(entries).filter(({ name, isFolder }) => isFolder || isArchive(name));
+  const names = folders.map(({ name }) => withoutEnding(name));
+  return (
+    isProject(entries) &&
+    names.includes('skeleton') &&
+    names.every((name) => wordsOf(name).every((word) => PROJECT_WORD.test(word)))
+  );
+}
+
+/** Returns the entries that may hold a Raft, but only one more than a few. An unpacked archive counts once. */
+async function holdersIn(entries: readonly ClassEntry[]): Promise<readonly ClassEntry[]> {
+  const holders = new Map<string, ClassEntry>();
+  for (const entry of shown(entries)) {
+    const name = withoutEnding(entry.name);
+    if (name === 'skeleton' || holders.has(name)) continue;
+    if (await mayHoldRaft(entry)) holders.set(name, entry);
+    if (holders.size > FEW) break;
+  }
+  return [...holders.values()];
+}
+
+function mayHoldRaft(entry: ClassEntry): Promise<boolean> {
+  return entry.files().then(
+    (files) => files.some(({ path }) => isArchive(path) || basename(path) === 'raft.ts'),
+    // A whole class can exceed the limits of one submission.
+    (error: unknown) => error instanceof UnreadableError && error.verdict !== 'forbidden',
+  );
+}
+
+/** The words with which students name the parts and versions of a project. */
+const PROJECT_WORD =
+  /^(raft|skeleton|reference|solution|src|dist|build|out|docs|spec|tests?|backup|bak|copy|old|new|final|draft|working|first|second|last|latest|my|of|(v|version|attempt|try|labs?|part)\d*[a-z]?|\d[a-z])$/;
+
+/** True if several entries are named like people, and not like `backup`, `lab 2A` or `ada-v1` beside `ada-v2`. */
+function areStudents(holders: readonly ClassEntry[]): boolean {
+  const names = holders.map(({ name }) => wordsOf(withoutEnding(name)));
+  const own = names.map((words) =>
+    words.filter((word) => !names.every((other) => other.includes(word))),
+  );
+  const isVersion = (words: readonly string[], at: number): boolean =>
+    words.every((word) => PROJECT_WORD.test(word) || /^\d+$/.test(word)) &&
+    // `student 1` and `1001` are people, but `Version 1` is not.
+    (names[at] ?? []).some((word) => PROJECT_WORD.test(word) && word !== 'raft');
+  return holders.length > FEW || own.filter((words, at) => !isVersion(words, at)).length > 1;
+}
+
+function wordsOf(name: string): readonly string[] {
+  return name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+}
