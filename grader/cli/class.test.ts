@@ -71,6 +71,9 @@ it.runIf(TEST_ALL)(
       list,
     );
     expect(text.split('\n')).toEqual([
+      `Read 3 students from ${list}, which has no headings.`,
+      '  Columns: login = column 1',
+      '  First student: ben',
       'yes: found raft.ts. yes.ts was graded as raft.ts.',
       'ben: ben.7z: this is a .7z archive. Hand in a zip.',
       expect.stringMatching(/^one: raft\.ts:1: /),

@@ -5,10 +5,10 @@ import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { ResultsDirectory } from '../class/directory.ts';
 import type { ClassGrading } from '../class/grade-class.ts';
 import { defaultJobs } from '../process/capacity.ts';
-import type { Person } from '../report/formats/person.ts';
 import { plainly } from '../report/terminal.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
 import { UsageError } from './command-line.ts';
+import { columnsOption, readRoster } from './common/list-options.ts';
 import {
   courseOption,
   jobsOption,
@@ -66,13 +66,6 @@ async function openEarlier(
 /** The exit code if some submissions could not be read or, with `--check`, cannot run. */
 const UNREADABLE = 3;
 
-async function readList(path: string | undefined): Promise<readonly Person[] | null> {
-  if (path === undefined) return null;
-  const { readClassList } = await import('../class/intake/class-list.ts');
-  const { read } = await import('./common/files.ts');
-  return readClassList(await read(path), path).map(({ person }) => person);
-}
-
 function addGrade(group: CommandUnknownOpts): void {
   group
     .command('grade')
@@ -81,6 +74,7 @@ function addGrade(group: CommandUnknownOpts): void {
     .option('--out <folder>', 'new folder for the results', 'results')
     .option('--check', 'only find and build the Raft of each submission, which takes seconds')
     .addOption(listOption())
+    .addOption(columnsOption())
     .addOption(attemptOption().default('last' as const))
     .addOption(earlierOption())
     .addOption(resumeOption())
@@ -111,7 +105,7 @@ that some cannot run and will get 0 points.`,
     )
     .action(async (folder, all) => {
       const { out, resume = false, shard, sandbox, jobs, traces, open, ...options } = all;
-      const { check = false, roster, attempt, earlier, ...selection } = options;
+      const { check = false, roster, columns, attempt, earlier, ...selection } = options;
       const { isSubmission } = await import('../class/grade-class.ts');
       const { readShard } = await import('../class/shard.ts');
       const { selectLabs } = await import('./common/selection.ts');
@@ -122,7 +116,7 @@ that some cannot run and will get 0 points.`,
       }
       const course = await openCourse(selection.course);
       const labs = selectLabs({ ...selection, ...(course && { from: course.labs }) });
-      const source = { folder, attempt, list: await readList(roster) };
+      const source = { folder, attempt, list: await readRoster(roster, columns) };
       if (check) {
         const { checkClass } = await import('../class/check-class.ts');
         const { buildPrograms } = await import('../grade/build.ts');
@@ -169,6 +163,7 @@ function addRegrade(group: CommandUnknownOpts): void {
     .addOption(saltOption('salt of the earlier grading'))
     .addOption(courseOption())
     .addOption(listOption())
+    .addOption(columnsOption())
     .addOption(attemptOption())
     .addOption(earlierOption())
     .addOption(resumeOption())
@@ -191,6 +186,7 @@ Examples:
         resume = false,
         salt,
         roster,
+        columns,
         earlier,
         wholeClass = false,
         course: named,
@@ -212,7 +208,7 @@ Examples:
         sandbox,
         ...options,
         attempt: options.attempt ?? from.manifest.attempt ?? 'last',
-        list: (await readList(roster)) ?? (await classListOf(from)),
+        list: (await readRoster(roster, columns)) ?? (await classListOf(from)),
         labs: await labsOf(from, course?.labs ?? selectLabs({})),
         seedChoice: seedChoiceOf(from, salt),
         shard: null,

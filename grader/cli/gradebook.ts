@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { formatsOfMany } from '../report/formats/index.ts';
 import { UsageError } from './command-line.ts';
+import { columnChoice, columnsOption } from './common/list-options.ts';
 import { audienceOption, courseOption, labOption, safetyCapOption } from './common/options.ts';
 
 const WORKSHEET = 'moodle-worksheet';
@@ -24,6 +25,9 @@ A policy can also contain
   extensions     additional days for a student, such as {"ada": 3, "bob": {"2A": 7}}
 
 Examples:
+  npx raft-lab class gradebook results --export gradebook.csv --out import.csv
+  npx raft-lab class gradebook results --export gradebook.csv --into "2A=Raft 1" \\
+    --out import.csv
   npx raft-lab class gradebook results --to canvas --out canvas.csv
   npx raft-lab class gradebook results --to moodle-worksheet --worksheet grades.csv \\
     --out import.csv
@@ -37,6 +41,8 @@ const gradebookCommand = (group: CommandUnknownOpts) =>
     .addOption(
       new Option('--to <format>', 'format of a course platform').choices([
         ...formatsOfMany.keys(),
+        'blackboard',
+        'brightspace',
         WORKSHEET,
         FEEDBACK,
       ]),
@@ -47,6 +53,11 @@ const gradebookCommand = (group: CommandUnknownOpts) =>
     .addOption(audienceOption())
     .addOption(courseOption())
     .addOption(safetyCapOption())
+    .addOption(columnsOption())
+    .optionsGroup('Your own columns:')
+    .option('--export <csv>', 'gradebook that the platform exported, to be filled in')
+    .option('--into <column...>', 'name or id of the column; for single labs: 2A=<column>')
+    .option('--out-of <points>', 'points of the column, if the export does not state them')
     .optionsGroup('Late days:')
     .option('--late <file>', 'policy for late submissions')
     .option('--due <time>', 'due date, such as 2026-11-30T23:59:00+01:00')
@@ -54,13 +65,22 @@ const gradebookCommand = (group: CommandUnknownOpts) =>
       '--submitted <csv...>',
       'submission times, if the export had none; one list for each folder of results',
     )
+    .addOption(
+      new Option('--date-order <order>', 'order of day, month and year in these lists').choices([
+        'dmy',
+        'mdy',
+        'ymd',
+      ] as const),
+    )
     .addHelpText('after', HELP);
 
 export function addGradebook(group: CommandUnknownOpts): void {
   gradebookCommand(group).action(async (results, options) => {
     const { to, out, worksheet, lab, audience, safetyCap = null, late, due } = options;
     const { checkOutput, read } = await import('./common/files.ts');
-    const { readClassList, readTable } = await import('../class/intake/class-list.ts');
+    const { readTimeList } = await import('../class/lists/time-list.ts');
+    const { readTable } = await import('../class/lists/table.ts');
+    const { inOwnColumns } = await import('./common/grade-columns.ts');
     const { openCourse } = await import('./common/course.ts');
     const { openResults } = await import('./common/stored-results.ts');
     const { policyOf } = await import('../class/gradebook/course-policy.ts');
@@ -73,6 +93,11 @@ export function addGradebook(group: CommandUnknownOpts): void {
     const policy = policyOf(course, { policy: named, due });
     const lateOptions = { ...options, hasPolicy: policy !== null };
     checkLateOptions(lateOptions, results);
+    const reading = {
+      columns: columnChoice(options.columns),
+      dateOrder: options.dateOrder,
+      print: console.error,
+    };
     const book = {
       gradings: await Promise.all(results.map((path) => openResults(path, applied))),
       audience,
@@ -81,7 +106,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
       due: due ?? null,
       times: await Promise.all(
         listsOfTimes(lateOptions, results).map(async (path) =>
-          readClassList(await read(path), path),
+          readTimeList(await read(path), path, reading),
         ),
       ),
     };
@@ -89,6 +114,8 @@ export function addGradebook(group: CommandUnknownOpts): void {
     const all = lab === undefined ? whole : gradebooks.onlyLabs(lab, whole);
     const notes = policies.lateNotes(all);
     const document = async (): Promise<string | Uint8Array> => {
+      const filled = await inOwnColumns(all, options, course);
+      if (filled !== null) return filled;
       if (to === undefined) return gradebooks.gradebookCsv(all);
       if (to === WORKSHEET) {
         const { fillWorksheet } = await import('../class/gradebook/moodle.ts');

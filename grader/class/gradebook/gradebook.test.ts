@@ -4,7 +4,8 @@ import { canvas } from '../../report/formats/csv.ts';
 import type { Person } from '../../report/formats/person.ts';
 import { sample } from '../../report/formats/samples.test-helper.ts';
 import type { ResultsDirectory } from '../directory.ts';
-import { readClassList, readTable } from '../intake/class-list.ts';
+import { readClassList } from '../lists/class-list.ts';
+import { readTable } from '../lists/table.ts';
 import { stored } from '../samples.test-helper.ts';
 import { gradebookCsv, gradingsOf, missingIds, onlyLabs, readGradebook } from './gradebook.ts';
 import type { KeptStudent } from './late.ts';
@@ -167,7 +168,8 @@ describe('the grading worksheet of Moodle', () => {
       ['Identifier', 'Status', 'Grade', 'Maximum'],
       ['Participant 101', 'Graded', grade, maximum],
     ];
-    expect(fillWorksheet(all, rows)).toContain(`Participant 101,Graded,38.46,${maximum}`);
+    const table = readTable(Buffer.from(rows.join('\n')), '');
+    expect(fillWorksheet(all, table)).toContain(`Participant 101,Graded,38.46,${maximum}`);
   });
 
   it('names the students who have no row', () => {
@@ -205,7 +207,7 @@ describe('the grading worksheet of Moodle', () => {
     expect(() => sheet('Identifier,Grade,Maximum\nParticipant 999,,100.00')).toThrow(
       'nobody in the worksheet has results',
     );
-    expect(() => sheet('name,grade\nada,1')).toThrow('this is not a grading worksheet');
+    expect(() => sheet('name,grade\nada,1')).toThrow('is not a grading worksheet');
   });
 
   it('has feedback files in folders with the names of the export', () => {
@@ -266,8 +268,8 @@ describe('a class list', () => {
   });
 
   it('must be text, and must name somebody', () => {
-    expect(() => read(Buffer.from([0x4a, 0xfc]))).toThrow(
-      'list.csv is not text in UTF-8; save it as',
+    expect(() => read(Buffer.from([0xc8, 0xe2, 0xe0, 0xed]))).toThrow(
+      'list.csv is not text in UTF-8, UTF-16 or Windows-1252',
     );
     expect(() => read('Student,ID\n')).toThrow('list.csv names nobody');
   });

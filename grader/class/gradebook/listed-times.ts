@@ -1,8 +1,8 @@
 /** Matches a list of submission times to the students of one grading. */
 
 import type { StoredSubmission } from '../directory.ts';
-import type { ListedPerson } from '../intake/class-list.ts';
 import { findPerson } from '../intake/people.ts';
+import type { ListedPerson } from '../lists/class-list.ts';
 import type { Student, StudentLab } from './students.ts';
 
 export interface ListedTimes {
@@ -31,6 +31,8 @@ export function listedTimes(
     timeOf(student, { submission, grade }) {
       const stored = grading.find(({ id }) => id === submission);
       if (stored?.results.labs.some(({ id }) => id === grade.id) !== true) return null;
+      // A list has the time of the last upload, and an earlier one was graded.
+      if (stored.hasSkippedUpload && stored.submitted !== null) return null;
       const partners = students.filter(({ labs }) =>
         labs.some((lab) => lab.submission === submission && lab.grade.id === grade.id),
       );

@@ -17,6 +17,8 @@ export interface StudentLab {
   /** See `Attempt`. */
   readonly submitted: string | null;
   readonly isLate: boolean | null;
+  /** True if the student is on the class list, and handed in nothing. */
+  readonly isMissing?: boolean;
 }
 
 export interface Student {
@@ -77,14 +79,15 @@ function addLabs(
   { moodle }: Person,
 ): void {
   const { submitted, unreadable, results } = stored;
-  const isLate = unreadable === NOTHING ? false : stored.isLate;
+  const isMissing = unreadable === NOTHING;
+  const isLate = isMissing ? false : stored.isLate;
   for (const grade of results.labs) {
     if (labs.some((lab) => lab.grade.id === grade.id)) {
       throw new ClassError(
         `${id} has two grades for lab ${grade.id}; name only one of the results`,
       );
     }
-    labs.push({ grade, submission: stored.id, moodle, submitted, isLate });
+    labs.push({ grade, submission: stored.id, moodle, submitted, isLate, isMissing });
   }
 }
 
@@ -116,4 +119,28 @@ function findStudent<T extends { readonly person: Person }>(
 export function resultsOf({ id, labs }: Student): Results {
   const grades = labs.map(({ grade }) => grade).sort((one, other) => (one.id < other.id ? -1 : 1));
   return gradeAll(id, null, grades);
+}
+
+/** Returns the possible points of each lab in which anybody was graded, sorted by id. */
+export function gradedLabs(all: readonly Student[]): ReadonlyMap<string, number> {
+  const grades = all.flatMap(({ labs }) =>
+    labs.map(({ grade }) => [grade.id, grade.points] as const),
+  );
+  return new Map(grades.sort(([one], [other]) => one.localeCompare(other, 'en')));
+}
+
+/**
+ * Returns a student's points in these labs on another scale, rounded to two decimals. A missing lab earns 0.
+ *
+ * @param graded - See `gradedLabs`.
+ */
+export function scaledPoints(
+  student: Student,
+  { labs, points }: { readonly labs: readonly string[]; readonly points: number },
+  graded: ReadonlyMap<string, number>,
+): number {
+  const sum = (of: (lab: string) => number | undefined): number =>
+    labs.reduce((total, lab) => total + (of(lab) ?? 0), 0);
+  const earned = sum((lab) => student.labs.find(({ grade }) => grade.id === lab)?.grade.earned);
+  return Math.round((100 * points * earned) / (sum((lab) => graded.get(lab)) || 1)) / 100;
 }

@@ -6,7 +6,9 @@ import {
   findPerson,
   isSamePerson,
   isWeakMatch,
+  namesakesOf,
   otherWordsIn,
+  wordsOf,
 } from './people.ts';
 import { type ClassSubmission, idOf } from './submissions.ts';
 
@@ -19,7 +21,9 @@ export function tidied(list: readonly Person[]): readonly Person[] {
 function distinct(list: readonly Person[]): readonly Person[] {
   return list.filter(
     (person, at) =>
-      !list.slice(0, at).some((one) => one.name === person.name && isSamePerson(one, person)),
+      !list.some(
+        (one, before) => before < at && one.name === person.name && isSamePerson(one, person),
+      ),
   );
 }
 
@@ -68,18 +72,19 @@ export function withClassList(
     numbers.size > 0 && !list.some(({ moodle = '' }) => numbers.has(moodle));
   const usable = (person: Person): Person =>
     isOtherAssignment ? defined({ ...person, moodle: undefined }) : person;
-  const context = { list: list.map(usable), inTeams: inTeams.map(usable), submissions };
+  const context = {
+    list: list.map(usable),
+    inTeams: inTeams.map(usable),
+    exported: submissions.filter(({ isEarlier }) => !isEarlier).flatMap(({ people }) => people),
+    common: commonWords(submissions),
+  };
   const filled = submissions.map((one) => ({ ...matched(one, context), exported: one.people }));
   const known = withoutReplaced(filled, isListedAs);
-  const missing = context.list.filter(
-    (person) =>
-      !known.some(
-        ({ people, match }) => match !== 'none' && people.some((one) => isListedAs(one, person)),
-      ),
-  );
-  const candidates = missing.filter(({ group }) => inTeams.some((one) => one.group === group));
-  const shared = known.map((submission) =>
-    withPartners(submission, { known, missing: candidates }),
+  const present = known.flatMap(({ people, match }) => (match === 'none' ? [] : people));
+  const missing = context.list.filter((person) => !present.some((one) => isListedAs(one, person)));
+  const shared = withPartners(
+    known,
+    missing.filter(({ group }) => group !== undefined && !tutorials.includes(group)),
   );
   const people = new Set(shared.flatMap((submission) => submission.people));
   const partners = missing.filter((person) => people.has(person));
@@ -117,13 +122,16 @@ interface MatchContext {
   readonly list: readonly Person[];
   /** The people on the list whose group is small enough to share a submission. */
   readonly inTeams: readonly Person[];
-  readonly submissions: readonly ClassSubmission[];
+  /** The people whom the export names. */
+  readonly exported: readonly Person[];
+  /** See `commonWords`. */
+  readonly common: ReadonlySet<string>;
 }
 
 /** Returns a submission with its people as the class list describes them. */
 function matched(
   submission: ClassSubmission,
-  { list, inTeams, submissions }: MatchContext,
+  { list, inTeams, exported, common }: MatchContext,
 ): ClassSubmission {
   const { id, people } = submission;
   // Names that somebody typed, such as `ada+bob`.
@@ -136,7 +144,13 @@ function matched(
     const possible = list.filter(
       (one) => moodle === undefined || (one.moodle ?? moodle) === moodle,
     );
-    return { person, listed: findPerson(name, person, possible) };
+    const listed = findPerson(name, person, possible);
+    // A name that two people in the export have does not say which of them is on the list.
+    const isGuess =
+      listed !== undefined &&
+      !isSamePerson(person, listed) &&
+      namesakesOf(person.name ?? '', exported).length > 1;
+    return { person, listed: isGuess ? undefined : listed };
   });
   if (matches.every(({ listed }) => listed === undefined)) {
     const members = inTeams.filter(({ group = '' }) => isNamed(submission, group));
@@ -144,7 +158,7 @@ function matched(
   }
   const all = matches.map(({ person, listed }) => ({ ...person, ...listed }));
   const filled = { ...submission, people: all.filter((person) => Object.keys(person).length > 0) };
-  return people.length === 0 && isDoubtful(filled, submissions)
+  return people.length === 0 && isDoubtful(filled, common)
     ? { ...filled, match: 'partial' }
     : filled;
 }
@@ -175,11 +189,18 @@ export function withoutReplaced(
 const USUAL_WORD =
   /\d|^(.|and|raft|labs?|project|final|main|master|skeleton|submission|solution|copy|late)$/u;
 
+/** Returns the words that are in the names of more than two submissions. */
+function commonWords(all: readonly ClassSubmission[]): ReadonlySet<string> {
+  const counts = new Map<string, number>();
+  for (const word of all.flatMap(({ id }) => [...new Set(wordsOf(id))])) {
+    counts.set(word, (counts.get(word) ?? 0) + 1);
+  }
+  return new Set([...counts].flatMap(([word, count]) => (count > 2 ? word : [])));
+}
+
 /** True if the name of a submission has only one word of a student's name, and a strange one, as in `Bob Jones`. */
-function isDoubtful({ id, people }: ClassSubmission, all: readonly ClassSubmission[]): boolean {
-  const isCommon = (word: string): boolean =>
-    all.filter((one) => contains(one.id, word)).length > 2;
-  const isStrange = (word: string): boolean => !USUAL_WORD.test(word) && !isCommon(word);
+function isDoubtful({ id, people }: ClassSubmission, common: ReadonlySet<string>): boolean {
+  const isStrange = (word: string): boolean => !USUAL_WORD.test(word) && !common.has(word);
   return (
     people.some((person) => isWeakMatch(id, person)) && otherWordsIn(id, people).some(isStrange)
   );
@@ -194,19 +215,19 @@ function isNamed({ id, people }: ClassSubmission, group: string): boolean {
   return person === undefined && /\p{L}/u.test(group) && contains(id, group);
 }
 
-/** If this is a group's only submission, adds the members who handed in nothing. */
+/** Adds the members of a group who handed in nothing to the group's submission, if it has only one. */
 function withPartners(
-  submission: ClassSubmission,
-  {
-    known,
-    missing,
-  }: { readonly known: readonly ClassSubmission[]; readonly missing: readonly Person[] },
-): ClassSubmission {
-  const partners = missing.filter(({ group }) => {
-    const ofGroup = known.filter(({ people }) => people.some((one) => one.group === group));
-    return ofGroup.length === 1 && ofGroup[0] === submission;
+  known: readonly ClassSubmission[],
+  missing: readonly Person[],
+): readonly ClassSubmission[] {
+  const owners = missing.map(({ group }) => {
+    const [only, other] = known.filter(({ people }) => people.some((one) => one.group === group));
+    return other === undefined ? only : undefined;
   });
-  return { ...submission, people: [...submission.people, ...partners] };
+  return known.map((submission) => {
+    const partners = missing.filter((_, at) => owners[at] === submission);
+    return { ...submission, people: [...submission.people, ...partners] };
+  });
 }
 
 /** Returns the name that this person's submission would have, so that a late submission keeps the same id. */

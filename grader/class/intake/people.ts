@@ -10,6 +10,42 @@ export function defined(
   return Object.fromEntries(Object.entries(person).filter(([, value]) => value !== undefined));
 }
 
+/** The fields that no two people share. */
+export const ID_FIELDS = PERSON_FIELDS.filter((field) => field !== 'name' && field !== 'group');
+
+/** The forms in which the fields of a person are compared. */
+interface PersonKeys {
+  /** In the order of `ID_FIELDS`. */
+  readonly ids: readonly (string | undefined)[];
+  /** See `nameKeys`. */
+  readonly names: readonly string[];
+  /** The texts that can name the person in a file name, as `phraseOf` writes them. */
+  readonly phrases: readonly string[];
+  /** The phrases that are not a name. */
+  readonly idPhrases: readonly string[];
+}
+
+/** Every submission is compared with everybody on a list, so the keys are computed once. */
+const knownKeys = new WeakMap<Person, PersonKeys>();
+
+function keysOf(person: Person): PersonKeys {
+  const known = knownKeys.get(person);
+  if (known !== undefined) return known;
+  const { name = '', login = '', email = '', student = '' } = person;
+  const [last = '', ...others] = wordsOf(name).reverse();
+  const phrasesOf = (...texts: string[]): string[] =>
+    texts.map(phraseOf).filter((one) => one.trim() !== '');
+  const idPhrases = phrasesOf(login, email, email.replace(/@.*/, ''), student);
+  const keys = {
+    ids: ID_FIELDS.map((field) => person[field]?.trim().toLowerCase()),
+    names: nameKeys(name),
+    phrases: [...phrasesOf(name, `${last} ${others.reverse().join(' ')}`), ...idPhrases],
+    idPhrases,
+  };
+  knownKeys.set(person, keys);
+  return keys;
+}
+
 /**
  * Finds the person who handed something in.
  *
@@ -20,46 +56,57 @@ export function findPerson(id: string, person: Person, all: readonly Person[]): 
   if (known !== undefined) return known;
   const named = Object.keys(person).length === 0 ? findNamed(id, all) : undefined;
   if (named !== undefined) return named;
-  const names = new Set(nameKeys(person.name ?? id));
-  // A person has the same number everywhere in Canvas, so a different number means a different person.
-  const possible = all.filter(({ canvas }) => canvas === undefined || person.canvas === undefined);
-  const similar = possible.filter(({ name = '' }) => nameKeys(name).some((key) => names.has(key)));
+  const similar = namesakesOf(person.name ?? id, all).filter(
+    // A person has the same number everywhere in Canvas, so a different number means a different person.
+    ({ canvas }) => canvas === undefined || person.canvas === undefined,
+  );
   return similar.length === 1 ? similar[0] : undefined;
+}
+
+/** Returns the people who have this name, in either order of its parts. */
+export function namesakesOf(name: string, all: readonly Person[]): readonly Person[] {
+  const keys = nameKeys(name);
+  return all.filter((one) => keysOf(one).names.some((key) => keys.includes(key)));
 }
 
 /** True if two records share an id, a login or an email address. */
 export function isSamePerson(one: Person, other: Person): boolean {
-  const fields = PERSON_FIELDS.filter((field) => field !== 'name' && field !== 'group');
-  return fields.some((field) => isEqual(one[field], other[field]));
+  const { ids } = keysOf(other);
+  return keysOf(one).ids.some((id, at) => id !== undefined && id === ids[at]);
 }
 
 /** Finds the only person who is named in a text such as `ada`, `lab-2a-ada-main` or `Ada Lovelace - raft`. */
 function findNamed(text: string, all: readonly Person[]): Person | undefined {
-  const found = all.flatMap((person) => {
-    const { name = '', login = '', email = '', student = '' } = person;
-    const [last = '', ...others] = wordsOf(name).reverse();
-    const keys = [
-      name,
-      `${last} ${others.reverse().join(' ')}`,
-      login,
-      email,
-      email.replace(/@.*/, ''),
-      student,
-    ];
-    return keys.filter((key) => contains(text, key)).map((key) => ({ person, key }));
-  });
+  const whole = phraseOf(text);
+  const isIn = (phrase: string): boolean => whole.includes(phrase);
+  const found = all
+    .filter((person) => keysOf(person).phrases.some(isIn))
+    .flatMap((person) =>
+      keysOf(person)
+        .phrases.filter(isIn)
+        .map((key) => ({ person, key })),
+    );
   // Prefer the longest match: `ada-l` also contains `ada`.
   const longest = found.filter(
-    ({ key }) => !found.some((other) => contains(other.key, key) && !contains(key, other.key)),
+    ({ key }) => !found.some((other) => other.key !== key && other.key.includes(key)),
   );
-  const people = new Set(longest.map(({ person }) => person));
-  const [person] = people;
-  if (person === undefined || people.size > 1) return undefined;
+  const people = [...new Set(longest.map(({ person }) => person))];
+  const [person, other] = areNamesakes(people)
+    ? people.filter((one) =>
+        keysOf(one).idPhrases.some((id) => longest.some(({ key }) => key === id)),
+      )
+    : people;
+  if (person === undefined || other !== undefined) return undefined;
   if (!isWeakMatch(text, person)) return person;
   // A first name is not enough if the text also names somebody else: `Bob Smith` may be Robert Smith, not the login `bob`.
   const others = new Set(otherWordsIn(text, [person]).filter((word) => /\p{L}{2}/u.test(word)));
   const namesOther = all.some(({ name = '' }) => wordsOf(name).some((word) => others.has(word)));
   return namesOther ? undefined : person;
+}
+
+/** Only an id tells namesakes apart, as in `Chen_Wei_wchen1`. */
+function areNamesakes(people: readonly Person[]): boolean {
+  return people.length > 1 && namesakesOf(people[0]?.name ?? '', people).length === people.length;
 }
 
 /** True if a text names a person by one word of the name and nothing else, such as a login that is a first name. */
@@ -78,24 +125,20 @@ export function otherWordsIn(text: string, people: readonly Person[]): readonly 
 
 /** True if the words of `part` occur consecutively in `text`. */
 export function contains(text: string, part: string): boolean {
-  const words = wordsOf(part);
-  return words.length > 0 && ` ${wordsOf(text).join(' ')} `.includes(` ${words.join(' ')} `);
+  return wordsOf(part).length > 0 && phraseOf(text).includes(phraseOf(part));
 }
 
-function wordsOf(text: string): string[] {
+/** Returns the words of a text, each between spaces. */
+function phraseOf(text: string): string {
+  return ` ${wordsOf(text).join(' ')} `;
+}
+
+export function wordsOf(text: string): string[] {
   const words = text
     .normalize('NFC')
     .toLowerCase()
     .split(/[^\p{L}\p{M}\p{N}]+/u);
   return words.filter((word) => word !== '');
-}
-
-function isEqual(one: string | undefined, other: string | undefined): boolean {
-  return one !== undefined && other !== undefined && fold(one) === fold(other);
-}
-
-function fold(text: string): string {
-  return text.trim().toLowerCase();
 }
 
 /** The letters of a name in both orders, because platforms write `Ada Lovelace`, `Lovelace, Ada` or `lovelaceada`. */

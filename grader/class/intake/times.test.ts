@@ -51,7 +51,7 @@ it.each([
   ['2026-02-30 10:00', 'does not exist'],
   ['2026-13-01 10:00', 'does not exist'],
   ['2026-11-30 25:00', 'does not exist'],
-  ['2026-11-30 10:00 IST', 'unknown notation or language'],
+  ['2026-11-30 10:00 IST', 'the time zone IST, which is unknown or has several meanings'],
   ['2026年11月30日 下午 11:15', 'unknown notation or language'],
   ['30. listopada 2026., 10:00', 'unknown notation or language'],
   ['yesterday Z', 'unknown notation or language'],

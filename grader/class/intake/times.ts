@@ -1,10 +1,50 @@
 /** Reads the times of submissions. Platforms write them in the notation and language of the instructor. */
 import { ClassError } from '../class-error.ts';
+import { printable } from './unreadable.ts';
+
+/** The order of day, month and year in a date that has only numbers. */
+export type DateOrder = 'dmy' | 'mdy' | 'ymd';
+
+/** The abbreviations of time zones, by offset. Those with several common meanings, such as IST and AST, are left out. */
+const ZONE_NAMES: Readonly<Record<string, string>> = {
+  '-10:00': 'HST',
+  '-09:00': 'AKST',
+  '-08:00': 'PST AKDT',
+  '-07:00': 'MST PDT',
+  '-06:00': 'CST MDT',
+  '-05:00': 'EST CDT',
+  '-04:00': 'EDT',
+  '-03:00': 'BRT',
+  '+00:00': 'WET',
+  '+01:00': 'CET MEZ WEST BST WAT',
+  '+02:00': 'CEST MESZ EET SAST',
+  '+03:00': 'EEST MSK EAT',
+  '+08:00': 'HKT SGT AWST',
+  '+09:00': 'JST KST',
+  '+09:30': 'ACST',
+  '+10:00': 'AEST',
+  '+10:30': 'ACDT',
+  '+11:00': 'AEDT',
+  '+12:00': 'NZST',
+  '+13:00': 'NZDT',
+};
+
+const OFFSETS: ReadonlyMap<string, string> = new Map(
+  Object.entries(ZONE_NAMES).flatMap(([offset, names]) =>
+    names.split(' ').map((name) => [name, offset] as const),
+  ),
+);
 
 /** A zone follows a clock time or a whole date, so `30-11-2026` has none. An offset can have a name before or after it. */
 const ZONE =
-  /(?<=:\d\d[^-]*|\d{4}-\d\d-\d\d ?)((?<![A-Z])Z|UTC|GMT|\b[ECMP][SD]T|(?<![A-Za-z])(?:UTC|GMT)? ?[+-]\d\d?(?::?\d\d)?)(?: UTC| \(.*\))?$/;
-const CLOCK = /T?(\d\d?:\d\d(?::[\d.]+)?)\s*(?:([ap])\.?\s?m\b)?/i;
+  /(?<=:\d\d[^-]*|\d{4}-\d\d-\d\d ?)((?<![A-Z])Z|UTC|GMT|\b(?!OCT|OKT|OTT|OUT|SET|SEPT|SAT)(?:[A-Z]{1,4}T|MES?Z|MSK)|(?<![A-Za-z])(?:UTC|GMT)? ?[+-]\d\d?(?::?\d\d)?)(?: [A-Z]{3,4}| \(.*\))?$/;
+const CLOCK = /T?(\d\d?:\d\d(?::[\d.]+)?)\s*(?:([ap])\.?\s?m\b|Uhr\b)?/i;
+
+/** A time of day such as `22.15` or `22h15`, after a date. */
+const OTHER_CLOCK = /(?<=^[^:]*\d{4}\b[^:]*\s)(\d\d?)[.h](\d\d)(?:\.(\d\d))?(?![\d.:])/;
+
+const TIME_LENGTH_MAX = 200;
+const UNKNOWN = 'is in an unknown notation or language';
 
 /**
  * Returns the milliseconds since 1970.
@@ -14,44 +54,130 @@ const CLOCK = /T?(\d\d?:\d\d(?::[\d.]+)?)\s*(?:([ap])\.?\s?m\b)?/i;
  * @throws ClassError if the text is not a time, or is ambiguous.
  */
 export function readTime(text: string, zone?: string): number {
-  const refuse = (problem: string): never => {
-    throw new ClassError(`the time "${text}" ${problem}; write it like 2026-11-30T23:59:00+01:00`);
-  };
-  const date = readDate(text.replace(ZONE, '').replace(CLOCK, ' '), refuse);
-  const [, clock = '00:00', half] = CLOCK.exec(text.replace(ZONE, '')) ?? [];
-  const offset = zoneOf(text) ?? zone ?? refuse('has no time zone');
-  const time = Date.parse(`${date} ${clock} ${half === undefined ? '' : `${half}m`} ${offset}`);
-  return Number.isNaN(time) ? refuse('does not exist') : time;
+  const { date, clock, zone: own } = partsOf(text);
+  const [day, other] = new Set(readingsOf(date, text).values());
+  if (other !== undefined) refuse(text, ambiguityOf(date));
+  // CST is also China Standard Time.
+  const offset = own === 'CST' && /\+0?8/.test(zone ?? '') ? zone : (zoneOf(text) ?? zone);
+  const time = Date.parse(`${day} ${clock} ${offset ?? refuse(text, 'has no time zone')}`);
+  return Number.isNaN(time) ? refuse(text, 'does not exist') : time;
 }
 
-export function zoneOf(time: string): string | undefined {
-  return ZONE.exec(time)?.[1];
-}
-
-/** Returns a date such as `2026/11/30`. `Date.parse` would guess: it reads 01.12.2026 as January 12. */
-function readDate(text: string, refuse: (problem: string) => never): string {
-  const unknown = 'is in an unknown notation or language';
-  const words = wordsOf(text);
-  const fitting = languages().filter((one) => words.every((word) => one.has(word)));
-  // Languages can disagree: `listopada` is October in Croatian, and November in Polish.
-  const months = [
-    ...new Set(fitting.flatMap((one) => words.flatMap((word) => one.get(word) ?? []))),
-  ];
-  if (fitting.length === 0 || months.length > 1) refuse(unknown);
-  const numbers = (text.match(/\d+/g) ?? []).map(Number);
-  if (months.length + numbers.length === 2) refuse('has no year');
-  if (months.length + numbers.length !== 3) refuse(unknown);
-  const startsWithYear = (numbers[0] ?? 0) > 31;
-  const written = (startsWithYear ? numbers.shift() : numbers.pop()) ?? 0;
-  const year = written < 100 ? 2000 + written : written;
-  if (months.length === 0 && !startsWithYear) {
-    if (Math.max(...numbers) <= 12) refuse('can begin with the day or with the month');
-    if (written < 100 && (numbers[0] ?? 0) > 12) refuse('can begin with the day or with the year');
-    numbers.sort((one, other) => one - other);
+/**
+ * Rewrites a time with the year first, so that `readTime` needs no order.
+ *
+ * @throws ClassError if the text is not a time, is ambiguous, or contradicts the order.
+ */
+export function plainTime(text: string, order?: DateOrder): string {
+  const { date, clock, zone = '' } = partsOf(text);
+  const readings = readingsOf(date, text);
+  const [day, other] = order === undefined ? new Set(readings.values()) : [readings.get(order)];
+  if (other !== undefined) {
+    const options = [...readings.keys()].map((one) => `--date-order ${one}`);
+    refuse(text, ambiguityOf(date), `add ${options.join(' or ')}`);
   }
-  const [month = 0, day = 0] = [...months, ...numbers];
-  const exists = new Date(Date.UTC(year, month - 1, day)).getUTCMonth() === month - 1;
-  return exists ? `${year}/${month}/${day}` : refuse('does not exist');
+  if (day === undefined) refuse(text, `does not have the order ${order} of the other dates`);
+  if (Number.isNaN(Date.parse(`${day} ${clock} Z`))) refuse(text, 'does not exist');
+  return `${day} ${clock} ${zone}`.trim();
+}
+
+/** Returns the orders in which a text is a date: all three if the order does not matter, and none if it is no date. */
+export function dateOrdersOf(text: string): readonly DateOrder[] {
+  return [...possibleReadings(text).keys()];
+}
+
+/** True if a text can be two different dates. */
+export function isOrderNeeded(text: string): boolean {
+  return new Set(possibleReadings(text).values()).size > 1;
+}
+
+function possibleReadings(text: string): DateReadings {
+  try {
+    return readingsOf(partsOf(text).date, text);
+  } catch (error) {
+    if (error instanceof ClassError) return new Map();
+    throw error;
+  }
+}
+
+/** Returns the time zone of a time, with an offset in place of an abbreviation. */
+export function zoneOf(time: string): string | undefined {
+  const { zone } = partsOf(time);
+  return OFFSETS.get(zone ?? '') ?? zone;
+}
+
+function refuse(
+  text: string,
+  problem: string,
+  advice = 'write it like 2026-11-30T23:59:00+01:00',
+): never {
+  throw new ClassError(`the time "${printable(text)}" ${problem}; ${advice}`);
+}
+
+function partsOf(text: string): {
+  readonly date: string;
+  readonly clock: string;
+  readonly zone: string | undefined;
+} {
+  if (text.length > TIME_LENGTH_MAX) refuse(text, UNKNOWN);
+  const usual = text.replace(
+    OTHER_CLOCK,
+    (_, hour, minute, second = '00') => `${hour}:${minute}:${second}`,
+  );
+  const zone = ZONE.exec(usual)?.[1];
+  if (zone !== undefined && !/^(Z|UTC|GMT)$|\d/.test(zone) && !OFFSETS.has(zone)) {
+    refuse(text, `has the time zone ${zone}, which is unknown or has several meanings`);
+  }
+  const local = usual.replace(ZONE, '');
+  const [, clock = '00:00', half] = CLOCK.exec(local) ?? [];
+  return {
+    date: local.replace(CLOCK, ' '),
+    clock: half === undefined ? clock : `${clock} ${half}m`,
+    zone,
+  };
+}
+
+function ambiguityOf(date: string): string {
+  return `can begin with the day or with the ${Number(/\d+/.exec(date)) > 12 ? 'year' : 'month'}`;
+}
+
+/** The date, such as `2026/11/30`, for each order in which it exists. */
+type DateReadings = ReadonlyMap<DateOrder, string>;
+
+/** Reads the date of a time in every order. `Date.parse` would guess: it reads 01.12.2026 as January 12. */
+function readingsOf(date: string, time: string): DateReadings {
+  const words = wordsOf(date);
+  const fitting =
+    words.length === 0 ? [] : languages().filter((one) => words.every((word) => one.has(word)));
+  // Languages can disagree: `listopada` is October in Croatian, and November in Polish.
+  const [month, ...others] = new Set(
+    fitting.flatMap((one) => words.flatMap((word) => one.get(word) ?? [])),
+  );
+  if ((words.length > 0 && fitting.length === 0) || others.length > 0) refuse(time, UNKNOWN);
+  const numbers = (date.match(/\d+/g) ?? []).map(Number);
+  const count = numbers.length + (month === undefined ? 0 : 1);
+  if (count !== 3)
+    refuse(time, count === 2 && /\p{L}|^\s*\d\d?\D/u.test(date) ? 'has no year' : UNKNOWN);
+  const [a = 0, b = 0, c = 0] = numbers;
+  const named = month === undefined ? undefined : a > 31 ? dayOf(a, month, b) : dayOf(b, month, a);
+  const certain = named ?? (a > 31 ? dayOf(a, b, c) : undefined);
+  const days: readonly (readonly [DateOrder, string])[] = [
+    ['dmy', certain ?? dayOf(c, b, a)],
+    ['mdy', certain ?? dayOf(c, a, b)],
+    // No submission is from the years 2001 to 2012.
+    ['ymd', certain ?? (a > 12 && c <= 31 ? dayOf(a, b, c) : '')],
+  ];
+  const readings = new Map(days.flatMap(([order, day]) => (day ? [[order, day] as const] : [])));
+  return readings.size > 0 ? readings : refuse(time, 'does not exist');
+}
+
+/** Returns a date such as `2026/11/30`; empty if the day does not exist. */
+function dayOf(written: number, month: number, day: number): string {
+  const year = written < 100 ? 2000 + written : written;
+  const date = new Date(Date.UTC(year, month - 1, day));
+  return date.getUTCMonth() === month - 1 && date.getUTCDate() === day
+    ? `${year}/${month}/${day}`
+    : '';
 }
 
 const LOCALES =

@@ -78,8 +78,15 @@ describe('csv', () => {
   it('keeps every text that is not a formula', () => {
     const first = ['a,b', 'a "quoted" word', 'two\r\nlines', '', 'é 🙂'];
     const text = csv([first, [NASTY, 2]]);
-    expect(readCsv(text)).toEqual([first, [`'${NASTY}`, '2']]);
+    expect(readCsv(text)).toEqual([
+      first,
+      [`'${NASTY.replace('\0\x1b\ud800', '\uFFFD'.repeat(3))}`, '2'],
+    ]);
     expect(text.startsWith('"a,b","a ""quoted"" word","two\r\nlines",,é 🙂\r\n')).toBe(true);
+  });
+
+  it('has no terminal escapes, also before a formula', () => {
+    expect(csv([['\x1b[31mred\x1b[0m', '\x1b[0m=1']])).toBe("red,'=1\r\n");
   });
 
   it.each(['=1+1', '+1', '-1', '@SUM(A1)', '\t=1', '\r=1', ' =1', '|calc', '%0A=1', '＝1'])(

@@ -8,6 +8,7 @@ import { capText } from '../failure-text.ts';
 import type { Person } from './person.ts';
 import { labOf, type Results, ResultsError } from './results.ts';
 import { type FormatContext, testResultsOfLab } from './test-result.ts';
+import { withoutEscapes } from './text.ts';
 
 /**
  * Returns a file for Canvas's "Import Grades": five columns about the student, then the labs. The second row has the
@@ -60,14 +61,18 @@ function peopleOf(submission: string, people: FormatContext['people']): readonly
   return known.length === 0 ? [{ login: submission }] : known;
 }
 
-/** Formats rows as CSV (RFC 4180). Prefixes an apostrophe to any cell that a spreadsheet would read as a formula. */
+/**
+ * Formats rows as CSV (RFC 4180), without terminal escapes. Prefixes an apostrophe to any cell that a spreadsheet would
+ * read as a formula.
+ */
 export function csv(rows: ReadonlyArray<ReadonlyArray<string | number>>): string {
   return rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('');
 }
 
 function cell(value: string | number): string {
   if (typeof value === 'number') return `${value}`;
-  const text = value !== '-' && FORMULA.test(value) ? `'${value}` : value;
+  const plain = value.split('\r').map(withoutEscapes).join('\r');
+  const text = plain !== '-' && FORMULA.test(plain) ? `'${plain}` : plain;
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 

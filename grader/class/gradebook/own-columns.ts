@@ -1,0 +1,45 @@
+/** Import files with the instructor's columns for Canvas and Moodle, if there is no export to fill. */
+import { csv } from '../../report/formats/csv.ts';
+import { ClassError } from '../class-error.ts';
+import { inQuotes } from '../lists/table.ts';
+import type { KeptStudent } from './late.ts';
+import { gradedLabs, scaledPoints } from './students.ts';
+import { dueColumns, type TargetChoice } from './targets.ts';
+
+/** @throws ClassError if the points of a column are unknown: Canvas would take wrong ones from the file. */
+export function withOwnColumns(
+  all: readonly KeptStudent[],
+  to: 'canvas' | 'moodle',
+  { wanted, outOf }: TargetChoice,
+): string {
+  const graded = gradedLabs(all);
+  const targets = dueColumns(wanted, [...graded.keys()]).map(({ column, labs, points }) => {
+    const scale = outOf ?? points;
+    if (scale === null) {
+      throw new ClassError(
+        `the points of ${inQuotes(column)} are unknown; add --export <csv> or --out-of <points>`,
+      );
+    }
+    // Canvas finds an assignment by its exact name, or by the id in parentheses.
+    const heading = /^\d+$/.test(column) ? `Lab ${labs.join(' + ')} (${column})` : column;
+    return { heading, labs, points: scale };
+  });
+  const rows = all.flatMap((student) => {
+    const grades = targets.map((target) =>
+      student.labs.some(({ grade }) => target.labs.includes(grade.id))
+        ? scaledPoints(student, target, graded)
+        : '',
+    );
+    const person = Object.keys(student.person).length > 0 ? student.person : { login: student.id };
+    const { name = student.id, canvas = '', student: number = '', login } = person;
+    const who = to === 'canvas' ? [name, canvas, number, login ?? '', ''] : [login ?? student.id];
+    return grades.some((grade) => grade !== '') ? [[...who, ...grades]] : [];
+  });
+  const headings = targets.map(({ heading }) => heading);
+  if (to === 'moodle') return csv([['Username', ...headings], ...rows]);
+  return csv([
+    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', ...headings],
+    ['Points Possible', '', '', '', '', ...targets.map(({ points }) => points)],
+    ...rows,
+  ]);
+}

@@ -1,0 +1,140 @@
+/** The gradebook exports of course platforms: their columns of grades, and the parts that an import needs. */
+import { ClassError } from '../class-error.ts';
+import { allMatch } from '../lists/cells.ts';
+import type { ClassList } from '../lists/class-list.ts';
+import { columnsOf, isCanvas, type ListColumn } from '../lists/columns.ts';
+import { numberIn } from '../lists/table.ts';
+import { findWorksheet } from '../lists/worksheet.ts';
+
+/** A column into which a platform imports grades. */
+export interface GradeColumn extends ListColumn {
+  /** The name of the assignment. */
+  readonly title: string;
+  /** The platform's id for the column, if the heading has one. */
+  readonly id: string | null;
+  /** The points for a full score; `null` if the export does not state them. */
+  readonly points: number | null;
+}
+
+export interface Platform {
+  /** As `--to` names it. */
+  readonly name: string;
+  /** The heading of a column of points, with the groups `title` and, if it has them, `id` and `points`. */
+  readonly heading: RegExp;
+  /** Headings that match, but have totals, percentages or letters. */
+  readonly notPoints: RegExp;
+  /** True if an export is from this platform. */
+  isSource(all: readonly ListColumn[]): boolean;
+  /** The columns that the import needs before and after the grades. */
+  frame(
+    list: ClassList,
+    all: readonly ListColumn[],
+  ): readonly [readonly ListColumn[], readonly ListColumn[]];
+}
+
+/** `Raft lab 2A (98765)`. The points are in a row of their own. */
+const CANVAS: Platform = {
+  name: 'canvas',
+  heading: /^(?<title>.+) \((?<id>\d+)\)$/s,
+  notPoints: /(Current|Final|Override) (Score|Points|Grade)/,
+  isSource: isCanvas,
+  // Canvas expects its own columns in their order, up to `Section`.
+  frame: (_, all) => [all.filter(({ heading }) => CANVAS_OWN.test(heading)), []],
+};
+
+const CANVAS_OWN =
+  /^(Student|LastName|FirstName|(SIS User |SIS Login |Integration )?ID|Root Account|Section)$/i;
+
+/** `Raft lab 2A Points Grade <Numeric MaxPoints:20 Weight:10>` */
+const BRIGHTSPACE: Platform = {
+  name: 'brightspace',
+  heading:
+    /^(?<title>.+?)(?: Points Grade(?: <[^<>:]*>)?$|(?: Points Grade)? <[^<>:]+: ?(?<points>\d[\d.,]*)[^<>]*>$)/s,
+  notPoints: / (Weighted Grade|Scheme Symbol|Grade Symbol|Text Grade) </,
+  isSource: (all) =>
+    all.some(isLineEnd) || all.some(({ heading }) => / Points Grade\b/.test(heading)),
+  frame: ({ fields }, all) => [
+    all.filter(({ at }) => at === fields.get('student')?.at || at === fields.get('login')?.at),
+    all.filter(isLineEnd),
+  ],
+};
+
+function isLineEnd({ heading }: ListColumn): boolean {
+  return /^(End-of-Line Indicator|Indica.*(fin|final) de li.*)$/i.test(
+    heading.normalize('NFD').replace(/\p{M}/gu, ''),
+  );
+}
+
+/** `Raft lab 2A [Total Pts: 20 Score] |98765`. A calculated column has `up to` before its points. */
+const BLACKBOARD: Platform = {
+  name: 'blackboard',
+  heading: /^(?<title>.+?) ?\[[^[\]:]+: ?(?<points>\d[\d.,]*)[^[\]]*\](?: ?\|(?<id>\d+))?$/s,
+  notPoints: /\d (Percentage|Porcentaje|Pourcentage|Prozent\w*|Letter|Text|Complete\/Incomplete)\]/,
+  isSource: (all) => all.some(({ heading }) => /\[Total Pts:|\] ?\|\d+$/.test(heading)),
+  frame: (list, all) => [personColumns(list, all), []],
+};
+
+/** `Assignment: Raft lab 2A (Real)`. The export does not state the points. */
+const MOODLE: Platform = {
+  name: 'moodle',
+  heading: /^(?:[^:]+: ?)?(?<title>.+) \([^()\d]+\)$/s,
+  notPoints:
+    /\((Percentage|Prozent\w*|Pourcentage|Porcentaje|Letter|Note|Lettre|Letra|Feedback|Retroalimentación)\)$|^Course total/,
+  isSource: (all) =>
+    all.some(({ heading }) => /\((Real|Punkte|Brut)\)$/.test(heading)) ||
+    // The last column has the time of the export, in seconds.
+    allMatch(all.at(-1)?.values ?? [], /^[12]\d{9}$/),
+  frame: (list, all) => [personColumns(list, all), []],
+};
+
+function personColumns({ fields }: ClassList, all: readonly ListColumn[]): readonly ListColumn[] {
+  const own = (['name', 'first', 'last', 'login', 'student', 'email'] as const).map(
+    (field) => fields.get(field)?.at,
+  );
+  return all.filter(({ at }) => own.includes(at));
+}
+
+const PLATFORMS = [CANVAS, BRIGHTSPACE, BLACKBOARD, MOODLE];
+
+/**
+ * @param named - The platform that the user named, if any.
+ * @throws ClassError if the export is from another platform, or from an unknown one.
+ */
+export function platformOf({ layout }: ClassList, named: string | undefined): Platform {
+  const { file, head, body } = layout;
+  const all = columnsOf(layout);
+  const source = PLATFORMS.find((one) => one.isSource(all));
+  const platform = source ?? PLATFORMS.find((one) => one !== CANVAS && one.name === named);
+  if (
+    source === undefined &&
+    head !== null &&
+    findWorksheet({ file, rows: [head, ...body] }) !== null
+  ) {
+    throw new ClassError(
+      `${file} is a grading worksheet; use --to moodle-worksheet --worksheet <csv>`,
+    );
+  }
+  if (platform === undefined) {
+    const advice =
+      named === undefined ? 'name the platform with --to' : 'export the gradebook again';
+    throw new ClassError(
+      `${file} does not have the headings of a gradebook from ${named ?? 'a known platform'}; ${advice}`,
+    );
+  }
+  if (named === undefined || named === platform.name) return platform;
+  throw new ClassError(`${file} is a gradebook from ${platform.name}; use --to ${platform.name}`);
+}
+
+/** Returns the columns that can take points. */
+export function gradeColumnsOf(list: ClassList, platform: Platform): readonly GradeColumn[] {
+  const all = columnsOf(list.layout);
+  const own = platform.frame(list, all).flat();
+  const possible = list.layout.notes.find(({ cells }) => /^points possible$/i.test(cells[0] ?? ''));
+  return all.flatMap((column) => {
+    const { title, id = null, points } = platform.heading.exec(column.heading)?.groups ?? {};
+    const stated = points ?? possible?.cells[column.at] ?? '';
+    const isReadOnly = /read\s+only/.test(stated) || platform.notPoints.test(column.heading);
+    if (title === undefined || isReadOnly || own.includes(column)) return [];
+    return { ...column, title, id, points: numberIn(stated) || null };
+  });
+}

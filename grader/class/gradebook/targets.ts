@@ -1,0 +1,140 @@
+/** Decides which labs go into which column of a platform's gradebook, and on which scale. */
+import { ClassError } from '../class-error.ts';
+import { contains } from '../intake/people.ts';
+import { folded } from '../lists/headings.ts';
+import { inQuotes } from '../lists/table.ts';
+import type { GradeColumn } from './platforms.ts';
+
+/** A column as `--into` or the course file names it. */
+export interface WantedColumn {
+  /** The heading, the assignment's name, or the platform's id. */
+  readonly column: string;
+  /** The points for a full score; `null` for those that the export states. */
+  readonly points: number | null;
+  /** Empty for all graded labs. */
+  readonly labs: readonly string[];
+}
+
+export interface TargetChoice {
+  /** Empty to find the columns by the labs in their names. */
+  readonly wanted: readonly WantedColumn[];
+  /** The points of all columns for a full score, from `--out-of`. */
+  readonly outOf: number | null;
+}
+
+/** A column and its labs. */
+export interface GradeTarget {
+  readonly column: GradeColumn;
+  readonly points: number;
+  readonly labs: readonly string[];
+}
+
+/** The columns of an export, and the labs that have results. */
+export interface TargetSource {
+  readonly file: string;
+  readonly columns: readonly GradeColumn[];
+  readonly graded: readonly string[];
+}
+
+/** @throws ClassError if a column or its scale is missing or ambiguous. */
+export function targetsOf(
+  source: TargetSource,
+  { wanted, outOf }: TargetChoice,
+): readonly GradeTarget[] {
+  const { file, columns, graded } = source;
+  if (columns.length === 0) {
+    throw new ClassError(
+      `${file} has no column for points; create the assignment, let it show points, and export the gradebook again`,
+    );
+  }
+  const named = wanted.length === 0 ? columnsByLab(source) : dueColumns(wanted, graded);
+  const targets = named.map(({ column: text, points, labs }) => {
+    const column = findColumn(text, source);
+    return { column, labs, points: scaleOf(column, outOf ?? points, file) };
+  });
+  const twice = targets.find(
+    (one, at) => targets.findIndex(({ column }) => column === one.column) < at,
+  );
+  if (twice === undefined) return targets;
+  throw new ClassError(
+    `the column ${inQuotes(twice.column.title)} is named twice; to add up labs, write --into 2A+2B=<column>`,
+  );
+}
+
+/**
+ * Returns the columns whose labs were graded.
+ *
+ * @throws ClassError if there is none, or if only a part of a column's labs was graded.
+ */
+export function dueColumns(
+  wanted: readonly WantedColumn[],
+  graded: readonly string[],
+): readonly WantedColumn[] {
+  const all = wanted.map((one) => (one.labs.length === 0 ? { ...one, labs: graded } : one));
+  const due = all.filter(({ labs }) => labs.some((lab) => graded.includes(lab)));
+  for (const { column, labs } of due.length === 0 ? all : due) {
+    const missing = labs.find((lab) => !graded.includes(lab));
+    if (missing === undefined) continue;
+    throw new ClassError(
+      `the column ${inQuotes(column)} needs lab ${missing}, but the results have only ${graded.join(', ')}; add the results of that lab, or choose a column with --into`,
+    );
+  }
+  return due;
+}
+
+/** Finds the one column that has the id of each lab in its name. */
+function columnsByLab({ file, columns, graded }: TargetSource): readonly WantedColumn[] {
+  const labsIn = ({ title }: GradeColumn): readonly string[] =>
+    graded.filter((lab) => contains(title.replace(/(?<=lab)(?=\d)/i, ' '), lab));
+  const fitting = columns.filter((column) => labsIn(column).length > 0);
+  const labs = fitting.flatMap(labsIn);
+  const unclear = graded.find((lab) => labs.filter((one) => one === lab).length !== 1);
+  // A name such as `Labs 2A-2D` stands for more labs than it spells out.
+  const isRange = (one: GradeColumn): boolean =>
+    /\d[A-Z]\s*[-–]\s*\d?[A-Z]\b/i.test(one.title) ||
+    (one.title.match(/\b\d[A-Z]\b/gi) ?? []).length > labsIn(one).length;
+  if (unclear === undefined && !fitting.some(isRange)) {
+    return fitting.map((one) => ({ column: one.heading, points: null, labs: labsIn(one) }));
+  }
+  const lab = unclear ?? graded[0];
+  throw new ClassError(
+    `cannot tell the column for lab ${lab} in ${file}; add --into ${graded.length > 1 ? `${lab}=` : ''}<column> with one of these: ${titlesOf(columns)}`,
+  );
+}
+
+function findColumn(text: string, { file, columns }: TargetSource): GradeColumn {
+  const exact = columns.filter(({ heading, id }) => text === heading || text === id);
+  const alike = columns.filter(({ heading, title }) =>
+    [heading, title, heading.replace(/ \([^()]*\)$/, '')].some(
+      (one) => folded(one) === folded(text),
+    ),
+  );
+  const [column, other] = exact.length > 0 ? exact : alike;
+  if (column === undefined) {
+    throw new ClassError(
+      `${file} has no column ${inQuotes(text)} for points, only ${titlesOf(columns)}`,
+    );
+  }
+  if (other === undefined) return column;
+  const headings = alike.map(({ heading }) => inQuotes(heading)).join(', ');
+  throw new ClassError(
+    `${file} has several columns ${inQuotes(text)}; use one of the whole headings: ${headings}`,
+  );
+}
+
+function scaleOf({ title, points }: GradeColumn, named: number | null, file: string): number {
+  if (named !== null && points !== null && named !== points) {
+    throw new ClassError(
+      `${inQuotes(title)} has ${points} points in ${file}, not ${named}; change them on the platform and export again, or leave out your number`,
+    );
+  }
+  const scale = named ?? points;
+  if (scale !== null) return scale;
+  throw new ClassError(
+    `${file} does not state the points of ${inQuotes(title)}; add --out-of <points>`,
+  );
+}
+
+function titlesOf(columns: readonly GradeColumn[]): string {
+  return columns.map(({ title }) => inQuotes(title)).join(', ');
+}

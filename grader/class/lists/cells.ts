@@ -1,0 +1,48 @@
+/** Recognizes the contents of a list's cells. */
+import type { TableRow } from './table.ts';
+
+export const EMAIL = /^[^\s@]+@[^\s@]+$/;
+
+/** Has a date in digits, or a time of day. */
+export const DATE_OR_TIME = /\d{1,4}([-./])\d\d?\1\d{2,4}|\d:\d\d/;
+
+/** One or more words of a name, of which one has a capital letter or is in a script without capitals. */
+export const NAME_WORDS = /^(?=.*[\p{Lu}\p{Lo}])[\p{L}\p{M}\s'’.-]+$/u;
+
+/** Texts that stand for an empty cell. Two students with the address `n/a` are not the same person. */
+const PLACEHOLDER = /^([-–—?]*|#?n\/a|null|none|tbd|unknown)$/i;
+
+/** Returns the text of a cell; empty for a placeholder. Brightspace puts `#` before ids, and spreadsheets put `'`. */
+export function valueAt({ cells }: TableRow, column: number): string {
+  const text = (cells[column] ?? '').replace(/^#(?!n\/a)|^'(?=\d)/i, '').replace(/\s+/g, ' ');
+  return PLACEHOLDER.test(text) ? '' : text;
+}
+
+/** Returns the values of a column that are not empty. */
+export function valuesAt(rows: readonly TableRow[], column: number): readonly string[] {
+  return rows.map((row) => valueAt(row, column)).filter((value) => value !== '');
+}
+
+/** True if there are values, and all of them match. */
+export function allMatch(values: readonly string[], pattern: RegExp): boolean {
+  return values.length > 0 && values.every((value) => pattern.test(value));
+}
+
+/** True if more than half of the values match. */
+export function mostMatch(values: readonly string[], pattern: RegExp): boolean {
+  return values.filter((value) => pattern.test(value)).length > values.length / 2;
+}
+
+/** True for Moodle's identifiers, such as `Participant 1234501`. The word is in the language of the site. */
+export function areParticipants(values: readonly string[]): boolean {
+  const words = new Set(values.map((value) => value.replace(/\d+$/, '')));
+  return words.size === 1 && allMatch(values, /^(\p{Lu}\p{Ll}{4}|\p{Lo}{2})[^\d@]*\d+$/u);
+}
+
+export function widthOf(rows: readonly TableRow[]): number {
+  return rows.reduce((width, { cells }) => Math.max(width, cells.length), 0);
+}
+
+export function filledCells({ cells }: TableRow): readonly string[] {
+  return cells.filter((cell) => cell !== '');
+}

@@ -1,0 +1,142 @@
+/** Reads lists of people as course platforms export them: class lists, gradebooks and grading worksheets. */
+import type { Person } from '../../report/formats/person.ts';
+import { ClassError } from '../class-error.ts';
+import { defined, ID_FIELDS } from '../intake/people.ts';
+import { EMAIL, mostMatch, valueAt } from './cells.ts';
+import {
+  type ColumnChoice,
+  columnName,
+  columnsOf,
+  type FieldColumns,
+  fieldsOf,
+} from './columns.ts';
+import { describeList } from './description.ts';
+import { folded, type ListField } from './headings.ts';
+import { type ListLayout, layoutOf } from './layout.ts';
+import { type CsvTable, cellName, inQuotes, readTable, type TableRow } from './table.ts';
+
+/** A person on a list. */
+export interface ListedPerson {
+  readonly person: Person;
+  /** The time of the submission, or `null`. */
+  readonly submitted: string | null;
+}
+
+export interface ListedRow extends ListedPerson {
+  readonly row: TableRow;
+}
+
+export interface ClassList {
+  readonly layout: ListLayout;
+  readonly fields: FieldColumns;
+  /** All rows of the body, except staff, test students and rows that name nobody. */
+  readonly students: readonly ListedRow[];
+}
+
+export interface ListOptions {
+  readonly columns?: ColumnChoice | undefined;
+  /** Gets the lines that say how the list was read. */
+  readonly print?: (line: string) => void;
+}
+
+/**
+ * @param file - The path for messages.
+ * @throws ClassError if the list names nobody, or can be read in several ways.
+ */
+export function readClassList(
+  bytes: Buffer,
+  file: string,
+  options: ListOptions = {},
+): readonly ListedPerson[] {
+  const list = classListOf(readTable(bytes, file), options.columns);
+  for (const line of describeList(list)) options.print?.(line);
+  return list.students.map(({ person, submitted }) => ({ person, submitted }));
+}
+
+/** See `readClassList`. */
+export function classListOf(table: CsvTable, choice: ColumnChoice = new Map()): ClassList {
+  const layout = layoutOf(
+    table,
+    [...choice.values()].filter((text) => text !== 'none'),
+  );
+  const fields = fieldsOf(layout, choice);
+  const students = layout.body.flatMap((row) => studentIn(row, fields) ?? []);
+  const list = { layout, fields, students };
+  if (students.length === 0) throw new ClassError(whyEmpty(list));
+  checkAddresses(list);
+  checkIds(list);
+  return list;
+}
+
+function whyEmpty({ layout }: ClassList): string {
+  if (layout.body.length === 0)
+    return `${layout.file} names nobody; it must have a row for each student`;
+  const columns = columnsOf(layout).map(columnName).join(', ');
+  return `${layout.file} names no student by a name, login, email address or id in ${columns}; name the column, such as --columns name=1`;
+}
+
+/** The roles that get no grade. Every unknown role counts as a student. */
+const STAFF =
+  /^(instructor|(non-editing |editing)?teacher|ta|teaching assistant|reader|grader|observer|designer|manager|tutor(\/in)?|trainer\/in.*|dozent(\/?in)?|kurs(administrator|tutor).*|enseignant.*|profess?or.*|docente?.*)$/i;
+
+/** The names of the student that Canvas adds for its student view. */
+const TEST_STUDENT =
+  /^(student,? test|test,? ?student|(estudiante|alumno) de prueba|de prueba, estudiante|étudiant test|test, étudiant)$/i;
+
+/** Moodle's words for a student without a group. */
+const NO_GROUP =
+  /^(no groups?|no team|default group|keine?( gruppen?)?|standardgruppe|(aucun|pas de|sans) groupes?|(sin|no hay|sem|nenhum) grupos?|nessun gruppo|geen groep(en)?)$/i;
+
+function studentIn(row: TableRow, fields: FieldColumns): ListedRow | null {
+  const cell = (field: ListField): string | undefined =>
+    valueAt(row, fields.get(field)?.at ?? -1) || undefined;
+  const parts = [cell('first'), cell('last')].filter(Boolean).join(' ') || undefined;
+  const ids = defined({
+    name: cell('name') ?? parts,
+    login: cell('login'),
+    email: cell('email'),
+    // A spreadsheet may take an id for a number.
+    student: cell('student')?.replace(/(?<=^\d+)[.,]00?$/, ''),
+    canvas: cell('canvas')?.replace(/[.,]00?$/, ''),
+    moodle: cell('moodle')?.replace(/^\D+/, ''),
+  });
+  const isTest =
+    TEST_STUDENT.test(ids.name ?? '') || /^[\da-f]{40}$|_previewuser$/.test(ids.login ?? '');
+  const isStaff = (cell('role') ?? '').split(/, ?/).every((role) => STAFF.test(role));
+  if (isTest || isStaff || Object.keys(ids).length === 0) return null;
+  const group = NO_GROUP.test(cell('group') ?? '') ? undefined : cell('group');
+  return { row, person: defined({ ...ids, group }), submitted: cell('submitted') ?? null };
+}
+
+/** Refuses a column of addresses that has none: the cells are not under their headings. */
+function checkAddresses({ layout, fields, students }: ClassList): void {
+  const column = fields.get('email');
+  const wrong = students.find(({ person: { email } }) => email !== undefined && !EMAIL.test(email));
+  if (column === undefined || wrong === undefined || mostMatch(column.values, /@/)) return;
+  throw new ClassError(
+    `${cellName(layout.file, wrong.row, column.at)}: ${inQuotes(wrong.person.email ?? '')} is not an email address; correct the headings, or add --columns email=none`,
+  );
+}
+
+/** Refuses ids that would make two people one. */
+function checkIds({ layout, fields, students }: ClassList): void {
+  const letters = ({ person }: ListedRow): string => [...folded(person.name ?? '')].sort().join('');
+  for (const field of ID_FIELDS) {
+    const owners = new Map<string, ListedRow>();
+    for (const student of students) {
+      const id = student.person[field];
+      if (id === undefined) continue;
+      const owner = owners.get(id.toLowerCase()) ?? student;
+      owners.set(id.toLowerCase(), owner);
+      const refuse = (problem: string): never => {
+        const cell = cellName(layout.file, student.row, fields.get(field)?.at ?? 0);
+        throw new ClassError(`${cell}: ${inQuotes(id)} ${problem}, or add --columns ${field}=none`);
+      };
+      if (/^\d[.,]\d+E\+\d+$/i.test(id))
+        refuse('is an id that a spreadsheet has rounded; export the list again');
+      if (letters(owner) !== letters(student) && letters(owner) !== '' && letters(student) !== '') {
+        refuse(`also belongs to the student in line ${owner.row.line}; correct one of them`);
+      }
+    }
+  }
+}

@@ -1,0 +1,215 @@
+/** Finds the column of each field: by the user's choice, by its heading or, in a list without headings, by its cells. */
+import { ClassError } from '../class-error.ts';
+import {
+  allMatch,
+  areParticipants,
+  DATE_OR_TIME,
+  EMAIL,
+  mostMatch,
+  NAME_WORDS,
+  valueAt,
+  valuesAt,
+  widthOf,
+} from './cells.ts';
+import { folded, type ListField, meaningOf } from './headings.ts';
+import type { ListLayout } from './layout.ts';
+import { inQuotes } from './table.ts';
+import { findWorksheet } from './worksheet.ts';
+
+/** The columns that the user named: a heading, a number from 1, or `none`. */
+export type ColumnChoice = ReadonlyMap<ListField, string>;
+
+export interface ListColumn {
+  /** From 0. */
+  readonly at: number;
+  /** Empty if the column has none. */
+  readonly heading: string;
+  /** The cells that are not empty. */
+  readonly values: readonly string[];
+}
+
+export type FieldColumns = ReadonlyMap<ListField, ListColumn>;
+
+type Claim = readonly [field: ListField, column: ListColumn];
+
+export function columnsOf({ head, body }: ListLayout): readonly ListColumn[] {
+  return Array.from({ length: Math.max(head?.cells.length ?? 0, widthOf(body)) }, (_, at) => ({
+    at,
+    heading: head?.cells[at] ?? '',
+    values: valuesAt(body, at),
+  }));
+}
+
+/** Names a column in a message. */
+export function columnName({ at, heading }: ListColumn): string {
+  return heading === '' ? `column ${at + 1}` : inQuotes(heading);
+}
+
+/** @throws ClassError if a column does not exist, or its meaning is in doubt. */
+export function fieldsOf(layout: ListLayout, choice: ColumnChoice): FieldColumns {
+  const all = columnsOf(layout);
+  const chosen = [...choice]
+    .filter(([, text]) => text !== 'none')
+    .map(([field, text]): Claim => [field, namedColumn(text, all, layout.file)]);
+  const free = all.filter((one) => one.values.length > 0 && !chosen.some(([, its]) => its === one));
+  const found =
+    layout.head === null
+      ? claimsByContent(free)
+      : [...claimsByHeading(free, all), ...claimsOfWorksheet(layout, free)];
+  const fields = new Map(chosen);
+  for (const [field, column] of found) {
+    if (choice.has(field) || [...fields.values()].includes(column)) continue;
+    const rival = fields.get(field);
+    if (rival === undefined) fields.set(field, column);
+    else refuseTwins(layout.file, [field, rival], column);
+  }
+  if (!choice.has('name')) completeName(fields, layout);
+  if (!choice.has('name') && !choice.has('last')) refuseHalfName(fields, free, layout.file);
+  return fields;
+}
+
+function namedColumn(text: string, all: readonly ListColumn[], file: string): ListColumn {
+  const titled = all.filter(({ heading }) => heading !== '' && folded(heading) === folded(text));
+  const [column, other] = /^\d+$/.test(text) ? [all[Number(text) - 1]] : titled;
+  if (column !== undefined && other === undefined) return column;
+  const count = column === undefined ? 'no column' : 'several columns';
+  throw new ClassError(
+    `${file} has ${count} ${inQuotes(text)}; give --columns the heading or the number of one of these: ${all.map(columnName).join(', ')}`,
+  );
+}
+
+/** Returns the claims of the known headings, the best first. */
+function claimsByHeading(
+  free: readonly ListColumn[],
+  all: readonly ListColumn[],
+): readonly Claim[] {
+  const ranked = free.flatMap((column) => {
+    const { kind = 'other', rank = 0 } = meaningOf(column.heading) ?? {};
+    if (kind === 'other') return [];
+    if (kind === 'id')
+      return idFields(column, all).map((field) => ({ field, column, rank: 1e4 + rank }));
+    const isTime = mostMatch(column.values, DATE_OR_TIME);
+    // `Submission` can head names or times, and `Submitted` can head `yes` and `no`.
+    if (folded(column.heading) === 'submission' && isTime)
+      return { field: 'submitted' as const, column, rank };
+    const fits =
+      kind === 'submitted'
+        ? column.values.some((value) => /\d/.test(value))
+        : kind === 'group' || !isTime;
+    return fits ? { field: kind, column, rank } : [];
+  });
+  return ranked
+    .sort((one, other) => one.rank - other.rank)
+    .map(({ field, column }) => [field, column]);
+}
+
+/** Returns the fields that a column such as `ID` or `Student` can have, the most likely first. */
+function idFields(
+  { heading, values }: ListColumn,
+  all: readonly ListColumn[],
+): readonly ListField[] {
+  if (areParticipants(values)) return ['moodle'];
+  if (allMatch(values, EMAIL)) return ['email'];
+  if (mostMatch(values, /\d/))
+    return [folded(heading) === 'id' && isCanvas(all) ? 'canvas' : 'student'];
+  return mostMatch(values, /[\s,\p{Lu}\p{Lo}]/u) ? ['name'] : ['login', 'student'];
+}
+
+/** True for the columns of Canvas's gradebook. In any other list, `ID` is the student number. */
+export function isCanvas(all: readonly ListColumn[]): boolean {
+  const headings = all
+    .map(({ heading }) => folded(heading))
+    .filter(Boolean)
+    .join();
+  if (/(^|,)id,sis(user|login)id|^(student|lastname,firstname),id,section/.test(headings))
+    return true;
+  return headings.startsWith('student,id') && mostMatch(all[0]?.values ?? [], /, /);
+}
+
+/** Moodle's worksheet has its columns in the same order in every language. */
+function claimsOfWorksheet(
+  { file, head, body }: ListLayout,
+  free: readonly ListColumn[],
+): readonly Claim[] {
+  const { identifier, submitted = null } =
+    findWorksheet({ file, rows: head === null ? [] : [head, ...body] }) ?? {};
+  if (identifier === undefined || submitted === null) return [];
+  return free.flatMap((column): Claim[] => {
+    const { at, values } = column;
+    if (at === identifier) return [['moodle', column]];
+    if (at === submitted) return [['submitted', column]];
+    if (allMatch(values, EMAIL)) return [['email', column]];
+    // An anonymous worksheet has the status or the group in place of the name.
+    return at === identifier + 1 && areDistinct(values) ? [['name', column]] : [];
+  });
+}
+
+function areDistinct(values: readonly string[]): boolean {
+  return new Set(values).size > 0.6 * values.length;
+}
+
+function claimsByContent(free: readonly ListColumn[]): readonly Claim[] {
+  const [first, last] = free.filter(({ values }) => allMatch(values, NAME_WORDS));
+  const isSplit =
+    first !== undefined &&
+    last?.at === first.at + 1 &&
+    areDistinct(last.values) &&
+    [first, last].every(({ values }) => values.some((value) => !value.includes(' '))) &&
+    !mostMatch(first.values, / /);
+  return free.flatMap((column): Claim[] => {
+    const { values } = column;
+    if (isSplit && (column === first || column === last))
+      return [[column === first ? 'first' : 'last', column]];
+    if (allMatch(values, EMAIL)) return [['email', column]];
+    if (mostMatch(values, DATE_OR_TIME)) return [['submitted', column]];
+    // A course or a group repeats, and identifies nobody.
+    if (column !== free[0] && !areDistinct(values)) return [];
+    if (allMatch(values, /^\d+$/)) return [['student', column]];
+    return [[allMatch(values, /^\S+$/) ? 'login' : 'name', column]];
+  });
+}
+
+function refuseTwins(file: string, [field, one]: Claim, other: ListColumn): void {
+  const isSameHeading = one.heading !== '' && folded(one.heading) === folded(other.heading);
+  if (!isSameHeading || `${one.values}` === `${other.values}`) return;
+  throw new ClassError(
+    `${file}: columns ${one.at + 1} and ${other.at + 1} both have the heading ${columnName(one)}; choose one, such as --columns ${field}=${one.at + 1}`,
+  );
+}
+
+/** Beside `Vorname`, `Name` is the last name. Beside `Apellidos`, `Nombre` is the first name. */
+function completeName(fields: Map<ListField, ListColumn>, { body }: ListLayout): void {
+  const name = fields.get('name');
+  const part = fields.get('first') ?? fields.get('last');
+  if (name === undefined || part === undefined) return;
+  if (fields.has('first') && fields.has('last')) {
+    fields.delete('name');
+    return;
+  }
+  if (body.every((row) => valueAt(row, name.at).includes(valueAt(row, part.at)))) return;
+  fields.set(fields.has('first') ? 'last' : 'first', name);
+  fields.delete('name');
+}
+
+/** Refuses a column with half of each name if the other half seems to be beside it, under an unknown heading. */
+function refuseHalfName(fields: FieldColumns, free: readonly ListColumn[], file: string): void {
+  const [half, other] = (['name', 'first', 'last'] as const).flatMap(
+    (one) => fields.get(one) ?? [],
+  );
+  if (half === undefined || other !== undefined) return;
+  if (fields.has('name') && mostMatch(half.values, /[ ,\p{Lo}]/u)) return;
+  const unknown = free.find(
+    (one) =>
+      Math.abs(one.at - half.at) === 1 &&
+      one.heading !== '' &&
+      meaningOf(one.heading) === null &&
+      ![...fields.values()].includes(one) &&
+      allMatch(one.values, NAME_WORDS) &&
+      areDistinct(one.values),
+  );
+  if (unknown === undefined) return;
+  const [first, last] = fields.has('last') ? [unknown, half] : [half, unknown];
+  throw new ClassError(
+    `${file}: the heading ${columnName(unknown)} is unknown, and its column may have a part of the name; if so, add --columns first=${first.at + 1} last=${last.at + 1}, otherwise --columns name=${half.at + 1}`,
+  );
+}

@@ -1,0 +1,150 @@
+/** Divides a table into its title, its headings and the rows of people. */
+import { ClassError } from '../class-error.ts';
+import {
+  allMatch,
+  DATE_OR_TIME,
+  EMAIL,
+  filledCells,
+  NAME_WORDS,
+  valueAt,
+  valuesAt,
+} from './cells.ts';
+import { folded, meaningOf } from './headings.ts';
+import { type CsvTable, inQuotes, type TableRow, TITLE_ROWS_MAX } from './table.ts';
+import { findWorksheet } from './worksheet.ts';
+
+export interface ListLayout {
+  readonly file: string;
+  /** `null` for a list without headings. */
+  readonly head: TableRow | null;
+  readonly body: readonly TableRow[];
+  /** Titles, footers, and Canvas's rows about the assignments. */
+  readonly notes: readonly TableRow[];
+}
+
+/**
+ * @param named - The columns that the user named, by heading or by number.
+ * @throws ClassError if the headings are unknown, or a row has more cells than there are headings.
+ */
+export function layoutOf(table: CsvTable, named: readonly string[]): ListLayout {
+  const { file, rows } = table;
+  const head =
+    knownHead(rows, named) ?? findWorksheet(table)?.head ?? unknownHead(table, named.length > 0);
+  const below = head === null ? withoutTitle(rows) : rows.slice(rows.indexOf(head) + 1);
+  const body = below.filter((row) => !isNote(row, head));
+  const used = new Set([head, ...body]);
+  const layout = { file, head, body, notes: rows.filter((row) => !used.has(row)) };
+  return checked(withWholeNames(layout));
+}
+
+/** Returns the first row with the most known headings. */
+function knownHead(rows: readonly TableRow[], named: readonly string[]): TableRow | null {
+  const wanted = new Set(named.filter((text) => !/^\d+$/.test(text)).map(folded));
+  const top = rows.slice(0, TITLE_ROWS_MAX + 1);
+  const scores = top.map((row, at) => {
+    const others = top.slice(at + 1).filter(({ cells }) => `${cells}` !== `${row.cells}`);
+    // A role such as `Student` repeats in its column, and a heading does not.
+    const known = row.cells.filter(
+      (cell, column) =>
+        wanted.has(folded(cell)) ||
+        (meaningOf(cell) !== null && !others.some(({ cells }) => cells[column] === cell)),
+    );
+    const isPerson = row.cells.some((cell) => EMAIL.test(cell));
+    const isUnderPeople = known.length < 2 && withoutTitle(top.slice(0, at + 1)).length > 2;
+    const isTitle = filledCells(row).length === 1 && others.some(isWide) && known.length === 1;
+    if (isPerson || (isUnderPeople && at > 0 && rows[at - 1]?.line === row.line - 1)) return 0;
+    return isTitle ? 0.5 : known.length;
+  });
+  const best = Math.max(0, ...scores);
+  return best === 0 ? null : (top[scores.indexOf(best)] ?? null);
+}
+
+function isWide(row: TableRow): boolean {
+  return filledCells(row).length > 1;
+}
+
+/** The contents that no heading has. */
+const DATA = [EMAIL, DATE_OR_TIME, /^\D{0,3}\d+$/];
+
+/** Returns the first row if it differs from the rows below it as headings do. Only the user can say what they mean. */
+function unknownHead({ file, rows }: CsvTable, hasNamed: boolean): TableRow | null {
+  const [first, ...others] = withoutTitle(rows);
+  if (first === undefined) return null;
+  const columns = first.cells
+    .map((_, at) => ({ top: valueAt(first, at), below: valuesAt(others, at) }))
+    .filter(({ top }) => top !== '');
+  if (columns.some(({ top }) => DATA.some((data) => data.test(top)))) return null;
+  const isCertain = columns.some(({ below }) => DATA.some((data) => allMatch(below, data)));
+  if (hasNamed) return isCertain ? first : null;
+  const isLikely = columns.some(
+    ({ top, below }) =>
+      below.length > 1 &&
+      NAME_WORDS.test(top) &&
+      (allMatch(below, /^[a-z\d._-]+$/)
+        ? !/^\w+[A-Z-]\w*$/.test(top)
+        : !/\s/.test(top) && allMatch(below, /\s/)),
+  );
+  if (!isCertain && !isLikely) return null;
+  const headings = filledCells(first).map(inQuotes);
+  const otherwise = isCertain ? '' : '. If this line is a student, use numbers: --columns name=1';
+  throw new ClassError(
+    `${file}, line ${first.line}: these headings are unknown: ${headings.join(', ')}; say what they mean, such as --columns name=${headings[0]}${otherwise}`,
+  );
+}
+
+/** Leaves out the first rows if they have a single text that names nobody, or that an empty line sets apart. */
+function withoutTitle(rows: readonly TableRow[]): readonly TableRow[] {
+  const gap = rows.findIndex((row, at) => row.line > (rows[at - 1]?.line ?? row.line) + 1);
+  const isSetApart = gap !== -1 && gap <= rows.length / 2 && rows.slice(gap).every(isWide);
+  const start = rows.findIndex(
+    (row, at) => !isSentence(row) && !(isSetApart && at < gap && !isWide(row)),
+  );
+  return rows.slice(Math.max(0, start));
+}
+
+/** True for a row such as `Exported: today`, `# Lab 2A` or `Distributed Systems 2026`. */
+function isSentence(row: TableRow): boolean {
+  const [text = '', ...others] = filledCells(row);
+  return (
+    /^# |:$/.test(text) || (others.length === 0 && /: |^[^_]*(\s\S*\d|\d\S*\s)[^_]*$/.test(text))
+  );
+}
+
+const SUMMARY =
+  /^(points possible|(grand )?totals?|sum|summe|gesamt|count|anzahl|(overall |class )?average|mean|durchschnitt|moyenne|promedio)\b[\s:\d]*$/i;
+
+/** Canvas says in a row of its own how it posts the grades of each assignment. */
+const POSTING = /^(muted|manual posting.*)$/i;
+
+function isNote(row: TableRow, head: TableRow | null): boolean {
+  const cells = filledCells(row);
+  if (SUMMARY.test(cells[0] ?? '') || allMatch(cells, POSTING)) return true;
+  // Two exports in one file repeat the headings.
+  return (
+    head !== null &&
+    (`${row.cells}` === `${head.cells}` || (isWide(head) && !isWide(row) && isSentence(row)))
+  );
+}
+
+/** In a list with one column, the comma of `Lovelace, Ada` separates no cells. */
+function withWholeNames(layout: ListLayout): ListLayout {
+  const { head, body } = layout;
+  const areNames = body.every(({ cells }) => cells.length <= 2 && allMatch(cells, NAME_WORDS));
+  if (head?.cells.length !== 1 || !areNames) return layout;
+  return { ...layout, body: body.map(({ line, cells }) => ({ line, cells: [cells.join(', ')] })) };
+}
+
+function checked(layout: ListLayout): ListLayout {
+  const { file, head, body } = layout;
+  if (head === null) return layout;
+  const long = body.filter(({ cells }) => cells.slice(head.cells.length).some(Boolean));
+  const [row] = long;
+  if (row === undefined) return layout;
+  // A single word above a wider table is its title.
+  if (!isWide(head) && long.length === body.length) {
+    return { ...layout, head: null, notes: [...layout.notes, head] };
+  }
+  throw new ClassError(
+    `${file}, line ${row.line} has ${row.cells.length} cells, but line ${head.line} has only ${head.cells.length} headings; add a heading, or put quotation marks around a cell that contains the separator`,
+  );
+}

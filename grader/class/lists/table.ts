@@ -1,0 +1,126 @@
+/** Reads a CSV file as platforms export it and as spreadsheets save it. All lists of a class go through this reader. */
+import { isUtf8 } from 'node:buffer';
+import papa from 'papaparse';
+import { jsonTextOf } from '../../trace/saved-json.ts';
+import { ClassError } from '../class-error.ts';
+import { printable } from '../intake/unreadable.ts';
+import { meaningOf } from './headings.ts';
+
+export interface TableRow {
+  /** The line of the file on which the row starts, from 1. */
+  readonly line: number;
+  /** Without spaces at their ends. */
+  readonly cells: readonly string[];
+}
+
+export interface CsvTable {
+  /** The path, for messages. */
+  readonly file: string;
+  /** The rows that are not empty. */
+  readonly rows: readonly TableRow[];
+}
+
+/** The maximum number of rows above the headings. */
+export const TITLE_ROWS_MAX = 30;
+
+/** The maximum size of a file, in bytes. */
+const TABLE_BYTES_MAX = 20_000_000;
+
+/** In order of preference: a comma also occurs in names and numbers. */
+const SEPARATORS = ['\t', ';', ',', '|'];
+
+/** @throws ClassError if the file is not a table in a known encoding. */
+export function readTable(bytes: Buffer, file: string): CsvTable {
+  const text = textOf(bytes, file).replace(/\r\n?/g, '\n');
+  const [first = '', named] = /^"?sep=(.)"?[,;\t]*$/im.exec(text.slice(0, 200)) ?? [];
+  const body = text.replace(first, '');
+  const { rows, brokenLine } = parse(body, named ?? separatorOf(body));
+  if (brokenLine === null) return { file, rows };
+  throw new ClassError(
+    `${file}, line ${brokenLine}: a quotation mark is not closed at the end of its cell; close it, or remove it`,
+  );
+}
+
+/** The first bytes of files that people mistake for CSV files. */
+const OTHER_FORMATS: readonly (readonly [start: RegExp, name: string])[] = [
+  [/^504b0304/, 'a workbook (.xlsx, .ods, .numbers) or a zip file'],
+  [/^d0cf11e0/, 'an Excel workbook (.xls)'],
+  [/^25504446/, 'a PDF file'],
+  [/^7b5c7274/, 'a rich text file (.rtf)'],
+];
+
+/** Signs that a text is not Windows-1252: many accents in a row, symbols in a word, or parts in UTF-8. */
+const GARBLED = /[^\p{ASCII}\s]{4}|\p{Ll}[\p{Cc}ŸŽŠŒ†‡ƒˆ‰³¹¿](?<![\t\r\n])|Ã[¡-¿]/u;
+
+function textOf(bytes: Buffer, file: string): string {
+  const refuse = (problem: string): never => {
+    throw new ClassError(`${file} ${problem}; open it in a spreadsheet and save it as "CSV UTF-8"`);
+  };
+  if (bytes.length > TABLE_BYTES_MAX) {
+    throw new ClassError(`${file} is larger than ${TABLE_BYTES_MAX / 1e6} MB; name a CSV file`);
+  }
+  const [, format] = OTHER_FORMATS.find(([start]) => start.test(bytes.toString('hex', 0, 4))) ?? [];
+  if (format !== undefined) refuse(`is ${format}, not a CSV file`);
+  const text = jsonTextOf(bytes);
+  if (text.includes('\0')) refuse('is not a text file');
+  if (/^\s*<(!doctype|\?xml|html|table)/i.test(text)) refuse('is HTML or XML, not a CSV file');
+  const isUtf16 = bytes.includes(0) || (bytes[0] ?? 0) >= 0xfe;
+  if (!isUtf16 && !isUtf8(bytes) && GARBLED.test(text)) {
+    refuse('is not text in UTF-8, UTF-16 or Windows-1252');
+  }
+  return text;
+}
+
+/** Returns the separator that gives the most known headings, or else splits the most rows. */
+function separatorOf(text: string): string {
+  const trials = SEPARATORS.map((separator) => {
+    const { rows } = parse(text, separator, 2 * TITLE_ROWS_MAX);
+    const split = rows.filter(({ cells }) => cells.length > 1);
+    const known = split.map(({ cells }) => cells.filter((cell) => meaningOf(cell) !== null).length);
+    return { separator, headings: Math.max(0, ...known), rows: split.length };
+  });
+  trials.sort((one, other) => other.headings - one.headings || other.rows - one.rows);
+  const [best] = trials;
+  return best === undefined || best.rows === 0 ? ',' : best.separator;
+}
+
+/** @param preview - The number of rows to read; 0 for all. */
+function parse(text: string, delimiter: string, preview = 0) {
+  // People type a space after the separator, also before a quoted cell.
+  const tight = text.replaceAll(`${delimiter} "`, `${delimiter}"`);
+  const { data, errors } = papa.parse<string[]>(tight, { delimiter, newline: '\n', preview });
+  let next = 1;
+  const all = data.map((cells): TableRow => {
+    const line = next;
+    next += cells.join('').split('\n').length;
+    return { line, cells: cells.map(cleaned) };
+  });
+  const broken = errors.find(({ type }) => type === 'Quotes');
+  return {
+    rows: all.filter(({ cells }) => cells.some((cell) => cell !== '')),
+    brokenLine: broken === undefined ? null : (all[broken.row ?? 0]?.line ?? 1),
+  };
+}
+
+/** Removes invisible characters, and the formula `="007"` that protects leading zeros from a spreadsheet. */
+function cleaned(cell: string): string {
+  const text = cell.normalize('NFC').replace(/[\u200B\u200E\u200F\uFEFF]/g, '');
+  return text.trim().replace(/^="(.*)"$/, '$1');
+}
+
+/** Names a cell in a message: `class.csv, line 3, column 2`. */
+export function cellName(file: string, { line }: TableRow, column: number): string {
+  return `${file}, line ${line}, column ${column + 1}`;
+}
+
+/** A cell's text in a message. */
+export function inQuotes(text: string): string {
+  return `"${printable(text)}"`;
+}
+
+/** Reads `20`, `20.00` and `20,00`. Returns `null` for any other text. */
+export function numberIn(text: string): number | null {
+  if (!/^-?\d+([.,]\d+)*$/.test(text)) return null;
+  // In `1,000.00` and `1.000,00`, only the last sign is the decimal point.
+  return Number(text.replace(/[.,](?=.*[.,])/g, '').replace(',', '.'));
+}

@@ -1,0 +1,66 @@
+/** The columns of Moodle's grading worksheet. Its headings depend on the language of the site, but its cells do not. */
+import { ClassError } from '../class-error.ts';
+import { allMatch, areParticipants, filledCells, widthOf } from './cells.ts';
+import { type CsvTable, cellName, inQuotes, type TableRow } from './table.ts';
+
+/** The parts of a worksheet. Columns count from 0. */
+export interface Worksheet {
+  readonly head: TableRow;
+  /** A row for each participant. */
+  readonly rows: readonly TableRow[];
+  /** The column with cells such as `Participant 1234501`. */
+  readonly identifier: number;
+  /** The column of the maximum grade. The grade is directly left of it. */
+  readonly maximum: number;
+  /** The column with the time of the submission; `null` if it was removed. */
+  readonly submitted: number | null;
+}
+
+/** @throws ClassError if the table is not a worksheet. */
+export function readWorksheet(table: CsvTable): Worksheet {
+  const found = examine(table);
+  if (typeof found !== 'string') return found;
+  throw new ClassError(`${found}; download the grading worksheet from the assignment in Moodle`);
+}
+
+/** Returns `null` if the table is not a worksheet. */
+export function findWorksheet(table: CsvTable): Worksheet | null {
+  const found = examine(table);
+  return typeof found === 'string' ? null : found;
+}
+
+/** Returns the worksheet, or the reason why the table is none. */
+function examine({ file, rows: all }: CsvTable): Worksheet | string {
+  // Titles and footers have few cells.
+  const wide = all.filter((row) => filledCells(row).length > 1);
+  const identifierOf = ({ cells }: TableRow): number =>
+    cells.findIndex((cell) => areParticipants([cell]));
+  const start = wide.findIndex((row, at) => at > 0 && identifierOf(row) !== -1);
+  const [head, first] = [wide[start - 1], wide[start]];
+  if (head === undefined || first === undefined) {
+    return `${file} is not a grading worksheet: it has no headings above a cell such as "Participant 1234501"`;
+  }
+  const rows = wide.slice(start);
+  const identifier = identifierOf(first);
+  const columns = Array.from({ length: widthOf(rows) }, (_, at) =>
+    rows.map(({ cells }) => cells[at] ?? ''),
+  );
+  const stray = rows.find(({ cells }) => !/^\D+\d+$/.test(cells[identifier] ?? ''));
+  if (stray !== undefined) {
+    return `${cellName(file, stray, identifier)}: ${inQuotes(stray.cells[identifier] ?? '')} is not an identifier such as "Participant 1234501"`;
+  }
+  // The grade may already be filled in. Spreadsheets save `100.00` as `100`.
+  const maximum = columns.findLastIndex(
+    (cells, at) =>
+      allMatch(cells, /^\d+([.,]\d+)?$/) &&
+      new Set(cells.map((cell) => Number.parseFloat(cell.replace(',', '.')))).size === 1 &&
+      allMatch(columns[at - 1] ?? [], /^[\d.,]*$/),
+  );
+  if (maximum === -1) {
+    return `${file}, line ${head.line}: no column has the same maximum grade in all rows, directly right of the grades`;
+  }
+  const submitted = columns.findIndex(
+    (cells, at) => at > maximum && allMatch(cells, /^-$|\d[:.]\d\d/),
+  );
+  return { head, rows, identifier, maximum, submitted: submitted === -1 ? null : submitted };
+}
