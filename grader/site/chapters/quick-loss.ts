@@ -30,13 +30,13 @@ export interface QuickLossOptions extends Judged {
   readonly openings: readonly Schedule[];
 }
 
-const STEPS_MAX = 6_000;
+const STEPS_MAX = 25_000;
 /** The probability that a run goes on from a broken rule, and that another one goes on from a rare step. */
 const AIMED = 0.8;
 /** The lengths of a walk that goes on from an earlier run, and of a new one. */
 const LENGTHS = { continued: [0, 10, 20, 40], fresh: 60 } as const;
 
-/** Returns a short run with a loss, or `null` if a few thousand steps show none. */
+/** Returns a short run with a loss, or `null` if its steps show none. */
 export function quickLoss(options: QuickLossOptions): FailedSchedule | null {
   const judged = { subject: options.subject, properties: losses };
   const search = new LossSearch(options);
