@@ -4,9 +4,10 @@
  * A scenario can expose each of the wrong Rafts by itself, without the properties of the grader. Each of the right
  * ones is correct in every lab. `test-subjects.test.ts` checks both.
  */
-import type { TestSubject, TestSubjects } from '../student-tests/test-subjects.ts';
+import type { RightRaft, TestSubject, TestSubjects } from '../student-tests/test-subjects.ts';
 import { codeOf } from './mutation-test.ts';
 import { testedRaft } from './tested-rafts.ts';
+import { variants } from './variants.ts';
 
 /** Variants: behaviour that the paper leaves open and that hasty tests mistake for a bug. */
 const RIGHT = [
@@ -57,4 +58,9 @@ export async function makeSubjects(): Promise<TestSubjects> {
     return { id, kind: raft.kind === 'mutant' ? 'wrong' : 'right', story: raft.story, bundle };
   });
   return { version: 1, rafts: await Promise.all(rafts) };
+}
+
+/** The reference and all variants, on which an instructor tests private scenarios. */
+export function allRightRafts(): readonly RightRaft[] {
+  return variants.map((raft) => ({ id: raft.id, lacks: raft.lacks, code: () => codeOf(raft) }));
 }

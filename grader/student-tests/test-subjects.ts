@@ -5,6 +5,7 @@
  * A subjects is plain data. `grader/mutants/test-subjects.ts` makes it from the reference. Students get it as one file of
  * minified code, without the source of the reference.
  */
+import type { Feature } from '../run/lab.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
 import { type FileContent, readJson } from '../trace/saved-json.ts';
 
@@ -14,6 +15,14 @@ export interface TestSubject {
   /** Its bug, or how a right Raft differs from the reference. */
   readonly story: string;
   readonly bundle: Bundle;
+}
+
+/** A right Raft, whose code is compiled when it is needed. */
+export interface RightRaft {
+  readonly id: string;
+  /** It is right only for the labs without this feature. */
+  readonly lacks?: Feature | undefined;
+  code(): Promise<Bundle>;
 }
 
 /** All Rafts, the right ones first. */

@@ -1,0 +1,49 @@
+/** Prints what a course gives, and finds its unfair private scenarios. */
+import type { Course } from '../../course/course.ts';
+import type { Lab } from '../../run/lab.ts';
+import { ProgressLine } from '../common/progress-line.ts';
+import { print } from '../common/terminal.ts';
+import { fairnessLines, playOnRightRafts } from './fairness.ts';
+import { overview } from './overview.ts';
+import { type RaftChoice, rightRafts } from './right-rafts.ts';
+
+const NO_RAFTS = [
+  'The private scenarios compile, but they were NOT PLAYED. The package has no right Raft, because students may have it.',
+  'To play them, do one of these:',
+  '  on the reference and all variants:  node <clone of the kit>/grader/cli/raft-lab.mjs course check',
+  '  on the right Rafts of lab 2T:       add --subjects <file>, which `kit subjects` writes in a clone',
+  '  on your own solution:               add --raft <folder>',
+];
+
+/** Returns the exit code: 1 if a private scenario is unfair, 3 if there is no Raft to play them on, otherwise 0. */
+export async function checkCourse(
+  course: Course,
+  labs: readonly Lab[],
+  { seeds, ...choice }: RaftChoice & { readonly seeds: number },
+): Promise<0 | 1 | 3> {
+  print([...overview(course, labs), '']);
+  if (!labs.some(({ scenarios }) => scenarios.some(({ isPrivate }) => isPrivate))) {
+    print([`${course.file} is valid. It has no private scenarios.`]);
+    return 0;
+  }
+  const { rafts, origin } = await rightRafts(choice);
+  if (rafts.length === 0) {
+    print(NO_RAFTS);
+    return 3;
+  }
+  print([`Playing the private scenarios on ${origin}.`]);
+  const progress = new ProgressLine();
+  const onProgress = (text: string): void => progress.show(text);
+  const all = await playOnRightRafts(labs, rafts, { seeds, onProgress }).finally(() =>
+    progress.clear(),
+  );
+  const isFair = all.every(({ failed }) => failed.length === 0);
+  print([
+    ...all.flatMap(fairnessLines),
+    '',
+    isFair
+      ? `${course.file} is valid. None of these Rafts fails a private scenario.`
+      : 'A right Raft would lose points. Demand only what the paper demands, or drop the scenario.',
+  ]);
+  return isFair ? 0 : 1;
+}

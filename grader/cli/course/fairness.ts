@@ -1,0 +1,79 @@
+/** Plays private scenarios on right Rafts. A scenario is unfair if a right Raft loses points in it. */
+import { compiledOnce } from '../../conformance/spec-query.ts';
+import { readableSpec } from '../../conformance/spec-source.ts';
+import { loadBundle, playScenario } from '../../grade/local/in-process.ts';
+import { blameScenario, placeOfText } from '../../grade/private/places.ts';
+import { plainly } from '../../report/terminal.ts';
+import { hasFeature, type Lab } from '../../run/lab.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import type { RunVerdict } from '../../run/verdict.ts';
+import type { RightRaft } from '../../student-tests/test-subjects.ts';
+import { counted, paint } from '../common/terminal.ts';
+
+/** The number of failing Rafts that are described for one scenario. */
+const DESCRIBED = 3;
+
+/** The runs of one private scenario on all Rafts that are right for its lab. */
+export interface Fairness {
+  readonly lab: Lab;
+  readonly scenario: Scenario;
+  readonly seeds: number;
+  readonly played: string[];
+  readonly failed: { readonly raft: string; readonly run: RunVerdict }[];
+}
+
+interface FairnessOptions {
+  /** The minimum number of seeds. A scenario that has more plays them all. */
+  readonly seeds: number;
+  onProgress(text: string): void;
+}
+
+/** @throws PrivateScenarioError if a scenario throws. */
+export async function playOnRightRafts(
+  labs: readonly Lab[],
+  rafts: readonly RightRaft[],
+  { seeds, onProgress }: FairnessOptions,
+): Promise<readonly Fairness[]> {
+  const all = labs.flatMap((lab) =>
+    lab.scenarios
+      .filter(({ isPrivate }) => isPrivate)
+      .map((scenario): Fairness => {
+        return { lab, scenario, seeds: Math.max(seeds, scenario.seeds), played: [], failed: [] };
+      }),
+  );
+  const source = await readableSpec();
+  for (const [at, { id, lacks, code }] of rafts.entries()) {
+    const loaded = loadBundle(id, await code(), compiledOnce(source));
+    for (const one of all.filter(({ lab }) => lacks === undefined || !hasFeature(lab, lacks))) {
+      const { lab, scenario } = one;
+      onProgress(`Raft ${at + 1} of ${rafts.length}: ${scenario.id} on ${id}`);
+      try {
+        const { violation, failure } = playScenario(lab, scenario, loaded, one.seeds);
+        const run = violation ?? failure;
+        one.played.push(id);
+        if (run !== null) one.failed.push({ raft: id, run });
+      } catch (error) {
+        blameScenario(scenario, `on ${id}`)(error);
+      }
+    }
+  }
+  return all;
+}
+
+export function fairnessLines({ scenario, seeds, played, failed }: Fairness): readonly string[] {
+  const { id, name, privateScript } = scenario;
+  const rafts = counted(played.length, 'Raft');
+  if (failed.length === 0) {
+    return [`${paint('green', 'ok    ')} ${id} ${name}: passed by ${rafts}, with ${counted(seeds, 'seed')} each`];
+  }
+  const place = privateScript === undefined ? '' : ` (${placeOfText(privateScript, id)})`;
+  const others = failed.slice(DESCRIBED).map(({ raft }) => raft);
+  return [
+    `${paint('red', 'UNFAIR')} ${id} ${name}${place}: failed by ${failed.length} of ${rafts}`,
+    ...failed.slice(0, DESCRIBED).map(({ raft, run: { seed, verdict, rule, text } }) => {
+      const reason = [verdict, ...(rule === null ? [] : [rule.id]), text].join(': ');
+      return plainly(`  ${raft}, seed ${seed}: ${reason}`);
+    }),
+    ...(others.length === 0 ? [] : [`  Also failed by: ${others.join(', ')}`]),
+  ];
+}

@@ -1,0 +1,64 @@
+/** Describes the points, dates and columns that a course file gives. */
+import type { Course, CourseColumn, CourseLab, CourseLatePolicy } from '../../course/course.ts';
+import { plainly } from '../../report/terminal.ts';
+import type { Lab } from '../../run/lab.ts';
+import { SAFETY_CAP } from '../../run/points.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { counted } from '../common/terminal.ts';
+
+/** @param labs - The labs that the course makes. */
+export function overview(course: Course, labs: readonly Lab[]): readonly string[] {
+  const all = labs.flatMap(({ scenarios }) => scenarios);
+  return [
+    ...course.labs.flatMap((rules) =>
+      labs.filter(({ id }) => id === rules.id).flatMap((lab) => labLines(lab, rules)),
+    ),
+    `Total: ${pointsOf(all)}`,
+    `Safety cap: ${course.safetyCap ?? SAFETY_CAP}% of a lab's points`,
+    `Late: ${lateText(course.late)}`,
+    ...course.columns.map(columnLine),
+  ].map(plainly);
+}
+
+function labLines({ id, title, scenarios }: Lab, rules: CourseLab): readonly string[] {
+  const weights = new Map(Object.entries(rules.weights).map(([one, by]) => [one.toUpperCase(), by]));
+  const due = rules.due === null ? '' : `, due ${rules.due}`;
+  const changed = scenarios.flatMap((scenario) => {
+    const weight = weights.get(scenario.id);
+    const facts = [
+      ...(scenario.isPrivate ? ['private'] : []),
+      ...(weight === undefined ? [] : [`weight ${weight}`]),
+    ];
+    const line = `  ${scenario.id} ${scenario.name}: ${[...facts, pointsOf([scenario])].join(', ')}`;
+    return facts.length === 0 ? [] : [line];
+  });
+  return [
+    `Lab ${id} ${title}: ${pointsOf(scenarios)} in ${counted(scenarios.length, 'scenario')}${due}`,
+    ...changed,
+    ...(rules.drop.length === 0 ? [] : [`  Dropped: ${rules.drop.join(', ')}`]),
+  ];
+}
+
+function pointsOf(scenarios: readonly Scenario[]): string {
+  const tenths = scenarios.reduce((sum, { points }) => sum + Math.round(10 * points), 0);
+  return counted(tenths / 10, 'point');
+}
+
+function lateText(late: CourseLatePolicy | null): string {
+  if (late === null) return 'no deduction';
+  const { percentPerDay, graceMinutes, freeDays, daysMax, budgetDays, extensions = {} } = late;
+  const extended = Object.keys(extensions).length;
+  return [
+    `${percentPerDay}% per day`,
+    ...(graceMinutes === 0 ? [] : [`${counted(graceMinutes, 'minute')} of grace`]),
+    ...(freeDays === 0 ? [] : [counted(freeDays, 'free day')]),
+    ...(budgetDays === undefined ? [] : [`a budget of ${counted(budgetDays, 'day')}`]),
+    ...(daysMax === Number.MAX_SAFE_INTEGER ? [] : [`no points after ${counted(daysMax, 'day')}`]),
+    ...(extended === 0 ? [] : [counted(extended, 'extension')]),
+  ].join(', ');
+}
+
+function columnLine({ column, labs, points }: CourseColumn): string {
+  const scale = points === null ? "the points in the platform's export" : counted(points, 'point');
+  return `Gradebook column "${column}": ${labs.join(' + ')}, scaled to ${scale}`;
+}

@@ -1,0 +1,60 @@
+/** The right Rafts on which `raft-lab course check` plays private scenarios. */
+import { existsSync } from 'node:fs';
+import { IS_PACKAGE } from '../../handout/prebuilt.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import { bundle } from '../../sandbox/bundle.ts';
+import { type RightRaft, readSubjects } from '../../student-tests/test-subjects.ts';
+import { refuseOn, UsageError } from '../command-line.ts';
+import { checkSubmission, read } from '../common/files.ts';
+import { counted } from '../common/terminal.ts';
+import { inProject } from '../places.ts';
+
+export interface RaftChoice {
+  /** A file from `raft-lab kit subjects`. */
+  readonly subjects?: string;
+  /** Folders with the instructor's own solutions. */
+  readonly raft?: readonly string[];
+}
+
+export interface RightRafts {
+  readonly rafts: readonly RightRaft[];
+  /** Says which Rafts these are, such as `the reference and its 60 variants`. */
+  readonly origin: string;
+}
+
+/**
+ * Returns the Rafts that the options name. By default, a clone has the reference and all variants. The package has no
+ * Raft, because students may have it, but the students' folder around it may have those of lab 2T.
+ */
+export async function rightRafts({ subjects, raft = [] }: RaftChoice): Promise<RightRafts> {
+  const named = [...(subjects === undefined ? [] : [await inFile(subjects)]), ...raft.map(inFolder)];
+  if (named.length > 0) {
+    const origin = named.map((one) => one.origin).join(', and ');
+    return { rafts: named.flatMap(({ rafts }) => rafts), origin };
+  }
+  if (IS_PACKAGE) {
+    const given = inProject('labs/2T/panel.json');
+    return existsSync(given) ? inFile(given) : { rafts: [], origin: '' };
+  }
+  const { allRightRafts } = await import('../../mutants/test-subjects.ts');
+  const rafts = allRightRafts();
+  return { rafts, origin: `the reference and its ${rafts.length - 1} variants` };
+}
+
+async function inFile(file: string): Promise<RightRafts> {
+  const rafts = (readSubjects(await read(file))?.rafts ?? [])
+    .filter(({ kind }) => kind === 'right')
+    .map(({ id, bundle: code }): RightRaft => ({ id, code: async () => code }));
+  if (rafts.length === 0) {
+    throw new UsageError(
+      `${file} contains no right Rafts. To make the file, run this in a clone: npx raft-lab kit subjects`,
+    );
+  }
+  return { rafts, origin: `the ${counted(rafts.length, 'right Raft')} in ${file}` };
+}
+
+function inFolder(folder: string): RightRafts {
+  checkSubmission(folder);
+  const code = () => bundle(folder).catch(refuseOn(SubmissionError, folder));
+  return { rafts: [{ id: folder, code }], origin: `the Raft in ${folder}` };
+}
