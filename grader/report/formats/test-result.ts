@@ -152,8 +152,8 @@ function textOf(scenario: ScenarioGrade, run: RunVerdict | null, replay: string 
 
 /** A failure without a run is hidden from this audience, see `redact.ts`. */
 function hiddenText(scenario: ScenarioGrade): string {
-  // If all counted runs passed, a private scenario failed.
-  if (scenario.passed === scenario.seeds)
-    return 'Private scenarios stay hidden until the due date.';
+  if (scenario.isPrivate) return 'Private scenarios stay hidden until the due date.';
+  // The counts leave out the runs of private scenarios.
+  if (scenario.passed === scenario.seeds) return 'The failed tests are hidden.';
   return `${seedsText(scenario)} The failed tests are hidden.`;
 }
