@@ -27,7 +27,9 @@ mistake in a file, 3 if there is no Raft to play the private scenarios on.`,
       const { checkCourse } = await import('./course/check-course.ts');
       const applied = await openCourse(named);
       if (applied === null) {
-        throw new UsageError('There is no course.yaml here. To write one: npx raft-lab course init');
+        throw new UsageError(
+          'There is no course.yaml here. To write one: npx raft-lab course init',
+        );
       }
       process.exitCode = await checkCourse(applied.course, applied.labs, options);
     });

@@ -1,4 +1,5 @@
 /** `raft-lab course`: writes and checks the course file. */
+
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -6,19 +7,21 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { COURSE_FILES } from '../course/course.ts';
 import { UsageError } from './command-line.ts';
 import { print } from './common/terminal.ts';
+import { addCourseCheck } from './course-check.ts';
 
 export function addCourse(program: CommandUnknownOpts): void {
   const group = program
     .command('course')
     .description('Set weights, due dates and private scenarios in a file.');
   addInit(group);
+  addCourseCheck(group);
 }
 
 function addInit(group: CommandUnknownOpts): void {
   group
     .command('init')
     .description('Write a commented course file, which changes nothing until you edit it.')
-    .argument('[file]', 'new file; its schema for editors is written beside it', COURSE_FILES[0])
+    .argument('[file]', 'new file; a schema and an example scenario go beside it', COURSE_FILES[0])
     .addHelpText(
       'after',
       '\nExample:\n  npx raft-lab course init\n\ndocs/course-file.md describes the file.',
@@ -37,6 +40,19 @@ function addInit(group: CommandUnknownOpts): void {
       await writeFile(file, exampleCourse(labs), { flag: 'wx' });
       const schema = join(folder, SCHEMA_FILE);
       if (!existsSync(schema)) await writeFile(schema, schemaText());
-      print([`Wrote ${file}. Edit it, and then run: npx raft-lab course check`]);
+      const example = await writeExampleScenario(folder, labs[0]?.id ?? '');
+      print([
+        `Wrote ${file}. Edit it, and then run: npx raft-lab course check`,
+        `${example} is a place for private scenarios. They count when ${file} names it.`,
+      ]);
     });
+}
+
+/** Writes the file that the example course names, unless it exists. Returns its path. */
+async function writeExampleScenario(folder: string, lab: string): Promise<string> {
+  const { examplePrivateScenarios } = await import('../course/private-example.ts');
+  const file = join(folder, 'private', `${lab}.ts`);
+  await mkdir(dirname(file), { recursive: true });
+  if (!existsSync(file)) await writeFile(file, examplePrivateScenarios(lab));
+  return file;
 }

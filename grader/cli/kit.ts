@@ -5,7 +5,7 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../handout/prebuilt.ts';
 import { addClassroom50 } from './classroom50.ts';
 import { needsClone } from './common/clone-only.ts';
-import { labOption, saltOption, seedsOption, upTo } from './common/options.ts';
+import { courseOption, labOption, saltOption, seedsOption, upTo } from './common/options.ts';
 import { print } from './common/terminal.ts';
 import { addStudents } from './init.ts';
 import { inProject } from './places.ts';
@@ -23,6 +23,7 @@ function addGradescope(group: CommandUnknownOpts): void {
     .command('gradescope')
     .description('Make an autograder for Gradescope, which also works as a GitHub action.')
     .requiredOption('--out <file>', 'zip file to write')
+    .addOption(courseOption())
     .addOption(labOption())
     .addOption(seedsOption())
     .addOption(saltOption())
@@ -32,14 +33,22 @@ function addGradescope(group: CommandUnknownOpts): void {
       'after',
       '\nExample:\n  npx raft-lab kit gradescope --out autograder.zip --lab 2A --salt <word>',
     )
-    .action(async ({ out, lab = [], leaderboard = false, ...options }) => {
+    .action(async ({ out, lab = [], leaderboard = false, course: named, ...options }) => {
       const { autograderZip } = await import('../handout/autograder.ts');
       const { checkOutput } = await import('./common/files.ts');
       const { selectLabs } = await import('./common/selection.ts');
-      const labs = lab.length === 0 ? [] : selectLabs({ lab }).map(({ id }) => id);
+      const { labsOnOffer, openCourse } = await import('./common/course.ts');
+      const course = await openCourse(named);
+      const selected = selectLabs({ lab, from: labsOnOffer(course, { lab }) });
+      const labs = lab.length === 0 ? [] : selected.map(({ id }) => id);
       checkOutput(out);
-      await writeFile(out, await autograderZip({ labs, leaderboard, ...options }));
+      await writeFile(out, await autograderZip({ labs, course, leaderboard, ...options }));
       print([`The autograder is ${out}. Upload it in Gradescope under "Configure Autograder".`]);
+      if (course?.course.labs.some(({ privateFiles }) => privateFiles.length > 0)) {
+        print([
+          'Its folder private/ has your private scenarios. Keep it from students, and out of a GitHub action.',
+        ]);
+      }
     });
 }
 

@@ -3,6 +3,8 @@
  *
  * It does not contain the reference, so code that escapes the sandbox cannot read the solution.
  */
+import type { AppliedCourse } from '../course/applied-course.ts';
+import { courseFiles, PRIVATE_COURSE } from './course-files.ts';
 import { engineFiles, GRADING_PROGRAMS } from './engine.ts';
 import { type FileMap, unzipped, zipped } from './files.ts';
 import { kitSkeleton, kitText } from './kit-files.ts';
@@ -12,6 +14,8 @@ import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
 export interface AutograderOptions {
   /** The ids of the labs to grade. Default: all. */
   readonly labs: readonly string[];
+  /** The archive gets its points, and its private scenarios. */
+  readonly course?: AppliedCourse | null;
   readonly salt?: string;
   readonly seeds?: number;
   /** The time limit of the platform in minutes. */
@@ -40,7 +44,9 @@ let built: Promise<FileMap> | null = null;
 
 /** Returns the archive. The same options give the same bytes. */
 export async function autograderZip(options: AutograderOptions): Promise<Uint8Array> {
-  return zipped(new Map([['settings.sh', settings(options)], ...(await builtAutograder())]));
+  const ofCourse: FileMap = options.course ? await courseFiles(options.course) : new Map();
+  const text = settings(options, ofCourse.has(PRIVATE_COURSE));
+  return zipped(new Map([['settings.sh', text], ...ofCourse, ...(await builtAutograder())]));
 }
 
 /** The files that are the same for every course. They have no salt and no private scenario. */
@@ -64,8 +70,12 @@ export async function autograderFiles(): Promise<FileMap> {
 }
 
 /** The settings that `run_autograder` reads. */
-function settings({ labs, salt, seeds, minutes, leaderboard }: AutograderOptions): string {
+function settings(
+  { labs, salt, seeds, minutes, leaderboard }: AutograderOptions,
+  hasPrivate: boolean,
+): string {
   const options = [
+    ...(hasPrivate ? ['--course', PRIVATE_COURSE] : []),
     ...(labs.length === 0 ? [] : ['--lab', ...labs]),
     ...(salt === undefined ? [] : ['--salt', salt]),
     ...(seeds === undefined ? [] : ['--seeds', `${seeds}`]),

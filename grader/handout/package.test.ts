@@ -1,4 +1,5 @@
 /** Packs the kit, and uses the package as a user does. npm downloads esbuild, so only `test:all` runs these tests. */
+
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,9 +7,12 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { labs as kitLabs } from '../../labs/index.ts';
 import kit from '../../package.json' with { type: 'json' };
 import { LONG_MS, TEST_ALL } from '../all-cases.test-helper.ts';
-import { readFiles, unzipped } from './files.ts';
+import { PRIVATE_WORDS, privateFile } from '../grade/private/private.test-helper.ts';
+import type { Grade } from '../run/points.ts';
+import { readFiles, unzipped, writeFiles } from './files.ts';
 import { KIT, kitText } from './kit-files.ts';
 import { leaksIn } from './leaks.ts';
 
@@ -185,6 +189,79 @@ describe.runIf(TEST_ALL)('the package', () => {
     expect(ofPackage).toEqual(await made('by-clone', inClone));
     expect(JSON.parse(ofPackage.record).fromReference).toBeGreaterThan(90);
   });
+
+  it(
+    'grades a course with a private scenario as its autograder does, and hides the scenario',
+    async () => {
+      // No `node_modules` lies above this folder, as with a global installation.
+      const folder = join(top, 'course');
+      const course = `version: 1
+labs:
+  2A:
+    drop: [2A.5]
+    weights: { 2A.3: 2 }
+    private: [mine/votes.ts]
+`;
+      await writeFiles(
+        folder,
+        new Map([
+          ['course.yaml', course],
+          ['mine/votes.ts', privateFile()],
+        ]),
+      );
+      const kitRuns = (...args: readonly string[]) => must(folder, [local.bin, ...args]);
+      const textOf = (path: string): string => readFileSync(join(folder, path), 'utf8');
+      expect(await run(folder, [local.bin, 'course', 'check'])).toMatchObject({
+        code: 3,
+        text: expect.stringContaining('NOT PLAYED'),
+      });
+      expect(await kitRuns('course', 'check', '--raft', right)).toContain('passed by 1 Raft');
+
+      cpSync(wrong, join(folder, 'class/wrong'), { recursive: true });
+      await kitRuns('class', 'grade', 'class', '--seeds', '1', '--traces', '1');
+      const stored: Grade = JSON.parse(textOf('results/submissions/wrong/result.json'));
+      const scenarios = stored.labs.flatMap((lab) => lab.scenarios);
+      const share = (id: string, all: readonly { id: string; points: number }[]): number =>
+        (all.find((one) => one.id === id)?.points ?? 0) / (all[0]?.points ?? 0);
+      const usual = kitLabs[0]?.scenarios ?? [];
+      expect([stored.points, share('2A.5', scenarios)]).toEqual([100, 0]);
+      expect(share('2A.3', scenarios) / share('2A.3', usual)).toBeCloseTo(2, 0);
+      expect(scenarios.at(-1)).toMatchObject({ id: '2A.P1', verdict: 'wrong', earned: 0 });
+      expect(textOf('results/submissions/wrong/student.txt')).not.toMatch(PRIVATE_WORDS);
+
+      await kitRuns('kit', 'gradescope', '--out', 'autograder.zip', '--seeds', '1');
+      const root = join(top, 'gradescope');
+      await writeFiles(
+        join(root, 'source'),
+        unzipped(readFileSync(join(folder, 'autograder.zip'))),
+      );
+      await must(join(root, 'source'), ['npm', 'ci']);
+      cpSync(wrong, join(root, 'submission'), { recursive: true });
+      await must(root, ['env', `AUTOGRADER_ROOT=${root}`, 'bash', 'source/run_autograder']);
+      const { tests, ...page } = JSON.parse(
+        readFileSync(join(root, 'results/results.json'), 'utf8'),
+      );
+      expect(page.score).toBe(stored.earned);
+      expect(tests).toMatchObject(
+        scenarios.map(({ id, points, earned, isPrivate }) => ({
+          number: id,
+          max_score: points,
+          score: earned,
+          visibility: isPrivate ? 'after_due_date' : 'visible',
+        })),
+      );
+      expect(JSON.stringify([page, tests.slice(0, -1)])).not.toMatch(PRIVATE_WORDS);
+
+      await kitRuns('init', 'students');
+      const handedOut = [...(await readFiles(join(folder, 'students')))];
+      const words = /secret-(name|title|story|rule|sentence|paper|remark)|votes\.ts/;
+      const leaked = handedOut.filter(([path, content]) => words.test(path + Buffer.from(content)));
+      expect(leaked.map(([path]) => path)).toEqual([]);
+      expect(textOf('students/course.yaml')).toMatch(/withheld: 10\n/);
+      expect(textOf('students/course.yaml')).not.toMatch(PRIVATE_WORDS);
+    },
+    LONG_MS,
+  );
 
   it.each([
     'spec MCElection',

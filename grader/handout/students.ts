@@ -1,11 +1,13 @@
 /** The students' folder: the skeleton, the handouts of the labs, and the built grader. */
+
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { labs } from '../../labs/index.ts';
 import type { AppliedCourse } from '../course/applied-course.ts';
 import { COURSE_FILES, CourseError } from '../course/course.ts';
 import { COPY_HEADING, publicCourseText } from '../course/public-part.ts';
+import { isInside } from '../sandbox/paths.ts';
 import { subjectsText } from '../student-tests/test-subjects.ts';
 import { BUILT_INS } from '../types/submission-types.ts';
 import { ALL_PROGRAMS, COMMAND, ENGINE, engineFiles } from './engine.ts';
@@ -73,13 +75,21 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
 /**
  * Writes the public part of a course into the students' folder.
  *
- * @throws CourseError if the folder has a course file that the kit has not written.
+ * @throws CourseError if the folder has a course file that the kit has not written, or private scenarios.
  */
 export async function writePublicCourse(out: string, applied: AppliedCourse): Promise<void> {
   for (const path of COURSE_FILES.map((name) => join(out, name))) {
     if (!existsSync(path) || (await readFile(path, 'utf8')).includes(COPY_HEADING)) continue;
     throw new CourseError(
       `${path} is your own course file, which students must not get. Move it out of ${out}, and name it with --course.`,
+    );
+  }
+  const exposed = applied.course.labs
+    .flatMap(({ privateFiles }) => privateFiles)
+    .find(({ path }) => isInside(resolve(out), path));
+  if (exposed !== undefined) {
+    throw new CourseError(
+      `${exposed.place}: ${exposed.path} has private scenarios, and lies in the students' folder. Move it out of ${out}.`,
     );
   }
   const text = publicCourseText(applied.course, applied.known);

@@ -64,7 +64,9 @@ export function fairnessLines({ scenario, seeds, played, failed }: Fairness): re
   const { id, name, privateScript } = scenario;
   const rafts = counted(played.length, 'Raft');
   if (failed.length === 0) {
-    return [`${paint('green', 'ok    ')} ${id} ${name}: passed by ${rafts}, with ${counted(seeds, 'seed')} each`];
+    return [
+      `${paint('green', 'ok    ')} ${id} ${name}: passed by ${rafts}, with ${counted(seeds, 'seed')} each`,
+    ];
   }
   const place = privateScript === undefined ? '' : ` (${placeOfText(privateScript, id)})`;
   const others = failed.slice(DESCRIBED).map(({ raft }) => raft);

@@ -21,7 +21,9 @@ export function overview(course: Course, labs: readonly Lab[]): readonly string[
 }
 
 function labLines({ id, title, scenarios }: Lab, rules: CourseLab): readonly string[] {
-  const weights = new Map(Object.entries(rules.weights).map(([one, by]) => [one.toUpperCase(), by]));
+  const weights = new Map(
+    Object.entries(rules.weights).map(([one, by]) => [one.toUpperCase(), by]),
+  );
   const due = rules.due === null ? '' : `, due ${rules.due}`;
   const changed = scenarios.flatMap((scenario) => {
     const weight = weights.get(scenario.id);

@@ -27,7 +27,10 @@ export interface RightRafts {
  * Raft, because students may have it, but the students' folder around it may have those of lab 2T.
  */
 export async function rightRafts({ subjects, raft = [] }: RaftChoice): Promise<RightRafts> {
-  const named = [...(subjects === undefined ? [] : [await inFile(subjects)]), ...raft.map(inFolder)];
+  const named = [
+    ...(subjects === undefined ? [] : [await inFile(subjects)]),
+    ...raft.map(inFolder),
+  ];
   if (named.length > 0) {
     const origin = named.map((one) => one.origin).join(', and ');
     return { rafts: named.flatMap(({ rafts }) => rafts), origin };

@@ -51,16 +51,32 @@ async function gradeOn(lab: Lab, sandbox: SandboxLevel = 'ses') {
 describe('a file of private scenarios', () => {
   it.each([
     ['a syntax error', privateFile('play( {'), /mine\.ts:10: /],
-    ['a misspelled import', `import { clustr } from 'raft-lab-kit/scenario'; clustr();`, /mine\.ts:1: No matching export in "raft-lab-kit\/scenario" for import "clustr"/],
+    [
+      'a misspelled import',
+      `import { clustr } from 'raft-lab-kit/scenario'; clustr();`,
+      /mine\.ts:1: No matching export in "raft-lab-kit\/scenario" for import "clustr"/,
+    ],
     ['an import of Node.js', `\nimport 'node:fs';`, /mine\.ts:2: a scenario cannot import node:fs/],
     ['a missing file', `import './other.ts';`, /mine\.ts:1: Could not resolve/],
     ['no scenarios', 'export default [];', /mine\.ts: the file has no scenarios/],
     ['an exception', `\n\nthrow new Error('oh');`, /mine\.ts:3: the file throws Error: oh/],
     ['an endless loop', '\nfor (;;);', /mine\.ts:2: the file has an endless loop/],
-    ['an id of the kit', privateFile('', '2A.3'), /mine\.ts:7: the id "2A\.3" does not fit .* Use 2A\.P1/],
+    [
+      'an id of the kit',
+      privateFile('', '2A.3'),
+      /mine\.ts:7: the id "2A\.3" does not fit .* Use 2A\.P1/,
+    ],
     ['an id of another lab', privateFile('', '2B.P1'), /mine\.ts:7: the id "2B\.P1" does not fit/],
-    ['no points', privateFile('points: 0'), /mine\.ts:7: `points` of 2A\.P1 must be a number above 0/],
-    ['an unknown milestone', privateFile(`sometimes: ['led']`), /`sometimes` of 2A\.P1 must be .* elected, /],
+    [
+      'no points',
+      privateFile('points: 0'),
+      /mine\.ts:7: `points` of 2A\.P1 must be a number above 0/,
+    ],
+    [
+      'an unknown milestone',
+      privateFile(`sometimes: ['led']`),
+      /`sometimes` of 2A\.P1 must be .* elected, /,
+    ],
     ['a clock', privateFile('play() { Date.now(); }'), /mine\.ts:9: a scenario cannot use Date/],
     ['Math.random', privateFile('play() { Math.random(); }'), /mine\.ts:9: .* Math\.random/],
     ['an async play', privateFile('async play() {}'), /mine\.ts:9: a scenario cannot use async/],
@@ -100,7 +116,9 @@ describe('a file of private scenarios', () => {
   });
 
   it('has fresh variables in each run', async () => {
-    const lab = await labWith(privateFile(`play(world) { if (++calls > 1) world.wrong(RULE, ''); }`));
+    const lab = await labWith(
+      privateFile(`play(world) { if (++calls > 1) world.wrong(RULE, ''); }`),
+    );
     const subject = load(await bundle(REFERENCE));
     const runs = lab.scenarios.flatMap((scenario) =>
       [1, 2].map((seed) => play({ scenario, seed, subject, properties: [] }).verdict),
@@ -118,10 +136,14 @@ describe.runIf(TEST_ALL)('a private scenario', () => {
   it.each([
     ['throws', 'play(world) { world.nothing(); }', `${FIELDS_LINE}: .* throws TypeError`],
     ['misuses the world', `play(world) { world.state('nobody'); }`, `${FIELDS_LINE}: .* throws`],
-    ['throws a text', `play() { throw 'oh'; }`, '7: .* throws oh'],
+    ['throws a text', `play() { throw 'oh'; }`, '7: .* throws Error: oh'],
     ['has no servers', 'setup: () => ({})', '7: .* throws TypeError'],
     ['has no rule', `play(world) { world.wrong('rule', ''); }`, '7: .* a rule must have'],
-    ['never ends', 'setup: cluster(3), play(world) { while (!world.leader()); }', `${FIELDS_LINE}: .* endless loop`],
+    [
+      'never ends',
+      'setup: cluster(3), play(world) { while (!world.leader()); }',
+      `${FIELDS_LINE}: .* endless loop`,
+    ],
   ])("that %s is the instructor's error", async (_, fields, message) => {
     const error = await gradeOn(await labWith(privateFile(fields))).catch((thrown) => thrown);
     expect(error).toBeInstanceOf(PrivateScenarioError);
@@ -140,7 +162,12 @@ describe.runIf(TEST_ALL)('a private scenario', () => {
     try {
       const job = { kind: 'play', scenario: '2A.P1', seed: 1, checkDeterminism: false } as const;
       const { result } = await pool.do(job);
-      const verification = { ...judged(lab, scenario, () => null), specification: null, pool, reader };
+      const verification = {
+        ...judged(lab, scenario, () => null),
+        specification: null,
+        pool,
+        reader,
+      };
       expect((await verifyPass(result, verification)).verdict).toBe('passed');
       const forged = { ...result, events: result.events + 1 };
       expect((await verifyPass(forged, verification)).verdict).toBe('nondeterministic');
@@ -156,7 +183,7 @@ describe.runIf(TEST_ALL)('a private scenario', () => {
     const [out, again] = [join(top, 'out'), join(top, 'again')];
     const usual = gradingOf({ folder, out, programs: await buildPrograms() });
     const first = { ...usual, labs: [await labWith(privateFile())], seedChoice: { firstSeed: 1 } };
-    const changed = { ...first, labs: [await labWith(privateFile(''))] };
+    const changed = { ...first, traces: 0, labs: [await labWith(privateFile(''))] };
     await gradeClass(first);
     const stored = (name: string): string => join(out, 'submissions/twice', name);
     expect(readFileSync(stored('staff.txt'), 'utf8')).toMatch(/secret-story.*--scenario 2A\.P1/s);
@@ -169,10 +196,13 @@ describe.runIf(TEST_ALL)('a private scenario', () => {
     expect(await gradeClass({ ...changed, out: again, earlier })).toMatchObject({ graded: 1 });
 
     const shards = [first, changed].map((grading, at) => {
-      return { ...grading, out: join(top, `${at}`), shard: { index: at + 1, of: 2 } };
+      return { ...grading, traces: 0, out: join(top, `${at}`), shard: { index: at + 1, of: 2 } };
     });
     for (const shard of shards) await gradeClass(shard);
-    const merged = merge(shards.map((shard) => shard.out), join(top, 'merged'));
+    const merged = merge(
+      shards.map((shard) => shard.out),
+      join(top, 'merged'),
+    );
     await expect(merged).rejects.toThrow(/same grading: private scenarios$/);
   });
 });
