@@ -5,7 +5,7 @@ import { asDescribed, type RunDescription } from '../grade/jobs.ts';
 import type { Session } from '../grade/session.ts';
 import { recorderPage } from '../pages/viewer-files.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
-import { type DistinctFailure, distinct, failuresOf } from '../report/failures.ts';
+import { type DistinctFailure, distinct, type Failure, failuresOf } from '../report/failures.ts';
 import { AUDIENCES, type Audience } from '../report/formats/audience.ts';
 import { redactFor } from '../report/formats/redact.ts';
 import { unplayable } from '../report/formats/test-result.ts';
@@ -62,7 +62,7 @@ export async function feedbackFiles(graded: GradedSubmission): Promise<Submissio
       scenario,
       ...withSteps(result, descriptions),
       about: storyOf(labs, scenario.id),
-      replay: replayHint(storedCode(grade), result),
+      replay: replayFor('staff', grade, { scenario, result }),
       specification: described.explanation,
     };
     const runs = { shortest: shortTrace, whole };
@@ -132,7 +132,7 @@ function pageFor(
     scenario,
     ...withSteps(run, descriptions),
     about: storyOf(labs, scenario.id),
-    replay: replayHint(storedCode(grade), run),
+    replay: replayFor('staff', grade, { scenario, result: run }),
     recording: recordings.get(scenario.id) ?? null,
   }));
   return failuresPage({ id: grade.submission, problem, failures });
@@ -154,6 +154,13 @@ function storedCode({ submission }: Grade): string {
   return `submissions/${submission}/code`;
 }
 
+/** Students replay a run on their own code, and the staff on the stored code. Only the staff has private scenarios. */
+function replayFor(audience: Audience, grade: Grade, { scenario, result }: Failure): string | null {
+  if (audience !== 'staff') return scenario.isPrivate ? null : replayHint('skeleton', result);
+  const course = scenario.isPrivate ? ' --course ../course.yaml' : '';
+  return replayHint(storedCode(grade), result) + course;
+}
+
 function storyOf(labs: readonly Lab[], wanted: string): string {
   const scenarios = labs.flatMap((lab) => lab.scenarios);
   return scenarios.find(({ id }) => id === wanted)?.story ?? '';
@@ -169,8 +176,6 @@ function textFor(
   descriptions: Descriptions,
 ): string {
   const shown = redactFor(audience, grade);
-  // Students replay a run on their own code, and the staff on the stored code.
-  const folder = audience === 'staff' ? storedCode(grade) : 'skeleton';
   const problem = unplayable(shown);
   const tables = shown.labs.flatMap(({ id, title, scenarios }) => [
     ...labHeading(`Lab ${id} ${title}`, grade.submission, plain),
@@ -182,8 +187,7 @@ function textFor(
   const failures = problem === null ? failuresIn(shown).slice(0, DESCRIBED) : [];
   for (const { scenario, result: run, others } of failures) {
     const about = storyOf(labs, scenario.id);
-    // Students do not have the file of a private scenario.
-    const replay = audience === 'staff' || !scenario.isPrivate ? replayHint(folder, run) : null;
+    const replay = replayFor(audience, grade, { scenario, result: run });
     const failure = { scenario, ...withSteps(run, descriptions), about, replay, others };
     lines.push(...failureReport(failure, plain), '');
   }

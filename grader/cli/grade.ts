@@ -18,10 +18,7 @@ import {
 } from './common/options.ts';
 import type { GradeOptions } from './submission/grade-submission.ts';
 
-type GradeFolder = (
-  folder: string,
-  options: GradeOptions & { readonly course?: string },
-) => Promise<Grade>;
+type GradeFolder = (folder: string, options: GradeOptions) => Promise<Grade>;
 
 const inFolder: GradeFolder = async (folder, options) => {
   const { labsOnOffer, openCourse } = await import('./common/course.ts');

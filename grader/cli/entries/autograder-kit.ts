@@ -1,6 +1,7 @@
 /**
  * `raft-lab` in autograders. Its command `grade` searches subfolders and archives for the Raft, as `class grade` does.
  */
+
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SEVERAL_RAFTS, skeletonFiles, usualRaft } from '../../class/intake/find-raft.ts';
@@ -9,6 +10,7 @@ import { withOpen } from '../../class/intake/open-submission.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import type { Grade } from '../../run/points.ts';
 import { emptyProgram, run } from '../command-line.ts';
+import { courseFileIn, labsOnOffer, openCourse } from '../common/course.ts';
 import { checkSubmission } from '../common/files.ts';
 import { addConvert } from '../convert.ts';
 import { addDoctor } from '../doctor.ts';
@@ -18,7 +20,11 @@ import { inKit } from '../places.ts';
 import { addReplay } from '../replay.ts';
 import { type GradeOptions, gradeSubmission } from '../submission/grade-submission.ts';
 
-async function findAndGrade(folder: string, options: GradeOptions): Promise<Grade> {
+async function findAndGrade(folder: string, given: GradeOptions): Promise<Grade> {
+  // The current folder may be the student's, so only the archive's own course file counts.
+  const file = given.course ?? courseFileIn(inKit('.'));
+  const course = file === undefined ? null : await openCourse(file);
+  const options = { ...given, from: labsOnOffer(course, given) };
   if (!existsSync(folder)) checkSubmission(folder);
   const skeleton = await skeletonFiles(inKit('skeleton'));
   const opening = { programs: await buildPrograms(), sandbox: options.sandbox, skeleton };

@@ -13,7 +13,7 @@ import type { FailureDetails } from '../../report/failure-text.ts';
 import { distinct, failuresOf } from '../../report/failures.ts';
 import type { Audience } from '../../report/formats/audience.ts';
 import { redactFor } from '../../report/formats/redact.ts';
-import { replayHint } from '../../report/replay-hint.ts';
+import { replayHint, shellWord } from '../../report/replay-hint.ts';
 import { resultsText } from '../../report/results.ts';
 import { failureReport, labHeading, plainly, scenarioLine, totals } from '../../report/terminal.ts';
 import { InstallationError } from '../../run/installation-error.ts';
@@ -35,6 +35,8 @@ import { checkLevel } from '../doctor.ts';
 
 /** The options of `raft-lab grade`. */
 export interface GradeOptions extends Selection, SeedOptions {
+  /** The course file that the command line names. */
+  readonly course?: string;
   readonly beside?: string;
   readonly jobs?: number;
   readonly sandbox: SandboxLevel;
@@ -182,7 +184,9 @@ async function explainFailures(graded: Graded, grade: Grade): Promise<void> {
   for (const { scenario, result, others } of causes.slice(0, options.failures)) {
     const described = await session.describe(scenario.id, result.seed, PICTURED_EVENTS);
     const { steps, code, explanation, shortTrace, trace } = described;
-    const replay = replayHint(folder, result, options.beside);
+    const course = scenario.isPrivate ? options.course : undefined;
+    const named = course === undefined ? '' : ` --course ${shellWord(course)}`;
+    const replay = replayHint(folder, result, options.beside) + named;
     const { story: about = '' } = scenarioOf(labs, scenario.id) ?? {};
     const told: FailureDetails = {
       scenario,
