@@ -51,6 +51,7 @@ const LAYERS = {
     'grade',
   ],
   'web-lab': [
+    'course',
     'trace',
     'checkers',
     'run',
@@ -132,6 +133,7 @@ const PROGRAMS = ['round', 'web-lab', 'mutants', 'handout', 'site', 'cli'];
 const BROWSER_SAFE = [
   '^grader/(index[.]ts|(trace|sim|checkers|run|report|explore|tla|viewer)/)',
   '^grader/conformance/(counterexample|messages|recorded-values|server|spec-state|values)[.]ts',
+  '^grader/course/(course|apply)[.]ts',
   '^grader/releases/(engine|follow)[.]ts',
   '^(labs|reference)/',
 ];

@@ -1,6 +1,6 @@
 /** `raft-lab site`: the annotated reference as a website. */
 import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { jobsOption } from './common/options.ts';
+import { courseOption, jobsOption } from './common/options.ts';
 import { inKit } from './places.ts';
 
 export function addSite(program: CommandUnknownOpts): void {
@@ -19,6 +19,7 @@ export function addSite(program: CommandUnknownOpts): void {
       'serve the site on this machine at once; without --out, slow parts are made only on demand',
     )
     .option('--url <address>', 'where the site is published, for link previews', siteUrl)
+    .addOption(courseOption())
     .addOption(jobsOption())
     .addHelpText(
       'after',

@@ -2,7 +2,8 @@
 import { stringify } from 'yaml';
 import type { Lab } from '../run/lab.ts';
 import { isSameId, withheldIn } from './apply.ts';
-import type { Course } from './course.ts';
+import { COURSE_FILES, type Course } from './course.ts';
+import { parseCourse } from './read.ts';
 
 /** The first line of the students' copy. It tells the copy from an instructor's own file. */
 export const COPY_HEADING =
@@ -33,4 +34,13 @@ export function publicCourseText(course: Course, known: readonly Lab[]): string 
   });
   const safetyCap = course.safetyCap ?? undefined;
   return `${COPY_HEADING}\n${stringify({ version: 1, labs: Object.fromEntries(labs), safetyCap })}`;
+}
+
+/** The course that a reader of {@link publicCourseText} gets. */
+export function publicCourse(whole: {
+  readonly course: Course;
+  readonly known: readonly Lab[];
+}): Course {
+  const { course, known } = whole;
+  return parseCourse(publicCourseText(course, known), COURSE_FILES[0], known);
 }

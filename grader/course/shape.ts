@@ -56,15 +56,26 @@ export function shapeOf(source: CourseSource): WrittenCourse {
   const path = keys.map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
   const { additionalProperty: unknown } = error.params;
   if (unknown !== undefined) source.refuse([...path, unknown], unknownKey(unknown, error));
+  const [top, key = ''] = path;
+  if (top === 'labs' && path.length === 2 && isKey(key)) {
+    source.refuse(path, `"${key}" is not a lab. Check its indentation.`);
+  }
+  if (top === 'labs' && error.schemaPath.endsWith('labs/items/type')) {
+    source.refuse(path, `"labs" must be ${TYPES['object']}, such as "2A:", without dashes.`);
+  }
   const name = path.findLast((key) => !/^\d+$/.test(key));
   return source.refuse(path, `"${name}" ${complaintOf(error)}.`);
 }
 
 function unknownKey(key: string, { parentSchema }: ErrorObject): string {
   const known = Object.keys(parentSchema?.['properties'] ?? {});
-  const isMisplaced = JSON.stringify(schema).includes(`"${key}":{"description"`);
-  const advice = isMisplaced ? ' Check its indentation.' : didYouMean(key, known);
+  const advice = isKey(key) ? ' Check its indentation.' : didYouMean(key, known);
   return `the key "${key}" is unknown here.${advice} Keys: ${known.join(', ')}.`;
+}
+
+/** True if the schema has this key at any level. */
+function isKey(key: string): boolean {
+  return JSON.stringify(schema).includes(`"${key}":{"description"`);
 }
 
 function complaintOf({ keyword, params, data, message }: ErrorObject): string {

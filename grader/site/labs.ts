@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
 import { specSource } from '../conformance/spec-source.ts';
+import type { Course } from '../course/course.ts';
 import { type FileMap, writeFiles } from '../handout/files.ts';
 import { kitSkeleton } from '../handout/kit-files.ts';
 import { licensesOf } from '../handout/licenses.ts';
@@ -25,18 +26,18 @@ const POLICY = [
   "img-src 'self' data:",
 ].join('; ');
 
-export async function buildLabPage(out: string): Promise<void> {
-  await writeFiles(out, await withServiceWorker(await labFiles()));
+export async function buildLabPage(out: string, course?: Course): Promise<void> {
+  await writeFiles(out, await withServiceWorker(await labFiles(course)));
 }
 
 /** The files of the page by their paths in the site, without the service worker. */
-export async function labFiles(): Promise<FileMap> {
+export async function labFiles(course?: Course): Promise<FileMap> {
   const [scripts, { handouts, sections, pictures }] = await Promise.all([
     labScripts(),
     webHandouts(),
   ]);
   const { compilerOptions } = JSON.parse(await studentTsconfig());
-  const data: LabSiteData = { ...(await skeletonAndContract()), compilerOptions, handouts };
+  const data: LabSiteData = { ...(await skeletonAndContract()), compilerOptions, handouts, course };
   return new Map<string, string | Uint8Array>([
     [LAB_FILES.page, htmlOf('Write Raft in your browser', 'page')],
     [LAB_FILES.viewer, htmlOf('Your Raft, step by step', 'viewer')],

@@ -1,4 +1,5 @@
 /** The contents of a site, as plain data that a worker thread can get. */
+import type { Course } from '../course/course.ts';
 import type { Mutant } from '../mutants/mutant.ts';
 import { mutants } from '../mutants/mutants.ts';
 import { readWeakenings, type Weakening } from '../tla/tlc/models.ts';
@@ -14,6 +15,8 @@ export interface SitePlan {
   readonly hasApi: boolean;
   /** The address at which the site is published, for link previews. */
   readonly url?: string | undefined;
+  /** The public part of a course, for the lab page. */
+  readonly course?: Course | undefined;
 }
 
 /** Leaves out mutants that patch a variant of the reference: each has a twin with the same bug. */

@@ -1,4 +1,5 @@
 /** The files of the lab page in a site, and the data in them. `site/labs.ts` writes them. */
+import type { Course } from '../course/course.ts';
 
 /** The texts of files by their paths, such as `raft.ts`. */
 export type SourceFiles = Readonly<Record<string, string>>;
@@ -38,6 +39,8 @@ export interface LabSiteData {
   readonly compilerOptions: Readonly<Record<string, unknown>>;
   /** By the id of the lab. The labs themselves are in `labs/index.ts`. */
   readonly handouts: Readonly<Record<string, WebHandout>>;
+  /** The public part of the instructor's course file, if there is one. */
+  readonly course?: Course | undefined;
 }
 
 export interface WebHandout {

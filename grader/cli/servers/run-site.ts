@@ -2,8 +2,10 @@
 import { rm } from 'node:fs/promises';
 import type { Server } from 'node:http';
 import { setFlagsFromString } from 'node:v8';
+import { publicCourse } from '../../course/public-part.ts';
 import type { SiteAudience } from '../../site/guides.ts';
 import { SiteMaker } from '../../site/make.ts';
+import { openCourse } from '../common/course.ts';
 import { checkNewFolder } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { print } from '../common/terminal.ts';
@@ -15,18 +17,21 @@ interface SiteFlags {
   readonly for: SiteAudience;
   readonly serve?: boolean;
   readonly url?: string;
+  readonly course?: string;
   readonly jobs?: number;
 }
 
 /** @param usual - The folder without `--out`, which is replaced. */
 export async function runSite(usual: string, flags: SiteFlags): Promise<0 | 1> {
   const { out, for: audience, serve = false, url, jobs } = flags;
+  const applied = await openCourse(flags.course);
+  const course = applied === null ? undefined : publicCourse(applied);
   if (out === undefined) await rm(usual, { recursive: true, force: true });
   else checkNewFolder(out);
   const folder = out ?? usual;
   // Each mutant is new code that runs only briefly, so inlining costs V8 more time than it saves.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
-  const maker = await SiteMaker.open(folder, audience, { url, jobs });
+  const maker = await SiteMaker.open(folder, audience, { url, course, jobs });
   // A site for students is served only after its leak check.
   if (!serve || audience === 'students') {
     const code = await finish(maker, folder);

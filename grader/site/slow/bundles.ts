@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { LAB_FILES } from '../../web-lab/lab-site.ts';
 import type { SiteAudience } from '../guides.ts';
+import type { SitePlan } from '../plan.ts';
 import { addWhole, writeWhole } from '../whole-files.ts';
 
 export interface SiteBundle {
@@ -10,7 +11,7 @@ export interface SiteBundle {
   /** Its files, and its folders with a `/` at the end. */
   readonly paths: readonly string[];
   readonly audiences: readonly SiteAudience[];
-  write(out: string, audience: SiteAudience): Promise<unknown>;
+  write(out: string, plan: SitePlan): Promise<unknown>;
 }
 
 export const SPEC_PLAYGROUND = 'specification/playground/';
@@ -31,9 +32,9 @@ export const BUNDLES: readonly SiteBundle[] = [
     title: 'the lab page',
     paths: [LAB_FILES.page, LAB_FILES.viewer, LAB_FILES.serviceWorker, 'lab/'],
     audiences: ['everybody', 'students'],
-    async write(out) {
+    async write(out, { course }) {
       const { buildLabPage } = await import('../labs.ts');
-      await addWhole(out, buildLabPage);
+      await addWhole(out, (folder) => buildLabPage(folder, course));
     },
   },
 ];

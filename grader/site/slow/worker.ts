@@ -21,7 +21,7 @@ async function perform(work: SiteWork): Promise<Findings> {
     }
     case 'bundle': {
       const bundle = found(BUNDLES.find(({ title }) => title === work.name));
-      await addWhole(out, (folder) => bundle.write(folder, plan.audience));
+      await addWhole(out, (folder) => bundle.write(folder, plan));
       return {};
     }
     case 'weakenings': {

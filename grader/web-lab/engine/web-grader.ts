@@ -39,6 +39,7 @@ export class WebGrader {
   readonly fault: ReadonlySignal<string | null> = this.#fault;
 
   readonly #contract: SourceFiles;
+  readonly #course: readonly Lab[] | undefined;
   readonly #size = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX);
   readonly #queue = new WorkQueue({ size: this.#size, open: () => new WatchedWorker() });
   #hasCrashed = watchForCrash();
@@ -47,7 +48,9 @@ export class WebGrader {
   /** The scenario that failed last. */
   #first: string | undefined;
 
-  constructor({ contract }: Pick<LabSiteData, 'contract'>) {
+  /** @param course - See `LabChoice`. */
+  constructor({ contract }: Pick<LabSiteData, 'contract'>, course?: readonly Lab[]) {
+    this.#course = course;
     this.#contract = contract;
   }
 
@@ -60,7 +63,8 @@ export class WebGrader {
     this.#first = before?.next?.grade.id ?? this.#first;
     const choice = {
       labs: [lab],
-      earlier: labsBefore([lab]),
+      earlier: labsBefore([lab], this.#course),
+      course: this.#course,
       folder: 'skeleton',
       isWhole: true,
       past: [],

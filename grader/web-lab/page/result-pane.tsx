@@ -160,7 +160,7 @@ function NoFailure({ bench, results }: ResultsProps) {
     return <p class="quiet">No failure so far. {progressText(results)}</p>;
   const { earned, points } = labGradeOf(lab, results);
   const labs = labsOf(bench.site);
-  const after = labs[labs.indexOf(lab) + 1];
+  const after = labs[labs.findIndex(({ id }) => id === lab.id) + 1];
   return (
     <GoodNews
       title={`Lab ${lab.id} is done: ${earned} of ${points} points`}

@@ -1,6 +1,7 @@
 /** The state of the lab page: the lab, the step, the open file and the scenario that the student looks at. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { labs } from '../../../labs/index.ts';
+import { applyCourse } from '../../course/apply.ts';
 import { pathOf } from '../../round/path.ts';
 import type { LabResults } from '../../round/results.ts';
 import type { Lab } from '../../run/lab.ts';
@@ -9,9 +10,11 @@ import { Work } from '../files/work.ts';
 import { type LabSiteData, MAIN_FILE, type SourceFiles } from '../lab-site.ts';
 import { type EditorPlace, firstPlaceIn, placeOf } from './places.ts';
 
-/** The labs that this site has handouts for. */
-export function labsOf({ handouts }: LabSiteData): readonly Lab[] {
-  return labs.filter(({ id }) => id in handouts);
+/** The labs of the course that this site has handouts for. */
+export function labsOf({ handouts, course }: LabSiteData): readonly Lab[] {
+  return (course === undefined ? labs : applyCourse(course, labs)).filter(
+    ({ id }) => id in handouts,
+  );
 }
 
 export class Workbench {
@@ -60,7 +63,7 @@ export class Workbench {
   constructor(site: LabSiteData, lab: Lab) {
     this.site = site;
     this.work = new Work(site);
-    this.grader = new WebGrader(site);
+    this.grader = new WebGrader(site, labsOf(site));
     this.lab = signal(lab);
     this.begin(lab);
     effect(() => {
