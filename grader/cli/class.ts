@@ -109,12 +109,12 @@ that some cannot run and will get 0 points.`,
       const { isSubmission } = await import('../class/grade-class.ts');
       const { readShard } = await import('../class/shard.ts');
       const { selectLabs } = await import('./common/selection.ts');
-      const { openCourse } = await import('./common/course.ts');
+      const { openWholeCourse } = await import('./common/course.ts');
       if (isSubmission(folder)) {
         const command = `npx raft-lab grade ${folder}`;
         throw new UsageError(`${folder} is a single submission. To grade it: ${command}`);
       }
-      const course = await openCourse(selection.course);
+      const course = await openWholeCourse(selection.course);
       const labs = selectLabs({ ...selection, ...(course && { from: course.labs }) });
       const source = { folder, attempt, list: await readRoster(roster, columns) };
       if (check) {
@@ -194,10 +194,10 @@ Examples:
       } = all;
       const { ResultsDirectory } = await import('../class/directory.ts');
       const { asScoredBy, requireCourse } = await import('../class/rescored.ts');
-      const { openCourse } = await import('./common/course.ts');
+      const { openWholeCourse } = await import('./common/course.ts');
       const { classListOf, labsOf, seedChoiceOf } = await import('../class/regrade.ts');
       const { selectLabs } = await import('./common/selection.ts');
-      const course = await openCourse(named);
+      const course = await openWholeCourse(named);
       const from = asScoredBy(course, await ResultsDirectory.open(results));
       requireCourse(course, from);
       const { sandbox } = from.manifest;
@@ -270,9 +270,9 @@ function addRescore(group: CommandUnknownOpts): void {
     .addHelpText('after', '\nExample:\n  npx raft-lab class rescore results --out results-2')
     .action(async (results, { out, course: named }) => {
       const { rescore } = await import('../class/merge.ts');
-      const { openCourse } = await import('./common/course.ts');
+      const { openWholeCourse } = await import('./common/course.ts');
       const { openResults } = await import('./common/stored-results.ts');
-      const course = await openCourse(named);
+      const course = await openWholeCourse(named);
       if (course === null) {
         throw new UsageError('There is no course.yaml here. Name the file: --course <file>');
       }
@@ -298,8 +298,8 @@ function addMerge(group: CommandUnknownOpts): void {
     )
     .action(async (parts, { out, earlier, course: named }) => {
       const { merge } = await import('../class/merge.ts');
-      const { openCourse } = await import('./common/course.ts');
-      const course = await openCourse(named);
+      const { openWholeCourse } = await import('./common/course.ts');
+      const course = await openWholeCourse(named);
       const count = await merge(parts, out, {
         course,
         earlierClasses: await openEarlier(earlier, parts),
@@ -347,11 +347,11 @@ Examples:
   npx raft-lab class report results --earlier ../2025/results`,
     )
     .action(async (paths, { earlier, course: named }) => {
-      const { openCourse } = await import('./common/course.ts');
+      const { openWholeCourse } = await import('./common/course.ts');
       const { openResults } = await import('./common/stored-results.ts');
       const { isRescored } = await import('../class/rescored.ts');
       const { writeSummaries } = await import('../class/summaries.ts');
-      const course = await openCourse(named);
+      const course = await openWholeCourse(named);
       const directories = await Promise.all(paths.map((path) => openResults(path, course)));
       const last = directories.at(-1);
       if (last === undefined) return;
@@ -369,8 +369,8 @@ async function compareResults(before: string, after: string, file?: string): Pro
   const { compare } = await import('../class/compare.ts');
   const { ResultsDirectory } = await import('../class/directory.ts');
   const { asScoredBy } = await import('../class/rescored.ts');
-  const { openCourse } = await import('./common/course.ts');
-  const course = file === undefined ? null : await openCourse(file);
+  const { openWholeCourse } = await import('./common/course.ts');
+  const course = file === undefined ? null : await openWholeCourse(file);
   const grading = async (name: string) => {
     const directory = asScoredBy(course, await ResultsDirectory.open(name));
     return { name, manifest: directory.manifest, all: await directory.readAll() };

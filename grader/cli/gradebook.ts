@@ -81,13 +81,13 @@ export function addGradebook(group: CommandUnknownOpts): void {
     const { readTimeList } = await import('../class/lists/time-list.ts');
     const { readTable } = await import('../class/lists/table.ts');
     const { inOwnColumns } = await import('./common/grade-columns.ts');
-    const { openCourse } = await import('./common/course.ts');
+    const { openWholeCourse } = await import('./common/course.ts');
     const { openResults } = await import('./common/stored-results.ts');
     const { policyOf } = await import('../class/gradebook/course-policy.ts');
     const gradebooks = await import('../class/gradebook/gradebook.ts');
     const policies = await import('../class/gradebook/late.ts');
     if (out !== undefined) checkOutput(out);
-    const applied = await openCourse(options.course);
+    const applied = await openWholeCourse(options.course);
     const course = applied?.course ?? null;
     const named = late === undefined ? null : policies.readPolicy(await read(late));
     const policy = policyOf(course, { policy: named, due });

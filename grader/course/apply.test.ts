@@ -34,12 +34,14 @@ const WITH_PRIVATE = labs.slice(0, 1).map((lab) => ({
   ],
 }));
 
+const PASSED = resultWithoutRun({ scenario: '', seed: 1 }, 'passed', '');
+
 /** Grades three seeds of each scenario. One seed of 2A.3 and of 2A.4 breaks a safety rule, and one of 2A.5 stalls. */
 function played(all: readonly Lab[]): Grade {
   const graded = all.map((lab) => {
     const [rule = null] = lab.properties;
     const runOf = (scenario: string, seed: number): RunResult => {
-      const run = resultWithoutRun({ scenario, seed }, 'passed', '');
+      const run = { ...PASSED, scenario, seed };
       if (seed > 1 || !['2A.3', '2A.4', '2A.5'].includes(scenario)) return run;
       return scenario === '2A.5'
         ? { ...run, verdict: 'no progress' }

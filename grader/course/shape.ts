@@ -36,6 +36,8 @@ const TYPES: Readonly<Record<string, string>> = {
   object: 'indented lines of the form "key: value"',
 };
 
+const ajv = new Ajv({ coerceTypes: true, allowUnionTypes: true, allErrors: true, verbose: true });
+
 /** Returns the data of the file, with numbers where the schema has numbers. */
 export function shapeOf(source: CourseSource): WrittenCourse {
   const { data } = source;
@@ -45,8 +47,8 @@ export function shapeOf(source: CourseSource): WrittenCourse {
   if (Number(data['version']) !== 1) {
     source.refuse(['version'], 'this kit reads only course files with "version: 1".');
   }
-  const options = { coerceTypes: true, allowUnionTypes: true, allErrors: true, verbose: true };
-  const fits = new Ajv(options).compile<WrittenCourse>(schema);
+  // Ajv compiles a schema only once.
+  const fits = ajv.compile<WrittenCourse>(schema);
   if (fits(data)) return data;
   const errors = fits.errors ?? [];
   // A misspelled key is also a missing one.

@@ -1,5 +1,14 @@
 /** The text of a course file as YAML, and the line of each value in it. */
-import { type Document, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
+import {
+  type Document,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  LineCounter,
+  parseDocument,
+  visit,
+} from 'yaml';
 import { plainly } from '../report/terminal.ts';
 import { type FileContent, jsonTextOf } from '../trace/saved-json.ts';
 import { CourseError } from './course.ts';
@@ -13,7 +22,6 @@ const CHARACTERS_MAX = 200_000;
 /** Clearer words for the parser's most common errors, by their codes. */
 const CAUSES: Readonly<Record<string, string>> = {
   TAB_AS_INDENT: 'this line is indented with a tab. Use spaces.',
-  DUPLICATE_KEY: 'this key appears twice. Keep one.',
   MULTIPLE_DOCS: 'a second document begins here. Remove the line "---".',
   BLOCK_AS_IMPLICIT_KEY:
     'a colon follows a value. Put a text with ": " in quotes, and indent the keys of one level alike.',
@@ -36,12 +44,13 @@ export class CourseSource {
       throw new CourseError(`${file} has more than ${CHARACTERS_MAX} characters.`);
     }
     const options = { schema: 'failsafe', lineCounter: this.#lines, prettyErrors: false };
-    this.#document = parseDocument(text, { ...options, stringKeys: true });
+    this.#document = parseDocument(text, { ...options, stringKeys: true, uniqueKeys: false });
     const [error] = [...this.#document.errors, ...this.#document.warnings];
     if (error !== undefined) {
       const cause = CAUSES[error.code] ?? `this is not valid YAML (${error.message}).`;
       throw new CourseError(`${this.#placeAt(error.pos[0])}: ${plainly(cause)}`);
     }
+    this.#refuseDuplicateKeys();
     this.data = this.#plainData();
   }
 
@@ -64,6 +73,22 @@ export class CourseSource {
 
   #placeAt(offset: number): string {
     return `${this.file}:${Math.max(1, this.#lines.linePos(offset).line)}`;
+  }
+
+  /** The parser's own check names the line before the key, and takes quadratic time. */
+  #refuseDuplicateKeys(): void {
+    visit(this.#document, {
+      Map: (_, { items }) => {
+        const seen = new Set<unknown>();
+        for (const { value, range } of items.map(({ key }) => key).filter(isScalar)) {
+          if (seen.has(value)) {
+            const place = this.#placeAt(range?.[0] ?? 0);
+            throw new CourseError(plainly(`${place}: "${value}" appears twice. Keep one.`));
+          }
+          seen.add(value);
+        }
+      },
+    });
   }
 
   #plainData(): unknown {

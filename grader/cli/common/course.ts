@@ -37,6 +37,15 @@ export async function openCourse(named: string | undefined): Promise<AppliedCour
   return course === null ? null : new AppliedCourse(course, await labsWithPrivate(course));
 }
 
+/** Like {@link openCourse}, for the grades of a class. The students' copy would leave out the private scenarios. */
+export async function openWholeCourse(named: string | undefined): Promise<AppliedCourse | null> {
+  const applied = await openCourse(named);
+  if (!applied?.course.labs.some(({ withheld }) => withheld > 0)) return applied;
+  throw new CourseError(
+    `${applied.course.file} is the students' copy, which lacks the private scenarios. Name your own file with --course.`,
+  );
+}
+
 /** The labs that count, with their private scenarios and their points. */
 export async function courseLabs(course: Course | null): Promise<readonly Lab[]> {
   return course === null ? labs : applyCourse(course, await labsWithPrivate(course));
