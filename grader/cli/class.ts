@@ -109,12 +109,13 @@ that some cannot run and will get 0 points.`,
       const { isSubmission } = await import('../class/grade-class.ts');
       const { readShard } = await import('../class/shard.ts');
       const { selectLabs } = await import('./common/selection.ts');
-      const { openWholeCourse } = await import('./common/course.ts');
+      const { openWholeCourse, refuseDropped } = await import('./common/course.ts');
       if (isSubmission(folder)) {
         const command = `npx raft-lab grade ${folder}`;
         throw new UsageError(`${folder} is a single submission. To grade it: ${command}`);
       }
       const course = await openWholeCourse(selection.course);
+      if (course !== null) refuseDropped(course.course, selection);
       const labs = selectLabs({ ...selection, ...(course && { from: course.labs }) });
       const source = { folder, attempt, list: await readRoster(roster, columns) };
       if (check) {

@@ -44,6 +44,7 @@ it('a folder has course.yml or course.yaml, but not both', () => {
 it.each([
   [['lab', '2A', '--test', '2a.5'], 'course.yaml:3: the course drops 2A.5.'],
   [['grade', 'reference', '--scenario', '2A.5'], 'course.yaml:3: the course drops 2A.5.'],
+  [['class', 'grade', 'docs', '--scenario', '2A.5'], 'the course drops 2A.5.'],
   [['class', 'grade', 'docs', '--lab', '2B'], 'There is no lab 2B. Labs: 2A.'],
 ])('%s is refused', async (args, message) => {
   const { code, text: said } = await raftLab(...args, ...courseWith('drop: 2A.5'));
@@ -102,7 +103,7 @@ describe.runIf(TEST_ALL).each([
         'Lab 2A Votes — bob',
         `Lab 2A Votes: ${bob} of 200 points`,
       ]);
-      expect(feedback.includes('2A.3 many-elections: ')).toBe(audience !== 'student');
+      expect(/^2A\.\d+ [a-z-]+: /m.test(feedback)).toBe(audience !== 'student');
     }
     const file = at('new/submissions/bob/result.json');
     const converted = await raftLab('convert', file, '--to', 'gradescope', ...course);
@@ -117,9 +118,9 @@ describe.runIf(TEST_ALL).each([
       at('results'),
       '--out',
       at('new'),
-      ...courseWith('drop: 2A.3'),
+      ...courseWith('drop: [2A.3, 2A.11]'),
     );
-    expect(text(at('new/submissions/bob/staff.txt'))).not.toMatch(/^(FAIL| )? *2A\.3 /m);
+    expect(text(at('new/submissions/bob/staff.txt'))).not.toMatch(/^(FAIL| )? *2A\.(3|11) /m);
   });
 });
 

@@ -12,7 +12,7 @@ import { addCourseCheck } from './course-check.ts';
 export function addCourse(program: CommandUnknownOpts): void {
   const group = program
     .command('course')
-    .description('Set weights, due dates and private scenarios in a file.');
+    .description('Set weights, due dates and private scenarios.');
   addInit(group);
   addCourseCheck(group);
 }

@@ -23,7 +23,7 @@ const TRIAL_PROGRAM = [
 
 export function addMutants(program: CommandUnknownOpts): void {
   program
-    .command('mutants')
+    .command('mutants', { hidden: true }) // See docs/mutants.md.
     .description('Test the labs with wrong and right Rafts.')
     .option('--mutant <id...>', 'only these mutants (wrong Rafts)')
     .option('--variants', 'all right Rafts instead of the mutants')

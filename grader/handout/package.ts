@@ -23,6 +23,7 @@ const INSTRUCTOR_PAGES = [
   'docs/handing-out.md',
   'docs/install.md',
   'docs/instructor-guide.md',
+  'docs/course-file.md',
   'docs/late-days.md',
   'docs/library.md',
   'docs/limits.md',

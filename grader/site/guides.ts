@@ -36,6 +36,7 @@ const TEACHING: Guides = {
     'docs/instructor-guide.md',
     'docs/course',
     'docs/handing-out.md',
+    'docs/course-file.md',
     'docs/scoring.md',
     'docs/submissions.md',
     'docs/class-options.md',

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { labs } from '../../../labs/index.ts';
 import { AppliedCourse } from '../../course/applied-course.ts';
-import { applyCourse, isSameId } from '../../course/apply.ts';
+import { isSameId } from '../../course/apply.ts';
 import { COURSE_FILES, type Course, CourseError } from '../../course/course.ts';
 import { plainly } from '../../report/terminal.ts';
 import type { Lab } from '../../run/lab.ts';
@@ -16,7 +16,7 @@ import type { Selection } from './selection.ts';
  *
  * @returns `null` if there is no course file.
  */
-export async function findCourse(named: string | undefined): Promise<Course | null> {
+async function findCourse(named: string | undefined): Promise<Course | null> {
   const file = named ?? courseFileIn('.') ?? courseFileIn(inProject('.'));
   if (file === undefined) return null;
   const { readCourse } = await import('../../course/read.ts');
@@ -31,7 +31,7 @@ export async function findCourse(named: string | undefined): Promise<Course | nu
   return course;
 }
 
-/** Finds the course as {@link findCourse} does, and applies it to the kit's labs. */
+/** Finds the course as `findCourse` does, and applies it to the kit's labs. */
 export async function openCourse(named: string | undefined): Promise<AppliedCourse | null> {
   const course = await findCourse(named);
   return course === null ? null : new AppliedCourse(course, await labsWithPrivate(course));
@@ -46,13 +46,8 @@ export async function openWholeCourse(named: string | undefined): Promise<Applie
   );
 }
 
-/** The labs that count, with their private scenarios and their points. */
-export async function courseLabs(course: Course | null): Promise<readonly Lab[]> {
-  return course === null ? labs : applyCourse(course, await labsWithPrivate(course));
-}
-
 /** All labs of the kit, and the private scenarios of the course in them. */
-export async function labsWithPrivate(course: Course): Promise<readonly Lab[]> {
+async function labsWithPrivate(course: Course): Promise<readonly Lab[]> {
   if (course.labs.every(({ privateFiles }) => privateFiles.length === 0)) return labs;
   const { withPrivateScenarios } = await import('./private-scenarios.ts');
   return withPrivateScenarios(labs, course);
@@ -64,12 +59,8 @@ export async function labsWithPrivate(course: Course): Promise<readonly Lab[]> {
  */
 export function labsOnOffer(applied: AppliedCourse | null, selection: Selection): readonly Lab[] {
   if (applied === null) return labs;
-  const { course } = applied;
   const { lab: named = [], scenario: scenarios = [] } = selection;
-  for (const { drop, places } of course.labs) {
-    const id = drop.find((dropped) => scenarios.some((one) => isSameId(one, dropped)));
-    if (id !== undefined) throw new CourseError(`${places[id]}: the course drops ${id}.`);
-  }
+  refuseDropped(applied.course, selection);
   const wanted = [...named, ...scenarios.map((id) => id.replace(/\..*/, ''))];
   return labs.flatMap((lab) => {
     const counting = applied.labs.find(({ id }) => id === lab.id);
@@ -77,6 +68,14 @@ export function labsOnOffer(applied: AppliedCourse | null, selection: Selection)
     console.error(`Lab ${lab.id} does not count in this course.`);
     return [lab];
   });
+}
+
+/** @throws CourseError if the command line names a scenario that the course drops. */
+export function refuseDropped(course: Course, { scenario: scenarios = [] }: Selection): void {
+  for (const { drop, places } of course.labs) {
+    const id = drop.find((dropped) => scenarios.some((one) => isSameId(one, dropped)));
+    if (id !== undefined) throw new CourseError(`${places[id]}: the course drops ${id}.`);
+  }
 }
 
 /** The course file in a folder, if it has one. */
