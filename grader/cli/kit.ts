@@ -9,10 +9,12 @@ import { courseOption, labOption, saltOption, seedsOption, upTo } from './common
 import { print } from './common/terminal.ts';
 import { addStudents } from './init.ts';
 import { inProject } from './places.ts';
+import { addSolution } from './solution.ts';
 
 export function addKit(program: CommandUnknownOpts): void {
   const group = program.command('kit').description("Make the students' folder or an autograder.");
   addStudents(group);
+  addSolution(group);
   addGradescope(group);
   addClassroom50(group);
   addSubjects(group);

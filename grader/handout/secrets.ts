@@ -5,7 +5,7 @@
  */
 
 /** Relative to the root of the kit. A test checks that each exists. */
-export const SECRET_FOLDERS = ['reference', 'grader/mutants', 'spec'] as const;
+export const SECRET_FOLDERS = ['solutions', 'reference', 'grader/mutants', 'spec'] as const;
 
 /** Returns the paths that lie in a secret folder. */
 export function secretsAmong(paths: readonly string[]): readonly string[] {

@@ -1,0 +1,56 @@
+/** `raft-lab kit solution`: writes the model solution of a lab. */
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { IS_PACKAGE } from '../handout/prebuilt.ts';
+import { UsageError } from './command-line.ts';
+import { needsClone } from './common/clone-only.ts';
+import { print } from './common/terminal.ts';
+import { inProject } from './places.ts';
+
+export function addSolution(group: CommandUnknownOpts): void {
+  group
+    .command('solution')
+    .description('Write the skeleton with the labs up to one solved, as a base for the next lab.')
+    .argument('<lab>', 'the last solved lab: 2A, 2B, 2C or 2D')
+    .option('--out <folder>', 'new or empty folder (default: out/solution-<lab>)')
+    .addHelpText(
+      'after',
+      `
+Examples:
+  npx raft-lab kit solution 2A
+  npx raft-lab kit solution 2B --out ../raft-labs/solution-2B`,
+    )
+    .action((lab, { out }) => writeSolution(lab, out));
+}
+
+async function writeSolution(name: string, out: string | undefined): Promise<void> {
+  if (IS_PACKAGE) throw needsClone('raft-lab kit solution');
+  const { solutionFiles, solutionFolder, solvedLabs } = await import(
+    '../handout/solutions/solution.ts'
+  );
+  const { writeFiles } = await import('../handout/files.ts');
+  const { checkNewFolder } = await import('./common/files.ts');
+  const lab = name.toUpperCase();
+  if (!solvedLabs().includes(lab)) throw await noSolution(name, solvedLabs());
+  const folder = out ?? inProject(`out/${solutionFolder(lab)}`);
+  checkNewFolder(folder);
+  await writeFiles(folder, await solutionFiles(lab));
+  print([
+    `The model solution up to lab ${lab} is ${folder}. Release it after the last extension has ended.`,
+    'Its README.md tells students how to build on it and keep their own work.',
+    'When you grade later labs, name it with `class grade --base`, so that it does not count as copied code.',
+  ]);
+}
+
+async function noSolution(name: string, solved: readonly string[]): Promise<UsageError> {
+  const { labs } = await import('../../labs/index.ts');
+  const { TESTING_LAB } = await import('../student-tests/scenarios.ts');
+  const lab = name.toUpperCase();
+  const choices = `Name one of ${solved.join(', ')}.`;
+  if (lab !== TESTING_LAB && !labs.some(({ id }) => id === lab)) {
+    return new UsageError(`There is no lab ${JSON.stringify(name)}. ${choices}`);
+  }
+  return new UsageError(
+    `Lab ${lab} has no model solution, because no lab builds on it. ${choices}\n` +
+      'For your own reading, reference/ has a Raft that passes every lab.',
+  );
+}
