@@ -9,7 +9,7 @@ import { inProject } from './places.ts';
 export function addSolution(group: CommandUnknownOpts): void {
   group
     .command('solution')
-    .description('Write the skeleton with the labs up to one solved, as a base for the next lab.')
+    .description('Write a model solution, on which students can build the next lab.')
     .argument('<lab>', 'the last solved lab: 2A, 2B, 2C or 2D')
     .option('--out <folder>', 'new or empty folder (default: out/solution-<lab>)')
     .addHelpText(
@@ -17,26 +17,24 @@ export function addSolution(group: CommandUnknownOpts): void {
       `
 Examples:
   npx raft-lab kit solution 2A
-  npx raft-lab kit solution 2B --out ../raft-labs/solution-2B`,
+  npx raft-lab kit solution 2B --out ../solution-2B`,
     )
     .action((lab, { out }) => writeSolution(lab, out));
 }
 
 async function writeSolution(name: string, out: string | undefined): Promise<void> {
   if (IS_PACKAGE) throw needsClone('raft-lab kit solution');
-  const { solutionFiles, solutionFolder, solvedLabs } = await import(
-    '../handout/solutions/solution.ts'
-  );
+  const { solutionFiles, solvedLabs } = await import('../handout/solutions/solution.ts');
   const { writeFiles } = await import('../handout/files.ts');
   const { checkNewFolder } = await import('./common/files.ts');
   const lab = name.toUpperCase();
   if (!solvedLabs().includes(lab)) throw await noSolution(name, solvedLabs());
-  const folder = out ?? inProject(`out/${solutionFolder(lab)}`);
+  const folder = out ?? inProject(`out/solution-${lab}`);
   checkNewFolder(folder);
   await writeFiles(folder, await solutionFiles(lab));
   print([
     `The model solution up to lab ${lab} is ${folder}. Release it after the last extension has ended.`,
-    'Its README.md tells students how to build on it and keep their own work.',
+    "Hand it out as a zip, apart from the students' folder. Its README.md says how to build on it and keep one's own work.",
     'When you grade later labs, name it with `class grade --base`, so that it does not count as copied code.',
   ]);
 }

@@ -13,6 +13,7 @@ import { zipped } from './files.ts';
 import { KIT } from './kit-files.ts';
 import { type Leak, leaksIn } from './leaks.ts';
 import { SECRET_FOLDERS, secretsAmong } from './secrets.ts';
+import { solutionFiles } from './solutions/solution.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-leaks-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -51,6 +52,7 @@ beforeAll(async () => {
   plant('reference/notes.md', 'Nothing in it.');
   plant('skeleton/quorum.ts', kitText('skeleton/quorum.ts'));
   plant('skeleton/effects.ts', kitText('skeleton/effects.ts'));
+  plant('docs/base.zip', zipped(await solutionFiles('2A')));
   leaks = await leaksIn(folder, KIT);
 });
 
@@ -120,6 +122,11 @@ describe('these are leaks:', () => {
 
   it('a file of the reference in a zip archive', () => {
     expect(foundIn('prebuilt/students.zip/log.ts')).toContain('a copy of reference/log.ts');
+  });
+
+  it('a model solution, but not the files that it leaves unchanged', () => {
+    expect(foundIn('docs/base.zip/election.ts')).toContain('code of solutions/2A/election.ts');
+    expect(foundIn('docs/base.zip/snapshot.ts')).toEqual([]);
   });
 
   it('the text of the specification, which has comments', () => {

@@ -270,6 +270,7 @@ labs:
     'demo',
     'lab 2A --ui',
     'kit subjects',
+    'kit solution 2A',
     'init other --with 2T',
   ])('says that `%s` needs the clone', async (line) => {
     const { code, text } = await run(local.folder, [local.bin, ...line.split(' ')]);

@@ -13,11 +13,6 @@ export function solvedLabs(): readonly LabId[] {
   return labs.map(({ id }) => id).filter((id) => existsSync(join(KIT, 'solutions', id)));
 }
 
-/** The name of a solution's folder beside the students' `skeleton/`. */
-export function solutionFolder(lab: LabId): string {
-  return `solution-${lab}`;
-}
-
 /** Returns all files of `skeleton/`, with one of {@link solvedLabs} and the labs before it solved, and a README. */
 export async function solutionFiles(lab: LabId): Promise<ReadonlyMap<string, string>> {
   const solved = solvedLabs().slice(0, solvedLabs().indexOf(lab) + 1);
@@ -62,19 +57,21 @@ function modulesFor(file: string, files: ReadonlyMap<string, string>): ReadonlyM
 }
 
 function readme(lab: LabId): string {
-  const folder = solutionFolder(lab);
   return `# A model solution up to lab ${lab}
 
 This is the skeleton with all labs up to ${lab} solved. The later labs are still yours to write. Compare it with your
 own Raft, or build the next lab on it. Start reading at \`raft.ts\`.
 
-To build on it, put this folder beside your \`skeleton\`, as \`${folder}\`. Then rename both, so that you keep your work:
+To build on it, put this folder next to your labs' folder, as \`solution-${lab}\`. Then run these commands in your labs'
+folder. The first one keeps all your work, in \`../my-${lab}\`:
 
-    mv skeleton my-${lab}
-    mv ${folder} skeleton
+    mv skeleton ../my-${lab}
+    mv ../solution-${lab} skeleton
     npx raft-lab lab ${lab}
 
-Copy your own tests, your \`schedules\` folder and the line \`Hours:\` of \`raft.ts\` from \`my-${lab}\` if you want to keep
-using them. To go back, rename the folders again.
+Copy your own tests, and the line \`Hours:\` of \`raft.ts\`, back from there. Leave your old Raft outside the labs' folder,
+because a submission must have only one Raft.
+
+In the browser, first download your work under "My work". Then load a zip of this folder there.
 `;
 }

@@ -1,0 +1,138 @@
+import { existsSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { describe, expect, it } from 'vitest';
+import { labs } from '../../../labs/index.ts';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
+import { raftLab } from '../../cli/run.test-helper.ts';
+import { below, filesOf, jsonText, writeFiles } from '../files.ts';
+import { KIT, kitText } from '../kit-files.ts';
+import { studentTsconfig } from '../students.ts';
+import { parseChapter } from './chapter.ts';
+import { solutionFiles, solvedLabs } from './solution.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'raft-solutions-'));
+const ids = labs.map(({ id }) => id);
+const stages = await Promise.all(
+  solvedLabs().map(async (lab, at) => {
+    const files = await solutionFiles(lab);
+    const folder = join(root, 'skeleton', lab);
+    await writeFiles(root, below(`skeleton/${lab}`, files));
+    return { lab, files, folder, solved: ids.slice(0, at + 1), next: ids[at + 1] ?? '' };
+  }),
+);
+
+/** Names that belong to the solution of a lab, and so to no earlier one. */
+const NAMES_OF: Readonly<Record<string, RegExp>> = {
+  '2B': /\b(apply|accepted|commitTo|isUpToDate)\(|\.(nextIndex|matchIndex|entries|leaderCommit)\b/,
+  '2C': /\bpersist\(|\bdisk\b|\bconflict(Index|Term)\b/,
+  '2D': /\brestore\(|\blastIncluded|\.snapshot\b/,
+  '2E': /'config'|'noop'/,
+};
+
+it('labs 2A to 2D have a model solution', () => {
+  expect(solvedLabs()).toEqual(['2A', '2B', '2C', '2D']);
+});
+
+describe.each(stages)('the model solution of $lab', ({ lab, files, folder, solved, next }) => {
+  const later = ids.filter((id) => !solved.includes(id));
+  const chapters = [...files].filter(([name]) => /^(?!raft\.)[a-z]+\.ts$/.test(name));
+
+  /** Pairs each declaration of the skeleton with that of the solution. */
+  async function pairs() {
+    const all = chapters.map(async ([file, text]) => {
+      const { declarations } = parseChapter(text);
+      return parseChapter(await kitText(`skeleton/${file}`)).declarations.map((given) => {
+        return { given, now: declarations.find(({ name }) => name === given.name) };
+      });
+    });
+    return (await Promise.all(all)).flat();
+  }
+
+  it('has the files of the skeleton, and the same contract', async () => {
+    const names = await filesOf(join(KIT, 'skeleton'));
+    expect([...files.keys()]).toEqual([...names, 'README.md']);
+    for (const name of names.filter((one) => one.startsWith('contract/'))) {
+      expect(files.get(name)).toBe(await kitText(`skeleton/${name}`));
+    }
+  });
+
+  it('has no stub and no task of a solved lab', () => {
+    const id = `(${solved.join('|')})`;
+    const task = new RegExp(`notWrittenYet\\(.*'${id}'|Write this in lab ${id}|Lab ${id}:`);
+    expect(chapters.filter(([, text]) => task.test(text)).map(([name]) => name)).toEqual([]);
+  });
+
+  it('keeps the stubs of later labs, every pointer to them, and the quotes of the paper', async () => {
+    for (const { given, now } of await pairs()) {
+      if (later.some((id) => given.code.includes(`'${id}')`))) expect(now).toEqual(given);
+      const pointers = later.filter((id) => new RegExp(`\\b${id}\\b`).test(given.comment));
+      const quotes = given.comment.match(/^(Paper|Spec) .*/gm) ?? [];
+      for (const text of [...pointers, ...quotes]) expect(now?.comment, given.name).toContain(text);
+    }
+  });
+
+  it("has nothing of a later lab's solution", async () => {
+    const given = new Set((await pairs()).map((pair) => pair.given.code));
+    const written = chapters
+      .flatMap(([, text]) => parseChapter(text).declarations.map(({ code }) => code))
+      .filter((code) => !given.has(code));
+    const has = (id: string): boolean => written.some((code) => NAMES_OF[id]?.test(code));
+    expect(ids.filter(has)).toEqual(solved.slice(1));
+  });
+
+  // With all seeds, the four gradings would take two minutes.
+  const grade = (...what: readonly string[]) =>
+    raftLab('grade', folder, '--seeds', '1', '--sandbox', 'none', ...what);
+
+  it.runIf(TEST_ALL)('has full points in its lab, and in those before it', async () => {
+    const { text } = await grade('--lab', ...solved);
+    const full = [...text.matchAll(/^Lab (\w+) .*: 100 of 100 points$/gm)].map(([, id]) => id);
+    expect(full, text).toEqual(solved);
+  });
+
+  it.runIf(TEST_ALL)('fails the first scenario of the next lab', async () => {
+    const { text } = await grade('--scenario', `${next}.1`);
+    // Lab 2C has no stub of its own.
+    expect(text).toMatch(lab === '2B' ? /^FAIL 2C\.1 .*durability/m : /^FAIL .*not written yet/m);
+  });
+});
+
+it.runIf(TEST_ALL)("all pass the students' type checker, Biome and the example test", async () => {
+  const { vcs: _, ...biome } = JSON.parse(await kitText('biome.json'));
+  writeFileSync(join(root, 'biome.json'), jsonText(biome));
+  writeFileSync(join(root, 'tsconfig.json'), await studentTsconfig());
+  writeFileSync(join(root, 'package.json'), jsonText({ type: 'module' }));
+  symlinkSync(join(KIT, 'node_modules'), join(root, 'node_modules'), 'junction');
+  const run = execa({ cwd: root, preferLocal: true, localDir: KIT, env: { NO_COLOR: '1' } });
+  await run`tsc --incremental false --tsBuildInfoFile null`;
+  await run`biome ci --error-on-warnings skeleton`;
+  const { stdout } = await run`vitest run --dir skeleton --maxWorkers 1 --no-isolate --no-cache`;
+  expect(stdout).toContain(`${stages.length} passed`);
+});
+
+describe('kit solution', () => {
+  it('writes a new folder, and never into one that has files', async () => {
+    const out = join(mkdtempSync(join(tmpdir(), 'raft-solution-')), 'for students/2B');
+    expect((await raftLab('kit', 'solution', '2b', '--out', out)).code).toBe(0);
+    expect(await filesOf(out)).toEqual([...(await solutionFiles('2B')).keys()].sort());
+
+    writeFileSync(join(out, 'log.ts'), 'mine');
+    const again = await raftLab('kit', 'solution', '2C', '--out', out);
+    expect(again).toMatchObject({ code: 2, text: expect.stringContaining('not an empty folder') });
+    expect(readFileSync(join(out, 'log.ts'), 'utf8')).toBe('mine');
+  });
+
+  it.each([
+    ['2E', 'Lab 2E has no model solution'],
+    ['2t', 'Lab 2T has no model solution'],
+    ['../reference', 'There is no lab "../reference"'],
+  ])('names the labs that it can solve if it gets %s', async (lab, reason) => {
+    const out = join(root, 'refused');
+    const { code, text } = await raftLab('kit', 'solution', lab, '--out', out);
+    expect(text).toContain(reason);
+    expect(text).toContain('Name one of 2A, 2B, 2C, 2D.');
+    expect([code, existsSync(out)]).toEqual([2, false]);
+  });
+});
