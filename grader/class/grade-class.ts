@@ -35,6 +35,8 @@ export interface ClassGrading extends GradingSettings, ClassSource {
   readonly kit: Kit;
   /** The folder of the skeleton. */
   readonly skeleton: string;
+  /** The folders of released solutions. Like the skeleton, their code is no sign of copying. */
+  readonly base?: readonly string[] | undefined;
   /** The fingerprints of the reference, to find copies of it. */
   readonly reference: readonly string[];
   /** An earlier grading whose unchanged grades are reused. */
@@ -93,10 +95,10 @@ async function gradeCohort(grading: ClassGrading, found: Cohort): Promise<ClassO
     regrade:
       earlier === null ? null : { only: earlier.only, kitHash: earlier.from.manifest.kitHash },
   });
-  const runs = await skeletonRuns(grading.skeleton);
+  const given = await Promise.all([grading.skeleton, ...(grading.base ?? [])].map(skeletonRuns));
   const known: KnownCode = {
     files: await skeletonFiles(grading.skeleton),
-    runs,
+    runs: new Set(given.flatMap((runs) => [...runs])),
     reference: new Set(grading.reference),
   };
   const directory = await ResultsDirectory.begin(out, manifest, grading);

@@ -26,6 +26,7 @@ import { counted, print } from './common/terminal.ts';
 import { checkGrading } from './doctor.ts';
 import { addGradebook } from './gradebook.ts';
 import { inKit } from './places.ts';
+import { baseOption } from './solution.ts';
 
 export function addClass(program: CommandUnknownOpts): void {
   const group = program
@@ -77,6 +78,7 @@ function addGrade(group: CommandUnknownOpts): void {
     .addOption(columnsOption())
     .addOption(attemptOption().default('last' as const))
     .addOption(earlierOption())
+    .addOption(baseOption())
     .addOption(resumeOption())
     .option('--shard <i/n>', 'grade only part i of n; class merge joins the parts')
     .addOption(courseOption())
@@ -139,6 +141,7 @@ that some cannot run and will get 0 points.`,
         seedChoice: seedChoice(selection),
         shard: shard === undefined ? null : readShard(shard),
         earlier: null,
+        base: options.base,
         earlierClasses: await openEarlier(earlier, resume ? [out] : []),
       });
       if (open) await openInBrowser(join(out, 'report.html'));
@@ -167,6 +170,7 @@ function addRegrade(group: CommandUnknownOpts): void {
     .addOption(columnsOption())
     .addOption(attemptOption())
     .addOption(earlierOption())
+    .addOption(baseOption())
     .addOption(resumeOption())
     .addOption(jobsOption())
     .addOption(tracesOption())

@@ -1,5 +1,7 @@
 /** `raft-lab kit solution`: writes the model solution of a lab. */
-import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../handout/prebuilt.ts';
 import { UsageError } from './command-line.ts';
 import { needsClone } from './common/clone-only.ts';
@@ -21,6 +23,16 @@ Examples:
     )
     .action((lab, { out }) => writeSolution(lab, out));
 }
+
+/** The option that names the released solutions in a grading. */
+export const baseOption = () =>
+  new Option(
+    '--base <folder...>',
+    'released solutions, whose code is no sign of copying',
+  ).argParser((folder, before: readonly string[] = []): readonly string[] => {
+    if (existsSync(join(folder, 'raft.ts'))) return [...before, folder];
+    throw new InvalidArgumentError('It has no raft.ts. Name a folder that `kit solution` wrote.');
+  });
 
 async function writeSolution(name: string, out: string | undefined): Promise<void> {
   if (IS_PACKAGE) throw needsClone('raft-lab kit solution');

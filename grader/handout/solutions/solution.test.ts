@@ -112,6 +112,38 @@ it.runIf(TEST_ALL)("all pass the students' type checker, Biome and the example t
   expect(stdout).toContain(`${stages.length} passed`);
 });
 
+describe('class grade --base', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'raft-base-'));
+  const grade = (base: string, out: string) => {
+    const options = ['--scenario=2A.6', '--seeds=1', '--sandbox=none', '--jobs=1'];
+    return raftLab(
+      'class',
+      'grade',
+      join(folder, 'class'),
+      ...options,
+      '--out',
+      out,
+      '--base',
+      base,
+    );
+  };
+
+  it.runIf(TEST_ALL).each([
+    ['2A', 'ada and bob</a> 100 %'],
+    ['2B', 'No two submissions have similar code.'],
+  ])('compares two copies of solution 2B without the code of %s', async (released, finding) => {
+    const files = await solutionFiles('2B');
+    for (const student of ['ada', 'bob']) await writeFiles(join(folder, 'class', student), files);
+    await grade(join(root, 'skeleton', released), join(folder, released));
+    expect(readFileSync(join(folder, released, 'report.html'), 'utf8')).toContain(finding);
+  });
+
+  it('refuses a folder without a Raft', async () => {
+    const { code, text } = await grade(folder, join(folder, 'refused'));
+    expect([code, text]).toEqual([2, expect.stringContaining('It has no raft.ts.')]);
+  });
+});
+
 describe('kit solution', () => {
   it('writes a new folder, and never into one that has files', async () => {
     const out = join(mkdtempSync(join(tmpdir(), 'raft-solution-')), 'for students/2B');
