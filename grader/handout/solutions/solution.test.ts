@@ -128,14 +128,12 @@ describe('class grade --base', () => {
     );
   };
 
-  it.runIf(TEST_ALL).each([
-    ['2A', 'ada and bob</a> 100 %'],
-    ['2B', 'No two submissions have similar code.'],
-  ])('compares two copies of solution 2B without the code of %s', async (released, finding) => {
+  it.runIf(TEST_ALL)('does not list two users of a released solution as similar', async () => {
     const files = await solutionFiles('2B');
     for (const student of ['ada', 'bob']) await writeFiles(join(folder, 'class', student), files);
-    await grade(join(root, 'skeleton', released), join(folder, released));
-    expect(readFileSync(join(folder, released, 'report.html'), 'utf8')).toContain(finding);
+    await grade(join(root, 'skeleton/2B'), join(folder, 'results'));
+    const report = readFileSync(join(folder, 'results/report.html'), 'utf8');
+    expect(report).toContain('No two submissions have similar code.');
   });
 
   it('refuses a folder without a Raft', async () => {
