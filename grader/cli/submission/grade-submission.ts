@@ -12,7 +12,7 @@ import { Session } from '../../grade/session.ts';
 import type { FailureDetails } from '../../report/failure-text.ts';
 import { distinct, failuresOf } from '../../report/failures.ts';
 import type { Audience } from '../../report/formats/audience.ts';
-import { redactFor } from '../../report/formats/redact.ts';
+import { redactFor, withPrivateSums } from '../../report/formats/redact.ts';
 import { replayHint, shellWord } from '../../report/replay-hint.ts';
 import { resultsText } from '../../report/results.ts';
 import { failureReport, labHeading, plainly, scenarioLine, totals } from '../../report/terminal.ts';
@@ -117,7 +117,7 @@ async function gradeAndPrint(
     onScenario: (lab, grade) => {
       if (current !== lab) print(labHeading(`Lab ${lab.id} ${lab.title}`, folder, paint));
       current = lab;
-      print([scenarioLine(grade, paint)]);
+      if (!(grade.isPrivate && isForStudents(options))) print([scenarioLine(grade, paint)]);
       done.set(grade.id, grade);
       writePartial();
     },
@@ -127,14 +127,20 @@ async function gradeAndPrint(
     const grade = await session.grade();
     write(grade);
     const graded = { folder, options, session, labs };
-    await explainFailures(graded, grade);
-    print(totals(grade, paint));
+    const shown = isForStudents(options) ? withPrivateSums(grade) : grade;
+    await explainFailures(graded, shown);
+    print(totals(shown, paint));
     if (trace !== undefined) await writeTrace(trace, session, labs, seeds.firstSeed);
     print([kitLine(kit)]);
     return grade;
   } finally {
     await session.close();
   }
+}
+
+/** Some platforms show students the output of a grading, so it then leaves out the private scenarios. */
+function isForStudents({ to, audience }: GradeOptions): boolean {
+  return to !== undefined && audience === 'student';
 }
 
 async function bundleBeside(

@@ -18,14 +18,16 @@ export function redactFor(audience: Audience, results: Results): Results {
   if (audience === 'after') {
     return isHidden(results) ? { ...results, labs: results.labs.map(withOneSeed) } : results;
   }
-  const hasPrivate = results.labs.some(({ scenarios }) => scenarios.some((one) => one.isPrivate));
-  if (!hasPrivate && !isHidden(results)) return results;
-  const unloaded = unplayable(results) === null ? null : firstFailure(results);
-  const labs = results.labs.map((lab) => withPrivateSum(lab, unloaded));
-  return {
-    ...results,
-    labs: isHidden(results) ? labs.map((lab) => asOneScenario(lab, unloaded)) : labs,
-  };
+  const open = withPrivateSums(results);
+  if (!isHidden(open)) return open;
+  return { ...open, labs: open.labs.map((lab) => asOneScenario(lab, loadingError(results))) };
+}
+
+/** Hides only the private scenarios. */
+export function withPrivateSums(results: Results): Results {
+  if (!results.labs.some(({ scenarios }) => scenarios.some((one) => one.isPrivate))) return results;
+  const unloaded = loadingError(results);
+  return { ...results, labs: results.labs.map((lab) => withPrivateSum(lab, unloaded)) };
 }
 
 /**
@@ -77,8 +79,9 @@ function harmlessFailure(
   return shown === null ? null : { ...shown, scenario: id, seed: 1 };
 }
 
-function firstFailure({ labs }: Results): RunVerdict | null {
-  return labs.flatMap(({ scenarios }) => scenarios)[0]?.failure ?? null;
+function loadingError(results: Results): RunVerdict | null {
+  if (unplayable(results) === null) return null;
+  return results.labs.flatMap(({ scenarios }) => scenarios)[0]?.failure ?? null;
 }
 
 /** Keeps one failed seed for each scenario. The other seeds stay hidden, so they can be used again. */
