@@ -202,6 +202,14 @@ describe('the grading worksheet of Moodle', () => {
     expect(end).toBe('');
   });
 
+  it('can have a title, and names a cell that was changed', () => {
+    const text = 'sep=;\nRaft labs\nIdentifier;Grade;Maximum\nParticipant 101;;20\n';
+    const sheet = (more: string): string =>
+      fillWorksheet(all, readTable(Buffer.from(text + more), 'w.csv'));
+    expect(sheet('')).toBe('Identifier,Grade,Maximum\r\nParticipant 101,7.69,20\r\n');
+    expect(() => sheet('Participant 102;;n/a')).toThrow('w.csv, line 5, column 3: "n/a" is not');
+  });
+
   it('must belong to the assignment', () => {
     const sheet = (text: string): string => fillWorksheet(all, readTable(Buffer.from(text), ''));
     expect(() => sheet('Identifier,Grade,Maximum\nParticipant 999,,100.00')).toThrow(

@@ -1,8 +1,9 @@
 /** The gradebook exports of course platforms: their columns of grades, and the parts that an import needs. */
 import { ClassError } from '../class-error.ts';
-import { allMatch } from '../lists/cells.ts';
+import { allMatch, isPointsRow } from '../lists/cells.ts';
 import type { ClassList } from '../lists/class-list.ts';
 import { columnsOf, isCanvas, type ListColumn } from '../lists/columns.ts';
+import { folded, type ListField } from '../lists/headings.ts';
 import { numberIn } from '../lists/table.ts';
 import { findWorksheet } from '../lists/worksheet.ts';
 
@@ -38,12 +39,26 @@ const CANVAS: Platform = {
   heading: /^(?<title>.+) \((?<id>\d+)\)$/s,
   notPoints: /(Current|Final|Override) (Score|Points|Grade)/,
   isSource: isCanvas,
-  // Canvas expects its own columns in their order, up to `Section`.
-  frame: (_, all) => [all.filter(({ heading }) => CANVAS_OWN.test(heading)), []],
+  frame(_, all) {
+    const own = CANVAS_OWN.flatMap(
+      (name) => all.find(({ heading }) => folded(heading) === folded(name)) ?? [],
+    );
+    return [folded(own.at(-1)?.heading ?? '') === 'section' ? own : [], []];
+  },
 };
 
-const CANVAS_OWN =
-  /^(Student|LastName|FirstName|(SIS User |SIS Login |Integration )?ID|Root Account|Section)$/i;
+/** Canvas expects its own columns in this order, and needs the last one. */
+const CANVAS_OWN = [
+  'Student',
+  'LastName',
+  'FirstName',
+  'ID',
+  'SIS User ID',
+  'SIS Login ID',
+  'Integration ID',
+  'Root Account',
+  'Section',
+];
 
 /** `Raft lab 2A Points Grade <Numeric MaxPoints:20 Weight:10>` */
 const BRIGHTSPACE: Platform = {
@@ -53,10 +68,7 @@ const BRIGHTSPACE: Platform = {
   notPoints: / (Weighted Grade|Scheme Symbol|Grade Symbol|Text Grade) </,
   isSource: (all) =>
     all.some(isLineEnd) || all.some(({ heading }) => / Points Grade\b/.test(heading)),
-  frame: ({ fields }, all) => [
-    all.filter(({ at }) => at === fields.get('student')?.at || at === fields.get('login')?.at),
-    all.filter(isLineEnd),
-  ],
+  frame: (list, all) => [columnsFor(['student', 'login'], list, all), all.filter(isLineEnd)],
 };
 
 function isLineEnd({ heading }: ListColumn): boolean {
@@ -71,7 +83,7 @@ const BLACKBOARD: Platform = {
   heading: /^(?<title>.+?) ?\[[^[\]:]+: ?(?<points>\d[\d.,]*)[^[\]]*\](?: ?\|(?<id>\d+))?$/s,
   notPoints: /\d (Percentage|Porcentaje|Pourcentage|Prozent\w*|Letter|Text|Complete\/Incomplete)\]/,
   isSource: (all) => all.some(({ heading }) => /\[Total Pts:|\] ?\|\d+$/.test(heading)),
-  frame: (list, all) => [personColumns(list, all), []],
+  frame: (list, all) => [columnsFor(PERSON, list, all), []],
 };
 
 /** `Assignment: Raft lab 2A (Real)`. The export does not state the points. */
@@ -84,14 +96,17 @@ const MOODLE: Platform = {
     all.some(({ heading }) => /\((Real|Punkte|Brut)\)$/.test(heading)) ||
     // The last column has the time of the export, in seconds.
     allMatch(all.at(-1)?.values ?? [], /^[12]\d{9}$/),
-  frame: (list, all) => [personColumns(list, all), []],
+  frame: (list, all) => [columnsFor(PERSON, list, all), []],
 };
 
-function personColumns({ fields }: ClassList, all: readonly ListColumn[]): readonly ListColumn[] {
-  const own = (['name', 'first', 'last', 'login', 'student', 'email'] as const).map(
-    (field) => fields.get(field)?.at,
-  );
-  return all.filter(({ at }) => own.includes(at));
+const PERSON: readonly ListField[] = ['name', 'last', 'first', 'login', 'student', 'email'];
+
+function columnsFor(
+  wanted: readonly ListField[],
+  { fields }: ClassList,
+  all: readonly ListColumn[],
+): readonly ListColumn[] {
+  return wanted.flatMap((field) => all[fields.get(field)?.at ?? -1] ?? []);
 }
 
 const PLATFORMS = [CANVAS, BRIGHTSPACE, BLACKBOARD, MOODLE];
@@ -129,7 +144,7 @@ export function platformOf({ layout }: ClassList, named: string | undefined): Pl
 export function gradeColumnsOf(list: ClassList, platform: Platform): readonly GradeColumn[] {
   const all = columnsOf(list.layout);
   const own = platform.frame(list, all).flat();
-  const possible = list.layout.notes.find(({ cells }) => /^points possible$/i.test(cells[0] ?? ''));
+  const possible = list.layout.notes.find(isPointsRow);
   return all.flatMap((column) => {
     const { title, id = null, points } = platform.heading.exec(column.heading)?.groups ?? {};
     const stated = points ?? possible?.cells[column.at] ?? '';

@@ -117,6 +117,21 @@ it('two students with the same name and no ids both get a row', async () => {
   expect(Object.keys(logins)).toEqual(['Ann Ames', 'Wei Wang', 'Wei Wang (2)']);
 });
 
+it('a login in the name of a folder tells namesakes apart', async () => {
+  const files = { ...under('Li_Bo_bl1_7002', raft('a')), ...under('Li_Bo_bl2_7003', raft('b')) };
+  const { logins } = await loginsIn(files, 'Nachname;Vorname;Benutzername\nLi;Bo;bl1\nLi;Bo;bl2');
+  expect(logins).toEqual({ Li_Bo_bl1_7002: ['bl1', 1], Li_Bo_bl2_7003: ['bl2', 1] });
+});
+
+it('two namesakes in an export do not become the one on the list', async () => {
+  const files = {
+    ...under('Bo Li_104_assignsubmission_file_', raft('a')),
+    ...under('Bo Li_105_assignsubmission_file_', raft('b')),
+  };
+  const { remarks } = await loginsIn(files, 'name,login\nBo Li,bl');
+  expect(remarks).toContain('Not on the class list: Bo Li_104, Bo Li_105.');
+});
+
 it('two submissions of one student are named before the grading', async () => {
   const files = { 'bo.zip': zip(raft('a')), 'lab-bo-final.zip': zip(raft('b')) };
   const { remarks } = await loginsIn(files, 'login\nbo');

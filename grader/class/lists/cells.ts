@@ -46,3 +46,18 @@ export function widthOf(rows: readonly TableRow[]): number {
 export function filledCells({ cells }: TableRow): readonly string[] {
   return cells.filter((cell) => cell !== '');
 }
+
+/** True for the row in which Canvas states the points of each assignment. */
+export function isPointsRow({ cells }: TableRow): boolean {
+  return cells.some((cell) =>
+    /^(points possibles?|puntos posibles|pontos possíveis|mögliche punkte)$/i.test(cell),
+  );
+}
+
+const SUMMARY =
+  /^((grand )?totals?|sum|summe|gesamt|count|anzahl|(overall |class )?average|mean|durchschnitt|moyenne|promedio)\b[\s:\d]*$/i;
+
+/** True for a row with sums or averages. */
+export function isSummary(row: TableRow): boolean {
+  return SUMMARY.test(filledCells(row)[0] ?? '');
+}

@@ -121,8 +121,7 @@ export function isCanvas(all: readonly ListColumn[]): boolean {
     .map(({ heading }) => folded(heading))
     .filter(Boolean)
     .join();
-  if (/(^|,)id,sis(user|login)id|^(student|lastname,firstname),id,section/.test(headings))
-    return true;
+  if (/(^|,)sis(user|login)id|^(student|lastname,firstname),id,section/.test(headings)) return true;
   return headings.startsWith('student,id') && mostMatch(all[0]?.values ?? [], /, /);
 }
 

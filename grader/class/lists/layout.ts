@@ -5,6 +5,8 @@ import {
   DATE_OR_TIME,
   EMAIL,
   filledCells,
+  isPointsRow,
+  isSummary,
   NAME_WORDS,
   valueAt,
   valuesAt,
@@ -33,8 +35,13 @@ export function layoutOf(table: CsvTable, named: readonly string[]): ListLayout 
   const below = head === null ? withoutTitle(rows) : rows.slice(rows.indexOf(head) + 1);
   const body = below.filter((row) => !isNote(row, head));
   const used = new Set([head, ...body]);
-  const layout = { file, head, body, notes: rows.filter((row) => !used.has(row)) };
-  return checked(withWholeNames(layout));
+  const notes = rows.filter((row) => !used.has(row));
+  const layout = withWholeNames({ file, head, body, notes });
+  if (head === null) return layout;
+  if (isWide(head) || body.length === 0 || !layout.body.every(isWide)) return checked(layout, head);
+  // A single word above a wider table is its title.
+  const inner = layoutOf({ file, rows: body }, named);
+  return { ...inner, notes: [...notes, head, ...inner.notes] };
 }
 
 /** Returns the first row with the most known headings. */
@@ -49,14 +56,23 @@ function knownHead(rows: readonly TableRow[], named: readonly string[]): TableRo
         wanted.has(folded(cell)) ||
         (meaningOf(cell) !== null && !others.some(({ cells }) => cells[column] === cell)),
     );
-    const isPerson = row.cells.some((cell) => EMAIL.test(cell));
-    const isUnderPeople = known.length < 2 && withoutTitle(top.slice(0, at + 1)).length > 2;
-    const isTitle = filledCells(row).length === 1 && others.some(isWide) && known.length === 1;
-    if (isPerson || (isUnderPeople && at > 0 && rows[at - 1]?.line === row.line - 1)) return 0;
-    return isTitle ? 0.5 : known.length;
+    if (row.cells.some((cell) => EMAIL.test(cell))) return 0;
+    if (known.length !== 1) return known.length;
+    if (isSentence(row) || isAmongPeople(row, top.slice(0, at))) return 0;
+    // A lone word can be a title, above all `Students`.
+    return isWide(row) ? 1 : meaningOf(known[0] ?? '')?.kind === 'id' ? 0.25 : 0.5;
   });
   const best = Math.max(0, ...scores);
   return best === 0 ? null : (top[scores.indexOf(best)] ?? null);
+}
+
+/** True if a row with one known word is a student, such as one with the login `sid`. */
+function isAmongPeople(row: TableRow, above: readonly TableRow[]): boolean {
+  if (row.cells.some((cell) => /^\d{4,}$/.test(cell))) return true;
+  const people = above.filter((one) => !isSentence(one) && isWide(one) === isWide(row));
+  const last = people.at(-1);
+  if (last?.line !== row.line - 1) return false;
+  return people.length > 1 || isWide(last) || /^\P{Lu}\S*$/u.test(last.cells[0] ?? '');
 }
 
 function isWide(row: TableRow): boolean {
@@ -68,7 +84,9 @@ const DATA = [EMAIL, DATE_OR_TIME, /^\D{0,3}\d+$/];
 
 /** Returns the first row if it differs from the rows below it as headings do. Only the user can say what they mean. */
 function unknownHead({ file, rows }: CsvTable, hasNamed: boolean): TableRow | null {
-  const [first, ...others] = withoutTitle(rows);
+  const rest = withoutTitle(rows);
+  const wide = rest.filter(isWide);
+  const [first, ...others] = wide.length > rest.length / 2 ? wide : rest;
   if (first === undefined) return null;
   const columns = first.cells
     .map((_, at) => ({ top: valueAt(first, at), below: valuesAt(others, at) }))
@@ -92,13 +110,15 @@ function unknownHead({ file, rows }: CsvTable, hasNamed: boolean): TableRow | nu
   );
 }
 
-/** Leaves out the first rows if they have a single text that names nobody, or that an empty line sets apart. */
+/** Leaves out the first rows if they are sentences, or single texts above a wider table that cannot be a student. */
 function withoutTitle(rows: readonly TableRow[]): readonly TableRow[] {
-  const gap = rows.findIndex((row, at) => row.line > (rows[at - 1]?.line ?? row.line) + 1);
-  const isSetApart = gap !== -1 && gap <= rows.length / 2 && rows.slice(gap).every(isWide);
-  const start = rows.findIndex(
-    (row, at) => !isSentence(row) && !(isSetApart && at < gap && !isWide(row)),
-  );
+  const start = rows.findIndex((row, at) => {
+    const [text = ''] = filledCells(row);
+    const below = rows.slice(at + 1);
+    const isSetApart = below[0]?.line !== row.line + 1;
+    const isAbove = !isWide(row) && below.length > 0 && below.every(isWide);
+    return !isSentence(row) && !(isAbove && (isSetApart || / \p{Ll}+$/u.test(text)));
+  });
   return rows.slice(Math.max(0, start));
 }
 
@@ -110,15 +130,11 @@ function isSentence(row: TableRow): boolean {
   );
 }
 
-const SUMMARY =
-  /^(points possible|(grand )?totals?|sum|summe|gesamt|count|anzahl|(overall |class )?average|mean|durchschnitt|moyenne|promedio)\b[\s:\d]*$/i;
-
 /** Canvas says in a row of its own how it posts the grades of each assignment. */
 const POSTING = /^(muted|manual posting.*)$/i;
 
 function isNote(row: TableRow, head: TableRow | null): boolean {
-  const cells = filledCells(row);
-  if (SUMMARY.test(cells[0] ?? '') || allMatch(cells, POSTING)) return true;
+  if (isSummary(row) || isPointsRow(row) || allMatch(filledCells(row), POSTING)) return true;
   // Two exports in one file repeat the headings.
   return (
     head !== null &&
@@ -134,16 +150,10 @@ function withWholeNames(layout: ListLayout): ListLayout {
   return { ...layout, body: body.map(({ line, cells }) => ({ line, cells: [cells.join(', ')] })) };
 }
 
-function checked(layout: ListLayout): ListLayout {
-  const { file, head, body } = layout;
-  if (head === null) return layout;
-  const long = body.filter(({ cells }) => cells.slice(head.cells.length).some(Boolean));
-  const [row] = long;
+function checked(layout: ListLayout, head: TableRow): ListLayout {
+  const { file, body } = layout;
+  const row = body.find(({ cells }) => cells.slice(head.cells.length).some(Boolean));
   if (row === undefined) return layout;
-  // A single word above a wider table is its title.
-  if (!isWide(head) && long.length === body.length) {
-    return { ...layout, head: null, notes: [...layout.notes, head] };
-  }
   throw new ClassError(
     `${file}, line ${row.line} has ${row.cells.length} cells, but line ${head.line} has only ${head.cells.length} headings; add a heading, or put quotation marks around a cell that contains the separator`,
   );

@@ -16,7 +16,7 @@ export interface TableRow {
 export interface CsvTable {
   /** The path, for messages. */
   readonly file: string;
-  /** The rows that are not empty. */
+  /** The rows that have a letter or a digit, except the fence around a table that was copied from Markdown. */
   readonly rows: readonly TableRow[];
 }
 
@@ -49,8 +49,12 @@ const OTHER_FORMATS: readonly (readonly [start: RegExp, name: string])[] = [
   [/^7b5c7274/, 'a rich text file (.rtf)'],
 ];
 
-/** Signs that a text is not Windows-1252: many accents in a row, symbols in a word, or parts in UTF-8. */
-const GARBLED = /[^\p{ASCII}\s]{4}|\p{Ll}[\p{Cc}ŸŽŠŒ†‡ƒˆ‰³¹¿](?<![\t\r\n])|Ã[¡-¿]/u;
+/**
+ * Signs that bytes, read as Latin-1, are not Windows-1252: many accents in a row, capitals or symbols inside a word, or
+ * parts in UTF-8.
+ */
+const GARBLED =
+  /[\x80-\x9F\xA1-\xFF]{4}|[a-z][\x86-\x8F\x9F³¹¿]|[A-Z][\x86-\x8F\x9F³¹¿][a-z]|Ã[¡-¿]/;
 
 function textOf(bytes: Buffer, file: string): string {
   const refuse = (problem: string): never => {
@@ -65,7 +69,7 @@ function textOf(bytes: Buffer, file: string): string {
   if (text.includes('\0')) refuse('is not a text file');
   if (/^\s*<(!doctype|\?xml|html|table)/i.test(text)) refuse('is HTML or XML, not a CSV file');
   const isUtf16 = bytes.includes(0) || (bytes[0] ?? 0) >= 0xfe;
-  if (!isUtf16 && !isUtf8(bytes) && GARBLED.test(text)) {
+  if (!isUtf16 && !isUtf8(bytes) && GARBLED.test(bytes.toString('latin1'))) {
     refuse('is not text in UTF-8, UTF-16 or Windows-1252');
   }
   return text;
@@ -97,7 +101,7 @@ function parse(text: string, delimiter: string, preview = 0) {
   });
   const broken = errors.find(({ type }) => type === 'Quotes');
   return {
-    rows: all.filter(({ cells }) => cells.some((cell) => cell !== '')),
+    rows: all.filter(({ cells }) => /^(?!```).*[\p{L}\p{N}]/su.test(cells.join(''))),
     brokenLine: broken === undefined ? null : (all[broken.row ?? 0]?.line ?? 1),
   };
 }

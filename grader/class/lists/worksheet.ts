@@ -1,7 +1,7 @@
 /** The columns of Moodle's grading worksheet. Its headings depend on the language of the site, but its cells do not. */
 import { ClassError } from '../class-error.ts';
-import { allMatch, areParticipants, filledCells, widthOf } from './cells.ts';
-import { type CsvTable, cellName, inQuotes, type TableRow } from './table.ts';
+import { areParticipants, filledCells, isSummary, mostMatch, widthOf } from './cells.ts';
+import { type CsvTable, cellName, inQuotes, numberIn, type TableRow } from './table.ts';
 
 /** The parts of a worksheet. Columns count from 0. */
 export interface Worksheet {
@@ -32,7 +32,7 @@ export function findWorksheet(table: CsvTable): Worksheet | null {
 /** Returns the worksheet, or the reason why the table is none. */
 function examine({ file, rows: all }: CsvTable): Worksheet | string {
   // Titles and footers have few cells.
-  const wide = all.filter((row) => filledCells(row).length > 1);
+  const wide = all.filter((row) => filledCells(row).length > 1 && !isSummary(row));
   const identifierOf = ({ cells }: TableRow): number =>
     cells.findIndex((cell) => areParticipants([cell]));
   const start = wide.findIndex((row, at) => at > 0 && identifierOf(row) !== -1);
@@ -49,18 +49,23 @@ function examine({ file, rows: all }: CsvTable): Worksheet | string {
   if (stray !== undefined) {
     return `${cellName(file, stray, identifier)}: ${inQuotes(stray.cells[identifier] ?? '')} is not an identifier such as "Participant 1234501"`;
   }
-  // The grade may already be filled in. Spreadsheets save `100.00` as `100`.
-  const maximum = columns.findLastIndex(
+  // Spreadsheets save `100.00` as `100`.
+  const numbers = columns.map((cells) => cells.map(numberIn));
+  const maximum = numbers.findLastIndex(
     (cells, at) =>
-      allMatch(cells, /^\d+([.,]\d+)?$/) &&
-      new Set(cells.map((cell) => Number.parseFloat(cell.replace(',', '.')))).size === 1 &&
-      allMatch(columns[at - 1] ?? [], /^[\d.,]*$/),
+      cells.filter(Boolean).length >= cells.length / 2 &&
+      mostMatch(columns[at - 1] ?? [], /^[\d.,]*$/),
   );
   if (maximum === -1) {
-    return `${file}, line ${head.line}: no column has the same maximum grade in all rows, directly right of the grades`;
+    return `${file}, line ${head.line}: no column has the maximum grade, directly right of the grades`;
+  }
+  const most = numbers[maximum]?.find(Boolean);
+  const odd = rows.find((_, at) => numbers[maximum]?.[at] !== most);
+  if (odd !== undefined) {
+    return `${cellName(file, odd, maximum)}: ${inQuotes(odd.cells[maximum] ?? '')} is not the maximum grade ${most}`;
   }
   const submitted = columns.findIndex(
-    (cells, at) => at > maximum && allMatch(cells, /^-$|\d[:.]\d\d/),
+    (cells, at) => at > maximum && mostMatch(cells, /^-$|\d[:.]\d\d/),
   );
   return { head, rows, identifier, maximum, submitted: submitted === -1 ? null : submitted };
 }

@@ -1,0 +1,145 @@
+import { describe, expect, it } from 'vitest';
+import type { Person } from '../../report/formats/person.ts';
+import { sample } from '../../report/formats/samples.test-helper.ts';
+import { classListOf } from '../lists/class-list.ts';
+import { readTable } from '../lists/table.ts';
+import { type FillOptions, fillExport } from './fill.ts';
+import type { KeptStudent } from './late.ts';
+import { withOwnColumns } from './own-columns.ts';
+
+/** A student with these points, of 100, in labs 2A and 2B. `null` if nothing was handed in. */
+function student(person: Person, ...points: readonly (number | null)[]): KeptStudent {
+  const id = person.login ?? person.name ?? '';
+  const labs = sample()
+    .labs.slice(0, points.length)
+    .map((lab, at) => {
+      const earned = points[at] ?? 0;
+      const handedIn = {
+        submission: id,
+        submitted: null,
+        isLate: null,
+        isMissing: points[at] === null,
+      };
+      return { ...handedIn, grade: { ...lab, points: 100, earned }, earned, days: 0, percent: 100 };
+    });
+  return { id, person, labs };
+}
+
+function fill(all: readonly KeptStudent[], text: string, options: Partial<FillOptions> = {}) {
+  const lines: string[] = [];
+  const list = classListOf(readTable(Buffer.from(text), 'export.csv'));
+  const print = (line: string): void => void lines.push(line);
+  const file = fillExport(all, list, { wanted: [], outOf: null, to: undefined, print, ...options });
+  return { file: file.replaceAll('\r\n', '\n').trimEnd(), lines };
+}
+
+const into = (column: string, ...labs: readonly string[]) => ({ column, labs, points: null });
+const ada = student({ login: 'al', email: 'ada@example.edu' }, 62.5);
+
+const CANVAS = `Student,ID,SIS User ID,SIS Login ID,Section,Quiz (5),Raft lab 2A (98),Current Score
+,,,,,,Manual Posting,
+    Points Possible,,,,,10.00,20.00,(read only)
+"Lovelace, Ada",1,S1,al,A,9,,90
+"Li, Bo",2,S2,bl,A,8,15.00,80
+"Li, Bo",3,S3,bl2,A,8,,80
+"Quist, Cleo",4,S4,cq,A,7,EX,70`;
+
+const MOODLE = `First name,Last name,ID number,Institution,Email address,Assignment: Lab 2A (Real),Assignment: Lab 2A (Percentage),Course total (Real),Last downloaded from this course
+Ada,Lovelace,,,ada@example.edu,-,-,-,1790000000`;
+
+describe('grades go into the column and scale of', () => {
+  it('Canvas', () => {
+    expect(
+      fill([ada], CANVAS).file,
+    ).toBe(`Student,ID,SIS User ID,SIS Login ID,Section,Raft lab 2A (98)
+Points Possible,,,,,20
+"Lovelace, Ada",1,S1,al,A,12.5`);
+  });
+
+  it('Moodle', () => {
+    expect(fill([ada], MOODLE, { outOf: 20 }).file).toBe(
+      'Last name,First name,Email address,Assignment: Lab 2A (Real)\nLovelace,Ada,ada@example.edu,12.5',
+    );
+    expect(() => fill([ada], MOODLE)).toThrow('add --out-of');
+  });
+
+  it.each(['Total Pts: 20 Score', 'Puntos totales: 20 Puntuación'])('Blackboard: %s', (points) => {
+    const text = `Last Name\tUsername\tAvailability\tLab 2A total [Total Pts: up to 20 Score] |7\tLab 2A [${points}] |8
+Lovelace\tal\tYes\t\tNeeds Grading`;
+    expect(fill([ada], text).file).toBe(
+      `Last Name,Username,Lab 2A [${points}] |8\nLovelace,al,12.5`,
+    );
+  });
+
+  it('Brightspace', () => {
+    const column = 'Lab 2A Points Grade <Numeric MaxPoints:20 Weight:10>';
+    const text = `OrgDefinedId,Username,Email,${column},End-of-Line Indicator\n#001,#al,,,#`;
+    expect(fill([ada], text).file).toBe(
+      `OrgDefinedId,Username,${column},End-of-Line Indicator\n#001,#al,12.5,#`,
+    );
+  });
+
+  it('a course, without an export', () => {
+    const wanted = [{ ...into('98', '2A'), points: 20 }, into('Later', '2D')];
+    expect(withOwnColumns([ada], 'canvas', { wanted, outOf: null })).toBe(
+      'Student,ID,SIS User ID,SIS Login ID,Section,Lab 2A (98)\r\nPoints Possible,,,,,20\r\nal,,,al,,12.5\r\n',
+    );
+  });
+});
+
+describe('an import', () => {
+  it('keeps the grades of others, and names the students who are on only one side', () => {
+    const all = [
+      ada,
+      student({ login: 'bl' }, null),
+      student({ login: 'cq' }, 50),
+      student({ login: 'eve' }, 1),
+    ];
+    const { file, lines } = fill(all, CANVAS);
+    expect(file).toBe(fill([ada], CANVAS).file);
+    expect(lines).toEqual([
+      '"Raft lab 2A" gets 1 grade for lab 2A, out of 20 points.',
+      '  Kept as in the export: Li, Bo (bl) 15.00, Quist, Cleo (cq) EX',
+      '  In the export, but without a grade: Li, Bo (bl2)',
+      'Graded, but without a certain row in the export; enter these by hand: eve.',
+    ]);
+  });
+
+  it('names the grades that it replaces, and gives 0 for a missing submission', () => {
+    const { file, lines } = fill(
+      [student({ login: 'bl' }, 100), student({ login: 'al' }, null)],
+      CANVAS,
+    );
+    expect(file).toContain('al,A,0\n');
+    expect(lines).toContain('  Replaced: Li, Bo (bl) 15.00 → 20');
+  });
+
+  it('gives namesakes neither a guessed grade nor a 0', () => {
+    const all = [ada, student({ name: 'Bo Li' }, 100), student({ login: 'bl2' }, null)];
+    expect(fill(all, CANVAS).file).toBe(fill([ada], CANVAS).file);
+  });
+
+  it('adds up labs, and keeps the cell of a lab that a student has no results for', () => {
+    const all = [student({ login: 'al' }, 100, 50), student({ login: 'bl' }, 50)];
+    expect(fill(all, CANVAS, { wanted: [into('98')] }).file).toMatch(/al,A,15\n.*bl,A,5$/);
+    const wanted = [into('raft lab 2a', '2A'), into('Quiz', '2B')];
+    expect(fill(all, CANVAS, { wanted }).file).toMatch(/al,A,20,5\n.*bl,A,10,8$/);
+  });
+
+  it.each<readonly [string, Partial<FillOptions>, string]>([
+    [
+      CANVAS.replace('lab 2A', 'elections'),
+      {},
+      'add --into <column> with one of these: "Quiz", "Raft elections"',
+    ],
+    [CANVAS.replace('Quiz', 'Quiz 2A'), {}, 'cannot tell the column for lab 2A'],
+    [CANVAS.replace('lab 2A', 'labs 2A and 2B'), {}, 'cannot tell the column for lab 2A'],
+    [CANVAS, { wanted: [into('Current Score')] }, 'has no column "Current Score" for points'],
+    [CANVAS, { wanted: [into('98', '2A', '2B')] }, 'needs lab 2B'],
+    [CANVAS, { outOf: 100 }, 'has 20 points in export.csv, not 100'],
+    [CANVAS, { to: 'moodle' }, 'use --to canvas'],
+    [CANVAS.replace(',al,', ',zz,'), {}, 'nobody in export.csv has results'],
+  ])('is refused if in doubt: %#', (text, options, says) => {
+    expect(() => fill([ada], text, options)).toThrow(says);
+  });
+});

@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest';
+import type { Person } from '../../report/formats/person.ts';
+import { readClassList } from './class-list.ts';
+import type { ListField } from './headings.ts';
+
+function read(text: string, named: Partial<Record<ListField, string>> = {}): readonly Person[] {
+  const columns = new Map(Object.entries(named) as [ListField, string][]);
+  return readClassList(Buffer.from(text), 'list.csv', { columns }).map(({ person }) => person);
+}
+
+const ada = { name: 'Ada Lovelace', student: '1001', email: 'ada@example.edu' };
+
+describe('headings', () => {
+  it.each([
+    'Nombre,Apellido(s),Número de ID,Dirección de correo',
+    'Vorname,Name,Matrikelnummer,E-Mail',
+    'Prénom,Nom,Numéro d’identification,Adresse de courriel',
+    'Nome,Cognome,Matricola,Indirizzo email',
+    'Voornaam,Achternaam,ID-nummer,E-mailadres',
+    'Имя,Фамилия,Индивидуальный номер,Адрес электронной почты',
+    '名,姓,学籍番号,メールアドレス',
+    'FIRST_NAME,LAST_NAME,OrgDefinedId,Institutional e-mail',
+    'Student First Name,Student Last Name,ID,Email (university)',
+  ])('are known: %s', (head) => {
+    expect(read(`${head}\nAda,Lovelace,1001,ada@example.edu`)).toEqual([ada]);
+  });
+
+  it.each<readonly [string, Person]>([
+    ['Course Name,Student Name\nCS520,Ada Lovelace', { name: ada.name }],
+    ['ID,Name\n1001,Ada Lovelace', { name: ada.name, student: '1001' }],
+    ['Advisor email,Last login,Login\nx@example.edu,never,al', { login: 'al' }],
+    ['Login,Groups\nal,Red', { login: 'al', group: 'Red' }],
+    ['Login,Groups,Email\nal,No groups,n/a', { login: 'al' }],
+    ['OrgDefinedId,Username,End-of-Line Indicator\n#001,#al,#', { login: 'al', student: '001' }],
+    ['submission,login,student\nal_1,al,1001', { login: 'al', student: '1001' }],
+    ['Name\nLovelace, Ada', { name: 'Lovelace, Ada' }],
+    ['Students\nCourse:,CS520\nName,Login\nAda,al\nTotal,1', { name: 'Ada', login: 'al' }],
+  ])('mean what the cells below them say: %j', (text, person) => {
+    expect(read(text)).toEqual([person]);
+  });
+
+  it.each([
+    [
+      'Jina,Barua pepe\nAda,ada@example.edu',
+      'line 1: these headings are unknown: "Jina", "Barua pepe"',
+    ],
+    ['Orodha ya darasa\nJina,Nambari\nAda,1001', 'line 2: these headings are unknown'],
+    ['Tunnus\nada\nbo', 'these headings are unknown: "Tunnus"'],
+    ['Name,Ukoo\nAda,Lovelace\nBo,Li', 'add --columns first=1 last=2'],
+    ['Group,Jina\nRed,Ada', 'names no student by a name'],
+    ['Email,Email\na@example.edu,b@example.edu', 'columns 1 and 2 both have the heading "Email"'],
+    ['Name,Email\nada@example.edu,Ada', 'line 2, column 2: "Ada" is not an email address'],
+    ['Name,Login\nLovelace, Ada,al\nBo,bl', 'line 2 has 3 cells, but line 1 has only 2 headings'],
+    ['Name,SID\nAda,7\nBo,7', 'line 3, column 2: "7" also belongs to the student in line 2'],
+    ['Name,SID\nAda,1.23457E+11', 'an id that a spreadsheet has rounded'],
+  ])('are not guessed: %j', (text, says) => {
+    expect(() => read(text)).toThrow(says);
+  });
+
+  it('can be named by text or by number', () => {
+    const text = 'Jina,Nambari,Barua pepe\nAda Lovelace,1001,ada@example.edu';
+    expect(read(text, { name: 'jina', student: '2', email: 'Barua pepe' })).toEqual([ada]);
+    expect(read(text, { name: '1', student: '2', email: '3' })).toEqual([ada]);
+    expect(read('Name,SID\nAda,7', { student: 'none' })).toEqual([{ name: 'Ada' }]);
+    expect(() => read(text, { name: '4' })).toThrow('has no column "4"');
+  });
+});
+
+it.each<readonly [string, Person]>([
+  ['ada\nsid\nbo', { login: 'ada' }],
+  ['Students\nal,ada@example.edu', { login: 'al', email: ada.email }],
+  ['Ada-L\nbo\ncy', { login: 'Ada-L' }],
+  ['al,Student\nbl,Student\ncy,Student', { login: 'al' }],
+  ['Ada,Lovelace,1001,ada@example.edu\nBo,Li,1002,bo@example.edu', ada],
+  ['Raft labs 2026\nAda Lovelace,1001,ada@example.edu', ada],
+  ['Lovelace, Ada\nLi, Bo', { name: 'Lovelace Ada' }],
+])('a list without headings starts with a student: %j', (text, person) => {
+  expect(read(text)[0]).toEqual(person);
+});
+
+it('says how it read a list', () => {
+  const lines: string[] = [];
+  const text = `Student,ID,SIS Login ID,Section,Lab 2A (99)
+,,,,Manual Posting
+    Points Possible,,,,20.00
+"Lovelace, Ada",7,al,1,
+"Student, Test",9,x,1,`;
+  readClassList(Buffer.from(text), 'list.csv', { print: (line) => lines.push(line) });
+  expect(lines).toEqual([
+    'Read 1 student from list.csv.',
+    '  Columns: name = "Student", canvas = "ID", login = "SIS Login ID"',
+    '  Ignored columns: "Section", "Lab 2A (99)"',
+    '  Skipped lines: 2 ("Manual Posting"), 3 ("Points Possible"), 5 ("Student, Test")',
+    '  First student: Lovelace, Ada | al | 7',
+  ]);
+});

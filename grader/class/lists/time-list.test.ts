@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { type DateOrder, readTime } from '../intake/times.ts';
+import { readTimeList } from './time-list.ts';
+
+/** Returns the times of a list in UTC, to the minute. */
+function timesIn(text: string, dateOrder?: DateOrder): readonly (string | null)[] {
+  return readTimeList(Buffer.from(text), 'times.csv', { dateOrder }).map(({ submitted }) =>
+    submitted === null ? null : new Date(readTime(submitted, 'Z')).toISOString().slice(0, 16),
+  );
+}
+
+const BOTH = ['2026-12-02T08:00', '2026-11-30T22:15'];
+
+it.each([
+  'login,submitted\nal,02.12.2026 08:00\nbl,30.11.2026 22:15',
+  'al,12/2/26 8:00 AM\nbl,11/30/26 10:15 PM',
+  'al;2.12.2026 9.00 CET\nbl;30.11.2026 17:15 EST',
+])('one date settles the order of the others: %j', (text) => {
+  expect(timesIn(text)).toEqual(BOTH);
+});
+
+it('takes the order by option', () => {
+  expect(timesIn('al,02.12.26 08:00\nbl,30.11.26 22:15', 'dmy')).toEqual(BOTH);
+  expect(() => timesIn('al,30.11.2026', 'mdy')).toThrow('does not have the order mdy');
+});
+
+it('takes the latest time of a student, and no time from a remark', () => {
+  const text = 'username,datetime\nal,2026-12-02T08:00Z\nal,2026-11-30T22:15Z\nbl,not submitted';
+  expect(timesIn(text)).toEqual([BOTH[0], BOTH[0], null]);
+});
+
+it.each([
+  [
+    'al,02.12.2026',
+    'times.csv, line 1, column 2: the time "02.12.2026" can begin with the day or with the month; add --date-order dmy or --date-order mdy',
+  ],
+  [
+    'al,30/11/2026\nbl,11/30/2026\ncy,1/2/2026',
+    '"30/11/2026" in line 1 and "11/30/2026" in line 2',
+  ],
+  ['al,2026-11-30\nbl,2026-11-31', 'line 2, column 2: the time "2026-11-31" does not exist'],
+  ['login,Wakati\nal,2026-11-30', 'if it is in "Wakati", add --columns submitted=2'],
+])('does not guess the times in %j', (text, says) => {
+  expect(() => timesIn(text)).toThrow(says);
+});
