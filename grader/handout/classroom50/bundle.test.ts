@@ -94,27 +94,41 @@ describe.runIf(!found.failed)('autograder.py', () => {
   });
 });
 
+const COURSE = `version: 1
+labs:
+  2A: { drop: [2A.41], weights: { 2A.P7: 2 }, private: [mine.ts] }
+`;
+
+/** With its weight, the scenario has the 10 points of the dropped one. */
+const PRIVATE_SCENARIOS = `import { aLeader, cluster } from 'raft-lab-kit/scenario';
+export const scenarios = [{
+  id: '2A.P7', name: 'secret-scenario', title: 'A title', story: 'A story.', kind: 'liveness',
+  points: 5, seeds: 1, setup: cluster(3), play(world) { aLeader(world); },
+}];
+`;
+
 describe.runIf(TEST_ALL && !found.failed)('kit classroom50', () => {
   const bundle = join(root, 'class/autograders/raft');
   beforeAll(async () => {
-    const { code, text } = await raftLab(
-      'kit',
-      'classroom50',
-      '--out',
-      bundle,
-      '--lab',
-      '2A',
-      '--seeds',
-      '1',
-    );
-    expect({ code, text }).toMatchObject({ code: 0 });
+    const course = join(root, 'course.yaml');
+    writeFileSync(course, COURSE);
+    writeFileSync(join(root, 'mine.ts'), PRIVATE_SCENARIOS);
+    const options = ['--out', bundle, '--course', course, '--seeds', '1'];
+    const { code, text } = await raftLab('kit', 'classroom50', ...options);
+    expect(code, text).toBe(0);
+  });
+
+  it('has nothing of a private scenario', async () => {
+    for (const [path, content] of await readFiles(bundle)) {
+      expect(/mine\.ts|2A\.P7|secret-scenario/.test(`${content}`), path).toBe(false);
+    }
   });
 
   it('fits the 10 MiB that the runner downloads', async () => {
     expect(zipped(await readFiles(bundle)).length).toBeLessThan(5 * 2 ** 20);
   });
 
-  it('grades the Raft in a checkout, and ignores its course file', async () => {
+  it("grades the Raft in a checkout by the instructor's course file, not by the student's", async () => {
     // As npm ci would leave it.
     for (const name of ['node_modules/esbuild', 'node_modules/@esbuild']) {
       mkdirSync(dirname(join(bundle, name)), { recursive: true });
@@ -126,7 +140,8 @@ describe.runIf(TEST_ALL && !found.failed)('kit classroom50', () => {
     const ran = await autograde(bundle, checkout, { RAFT_LAB_SALT: 'a word' });
     expect(ran.exitCode).toBe(0);
     const result = JSON.parse(ran.result ?? '');
-    expect(result).toMatchObject({ owner: 'ada', score: 1000, 'max-score': 1000 });
+    expect(result).toMatchObject({ owner: 'ada', score: 900, 'max-score': 900 });
+    expect(ran.result).not.toContain('2A.41');
     expect(ran.body).toContain('| ✅ | 2A.1 initial-election |');
   });
 });
