@@ -103,7 +103,7 @@ labs:
 const PRIVATE_SCENARIOS = `import { aLeader, cluster } from 'raft-lab-kit/scenario';
 export const scenarios = [{
   id: '2A.P7', name: 'secret-scenario', title: 'A title', story: 'A story.', kind: 'liveness',
-  points: 5, seeds: 1, setup: cluster(3), play(world) { aLeader(world); },
+  points: 5, seeds: 1, sometimes: [], setup: cluster(3), play(world) { aLeader(world); },
 }];
 `;
 
