@@ -25,39 +25,41 @@ async function inFolder(cwd: string, ...args: readonly string[]) {
   return { code: exitCode, text: all };
 }
 
-it('prints what a course gives', async () => {
-  const course = `version: 1
+describe.runIf(TEST_ALL)('course check', () => {
+  it('prints what a course gives', async () => {
+    const course = `version: 1
 labs:
   2A: { title: Elections, weight: 2, due: 2026-11-30T23:59:00Z, drop: [2A.5], weights: { 2A.3: 2 } }
 late: { percentPerDay: 10, daysMax: 5 }
 gradebook: [{ column: Project 1, points: 20 }]
 `;
-  const file = join(folderWith({ 'course.yaml': course }), 'course.yaml');
-  const { code, text } = await raftLab('course', 'check', '--course', file);
-  expect(text).toMatch(
-    /^Lab 2A Elections: 200 points in \d+ scenarios, due 2026-11-30T23:59:00Z$/m,
-  );
-  expect(text).toMatch(/^ {2}2A\.3 [\w-]+: weight 2, [\d.]+ points\n {2}Dropped: 2A\.5$/m);
-  expect(text).toContain('Late: 10% per day, no points after 5 days');
-  expect(text).toContain('Gradebook column "Project 1": 2A, scaled to 20 points');
-  expect(code).toBe(0);
-});
+    const file = join(folderWith({ 'course.yaml': course }), 'course.yaml');
+    const { code, text } = await raftLab('course', 'check', '--course', file);
+    expect(text).toMatch(
+      /^Lab 2A Elections: 200 points in \d+ scenarios, due 2026-11-30T23:59:00Z$/m,
+    );
+    expect(text).toMatch(/^ {2}2A\.3 [\w-]+: weight 2, [\d.]+ points\n {2}Dropped: 2A\.5$/m);
+    expect(text).toContain('Late: 10% per day, no points after 5 days');
+    expect(text).toContain('Gradebook column "Project 1": 2A, scaled to 20 points');
+    expect(code).toBe(0);
+  });
 
-it('names the line of the course file for a missing file of scenarios', async () => {
-  const file = join(folderWith({ 'course.yaml': COURSE }), 'course.yaml');
-  const { code, text } = await raftLab('course', 'check', '--course', file);
-  expect([code, text]).toEqual([2, expect.stringMatching(/course\.yaml:4: there is no file /)]);
-});
+  it('names the line of the course file for a missing file of scenarios', async () => {
+    const file = join(folderWith({ 'course.yaml': COURSE }), 'course.yaml');
+    const { code, text } = await raftLab('course', 'check', '--course', file);
+    expect([code, text]).toEqual([2, expect.stringMatching(/course\.yaml:4: there is no file /)]);
+  });
 
-it("refuses to make a students' folder that contains private scenarios", async () => {
-  const students = courseWith();
-  const course = COURSE.replace('mine.ts', JSON.stringify(join(students, 'mine.ts')));
-  const file = join(folderWith({ 'course.yaml': course }), 'course.yaml');
-  rmSync(join(students, 'course.yaml'));
-  const applied = await openCourse(file);
-  await expect(applied && writePublicCourse(students, applied)).rejects.toThrow(
-    /lies in the students' folder/,
-  );
+  it("refuses to make a students' folder that contains private scenarios", async () => {
+    const students = courseWith();
+    const course = COURSE.replace('mine.ts', JSON.stringify(join(students, 'mine.ts')));
+    const file = join(folderWith({ 'course.yaml': course }), 'course.yaml');
+    rmSync(join(students, 'course.yaml'));
+    const applied = await openCourse(file);
+    await expect(applied && writePublicCourse(students, applied)).rejects.toThrow(
+      /lies in the students' folder/,
+    );
+  });
 });
 
 describe.runIf(TEST_ALL)('private scenarios', () => {

@@ -7,7 +7,7 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { COURSE_FILES } from '../course/course.ts';
 import { UsageError } from './command-line.ts';
 import { print } from './common/terminal.ts';
-import { addCourseCheck } from './course-check.ts';
+import { addCourseCheck } from './course/check-command.ts';
 
 export function addCourse(program: CommandUnknownOpts): void {
   const group = program

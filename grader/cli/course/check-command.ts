@@ -1,7 +1,7 @@
 /** `raft-lab course check`: validates a course file, and plays its private scenarios on right Rafts. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { UsageError } from './command-line.ts';
-import { courseOption, upTo } from './common/options.ts';
+import { UsageError } from '../command-line.ts';
+import { courseOption, upTo } from '../common/options.ts';
 
 export function addCourseCheck(group: CommandUnknownOpts): void {
   group
@@ -23,8 +23,8 @@ Exit code: 0 if all is well, 1 if a right Raft fails a private scenario, 2 for a
 mistake in a file, 3 if there is no Raft to play the private scenarios on.`,
     )
     .action(async ({ course: named, ...options }) => {
-      const { openCourse } = await import('./common/course.ts');
-      const { checkCourse } = await import('./course/check-course.ts');
+      const { openCourse } = await import('../common/course.ts');
+      const { checkCourse } = await import('./check-course.ts');
       const applied = await openCourse(named);
       if (applied === null) {
         throw new UsageError(
