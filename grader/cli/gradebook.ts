@@ -131,6 +131,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
       const { resultsOf } = await import('../class/gradebook/students.ts');
       const { convert } = await import('./common/formats.ts');
       for (const line of gradebooks.missingIds(to, all)) console.error(line);
+      console.error('This file has new columns. To fill your own, add --export <csv>.');
       const people = new Map(all.map(({ id, person }) => [id, [person]]));
       return convert(all.map(resultsOf), { to, audience, notes, people });
     };

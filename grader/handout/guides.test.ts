@@ -58,6 +58,8 @@ describe('docs/limits.md', () => {
     ['code of a Raft', 'class/intake/imported-files', 'CODE_MAX', 1e6],
     ['files and folders', 'class/intake/handed-in', 'FILES_MAX', 1],
     ['attempts', 'class/intake/attempts', 'ATTEMPTS_MAX', 1],
+    ['a CSV file', 'class/lists/table', 'TABLE_BYTES_MAX', 1e6],
+    ['title rows', 'class/lists/table', 'TITLE_ROWS_MAX', 1],
     ['members of a group', 'class/intake/list-match', 'GROUP_MAX', 1],
     ['events of one healing', 'explore/healing', 'EVENTS_MAX', 1],
     ['states of one cluster', 'explore/worlds', 'STATES_MAX', 1],

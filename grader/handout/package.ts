@@ -18,6 +18,7 @@ const INSTRUCTOR_PAGES = [
   'docs/class-options.md',
   'docs/classroom50.md',
   'docs/cli.md',
+  'docs/class-lists.md',
   'docs/gradebooks.md',
   'docs/grading-formats.md',
   'docs/handing-out.md',

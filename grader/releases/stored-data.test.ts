@@ -72,7 +72,8 @@ describe.each([
   it('the gradebook has the same points after late days', async () => {
     const late = ['--late', at('policy.json'), '--due', '2026-11-30T23:59:00+01:00'];
     const now = await raftLab('gradebook', ...late, '--submitted', at('times.csv'), at('results'));
-    expect(column(now.text, 'counts')).toEqual(column(text(at('gradebook.csv')), 'counts'));
+    const table = now.text.slice(now.text.indexOf('submission,'));
+    expect(column(table, 'counts')).toEqual(column(text(at('gradebook.csv')), 'counts'));
     expect(now.code).toBe(0);
   });
 

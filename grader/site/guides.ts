@@ -41,6 +41,7 @@ const TEACHING: Guides = {
     'docs/submissions.md',
     'docs/class-options.md',
     'docs/results-folder.md',
+    'docs/class-lists.md',
     'docs/gradebooks.md',
     'docs/late-days.md',
     'docs/regrading.md',

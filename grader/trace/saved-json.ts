@@ -52,6 +52,7 @@ export function jsonTextOf(content: FileContent): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(content);
   } catch {
-    return new TextDecoder('windows-1252').decode(content);
+    // Without `stream`, some versions of Node.js decode Latin-1, which lacks `’` and `Š`.
+    return new TextDecoder('windows-1252').decode(content, { stream: true });
   }
 }

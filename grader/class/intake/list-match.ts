@@ -10,6 +10,7 @@ import {
   otherWordsIn,
   wordsOf,
 } from './people.ts';
+import { PeopleIndex } from './people-index.ts';
 import { type ClassSubmission, idOf } from './submissions.ts';
 
 /** Returns a class list with one row for each student, and one spelling for each group. */
@@ -19,12 +20,13 @@ export function tidied(list: readonly Person[]): readonly Person[] {
 
 /** Removes duplicate rows, such as those for a student in two sections. Rows with different names are never merged. */
 function distinct(list: readonly Person[]): readonly Person[] {
-  return list.filter(
-    (person, at) =>
-      !list.some(
-        (one, before) => before < at && one.name === person.name && isSamePerson(one, person),
-      ),
-  );
+  const index = new PeopleIndex(list);
+  return list.filter((person) => {
+    const first = index
+      .near(person)
+      .find((one) => one.name === person.name && isSamePerson(one, person));
+    return (first ?? person) === person;
+  });
 }
 
 /** Gives each group its first spelling in the list, so that `Team 1` and `team1` are one group. */
@@ -48,10 +50,17 @@ export const GROUP_MAX = 5;
 
 /** The groups that are too large to share a submission. */
 export function tutorialsIn(list: readonly Person[]): readonly string[] {
-  const groups = new Set(list.flatMap(({ group }) => group ?? []));
-  return [...groups].filter(
-    (name) => list.filter(({ group }) => group === name).length > GROUP_MAX,
+  return moreOftenThan(
+    GROUP_MAX,
+    list.flatMap(({ group }) => group ?? []),
   );
+}
+
+/** Returns the texts that occur more often than `most`. */
+function moreOftenThan(most: number, texts: readonly string[]): readonly string[] {
+  const counts = new Map<string, number>();
+  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return [...counts].flatMap(([text, count]) => (count > most ? text : []));
 }
 
 /** Adds the people who handed in nothing, and fills in everybody else's details from the class list. */
@@ -72,16 +81,23 @@ export function withClassList(
     numbers.size > 0 && !list.some(({ moodle = '' }) => numbers.has(moodle));
   const usable = (person: Person): Person =>
     isOtherAssignment ? defined({ ...person, moodle: undefined }) : person;
+  const listed = list.map(usable);
   const context = {
-    list: list.map(usable),
+    list: new PeopleIndex(listed),
     inTeams: inTeams.map(usable),
-    exported: submissions.filter(({ isEarlier }) => !isEarlier).flatMap(({ people }) => people),
+    exported: new PeopleIndex(
+      submissions.filter(({ isEarlier }) => !isEarlier).flatMap(({ people }) => people),
+    ),
     common: commonWords(submissions),
   };
   const filled = submissions.map((one) => ({ ...matched(one, context), exported: one.people }));
   const known = withoutReplaced(filled, isListedAs);
-  const present = known.flatMap(({ people, match }) => (match === 'none' ? [] : people));
-  const missing = context.list.filter((person) => !present.some((one) => isListedAs(one, person)));
+  const present = new PeopleIndex(
+    known.flatMap(({ people, match }) => (match === 'none' ? [] : people)),
+  );
+  const missing = listed.filter(
+    (person) => !present.near(person).some((one) => isListedAs(one, person)),
+  );
   const shared = withPartners(
     known,
     missing.filter(({ group }) => group !== undefined && !tutorials.includes(group)),
@@ -119,11 +135,11 @@ function isListedAs(one: Person, listed: Person): boolean {
 }
 
 interface MatchContext {
-  readonly list: readonly Person[];
+  readonly list: PeopleIndex;
   /** The people on the list whose group is small enough to share a submission. */
   readonly inTeams: readonly Person[];
   /** The people whom the export names. */
-  readonly exported: readonly Person[];
+  readonly exported: PeopleIndex;
   /** See `commonWords`. */
   readonly common: ReadonlySet<string>;
 }
@@ -141,15 +157,15 @@ function matched(
   const named = people.length === 0 ? typed : people.map((person) => ({ name: id, person }));
   const matches = named.map(({ name, person }) => {
     const { moodle } = person;
-    const possible = list.filter(
-      (one) => moodle === undefined || (one.moodle ?? moodle) === moodle,
-    );
+    const possible = list
+      .near(person, name)
+      .filter((one) => moodle === undefined || (one.moodle ?? moodle) === moodle);
     const listed = findPerson(name, person, possible);
     // A name that two people in the export have does not say which of them is on the list.
     const isGuess =
       listed !== undefined &&
       !isSamePerson(person, listed) &&
-      namesakesOf(person.name ?? '', exported).length > 1;
+      namesakesOf(person.name ?? '', exported.near(person)).length > 1;
     return { person, listed: isGuess ? undefined : listed };
   });
   if (matches.every(({ listed }) => listed === undefined)) {
@@ -191,11 +207,12 @@ const USUAL_WORD =
 
 /** Returns the words that are in the names of more than two submissions. */
 function commonWords(all: readonly ClassSubmission[]): ReadonlySet<string> {
-  const counts = new Map<string, number>();
-  for (const word of all.flatMap(({ id }) => [...new Set(wordsOf(id))])) {
-    counts.set(word, (counts.get(word) ?? 0) + 1);
-  }
-  return new Set([...counts].flatMap(([word, count]) => (count > 2 ? word : [])));
+  return new Set(
+    moreOftenThan(
+      2,
+      all.flatMap(({ id }) => [...new Set(wordsOf(id))]),
+    ),
+  );
 }
 
 /** True if the name of a submission has only one word of a student's name, and a strange one, as in `Bob Jones`. */

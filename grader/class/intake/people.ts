@@ -14,7 +14,7 @@ export function defined(
 export const ID_FIELDS = PERSON_FIELDS.filter((field) => field !== 'name' && field !== 'group');
 
 /** The forms in which the fields of a person are compared. */
-interface PersonKeys {
+export interface PersonKeys {
   /** In the order of `ID_FIELDS`. */
   readonly ids: readonly (string | undefined)[];
   /** See `nameKeys`. */
@@ -25,10 +25,10 @@ interface PersonKeys {
   readonly idPhrases: readonly string[];
 }
 
-/** Every submission is compared with everybody on a list, so the keys are computed once. */
+/** A person is compared with many others, so the keys are computed once. */
 const knownKeys = new WeakMap<Person, PersonKeys>();
 
-function keysOf(person: Person): PersonKeys {
+export function keysOf(person: Person): PersonKeys {
   const known = knownKeys.get(person);
   if (known !== undefined) return known;
   const { name = '', login = '', email = '', student = '' } = person;

@@ -8,7 +8,11 @@ import { inQuotes, type TableRow } from './table.ts';
 
 const SHOWN_MAX = 12;
 
-export function describeList({ layout, fields, students }: ClassList): readonly string[] {
+/** @param isExport - True for a gradebook that gets grades, whose other columns are not ignored. */
+export function describeList(
+  { layout, fields, students }: ClassList,
+  isExport = false,
+): readonly string[] {
   const used = [...fields].sort(([, one], [, other]) => one.at - other.at);
   const ignored = columnsOf(layout)
     .filter(({ at }) => !used.some(([, column]) => column.at === at))
@@ -27,7 +31,7 @@ export function describeList({ layout, fields, students }: ClassList): readonly 
       'Columns',
       used.map(([field, column]) => `${field} = ${columnName(column)}`),
     ),
-    ...detail('Ignored columns', ignored.map(columnName)),
+    ...detail('Ignored columns', isExport ? [] : ignored.map(columnName)),
     ...detail('Skipped lines', skipped.sort((one, other) => one.line - other.line).map(rowName)),
     `  First student: ${first.join(' | ')}`,
   ];

@@ -23,6 +23,10 @@ it.each<readonly [string, string | Buffer]>([
   ]);
 });
 
+it('reads the characters that Windows-1252 has beyond Latin-1', () => {
+  expect(cellsOf(Buffer.from('\x8Aimon O\x92Neill', 'latin1'))).toEqual([['Šimon O’Neill']]);
+});
+
 it('counts the lines of the file', () => {
   const { rows } = readTable(Buffer.from('sep=,\na,"b\nc"\n\nd,e'), '');
   expect(rows.map(({ line }) => line)).toEqual([2, 5]);

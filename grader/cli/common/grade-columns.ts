@@ -41,7 +41,7 @@ export async function inOwnColumns(
     }
     const columns = columnChoice(options.submitted === undefined ? options.columns : []);
     const list = classListOf(readTable(await read(file), file), columns);
-    for (const line of describeList(list)) console.error(line);
+    for (const line of describeList(list, true)) console.error(line);
     return fillExport(all, list, { ...choice, to, print: console.error });
   }
   if ((to === 'canvas' || to === 'moodle') && choice.wanted.length > 0)

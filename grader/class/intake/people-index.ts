@@ -1,0 +1,34 @@
+/** Narrows a list of people down to those who can match, so that matching a class takes linear time. */
+import type { Person } from '../../report/formats/person.ts';
+import { keysOf, wordsOf } from './people.ts';
+
+export class PeopleIndex {
+  readonly #all: readonly Person[];
+  /** The positions of the people who have a key. */
+  readonly #places = new Map<string, number[]>();
+
+  constructor(all: readonly Person[]) {
+    this.#all = all;
+    for (const [at, person] of all.entries()) {
+      const starts = keysOf(person).phrases.flatMap((phrase) => wordsOf(phrase).slice(0, 1));
+      for (const key of new Set([...exactKeys(person), ...starts, ...wordsOf(person.name ?? '')])) {
+        const places = this.#places.get(key) ?? [];
+        places.push(at);
+        this.#places.set(key, places);
+      }
+    }
+  }
+
+  /** Returns everybody whom `findPerson` considers for these arguments, in the order of the list. */
+  near(person: Person, id = ''): readonly Person[] {
+    const words = Object.keys(person).length === 0 ? wordsOf(id) : [];
+    const keys = [...exactKeys(person), ...keysOf({ name: id }).names, ...words];
+    const places = new Set(keys.flatMap((key) => this.#places.get(key) ?? []));
+    return [...places].sort((one, other) => one - other).flatMap((at) => this.#all[at] ?? []);
+  }
+}
+
+function exactKeys(person: Person): readonly string[] {
+  const { ids, names } = keysOf(person);
+  return [...ids, ...names, person.name].filter((key) => key !== undefined);
+}
