@@ -25,8 +25,8 @@ import { openInBrowser } from './common/picture.ts';
 import { counted, print } from './common/terminal.ts';
 import { checkGrading } from './doctor.ts';
 import { addGradebook } from './gradebook.ts';
+import { baseOption } from './kit/solution.ts';
 import { inKit } from './places.ts';
-import { baseOption } from './solution.ts';
 
 export function addClass(program: CommandUnknownOpts): void {
   const group = program

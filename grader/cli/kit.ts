@@ -7,8 +7,8 @@ import { needsClone } from './common/clone-only.ts';
 import { courseOption, labOption, saltOption, seedsOption, upTo } from './common/options.ts';
 import { print } from './common/terminal.ts';
 import { addStudents } from './init.ts';
+import { addSolution } from './kit/solution.ts';
 import { inProject } from './places.ts';
-import { addSolution } from './solution.ts';
 
 export function addKit(program: CommandUnknownOpts): void {
   const group = program.command('kit').description("Make the students' folder or an autograder.");

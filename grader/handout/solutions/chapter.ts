@@ -5,7 +5,7 @@
  */
 
 /** A top-level function, constant or type. */
-interface TopLevel {
+interface ChapterDeclaration {
   readonly name: string;
   /** The doc comment, without its stars. */
   readonly comment: string;
@@ -17,7 +17,7 @@ interface TopLevel {
 /** A file without its imports. */
 export interface SkeletonChapter {
   readonly header: string;
-  readonly declarations: readonly TopLevel[];
+  readonly declarations: readonly ChapterDeclaration[];
 }
 
 const DOC_COMMENT = /^\/\*\*.*?\*\/\n/s;
@@ -57,7 +57,7 @@ export function bodyOf({ declarations }: SkeletonChapter, solved: readonly strin
   return texts.join('\n');
 }
 
-function merged(change: TopLevel, old?: TopLevel): TopLevel {
+function merged(change: ChapterDeclaration, old?: ChapterDeclaration): ChapterDeclaration {
   return {
     ...change,
     comment: paragraphs(old?.comment.replace(TASK, '') ?? '', change.comment.replace(POINTER, '')),
@@ -69,7 +69,7 @@ function blocksOf(text: string): readonly string[] {
   return text.trimEnd().split(/\n\n(?=\S)/);
 }
 
-function parseDeclaration(block: string): TopLevel {
+function parseDeclaration(block: string): ChapterDeclaration {
   const doc = DOC_COMMENT.exec(block)?.[0] ?? '';
   const code = block.slice(doc.length);
   const name = NAME.exec(code)?.[1];

@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { IS_PACKAGE } from '../handout/prebuilt.ts';
-import { UsageError } from './command-line.ts';
-import { needsClone } from './common/clone-only.ts';
-import { print } from './common/terminal.ts';
-import { inProject } from './places.ts';
+import { IS_PACKAGE } from '../../handout/prebuilt.ts';
+import { UsageError } from '../command-line.ts';
+import { needsClone } from '../common/clone-only.ts';
+import { print } from '../common/terminal.ts';
+import { inProject } from '../places.ts';
 
 export function addSolution(group: CommandUnknownOpts): void {
   group
@@ -36,9 +36,9 @@ export const baseOption = () =>
 
 async function writeSolution(name: string, out: string | undefined): Promise<void> {
   if (IS_PACKAGE) throw needsClone('raft-lab kit solution');
-  const { solutionFiles, solvedLabs } = await import('../handout/solutions/solution.ts');
-  const { writeFiles } = await import('../handout/files.ts');
-  const { checkNewFolder } = await import('./common/files.ts');
+  const { solutionFiles, solvedLabs } = await import('../../handout/solutions/solution.ts');
+  const { writeFiles } = await import('../../handout/files.ts');
+  const { checkNewFolder } = await import('../common/files.ts');
   const lab = name.toUpperCase();
   if (!solvedLabs().includes(lab)) throw await noSolution(name, solvedLabs());
   const folder = out ?? inProject(`out/solution-${lab}`);
@@ -52,8 +52,8 @@ async function writeSolution(name: string, out: string | undefined): Promise<voi
 }
 
 async function noSolution(name: string, solved: readonly string[]): Promise<UsageError> {
-  const { labs } = await import('../../labs/index.ts');
-  const { TESTING_LAB } = await import('../student-tests/scenarios.ts');
+  const { labs } = await import('../../../labs/index.ts');
+  const { TESTING_LAB } = await import('../../student-tests/scenarios.ts');
   const lab = name.toUpperCase();
   const choices = `Name one of ${solved.join(', ')}.`;
   if (lab !== TESTING_LAB && !labs.some(({ id }) => id === lab)) {
