@@ -23,7 +23,8 @@ import { type Results, ResultsError, readResults } from '../report/formats/resul
 import { ClassError } from './class-error.ts';
 import type { DoubtfulMatch } from './intake/submissions.ts';
 import { differences, type Manifest, manifestText, readManifest } from './manifest.ts';
-import { readFingerprints } from './similar/syntax-file.ts';
+import { shareTexts } from './shared-texts.ts';
+import { readHashes } from './similar/syntax-file.ts';
 
 /** The content of `submission.json`. */
 export interface SubmissionRecord {
@@ -52,7 +53,7 @@ export interface SubmissionRecord {
 export interface StoredCode extends SubmissionRecord {
   readonly id: string;
   /** The hashes of the fingerprints, see fingerprints.ts. */
-  readonly fingerprints: readonly string[];
+  readonly fingerprints: Uint32Array;
   /** Set if version 0.1.0 graded it. That version stored no code, and had other fingerprints and hashes, see old-hash.ts. */
   readonly isOld?: true;
 }
@@ -161,7 +162,7 @@ export class ResultsDirectory {
         await readFile(this.#pathOf(id, 'submission.json'), 'utf8'),
       );
       const syntax = await readFile(this.#pathOf(id, 'syntax.txt'), 'utf8');
-      const fingerprints = readFingerprints(syntax).map(({ hash }) => hash);
+      const fingerprints = readHashes(syntax);
       const code = { ...UNKNOWN, ...record, id, fingerprints };
       return 'unreadable' in record ? code : { ...code, isOld: true };
     } catch (error) {
@@ -181,7 +182,12 @@ export class ResultsDirectory {
 
   async readAll(): Promise<readonly StoredSubmission[]> {
     const all: StoredSubmission[] = [];
-    for (const id of await this.ids()) all.push(await this.read(id));
+    const texts = new Map<string, string>();
+    for (const id of await this.ids()) {
+      const one = await this.read(id);
+      shareTexts(one.results, texts);
+      all.push(one);
+    }
     return all;
   }
 

@@ -137,7 +137,7 @@ export function stored(id: string, results: Results): StoredSubmission {
     fromReference: 0,
     hasUnusedFiles: false,
   };
-  return { ...record, id, fingerprints: [], results };
+  return { ...record, id, fingerprints: Uint32Array.of(), results };
 }
 
 /** Returns all files of a results folder by their paths, except timings.csv. */

@@ -26,6 +26,12 @@ export function addBench(program: CommandUnknownOpts): void {
       '--site <folder>',
       'instead, time site --serve, and compare the processor time of a whole site with that in another installed clone; needs Linux, replaces out/site and empties the caches of both clones',
     )
+    .addOption(
+      new Option(
+        '--class [part]',
+        'instead, compare the costs of class grade --check and class report for 200 and 2,000 submissions; needs Linux',
+      ).choices(['check', 'report'] as const),
+    )
     .option('--shrink', 'measure the shortening of failed runs instead, on all mutants')
     .option('--viewer', 'instead, measure the speed of the pictures in Chromium')
     .option(
@@ -51,13 +57,15 @@ Examples:
   npx raft-lab bench --site ../older-kit
   npx raft-lab bench --search 600`,
     )
-    .action(async ({ checker, grading, site, shrink, search, etcd, viewer, watch }) => {
+    .action(async ({ checker, grading, site, shrink, search, etcd, viewer, watch, ...others }) => {
       if (etcd) {
         await measureWrites();
       } else if (grading !== undefined) {
         await measureGrading(grading);
       } else if (site !== undefined) {
         await measureSite(site);
+      } else if (others.class !== undefined) {
+        await measureClasses(others.class === true ? ['check', 'report'] : [others.class]);
       } else if (viewer) {
         const { measureViewer } = await import('./bench/viewer.ts');
         for await (const line of measureViewer()) print([line]);
@@ -107,6 +115,14 @@ async function measureSite(other: string): Promise<void> {
   requireClone(other);
   print(['Measuring. Each clone builds its whole site without a cache, which takes minutes.', '']);
   for await (const line of compareSites(inKit('.'), other)) print([line]);
+}
+
+async function measureClasses(parts: readonly string[]): Promise<void> {
+  const { canMeasure } = await import('./bench/cost.ts');
+  const { measureClass } = await import('./bench/class.ts');
+  if (!canMeasure) throw new UsageError('bench --class needs Linux.');
+  print(['Measuring, which takes minutes. The memory is that of the main process.', '']);
+  for await (const line of measureClass(parts)) print([line]);
 }
 
 async function measureWrites(): Promise<void> {

@@ -21,10 +21,16 @@ export function earlierSubmission(
   { id, people: [person = {}] }: StoredSubmission,
   { all }: EarlierResults,
 ): StoredSubmission | undefined {
-  const people = all.map((other) => ({ ...other.people[0] }));
+  const same = all.find((other) => other.id === id);
+  if (same !== undefined) return same;
+  const people = firstPeople.get(all) ?? all.map((other) => ({ ...other.people[0] }));
+  firstPeople.set(all, people);
   const known = findPerson(id, person, people);
-  return all.find((other, at) => other.id === id || people[at] === known);
+  return known === undefined ? undefined : all[people.indexOf(known)];
 }
+
+/** The first person of each submission, by grading. */
+const firstPeople = new WeakMap<readonly StoredSubmission[], readonly Person[]>();
 
 /** Returns the labs of the first submission. They are the same for the whole class. */
 export function labsOf(all: readonly StoredSubmission[]): readonly LabGrade[] {
@@ -39,12 +45,15 @@ export function nameOf({ id, people }: Pick<StoredSubmission, 'id' | 'people'>):
 
 /** Adds an id to the names that several students have, as in `Wei Wang (wei2@example.edu)`. */
 export function withDistinctNames(all: readonly StoredSubmission[]): readonly StoredSubmission[] {
-  const everybody = all.flatMap(({ people }) => people);
+  const byName = new Map<string | undefined, Person[]>();
+  for (const person of all.flatMap(({ people }) => people)) {
+    byName.set(person.name, [...(byName.get(person.name) ?? []), person]);
+  }
   const distinct = (person: Person, id: string): Person => {
     const { name, login, email, student, canvas, moodle } = person;
-    if (name === undefined || everybody.filter((one) => one.name === name).length === 1)
-      return person;
-    const isTwice = everybody.filter((one) => isSamePerson(one, person)).length > 1;
+    const namesakes = byName.get(name) ?? [];
+    if (name === undefined || namesakes.length === 1) return person;
+    const isTwice = namesakes.filter((one) => isSamePerson(one, person)).length > 1;
     const label = isTwice ? id : (login ?? email ?? student ?? canvas ?? moodle ?? id);
     return { ...person, name: `${name} (${label})` };
   };

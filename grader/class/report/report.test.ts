@@ -121,14 +121,14 @@ describe('the report of a class', () => {
   });
 
   it('names submissions with similar code', () => {
-    const fingerprints = Array.from({ length: 60 }, (_, at) => `${at}`);
+    const fingerprints = Uint32Array.from({ length: 60 }, (_, at) => at);
     const alike = all.map((one) => (one.id === 'eve' ? one : { ...one, fingerprints }));
     expect(reportHtml(manifest, alike)).toContain('<a href="similar/1.html">ada and bob</a> 100 %');
     expect(reportHtml(manifest, all)).not.toContain('ada and bob');
   });
 
   it('names copies of earlier classes, but not the own earlier code of a student', () => {
-    const fingerprints = Array.from({ length: 60 }, (_, at) => `${at}`);
+    const fingerprints = Uint32Array.from({ length: 60 }, (_, at) => at);
     const people = [{ email: 'ada@example.edu' }];
     const before = { ...stored('old-ada', perfect()), fingerprints };
     const now = [{ ...stored('ada', perfect()), fingerprints, people }];
@@ -142,10 +142,10 @@ describe('the report of a class', () => {
   });
 
   it('names copies of the reference, and code that cannot be compared', () => {
-    const fingerprints = Array.from({ length: 60 }, (_, at) => `${at}`);
+    const fingerprints = Uint32Array.from({ length: 60 }, (_, at) => at);
     const html = reportHtml(manifest, [
       { ...stored('ada', perfect()), fingerprints, fromReference: 98 },
-      { ...stored('bob', perfect()), fingerprints: [], fromReference: 0 },
+      { ...stored('bob', perfect()), fingerprints: Uint32Array.of(), fromReference: 0 },
     ]);
     expect(html).toMatch(
       /Similar to the reference or a Raft of lab 2T<\/b> <a [^>]+>ada<\/a> 98 %/,

@@ -4,6 +4,7 @@ import {
   copiesOfEarlier,
   FINGERPRINTS_MIN,
   SIMILAR_PERCENT,
+  type SimilarGroup,
   type SimilarPair,
   similarGroups,
 } from '../similar/similar.ts';
@@ -20,7 +21,7 @@ export interface SimilarCode {
   readonly ofReference: readonly StoredSubmission[];
   /** Copies from earlier classes. */
   readonly ofEarlier: readonly SimilarPair<ReportedCode>[];
-  readonly groups: readonly ListedGroup[];
+  readonly groups: readonly SimilarGroup<StoredSubmission>[];
   /** All listed pairs. The first has the page `similar/1.html`, and so on. */
   readonly pairs: readonly SimilarPair<ReportedCode>[];
   /** The submissions that run, but have too little code to compare, or code that takes too long to read. */
@@ -29,30 +30,18 @@ export interface SimilarCode {
   readonly old: number;
 }
 
-export interface ListedGroup {
-  readonly members: readonly StoredSubmission[];
-  readonly listed: readonly SimilarPair<ReportedCode>[];
-  /** The number of further pairs. */
-  readonly rest: number;
-}
-
-const PAIRS_LISTED = 12;
-
 /** @param earlier - The submissions of earlier classes. */
 export function similarCode(
   all: readonly StoredSubmission[],
   earlier: readonly ReportedCode[] = [],
 ): SimilarCode {
-  const ofEarlier = copiesOfEarlier(all, earlier);
-  const groups = similarGroups(all).map(({ members, pairs }) => {
-    const listed = pairs.slice(0, PAIRS_LISTED);
-    return { members, listed, rest: pairs.length - listed.length };
-  });
+  const ofEarlier = copiesOfEarlier<ReportedCode>(all, earlier);
+  const groups = similarGroups(all);
   return {
     ofReference: all.filter((one) => isComparable(one) && one.fromReference >= SIMILAR_PERCENT),
     ofEarlier,
     groups,
-    pairs: [...ofEarlier, ...groups.flatMap(({ listed }) => listed)],
+    pairs: [...ofEarlier, ...groups.flatMap(({ pairs }) => pairs)],
     notCompared: all.filter((one) => !isComparable(one) && problemOf(one) === null),
     old: [...all, ...earlier].filter(({ isOld }) => isOld).length,
   };

@@ -1,14 +1,9 @@
 /** The part of a class report about submissions with similar code. */
 import { counted } from '../../report/words.ts';
 import type { StoredSubmission } from '../directory.ts';
-import type { SimilarPair } from '../similar/similar.ts';
+import type { SimilarGroup, SimilarPair } from '../similar/similar.ts';
 import { type ClassProps, Separated, SubmissionLink } from './elements.tsx';
-import {
-  type ListedGroup,
-  nameWithClass,
-  type ReportedCode,
-  type SimilarCode,
-} from './similar-code.ts';
+import { nameWithClass, type ReportedCode, type SimilarCode } from './similar-code.ts';
 
 export function SimilarSection({
   ofReference,
@@ -34,7 +29,7 @@ export function SimilarSection({
           </li>
         ))}
         {groups.map((group) => (
-          <Group {...group} pairs={pairs} />
+          <Group group={group} pairs={pairs} />
         ))}
       </ul>
       {notCompared.length > 0 && (
@@ -69,7 +64,11 @@ function CopiesOfReference({ all }: ClassProps) {
   );
 }
 
-function Group({ members, listed, rest, pairs }: ListedGroup & Pick<SimilarCode, 'pairs'>) {
+interface SimilarGroupProps extends Pick<SimilarCode, 'pairs'> {
+  readonly group: SimilarGroup<StoredSubmission>;
+}
+
+function Group({ group: { members, pairs: listed, rest }, pairs }: SimilarGroupProps) {
   return (
     <li>
       <b>{counted(members.length, 'submission')}</b> <CodeLinks all={members} />

@@ -10,6 +10,7 @@ import { newFolder } from '../samples.test-helper.ts';
 import * as fingerprints from './fingerprints.ts';
 import { fingerprintsOfKnown, skeletonRuns } from './fingerprints.ts';
 import { percentShared, SIMILAR_PERCENT, similarGroups } from './similar.ts';
+import { packed } from './syntax-file.ts';
 
 const SKELETON = fileURLToPath(new URL('../../../skeleton/', import.meta.url));
 const REFERENCE = fileURLToPath(new URL('../../../reference/', import.meta.url));
@@ -57,8 +58,8 @@ describe('fingerprints', () => {
     async (options) => {
       const copy = await fingerprintsOf(disguised(options), skeleton);
       const [group] = similarGroups([
-        { id: 'ada', fingerprints: reference },
-        { id: 'bob', fingerprints: copy },
+        { id: 'ada', fingerprints: packed(reference) },
+        { id: 'bob', fingerprints: packed(copy) },
       ]);
       expect(group?.members.map(({ id }) => id)).toEqual(['ada', 'bob']);
       expect(group?.pairs[0]?.percent).toBeGreaterThan(85);
@@ -155,16 +156,16 @@ describe('fingerprints', () => {
       return fingerprintsOf(folder, skeleton);
     };
     const found = similarGroups([
-      { id: 'ada', fingerprints: await fill(['election.ts', 'term.ts']) },
-      { id: 'bob', fingerprints: await fill(['election.ts', 'commit.ts']) },
-      { id: 'cleo', fingerprints: await fill(['replication.ts']) },
+      { id: 'ada', fingerprints: packed(await fill(['election.ts', 'term.ts'])) },
+      { id: 'bob', fingerprints: packed(await fill(['election.ts', 'commit.ts'])) },
+      { id: 'cleo', fingerprints: packed(await fill(['replication.ts'])) },
     ]);
     expect(found.map(({ members }) => members.map(({ id }) => id))).toEqual([['ada', 'bob']]);
   });
 });
 
 describe('groups of similar submissions', () => {
-  const prints = (from: number): string[] => Array.from({ length: 100 }, (_, at) => `${from + at}`);
+  const prints = (from: number) => Uint32Array.from({ length: 100 }, (_, at) => from + at);
 
   it('include submissions that are similar only to another of the group', () => {
     const groups = similarGroups([
@@ -179,6 +180,13 @@ describe('groups of similar submissions', () => {
       ['a', 'b', 'c'],
     ]);
     expect(groups[1]?.pairs.map(({ percent }) => percent)).toEqual([70, 70]);
+  });
+
+  it('list only their closest pairs, and count the others', () => {
+    const all = Array.from({ length: 20 }, (_, at) => ({ id: `${at}`, fingerprints: prints(at) }));
+    const [group] = similarGroups(all);
+    expect(group?.pairs.map(({ percent }) => percent)).toEqual(Array(12).fill(99));
+    expect(group?.rest).toBe((20 * 19) / 2 - 12);
   });
 
   it('leave out submissions with little code', () => {

@@ -1,16 +1,18 @@
 /** Finds submissions with nearly the same code. It does not judge: only a person can tell whether somebody copied. */
 import type { Person } from '../../report/formats/person.ts';
 import { isSamePerson } from '../intake/people.ts';
+import { overlaps } from './overlaps.ts';
 
 /** See fingerprints.ts. */
 interface Fingerprinted {
   readonly id: string;
-  readonly fingerprints: readonly string[];
+  /** See `packed`. */
+  readonly fingerprints: Uint32Array;
 }
 
-export interface SimilarPair<One, Other = One> {
+export interface SimilarPair<One> {
   readonly one: One;
-  readonly other: Other;
+  readonly other: One;
   /** The percentage of the smaller submission's fingerprints that the other one also has. */
   readonly percent: number;
 }
@@ -18,62 +20,93 @@ export interface SimilarPair<One, Other = One> {
 /** Submissions that are each similar to at least one other in the group. */
 export interface SimilarGroup<One> {
   readonly members: readonly One[];
-  /** The most similar pair comes first. */
+  /** The most similar pairs, in descending order. */
   readonly pairs: readonly SimilarPair<One>[];
+  /** The number of further pairs. */
+  readonly rest: number;
 }
 
 export const SIMILAR_PERCENT = 60;
 /** With fewer fingerprints, there is too little code to compare. */
 export const FINGERPRINTS_MIN = 40;
 
+/** The maximum number of pairs that a group lists. A group of 2,000 equal Rafts has two million. */
+const PAIRS_LISTED = 12;
+
 /** Returns all groups. The group with the most similar pair comes first. */
 export function similarGroups<One extends Fingerprinted>(
   all: readonly One[],
 ): readonly SimilarGroup<One>[] {
-  const pairs = similarPairs(all);
-  const groupOf = new Map<One, ReadonlySet<One>>();
-  for (const { one, other } of pairs) {
-    const group = new Set([one, other].flatMap((each) => [each, ...(groupOf.get(each) ?? [])]));
-    for (const each of group) groupOf.set(each, group);
+  const groupOf = new Map<One, GrowingGroup<One>>();
+  const groupWith = (member: One) =>
+    groupOf.get(member) ?? { members: [member], pairs: [], rest: 0 };
+  for (const pair of similarPairs(all)) {
+    const [group, other] = [groupWith(pair.one), groupWith(pair.other)];
+    if (group !== other) {
+      group.members.push(...other.members);
+      group.pairs.push(...other.pairs);
+      group.rest += other.rest;
+      for (const member of [pair.one, ...other.members]) groupOf.set(member, group);
+    }
+    group.pairs.push(pair);
+    group.rest += group.pairs.sort(bySimilarity).splice(PAIRS_LISTED).length;
   }
-  return [...new Set(groupOf.values())].map((group) => ({
-    members: [...group].sort((one, other) => (one.id < other.id ? -1 : 1)),
-    pairs: pairs.filter(({ one }) => group.has(one)),
-  }));
+  const groups = [...new Set(groupOf.values())];
+  for (const { members } of groups) members.sort(byId);
+  return groups.sort(({ pairs: [one] }, { pairs: [other] }) =>
+    one && other ? bySimilarity(one, other) : 0,
+  );
 }
 
-function similarPairs<One extends Fingerprinted>(all: readonly One[]): readonly SimilarPair<One>[] {
-  const candidates = comparable(all);
-  const pairs = candidates.flatMap(({ one, prints }, at) =>
-    candidates.slice(at + 1).map((other) => {
-      return { one, other: other.one, percent: percentShared(prints, other.prints) };
-    }),
+interface GrowingGroup<One> {
+  readonly members: One[];
+  readonly pairs: SimilarPair<One>[];
+  rest: number;
+}
+
+function byId(one: Fingerprinted, other: Fingerprinted): number {
+  return one.id === other.id ? 0 : one.id < other.id ? -1 : 1;
+}
+
+function bySimilarity(
+  first: SimilarPair<Fingerprinted>,
+  second: SimilarPair<Fingerprinted>,
+): number {
+  return (
+    second.percent - first.percent || byId(first.one, second.one) || byId(first.other, second.other)
   );
-  const idsOf = ({ one, other }: SimilarPair<One>): string => `${one.id}\0${other.id}`;
-  return pairs
-    .filter(({ percent }) => percent >= SIMILAR_PERCENT)
-    .sort((one, other) => other.percent - one.percent || (idsOf(one) < idsOf(other) ? -1 : 1));
+}
+
+/** Yields the similar pairs among the submissions with enough code to compare. A pair keeps the order of the list. */
+function* similarPairs<One extends Fingerprinted>(
+  all: readonly One[],
+): Generator<SimilarPair<One>> {
+  const comparable = all.filter(({ fingerprints }) => fingerprints.length >= FINGERPRINTS_MIN);
+  const sets = comparable.map(({ fingerprints }) => fingerprints);
+  for (const { first, second, percent } of overlaps(sets, SIMILAR_PERCENT)) {
+    const [one, other] = [comparable[first], comparable[second]];
+    if (one !== undefined && other !== undefined) yield { one, other, percent };
+  }
 }
 
 /**
  * Returns each submission that resembles one from an earlier class, paired with its closest match. Students may reuse
  * their own earlier code.
  */
-export function copiesOfEarlier<One extends Authored, Earlier extends Authored>(
+export function copiesOfEarlier<One extends Authored>(
   all: readonly One[],
-  earlier: readonly Earlier[],
-): readonly SimilarPair<One, Earlier>[] {
-  const others = comparable(earlier);
-  const copies = comparable(all).flatMap(({ one, prints }) =>
-    others
-      .filter((other) => !haveSameAuthor(one, other.one))
-      .map((other) => ({ one, other: other.one, percent: percentShared(prints, other.prints) }))
-      .sort((first, second) => second.percent - first.percent)
-      .slice(0, 1),
-  );
-  return copies
-    .filter(({ percent }) => percent >= SIMILAR_PERCENT)
-    .sort((one, other) => other.percent - one.percent);
+  earlier: readonly One[],
+): readonly SimilarPair<One>[] {
+  if (earlier.length === 0) return [];
+  const current = new Set(all);
+  const closest = new Map<One, SimilarPair<One>>();
+  for (const pair of similarPairs([...all, ...earlier])) {
+    const { one, other } = pair;
+    if (!current.has(one) || current.has(other) || haveSameAuthor(one, other)) continue;
+    const known = closest.get(one);
+    if (known === undefined || bySimilarity(pair, known) < 0) closest.set(one, pair);
+  }
+  return [...closest.values()].sort(bySimilarity);
 }
 
 interface Authored extends Fingerprinted {
@@ -82,15 +115,6 @@ interface Authored extends Fingerprinted {
 
 function haveSameAuthor(one: Authored, other: Authored): boolean {
   return one.people.some((person) => other.people.some((known) => isSamePerson(person, known)));
-}
-
-/** Returns the submissions with enough code to compare. */
-function comparable<One extends Fingerprinted>(
-  all: readonly One[],
-): readonly { readonly one: One; readonly prints: ReadonlySet<string> }[] {
-  return all
-    .filter(({ fingerprints }) => fingerprints.length >= FINGERPRINTS_MIN)
-    .map((one) => ({ one, prints: new Set(one.fingerprints) }));
 }
 
 /** Returns the percentage of the smaller set that is also in the larger one. */
