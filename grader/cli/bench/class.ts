@@ -42,7 +42,7 @@ export async function* measureClass(parts: readonly string[]): AsyncGenerator<st
       '--seeds',
       '1',
       '--traces',
-      '0',
+      '1',
       '--sandbox',
       'none',
       '--out',
