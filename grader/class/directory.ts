@@ -11,6 +11,7 @@
  *     timings.csv                         the time that each submission took
  *     earlier-classes.txt                 the earlier classes to search for copies, see earlier-classes.ts
  *     grades.csv, report.html, similar/   summaries, rewritten after each grading
+ *     scenarios-<n>.html                  further pages of the report's heat map, for a large class
  *
  * The folder of a submission is written under a temporary name and then renamed. So an interrupted grading never leaves
  * it half written. The folder never changes afterwards.
@@ -23,7 +24,6 @@ import { type Results, ResultsError, readResults } from '../report/formats/resul
 import { ClassError } from './class-error.ts';
 import type { DoubtfulMatch } from './intake/submissions.ts';
 import { differences, type Manifest, manifestText, readManifest } from './manifest.ts';
-import { shareTexts } from './shared-texts.ts';
 import { readHashes } from './similar/syntax-file.ts';
 
 /** The content of `submission.json`. */
@@ -182,12 +182,7 @@ export class ResultsDirectory {
 
   async readAll(): Promise<readonly StoredSubmission[]> {
     const all: StoredSubmission[] = [];
-    const texts = new Map<string, string>();
-    for (const id of await this.ids()) {
-      const one = await this.read(id);
-      shareTexts(one.results, texts);
-      all.push(one);
-    }
+    for (const id of await this.ids()) all.push(await this.read(id));
     return all;
   }
 

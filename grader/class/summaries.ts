@@ -6,9 +6,11 @@ import { PERSON_FIELDS } from '../report/formats/person.ts';
 import { unplayable } from '../report/formats/test-result.ts';
 import { type ResultsDirectory, type StoredSubmission, submissionFolder } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
+import { readBrief } from './report/brief-results.ts';
+import { furtherMaps } from './report/heat-map.tsx';
 import { type Hours, hoursIn } from './report/hours.ts';
 import { reportHtml } from './report/report.tsx';
-import { labsOf, withDistinctNames } from './report/report-data.ts';
+import { labsOf, playedOf, withDistinctNames } from './report/report-data.ts';
 import type { ComparedCode } from './report/shared-parts.ts';
 import { sideBySide } from './report/side-by-side.tsx';
 import { nameWithClass, type ReportedCode, similarCode } from './report/similar-code.ts';
@@ -28,9 +30,9 @@ export async function writeSummaries(
   directory: ResultsDirectory,
   { before: gradings = [], earlierClasses = [] }: OtherGradings = {},
 ): Promise<void> {
-  const all = await directory.readAll();
+  const all = await readBrief(directory);
   const before = await Promise.all(
-    gradings.map(async (one) => ({ name: basename(one.path), all: await one.readAll() })),
+    gradings.map(async (one) => ({ name: basename(one.path), all: await readBrief(one) })),
   );
   const earlier: ReportedCode[] = [];
   for (const one of earlierClasses) {
@@ -50,6 +52,9 @@ export async function writeSummaries(
     'report.html',
     reportHtml(directory.manifest, shown, { before, similar, hours }),
   );
+  for (const [file, content] of furtherMaps(playedOf(shown))) {
+    await directory.writeSummary(file, content());
+  }
   const pages = similar.pairs.map(
     (pair, at) => [`${at + 1}.html`, () => pairPage(directory, pair)] as const,
   );

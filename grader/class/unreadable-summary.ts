@@ -29,21 +29,17 @@ export function unreadableSummary(all: readonly Summarized[]): {
   const causes = largest.map(([reason, ids]) => `${ids.length} × ${reason}`).join(', ');
   const crowded = [SEVERAL_RAFTS, 'too many archives'].flatMap((one) => reasons.get(one) ?? []);
   const skipped = all.filter(({ hasSkippedUpload }) => hasSkippedUpload).map(({ id }) => id);
-  return {
-    unreadable,
-    lines: [
-      ...(unreadable === 0
-        ? []
-        : [`${unreadable} of ${total} submissions could not be read: ${causes}.`]),
-      ...(2 * crowded.length > total
-        ? ['If these hold several students, name the folder with one entry for each student.']
-        : []),
-      ...(skipped.length === 0
-        ? []
-        : [`An earlier upload counts, because the last one has no Raft: ${skipped.join(', ')}.`]),
-      ...(absent.length === 0
-        ? []
-        : [`Handed in nothing: ${absent.length} (${absent.join(', ')}).`]),
-    ],
-  };
+  const lines: string[] = [];
+  if (unreadable > 0)
+    lines.push(`${unreadable} of ${total} submissions could not be read: ${causes}.`);
+  if (2 * crowded.length > total) {
+    lines.push('If these hold several students, name the folder with one entry for each student.');
+  }
+  if (skipped.length > 0) {
+    lines.push(
+      `An earlier upload counts, because the last one has no Raft: ${skipped.join(', ')}.`,
+    );
+  }
+  if (absent.length > 0) lines.push(`Handed in nothing: ${absent.length} (${absent.join(', ')}).`);
+  return { unreadable, lines };
 }

@@ -3,11 +3,55 @@ import type { ScenarioGrade } from '../../run/points.ts';
 import type { Verdict } from '../../run/verdict.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { type ClassProps, Separated, SubmissionLink } from './elements.tsx';
+import { renderPage } from './page.tsx';
 import { FAILURES_PAGE, labsOf } from './report-data.ts';
 import { gradesIn, passesIn } from './statistics.ts';
 
+/** The maximum number of submissions on a page. A map of 2,000 would have half a million cells. */
+const COLUMNS_MAX = 300;
+
+/** Returns the pages of the map that follow the one in the report. Each is rendered when it is needed. */
+export function furtherMaps(
+  all: readonly StoredSubmission[],
+): readonly (readonly [file: string, content: () => string])[] {
+  return pagesOf(all)
+    .slice(1)
+    .map((page) => [
+      fileOf(page),
+      () => renderPage('Class report', <HeatMap all={all} page={page} />),
+    ]);
+}
+
+function pagesOf(all: readonly StoredSubmission[]): readonly number[] {
+  return Array.from({ length: Math.ceil(all.length / COLUMNS_MAX) }, (_, page) => page);
+}
+
+function fileOf(page: number): string {
+  return page === 0 ? 'report.html' : `scenarios-${page + 1}.html`;
+}
+
+function PageLinks({ all, page: current }: ClassProps & { readonly page: number }) {
+  if (all.length <= COLUMNS_MAX) return null;
+  return (
+    <p>
+      The column "passed" counts the whole class. Submissions:{' '}
+      <Separated by=", ">
+        {pagesOf(all).map((page) => {
+          const range = `${page * COLUMNS_MAX + 1} to ${Math.min(all.length, (page + 1) * COLUMNS_MAX)}`;
+          return page === current ? (
+            <b>{range}</b>
+          ) : (
+            <a href={`${fileOf(page)}#scenarios`}>{range}</a>
+          );
+        })}
+      </Separated>
+    </p>
+  );
+}
+
 /** A table with a row for each scenario and a column for each submission. */
-export function HeatMap({ all }: ClassProps) {
+export function HeatMap({ all, page = 0 }: ClassProps & { readonly page?: number }) {
+  const shown = all.slice(page * COLUMNS_MAX, (page + 1) * COLUMNS_MAX);
   return (
     <>
       <h2 id="scenarios">Scenarios</h2>
@@ -25,13 +69,14 @@ export function HeatMap({ all }: ClassProps) {
           ))}
         </Separated>
       </p>
+      <PageLinks all={all} page={page} />
       <div class="wide" tabindex={0}>
         <table class="map">
           <thead>
             <tr>
               <th>scenario</th>
               <th>passed</th>
-              {all.map((one) => (
+              {shown.map((one) => (
                 <th>
                   <SubmissionLink to={one} />
                 </th>
@@ -47,7 +92,7 @@ export function HeatMap({ all }: ClassProps) {
                   </th>
                 </tr>
                 {scenarios.map((scenario) => (
-                  <ScenarioRow all={all} scenario={scenario} />
+                  <ScenarioRow all={all} shown={shown} scenario={scenario} />
                 ))}
               </>
             ))}
@@ -58,18 +103,21 @@ export function HeatMap({ all }: ClassProps) {
   );
 }
 
-function ScenarioRow({
-  all,
-  scenario: { id, name },
-}: ClassProps & { readonly scenario: ScenarioGrade }) {
-  const grades = gradesIn(id, all);
+interface ScenarioRowProps extends ClassProps {
+  /** The submissions that have a column. */
+  readonly shown: readonly StoredSubmission[];
+  readonly scenario: ScenarioGrade;
+}
+
+function ScenarioRow({ all, shown, scenario: { id, name } }: ScenarioRowProps) {
+  const grades = gradesIn(id, shown);
   return (
     <tr id={id}>
       <th scope="row">
         {id} <span>{name}</span>
       </th>
       <td class="n">{passesIn(id, all)}</td>
-      {all.map((one, at) => (
+      {shown.map((one, at) => (
         <Cell submission={one} grade={grades[at]} />
       ))}
     </tr>

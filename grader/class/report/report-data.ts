@@ -114,6 +114,11 @@ function capRemark(labs: readonly LabGrade[]): string {
   return `Capped, because ${new Intl.ListFormat('en').format(scenarios)} broke a safety rule.`;
 }
 
+/** Leaves out the submissions that cannot run, because they say nothing about a scenario's difficulty. */
+export function playedOf(all: readonly StoredSubmission[]): readonly StoredSubmission[] {
+  return all.filter((one) => problemOf(one) === null);
+}
+
 /** Returns the reason why a submission has no regular grade, or `null`. */
 export function problemOf({ unreadable, results }: StoredSubmission): string | null {
   if (unreadable !== null) return unreadable;

@@ -9,6 +9,7 @@ import type { StoredSubmission } from '../directory.ts';
 import type { Manifest } from '../manifest.ts';
 import { stored } from '../samples.test-helper.ts';
 import { failureGroups } from './failure-groups.ts';
+import { furtherMaps } from './heat-map.tsx';
 import { renderPage } from './page.tsx';
 import { reportHtml } from './report.tsx';
 import { withDistinctNames } from './report-data.ts';
@@ -50,6 +51,24 @@ it('doubts about a submission need attention, and students with the same name ar
   const text = reportHtml(manifest, two).replace(/<[^>]*>/g, '');
   expect(text).toContain('1 × not on the class list: Wei (w1)');
   expect(text).toContain('1 × another version of a file was not graded: Wei (w2)');
+});
+
+it('0 points and a skipped upload need attention', () => {
+  const two: readonly StoredSubmission[] = [
+    stored('ada', { ...sample(), earned: 0 }),
+    { ...stored('bob', perfect()), hasSkippedUpload: true },
+  ];
+  const html = reportHtml(manifest, two);
+  expect(html).toContain('<b>2</b>need attention');
+  expect(html).toContain('<td class="remark">0 points: 2A.1 failed (no progress)');
+  expect(html).toContain('<td class="remark">an earlier upload was graded');
+});
+
+it('the heat map of a large class continues on further pages', () => {
+  const many = Array.from({ length: 301 }, (_, at) => stored(`s${at}`, perfect()));
+  expect(reportHtml(manifest, many)).toContain('<a href="scenarios-2.html#scenarios">301 to 301');
+  const pages = furtherMaps(many).map(([file, content]) => [file, content().match(/>s\d+</g)]);
+  expect(pages).toEqual([['scenarios-2.html', ['>s300<']]]);
 });
 
 describe('failure groups', () => {

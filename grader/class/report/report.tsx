@@ -6,7 +6,7 @@ import { HeatMap } from './heat-map.tsx';
 import type { Hours } from './hours.ts';
 import { Hardest, Mistakes } from './lessons.tsx';
 import { renderPage } from './page.tsx';
-import { byConcern, concernsOf, type EarlierResults, percentOf, problemOf } from './report-data.ts';
+import { byConcern, concernsOf, type EarlierResults, percentOf, playedOf } from './report-data.ts';
 import { type SimilarCode, similarCode } from './similar-code.ts';
 import { SimilarSection } from './similar-section.tsx';
 import { median } from './statistics.ts';
@@ -24,8 +24,7 @@ export function reportHtml(
   all: readonly StoredSubmission[],
   { before = [], similar = similarCode(all), hours = [] }: OtherResults = {},
 ): string {
-  // A submission that cannot run says nothing about a scenario's difficulty.
-  const played = all.filter((one) => problemOf(one) === null);
+  const played = playedOf(all);
   return renderPage(
     'Class report',
     <>

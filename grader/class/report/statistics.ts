@@ -78,7 +78,21 @@ export function gradesIn(
 
 /** Returns the number of submissions that passed a scenario. */
 export function passesIn(scenario: string, all: readonly StoredSubmission[]): number {
-  return gradesIn(scenario, all).filter((grade) => grade?.verdict === 'passed').length;
+  const passes = knownPasses.get(all) ?? countPasses(all);
+  knownPasses.set(all, passes);
+  return passes.get(scenario) ?? 0;
+}
+
+const knownPasses = new WeakMap<readonly StoredSubmission[], ReadonlyMap<string, number>>();
+
+function countPasses(all: readonly StoredSubmission[]): ReadonlyMap<string, number> {
+  const passes = new Map<string, number>();
+  for (const { results } of all) {
+    for (const { id, verdict } of results.labs.flatMap(({ scenarios }) => scenarios)) {
+      if (verdict === 'passed') passes.set(id, (passes.get(id) ?? 0) + 1);
+    }
+  }
+  return passes;
 }
 
 function mean(numbers: readonly number[]): number {

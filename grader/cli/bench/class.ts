@@ -1,5 +1,5 @@
 /** Measures how `class grade --check` and `class report` scale with the size of a class. */
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { temporaryFolder } from '../../process/cleanup.ts';
 import { inKit } from '../places.ts';
 import { writeExport, writeResults, writeSamples } from './class-data.ts';
@@ -13,7 +13,7 @@ export async function* measureClass(parts: readonly string[]): AsyncGenerator<st
   const run = async (...args: readonly string[]): Promise<Cost> => {
     const cost = await costOf(
       process.execPath,
-      [inKit('grader/cli/raft-lab.mjs'), 'class', ...args],
+      [resolve(inKit('grader/cli/raft-lab.mjs')), 'class', ...args],
       folder,
     );
     if (cost.failed)

@@ -1,0 +1,34 @@
+/** Reads the results of a class without the details that no summary shows. Equal grades then share their memory. */
+import type { ScenarioGrade } from '../../run/points.ts';
+import type { RunVerdict } from '../../run/verdict.ts';
+import type { ResultsDirectory, StoredSubmission } from '../directory.ts';
+
+export async function readBrief(directory: ResultsDirectory): Promise<readonly StoredSubmission[]> {
+  const known = new Map<string, ScenarioGrade>();
+  const shared = (grade: ScenarioGrade): ScenarioGrade => {
+    const brief = briefGrade(grade);
+    const key = JSON.stringify(brief);
+    if (!known.has(key)) known.set(key, brief);
+    return known.get(key) ?? brief;
+  };
+  const all: StoredSubmission[] = [];
+  for (const id of await directory.ids()) {
+    const { results, ...record } = await directory.read(id);
+    const labs = results.labs.map((lab) => ({ ...lab, scenarios: lab.scenarios.map(shared) }));
+    all.push({ ...record, results: { ...results, labs } });
+  }
+  return all;
+}
+
+const NO_COUNTS = { virtualMs: 0, messages: 0, elections: 0 } as const;
+
+function briefGrade(grade: ScenarioGrade): ScenarioGrade {
+  const [failure, violation] = [briefRun(grade.failure), briefRun(grade.violation)];
+  return { ...grade, ...NO_COUNTS, failedSeeds: [], failure, violation };
+}
+
+/** A run without events stays whole, because its text says why a submission cannot run. */
+function briefRun(run: RunVerdict | null): RunVerdict | null {
+  if (run === null || run.events === 0) return run;
+  return { ...run, ...NO_COUNTS, seed: 0, text: '', server: null, tries: 1, events: 1 };
+}
