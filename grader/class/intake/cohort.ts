@@ -45,7 +45,8 @@ export async function findCohort(
   const { folder, attempt } = source;
   const list = source.list === null ? null : tidied(source.list);
   const handedIn = await findSubmissions(folder, earlier);
-  const { submissions: found, ignored, close } = handedIn;
+  const { ignored, close } = handedIn;
+  const found = handedIn.submissions.map((one) => withListedLogin(one, list ?? []));
   const current = new Map(found.flatMap((one) => idsOf(one, earlier).map((id) => [id, one])));
   const all = [...found, ...earlier.filter(({ id }) => !current.has(id))];
   all.sort((one, other) => (one.id < other.id ? -1 : 1));
@@ -100,6 +101,20 @@ export async function findCohort(
     ...remark('Several submissions from the same student; keep only one', doublesIn(submissions)),
   ];
   return { submissions: graded, remarks, close };
+}
+
+/** Corrects the login of a repository. If all logins begin alike, that part was taken for the assignment's name. */
+function withListedLogin(submission: ClassSubmission, list: readonly Person[]): ClassSubmission {
+  const id = submission.id.toLowerCase();
+  const guess = submission.people[0]?.login?.toLowerCase();
+  if (guess === undefined || !id.endsWith(`-${guess}`)) return submission;
+  const [login] = list
+    .flatMap((person) => person.login?.toLowerCase() ?? [])
+    .filter((one) => one.length >= guess.length && id.endsWith(`-${one}`))
+    .sort((one, other) => one.length - other.length);
+  return login === undefined || login === guess
+    ? submission
+    : { ...submission, people: [{ login }] };
 }
 
 /** Returns the id of a submission, and the one that it had in version 0.3.2, which kept one of Brightspace's numbers. */

@@ -177,3 +177,18 @@ it('a regrade replaces the Brightspace submission that version 0.3.2 named by on
   ]);
   expect(submissions.map(({ id }) => id)).toEqual(['Al_1-9', 'Bo_2-9', 'Bo_9']);
 });
+
+it('logins that begin alike are found in the names of repositories', async () => {
+  const files = { ...raft('a'), ...fileOf('.git/HEAD', '') };
+  const folder = onDisk({ ...under('lab-student-a', files), ...under('lab-student-b', files) });
+  const list = [{ login: 'student-a' }, { login: 'student-b' }];
+  const { all } = await read(folder, { list });
+  expect(all).toMatchObject(list.map((person) => ({ people: [person], rafts: ['a'] })));
+});
+
+it('the namesakes of an ILIAS export are found by their logins', async () => {
+  const folder = onDisk(zipsAt('Lab/Li_Al_ali1_7001/raft.zip', 'Lab/Li_Al_ali2_7002/raft.zip'));
+  const list = ['ali1', 'ali2'].map((login) => ({ name: 'Al Li', login }));
+  const { all } = await read(folder, { list });
+  expect(all).toMatchObject(list.map((person, at) => ({ people: [person], rafts: [`${at}`] })));
+});

@@ -123,8 +123,8 @@ function distinctIds(ids: readonly string[]): readonly string[] {
 }
 
 /**
- * Returns the GitHub logins by repository name. GitHub Classroom names each repository with a common prefix and the
- * login, as in `lab-raft-octocat`.
+ * Returns the GitHub logins by repository name. Classroom 50 and GitHub Classroom name each repository with a common
+ * prefix and the login, as in `lab-raft-octocat`.
  *
  * @param earlier - Earlier submissions. Their repositories have the same prefix.
  */
