@@ -51,6 +51,15 @@ export class WorkStore {
     return list ?? [];
   }
 
+  /** The id of the lab that was open last. */
+  lab(): string | null {
+    return this.#storage().getItem(`${this.#prefix}:lab`);
+  }
+
+  saveLab(id: string): void {
+    this.#storage().setItem(`${this.#prefix}:lab`, id);
+  }
+
   saveWork(work: StoredWork): void {
     this.#write('work', work);
   }

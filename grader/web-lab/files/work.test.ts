@@ -66,6 +66,16 @@ describe('the storage', () => {
     expect(browser.send('beforeunload')).toBe(true);
   });
 
+  it('has the last lab at the next visit, and does without it if the storage is denied', () => {
+    const browser = new FakeBrowser();
+    expect(browser.open().lab).toBeNull();
+    browser.open().lab = '2C';
+    expect(browser.open().lab).toBe('2C');
+    browser.isDenied = true;
+    browser.open().lab = '2D';
+    expect(browser.open().lab).toBeNull();
+  });
+
   it('opens version 1 of its format', () => {
     const browser = new FakeBrowser();
     browser.items.set(

@@ -70,6 +70,23 @@ export class Work {
     });
   }
 
+  /** The id of the lab that was open last, also at an earlier visit. */
+  get lab(): string | null {
+    try {
+      return this.#store.lab();
+    } catch {
+      return null;
+    }
+  }
+
+  set lab(id: string) {
+    try {
+      this.#store.saveLab(id);
+    } catch {
+      // The notice is for the files, which matter more.
+    }
+  }
+
   write(path: string, text: string): void {
     if (this.#files.peek()[path] !== text) this.#change({ ...this.#files.peek(), [path]: text });
   }

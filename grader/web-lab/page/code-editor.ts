@@ -13,7 +13,6 @@ import {
   highlightSpecialChars,
   keymap,
   lineNumbers,
-  scrollPastEnd,
 } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { type ReadonlySignal, signal } from '@preact/signals';
@@ -34,7 +33,6 @@ const SHARED: Extension = [
   highlightActiveLine(),
   highlightActiveLineGutter(),
   highlightSpecialChars(),
-  scrollPastEnd(),
   history(),
   indentOnInput(),
   bracketMatching(),

@@ -44,7 +44,7 @@ export function CodePane({ bench, types }: BenchProps & { readonly types: TypesC
         </p>
       )}
       <div id="editor" role="tabpanel" aria-label="Editor" ref={panel} />
-      <TypeStatus editor={editor} types={types} />
+      <TypeStatus bench={bench} editor={editor} types={types} />
     </section>
   );
 }
@@ -55,21 +55,26 @@ const TYPES_TEXTS = {
   unavailable: 'Types cannot be loaded',
 } as const;
 
-function TypeStatus({
-  editor,
-  types,
-}: {
+interface TypeStatusProps extends BenchProps {
   readonly editor: CodeEditor;
   readonly types: TypesClient;
-}) {
+}
+
+/** The type errors of the open file, or else those of the first file that has some. */
+function TypeStatus({ bench, editor, types }: TypeStatusProps) {
   const [status, errors] = [types.status.value, editor.errors.value];
+  const other = Object.entries(types.counts.value).find(([path]) => path !== bench.path.value);
+  const [path = null, count = errors] = errors === 0 && other ? other : [];
+  const show = (): void =>
+    path === null ? editor.showNextError() : bench.open({ path, line: null });
   return (
     <p class="type-status" data-types={status}>
-      {errors === 0 ? (
+      {count === 0 ? (
         TYPES_TEXTS[status]
       ) : (
-        <button type="button" class="failed" onClick={() => editor.showNextError()}>
-          {counted(errors, 'type error')}
+        <button type="button" class="failed" onClick={show}>
+          {counted(count, 'type error')}
+          {path !== null && ` in ${visible(path)}`}
         </button>
       )}
     </p>

@@ -108,6 +108,12 @@ withBrowser('the editor and the reports of the lab page', () => {
       await line("import { armHeartbeatTimer } from './timing.ts';").waitFor();
     });
 
+    it('names another file that has type errors, and opens it', async () => {
+      await tab('log.ts').click();
+      await button(/^\d+ type errors? in raft\.ts$/).click();
+      await page.getByRole('tab', { name: 'raft.ts', selected: true }).waitFor();
+    });
+
     it('keeps the history of each file, protects the contract, and lets Tab leave', async () => {
       await typeFile(page, 'log.ts', '// mine');
       await typeFile(page, 'contract/data.ts', '// not mine');
@@ -221,6 +227,14 @@ withBrowser('the editor and the reports of the lab page', () => {
       }
       await page.getByRole('link', { name: 'lastIndex' }).click();
       await cursorAt('export function lastIndex');
+    });
+
+    it('opens the last lab if the address names none', async () => {
+      await page.getByRole('combobox', { name: 'Lab' }).selectOption('2B');
+      await page.getByRole('heading', { name: /^Step 1: (?!One server)/ }).waitFor();
+      await page.goto(page.url().replace(/#.*/, ''));
+      await page.waitForURL(/#2B$/);
+      expect(await page.getByRole('combobox', { name: 'Lab' }).inputValue()).toBe('2B');
     });
   });
 });

@@ -2,8 +2,7 @@
 import { computed, effect } from '@preact/signals';
 import { render } from 'preact';
 import { visible } from '../../report/visible.ts';
-import type { Lab } from '../../run/lab.ts';
-import { type LabSiteData, loadLabSite } from '../lab-site.ts';
+import { loadLabSite } from '../lab-site.ts';
 import { keepOffline } from '../offline/keep-offline.ts';
 import { TypesClient } from '../types/types-client.ts';
 import { CodePane } from './code-pane.tsx';
@@ -11,7 +10,7 @@ import { Guide } from './guide.tsx';
 import { ResultPane } from './result-pane.tsx';
 import { TopBar } from './top-bar.tsx';
 import { PlaygroundDialog, StoryDialog } from './viewer-dialog.tsx';
-import { labsOf, Workbench } from './workbench.ts';
+import { Workbench } from './workbench.ts';
 
 const PANES = [
   ['guide', 'Guide'],
@@ -24,15 +23,12 @@ const site = await loadLabSite().catch((error: unknown) => {
   app.textContent = 'The lab cannot be loaded. Check your connection, and reload the page.';
   throw error;
 });
-const bench = new Workbench(site, labInAddress(site));
+const bench = new Workbench(site, labInAddress());
 const types = new TypesClient();
 const offline = keepOffline();
 
-function labInAddress(site: LabSiteData): Lab {
-  const labs = labsOf(site);
-  const lab = labs.find(({ id }) => `#${id}` === location.hash.toUpperCase()) ?? labs[0];
-  if (lab === undefined) throw new Error('the site has no labs');
-  return lab;
+function labInAddress(): string {
+  return location.hash.slice(1).toUpperCase();
 }
 
 function run(): void {
@@ -97,7 +93,7 @@ function Notices() {
   );
 }
 
-addEventListener('hashchange', () => bench.begin(labInAddress(site)));
+addEventListener('hashchange', () => bench.begin(bench.labWith(labInAddress()) ?? bench.lab.value));
 addEventListener(
   'keydown',
   (event) => {
@@ -112,6 +108,8 @@ addEventListener(
 );
 effect(() => {
   document.title = `Lab ${bench.lab.value.id}: ${bench.lab.value.title}`;
+  // Each tab keeps its own lab, also after a reload.
+  history.replaceState(null, '', `#${bench.lab.value.id}`);
 });
 render(<LabPage />, app);
 

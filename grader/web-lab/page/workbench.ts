@@ -60,10 +60,13 @@ export class Workbench {
   /** True until the first result has said where the student is, or the student has gone somewhere. */
   #isFollowing = true;
 
-  constructor(site: LabSiteData, lab: Lab) {
+  /** @param wanted - The id of a lab. If the site has no such lab, the student continues with the last one. */
+  constructor(site: LabSiteData, wanted: string) {
     this.site = site;
     this.work = new Work(site);
     this.grader = new WebGrader(site, labsOf(site));
+    const lab = this.labWith(wanted) ?? this.labWith(this.work.lab) ?? labsOf(site)[0];
+    if (lab === undefined) throw new Error('the site has no labs');
     this.lab = signal(lab);
     this.begin(lab);
     effect(() => {
@@ -72,8 +75,13 @@ export class Workbench {
     });
   }
 
+  labWith(id: string | null): Lab | undefined {
+    return labsOf(this.site).find((lab) => lab.id === id);
+  }
+
   /** Plays a lab, and goes to its first step that fails. */
   begin(lab: Lab): void {
+    this.work.lab = lab.id;
     batch(() => {
       this.lab.value = lab;
       this.showStep(1);

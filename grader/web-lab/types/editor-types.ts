@@ -48,7 +48,9 @@ export class EditorTypes {
   }
 
   async #check(state: EditorState): Promise<readonly Diagnostic[]> {
-    const problems = await this.#types.ask('problems', this.#position(state, 0));
+    const position = this.#position(state, 0);
+    const problems = await this.#types.ask('problems', position);
+    void this.#types.count(position.files);
     return (problems ?? []).map(({ fixes, ...problem }) => ({
       ...problem,
       severity: 'error',

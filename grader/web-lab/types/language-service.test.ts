@@ -57,6 +57,20 @@ describe.runIf(TEST_ALL)('the language service', () => {
     expect(service.problems({ ...question, files })).toEqual([]);
   });
 
+  it('counts the errors in all files', () => {
+    const { files } = cursorIn("import { isQuorum, other } from './quorum.ts';");
+    expect(service.counts({ files })).toEqual({ 'raft.ts': 1 });
+    expect(service.counts({ files: { ...files, 'quorum.ts': 'export {};' } })).toEqual({
+      'raft.ts': 2,
+    });
+  });
+
+  it('finds the contract in any folder, as the grader does', () => {
+    const text = STATE.replace('./', '../skeleton/');
+    expect(service.problems(cursorIn(`${text}state.role;`))).toEqual([]);
+    expect(service.problems(cursorIn(`${text}state.term;`))).toHaveLength(1);
+  });
+
   it('completes fields and the texts of a union', () => {
     const namesAt = (text: string) =>
       service.suggestions(cursorIn(STATE + text)).names.map(({ name }) => name);

@@ -34,6 +34,8 @@ const FORMAT: ts.FormatCodeSettings = {
   indentSize: 2,
   tabSize: 2,
 };
+/** For the grader, any folder named `contract` means the contract, as `../skeleton/contract` does in the reference. */
+const TO_CONTRACT = /^\..*\/(?=contract(\/[^/]+)?$)/;
 /** "Cannot find name", without and with a suggestion. */
 const UNKNOWN_NAME: readonly number[] = [2304, 2552];
 
@@ -49,6 +51,7 @@ export class RaftLanguageService implements TypeAnswers {
       RAFT,
     );
     const read = (path: string) => this.#texts.get(path) ?? this.#libraries.get(path);
+    const host = { fileExists: (path: string) => read(path) !== undefined, readFile: read };
     this.#service = ts.createLanguageService({
       getCompilationSettings: () => options,
       getCurrentDirectory: () => RAFT,
@@ -61,25 +64,30 @@ export class RaftLanguageService implements TypeAnswers {
         return text === undefined ? undefined : ts.ScriptSnapshot.fromString(text);
       },
       useCaseSensitiveFileNames: () => true,
-      fileExists: (path) => read(path) !== undefined,
-      readFile: read,
+      ...host,
+      resolveModuleNameLiterals: (names, importer) =>
+        names.map(({ text }) => {
+          const own = ts.resolveModuleName(text, importer, options, host);
+          if (own.resolvedModule !== undefined) return own;
+          return ts.resolveModuleName(text.replace(TO_CONTRACT, RAFT), importer, options, host);
+        }),
     });
   }
 
   problems(question: TypeQuestion<'problems'>): TypeAnswer<'problems'> {
     const file = this.#open(question);
-    if (!isScript(file)) return [];
-    const syntactic = this.#service.getSyntacticDiagnostics(file);
-    // One missing bracket causes dozens of wrong types.
-    const found = syntactic.length > 0 ? syntactic : this.#service.getSemanticDiagnostics(file);
-    // A name that is not used yet is no mistake.
-    const errors = found.filter(({ reportsUnnecessary }) => !reportsUnnecessary);
-    return errors.map(({ start = 0, length = 0, messageText, code }) => {
+    return this.#errorsIn(file).map(({ start = 0, length = 0, messageText, code }) => {
       const range = rangeOf({ start, length });
       const message = ts.flattenDiagnosticMessageText(messageText, '\n');
       const fixes = UNKNOWN_NAME.includes(code) ? this.#imports(file, range, code) : [];
       return { ...range, message, fixes };
     });
+  }
+
+  counts({ files }: TypeQuestion<'counts'>): TypeAnswer<'counts'> {
+    this.#texts = within(RAFT, files);
+    const counts = Object.keys(files).map((path) => [path, this.#errorsIn(RAFT + path).length]);
+    return Object.fromEntries(counts.filter(([, count]) => count !== 0));
   }
 
   suggestions(question: TypeQuestion<'suggestions'>): TypeAnswer<'suggestions'> {
@@ -125,6 +133,15 @@ export class RaftLanguageService implements TypeAnswers {
   #open({ files, path }: TypeQuestion<'problems'>): string {
     this.#texts = within(RAFT, files);
     return RAFT + path;
+  }
+
+  #errorsIn(file: string): readonly ts.Diagnostic[] {
+    if (!isScript(file)) return [];
+    const syntactic = this.#service.getSyntacticDiagnostics(file);
+    // One missing bracket causes dozens of wrong types.
+    const found = syntactic.length > 0 ? syntactic : this.#service.getSemanticDiagnostics(file);
+    // A name that is not used yet is no mistake.
+    return found.filter(({ reportsUnnecessary }) => !reportsUnnecessary);
   }
 
   #imports(file: string, { from, to }: SourceRange, code: number): TypeProblem['fixes'] {

@@ -24,6 +24,9 @@ export interface TypeProblem extends SourceRange {
   readonly fixes: readonly { readonly title: string; readonly edits: readonly SourceEdit[] }[];
 }
 
+/** Numbers of type errors by the paths of their files. */
+export type ProblemCounts = Readonly<Record<string, number>>;
+
 export interface NameSuggestion {
   readonly name: string;
   /** TypeScript's kind, such as `function` or `property`. */
@@ -41,6 +44,8 @@ export interface NameDescription {
 
 export interface TypeAnswers {
   problems(file: Omit<SourcePosition, 'at'>): readonly TypeProblem[];
+  /** The number of problems in each file that has some. */
+  counts(raft: Pick<SourcePosition, 'files'>): ProblemCounts;
   /** The names that fit at a position, and the start of the text that they replace. */
   suggestions(position: SourcePosition): {
     readonly from: number;

@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import { LAB_FILES, type SourceFiles } from '../lab-site.ts';
 import type {
+  ProblemCounts,
   TypeAnswer,
   TypeAnswers,
   TypeQuestion,
@@ -12,6 +13,8 @@ import type {
 
 export class TypesClient {
   readonly status = signal<'loading' | 'ready' | 'unavailable'>('loading');
+  /** The result of the last {@link count}. */
+  readonly counts = signal<ProblemCounts>({});
   readonly #waiting = new Map<number, (answer: unknown) => void>();
   #worker: Worker | null = null;
   #asked = 0;
@@ -40,6 +43,11 @@ export class TypesClient {
     question: TypeQuestion<Kind>,
   ): Promise<TypeAnswer<Kind> | null> {
     return this.status.peek() === 'ready' ? this.#send(kind, question) : null;
+  }
+
+  /** Counts the type errors in all files: a change in one file can break another. */
+  async count(files: SourceFiles): Promise<void> {
+    this.counts.value = (await this.ask('counts', { files })) ?? {};
   }
 
   #send<Kind extends keyof TypeAnswers>(
