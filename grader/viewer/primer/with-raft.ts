@@ -45,12 +45,12 @@ export const majorities: PrimerChapter = {
       'Can the last two servers commit “x * 2”?',
       {
         Yes: 'The entry is committed.',
-        No: 'Both have stored the entry, but two of five are no majority, so x does not change.',
+        No: 'Both have stored the entry, but two of five are not a majority, so x does not change.',
       },
       commits('x * 2'),
     );
     tell.say(
-      'They must wait, because from their view the silent three might be working without them.',
+      'They must wait, because for all they know, the other three are still working without them.',
     );
     tell.say('Any two majorities share a server, so two groups can never decide separately.');
   },
@@ -109,7 +109,10 @@ export const terms: PrimerChapter = {
       `The others have elected ${leader}, but s1 cannot know that, so there are two leaders.`,
     );
     tell.say('To tell old from new, Raft numbers its elections, and each number is a *term*.');
-    tell.say('A server votes only once in each term, so no term has two leaders.');
+    tell.say(
+      'A server votes only once in each term, and a winner needs a majority, so no term has two leaders.',
+    );
+    tell.say('Each entry has the colour and the small number of the term in which it was created.');
     tell.ask(
       `One client sends “x = 5” to s1, and another sends “x = 9” to ${leader}: which is committed?`,
       {
@@ -163,6 +166,9 @@ export const whoMayLead: PrimerChapter = {
       () => electSuccessor(stage, 's1'),
     );
     tell.say('This is Raft’s promise: a committed entry is never lost or replaced.');
+    tell.say(
+      'To keep it, a leader commits an entry of an earlier term only together with one of its own (§5.4.2).',
+    );
   },
 };
 
@@ -205,13 +211,13 @@ export const stillWrong: PrimerChapter = {
       },
     );
     tell.say(
-      'Real clients therefore number their commands, and the state machine skips repeats (§8).',
+      'Real clients therefore number their commands, and the state machine skips repeats (§8 of the Raft paper).',
     );
     tell.say(
       'Raft also cannot help while a majority is down, or if a server lies or a disk forgets.',
     );
     tell.say(
-      'You now know Raft: a majority elects one leader per term, the leader orders the log, and a majority commits each entry.',
+      'You now know Raft: a majority elects a leader, the leader orders the log, and a majority commits each entry.',
     );
   },
 };
