@@ -3,6 +3,7 @@ import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { judgedReference } from '../../explore/schedules.test-helper.ts';
 import { keyOf } from '../../run/in-flight.ts';
 import type { MessageOrigin, ScheduleStep } from '../../run/schedule.ts';
+import { actionsOf, presentOf, timetableOf } from './play-actions.ts';
 import { PlaygroundState, scheduleFor } from './playground-state.ts';
 import type { PlayRequest } from './protocol.ts';
 import { TimedPlayer } from './timed-player.ts';
@@ -121,6 +122,18 @@ describe('the playground', () => {
     playground.addServer();
     playground.take({ does: 'changeServers', server, servers: ['s1', 's2', 's3', 's4'] });
     expect(playground.waiting.value.map(({ message }) => message.to)).toContain('s4');
+  });
+
+  it('crashes a voter after its first effect: its vote is on its disk, and it never replies', () => {
+    playground.take({ does: 'electionTimeout', server: 's1' });
+    const request = timetableOf(playground).find(({ message }) => message.to === 's2');
+    const actions = actionsOf(playground).message?.(request ?? expect.fail('s1 must ask s2'));
+    actions?.find(({ name }) => name === 'Crash s2 after its first effect')?.run();
+    expect(presentOf(playground).servers[1]).toMatchObject({
+      state: null,
+      disk: { currentTerm: 1, votedFor: 's1' },
+    });
+    expect(playground.waiting.value.map(({ message }) => message.to)).toEqual(['s3']);
   });
 
   it('holds a message back until the user lets it go', () => {
