@@ -42,7 +42,7 @@ export function DiskRow({
           <Entry
             key={index}
             index={index}
-            now={{ state: null, disk }}
+            now={{ state: null, disk, usesDisk: true }}
             matchIndex={null}
             isBehind={differs(index)}
           />

@@ -10,12 +10,12 @@ const PAYLOAD_LENGTH_MAX = 6;
 
 export function Entry({
   index,
-  now: { state, disk },
+  now: { state, disk, usesDisk },
   matchIndex,
   isBehind = false,
 }: {
   readonly index: number;
-  readonly now: Pick<ServerThen, 'state' | 'disk'>;
+  readonly now: Pick<ServerThen, 'state' | 'disk' | 'usesDisk'>;
   readonly matchIndex: number | null;
   /** True for an entry on a disk that the server's memory does not have. */
   readonly isBehind?: boolean;
@@ -38,7 +38,7 @@ export function Entry({
   const entry = entryAt(log, index);
   if (entry === undefined) return <td class="entry none">{mark}</td>;
   const isCommitted = state !== null && index <= state.commitIndex;
-  const isStored = termAt(disk, index) === entry.term;
+  const isStored = !usesDisk || termAt(disk, index) === entry.term;
   const facts = [
     `index ${index}, term ${entry.term}: ${payloadText(entry)}`,
     ...(isCommitted ? ['committed'] : []),

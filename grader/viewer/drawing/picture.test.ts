@@ -9,7 +9,7 @@ import {
   restarts,
   timesOut,
 } from '../stories/story.ts';
-import { serverAt } from './picture.ts';
+import { pictureOf, serverAt } from './picture.ts';
 
 /** The numbers of the events that led directly to an event. */
 function causesOf(picture: Awaited<ReturnType<typeof pictureAfter>>, n: number) {
@@ -36,6 +36,31 @@ describe('a picture', () => {
       { from: 8, role: 'follower', term: 1 },
     ]);
     expect(lanes[2]?.bands).toEqual([{ from: 3, role: 'follower', term: 0 }]);
+  });
+
+  /** A run without one type of effects. */
+  async function runWithout(type: 'setTimer' | 'persist') {
+    const { run, moments } = await pictureAfter(...elects('s1', 's2'), crashes('s2'));
+    const events = moments.map(({ event }) =>
+      event.kind === 'step'
+        ? { ...event, effects: event.effects.filter((effect) => effect.type !== type) }
+        : event,
+    );
+    return { run, events };
+  }
+
+  it('misses the timers of a Raft that never sets one, but not those of a specification', async () => {
+    const run = await runWithout('setTimer');
+    const ended = { verdict: 'no progress', text: '', rule: null, since: null } as const;
+    expect(pictureOf({ ...run, ended }).lanes[0]?.gaps).toEqual([{ from: 1, to: Infinity }]);
+    expect(pictureOf(run).lanes[0]?.gaps).toEqual([]);
+  });
+
+  it('needs no disk until a server persists or crashes', async () => {
+    const { run, events } = await runWithout('persist');
+    expect(pictureOf({ run, events: events.slice(0, -1) }).lanes[0]?.usesDisk).toBe(false);
+    expect(pictureOf({ run, events }).lanes[0]?.usesDisk).toBe(true);
+    expect((await pictureAfter(timesOut('s2'))).lanes[0]?.usesDisk).toBe(true);
   });
 
   it('has no gap in the timers of a right Raft', async () => {

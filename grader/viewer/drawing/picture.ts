@@ -9,6 +9,7 @@ import type {
 import { type Members, watchMembers } from '../../checkers/servers.ts';
 import type { Recording } from '../../run/verdict.ts';
 import type { RunInfo, TraceEvent } from '../../trace/event.ts';
+import type { Recorded } from '../../trace/lines.ts';
 import { emptyDisk } from '../../trace/log.ts';
 import { Timers, type TimerTimes, willAct } from '../../trace/timers.ts';
 
@@ -48,6 +49,8 @@ export interface Lane {
   readonly moments: readonly RunMoment[];
   readonly bands: readonly Band[];
   readonly gaps: readonly TimerGap[];
+  /** See {@link ServerThen.usesDisk}. */
+  readonly usesDisk: boolean;
 }
 
 /** The event that broke a rule. */
@@ -73,13 +76,19 @@ export interface ServerThen {
   /** `null` while the server is down. */
   readonly state: ServerState | null;
   readonly disk: PersistentState;
+  /** False if no server of the run persists or crashes, as before lab 2C. A disk that is behind is then no fault. */
+  readonly usesDisk: boolean;
   readonly armed: TimerTimes;
   /** The number of the event that left the server without its timer; `null` if the timer is set. */
   readonly asleepSince: number | null;
 }
 
 /** Draws a run. */
-export function pictureOf({ run, events }: Recording): Picture {
+export function pictureOf({
+  run,
+  events,
+  ended,
+}: Recording & Partial<Pick<Recorded, 'ended'>>): Picture {
   const members = watchMembers(run);
   const lanes = new Map(
     run.servers.map((server) => [server, new LaneDrawer(server, run, members)]),
@@ -107,8 +116,16 @@ export function pictureOf({ run, events }: Recording): Picture {
   const byName = [...lanes.values()].sort((one, other) =>
     one.server.localeCompare(other.server, 'en', { numeric: true }),
   );
-  const withGaps = longest.size > 0 ? byName : byName.map((lane) => ({ ...lane, gaps: [] }));
-  return { run, moments, lanes: withGaps, longestTimers: Object.fromEntries(longest) };
+  // The run of a specification needs no timers. A Raft that never sets one makes no progress.
+  const needsTimers = longest.size > 0 || ended?.verdict === 'no progress';
+  const usesDisk = events.some(involvesDisk);
+  const drawn = byName.map((lane) => ({ ...lane, usesDisk, gaps: needsTimers ? lane.gaps : [] }));
+  return { run, moments, lanes: drawn, longestTimers: Object.fromEntries(longest) };
+}
+
+function involvesDisk(event: TraceEvent): boolean {
+  if (event.kind !== 'step') return event.kind === 'crash';
+  return event.crashed || event.effects.some(({ type }) => type === 'persist');
 }
 
 /** The server to which an event belongs; a lost message belongs to its receiver. */
@@ -126,10 +143,11 @@ export function messageOf({ event }: RunMoment): Message | null {
 }
 
 /** Returns a server's state, disk and timers as of event `n`. */
-export function serverAt({ moments, gaps }: Lane, n: number): ServerThen {
+export function serverAt({ moments, gaps, usesDisk }: Lane, n: number): ServerThen {
   const last = moments[countWhile(moments, (one) => one.event.n <= n) - 1] ?? null;
   const gap = gaps[countWhile(gaps, ({ from }) => from <= n) - 1];
-  const timers = {
+  const facts = {
+    usesDisk,
     armed: last?.armed ?? {},
     asleepSince: gap !== undefined && n < gap.to ? gap.from : null,
   };
@@ -140,9 +158,9 @@ export function serverAt({ moments, gaps }: Lane, n: number): ServerThen {
     if (event.kind !== 'step') continue;
     if (state === undefined) state = event.crashed ? null : event.state;
     const persisted = event.effects.findLast((effect) => effect.type === 'persist');
-    if (persisted !== undefined) return { state, disk: persisted.state, ...timers };
+    if (persisted !== undefined) return { state, disk: persisted.state, ...facts };
   }
-  return { state: state ?? null, disk: emptyDisk, ...timers };
+  return { state: state ?? null, disk: emptyDisk, ...facts };
 }
 
 /** The number of leading items that satisfy a condition, found by binary search. */
@@ -157,7 +175,7 @@ export function countWhile<T>(items: readonly T[], isBefore: (item: T) => boolea
   return low;
 }
 
-class LaneDrawer implements Lane {
+class LaneDrawer implements Omit<Lane, 'usesDisk'> {
   readonly server: ServerId;
   readonly isPuppet: boolean;
   readonly moments: RunMoment[] = [];

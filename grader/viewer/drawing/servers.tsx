@@ -57,7 +57,10 @@ export function Servers({
   );
   const leader = leaderOf(servers);
   // Next to a disk, the log matters more than the timers, and a phone has room for only one of them.
-  const hasTimers = disks.length === 0 && Object.keys(picture.longestTimers).length > 0;
+  const hasTimers =
+    disks.length === 0 &&
+    (Object.keys(picture.longestTimers).length > 0 ||
+      servers.some(({ asleepSince }) => asleepSince !== null));
   const hasPuppets = servers.length < picture.lanes.length;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it can be scrolled by keys
@@ -126,7 +129,7 @@ export function Servers({
 
 /** A field that must survive a crash. If the disk has a different value, both are shown. */
 function Persistent({
-  now: { state, disk },
+  now: { state, disk, usesDisk },
   field,
   hasRow,
 }: {
@@ -142,12 +145,16 @@ function Persistent({
       class="field"
       style={isTerm ? { backgroundColor: termColour((state ?? disk).currentTerm) } : undefined}
     >
-      {value ?? '–'}
-      {!hasRow && state !== null && disk[field] !== value && (
-        <small class="differs">disk: {disk[field] ?? '–'}</small>
+      {fieldText(value)}
+      {usesDisk && !hasRow && state !== null && disk[field] !== value && (
+        <small class="differs">disk: {fieldText(disk[field])}</small>
       )}
     </td>
   );
+}
+
+function fieldText(value: number | ServerId | null): string {
+  return typeof value === 'string' ? nameOf(value) : `${value ?? '–'}`;
 }
 
 /** A part of a log. A step changes few servers, so the others are not drawn again. */
@@ -167,7 +174,7 @@ function Entries({
       Array.from({ length: count }, (_, at) => (
         <Entry key={first + at} index={first + at} now={now} matchIndex={matchIndex} />
       )),
-    [first, count, now.state, now.disk, matchIndex],
+    [first, count, now.state, now.disk, now.usesDisk, matchIndex],
   );
   return <>{entries}</>;
 }
@@ -197,8 +204,8 @@ function Legend({
   );
 }
 
-function isUnstored({ state, disk }: ServerThen): boolean {
-  return state !== null && firstDifference(state, disk) <= lastIndex(state);
+function isUnstored({ state, disk, usesDisk }: ServerThen): boolean {
+  return usesDisk && state !== null && firstDifference(state, disk) <= lastIndex(state);
 }
 
 /** The part of the logs to show: the end, or the place where they start to differ. */

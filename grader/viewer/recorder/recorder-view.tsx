@@ -1,7 +1,7 @@
 /** The flight recorder: shows why a run failed. */
 import { computed, useSignal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { capitalized } from '../../report/words.ts';
+import { capitalized, counted } from '../../report/words.ts';
 import { Help } from '../drawing/help.tsx';
 import { moveByKey, onKey, RUN_KEYS } from '../drawing/keys.ts';
 import { Moves } from '../drawing/moves.tsx';
@@ -115,16 +115,18 @@ function choicesOf({ shortest, whole }: Films): readonly Choice[] {
   if (shortest !== null) {
     const { length } = withoutStarts(shortest.picture.moments);
     // Time passes at the end of a run that stalls, so most of its events are not steps of its schedule.
-    const name = shortest.stalled === null ? `Shortest run: ${length} steps` : 'Shortest run';
+    const name =
+      shortest.stalled === null ? `Shortest run: ${counted(length, 'step')}` : 'Shortest run';
     choices.push(firstChoice(name, shortest, 'all'));
   }
   if (whole === null) return choices;
   const isPassed = whole.recorded.ended?.verdict === 'passed';
+  const { length } = whole.picture.moments;
   return [
     ...choices,
     ...(isPassed ? [] : [firstChoice('What led to it', whole, 'causes')]),
     choiceOf('Without heartbeats', whole, 'busy'),
-    choiceOf(`All ${whole.picture.moments.length} events`, whole, 'all'),
+    choiceOf(length === 1 ? 'The only event' : `All ${length} events`, whole, 'all'),
   ];
 }
 

@@ -133,7 +133,7 @@ function LogRow({ one, columns, shows, machine }: LogRowProps & { readonly machi
         )}
       </tr>
     );
-  }, [state, disk, machine, one.isPaused, columns.join(), shows.join()]);
+  }, [state, disk, machine, one.isPaused, one.usesDisk, columns.join(), shows.join()]);
 }
 
 function LogCells({ one, columns, shows }: LogRowProps) {
@@ -170,7 +170,7 @@ function LogCell({ one, index, shows }: Omit<LogRowProps, 'columns'> & { readonl
   const commit = index <= (state?.commitIndex ?? 0) ? 'committed' : 'uncommitted';
   // A server that is down does not know which entries are committed.
   const status = state !== null && shows.includes('commits') ? commit : undefined;
-  const isStored = index < snapshotIndex(disk) || termAt(disk, index) === term;
+  const isStored = !one.usesDisk || index < snapshotIndex(disk) || termAt(disk, index) === term;
   return (
     <div
       key={term}
@@ -188,8 +188,8 @@ function LogCell({ one, index, shows }: Omit<LogRowProps, 'columns'> & { readonl
 }
 
 /** True if a crash would lose something that must survive it. */
-function isUnsaved({ state, disk }: RingServer): boolean {
-  if (state === null) return false;
+function isUnsaved({ state, disk, usesDisk }: RingServer): boolean {
+  if (state === null || !usesDisk) return false;
   if (state.currentTerm !== disk.currentTerm || state.votedFor !== disk.votedFor) return true;
   return firstDifference(state, disk) <= Math.max(lastIndex(state), lastIndex(disk));
 }
