@@ -65,6 +65,7 @@ const STALLED =
   'It says what may happen, but not what must happen. So it allows a run without progress.';
 
 function allowedText(steps: number): string {
+  if (steps === 0) return 'The run ends before the specification has a step to judge.';
   return steps === 1
     ? 'The specification does not forbid the only step.'
     : `The specification forbids none of the ${steps} steps.`;

@@ -30,3 +30,9 @@ it('a report names no step twice', () => {
     '  The entry at index 1 on n2 is from #2: `clientRequest` persisted nothing.',
   ]);
 });
+
+it('a run that fails at the first start has no steps to count', () => {
+  const ended = new RunEnded('crashed', 'restart threw an error');
+  const [heading] = describeShortRun({ steps: 0, events: events.slice(0, 1), ended });
+  expect(heading).toBe('The shortest run that fails like this: only the start');
+});

@@ -8,6 +8,7 @@ import { type ConsoleLines, linesUnder } from './console-lines.ts';
 import { describeLastSteps } from './last-steps.ts';
 import { describeUntimed, lastSteps, wrap } from './story.ts';
 import { unpersisted } from './unpersisted.ts';
+import { counted } from './words.ts';
 
 /**
  * The maximum number of events in a report. Longer runs are rare, because they appear only if the search for a shorter
@@ -49,8 +50,9 @@ export function describeShortRun(
   });
   const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
   const [, ...healing] = isTimed ? describeLastSteps(ended.verdict, all, output, untimed) : [];
+  const length = steps === 0 ? 'only the start' : counted(steps, 'step');
   return [
-    `${name} that ${what}: ${steps} ${steps === 1 ? 'step' : 'steps'}`,
+    `${name} that ${what}: ${length}`,
     ...indented([...startLines(events.slice(0, place)), ...shown]),
     ...(isTimed ? ['Then time passes on a calm network:', ...healing] : []),
     ...indented(verdictLines(all, ended)),
