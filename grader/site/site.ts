@@ -45,7 +45,7 @@ export interface SiteContent {
 
 const API_LINK: SitePart = {
   title: 'API',
-  pages: [{ title: 'Where to start', path: 'modules', source: 'docs/api-start.md' }],
+  pages: [{ title: 'Where to start', path: 'modules', source: 'grader/site/api-start.md' }],
 };
 
 /** @throws Error if TypeDoc warns, for example about a link to a heading that does not exist. */
