@@ -167,7 +167,7 @@ export const whoMayLead: PrimerChapter = {
     );
     tell.say('This is Raft’s promise: a committed entry is never lost or replaced.');
     tell.say(
-      'To keep it, a leader commits an entry of an earlier term only together with one of its own (§5.4.2).',
+      'For this promise, a leader commits an entry of an earlier term only together with one of its own (§5.4.2).',
     );
   },
 };
