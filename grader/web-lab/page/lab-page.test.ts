@@ -110,8 +110,8 @@ withBrowser('the editor and the reports of the lab page', () => {
 
     it('names another file that has type errors, and opens it', async () => {
       await tab('log.ts').click();
-      await button(/^\d+ type errors? in raft\.ts$/).click();
-      await page.getByRole('tab', { name: 'raft.ts', selected: true }).waitFor();
+      await button(/^\d+ type errors? in term\.ts$/).click();
+      await page.getByRole('tab', { name: 'term.ts', selected: true }).waitFor();
     });
 
     it('keeps the history of each file, protects the contract, and lets Tab leave', async () => {
