@@ -104,8 +104,8 @@ it.each([
   ['.', 'raft.ts'],
   ['./work/my raft/', 'work/my%20raft/raft.ts'],
   ['work\\ada', 'work/ada/raft.ts'],
-  ['/work/ada', 'file:///work/ada/raft.ts'],
-  ['C:\\work', 'file:///C:/work/raft.ts'],
+  ['/class/ada', 'file:///class/ada/raft.ts'],
+  ['D:\\class', 'file:///D:/class/raft.ts'],
 ])('names a file in the folder %s as %s', (folder, uri) => {
   const findings = findingsOf(refused('crashed', 'raft.ts:2: no'), folder);
   expect(findings).toMatchObject([{ locations: at(uri, 2) }]);
