@@ -69,6 +69,7 @@ describe('headings', () => {
 it.each<readonly [string, Person]>([
   ['ada\nsid\nbo', { login: 'ada' }],
   ['Students\nal,ada@example.edu', { login: 'al', email: ada.email }],
+  ['ada\ns123\ns456', { login: 'ada' }],
   ['Ada-L\nbo\ncy', { login: 'Ada-L' }],
   ['al,Student\nbl,Student\ncy,Student', { login: 'al' }],
   ['Ada,Lovelace,1001,ada@example.edu\nBo,Li,1002,bo@example.edu', ada],

@@ -64,7 +64,7 @@ const HEADINGS: Readonly<Record<HeadingKind, string>> = {
     grupo, grupos, nombre del grupo, equipo, grup, grups, gruppo, gruppi, groep, groepen, grupp, grupper, ryhmä,
     ryhmät, grupa, grupy, zespół, skupina, skupiny, csoport, kelompok, nhóm, группа, группы, група, ομάδα, 小组,
     分组, グループ, 그룹, المجموعة, קבוצה`,
-  role: `role, roles, Rolle, Rollen, rol, papel, papéis, ruolo, ruoli, roll, roller, rooli, rola, роль, роли, 角色,
+  role: `role, roles, Rolle, Rollen, rol, papel, papéis, ruolo, ruoli, roller, rooli, rola, роль, роли, 角色,
     ロール, 역할`,
   submitted: `submitted, submitted at, submitted on, submission time, submission date, submission timestamp,
     last modified (submission), last submission, handed in, timestamp, Abgabe, Abgabezeit, Abgabedatum, abgegeben,

@@ -80,7 +80,7 @@ function isWide(row: TableRow): boolean {
 }
 
 /** The contents that no heading has. */
-const DATA = [EMAIL, DATE_OR_TIME, /^\D{0,3}\d+$/];
+const DATA = [EMAIL, DATE_OR_TIME, /^\d+$/];
 
 /** Returns the first row if it differs from the rows below it as headings do. Only the user can say what they mean. */
 function unknownHead({ file, rows }: CsvTable, hasNamed: boolean): TableRow | null {
@@ -91,14 +91,15 @@ function unknownHead({ file, rows }: CsvTable, hasNamed: boolean): TableRow | nu
   const columns = first.cells
     .map((_, at) => ({ top: valueAt(first, at), below: valuesAt(others, at) }))
     .filter(({ top }) => top !== '');
-  if (columns.some(({ top }) => DATA.some((data) => data.test(top)))) return null;
+  if (columns.some(({ top }) => [...DATA, /^\D{1,3}\d+$/].some((data) => data.test(top))))
+    return null;
   const isCertain = columns.some(({ below }) => DATA.some((data) => allMatch(below, data)));
   if (hasNamed) return isCertain ? first : null;
   const isLikely = columns.some(
     ({ top, below }) =>
       below.length > 1 &&
       NAME_WORDS.test(top) &&
-      (allMatch(below, /^[a-z\d._-]+$/)
+      (allMatch(below, /^([a-z\d._-]+|[A-Z]{1,3}\d+)$/)
         ? !/^\w+[A-Z-]\w*$/.test(top)
         : !/\s/.test(top) && allMatch(below, /\s/)),
   );

@@ -1,0 +1,30 @@
+import { writeFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { filesOfRelease } from '../../releases/releases.test-helper.ts';
+import { raftLab } from '../run.test-helper.ts';
+
+const at = filesOfRelease('0.3.2');
+const HEADING = 'Project [Total Pts: 20 Score] |7';
+
+function gradebook(...options: readonly string[]) {
+  writeFileSync(at('export.csv'), `Jina,${HEADING}\nbob,\nzoe,3\n`);
+  return raftLab('class', 'gradebook', at('results'), '--export', at('export.csv'), ...options);
+}
+
+it('class gradebook fills the column that the options name', async () => {
+  const { code, text } = await gradebook('--into', '2A=Project', '--columns', 'login=Jina');
+  expect(text).toContain('Kept as in the export: zoe 3');
+  expect(text.endsWith(`Jina,${HEADING}\r\nbob,14\r\n`)).toBe(true);
+  expect(code).toBe(0);
+});
+
+it.each([
+  [['--columns', 'user=1'], '--columns cannot use "user=1"'],
+  [['--out-of', 'ten'], '--out-of must be a number'],
+])('class gradebook refuses %j', async (options, says) => {
+  expect(await gradebook(...options)).toEqual({ code: 2, text: expect.stringContaining(says) });
+});
+
+it('class gradebook does not overwrite the export', async () => {
+  expect((await gradebook('--out', at('export.csv'))).text).toContain('--out would overwrite');
+});
