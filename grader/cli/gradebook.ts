@@ -87,12 +87,15 @@ export function addGradebook(group: CommandUnknownOpts): void {
     const gradebooks = await import('../class/gradebook/gradebook.ts');
     const policies = await import('../class/gradebook/late.ts');
     if (out !== undefined) checkOutput(out);
+    checkListCount(options.submitted, results);
     const applied = await openWholeCourse(options.course);
     const course = applied?.course ?? null;
     const named = late === undefined ? null : policies.readPolicy(await read(late));
     const policy = policyOf(course, { policy: named, due });
     const lateOptions = { ...options, hasPolicy: policy !== null };
-    checkLateOptions(lateOptions, results);
+    if (policy === null && (due ?? options.submitted) !== undefined) {
+      throw new UsageError('--due and --submitted need a policy. Add --late <file>');
+    }
     const reading = {
       columns: columnChoice(options.columns),
       dateOrder: options.dateOrder,
@@ -154,20 +157,10 @@ function listsOfTimes(
   return submitted ?? (isEnough ? [worksheet] : []);
 }
 
-function checkLateOptions(
-  {
-    hasPolicy,
-    due,
-    submitted,
-  }: { hasPolicy: boolean; due?: string; submitted?: readonly string[] },
+function checkListCount(
+  submitted: readonly string[] | undefined,
   results: readonly string[],
 ): void {
-  if (!hasPolicy && (due ?? submitted) !== undefined) {
-    throw new UsageError('--due and --submitted need a policy. Add --late <file>');
-  }
-  if (submitted !== undefined && submitted.length !== results.length) {
-    throw new UsageError(
-      '--submitted needs one list for each folder of results, in the same order',
-    );
-  }
+  if (submitted === undefined || submitted.length === results.length) return;
+  throw new UsageError('--submitted needs one list for each folder of results, in the same order');
 }
