@@ -7,6 +7,7 @@ import type { ClassGrading } from '../class/grade-class.ts';
 import { defaultJobs } from '../process/capacity.ts';
 import { plainly } from '../report/terminal.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
+import { addGradebook } from './class/gradebook.ts';
 import { UsageError } from './command-line.ts';
 import { columnsOption, readRoster } from './common/list-options.ts';
 import {
@@ -24,7 +25,6 @@ import {
 import { openInBrowser } from './common/picture.ts';
 import { counted, print } from './common/terminal.ts';
 import { checkGrading } from './doctor.ts';
-import { addGradebook } from './gradebook.ts';
 import { baseOption } from './kit/solution.ts';
 import { inKit } from './places.ts';
 

@@ -1,10 +1,10 @@
 /** `raft-lab class gradebook`: subtracts late days, and writes the file that a course platform imports. */
 import { writeFile } from 'node:fs/promises';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { formatsOfMany } from '../report/formats/index.ts';
-import { UsageError } from './command-line.ts';
-import { columnChoice, columnsOption } from './common/list-options.ts';
-import { audienceOption, courseOption, labOption, safetyCapOption } from './common/options.ts';
+import { formatsOfMany } from '../../report/formats/index.ts';
+import { UsageError } from '../command-line.ts';
+import { columnChoice, columnsOption } from '../common/list-options.ts';
+import { audienceOption, courseOption, labOption, safetyCapOption } from '../common/options.ts';
 
 const WORKSHEET = 'moodle-worksheet';
 const FEEDBACK = 'moodle-feedback';
@@ -77,15 +77,15 @@ const gradebookCommand = (group: CommandUnknownOpts) =>
 export function addGradebook(group: CommandUnknownOpts): void {
   gradebookCommand(group).action(async (results, options) => {
     const { to, out, worksheet, lab, audience, safetyCap = null, late, due } = options;
-    const { checkOutput, read } = await import('./common/files.ts');
-    const { readTimeList } = await import('../class/lists/time-list.ts');
-    const { readTable } = await import('../class/lists/table.ts');
-    const { inOwnColumns } = await import('./common/grade-columns.ts');
-    const { openWholeCourse } = await import('./common/course.ts');
-    const { openResults } = await import('./common/stored-results.ts');
-    const { policyOf } = await import('../class/gradebook/course-policy.ts');
-    const gradebooks = await import('../class/gradebook/gradebook.ts');
-    const policies = await import('../class/gradebook/late.ts');
+    const { checkOutput, read } = await import('../common/files.ts');
+    const { readTimeList } = await import('../../class/lists/time-list.ts');
+    const { readTable } = await import('../../class/lists/table.ts');
+    const { inOwnColumns } = await import('../common/grade-columns.ts');
+    const { openWholeCourse } = await import('../common/course.ts');
+    const { openResults } = await import('../common/stored-results.ts');
+    const { policyOf } = await import('../../class/gradebook/course-policy.ts');
+    const gradebooks = await import('../../class/gradebook/gradebook.ts');
+    const policies = await import('../../class/gradebook/late.ts');
     if (out !== undefined) checkOutput(out);
     checkListCount(options.submitted, results);
     const applied = await openWholeCourse(options.course);
@@ -121,18 +121,18 @@ export function addGradebook(group: CommandUnknownOpts): void {
       if (filled !== null) return filled;
       if (to === undefined) return gradebooks.gradebookCsv(all);
       if (to === WORKSHEET) {
-        const { fillWorksheet } = await import('../class/gradebook/moodle.ts');
+        const { fillWorksheet } = await import('../../class/gradebook/moodle.ts');
         const rows = worksheet === undefined ? null : readTable(await read(worksheet), worksheet);
         return fillWorksheet(all, rows, console.error);
       }
       if (to === FEEDBACK) {
-        const { feedbackZip } = await import('../class/gradebook/moodle.ts');
+        const { feedbackZip } = await import('../../class/gradebook/moodle.ts');
         const gradings =
           lab === undefined ? book.gradings : gradebooks.gradingsOf(lab, book.gradings);
         return feedbackZip(all, await gradebooks.feedbackTexts(all, { ...book, gradings }, notes));
       }
-      const { resultsOf } = await import('../class/gradebook/students.ts');
-      const { convert } = await import('./common/formats.ts');
+      const { resultsOf } = await import('../../class/gradebook/students.ts');
+      const { convert } = await import('../common/formats.ts');
       for (const line of gradebooks.missingIds(to, all)) console.error(line);
       console.error('This file has new columns. To fill your own, add --export <csv>.');
       const people = new Map(all.map(({ id, person }) => [id, [person]]));
