@@ -44,7 +44,7 @@ function describeAfter(head: string, event: TraceEvent): string[] {
     case 'fault':
       return wrap([
         `${head}${nameOf(event.server)} ${inputText(event.input)}`,
-        'the handler crashed here',
+        'the handler failed here',
       ]);
     case 'crash':
       return wrap([`${head}${nameOf(event.server)} crashes`]);

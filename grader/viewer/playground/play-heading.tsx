@@ -57,7 +57,11 @@ function suggestion(playground: PlaygroundState, { servers }: ClusterThen): stri
   if (steps.length === 0 && !playground.isRunning.value) return 'Let time run, or click a server.';
   if (leader === null) return '';
   const down = servers.find(({ state }) => state === null);
-  if (down !== undefined) return `Send a command, then restart ${down.server}.`;
+  if (down !== undefined) {
+    const sinceCrash = steps.slice(steps.findLastIndex(({ does }) => does === 'crash'));
+    const hasSent = sinceCrash.some(({ does }) => does === 'clientRequest');
+    return hasSent ? `Now restart ${down.server}.` : `Send a command, then restart ${down.server}.`;
+  }
   if (!steps.some(({ does }) => does === 'crash')) return `Click ${leader.server} and crash it.`;
   if (!steps.some(({ does }) => does === 'partition')) return `Now partition ${leader.server}.`;
   return 'Click a server or a message.';

@@ -96,7 +96,7 @@ export class WebGrader {
     try {
       const traced = await this.#round?.report(scenario);
       if (!traced || dropped.aborted) return null;
-      return { failure: traced.details, flight: pictureOf(traced.details, traced.traces) };
+      return { failure: traced.details, flight: flightFor(traced.details, traced.traces) };
     } catch (error) {
       if (!dropped.aborted) this.#fail(error);
       return null;
@@ -113,7 +113,7 @@ export class WebGrader {
 
   readonly #keeper: FailureKeeper = {
     withPicture: async (failure, traces) => {
-      this.#flight.value = pictureOf(failure, traces);
+      this.#flight.value = flightFor(failure, traces);
       return failure;
     },
     keep: async () => null,
@@ -142,7 +142,7 @@ export class WebGrader {
   }
 }
 
-function pictureOf(failure: FailureDetails, traces: FlightTraces): Flight | null {
+function flightFor(failure: FailureDetails, traces: FlightTraces): Flight | null {
   const hasRun = traces.shortest !== null || traces.whole !== null;
   // The command that replays the run needs a terminal.
   return hasRun ? { ...flightOf(failure, traces), replay: null } : null;
