@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import { extname } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { addressOf } from '../cli/servers/page-server.ts';
+import type { Course } from '../course/course.ts';
 import { type FileMap, zipped } from '../handout/files.ts';
 import { labFiles, withServiceWorker } from '../site/labs.ts';
 import type { SourceFiles } from './lab-site.ts';
@@ -40,7 +41,7 @@ export interface LabVisit {
  *
  * @param cores - The number of cores that the page sees.
  */
-export async function visitLab(browser: Browser, cores = 2): Promise<LabVisit> {
+export async function visitLab(browser: Browser, cores = 2, course?: Course): Promise<LabVisit> {
   const requested: string[] = [];
   const errors: string[] = [];
   const server = createServer(({ url = '' }, response) => {
@@ -60,7 +61,7 @@ export async function visitLab(browser: Browser, cores = 2): Promise<LabVisit> {
   );
   const visit: LabVisit = {
     page: await context.newPage(),
-    files: await builtPage(),
+    files: await (course === undefined ? builtPage() : labFiles(course).then(withServiceWorker)),
     requested,
     errors,
     goOffline: () => server.close().closeAllConnections(),
