@@ -4,7 +4,7 @@ import { canvas } from '../../report/formats/csv.ts';
 import type { Person } from '../../report/formats/person.ts';
 import { sample } from '../../report/formats/samples.test-helper.ts';
 import type { ResultsDirectory } from '../directory.ts';
-import { readClassList } from '../lists/class-list.ts';
+import { readClassList } from '../lists/read-list.ts';
 import { readTable } from '../lists/table.ts';
 import { stored } from '../samples.test-helper.ts';
 import { gradebookCsv, gradingsOf, missingIds, onlyLabs, readGradebook } from './gradebook.ts';

@@ -4,7 +4,7 @@ import { strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { ClassError } from '../class-error.ts';
-import { readClassList } from '../lists/class-list.ts';
+import { readClassList } from '../lists/read-list.ts';
 import { newFolder } from '../samples.test-helper.ts';
 import { findCohort } from './cohort.ts';
 import { fileOf, read, zipped } from './exports.test-helper.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readClassList } from '../lists/class-list.ts';
+import { readClassList } from '../lists/read-list.ts';
 import { findCohort } from './cohort.ts';
 import { type Files, onDisk, raft, under, zip } from './shapes.test-helper.ts';
 

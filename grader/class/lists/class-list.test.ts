@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Person } from '../../report/formats/person.ts';
-import { readClassList } from './class-list.ts';
 import type { ListField } from './headings.ts';
+import { readClassList } from './read-list.ts';
 
 function read(text: string, named: Partial<Record<ListField, string>> = {}): readonly Person[] {
   const columns = new Map(Object.entries(named) as [ListField, string][]);

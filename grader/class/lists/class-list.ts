@@ -10,10 +10,9 @@ import {
   type FieldColumns,
   fieldsOf,
 } from './columns.ts';
-import { describeList } from './description.ts';
 import { folded, type ListField } from './headings.ts';
 import { type ListLayout, layoutOf } from './layout.ts';
-import { type CsvTable, cellName, inQuotes, readTable, type TableRow } from './table.ts';
+import { type CsvTable, cellName, inQuotes, type TableRow } from './table.ts';
 
 /** A person on a list. */
 export interface ListedPerson {
@@ -33,27 +32,7 @@ export interface ClassList {
   readonly students: readonly ListedRow[];
 }
 
-export interface ListOptions {
-  readonly columns?: ColumnChoice | undefined;
-  /** Gets the lines that say how the list was read. */
-  readonly print?: (line: string) => void;
-}
-
-/**
- * @param file - The path for messages.
- * @throws ClassError if the list names nobody, or can be read in several ways.
- */
-export function readClassList(
-  bytes: Buffer,
-  file: string,
-  options: ListOptions = {},
-): readonly ListedPerson[] {
-  const list = classListOf(readTable(bytes, file), options.columns);
-  for (const line of describeList(list)) options.print?.(line);
-  return list.students.map(({ person, submitted }) => ({ person, submitted }));
-}
-
-/** See `readClassList`. */
+/** @throws ClassError if the list names nobody, or can be read in several ways. */
 export function classListOf(table: CsvTable, choice: ColumnChoice = new Map()): ClassList {
   const layout = layoutOf(
     table,

@@ -33,7 +33,7 @@ export async function readRoster(
     throw new UsageError('--columns needs a class list. Add --roster <csv>');
   }
   if (path === undefined) return null;
-  const { readClassList } = await import('../../class/lists/class-list.ts');
+  const { readClassList } = await import('../../class/lists/read-list.ts');
   const { read } = await import('./files.ts');
   const options = { columns: columnChoice(columns), print: console.log };
   return readClassList(await read(path), path, options).map(({ person }) => person);
