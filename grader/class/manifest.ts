@@ -29,7 +29,7 @@ const count = { type: 'uint32' } as const;
 /** A JSON Type Definition schema (RFC 8927), from which TypeScript derives the type. */
 const SCHEMA = {
   properties: {
-    /** The version of this format, which is 1. */
+    /** The version of this format: 2 with `course` or `privateHash`, otherwise 1. */
     version: count,
     kit: text,
     /** A hash of the code that grades, see kit.ts. */
@@ -78,8 +78,7 @@ export function manifestOf(
   const { kit, labs, sandbox, shard, regrade, attempt, list = null } = grading;
   const { firstSeed, seeds = null, salt } = grading.seedChoice;
   const hash = privateHash(labs);
-  return {
-    version: 1,
+  return versioned({
     kit: kit.version,
     kitHash: kit.hash,
     node: kit.node,
@@ -93,7 +92,13 @@ export function manifestOf(
     ...(attempt === 'best' ? { attempt } : {}),
     ...(list === null ? {} : { hasClassList: true }),
     ...(hash === null ? {} : { privateHash: hash }),
-  };
+  });
+}
+
+/** Sets the lowest version that has the manifest's fields. */
+export function versioned(fields: Omit<Manifest, 'version'>): Manifest {
+  const version = fields.course === undefined && fields.privateHash === undefined ? 1 : 2;
+  return { version, ...fields };
 }
 
 /** The fields of a manifest that say which scenarios count, and how much. */
@@ -125,7 +130,7 @@ export function manifestText(manifest: Manifest): string {
 export function readManifest(content: FileContent, file: string): Manifest {
   try {
     const document = readJson(content);
-    if (isManifest(document) && document.version === 1) return document;
+    if (isManifest(document) && [1, 2].includes(document.version)) return document;
   } catch {
     // Invalid JSON is reported below.
   }

@@ -9,7 +9,7 @@ import { labHeading, type Painter, scenarioLine, totals } from '../report/termin
 import type { Grade } from '../run/points.ts';
 import { ClassError } from './class-error.ts';
 import { ResultsDirectory, type StoredSubmission, type SubmissionFiles } from './directory.ts';
-import { scoringOf } from './manifest.ts';
+import { scoringOf, versioned } from './manifest.ts';
 
 const plain: Painter = (_, text) => text;
 
@@ -38,12 +38,12 @@ class RescoredDirectory extends ResultsDirectory {
   readonly #course: AppliedCourse;
 
   constructor({ path, manifest }: ResultsDirectory, course: AppliedCourse) {
-    const { course: _, ...others } = manifest;
+    const { course: _course, version: _version, ...others } = manifest;
     const played = manifest.labs.flatMap(({ scenarios }) => scenarios);
     const labs = course.labs
       .map((lab) => ({ ...lab, scenarios: lab.scenarios.filter(({ id }) => played.includes(id)) }))
       .filter(({ scenarios }) => scenarios.length > 0);
-    super(path, { ...others, ...scoringOf(labs) });
+    super(path, versioned({ ...others, ...scoringOf(labs) }));
     this.#course = course;
     this.isChanged =
       this.manifest.course !== manifest.course || labs.length !== manifest.labs.length;
