@@ -172,6 +172,14 @@ describe('the grading worksheet of Moodle', () => {
     expect(fillWorksheet(all, table)).toContain(`Participant 101,Graded,38.46,${maximum}`);
   });
 
+  it.each([
+    ['Maximum grade,Status,Identifier,Grade', '20,x,Participant 101,', '20,x,Participant 101,7.69'],
+    ['ID,Bewertung,Gruppe,Bestwertung', 'Teilnehmer/in101,,,20', 'Teilnehmer/in101,7.69,,20'],
+  ])('is filled if its columns were moved: %s', (head, row, filled) => {
+    const table = readTable(Buffer.from(`${head}\n${row}`), '');
+    expect(fillWorksheet(all, table)).toBe(`${head}\r\n${filled}\r\n`);
+  });
+
   it('names the students who have no row', () => {
     const warnings: string[] = [];
     fillWorksheet(all, null, (line) => warnings.push(line));

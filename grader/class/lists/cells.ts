@@ -10,12 +10,13 @@ export const DATE_OR_TIME = /\d{1,4}([-./])\d\d?\1\d{2,4}|\d:\d\d/;
 export const NAME_WORDS = /^(?=.*[\p{Lu}\p{Lo}])[\p{L}\p{M}\s'’.-]+$/u;
 
 /** Texts that stand for an empty cell. Two students with the address `n/a` are not the same person. */
-const PLACEHOLDER = /^([-–—?]*|#?n\/a|null|none|tbd|unknown)$/i;
+const PLACEHOLDER = /^([-–—?]*|#?n\/a|none|tbd|unknown)$/i;
 
 /** Returns the text of a cell; empty for a placeholder. Brightspace puts `#` before ids, and spreadsheets put `'`. */
 export function valueAt({ cells }: TableRow, column: number): string {
   const text = (cells[column] ?? '').replace(/^#(?!n\/a)|^'(?=\d)/i, '').replace(/\s+/g, ' ');
-  return PLACEHOLDER.test(text) ? '' : text;
+  // `Null` is a last name.
+  return PLACEHOLDER.test(text) || text === 'null' || text === 'NULL' ? '' : text;
 }
 
 /** Returns the values of a column that are not empty. */
@@ -57,7 +58,9 @@ export function isPointsRow({ cells }: TableRow): boolean {
 const SUMMARY =
   /^((grand )?totals?|sum|summe|gesamt|count|anzahl|(overall |class )?average|mean|durchschnitt|moyenne|promedio)\b[\s:\d]*$/i;
 
-/** True for a row with sums or averages. */
+/** True for a row with sums or averages. A student can be called `Sum`, but has more than numbers in the row. */
 export function isSummary(row: TableRow): boolean {
-  return SUMMARY.test(filledCells(row)[0] ?? '');
+  const [label = '', ...others] = filledCells(row);
+  const isLogin = others.length === 0 && /^[a-z]+$/.test(label);
+  return SUMMARY.test(label) && !isLogin && !others.some((cell) => /^\p{L}|@/u.test(cell));
 }

@@ -33,6 +33,10 @@ describe('headings', () => {
     ['Login,Groups,Email\nal,No groups,n/a', { login: 'al' }],
     ['OrgDefinedId,Username,End-of-Line Indicator\n#001,#al,#', { login: 'al', student: '001' }],
     ['submission,login,student\nal_1,al,1001', { login: 'al', student: '1001' }],
+    ['Team Name,Member Name\nRed,Ada Lovelace', { name: ada.name, group: 'Red' }],
+    ['identifier,github_username,name\nAda Lovelace,al,Addy', { name: ada.name, login: 'al' }],
+    ['Last name,First name\nSum,Ada\nTotal,1 student', { name: 'Ada Sum' }],
+    ['Last name,First name,Email\nNull,Ada,NULL', { name: 'Ada Null' }],
     ['Name\nLovelace, Ada', { name: 'Lovelace, Ada' }],
     ['Students\nCourse:,CS520\nName,Login\nAda,al\nTotal,1', { name: 'Ada', login: 'al' }],
   ])('mean what the cells below them say: %j', (text, person) => {
@@ -45,7 +49,7 @@ describe('headings', () => {
       'line 1: these headings are unknown: "Jina", "Barua pepe"',
     ],
     ['Orodha ya darasa\nJina,Nambari\nAda,1001', 'line 2: these headings are unknown'],
-    ['Tunnus\nada\nbo', 'these headings are unknown: "Tunnus"'],
+    ['Jina,Mtumiaji\nAda,al\nBo,bl', 'these headings are unknown: "Jina", "Mtumiaji"'],
     ['Name,Ukoo\nAda,Lovelace\nBo,Li', 'add --columns first=1 last=2'],
     ['Group,Jina\nRed,Ada', 'names no student by a name'],
     ['Email,Email\na@example.edu,b@example.edu', 'columns 1 and 2 both have the heading "Email"'],
@@ -70,6 +74,10 @@ it.each<readonly [string, Person]>([
   ['ada\nsid\nbo', { login: 'ada' }],
   ['Students\nal,ada@example.edu', { login: 'al', email: ada.email }],
   ['ada\ns123\ns456', { login: 'ada' }],
+  ['Ada\nbob\ncy', { login: 'Ada' }],
+  ['sum\nbob\ncy', { login: 'sum' }],
+  ['Madonna\nBo Li\nCy Dee', { name: 'Madonna' }],
+  ['Madonna,m\nBo Li,bl\nCy Dee,cd', { name: 'Madonna', login: 'm' }],
   ['Ada-L\nbo\ncy', { login: 'Ada-L' }],
   ['al,Student\nbl,Student\ncy,Student', { login: 'al' }],
   ['Ada,Lovelace,1001,ada@example.edu\nBo,Li,1002,bo@example.edu', ada],
@@ -77,6 +85,21 @@ it.each<readonly [string, Person]>([
   ['Lovelace, Ada\nLi, Bo', { name: 'Lovelace Ada' }],
 ])('a list without headings starts with a student: %j', (text, person) => {
   expect(read(text)[0]).toEqual(person);
+});
+
+it('says how to name a first line that may have headings', () => {
+  const lines: string[] = [];
+  const text = 'Mtumiaji\nada\nbo';
+  readClassList(Buffer.from(text), 'list.csv', { print: (line) => lines.push(line) });
+  expect(lines.at(-1)).toBe(
+    '  If line 1 has headings, say what they mean, such as --columns name="Mtumiaji"',
+  );
+  expect(read(text, { login: 'Mtumiaji' })).toEqual([{ login: 'ada' }, { login: 'bo' }]);
+});
+
+it('takes two words for a name, unless the first is named as the login', () => {
+  expect(read('Ada,Red')).toEqual([{ name: 'Ada Red' }]);
+  expect(read('Ada,Red', { login: '1', group: '2' })).toEqual([{ login: 'Ada', group: 'Red' }]);
 });
 
 it('says how it read a list', () => {

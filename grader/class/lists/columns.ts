@@ -86,8 +86,15 @@ function claimsByHeading(
   const ranked = free.flatMap((column) => {
     const { kind = 'other', rank = 0 } = meaningOf(column.heading) ?? {};
     if (kind === 'other') return [];
-    if (kind === 'id')
-      return idFields(column, all).map((field) => ({ field, column, rank: 1e4 + rank }));
+    if (kind === 'id') {
+      // In a roster of GitHub Classroom, `identifier` has the real names, and `name` has those of the profiles.
+      const isRoster = /identifier$/i.test(column.heading);
+      return idFields(column, all).map((field) => ({
+        field,
+        column,
+        rank: isRoster && field === 'name' ? -1 : 1e4 + rank,
+      }));
+    }
     const isTime = mostMatch(column.values, DATE_OR_TIME);
     // `Submission` can head names or times, and `Submitted` can head `yes` and `no`.
     if (folded(column.heading) === 'submission' && isTime)

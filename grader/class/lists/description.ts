@@ -34,7 +34,15 @@ export function describeList(
     ...detail('Ignored columns', isExport ? [] : ignored.map(columnName)),
     ...detail('Skipped lines', skipped.sort((one, other) => one.line - other.line).map(rowName)),
     `  First student: ${first.join(' | ')}`,
+    ...(layout.head === null ? doubtAbout(students[0]?.row) : []),
   ];
+}
+
+/** A first row of nothing but words can have headings in an unknown language. */
+function doubtAbout(row: TableRow | undefined): readonly string[] {
+  if (row === undefined || row.cells.some((cell) => /[\d@]/.test(cell))) return [];
+  const option = `--columns name=${inQuotes(filledCells(row)[0] ?? '')}`;
+  return [`  If line ${row.line} has headings, say what they mean, such as ${option}`];
 }
 
 function rowName(row: TableRow): string {

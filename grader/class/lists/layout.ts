@@ -95,20 +95,25 @@ function unknownHead({ file, rows }: CsvTable, hasNamed: boolean): TableRow | nu
     return null;
   const isCertain = columns.some(({ below }) => DATA.some((data) => allMatch(below, data)));
   if (hasNamed) return isCertain ? first : null;
-  const isLikely = columns.some(
-    ({ top, below }) =>
-      below.length > 1 &&
-      NAME_WORDS.test(top) &&
-      (allMatch(below, /^([a-z\d._-]+|[A-Z]{1,3}\d+)$/)
-        ? !/^\w+[A-Z-]\w*$/.test(top)
-        : !/\s/.test(top) && allMatch(below, /\s/)),
-  );
+  // One word that stands out proves nothing: `Ada` can be a login, and `Madonna` a whole name.
+  const isLikely =
+    columns.length > 1 &&
+    columns.every(({ top }) => NAME_WORDS.test(top)) &&
+    columns.some(({ top, below }) => standsOut(top, below));
   if (!isCertain && !isLikely) return null;
   const headings = filledCells(first).map(inQuotes);
   const otherwise = isCertain ? '' : '. If this line is a student, use numbers: --columns name=1';
   throw new ClassError(
     `${file}, line ${first.line}: these headings are unknown: ${headings.join(', ')}; say what they mean, such as --columns name=${headings[0]}${otherwise}`,
   );
+}
+
+/** True for a word with a capital letter above logins, and for a single word above whole names. */
+function standsOut(top: string, below: readonly string[]): boolean {
+  if (below.length < 2) return false;
+  return allMatch(below, /^([a-z\d._-]+|[A-Z]{1,3}\d+)$/)
+    ? !/^\w+[A-Z-]\w*$/.test(top)
+    : !/\s/.test(top) && allMatch(below, /\s/);
 }
 
 /** Leaves out the first rows if they are sentences, or single texts above a wider table that cannot be a student. */

@@ -10,7 +10,8 @@ export interface Worksheet {
   readonly rows: readonly TableRow[];
   /** The column with cells such as `Participant 1234501`. */
   readonly identifier: number;
-  /** The column of the maximum grade. The grade is directly left of it. */
+  readonly grade: number;
+  /** The column of the maximum grade. */
   readonly maximum: number;
   /** The column with the time of the submission; `null` if it was removed. */
   readonly submitted: number | null;
@@ -28,6 +29,12 @@ export function findWorksheet(table: CsvTable): Worksheet | null {
   const found = examine(table);
   return typeof found === 'string' ? null : found;
 }
+
+/** The headings in the most common languages. With them, the two columns are found even if they were moved. */
+const GRADE = /^(grade|bewertung|note|calificación|nota|valutazione|cijfer)$/i;
+const MAXIMUM = /m[aá]xim|bestwertung|massima/i;
+
+const GRADE_CELL = /^[\d.,]*$/;
 
 /** Returns the worksheet, or the reason why the table is none. */
 function examine({ file, rows: all }: CsvTable): Worksheet | string {
@@ -51,12 +58,16 @@ function examine({ file, rows: all }: CsvTable): Worksheet | string {
   }
   // Spreadsheets save `100.00` as `100`.
   const numbers = columns.map((cells) => cells.map(numberIn));
-  const maximum = numbers.findLastIndex(
-    (cells, at) =>
-      cells.filter(Boolean).length >= cells.length / 2 &&
-      mostMatch(columns[at - 1] ?? [], /^[\d.,]*$/),
+  const filled = numbers.flatMap((cells, at) =>
+    cells.filter(Boolean).length >= cells.length / 2 ? at : [],
   );
-  if (maximum === -1) {
+  const maximum =
+    filled.find((at) => MAXIMUM.test(head.cells[at] ?? '')) ??
+    filled.findLast((at) => mostMatch(columns[at - 1] ?? [], GRADE_CELL)) ??
+    -1;
+  const named = head.cells.findIndex((heading) => GRADE.test(heading));
+  const grade = named === -1 ? maximum - 1 : named;
+  if (maximum === -1 || !mostMatch(columns[grade] ?? [], GRADE_CELL)) {
     return `${file}, line ${head.line}: no column has the maximum grade, directly right of the grades`;
   }
   const most = numbers[maximum]?.find(Boolean);
@@ -67,5 +78,5 @@ function examine({ file, rows: all }: CsvTable): Worksheet | string {
   const submitted = columns.findIndex(
     (cells, at) => at > maximum && mostMatch(cells, /^-$|\d[:.]\d\d/),
   );
-  return { head, rows, identifier, maximum, submitted: submitted === -1 ? null : submitted };
+  return { head, rows, identifier, grade, maximum, submitted: submitted === -1 ? null : submitted };
 }
