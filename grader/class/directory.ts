@@ -10,6 +10,7 @@
  *     submissions/<id>/traces/            traces of failed runs
  *     timings.csv                         the time that each submission took
  *     earlier-classes.txt                 the earlier classes to search for copies, see earlier-classes.ts
+ *     base.txt                            the released solutions, see remembered-folders.ts
  *     grades.csv, report.html, similar/   summaries, rewritten after each grading
  *     scenarios-<n>.html                  further pages of the report's heat map, for a large class
  *

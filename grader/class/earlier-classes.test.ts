@@ -1,9 +1,10 @@
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { ResultsDirectory } from './directory.ts';
 import { openEarlierClasses, rememberEarlierClasses } from './earlier-classes.ts';
 import { manifestOf } from './manifest.ts';
+import { BASE_FILE, rememberedBase, rememberFolders } from './remembered-folders.ts';
 import { newFolder } from './samples.test-helper.ts';
 
 const manifest = manifestOf({
@@ -29,4 +30,13 @@ it('results remember the earlier classes, unless a command names others', async 
   expect(await opened([older.path])).toEqual(['2024']);
   rmSync(old.path, { recursive: true });
   await expect(opened()).rejects.toThrow(/the earlier class .*2025, which cannot be read now/);
+});
+
+it('results remember the released solutions, and name one that is gone', async () => {
+  const results = await ResultsDirectory.begin(join(newFolder(), 'r'), manifest, { resume: false });
+  const solution = newFolder();
+  await rememberFolders(results, BASE_FILE, [solution]);
+  await expect(rememberedBase([results.path])).rejects.toThrow('Name its new folder with --base');
+  writeFileSync(join(solution, 'raft.ts'), '');
+  expect((await rememberedBase([results.path])).map((path) => resolve(path))).toEqual([solution]);
 });

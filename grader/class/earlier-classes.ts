@@ -3,12 +3,10 @@
  *
  * A results folder records their paths, so that a later report, regrade or merge checks them too.
  */
-import { readFile } from 'node:fs/promises';
-import { join, relative, resolve } from 'node:path';
 import { ClassError } from './class-error.ts';
 import { ResultsDirectory } from './directory.ts';
+import { rememberedFolders, rememberFolders } from './remembered-folders.ts';
 
-/** One path per line, relative to the results. */
 const FILE = 'earlier-classes.txt';
 
 /**
@@ -21,23 +19,15 @@ export async function openEarlierClasses(
   results: readonly string[],
 ): Promise<readonly ResultsDirectory[]> {
   if (named !== undefined) return Promise.all(named.map((path) => ResultsDirectory.open(path)));
-  const remembered = (await Promise.all(results.map(rememberedIn))).flat();
-  return Promise.all([...new Set(remembered)].map(openRemembered));
+  return Promise.all((await rememberedFolders(results, FILE)).map(openRemembered));
 }
 
-export async function rememberEarlierClasses(
+export function rememberEarlierClasses(
   directory: ResultsDirectory,
   classes: readonly ResultsDirectory[],
 ): Promise<void> {
-  if (classes.length === 0) return;
-  const lines = classes.map(({ path }) => `${relative(resolve(directory.path), resolve(path))}\n`);
-  await directory.writeSummary(FILE, lines.join(''));
-}
-
-async function rememberedIn(results: string): Promise<readonly string[]> {
-  const text = await readFile(join(results, FILE), 'utf8').catch(() => '');
-  const lines = text.split('\n').filter((line) => line !== '');
-  return lines.map((line) => relative('', resolve(results, line)));
+  const paths = classes.map(({ path }) => path);
+  return rememberFolders(directory, FILE, paths);
 }
 
 async function openRemembered(path: string): Promise<ResultsDirectory> {

@@ -20,6 +20,7 @@ import { hashOf, NOTHING, type OpeningOptions } from './intake/open-submission.t
 import type { ClassSubmission } from './intake/submissions.ts';
 import { manifestOf, type Only } from './manifest.ts';
 import { submissionsOf } from './regrade.ts';
+import { BASE_FILE, rememberedBase, rememberFolders } from './remembered-folders.ts';
 import { classHash, type Shard, shardOf } from './shard.ts';
 import { skeletonRuns } from './similar/fingerprints.ts';
 import { writeSummaries } from './summaries.ts';
@@ -35,7 +36,10 @@ export interface ClassGrading extends GradingSettings, ClassSource {
   readonly kit: Kit;
   /** The folder of the skeleton. */
   readonly skeleton: string;
-  /** The folders of released solutions. Like the skeleton, their code is no sign of copying. */
+  /**
+   * The folders of released solutions. Like the skeleton, their code is no sign of copying. By default, a resumed
+   * grading and a regrade keep theirs.
+   */
   readonly base?: readonly string[] | undefined;
   /** The fingerprints of the reference, to find copies of it. */
   readonly reference: readonly string[];
@@ -95,7 +99,8 @@ async function gradeCohort(grading: ClassGrading, found: Cohort): Promise<ClassO
     regrade:
       earlier === null ? null : { only: earlier.only, kitHash: earlier.from.manifest.kitHash },
   });
-  const given = await Promise.all([grading.skeleton, ...(grading.base ?? [])].map(skeletonRuns));
+  const base = await baseOf(grading);
+  const given = await Promise.all([grading.skeleton, ...base].map(skeletonRuns));
   const known: KnownCode = {
     files: await skeletonFiles(grading.skeleton),
     runs: new Set(given.flatMap((runs) => [...runs])),
@@ -104,8 +109,9 @@ async function gradeCohort(grading: ClassGrading, found: Cohort): Promise<ClassO
   const directory = await ResultsDirectory.begin(out, manifest, grading);
   // Windows and macOS ignore case in names, unless a disk is set up otherwise.
   if (existsSync(join(out, 'MANIFEST.JSON'))) refuseCaseTwins(submissions, out);
-  // `--resume` needs the earlier classes if this grading is interrupted.
+  // `--resume` needs these folders if this grading is interrupted.
   await rememberEarlierClasses(directory, grading.earlierClasses);
+  await rememberFolders(directory, BASE_FILE, base);
   await removeAbsent(directory, submissions);
   const done = new Set(await directory.ids());
   const opener: OpeningOptions = { ...grading, skeleton: known.files };
@@ -139,6 +145,12 @@ async function gradeCohort(grading: ClassGrading, found: Cohort): Promise<ClassO
     unreadable,
     remarks: [...lines, ...found.remarks],
   };
+}
+
+async function baseOf({ base, resume, out, earlier }: ClassGrading): Promise<readonly string[]> {
+  if (base !== undefined) return base;
+  const begun = resume ? await rememberedBase([out]) : [];
+  return begun.length > 0 || earlier === null ? begun : rememberedBase([earlier.from.path]);
 }
 
 /** Throws if two submissions would share a folder on a disk that ignores case. */

@@ -8,6 +8,7 @@ import type { AppliedCourse } from '../course/applied-course.ts';
 import { ClassError } from './class-error.ts';
 import { namesIn, ResultsDirectory } from './directory.ts';
 import { differences, type Manifest } from './manifest.ts';
+import { BASE_FILE, rememberedFolders, rememberFolders } from './remembered-folders.ts';
 import { asScoredBy } from './rescored.ts';
 import { type OtherGradings, writeSummaries } from './summaries.ts';
 
@@ -65,6 +66,8 @@ async function writeAll(
       const timings = await readFile(join(part.path, 'timings.csv'), 'utf8').catch(() => '');
       await merged.addTimings(timings);
     }
+    const paths = parts.map(({ path }) => path);
+    await rememberFolders(merged, BASE_FILE, await rememberedFolders(paths, BASE_FILE));
     await writeSummaries(merged, others);
   } catch (error) {
     await rm(unfinished, { recursive: true, force: true });

@@ -18,6 +18,7 @@ it.runIf(TEST_ALL)(
     await raftLab(...grade, '--out', at('2025'));
     for (const part of ['1', '2']) {
       const shard = ['--shard', `${part}/2`, '--out', at(part), '--earlier', at('2025'), '--open'];
+      shard.push('--base', join(submissions, 'one'));
       const { code, text } = await raftLab(...grade, ...shard);
       expect(text).toMatch(
         /\nGraded 1 submission, reused 0\.\nSee .*report\.html and .*grades\.csv\.\nVersion of the kit: .*\n$/,
@@ -40,6 +41,7 @@ it.runIf(TEST_ALL)(
     expect((await raftLab('class', 'report', at('all'), at('again'))).code).toBe(0);
     for (const results of ['all', 'again']) {
       expect(readFileSync(at(`${results}/earlier-classes.txt`), 'utf8')).toBe('../2025\n');
+      expect(readFileSync(at(`${results}/base.txt`), 'utf8')).toMatch(/^\.\..*one\n$/);
     }
 
     writeFileSync(

@@ -144,6 +144,15 @@ describe('students with the same name', () => {
   });
 });
 
+it('gives an earlier lab to neither of two namesakes without ids', () => {
+  const wei = { name: 'Wei Chen' };
+  const students = studentsOf([
+    [submission('Wei Chen_2-8', [wei], labs.slice(0, 1))],
+    ['Wei Chen_1-9', 'Wei Chen_2-9'].map((id) => submission(id, [wei], labs.slice(1))),
+  ]);
+  expect(students.map((one) => one.labs.length)).toEqual([1, 1, 1]);
+});
+
 describe('the grading worksheet of Moodle', () => {
   const all = kept([submission('Ada Lovelace_101', [ada]), submission('eve', [])]);
 

@@ -39,10 +39,15 @@ export function studentsOf(gradings: readonly (readonly StoredSubmission[])[]): 
   const students = new Map<string, GrowingStudent>();
   for (const grading of gradings) {
     const present = new Map<GrowingStudent, string>();
-    for (const { id, person, stored } of grading.flatMap(peopleBehind)) {
-      // Two submissions in one grading can be from students with the same name.
+    const all = grading.flatMap(peopleBehind);
+    for (const { id, person, stored } of all) {
+      // Two submissions in one grading can be from students with the same name. Then only an id tells who is who.
+      const { name } = person;
+      const hasNamesake =
+        name !== undefined && all.filter((one) => one.person.name === name).length > 1;
       const possible = [...students].filter(
-        ([, one]) => !present.has(one) || isSamePerson(one.person, person),
+        ([key, one]) =>
+          isSamePerson(one.person, person) || (!present.has(one) && (!hasNamesake || key === id)),
       );
       // Do not match a group member by id: that id is only a name, and may not be unique.
       const named = stored.people.length < 2 ? new Map(possible).get(id) : undefined;

@@ -1,6 +1,6 @@
 /** Everybody in a class: the submissions, and the people on the class list who handed in nothing. */
 
-import { PERSON_FIELDS, type Person } from '../../report/formats/person.ts';
+import type { Person } from '../../report/formats/person.ts';
 import { ClassError } from '../class-error.ts';
 import { isKnownTime } from './folder-times.ts';
 import {
@@ -11,7 +11,8 @@ import {
   withClassList,
   withoutReplaced,
 } from './list-match.ts';
-import { isSamePerson } from './people.ts';
+import { ID_FIELDS, isSamePerson, namesakesOf } from './people.ts';
+import { PeopleIndex } from './people-index.ts';
 import { type Attempt, type ClassSubmission, findSubmissions } from './submissions.ts';
 import { printable } from './unreadable.ts';
 
@@ -92,6 +93,10 @@ export async function findCohort(
       submissions.filter(({ isEarlier }) => isEarlier).map(({ id }) => id),
     ),
     ...remark('Not on the class list', strangers),
+    ...remark(
+      'Several students have the name of these; rename each submission to the login of its student',
+      namesakesAmong(submissions, list ?? []),
+    ),
     ...remark('Matched to the class list by a part of the name; check these', guesses),
     ...remark("Group members who get the points of a partner's submission", partners),
     ...remark(
@@ -101,6 +106,19 @@ export async function findCohort(
     ...remark('Several submissions from the same student; keep only one', doublesIn(submissions)),
   ];
   return { submissions: graded, remarks, close };
+}
+
+/** Returns the submissions without an id that match nobody, although their name is on the class list. */
+function namesakesAmong(
+  all: readonly ClassSubmission[],
+  list: readonly Person[],
+): readonly string[] {
+  const index = new PeopleIndex(list);
+  const isListed = (name: string): boolean => namesakesOf(name, index.near({ name })).length > 0;
+  return all
+    .filter(({ match, people }) => match === 'none' && people.flatMap(keysOf).length === 0)
+    .filter(({ id, people }) => isListed(people[0]?.name ?? id))
+    .map(({ id }) => id);
 }
 
 /** Corrects the login of a repository. If all logins begin alike, that part was taken for the assignment's name. */
@@ -177,7 +195,7 @@ function doublesIn(all: readonly ClassSubmission[]): readonly string[] {
 
 /** Returns the fields that identify a person, as `isSamePerson` compares them. */
 function keysOf(person: Person): readonly string[] {
-  return PERSON_FIELDS.filter((field) => field !== 'name' && field !== 'group').flatMap((field) =>
+  return ID_FIELDS.flatMap((field) =>
     person[field] === undefined ? [] : `${field} ${person[field].trim().toLowerCase()}`,
   );
 }

@@ -39,8 +39,8 @@ const PLATFORMS: readonly (readonly RegExp[])[] = [
     /^(?<number>\d+-\d+) - (?<name>.+?) - (?<time>(?=(?:(?! - ).)*20\d\d)(?:(?! - ).){8,60})(?<!\.(?:[a-z]\w+|7z))(?: - (?<file>.+))?$/is,
   ],
   [/^(?<number>\d+-\d+) - (?<name>.+?) - (?<file>.+\.\w+)$/s],
-  // Sakai: `Lovelace, Ada(ada)`, a folder
-  [/^(?<name>[^(]+, [^(]+)\((?<login>[^()]+)\)(?<file>)$/],
+  // Sakai: `Lovelace, Ada(ada)`, a folder. A browser adds `(1)` to a second download.
+  [/^(?<name>[^(]+, [^(]+?) ?\((?!\d\))(?<login>[^()]+)\)(?<file>)$/],
 ];
 
 const PATTERNS = PLATFORMS.flat();
@@ -73,7 +73,22 @@ export function readExportNames(
   for (const [text, name] of readings.sort((one, other) => other.length - one.length).flat()) {
     if (!names.has(text)) names.set(text, name);
   }
-  return names;
+  return withoutSharedIds(names);
+}
+
+/**
+ * Leaves out the names in which several people have the same id. These were typed by hand, and only look like a
+ * platform's: `Li, Al (late)` and `Wu, Bo (late)`, or `al_20261130_2215_raft.zip` and `bo_20261130_0915_raft.zip`.
+ */
+function withoutSharedIds(names: ReadonlyMap<string, ExportName>): ReadonlyMap<string, ExportName> {
+  const owners = new Map<string | undefined, Set<string | undefined>>();
+  const idOf = ({ person }: ExportName): string | undefined => person.login ?? person.canvas;
+  for (const one of names.values()) {
+    owners.set(idOf(one), (owners.get(idOf(one)) ?? new Set()).add(one.person.name));
+  }
+  return new Map(
+    [...names].filter(([, one]) => idOf(one) === undefined || owners.get(idOf(one))?.size === 1),
+  );
 }
 
 /** True if a platform writes such names. */

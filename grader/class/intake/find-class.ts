@@ -29,10 +29,15 @@ export async function openClass(path: string): Promise<FoundClass> {
   });
   const found = await classIn(top, 0);
   if (found !== null) return found;
-  // A folder can be a class of one student. An archive without a class is a single submission.
-  if (named.isFolder && !isKitProject(top.entries)) return { ...top, way: [], beside: [] };
+  // A folder can be a class of one student. An archive with at most one Raft is a single submission.
+  const isClass = named.isFolder || (await hasSeveralRafts(top.entries));
+  if (isClass && !isKitProject(top.entries)) return { ...top, way: [], beside: [] };
   top.close();
   return { entries: [named], way: [], beside: [], close: () => {} };
+}
+
+async function hasSeveralRafts(entries: readonly ClassEntry[]): Promise<boolean> {
+  return entries.every(({ name }) => name !== 'raft.ts') && (await holdersIn(entries)).length > 1;
 }
 
 /** True if a folder that counts as one submission looks like a class itself. */

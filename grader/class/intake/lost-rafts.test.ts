@@ -29,6 +29,8 @@ describe('two people stay two', () => {
       'Blackboard without receipts',
       ...['a', 'b'].map((one) => `Lab_${one}_li_attempt_2026-11-30-20-00-00_a.zip`),
     ],
+    ['a remark in place of a login', 'Li, Al (late)/a.zip', 'Wu, Bo (late)/a.zip'],
+    ['one of them is named like a version', 'al/a.zip', 'reference/a.zip'],
     ['case', 'Ada.zip', 'ada.zip'],
     ['Unicode in files', 'Zoe\u0308.zip', 'Zo\u00eb.zip'],
     ['Unicode in folders', 'Zoe\u0308/a.zip', 'Zo\u00eb/a.zip'],
@@ -37,6 +39,20 @@ describe('two people stay two', () => {
     const { all } = await read(zipped('class.zip', zipsAt(...paths)));
     expect(all).toMatchObject(TWO_RAFTS);
     expect(new Set(all.map((one) => Object(one).id)).size).toBe(2);
+  });
+
+  it('if both have the same date where Canvas has its ids', async () => {
+    const folder = onDisk(zipsAt('al_20261130_2215_raft.zip', 'bo_20261130_0915_raft.zip'));
+    const list = [{ login: 'al' }, { login: 'bo' }];
+    const { all } = await read(folder, { list });
+    expect(all).toMatchObject(list.map((person) => ({ people: [person] })));
+  });
+
+  it('and a remark says how to tell namesakes apart', async () => {
+    const folder = onDisk(zipsAt('1-9 - Al Li - a.zip', '2-9 - Cy Wu - a.zip'));
+    const list = ['ali1', 'ali2'].map((login) => ({ name: 'Al Li', login }));
+    const { remarks } = await read(folder, { list });
+    expect(remarks[1]).toMatch(/^Several students have the name .* login .*: Al Li_1-9\.$/);
   });
 });
 
