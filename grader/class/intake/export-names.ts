@@ -1,6 +1,6 @@
 /** The names of files and folders in the exports of course platforms. They say who handed something in, and when. */
 import type { Person } from '../../report/formats/person.ts';
-import { folderTime } from './folder-times.ts';
+import { folderDateOrder, folderTime } from './folder-times.ts';
 import { defined } from './people.ts';
 
 export interface ExportName {
@@ -73,7 +73,17 @@ export function readExportNames(
   for (const [text, name] of readings.sort((one, other) => other.length - one.length).flat()) {
     if (!names.has(text)) names.set(text, name);
   }
-  return withoutSharedIds(names);
+  return withTimesRead(withoutSharedIds(names));
+}
+
+function withTimesRead(names: ReadonlyMap<string, ExportName>): ReadonlyMap<string, ExportName> {
+  const order = folderDateOrder([...names.values()].flatMap(({ submitted }) => submitted ?? []));
+  return new Map(
+    [...names].map(([text, one]) => [
+      text,
+      { ...one, submitted: one.submitted === null ? null : folderTime(one.submitted, order) },
+    ]),
+  );
 }
 
 /**
@@ -109,7 +119,7 @@ function readExportName(text: string, patterns: readonly RegExp[]): ExportName |
       id: parts.join('_'),
       person: defined({ name, login, canvas, moodle }),
       isLate: 'late' in found ? late !== undefined : null,
-      submitted: time === undefined ? null : folderTime(time),
+      submitted: time ?? null,
       file,
       attempt,
     };

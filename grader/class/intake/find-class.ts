@@ -20,6 +20,9 @@ const DEPTH_MAX = 8;
 /** The maximum number of Rafts in one project, and of exports side by side. A level with more is a class. */
 const FEW = 10;
 
+/** A student's folder in ILIAS, such as `Lovelace_Ada_ada_7001`. It marks a class even if only one has a Raft. */
+const ILIAS = /^(?:[^_]+_){3,}(?!20\d\d$)\d{3,}$/;
+
 /** Lists the submissions in a folder or archive. */
 export async function openClass(path: string): Promise<FoundClass> {
   const named = await entryAt(path);
@@ -56,7 +59,7 @@ async function classIn(level: ClassEntries, depth: number): Promise<FoundClass |
   if (only === undefined) return null;
   const below =
     others.length === 0 ? await classBelow(only, depth) : await joinedExports(holders, depth);
-  if (below === null) return areStudents(holders) ? here : null;
+  if (below === null) return areStudents(holders) || ILIAS.test(only.name) ? here : null;
   const rest = shown(level.entries).filter((entry) => !holders.includes(entry));
   // Among many students without a Raft, the only one with Rafts is still a student.
   const folders = rest.filter(({ isFolder }) => isFolder).length;

@@ -72,6 +72,12 @@ it.each([
   expect(remarks.join().includes('Times that cannot be read')).toBe(text === submitted);
 });
 
+it('one unambiguous date in a folder name settles the order for the export', async () => {
+  const files = zipsAt('1-9 - Al - 01-12-2026 0815/a.zip', '2-9 - Bo - 30-11-2026 2215/a.zip');
+  const { all } = await read(onDisk(files));
+  expect(all[0]).toMatchObject({ submitted: '2026-12-01T08:15:00' });
+});
+
 describe('a class is found', () => {
   const students = zipsAt('Li_Al_ali1_7001/raft.zip', 'Li_Al_ali2_7002/raft.zip');
   const ilias = under('Lab 2A', { ...fileOf('Lab 2A.xlsx', ''), ...under('Abgaben', students) });
@@ -89,6 +95,12 @@ describe('a class is found', () => {
     expect(all).toMatchObject(TWO_RAFTS);
     expect(remarks[0]).toMatch(/^Found the submissions in .*Lab 2A\/Abgaben\.$/);
     expect(remarks[1]).toContain('Lab 2A/Lab 2A.xlsx');
+  });
+
+  it('in ILIAS, even if only one student has a Raft', async () => {
+    const files = { ...zipsAt('Li_Al_al_7001/raft.zip'), ...fileOf('Wu_Bo_bo_7002/a.pdf', '') };
+    const { all } = await read(zipped('export.zip', under('Lab 2A/Abgaben', files)));
+    expect(all).toMatchObject([{ id: 'Li_Al_al_7001', rafts: ['0'] }, { id: 'Wu_Bo_bo_7002' }]);
   });
 
   it('in the exports of two sections', async () => {

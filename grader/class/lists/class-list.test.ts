@@ -92,7 +92,7 @@ it('says how to name a first line that may have headings', () => {
   const text = 'Mtumiaji\nada\nbo';
   readClassList(Buffer.from(text), 'list.csv', { print: (line) => lines.push(line) });
   expect(lines.at(-1)).toBe(
-    '  If line 1 has headings, say what they mean, such as --columns name="Mtumiaji"',
+    '  If line 1 has headings, say what they mean, such as --columns login="Mtumiaji"',
   );
   expect(read(text, { login: 'Mtumiaji' })).toEqual([{ login: 'ada' }, { login: 'bo' }]);
 });

@@ -1,7 +1,7 @@
 /** Says how a list was read, so that the instructor sees a misreading before it changes a grade. */
 import { counted } from '../../report/words.ts';
 import { printable } from '../intake/unreadable.ts';
-import { filledCells } from './cells.ts';
+import { allMatch, filledCells, NAME_WORDS } from './cells.ts';
 import type { ClassList } from './class-list.ts';
 import { columnName, columnsOf } from './columns.ts';
 import { inQuotes, type TableRow } from './table.ts';
@@ -34,14 +34,14 @@ export function describeList(
     ...detail('Ignored columns', isExport ? [] : ignored.map(columnName)),
     ...detail('Skipped lines', skipped.sort((one, other) => one.line - other.line).map(rowName)),
     `  First student: ${first.join(' | ')}`,
-    ...(layout.head === null ? doubtAbout(students[0]?.row) : []),
+    ...(layout.head === null ? doubtAbout(students[0]?.row, used[0]?.[0]) : []),
   ];
 }
 
-/** A first row of nothing but words can have headings in an unknown language. */
-function doubtAbout(row: TableRow | undefined): readonly string[] {
-  if (row === undefined || row.cells.some((cell) => /[\d@]/.test(cell))) return [];
-  const option = `--columns name=${inQuotes(filledCells(row)[0] ?? '')}`;
+/** A first row of capitalized words can have headings in an unknown language. */
+function doubtAbout(row: TableRow | undefined, field = 'name'): readonly string[] {
+  if (row === undefined || !allMatch(filledCells(row), NAME_WORDS)) return [];
+  const option = `--columns ${field}=${inQuotes(filledCells(row)[0] ?? '')}`;
   return [`  If line ${row.line} has headings, say what they mean, such as ${option}`];
 }
 
