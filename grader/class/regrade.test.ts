@@ -105,9 +105,9 @@ async function found(
 }
 
 it('a new submission does not replace that of a student with the same name', async () => {
-  const earlier = ['Wei_8', 'Wei_9'].map((id) => earlierOne(id, { name: 'Wei' }));
+  const earlier = ['Wei_1-8', 'Wei_2-8'].map((id) => earlierOne(id, { name: 'Wei' }));
   const files = fileOf('1-8 - Wei - raft.ts', '}');
-  expect(Object.keys(await found(files, earlier))).toEqual(['Wei_8', 'Wei_9']);
+  expect(Object.keys(await found(files, earlier))).toEqual(['Wei_1-8', 'Wei_2-8']);
 });
 
 it('a partner in a tutorial keeps a shared submission', async () => {
