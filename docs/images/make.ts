@@ -1,12 +1,13 @@
 /**
  * Makes the pictures of this folder: failed runs of wrong Rafts, as the flight recorder shows them.
  *
- * Usage: npx tsx docs/images/make.ts
+ * Usage: npx tsx docs/images/make.ts (needs Chromium and ffmpeg)
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { execa } from 'execa';
 import { openBrowser } from '../../grader/cli/common/browser.ts';
 import { wrongRaftLines } from '../../grader/cli/submission/demo-run.ts';
 import { shortestRun } from '../../grader/explore/shortest-run.ts';
@@ -25,6 +26,8 @@ const RAFTS = {
   '2E': 'first-servers-commit',
 };
 const WIDTH = 1280;
+/** A filter of ffmpeg. With 256 colours, a picture has less than half the size, and every students' folder has five. */
+const PALETTE = 'split[a][b];[a]palettegen[p];[b][p]paletteuse=dither=none';
 
 async function pageFor(id: string): Promise<string> {
   const mutant = mutants.find((one) => one.id === id);
@@ -62,11 +65,10 @@ for (const [name, file] of pages) {
   await page.getByRole('heading', { level: 1 }).waitFor();
   const bottom = await page.locator('.below').boundingBox();
   const height = Math.ceil((bottom?.y ?? 0) + (bottom?.height ?? 0));
-  await page.screenshot({
-    path: fileURLToPath(new URL(`${name}.png`, import.meta.url)),
-    fullPage: true,
-    clip: { x: 0, y: 0, width: WIDTH, height },
-  });
+  const clip = { x: 0, y: 0, width: WIDTH, height };
+  const input = await page.screenshot({ fullPage: true, clip });
+  const picture = fileURLToPath(new URL(`${name}.png`, import.meta.url));
+  await execa({ input })`ffmpeg -y -i - -vf ${PALETTE} ${picture}`;
 }
 await browser.close();
 rmSync(folder, { recursive: true });

@@ -159,6 +159,7 @@ it.runIf(TEST_ALL)(
     expect(Object.keys(texts)).toHaveLength(17);
     expect(remarks).toEqual([
       '11 of 17 submissions could not be read: 4 × a link or a device, 2 × no raft.ts, 2 × a file that is not UTF-8, 1 × a path out of the archive, 1 × too much code, 1 × more than one Raft.',
+      'Counted as one submission, but may hold several students; if so, move them up: two-folders.',
       'Ignored, because it is not a submission: .DS_Store, readme.txt.',
     ]);
     const before = filesOf(whole);
