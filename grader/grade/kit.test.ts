@@ -106,7 +106,7 @@ describe.runIf(TEST_ALL)('in a copy of the kit', () => {
     ['grader/class/intake/find-raft.ts', 'skeleton|final|solution', 'skeleton|final'],
     ['grader/class/grade-one.ts', 'earned >= first', 'earned > first'],
     ['grader/grade/kill-limit.ts', 'KILLS_MAX = 3', 'KILLS_MAX = 4'],
-    ['grader/sandbox/source.ts', '128 * 1024', '64 * 1024'],
+    ['grader/sandbox/source-limits.ts', '128 * 1024', '64 * 1024'],
   ] as const)('a changed rule in %s changes the hash', async (file, find, replace) => {
     const hash = await hashAfter([file], (text) => text.replace(find, replace));
     expect(hash).not.toBe(kitHash(code, specification));
