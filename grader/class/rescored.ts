@@ -28,7 +28,7 @@ export function requireCourse(course: AppliedCourse | null, from: ResultsDirecto
   throw new ClassError(`${from.path} was graded with a course file; add --course <file>`);
 }
 
-/** True if a course scores the folder otherwise than its grading did. */
+/** True if the course gives other points than the stored ones. */
 export function isRescored(directory: ResultsDirectory): boolean {
   return directory instanceof RescoredDirectory && directory.isChanged;
 }

@@ -34,6 +34,7 @@ describe.runIf(TEST_ALL)('a lab 9Z, added by one folder and one entry, works wit
       'labs',
       'reference',
       'skeleton',
+      'solutions',
       'spec',
       ...FILES,
     ]) {
