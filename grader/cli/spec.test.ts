@@ -56,15 +56,15 @@ describe('spec --as-scenario', () => {
 describe('spec', () => {
   const folder = newFolder();
   mkdirSync(join(folder, 'models'));
-  for (const [name, config] of [
-    ['MCEnd', 'PROPERTY Ends'],
-    ['MCSmall', 'INVARIANT Small'],
+  for (const [place, name, config] of [
+    ['.', 'MCEnd', 'PROPERTY Ends'],
+    ['models', 'MCSmall', 'INVARIANT Small'],
   ]) {
     const text = "EXTENDS Naturals\nVARIABLE n\nInit == n = 0\nNext == n' = (n + 1) % 9";
     const properties = 'Small == n < 9\nEnds == <>(n = 5)';
     const module = `---- MODULE ${name} ----\n${text}\n${properties}\n====\n`;
-    writeFileSync(join(folder, `models/${name}.tla`), module);
-    writeFileSync(join(folder, `models/${name}.cfg`), `INIT Init\nNEXT Next\n${config}\n`);
+    writeFileSync(join(folder, `${place}/${name}.tla`), module);
+    writeFileSync(join(folder, `${place}/${name}.cfg`), `INIT Init\nNEXT Next\n${config}\n`);
   }
 
   it('checks all models, and leaves liveness to TLC', async () => {

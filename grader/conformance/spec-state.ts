@@ -1,4 +1,4 @@
-/** Reads a state of a model in `spec/models`: its variables by name, and the step that led to it. */
+/** Reads a state of a model in `spec/`: its variables by name, and the step that led to it. */
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { modelValueOf } from '../tla/values/table.ts';
 import type { Value } from '../tla/values/value.ts';

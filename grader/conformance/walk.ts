@@ -26,7 +26,7 @@ export async function walk(
   const loaded = await loadModel({
     module: path('./Conformance.tla'),
     config: path(`./${model}.cfg`),
-    folders: [path('../../spec'), path('../../spec/models')],
+    folders: [path('../../spec')],
   });
   const { variables } = loaded.machine;
   const all = Object.entries(rafts).map(([id, raft]) => {

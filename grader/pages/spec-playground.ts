@@ -141,13 +141,9 @@ async function scripts(): Promise<readonly (readonly [name: string, text: string
 /** All modules that a model can extend, by name. */
 async function parsedModules(): Promise<Readonly<Record<string, unknown>>> {
   const parse = await tlaParser();
-  const files = [SPEC, join(SPEC, 'models')].map(async (folder) =>
-    (await readdir(folder))
-      .filter((file) => file.endsWith('.tla'))
-      .map((file) => join(folder, file)),
-  );
-  const modules = (await Promise.all(files)).flat().map(async (path) => {
-    const module = parse(await readFile(path, 'utf8'), basename(path));
+  const files = (await readdir(SPEC)).filter((file) => file.endsWith('.tla'));
+  const modules = files.map(async (file) => {
+    const module = parse(await readFile(join(SPEC, file), 'utf8'), file);
     return [module.name, module] as const;
   });
   return Object.fromEntries(await Promise.all(modules));

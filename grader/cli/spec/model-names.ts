@@ -46,11 +46,11 @@ export async function findByName(
   { weakenings: all, model: other }: ModelSelection,
 ): Promise<readonly NamedModel[]> {
   if (names.length > 0 && !all && names.every(isFile)) return await Promise.all(names.map(ofFile));
-  if (!existsSync(join(spec, 'models'))) {
+  const models = await modelNames(spec);
+  if (models.length === 0) {
     throw new UsageError(`${spec} contains no specification. Name its folder: --folder <folder>`);
   }
   const weakenings = existsSync(join(spec, 'weakenings')) ? await readWeakenings(spec) : [];
-  const models = await modelNames(spec);
   const inModels = `Models: ${models.join(', ')}.`;
   if (other !== undefined && !models.includes(other)) {
     throw new UsageError(`There is no model ${other}. ${inModels}`);

@@ -16,10 +16,10 @@ Forgets(i) ==
 it('two leaders of one term are found, even if the first has stepped down before the second is elected', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-kit-'));
   await writeFile(join(folder, 'Forgetful.tla'), module);
-  const config = await readFile('spec/models/MCElected.cfg', 'utf8');
+  const config = await readFile('spec/MCElected.cfg', 'utf8');
   const model = await loadModel({
     module: join(folder, 'Forgetful.tla'),
-    folders: ['spec/models', 'spec'],
+    folders: ['spec'],
     config: 'Forgetful.cfg',
     configText: config
       .replace('ElectionTimeouts = 3', 'ElectionTimeouts = 2')

@@ -17,7 +17,7 @@ import { runTlc } from './run.ts';
 const weakenings = await readWeakenings('spec');
 const raft = readFileSync('spec/Raft.tla', 'utf8');
 const broken = readFileSync('spec/weakenings/Weakenings.tla', 'utf8');
-const guides = readFileSync('spec/models/Guides.tla', 'utf8');
+const guides = readFileSync('spec/Guides.tla', 'utf8');
 
 it('models that take hours are checked only if they are named', async () => {
   const usual = await usualModels('spec');

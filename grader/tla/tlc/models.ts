@@ -1,7 +1,5 @@
-/**
- * The jobs for TLC and for the kit's own checker: the models of `spec/models/` and the weakenings of
- * `spec/weakenings/`.
- */
+/** The jobs for TLC and for the kit's own checker: the models of `spec/` and the weakenings of `spec/weakenings/`. */
+import { existsSync, statSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
@@ -43,10 +41,26 @@ export interface Job {
   readonly modules?: Readonly<Record<string, string>>;
 }
 
+/**
+ * Returns the folders that hold modules and configurations, in the order of the search. The kit's models lie beside
+ * `Raft.tla`, where plain TLC finds all that they extend; `models/` is for a user's own.
+ */
+export function moduleFolders(spec: string): readonly string[] {
+  return ['models', 'weakenings', '.']
+    .map((part) => join(spec, part))
+    .filter((folder) => statSync(folder, { throwIfNoEntry: false })?.isDirectory());
+}
+
+/** Returns the path of a module or a configuration, such as `MCElection.cfg`. */
+export function specFile(spec: string, file: string): string {
+  const paths = moduleFolders(spec).map((folder) => join(folder, file));
+  return paths.find((path) => existsSync(path)) ?? join(spec, file);
+}
+
 /** Returns the names of all models in alphabetical order. */
 export async function modelNames(spec: string): Promise<readonly string[]> {
-  const files = await readdir(join(spec, 'models'));
-  return files
+  const files = await Promise.all(moduleFolders(spec).map((folder) => readdir(folder)));
+  return [...new Set(files.flat())]
     .filter((file) => file.endsWith('.cfg'))
     .map((file) => file.slice(0, -'.cfg'.length))
     .sort();
@@ -161,5 +175,5 @@ function withoutChecks(config: string): string {
 }
 
 async function configOf(spec: string, model: string): Promise<string> {
-  return await readFile(join(spec, 'models', `${model}.cfg`), 'utf8');
+  return await readFile(specFile(spec, `${model}.cfg`), 'utf8');
 }

@@ -1,11 +1,10 @@
 /** Runs TLC in a folder with all modules, and reads its output. */
-import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import type { StateCounts } from '../check/search.ts';
 import { countsOf, type Ending, endingOf } from './messages.ts';
-import type { Job } from './models.ts';
+import { type Job, moduleFolders } from './models.ts';
 
 export interface RunOptions {
   readonly jar: string;
@@ -90,10 +89,9 @@ export function javaArguments(job: Job, manner: RunOptions): readonly string[] {
 export async function layOut(spec: string, folder: string, job: Job): Promise<void> {
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
-  const parts = ['.', 'models', 'weakenings'].filter((part) => existsSync(join(spec, part)));
-  for (const part of parts) {
-    const modules = (await readdir(join(spec, part))).filter((file) => file.endsWith('.tla'));
-    for (const file of modules) await copyFile(join(spec, part, file), join(folder, file));
+  for (const from of [...moduleFolders(spec)].reverse()) {
+    const modules = (await readdir(from)).filter((file) => file.endsWith('.tla'));
+    for (const file of modules) await copyFile(join(from, file), join(folder, file));
   }
   for (const [file, text] of Object.entries(job.modules ?? {})) {
     await writeFile(join(folder, file), text);

@@ -37,7 +37,7 @@ describe('each model is large enough to reach its witnesses', () => {
   });
 
   it('and this test has all witnesses', () => {
-    const text = readFileSync('spec/models/MCRaft.tla', 'utf8');
+    const text = readFileSync('spec/MCRaft.tla', 'utf8');
     const witnesses = [...text.slice(text.indexOf('(* WITNESSES')).matchAll(/^(\w+) ==/gm)];
     const asked = new Set([...Object.values(reached).flat(), ...deep]);
     expect([...asked].sort()).toEqual(witnesses.map(([, name]) => name).sort());

@@ -80,8 +80,7 @@ withBrowser('the playground of the specification', () => {
 
     it('finds as many states as Node, and needs no parser for the original text', async () => {
       const model = await loadModel({
-        module: inKit('spec/models/MCFourServers.tla'),
-        folders: [inKit('spec')],
+        module: inKit('spec/MCFourServers.tla'),
       });
       await choose('Model', 'Elections: 4 servers');
       await page.keyboard.press('Control+Enter');
