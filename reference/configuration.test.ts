@@ -19,7 +19,7 @@ import {
   world,
 } from './server.test-helper.ts';
 
-describe('§6, §4.1, the current configuration', () => {
+describe('dissertation §4.1, the current configuration', () => {
   it.each([
     ['the first start of the server', {}, 'abc'],
     ['the snapshot', { snapshot: snapshot(2, 1, 'abcd') }, 'abcd'],

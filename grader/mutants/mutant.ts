@@ -87,6 +87,7 @@ function editsOf(file: string) {
 
 /** Edits of the reference: `change.log('old', 'new')` replaces a text that appears exactly once in `log.ts`. */
 export const change = {
+  arrays: editsOf('arrays.ts'),
   assert: editsOf('assert.ts'),
   commit: editsOf('commit.ts'),
   configuration: editsOf('configuration.ts'),

@@ -1,4 +1,4 @@
-/** Lab 2E, a challenge: the cluster changes (§6, dissertation chapter 4). */
+/** Lab 2E, a challenge: the cluster changes (dissertation chapter 4). */
 import {
   durability,
   type Feature,

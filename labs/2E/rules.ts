@@ -32,14 +32,14 @@ export const newestCounts: Rule = {
   id: 'newest-configuration-counts',
   sentence:
     'A server always uses the latest configuration in its log, regardless of whether the entry is committed.',
-  paper: '§6, dissertation §4.1',
+  paper: 'dissertation §4.1',
 };
 
 export const removedLeaderDoesNotCount: Rule = {
   id: 'removed-leader-does-not-count',
   sentence:
     'A leader that removes itself replicates log entries but does not count itself in majorities.',
-  paper: '§6, dissertation §4.2.2',
+  paper: 'dissertation §4.2.2',
 };
 
 export const newServersWait: Rule = {
@@ -51,14 +51,14 @@ export const newServersWait: Rule = {
 export const removedDisruptNothing: Rule = {
   id: 'removed-servers-disrupt-nothing',
   sentence: 'A server that was removed cannot depose a leader that has a majority.',
-  paper: '§6, dissertation §4.2.3',
+  paper: 'dissertation §4.2.3',
 };
 
 export const removedLeaderStepsDown: Rule = {
   id: 'removed-leader-steps-down',
   sentence:
     'A leader that is not in the new configuration steps down once that configuration is committed.',
-  paper: '§6, dissertation §4.2.2',
+  paper: 'dissertation §4.2.2',
 };
 
 export const unknownLeaderIsHeard: Rule = {

@@ -28,7 +28,7 @@ export type Json =
 export type Payload =
   /** A command for the state machine, as the client gave it (§5.3). Raft never looks inside. */
   | { readonly kind: 'command'; readonly command: Json }
-  /** A cluster configuration (§6, dissertation §4.1; lab 2E). It counts from the moment it is in the log. */
+  /** A cluster configuration (dissertation §4.1; lab 2E). It counts from the moment it is in the log. */
   | { readonly kind: 'config'; readonly servers: readonly ServerId[] }
   /** An empty entry. A leader may append one at the start of its term, to commit older entries (§8). */
   | { readonly kind: 'noop' };

@@ -200,7 +200,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
       and the cluster can have two leaders.`,
     source: 'caches; dissertation §4.1',
     losesData: true,
-    edits: change.log('else if (before < kept)', 'else if (before <= kept)'),
+    edits: change.arrays('else if (before < kept)', 'else if (before <= kept)'),
   },
   'remembers-servers-by-the-last-index': {
     story: `A server caches its configuration, keyed by the last index of its log. If another leader replaces the

@@ -51,10 +51,14 @@ export const mutants2ESnapshots = mutantsOf('2E', {
       configuration. It uses the older configuration in the snapshot.`,
     source: 'caches; dissertation §4.1',
     losesData: true,
-    edits: change.log(
-      'return entriesFrom(s, index + 1, s.log.length);',
-      'const rest = entriesFrom(s, index + 1, s.log.length);\n  lastConfigurations.set(rest, -1);\n  return rest;',
-    ),
+    edits: [
+      change.log(
+        'return entriesFrom(s, index + 1, s.log.length);',
+        'const rest = entriesFrom(s, index + 1, s.log.length);\n  lastConfigurations.set(rest, -1);\n  return rest;',
+      ),
+      change.log('import { slice,', 'import { lastConfigurations, slice,'),
+      change.arrays('const lastConfigurations =', 'export const lastConfigurations ='),
+    ],
   },
   'matching-snapshot-keeps-old-servers': {
     story: `A follower whose log matches a snapshot keeps the servers of its previous snapshot. It forgets the changes

@@ -152,16 +152,17 @@ it('every guard of the reference has a mutant, except these', () => {
   expect(guards.length).toBeGreaterThan(100);
   expect(guards.filter((one) => !one.isTested).map(({ name }) => name)).toMatchInlineSnapshot(`
     [
+      "arrays.ts: start >= end",
+      "arrays.ts: kept === from.length",
+      "arrays.ts: known === undefined",
       "assert.ts: condition",
       "commit.ts: commitIndex === s.commitIndex",
       "configuration.ts: newest <= index",
       "election.ts: s.role === 'leader'",
       "election.ts: s.leaderId === null",
       "log.ts: last === undefined",
-      "log.ts: start >= end",
       "log.ts: here === term",
       "log.ts: here < term",
-      "log.ts: known === undefined",
       "replication.ts: s.role === 'follower'",
       "replication.ts: s.leaderId === leaderId",
       "replication.ts: m.conflictTerm === undefined",

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { KIT, kitText } from '../../handout/kit-files.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
+import { markdownPage } from '../guides.ts';
 import type { SitePart } from '../page.ts';
 import { awaitedFinding } from '../slow/awaited.tsx';
 import { chapterPage } from './chapter-page.tsx';
@@ -28,11 +29,12 @@ export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
     finding: awaitedFinding(`mutants/${mutant.id}`),
   }));
   const chapters = [...texts].map(([file, text]) => readChapter(file, text)).sort(inOrder);
+  const pages = chapters.map((chapter, at) => {
+    return chapterPage({ chapter, specification, all, next: chapters[at + 1] });
+  });
   return {
     title: 'The reference',
-    pages: chapters.map((chapter, at) => {
-      return chapterPage({ chapter, specification, all, next: chapters[at + 1] });
-    }),
+    pages: [...pages, await markdownPage('reference', 'docs/left-out.md')],
   };
 }
 
