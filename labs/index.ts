@@ -1,4 +1,4 @@
-/** All labs, in the order of the course. */
+/** The labs that count by default, in the order of the course. `optional.ts` has the others. */
 import type { Lab } from '../grader/index.ts';
 import { lab as lab2A } from './2A/lab.ts';
 import { lab as lab2B } from './2B/lab.ts';

@@ -201,7 +201,7 @@ Examples:
       const { asScoredBy, requireCourse } = await import('../class/rescored.ts');
       const { openWholeCourse } = await import('./common/course.ts');
       const { classListOf, labsOf, seedChoiceOf } = await import('../class/regrade.ts');
-      const { selectLabs } = await import('./common/selection.ts');
+      const { allLabs } = await import('../../labs/optional.ts');
       const course = await openWholeCourse(named);
       const from = asScoredBy(course, await ResultsDirectory.open(results));
       requireCourse(course, from);
@@ -214,7 +214,7 @@ Examples:
         ...options,
         attempt: options.attempt ?? from.manifest.attempt ?? 'last',
         list: (await readRoster(roster, columns)) ?? (await classListOf(from)),
-        labs: await labsOf(from, course?.labs ?? selectLabs({})),
+        labs: await labsOf(from, course?.labs ?? allLabs),
         seedChoice: seedChoiceOf(from, salt),
         shard: null,
         earlier: { from, only, isWholeClass: wholeClass },

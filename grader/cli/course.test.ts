@@ -45,7 +45,7 @@ it.each([
   [['lab', '2A', '--test', '2a.5'], 'course.yaml:3: the course drops 2A.5.'],
   [['grade', 'reference', '--scenario', '2A.5'], 'course.yaml:3: the course drops 2A.5.'],
   [['class', 'grade', 'docs', '--scenario', '2A.5'], 'the course drops 2A.5.'],
-  [['class', 'grade', 'docs', '--lab', '2B'], 'There is no lab 2B. Labs: 2A.'],
+  [['class', 'grade', 'docs', '--lab', '2B'], 'Lab 2B does not count in this course. Labs: 2A.'],
 ])('%s is refused', async (args, message) => {
   const { code, text: said } = await raftLab(...args, ...courseWith('drop: 2A.5'));
   expect(said).toContain(message);

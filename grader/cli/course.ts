@@ -27,7 +27,7 @@ function addInit(group: CommandUnknownOpts): void {
       '\nExample:\n  npx raft-lab course init\n\ndocs/course-file.md describes the file.',
     )
     .action(async (named) => {
-      const { labs } = await import('../../labs/index.ts');
+      const { allLabs: labs } = await import('../../labs/optional.ts');
       const { exampleCourse, SCHEMA_FILE, schemaText } = await import('../course/example.ts');
       const file = /\.ya?ml$/i.test(named) ? named : join(named, COURSE_FILES[0]);
       const folder = dirname(file);

@@ -9,7 +9,14 @@ export function schemaText(): string {
   return `${JSON.stringify(schema, null, 2)}\n`;
 }
 
-export function exampleCourse(labs: readonly Lab[]): string {
+export function exampleCourse(known: readonly Lab[]): string {
+  const labs = known.filter(({ isOptional }) => !isOptional);
+  const optional = known
+    .filter(({ isOptional }) => isOptional)
+    .map(
+      ({ id, title }) =>
+        `  ## An optional lab. It counts only with this line.\n  # ${id}: # ${title}\n`,
+    );
   const [first = '', ...others] = labs.map(({ id }) => id);
   const rest = labs.slice(1).map(({ id, title }) => `  ${id}: # ${title}\n`);
   return `# yaml-language-server: $schema=${SCHEMA_FILE}
@@ -41,7 +48,7 @@ labs:
 
     ## Your own scenarios. Try them with: npx raft-lab course check
     # private: [private/${first}.ts]
-${rest.join('')}
+${[...rest, ...optional].join('')}
 ## The maximum for a lab in which a safety rule was broken, in percent. 100 switches it off.
 # safetyCap: 70
 

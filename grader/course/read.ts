@@ -17,7 +17,7 @@ import { CourseSource, type KeyPath } from './source.ts';
 type Written = readonly [text: string, path: KeyPath];
 
 /**
- * @param known - All labs of the kit.
+ * @param known - All labs of the kit. An optional one counts only if the file names it.
  * @throws CourseError with the file, the line and the cause.
  */
 export async function readCourse(file: string, known: readonly Lab[]): Promise<Course> {
@@ -32,7 +32,8 @@ export function parseCourse(content: FileContent, file: string, known: readonly 
   const source = new CourseSource(content, file);
   const written = shapeOf(source);
   const ids = known.map(({ id }) => id);
-  const labs = labsIn(source, written.labs ?? ids, ids);
+  const usual = known.filter(({ isOptional }) => !isOptional).map(({ id }) => id);
+  const labs = labsIn(source, written.labs ?? usual, ids);
   const counting = labs.map(({ id }) => id);
   return {
     file,

@@ -16,6 +16,13 @@ export interface Lab {
   readonly id: LabId;
   /** `Leader election` */
   readonly title: string;
+  /** Marks a lab that counts only if the command line or the course file names it. */
+  readonly isOptional?: true;
+  /**
+   * The file name of a TLA+ module beside `raft.ts`, if the lab judges that module and no Raft. Its scenarios are then
+   * exercises: they are judged once, and not played.
+   */
+  readonly module?: string;
   /** The features that a Raft of this lab must have; none by default. Searches take only the steps of these. */
   readonly features?: readonly Feature[];
   /** The steps of the handout. Each names its scenarios; one that no step names belongs to the last step. */
@@ -32,6 +39,16 @@ export interface Lab {
 
 export function hasFeature({ features = [] }: Pick<Lab, 'features'>, feature: Feature): boolean {
   return features.includes(feature);
+}
+
+/** The labs that play a Raft. */
+export function raftLabs(labs: readonly Lab[]): readonly Lab[] {
+  return labs.filter(({ module }) => module === undefined);
+}
+
+/** The file names of the TLA+ modules that these labs judge. */
+export function modulesOf(labs: readonly Lab[]): readonly string[] {
+  return labs.flatMap(({ module }) => module ?? []);
 }
 
 /** The first lab that has all these features. */

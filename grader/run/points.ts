@@ -167,7 +167,8 @@ export function gradeLab(lab: Lab, scenarios: readonly ScenarioGrade[]): LabGrad
   const specified = lab.scenarios.filter(({ isSpecified, search }) => isSpecified || search);
   const unsafe = scenarios.find(({ id, kind, violation }) => {
     const rule = violation?.rule ?? null;
-    if (rule === null) return false;
+    // A wrong formula loses no data.
+    if (rule === null || lab.module !== undefined) return false;
     // A safety scenario can have rules of its own.
     const hasOwnRules = kind === 'safety' && !specified.some((scenario) => scenario.id === id);
     return hasOwnRules || properties.has(rule.id);

@@ -1,14 +1,14 @@
 /** The course that a command obeys. */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { labs } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import { AppliedCourse } from '../../course/applied-course.ts';
 import { isSameId } from '../../course/apply.ts';
 import { COURSE_FILES, type Course, CourseError } from '../../course/course.ts';
 import { plainly } from '../../report/terminal.ts';
 import type { Lab } from '../../run/lab.ts';
 import { inProject, ROOT } from '../places.ts';
-import type { Selection } from './selection.ts';
+import { isNamed, type Selection, usualLabs } from './selection.ts';
 
 /**
  * Reads the file of `--course`, or else the course file in the current folder or in the students' folder around it.
@@ -20,7 +20,7 @@ async function findCourse(named: string | undefined): Promise<Course | null> {
   const file = named ?? courseFileIn('.') ?? courseFileIn(inProject('.'));
   if (file === undefined) return null;
   const { readCourse } = await import('../../course/read.ts');
-  const course = await readCourse(file, labs);
+  const course = await readCourse(file, allLabs);
   if (named === undefined) refuseHandedInCode(course);
   const ids = course.labs.map(({ id }) => id).join(', ');
   const counting = course.labs.length === 1 ? `lab ${ids} counts` : `labs ${ids} count`;
@@ -48,9 +48,9 @@ export async function openWholeCourse(named: string | undefined): Promise<Applie
 
 /** All labs of the kit, and the private scenarios of the course in them. */
 async function labsWithPrivate(course: Course): Promise<readonly Lab[]> {
-  if (course.labs.every(({ privateFiles }) => privateFiles.length === 0)) return labs;
+  if (course.labs.every(({ privateFiles }) => privateFiles.length === 0)) return allLabs;
   const { withPrivateScenarios } = await import('./private-scenarios.ts');
-  return withPrivateScenarios(labs, course);
+  return withPrivateScenarios(allLabs, course);
 }
 
 /**
@@ -58,13 +58,11 @@ async function labsWithPrivate(course: Course): Promise<readonly Lab[]> {
  * so that a student can do it for practice.
  */
 export function labsOnOffer(applied: AppliedCourse | null, selection: Selection): readonly Lab[] {
-  if (applied === null) return labs;
-  const { lab: named = [], scenario: scenarios = [] } = selection;
+  if (applied === null) return usualLabs(selection);
   refuseDropped(applied.course, selection);
-  const wanted = [...named, ...scenarios.map((id) => id.replace(/\..*/, ''))];
-  return labs.flatMap((lab) => {
+  return allLabs.flatMap((lab) => {
     const counting = applied.labs.find(({ id }) => id === lab.id);
-    if (counting !== undefined || !wanted.some((id) => isSameId(id, lab.id))) return counting ?? [];
+    if (counting !== undefined || !isNamed(lab, selection)) return counting ?? [];
     console.error(`Lab ${lab.id} does not count in this course.`);
     return [lab];
   });

@@ -16,6 +16,11 @@ export async function withPrivateScenarios(
   const scripts: PrivateScript[] = [];
   for (const { id: lab, privateFiles } of course.labs) {
     for (const { path, place } of privateFiles) {
+      if (labs.some(({ id, module }) => id === lab && module !== undefined)) {
+        throw new CourseError(
+          `${place}: lab ${lab} plays no Raft, so it has no private scenarios.`,
+        );
+      }
       if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) {
         const advice = 'A path is relative to the course file.';
         throw new CourseError(`${place}: there is no file ${relative('.', path)}. ${advice}`);

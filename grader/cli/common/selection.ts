@@ -1,31 +1,41 @@
 /** The labs and scenarios that a command line selects. */
-import { labs } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { UsageError } from '../command-line.ts';
 
-/** The ids on the command line. Without any, everything is selected. */
+/** The ids on the command line. Without any, all labs are selected except the optional ones. */
 export interface Selection {
   readonly lab?: readonly string[];
   readonly scenario?: readonly string[];
-  /** The labs to select from, see `labsOnOffer`; the kit's by default. */
+  /** The labs to select from, see `labsOnOffer`; {@link usualLabs} by default. */
   readonly from?: readonly Lab[];
+}
+
+/** True if the command line names a lab, or one of its scenarios. */
+export function isNamed({ id }: Lab, { lab = [], scenario = [] }: Selection): boolean {
+  const named = [...lab, ...scenario.map((one) => one.replace(/\..*/, ''))];
+  return named.some((one) => one.toUpperCase() === id);
+}
+
+/** The labs on offer without a course file. An optional lab is among them if the command line names it. */
+export function usualLabs(selection: Selection): readonly Lab[] {
+  return allLabs.filter((lab) => !lab.isOptional || isNamed(lab, selection));
 }
 
 /** The selected labs with their selected scenarios. An unknown id is an error. */
 export function selectLabs(selection: Selection): readonly Lab[] {
-  const { lab = [], scenario: typed = [], from = labs } = selection;
+  const { lab = [], scenario: typed = [], from = usualLabs(selection) } = selection;
   const scenario = typed.map((id) => id.toUpperCase());
   const ids = lab.map((id) => id.toUpperCase());
   const unknown = ids.find((id) => from.every((one) => one.id !== id));
   if (unknown !== undefined) {
-    const known = from.map(({ id }) => id).join(', ');
-    throw new UsageError(`There is no lab ${unknown}. Labs: ${known}.`);
+    throw new UsageError(unknownLabText(unknown, from));
   }
   const chosen = from.filter(({ id }) => ids.length === 0 || ids.includes(id));
   const missing = scenario.find((id) => scenarioOf(chosen, id) === undefined);
   if (missing !== undefined) {
-    const whole = labs.filter(({ id }) => chosen.some((one) => one.id === id));
+    const whole = allLabs.filter(({ id }) => chosen.some((one) => one.id === id));
     const known = whole.map(({ id, scenarios }) => `${id}.1 to ${id}.${scenarios.length}`);
     const where = ids.length === 0 ? '' : ` in lab ${ids.join(', ')}`;
     throw new UsageError(
@@ -39,7 +49,11 @@ export function selectLabs(selection: Selection): readonly Lab[] {
  * The scenarios of a lab, or of all labs, whose names contain a text. An id selects only itself: 2A.3 does not select
  * 2A.30.
  */
-export function selectByName(id: string | undefined, text = '', from = labs): readonly Lab[] {
+export function selectByName(
+  id: string | undefined,
+  text = '',
+  from = usualLabs({ lab: id === undefined ? [] : [id], scenario: [text] }),
+): readonly Lab[] {
   const lab = { from, lab: id === undefined ? [] : [id] };
   if (scenarioOf(from, text.toUpperCase()) !== undefined)
     return selectLabs({ ...lab, scenario: [text] });
@@ -67,6 +81,18 @@ export function withoutRules(from: readonly Lab[], rules: readonly string[]): re
 /** The scenario with this id. */
 export function scenarioOf(from: readonly Lab[], id: string): Scenario | undefined {
   return from.flatMap(({ scenarios }) => scenarios).find((scenario) => scenario.id === id);
+}
+
+function unknownLabText(unknown: string, from: readonly Lab[]): string {
+  const ids = from.map(({ id }) => id);
+  const known = `Labs: ${ids.join(', ')}.`;
+  if (allLabs.some(({ id }) => id === unknown)) {
+    return `Lab ${unknown} does not count in this course. ${known}`;
+  }
+  const others = allLabs.filter(({ id, isOptional }) => isOptional && !ids.includes(id));
+  const optional =
+    others.length === 0 ? '' : ` Optional: ${others.map(({ id }) => id).join(', ')}.`;
+  return `There is no lab ${unknown}. ${known}${optional}`;
 }
 
 function withScenarios(from: readonly Lab[], wanted: (one: Scenario) => boolean): readonly Lab[] {
