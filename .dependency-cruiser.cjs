@@ -22,6 +22,7 @@ const LAYERS = {
   explore: ['trace', 'sim', 'checkers', 'run', 'report'],
   tla: [],
   conformance: ['trace', 'sim', 'checkers', 'run', 'explore', 'tla'],
+  'spec-lab': ['trace', 'sim', 'checkers', 'run', 'tla', 'conformance'],
   sandbox: ['run'],
   debug: ['trace', 'run', 'report', 'sandbox'],
   process: ['run', 'report', 'sandbox'],
@@ -131,14 +132,14 @@ const PROGRAMS = ['round', 'web-lab', 'mutants', 'handout', 'site', 'cli'];
 
 /** Code that runs in a browser as well. The viewer and the playgrounds use exactly this code. */
 const BROWSER_SAFE = [
-  '^grader/(index[.]ts|(trace|sim|checkers|run|report|explore|tla|viewer)/)',
+  '^grader/(index[.]ts|(trace|sim|checkers|run|report|explore|tla|spec-lab|viewer)/)',
   '^grader/conformance/(counterexample|messages|recorded-values|server|spec-state|values)[.]ts',
   '^grader/course/(course|apply)[.]ts',
   '^grader/releases/(engine|follow)[.]ts',
   '^(labs|reference)/',
 ];
 /** The files of the TLA+ checker that read modules from the disk, and run TLC. */
-const TLA_WITH_FILES = '^grader/tla/(load[.]ts|kept[.]ts|tlc/)';
+const TLA_WITH_FILES = '^grader/(tla/(load[.]ts|kept[.]ts|tlc/)|spec-lab/source[.]ts)';
 
 /** The code of a reader, the process that parses a submission's files. */
 const READER_SIDE = '^grader/(grade/reader/|class/intake/reader-handlers[.]ts)';

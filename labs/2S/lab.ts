@@ -1,0 +1,68 @@
+/** Lab 2S, optional: students write rules and invariants of Raft in TLA+. `grader/spec-lab` judges their module. */
+import type { Lab, Scenario } from '../../grader/index.ts';
+
+/** A definition of `skeleton/Specify.tla`, its points, and its meaning in one sentence. */
+type ExerciseRow = readonly [definition: string, points: number, title: string];
+
+const rules: readonly ExerciseRow[] = [
+  ['IsQuorum', 4, 'A quorum is more than half of the configuration'],
+  ['VoteFree', 4, 'A server has one vote per term'],
+  ['LogUpToDate', 5, 'A voter compares last terms first, and then lengths'],
+  ['UpdateTerm', 5, 'A higher term makes a server a follower without a vote'],
+  ['VoteCounts', 4, 'A candidate counts only granted votes of its term'],
+  ['AgreesAt', 5, 'The consistency check compares the term at an index'],
+  ['StoreEntries', 8, 'A follower deletes entries only from the first conflict on'],
+  ['FollowerCommit', 5, 'A follower commits only entries that the request has confirmed'],
+  ['Holders', 4, 'A leader knows its own log, and what others have acknowledged'],
+  ['Committable', 6, 'A leader counts replicas only for entries of its own term'],
+  ['InstalledSnapshot', 6, 'A snapshot keeps the entries after it only if the log agrees with it'],
+  ['DiffersByOne', 4, 'A change adds or removes one server'],
+];
+
+const invariants: readonly ExerciseRow[] = [
+  ['ElectionSafety', 5, 'No two servers are leaders in the same term'],
+  ['VotesAreKept', 5, 'A server remembers the vote that it has sent'],
+  ['TermsRise', 6, 'Terms never decrease along a log, and none is above the current term'],
+  ['LogMatching', 6, 'Logs with the same term at an index are identical up to there'],
+  ['MatchIndexIsTrue', 6, 'A server has the entries that a leader counts for it'],
+  ['LeaderCompleteness', 6, 'Leaders of later terms have every committed entry'],
+  ['StateMachineSafety', 6, 'No two servers apply different entries at the same index'],
+];
+
+function storyOf(row: ExerciseRow): string {
+  const [definition] = row;
+  return rules.includes(row)
+    ? `Your ${definition} must have the same value as the specification's, on inputs from runs of Raft and on small inputs that are listed one by one.`
+    : `Your ${definition} must be TRUE in runs of the right Raft, and FALSE in runs of weakened Rafts that violate it.`;
+}
+
+function scenarioOf(row: ExerciseRow, place: number): Scenario {
+  const [definition, points, title] = row;
+  return {
+    id: `2S.${place + 1}`,
+    name: definition.replace(/\B[A-Z]/g, '-$&').toLowerCase(),
+    title,
+    story: storyOf(row),
+    kind: 'safety',
+    points,
+    seeds: 1,
+    sometimes: [],
+    definition,
+    setup: () => ({ servers: [] }),
+    play: (world) => world.inconclusive('this scenario judges a TLA+ module, and no Raft'),
+  };
+}
+
+export const lab: Lab = {
+  id: '2S',
+  title: 'Specify it',
+  steps: [
+    '2S.1 to 2S.5: you state the rules of an election.',
+    '2S.6 to 2S.10: you state the rules of replication.',
+    '2S.11 and 2S.12: you state a rule of snapshots and one of membership.',
+    '2S.13 to 2S.19: your invariants catch weakened Rafts.',
+  ],
+  basis: [],
+  properties: [],
+  scenarios: [...rules, ...invariants].map(scenarioOf),
+};
