@@ -1,6 +1,7 @@
 /** A model that is ready to run: a module and its configuration, compiled. */
 import { type Complaint, type Place, SpecError, ValueError } from '../error.ts';
 import { type NamedAction, splitAction } from '../semantics/action.ts';
+import type { Builtin } from '../semantics/builtin.ts';
 import type { CompiledAction, Compiler, Env } from '../semantics/code.ts';
 import { compilerFor } from '../semantics/compile.ts';
 import { Memory } from '../semantics/memory.ts';
@@ -70,6 +71,8 @@ export interface Model {
 export interface CompileOptions {
   /** Counts how often each expression is evaluated, which makes the search slower. */
   readonly coverage?: boolean;
+  /** Further operators, which every module can use. */
+  readonly builtins?: readonly Builtin[];
 }
 
 /**
@@ -82,11 +85,11 @@ export function compileModel(
   root: Module,
   config: Config,
   library: Library,
-  { coverage = false }: CompileOptions = {},
+  { coverage = false, builtins = [] }: CompileOptions = {},
 ): Model {
   const complaints: Complaint[] = [];
   const reach = coverage ? new Reach() : null;
-  const builder = new Builder({ root, config, library, complaints, reach });
+  const builder = new Builder({ root, config, library, complaints, reach, builtins });
   const model = builder.model();
   const assumptions = builder.assumptions();
   if (complaints.length > 0) throw new SpecError(distinct(complaints));
@@ -112,6 +115,7 @@ interface ModelSource {
   readonly library: Library;
   readonly complaints: Complaint[];
   readonly reach: Reach | null;
+  readonly builtins: readonly Builtin[];
 }
 
 class Builder {
@@ -133,7 +137,7 @@ class Builder {
     };
     this.#modules = modules;
     this.#given = given;
-    const base = baseScope();
+    const base = baseScope(given.builtins);
     const variables: string[] = [];
     const values = new Map(config.constants.map((assignment) => [assignment.name, assignment]));
     this.#elaboration = new Elaboration(

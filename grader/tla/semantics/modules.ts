@@ -35,9 +35,9 @@ export interface ElaborationContext {
 }
 
 /** Returns the outermost scope, with the operators that are available in every module. */
-export function baseScope(): Scope {
+export function baseScope(more: readonly Builtin[] = []): Scope {
   const scope = new Scope(null);
-  for (const builtin of core) scope.bind(builtin.name, { kind: 'builtin', builtin });
+  for (const builtin of [...core, ...more]) scope.bind(builtin.name, { kind: 'builtin', builtin });
   return scope;
 }
 
