@@ -2,8 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { hashedRuns, syntaxRuns } from '../sandbox/code-fingerprint.ts';
+import { RUN_LENGTH, syntaxNodes } from '../sandbox/code-fingerprint.ts';
 import { below, type FileMap, filesOf, unzipped } from './files.ts';
+import { RunIndex } from './run-index.ts';
 import { SECRET_FOLDERS } from './secrets.ts';
 
 export interface Leak {
@@ -83,20 +84,24 @@ function* textsOf(files: FileMap): Generator<{ file: string; name: string; text:
 interface Secrets {
   /** The path of each secret file, by its text. */
   readonly files: ReadonlyMap<string, string>;
-  /** Maps each hashed sequence of lines or syntax nodes to the secret file that contains it. */
-  readonly runs: ReadonlyMap<string, string>;
+  /** The runs of lines. They also find fragments of code, and code in prose. */
+  readonly lines: RunIndex;
+  /** The runs of syntax nodes. They also find renamed and minified code. */
+  readonly nodes: RunIndex;
 }
 
 async function secretsOf(kit: string): Promise<Secrets> {
   const files = new Map<string, string>();
-  const runs = new Map<string, string>();
+  const lines = new RunIndex(LINES);
+  const nodes = new RunIndex(RUN_LENGTH);
   for (const folder of SECRET_FOLDERS) {
     for (const name of await filesOf(join(kit, folder))) {
       const text = await readFile(join(kit, folder, name), 'utf8');
       files.set(text, `${folder}/${name}`);
       // Tests set up states and clusters as the engine does. So only a whole copy of one is a leak.
       if (name.includes('.test')) continue;
-      for (const run of await runsIn(text)) runs.set(run, `${folder}/${name}`);
+      lines.add(`${folder}/${name}`, codeLines(text));
+      nodes.add(`${folder}/${name}`, await syntaxNodes(text));
     }
   }
   for (const name of await filesOf(join(kit, 'skeleton'))) {
@@ -104,9 +109,10 @@ async function secretsOf(kit: string): Promise<Secrets> {
     if (name.includes('.test')) continue;
     const text = await readFile(join(kit, 'skeleton', name), 'utf8');
     files.delete(text);
-    for (const run of await runsIn(text)) runs.delete(run);
+    lines.remove(codeLines(text));
+    nodes.remove(await syntaxNodes(text));
   }
-  return { files, runs };
+  return { files, lines, nodes };
 }
 
 /** Names each secret file that shares code with a file. */
@@ -114,9 +120,13 @@ async function sourcesOf(file: string, text: string, secrets: Secrets): Promise<
   const texts = [text];
   if (file.endsWith('.json')) texts.push(...longTexts(jsonIn(text)));
   if (file.endsWith('.html')) texts.push(visibleText(text));
-  const runs = (await Promise.all(texts.map(runsIn))).flat();
-  const sources = runs.map((run) => secrets.runs.get(run)).filter((one) => one !== undefined);
-  return [...new Set(sources)].map((source) => `code of ${source}`);
+  const sources = await Promise.all(
+    texts.map(async (one) => [
+      ...secrets.lines.filesSharing(codeLines(one)),
+      ...secrets.nodes.filesSharing(await syntaxNodes(one)),
+    ]),
+  );
+  return [...new Set(sources.flat())].map((source) => `code of ${source}`);
 }
 
 /** Returns `null` for a file with comments, such as the settings of an editor. Its lines are still searched. */
@@ -126,12 +136,6 @@ function jsonIn(text: string): unknown {
   } catch {
     return null;
   }
-}
-
-/** Hashes sequences of lines and of syntax nodes. Matching by line also finds code fragments and code in prose. */
-async function runsIn(text: string): Promise<readonly string[]> {
-  const nodes = await syntaxRuns(text);
-  return [...hashedRuns(codeLines(text), LINES), ...nodes.map(({ hash }) => hash)];
 }
 
 /** Returns the lines without indentation and comments, and without lines that have only brackets. */

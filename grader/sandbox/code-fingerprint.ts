@@ -12,7 +12,9 @@ import { full } from 'acorn-walk';
 import { type TransformResult, transform } from 'esbuild';
 
 /** The number of nodes in a run. With 24, the kit's engine and its mutation tests have runs in common by chance. */
-const RUN_LENGTH = 26;
+export const RUN_LENGTH = 26;
+
+const MODULE = { ecmaVersion: 'latest', sourceType: 'module' } as const;
 
 /** A run of 26 consecutive syntax nodes. */
 export interface SyntaxRun {
@@ -27,14 +29,12 @@ export interface SyntaxRun {
  * @throws RangeError if the code is nested too deeply.
  */
 export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[]> {
-  // A minifier drops a lone expression, because it has no effect.
-  const result = (await minified(`export default (${text})`)) ?? (await minified(text));
+  const result = await minified(text, 'external');
   if (result === null) return [];
   const map = new SourceMap(JSON.parse(result.map));
   const nodes: string[] = [];
   const lines: number[] = [];
-  const options = { ecmaVersion: 'latest', sourceType: 'module', locations: true } as const;
-  full(parse(result.code, options), (node: Node & Partial<Details>) => {
+  full(parse(result.code, { ...MODULE, locations: true }), (node: Node & Partial<Details>) => {
     nodes.push(labelOf(node));
     // Nodes are visited in post-order, so each is located by its end.
     const { line = 1, column = 1 } = node.loc?.end ?? {};
@@ -47,8 +47,16 @@ export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[]> {
   }));
 }
 
+/** Returns the list of syntax nodes without their lines, which is much faster than {@link syntaxRuns}. */
+export async function syntaxNodes(text: string): Promise<readonly string[]> {
+  const result = await minified(text, false);
+  const nodes: string[] = [];
+  if (result !== null) full(parse(result.code, MODULE), (node) => nodes.push(labelOf(node)));
+  return nodes;
+}
+
 /** Returns the hash of each run of `length` consecutive parts, in their order. */
-export function hashedRuns(parts: readonly string[], length: number): readonly string[] {
+function hashedRuns(parts: readonly string[], length: number): readonly string[] {
   // Maps each part to a number, so that there is less to hash. Most parts are in many runs, and occur many times.
   const known = new Map<string, number>();
   const numbers = Uint32Array.from(parts, (part) => {
@@ -59,13 +67,17 @@ export function hashedRuns(parts: readonly string[], length: number): readonly s
   return parts.slice(length - 1).map((_, at) => hash('sha256', numbers.subarray(at, at + length)));
 }
 
-async function minified(text: string): Promise<TransformResult | null> {
+async function minified(
+  text: string,
+  sourcemap: 'external' | false,
+): Promise<TransformResult | null> {
   // esbuild turns newer syntax, such as a decorator, into syntax that acorn can read.
   const options = { loader: 'ts', target: 'es2023', minify: true, logLevel: 'silent' } as const;
   // The minifier would delete a call with a `@__PURE__` comment, although the call runs.
-  return transform(text, { ...options, sourcemap: 'external', ignoreAnnotations: true }).catch(
-    () => null,
-  );
+  const attempt = (code: string): Promise<TransformResult | null> =>
+    transform(code, { ...options, sourcemap, ignoreAnnotations: true }).catch(() => null);
+  // A minifier drops a lone expression, because it has no effect.
+  return (await attempt(`export default (${text})`)) ?? (await attempt(text));
 }
 
 /** The fields of some nodes that tell them apart from others of their type. */

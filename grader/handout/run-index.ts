@@ -1,0 +1,48 @@
+/** Finds the files that share a run of consecutive parts, such as lines, with another text. */
+
+/** The runs of one length in some files. */
+export class RunIndex {
+  readonly #length: number;
+  /** A number for each part of the files, which makes a run a short key. */
+  readonly #numbers = new Map<string, number>();
+  readonly #files = new Map<string, string>();
+
+  constructor(length: number) {
+    this.#length = length;
+  }
+
+  add(file: string, parts: readonly string[]): void {
+    for (const part of parts) {
+      if (!this.#numbers.has(part)) this.#numbers.set(part, this.#numbers.size);
+    }
+    for (const run of this.#runsOf(parts)) this.#files.set(run, file);
+  }
+
+  /** Forgets all runs that occur in `parts`. */
+  remove(parts: readonly string[]): void {
+    for (const run of this.#runsOf(parts)) this.#files.delete(run);
+  }
+
+  /** Returns the file of each known run in `parts`. */
+  filesSharing(parts: readonly string[]): readonly string[] {
+    const files = new Set<string>();
+    for (const run of this.#runsOf(parts)) {
+      const file = this.#files.get(run);
+      if (file !== undefined) files.add(file);
+    }
+    return [...files];
+  }
+
+  /** Skips the runs with a part that no file has, which are most runs of a foreign text. */
+  *#runsOf(parts: readonly string[]): Generator<string> {
+    let run: number[] = [];
+    for (const part of parts) {
+      const number = this.#numbers.get(part);
+      if (number === undefined) run = [];
+      else if (run.push(number) === this.#length) {
+        yield run.join();
+        run.shift();
+      }
+    }
+  }
+}
