@@ -3,6 +3,7 @@
  * fields, optional fields, literals, unions and arrays. Ranges, patterns and descriptions exist only in the schemas.
  */
 import { fileURLToPath } from 'node:url';
+import { Ajv2020 } from 'ajv/dist/2020.js';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
 import schedule from './explore/schedule.schema.json' with { type: 'json' };
@@ -122,4 +123,9 @@ describe('a schema has the structure of its type', () => {
   ])('%s', (name, schema) => {
     expect(shapeOfSchema(schema, schema)).toEqual(shapeOfType(typeNamed(name)));
   });
+});
+
+it.each([trace, results, schedule])('$title is a valid JSON schema', (schema) => {
+  const ajv = new Ajv2020();
+  expect([ajv.validateSchema(schema), ajv.errors]).toEqual([true, null]);
 });

@@ -12,6 +12,7 @@ import type { Lab } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
 import { type FileContent, readJson } from '../trace/saved-json.ts';
+import { OWN_SCHEMA } from '../trace/schemas.ts';
 import { ClassError } from './class-error.ts';
 import type { ClassSource } from './intake/cohort.ts';
 
@@ -63,7 +64,7 @@ const SCHEMA = {
 
 export type Manifest = Readonly<JTDDataType<typeof SCHEMA>>;
 
-const isManifest = new Ajv().compile<Manifest>(SCHEMA);
+const isManifest = new Ajv(OWN_SCHEMA).compile<Manifest>(SCHEMA);
 
 export function manifestOf(
   grading: {

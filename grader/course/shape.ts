@@ -2,6 +2,7 @@
 import { Ajv, type ErrorObject } from 'ajv';
 import { didYouMean } from '../report/similar-words.ts';
 import { isRecord } from '../trace/json.ts';
+import { OWN_SCHEMA } from '../trace/schemas.ts';
 import schema from './course.schema.json' with { type: 'json' };
 import type { CourseLatePolicy } from './course.ts';
 import type { CourseSource } from './source.ts';
@@ -36,7 +37,13 @@ const TYPES: Readonly<Record<string, string>> = {
   object: 'indented lines of the form "key: value"',
 };
 
-const ajv = new Ajv({ coerceTypes: true, allowUnionTypes: true, allErrors: true, verbose: true });
+const ajv = new Ajv({
+  ...OWN_SCHEMA,
+  coerceTypes: true,
+  allowUnionTypes: true,
+  allErrors: true,
+  verbose: true,
+});
 
 /** Returns the data of the file, with numbers where the schema has numbers. */
 export function shapeOf(source: CourseSource): WrittenCourse {

@@ -7,6 +7,7 @@ import { WrongShape } from '../sim/field.ts';
 import { checkMessage } from '../sim/shape.ts';
 import { complaint } from '../trace/file.ts';
 import { type FileContent, JsonError, readJson } from '../trace/saved-json.ts';
+import { OWN_SCHEMA } from '../trace/schemas.ts';
 import { nameOf } from '../trace/server-name.ts';
 import traceSchema from '../trace/trace.schema.json' with { type: 'json' };
 import schema from './schedule.schema.json' with { type: 'json' };
@@ -41,7 +42,7 @@ let compiled: ValidateFunction<ScheduleFile> | null = null;
 
 /** The schema, compiled when the first schedule is read, because this takes a moment. */
 function fileValidator(): ValidateFunction<ScheduleFile> {
-  const options = { discriminator: true, useDefaults: true, schemas: [traceSchema] };
+  const options = { ...OWN_SCHEMA, discriminator: true, useDefaults: true, schemas: [traceSchema] };
   compiled ??= new Ajv2020(options).compile<ScheduleFile>(schema);
   return compiled;
 }

@@ -17,6 +17,7 @@ import {
   type Recorded,
   type TraceLine,
 } from './lines.ts';
+import { OWN_SCHEMA } from './schemas.ts';
 import schema from './trace.schema.json' with { type: 'json' };
 
 export type { Recorded };
@@ -150,7 +151,7 @@ let compiled: ValidateFunction<TraceLine> | null = null;
 
 /** Compiles the schema on first use, because most commands read no trace. */
 function lineValidator(): ValidateFunction<TraceLine> {
-  compiled ??= new Ajv2020({ discriminator: true }).compile<TraceLine>(schema);
+  compiled ??= new Ajv2020({ ...OWN_SCHEMA, discriminator: true }).compile<TraceLine>(schema);
   return compiled;
 }
 

@@ -5,6 +5,7 @@
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { counted } from '../../report/words.ts';
 import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
+import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import { ClassError } from '../class-error.ts';
 import { findPerson } from '../intake/people.ts';
 import { readTime, zoneOf } from '../intake/times.ts';
@@ -49,7 +50,7 @@ export interface LatePolicy extends Readonly<Record<keyof typeof POLICY, number>
   readonly extensions?: Readonly<Record<string, number | Readonly<Record<string, number>>>>;
 }
 
-const isPolicy = new Ajv2020({ allowUnionTypes: true }).compile<LatePolicy>({
+const isPolicy = new Ajv2020({ ...OWN_SCHEMA, allowUnionTypes: true }).compile<LatePolicy>({
   type: 'object',
   properties: { ...POLICY, ...OPTIONAL },
   required: Object.keys(POLICY),

@@ -1,5 +1,6 @@
 /** Reads a student's earlier submissions from Gradescope's `submission_metadata.json`. */
 import { Ajv2020 } from 'ajv/dist/2020.js';
+import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import type { EarlierSubmission } from './test-result.ts';
 
 interface Metadata {
@@ -10,7 +11,7 @@ interface Metadata {
   }[];
 }
 
-const validate = new Ajv2020().compile<Metadata>({
+const validate = new Ajv2020(OWN_SCHEMA).compile<Metadata>({
   type: 'object',
   properties: {
     previous_submissions: {

@@ -3,6 +3,7 @@ import { Ajv2020, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.
 import type { Grade, LabGrade } from '../../run/points.ts';
 import { isRecord } from '../../trace/json.ts';
 import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
+import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import schema from '../results.schema.json' with { type: 'json' };
 
 /** The content of a results file. */
@@ -54,7 +55,7 @@ let compiled: ValidateFunction<Results> | null = null;
 
 /** Compiles the schema once, because a class has hundreds of results. */
 function validator(): ValidateFunction<Results> {
-  compiled ??= new Ajv2020().compile<Results>(schema);
+  compiled ??= new Ajv2020(OWN_SCHEMA).compile<Results>(schema);
   return compiled;
 }
 
