@@ -28,7 +28,8 @@ function contentsOf(events: readonly TraceEvent[]): readonly string[] {
     );
 }
 
-const scenarios = labs.flatMap(({ scenarios }) => scenarios);
+/** Without their searches, which find nothing in the reference and leave no event in the recording. */
+const scenarios = labs.flatMap((lab) => lab.scenarios).map(({ search: _, ...played }) => played);
 
 it.each(sample(scenarios, 7).map((scenario) => [scenario.id, scenario] as const))(
   'the schedule of %s has the events of the recorded run',

@@ -5,6 +5,7 @@ import {
   readdir,
   readFile,
   rename,
+  rm,
   symlink,
   writeFile,
 } from 'node:fs/promises';
@@ -34,7 +35,7 @@ const oneScenario = labs.slice(0, 1).map((lab) => ({
 }));
 
 let programs: Programs;
-/** A class with one correct submission. The hostile ones are added to it. */
+/** A class with one correct submission. Each hostile one joins it for its own test. */
 let room = '';
 beforeAll(async () => {
   programs = await buildPrograms();
@@ -94,6 +95,7 @@ async function tryOut(attack: Attack, level: SandboxLevel): Promise<void> {
   expect(end).toMatch(attack.expected);
   expect(grade.earned).toBe(end === 'passed: ' ? grade.points : 0);
   expect(await host()).toEqual(before);
+  await rm(folder, { recursive: true });
 }
 
 describe('refused before the code runs', () => {

@@ -34,8 +34,12 @@ const COSTLY = [
   'equal-commands-are-one',
 ];
 
+const usualCosts = new Map<Lab, number>();
+
 async function expectAffordable(id: string, lab: Lab): Promise<void> {
-  expect(costOf(await subjectWith(id), lab)).toBeLessThan(TIMES_MAX * costOf(reference, lab));
+  const usual = usualCosts.get(lab) ?? costOf(reference, lab);
+  usualCosts.set(lab, usual);
+  expect(costOf(await subjectWith(id), lab)).toBeLessThan(TIMES_MAX * usual);
 }
 
 describe('storms and repetitions cost less than three times the reference', () => {
