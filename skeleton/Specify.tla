@@ -1,6 +1,8 @@
 ------------------------------ MODULE Specify ------------------------------
 (***************************************************************************)
-(* Lab 2S: twelve rules of Raft, and seven invariants.                     *)
+(* Lab 2S: twelve rules of Raft, and seven invariants. The handout,        *)
+(* labs/2S/README.md, teaches the language. Sections and figures are those *)
+(* of the Raft paper.                                                      *)
 (*                                                                         *)
 (* Replace each NotWrittenYet with a formula. Keep the names and the       *)
 (* number of parameters. You may add definitions of your own above the     *)
