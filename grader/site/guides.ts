@@ -1,7 +1,7 @@
 /** The parts of the site that are Markdown files of the kit. */
 import { readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { labs } from '../../labs/index.ts';
+import { allLabs } from '../../labs/optional.ts';
 import { KIT, kitText } from '../handout/kit-files.ts';
 import type { MarkdownPage, SitePart } from './page.ts';
 
@@ -21,7 +21,7 @@ const LABS: Guides = {
   path: 'labs',
   files: [
     'docs/student-guide.md',
-    ...labs.map(({ id }) => `labs/${id}/README.md`),
+    ...allLabs.map(({ id }) => `labs/${id}/README.md`),
     'labs/2T/README.md',
     'docs/glossary.md',
     'docs/real-cluster.md',

@@ -55,9 +55,11 @@ describe('the site for everybody', () => {
     for (const page of [
       'index',
       'reference/election',
+      'reference/left-out',
       'stories/figure-8',
       'specification/without',
       'labs/2a',
+      'labs/2s',
     ]) {
       expect(pages).toContain(`${page}.html`);
     }
