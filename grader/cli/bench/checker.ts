@@ -1,6 +1,7 @@
 /** Compares the kit's own checker with TLC, which gets one worker. Runs the two alternately, as separate processes. */
 import { resolve } from 'node:path';
-import { countsOf, endingOf } from '../../tla/tlc/messages.ts';
+import { endingOf } from '../../tla/tlc/ending.ts';
+import { countsOf } from '../../tla/tlc/messages.ts';
 import { modelJob } from '../../tla/tlc/models.ts';
 import { javaArguments, layOut } from '../../tla/tlc/run.ts';
 import { type Cost, costOf } from './cost.ts';

@@ -3,6 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import {
   flightOfCounterexample,
+  type RecordedCounterexample,
   recordCounterexample,
   type SpecCounterexample,
 } from '../../site/counterexample.ts';
@@ -10,15 +11,19 @@ import { savePicture } from '../common/picture.ts';
 
 /** True if the variables belong to a Raft model, whose states record the last step. */
 export function isOfRaft(variables: readonly string[]): boolean {
-  return variables.includes('lastStep') && variables.includes('messages');
+  return ['lastStep', 'messages', 'currentTerm', 'log'].every((name) => variables.includes(name));
 }
 
-/** Writes the trace to a file, with a picture beside it, and returns the steps in words. */
+/**
+ * Writes the trace to a file, with a picture beside it, and returns the steps in words. Returns `undefined` if the
+ * states are no run of Raft, as after a violation of `TypeOK`.
+ */
 export async function describeCounterexample(
   found: SpecCounterexample,
   file: string,
-): Promise<readonly string[]> {
-  const told = recordCounterexample(found);
+): Promise<readonly string[] | undefined> {
+  const told = recorded(found);
+  if (told === undefined) return undefined;
   await mkdir(dirname(file), { recursive: true });
   await writeFile(file, `${told.trace}\n`);
   const picture = await savePicture(
@@ -26,4 +31,12 @@ export async function describeCounterexample(
     file.replace(/\.jsonl$/, '.html'),
   );
   return [...told.steps, `The trace is in ${file}. To see it in your browser: ${picture}`];
+}
+
+function recorded(found: SpecCounterexample): RecordedCounterexample | undefined {
+  try {
+    return recordCounterexample(found);
+  } catch {
+    return undefined;
+  }
 }

@@ -1,7 +1,8 @@
 /** The models and weakenings that a command line names. */
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { decodedText } from '../../sandbox/saved-files.ts';
 import {
   type Job,
   modelJob,
@@ -87,16 +88,26 @@ async function ofFile(file: string): Promise<NamedModel> {
   if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
   const root = basename(file, '.tla');
   const config = file.replace(/tla$/, 'cfg');
-  const isCalculator = !/^\s*VARIABLES?\b/m.test(await readFile(file, 'utf8'));
+  const isCalculator = !/^\s*VARIABLES?\b/m.test(await savedText(file));
   if (!existsSync(config) && !isCalculator) {
     throw new UsageError(
       `${file} has no configuration. Write ${config}, for example:\n  SPECIFICATION Spec\n  INVARIANT TypeOK`,
     );
   }
+  const folder = dirname(file);
+  const names = (await readdir(folder)).filter((name) => isFile(name) && !name.startsWith('.'));
+  const modules = names.map(async (name) => [name, await savedText(join(folder, name))] as const);
   const job = {
     name: root,
     root,
-    config: existsSync(config) ? await readFile(config, 'utf8') : '',
+    config: existsSync(config) ? await savedText(config) : '',
+    modules: Object.fromEntries(await Promise.all(modules)),
   };
-  return { name: file, folder: dirname(file), job, weakening: null, violates: null };
+  return { name: file, folder, job, weakening: null, violates: null };
+}
+
+/** Reads a file in any encoding that an editor may have used. TLC reads neither UTF-16 nor a byte order mark. */
+async function savedText(file: string): Promise<string> {
+  const content = await readFile(file);
+  return decodedText(content) ?? content.toString();
 }

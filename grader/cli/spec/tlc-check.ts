@@ -6,19 +6,20 @@ import type { StateCounts } from '../../tla/check/search.ts';
 import { type Coverage, coverageLines, coverageOf, mergeCoverage } from '../../tla/tlc/coverage.ts';
 import { runDistributed } from '../../tla/tlc/distributed.ts';
 import { findJar, NoTlc } from '../../tla/tlc/jar.ts';
-import { checksLiveness, type Job } from '../../tla/tlc/models.ts';
+import { checksLiveness } from '../../tla/tlc/models.ts';
 import { runTlc, type TlcRun } from '../../tla/tlc/run.ts';
-import { readValue } from '../../tla/values/read.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { counted, paint, print } from '../common/terminal.ts';
 import { inReader, readTraceText } from '../common/trace-file.ts';
 import { inKit } from '../places.ts';
-import { describeCounterexample, isOfRaft } from './counterexample.ts';
 import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
+import { endingLines, remarkLines } from './tlc-lines.ts';
 
 /** The options of `raft-lab spec tlc`. */
 export interface TlcOptions extends ModelSelection {
+  /** The folder with the specification. */
+  readonly folder: string;
   readonly workers: number;
   readonly coverage?: true;
   readonly simulate?: true;
@@ -30,7 +31,6 @@ export interface TlcOptions extends ModelSelection {
 
 type Check = (model: Pick<NamedModel, 'folder' | 'job'>) => Promise<TlcRun>;
 
-const SPEC = inKit('spec');
 const OUT = inKit('out/tlc');
 
 /** Finds TLC, or says how to get it. */
@@ -43,7 +43,7 @@ export async function checkWithTlc(
   names: readonly string[],
   options: TlcOptions,
 ): Promise<boolean> {
-  const all = await findByName(SPEC, names, options);
+  const all = await findByName(options.folder, names, options);
   const coverage: Coverage[] = [];
   const check = checkerFor(await tlcJar(), options, (one) => coverage.push(one));
   let passed = true;
@@ -61,7 +61,7 @@ export async function checkTrace(file: string, options: TlcOptions): Promise<boo
   await inReader(file, VALIDATE_TRACE, { text });
   const { job, events } = await traceJob(readRecording(text));
   const outcome = await checkerFor(await tlcJar(), options, () => {})({
-    folder: SPEC,
+    folder: options.folder,
     job,
   });
   const { ending } = outcome;
@@ -103,35 +103,17 @@ async function checkOne(
   const { name, job, weakening, violates } = model;
   const outcome = await check(model);
   const { ending } = outcome;
-  // TLC does not name a property that is checked alone.
-  const alone = weakening?.checks === undefined ? undefined : violates;
-  const broken = ending.kind === 'violated' ? (alone ?? ending.property) : null;
+  const broken = ending.kind === 'violated' ? ending.property : null;
   const isExpected = broken !== null && broken === (violates ?? broken);
   const passed = weakening === null ? ending.kind === 'holds' : isExpected;
   const expected = violates === null || passed ? '' : `, expected: ${violates}`;
   const result = broken === null ? '' : `${broken} does not hold${expected}; `;
   print([`${verdict(passed)}  ${name}: ${result}${figures(outcome)}`]);
-  if (!passed || (weakening !== null && workers === 1)) await printCounterexample(job, outcome);
-  return passed;
-}
-
-async function printCounterexample(job: Job, { ending, output }: TlcRun): Promise<void> {
-  if (ending.kind === 'failed') print([output.slice(-2_000)]);
-  if (ending.kind !== 'violated') return;
-  if (!isOfRaft(Object.keys(ending.trace[0]?.variables ?? {}))) {
-    return print(ending.trace.flatMap(({ variables }, at) => stateLines(at, variables)));
+  if (name.endsWith('.tla')) print(remarkLines(outcome));
+  if (!passed || (weakening !== null && workers === 1)) {
+    print(await endingLines(job.name, ending, join(OUT, job.name, 'counterexample.jsonl')));
   }
-  const states = ending.trace.map(({ variables }) =>
-    Object.fromEntries(Object.entries(variables).map(([key, text]) => [key, readValue(text)])),
-  );
-  const file = join(OUT, job.name, 'counterexample.jsonl');
-  const broken = `${ending.property ?? 'A property'} does not hold.`;
-  print([...(await describeCounterexample({ name: job.name, states, broken }, file)), '']);
-}
-
-function stateLines(at: number, variables: Readonly<Record<string, string>>): string[] {
-  const values = Object.entries(variables).map(([name, value]) => `  ${name} = ${value}`);
-  return [`State ${at + 1}:`, ...values];
+  return passed;
 }
 
 function verdict(good: boolean): string {
@@ -144,7 +126,7 @@ function figures({ counts, seconds, ending, distributed }: TlcRun): string {
   const length = distributed
     ? ', with this last step'
     : `, after ${counted(trace.length - 1, 'step')}`;
-  const steps = trace.length > 0 ? length : '';
+  const steps = trace.length > 1 || (trace.length > 0 && !distributed) ? length : '';
   if (counts === undefined) return time + steps;
   const { generated, distinct, depth } = counts;
   if (distinct === 0) return `${generated} states generated, ${time}${steps}`;

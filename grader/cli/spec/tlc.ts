@@ -2,6 +2,7 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { UsageError } from '../command-line.ts';
 import { otherModelOption, upTo } from '../common/options.ts';
+import { inKit } from '../places.ts';
 
 /** The default port of TLC's server. */
 const PORT = 10_997;
@@ -24,6 +25,7 @@ export function addTlc(program: CommandUnknownOpts): void {
       1,
     )
     .option('--coverage', 'count how often each action is taken')
+    .option('--folder <folder>', 'folder that contains the specification', inKit('spec'))
     .option('--simulate', 'visit random states instead of all')
     .option(
       '--behaviours <count>',
@@ -40,6 +42,7 @@ export function addTlc(program: CommandUnknownOpts): void {
       `
 Examples:
   npx raft-lab spec tlc MCElection
+  npx raft-lab spec tlc ../My.tla
   npx raft-lab spec tlc --trace trace.jsonl
   npx raft-lab spec tlc MCReplication --distributed --address lab-1`,
     )

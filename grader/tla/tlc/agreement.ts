@@ -6,7 +6,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type StateCounts, search } from '../check/search.ts';
 import { loadJob } from './embedded.ts';
-import { DEADLOCK, versionOf } from './messages.ts';
+import { DEADLOCK } from './ending.ts';
+import { versionOf } from './messages.ts';
 import { type Job, weakeningJob, withAllStates } from './models.ts';
 import { runTlc } from './run.ts';
 

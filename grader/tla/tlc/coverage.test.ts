@@ -1,8 +1,6 @@
 import { expect, it } from 'vitest';
 import { coverageLines, coverageOf, mergeCoverage } from './coverage.ts';
-
-const said = (code: number, text: string): string =>
-  `@!@!@STARTMSG ${code}:0 @!@!@\n${text}\n@!@!@ENDMSG ${code} @!@!@\n`;
+import { said } from './output.test-helper.ts';
 
 const action = (name: string, found: number, steps: number): string =>
   said(2772, `<${name} line 103, col 1 to line 103, col 20 of module MCRaft>: ${found}:${steps}`);
@@ -17,6 +15,12 @@ it('the last report of a run counts, with all parts of an action', () => {
     said(2221, '  line 45, col 21 to line 45, col 38 of module MCRaft: 2756'),
   ].join('');
   expect(Object.fromEntries(coverageOf(output))).toEqual({ Restart: 10, Lose: 0 });
+});
+
+it('the actions of any module count', () => {
+  const output = begin + action('Next', 3, 4) + action('Merge', 0, 0);
+  expect(coverageOf(output).get('Next')).toBe(4);
+  expect(coverageLines(coverageOf(output)).at(-1)).toBe('Never taken: Merge.');
 });
 
 it('an action is covered if one of several runs takes it', () => {

@@ -4,12 +4,12 @@ import { CODE, messagesOf } from './messages.ts';
 /** The number of steps of each action of `Next`. */
 export type Coverage = ReadonlyMap<string, number>;
 
-/** Reads the last coverage report of a run; empty if there is none. */
+/** Reads the last coverage report of a run; empty if there is none. `MCRestart` counts as `Restart`. */
 export function coverageOf(output: string): Coverage {
   const messages = messagesOf(output);
   const begin = messages.findLastIndex(({ code }) => code === CODE.coverageStart);
   const counts = messages.slice(begin + 1).flatMap(({ code, text }) => {
-    const [, name, steps] = /^<MC(\w+) line .*>: \d+:(\d+)$/.exec(text) ?? [];
+    const [, name, steps] = /^<(?:MC(?=[A-Z]))?(\S+) line .*>: \d+:(\d+)$/.exec(text) ?? [];
     return code === CODE.coverage && name !== undefined ? [[name, Number(steps)] as const] : [];
   });
   return together(counts);

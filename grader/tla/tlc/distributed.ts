@@ -5,16 +5,10 @@
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
+import { behaviourOf } from './behaviour.ts';
+import { type Ending, endingOf } from './ending.ts';
 import { lastStepJob } from './last-step.ts';
-import {
-  CODE,
-  countsOf,
-  type Ending,
-  endingOf,
-  messagesOf,
-  statesOf,
-  UNNAMED,
-} from './messages.ts';
+import { CODE, countsOf, messagesOf } from './messages.ts';
 import type { Job } from './models.ts';
 import { JAVA_OPTIONS, layOut, type RunOptions, runTlc, type TlcRun } from './run.ts';
 
@@ -84,7 +78,7 @@ export async function runDistributed(
   const ending: Ending =
     complaint === ''
       ? await distributedEnding(spec, { out, job, jar: manner.jar, output })
-      : { kind: 'failed', text: complaint };
+      : { kind: 'failed', text: complaint, trace: [], lasso: null };
   return {
     ending,
     counts: countsOf(output),
@@ -152,14 +146,12 @@ interface Ended {
 }
 
 async function distributedEnding(spec: string, { out, job, jar, output }: Ended): Promise<Ending> {
-  const trace = statesOf(output);
-  const [before] = trace;
-  if (before === undefined) return endingOf(output);
+  const behaviour = behaviourOf(messagesOf(output));
+  const [before, after] = behaviour.trace;
+  if (before === undefined || after === undefined) return endingOf(output, job.config);
+  const unnamed: Ending = { kind: 'violated', property: 'a property', ...behaviour };
+  // The second run needs `MCNext`, which only the models of Raft have.
+  if (!Object.hasOwn(before.variables, 'lastStep')) return unnamed;
   const { ending } = await runTlc(spec, out, lastStepJob(job, before), { jar, workers: 1 });
-  if (ending.kind === 'failed') return ending;
-  return {
-    kind: 'violated',
-    property: ending.kind === 'violated' ? ending.property : UNNAMED,
-    trace,
-  };
+  return ending.kind === 'holds' ? unnamed : { ...ending, ...behaviour };
 }

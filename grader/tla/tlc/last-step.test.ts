@@ -4,7 +4,7 @@ import { lastStepJob } from './last-step.ts';
 const config = (guide: string): string =>
   `SPECIFICATION MCSpec\nCONSTANTS\n    Nil = Nil\n    s1 = s1 s2 = s2\n    v1 = v1\n    Server = {s1, s2}\n${guide}VIEW MCView\nSYMMETRY MCSymmetry\nINVARIANTS\n    TypeOK\n`;
 
-const before = { number: 1, variables: { role: '(s1 :> "leader")', budget: '[Lose |-> 1]' } };
+const before = { action: null, variables: { role: '(s1 :> "leader")', budget: '[Lose |-> 1]' } };
 
 it('the job begins in the given state, ends after one step, and checks the properties of the model', () => {
   const job = lastStepJob({ name: 'Small', root: 'MCSmall', config: config('') }, before);

@@ -1,5 +1,5 @@
 /** Finds the property that a step violates, if only the step is known. */
-import type { State } from './messages.ts';
+import type { State } from './behaviour.ts';
 import { type Job, withAllStates } from './models.ts';
 
 /** Returns a job that starts in a given state of another job and ends after one step. */

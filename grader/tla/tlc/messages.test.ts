@@ -1,55 +1,38 @@
 import { describe, expect, it } from 'vitest';
-import { countsOf, endingOf, messagesOf } from './messages.ts';
+import { countsOf, messagesOf } from './messages.ts';
 
-const said = (code: number, text: string): string =>
-  `@!@!@STARTMSG ${code}:0 @!@!@\n${text}\n@!@!@ENDMSG ${code} @!@!@\n`;
-
-const step = (number: number, role: string, action: string): string =>
-  said(
-    2217,
-    `${number}: <Step>\n/\\ role = (a :> "${role}")\n/\\ lastStep = [action |-> "${action}", server |-> a,\n  input |-> Nil]`,
-  );
+import { said } from './output.test-helper.ts';
 
 describe('the output of TLC', () => {
   it('is split into messages, and other text is ignored', () => {
     expect(messagesOf(`java noise\n${said(1, 'one\ntwo')}more${said(2, 'three')}`)).toEqual([
-      { code: 1, error: false, text: 'one\ntwo' },
-      { code: 2, error: false, text: 'three' },
+      { code: 1, severity: 'note', text: 'one\ntwo' },
+      { code: 2, severity: 'note', text: 'three' },
     ]);
   });
 
-  it('says that the model holds', () => {
-    expect(endingOf(said(2193, 'Model checking completed. No error has been found.'))).toEqual({
-      kind: 'holds',
+  it.each([
+    ['English', '1,212,321'],
+    ['German', '1.212.321'],
+    ['French', '1\u202f212\u202f321'],
+    ['Swedish', '1\u00a0212\u00a0321'],
+    ['Swedish, in ASCII', '1?212?321'],
+    ['Swiss', '1’212’321'],
+    ['Arabic', '١٬٢١٢٬٣٢١'],
+    ['Persian', '۱٬۲۱۲٬۳۲۱'],
+    ['Marathi', '१,२१२,३२१'],
+  ])('has its numbers in the locale of Java: %s', (_, count) => {
+    const progress = `Progress(9) at 2026-01-01 12:00:00: ${count} states generated (${count} s/min), ${count} distinct states found (7 ds/min), ${count} states left on queue.`;
+    const all = 1_212_321;
+    expect(countsOf(said(2200, progress))).toEqual({
+      generated: all,
+      distinct: all,
+      queued: all,
+      depth: 9,
     });
   });
 
-  it('names the violated property, with the states that lead to the violation', () => {
-    const output =
-      said(2110, 'Invariant ElectionSafety is violated.') +
-      step(1, 'follower', 'Init') +
-      step(2, 'leader', 'ElectionTimeout');
-    const ending = endingOf(output);
-    expect(ending).toMatchObject({ kind: 'violated', property: 'ElectionSafety' });
-    if (ending.kind !== 'violated') return;
-    expect(ending.trace.map(({ variables }) => variables['role'])).toEqual([
-      '(a :> "follower")',
-      '(a :> "leader")',
-    ]);
-  });
-
-  it('is a failure without one of these two results', () => {
-    expect(endingOf('Error: no such file')).toEqual({
-      kind: 'failed',
-      text: 'Error: no such file',
-    });
-  });
-
-  it('says that a random simulation found no error', () => {
-    const walk = said(2188, 'Running Random Simulation') + said(2186, 'Finished in 5962ms');
-    expect(endingOf(walk)).toEqual({ kind: 'holds' });
-    const wrong = '@!@!@STARTMSG 2103:1 @!@!@\nNo value\n@!@!@ENDMSG 2103 @!@!@\n';
-    expect(endingOf(walk + wrong)).toMatchObject({ kind: 'failed' });
+  it('has only the generated states of a random simulation', () => {
     const states =
       'Progress(-1) at 12:00: 6059 states generated, -1 distinct states found, -1 states left on queue.';
     expect(countsOf(said(2209, states))).toEqual({

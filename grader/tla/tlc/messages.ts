@@ -1,91 +1,78 @@
 /** Reads the output of TLC in its tool mode, which consists of numbered messages between markers. */
 import type { StateCounts } from '../check/search.ts';
 
-export type Ending =
-  | { readonly kind: 'holds' }
-  | { readonly kind: 'violated'; readonly property: string; readonly trace: readonly State[] }
-  | { readonly kind: 'failed'; readonly text: string };
-
-/** A state of a counterexample: the printed values of all variables. */
-export interface State {
-  readonly number: number;
-  readonly variables: Readonly<Record<string, string>>;
-}
-
-interface TlcMessage {
+export interface TlcMessage {
   readonly code: number;
-  /** True if TLC calls it an error. */
-  readonly error: boolean;
+  readonly severity: 'note' | 'warning' | 'error';
   readonly text: string;
 }
 
-/** The fallback name for a violated property. TLC does not print the names of temporal properties. */
-export const UNNAMED = 'a temporal property';
-
-/** The name of the violated property after a deadlock. */
-export const DEADLOCK = 'freedom from deadlock';
-
-/** Numbers of TLC's messages, from `tlc2.output.EC`. */
+/** Numbers of TLC's messages, from `tlc2.output.EC`. Their texts are in `tlc2.output.MP`. */
 export const CODE = {
-  invariant: 2110,
+  errorInitially: 2102,
+  nestedExpressions: 2103,
+  incompleteInitially: 2106,
   invariantInitially: 2107,
+  propertyInitially: 2108,
+  invariant: 2110,
   actionProperty: 2112,
   deadlock: 2114,
   temporal: 2116,
-  version: 2262,
-  success: 2193,
-  simulation: 2188,
+  behaviourFollows: 2121,
+  backToState: 2122,
+  fingerprintFailed: 2147,
   finished: 2186,
-  statistics: 2199,
+  simulation: 2188,
+  success: 2193,
   depth: 2194,
+  statistics: 2199,
   progress: 2200,
-  simulated: 2209,
-  state: 2217,
   coverageStart: 2201,
+  simulated: 2209,
+  stateWithoutAction: 2216,
+  state: 2217,
+  stuttering: 2218,
+  version: 2262,
+  counterexampleFollows: 2264,
   coverage: 2772,
+  parsingFailed: 3002,
   serverReady: 7000,
   workerCame: 7001,
   workerWent: 7002,
 } as const;
 
+/** The classes of `tlc2.output.MP`. Class 2 is a bug in TLC. */
+const SEVERITIES: Readonly<Record<string, TlcMessage['severity']>> = {
+  1: 'error',
+  2: 'error',
+  3: 'warning',
+};
+
+/** A message ends with its own number, because the text of an exception can quote another message. */
+const MESSAGE = /@!@!@STARTMSG (\d+)(?::(\d+))? @!@!@\r?\n([\s\S]*?)@!@!@ENDMSG \1 @!@!@/g;
+
 /** Splits the output into messages. Drops all text outside the markers. */
 export function messagesOf(output: string): readonly TlcMessage[] {
-  const marked = /@!@!@STARTMSG (\d+)(?::(\d+))? @!@!@\n([\s\S]*?)\n?@!@!@ENDMSG \d+ @!@!@/g;
-  return [...output.matchAll(marked)].map(([, code = '', kind = '', text = '']) => ({
+  return [...output.matchAll(MESSAGE)].map(([, code = '', kind = '', text = '']) => ({
     code: Number(code),
-    error: kind === '1',
-    text,
+    severity: SEVERITIES[kind] ?? 'note',
+    text: (messagesOf(text)[0]?.text ?? text).replaceAll('\r\n', '\n').trim(),
   }));
 }
 
-/** Returns the result of a run, with the counterexample if a property was violated. */
-export function endingOf(output: string): Ending {
-  const messages = messagesOf(output);
-  const violationCodes: readonly number[] = [
-    CODE.invariant,
-    CODE.invariantInitially,
-    CODE.actionProperty,
-    CODE.deadlock,
-    CODE.temporal,
-  ];
-  const violation = messages.find(({ code }) => violationCodes.includes(code));
-  if (violation !== undefined) {
-    const named = /(?:Invariant|property) (?!line )(\w+)/.exec(violation.text)?.[1] ?? UNNAMED;
-    const property = violation.code === CODE.deadlock ? DEADLOCK : named;
-    return { kind: 'violated', property, trace: statesOf(output) };
-  }
-  const said = (code: number) => messages.some((message) => message.code === code);
-  const walked =
-    said(CODE.simulation) && said(CODE.finished) && !messages.some(({ error }) => error);
-  if (said(CODE.success) || walked) return { kind: 'holds' };
-  return { kind: 'failed', text: output.slice(-2_000) };
-}
+/** The lines that say nothing about a model: the progress of Java and of the parser, and the parser's stack. */
+const ROUTINE = [
+  /^(Picked up \w+:|TLC2 |Parsing file|(Semantic processing|Linting) of module)/,
+  /^(Residual stack trace|tla2sany\.|[\w ]+ starting at line \d+)/,
+  /^\s*$/,
+];
 
-/** Returns the states of the counterexample, if there is one. */
-export function statesOf(output: string): readonly State[] {
-  return messagesOf(output)
-    .filter(({ code }) => code === CODE.state)
-    .map(({ text }) => stateOf(text));
+/** Returns the lines outside the messages: the parser's errors, the output of `Print`, and Java's own complaints. */
+export function unmarkedLines(output: string): readonly string[] {
+  return output
+    .replace(MESSAGE, '')
+    .split(/\r?\n/)
+    .filter((line) => !ROUTINE.some((pattern) => pattern.test(line)));
 }
 
 /** Returns the name and version of TLC. */
@@ -99,26 +86,27 @@ export function countsOf(output: string): StateCounts | undefined {
   const messages = messagesOf(output);
   const last = messages.findLast(({ code }) => figures.includes(code))?.text;
   if (last === undefined) return undefined;
-  const depth = messages.findLast(({ code }) => code === CODE.depth)?.text ?? last;
+  const depths: readonly number[] = [CODE.depth, CODE.progress];
+  const depth = messages.findLast(({ code }) => depths.includes(code))?.text ?? '';
   return {
-    generated: numberIn(last, /([\d,]+) states generated/),
-    distinct: numberIn(last, /(?<!-)\b([\d,]+) distinct states/),
-    queued: numberIn(last, /(?<!-)\b([\d,]+) states left/),
-    depth: numberIn(depth, /(?:search is |Progress\()(\d+)/),
+    generated: numberBefore('states generated', last),
+    distinct: numberBefore('distinct states', last),
+    queued: numberBefore('states left', last),
+    depth: Number(/(?:search is |Progress\()(\d+)/.exec(depth)?.[1] ?? 0),
   };
 }
 
-function numberIn(text: string, pattern: RegExp): number {
-  return Number((pattern.exec(text)?.[1] ?? '0').replaceAll(',', ''));
+/**
+ * Reads a count. TLC writes it in Java's locale, with that locale's digits and separator: `12,321`, `12.321` or
+ * `١٢٬٣٢١`. No locale separates with a plain space. An unknown count is `-1`, and gives 0.
+ */
+function numberBefore(words: string, text: string): number {
+  const [, written = ''] = new RegExp(`(?:^| )(\\p{Nd}[^ ]*) ${words}`, 'u').exec(text) ?? [];
+  return Number((written.match(/\p{Nd}/gu) ?? []).map(digitOf).join(''));
 }
 
-/** Reads a state, which is printed as a conjunction over all variables. A value may span several lines. */
-function stateOf(text: string): State {
-  const number = Number(/^(\d+):/.exec(text)?.[1] ?? 0);
-  const conjuncts = text.split(/^\/\\ /m).slice(1);
-  const variables = conjuncts.map((conjunct) => {
-    const [name = '', ...value] = conjunct.split(' = ');
-    return [name, value.join(' = ').replace(/\s+/g, ' ').trim()] as const;
-  });
-  return { number, variables: Object.fromEntries(variables) };
+/** Unicode has the digits of each script in a row, from 0 to 9. */
+function digitOf(digit: string): number {
+  const before = String.fromCodePoint((digit.codePointAt(0) ?? 1) - 1);
+  return /\p{Nd}/u.test(before) ? (digitOf(before) + 1) % 10 : 0;
 }

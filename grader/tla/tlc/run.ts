@@ -1,9 +1,10 @@
 /** Runs TLC in a folder with all modules, and reads its output. */
-import { copyFile, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import type { StateCounts } from '../check/search.ts';
-import { countsOf, type Ending, endingOf } from './messages.ts';
+import { type Ending, endingOf } from './ending.ts';
+import { countsOf } from './messages.ts';
 import { type Job, moduleFolders } from './models.ts';
 
 export interface RunOptions {
@@ -56,7 +57,7 @@ export async function runTlc(
   await rm(join(folder, 'states'), { recursive: true, force: true });
   const seconds = (performance.now() - began) / 1_000;
   return {
-    ending: endingOf(output),
+    ending: endingOf(output, job.config),
     counts: countsOf(output),
     seconds,
     distributed: false,
@@ -68,9 +69,19 @@ export async function runTlc(
  * The Java options for every TLC process.
  *
  * Each run gets its own temporary folder. TLC unpacks its standard modules there and deletes them on exit, so in a
- * shared folder it would delete files that another run is still reading.
+ * shared folder it would delete files that another run is still reading. The encoding and the locale are fixed, so
+ * that TLC prints the same text on every machine.
  */
-export const JAVA_OPTIONS: readonly string[] = ['-XX:+UseParallelGC', '-Djava.io.tmpdir=.'];
+export const JAVA_OPTIONS: readonly string[] = [
+  '-XX:+UseParallelGC',
+  '-Djava.io.tmpdir=.',
+  ...[
+    '-Dfile.encoding=UTF-8',
+    '-Dstdout.encoding=UTF-8',
+    '-Duser.language=en',
+    '-Duser.country=US',
+  ],
+];
 
 /** Returns the arguments of `java` to check a job in the folder that {@link layOut} has written. */
 export function javaArguments(job: Job, manner: RunOptions): readonly string[] {
@@ -87,14 +98,14 @@ export function javaArguments(job: Job, manner: RunOptions): readonly string[] {
 
 /** Writes all modules and the configuration of a job into an empty folder. */
 export async function layOut(spec: string, folder: string, job: Job): Promise<void> {
+  // The modules are read first, because the folder of an earlier run can be the specification of this one.
+  const files: Record<string, string | Uint8Array> = {};
+  for (const from of moduleFolders(spec)) {
+    const modules = (await readdir(from)).filter((file) => /^[^.].*\.tla$/.test(file));
+    for (const file of modules) files[file] ??= await readFile(join(from, file));
+  }
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
-  for (const from of [...moduleFolders(spec)].reverse()) {
-    const modules = (await readdir(from)).filter((file) => file.endsWith('.tla'));
-    for (const file of modules) await copyFile(join(from, file), join(folder, file));
-  }
-  for (const [file, text] of Object.entries(job.modules ?? {})) {
-    await writeFile(join(folder, file), text);
-  }
-  await writeFile(join(folder, `${job.root}.cfg`), job.config);
+  const all = { ...files, ...job.modules, [`${job.root}.cfg`]: job.config };
+  for (const [file, content] of Object.entries(all)) await writeFile(join(folder, file), content);
 }

@@ -1,0 +1,76 @@
+/** Describes what TLC has found: a counterexample of Raft like a run of the simulator, and any other as its states. */
+import { traceOf } from '../../conformance/counterexample.ts';
+import type { SpecState } from '../../conformance/spec-state.ts';
+import { visible } from '../../report/visible.ts';
+import type { Lasso, State, TlcBehaviour } from '../../tla/tlc/behaviour.ts';
+import type { Ending } from '../../tla/tlc/ending.ts';
+import { messagesOf, unmarkedLines } from '../../tla/tlc/messages.ts';
+import type { TlcRun } from '../../tla/tlc/run.ts';
+import { readValue } from '../../tla/values/read.ts';
+import { counted } from '../common/terminal.ts';
+import { describeCounterexample, isOfRaft } from './counterexample.ts';
+
+/** The number of lines of `Print` that are shown. An action can print in every state. */
+const PRINTED_MAX = 50;
+
+/** @param file - The trace file for a counterexample of Raft. */
+export async function endingLines(
+  name: string,
+  ending: Ending,
+  file: string,
+): Promise<readonly string[]> {
+  if (ending.kind === 'holds') return [];
+  if (ending.kind === 'failed') return [...ending.text.split('\n').map(visible), ...listed(ending)];
+  const states = raftStates(ending.trace);
+  const broken = `${ending.property} does not hold.`;
+  const story = states && (await describeCounterexample({ name, states, broken }, file));
+  if (!states || !story) return listed(ending);
+  const rest = lassoLines(ending.lasso, (to) => {
+    const last = traceOf(name, states.slice(0, to + 1)).events.at(-1);
+    return to === 0 ? 'the initial state' : `the state after #${last?.n}`;
+  });
+  // The last line of the story names the files.
+  return [...story.slice(0, -1), ...rest, ...story.slice(-1), ''];
+}
+
+/** Returns TLC's warnings, and the lines that the module has printed. */
+export function remarkLines({ output, ending }: TlcRun): readonly string[] {
+  const warnings = messagesOf(output).filter(({ severity }) => severity === 'warning');
+  const quoted = ending.kind === 'failed' ? ending.text.split('\n') : [];
+  const printed = unmarkedLines(output).filter((line) => !quoted.includes(line));
+  const more = printed.length - PRINTED_MAX;
+  return [
+    ...warnings.flatMap(({ text }) => `Warning: ${text}`.split('\n')),
+    ...printed.slice(0, PRINTED_MAX),
+    ...(more > 0 ? [`… and ${counted(more, 'more line')}.`] : []),
+  ].map(visible);
+}
+
+/** Returns the values of the states if they are those of a Raft model, and the kit can read them. */
+function raftStates(trace: readonly State[]): readonly SpecState[] | undefined {
+  if (!isOfRaft(Object.keys(trace[0]?.variables ?? {}))) return undefined;
+  try {
+    return trace.map(({ variables }) =>
+      Object.fromEntries(Object.entries(variables).map(([key, text]) => [key, readValue(text)])),
+    );
+  } catch {
+    return undefined;
+  }
+}
+
+function listed({ trace, lasso }: TlcBehaviour): readonly string[] {
+  const states = trace.flatMap(({ action, variables }, at) => [
+    `State ${at + 1}:${action === null ? '' : ` ${action}`}`,
+    ...Object.entries(variables).map(([name, value]) => `  ${name} = ${value}`),
+  ]);
+  return [...states, ...lassoLines(lasso, (to) => `state ${to + 1}`)].map(visible);
+}
+
+/** @param stateAt - Names the state with an index of the trace. */
+function lassoLines(lasso: Lasso | null, stateAt: (index: number) => string): readonly string[] {
+  if (lasso === null) return [];
+  if (lasso.kind === 'stuttering')
+    return ['Stuttering: the behaviour stays in this state forever.'];
+  const step = lasso.action === null ? '' : ` by ${lasso.action}`;
+  return [`Back to ${stateAt(lasso.to)}${step}: the behaviour repeats this loop forever.`];
+}
