@@ -34,7 +34,9 @@ const LAYERS = {
     'run',
     'report',
     'explore',
+    'tla',
     'conformance',
+    'spec-lab',
     'sandbox',
     'debug',
     'process',
@@ -93,6 +95,7 @@ const LAYERS = {
   handout: [
     'course',
     'run',
+    'tla',
     'conformance',
     'sandbox',
     'process',
@@ -139,7 +142,8 @@ const BROWSER_SAFE = [
   '^(labs|reference)/',
 ];
 /** The files of the TLA+ checker that read modules from the disk, and run TLC. */
-const TLA_WITH_FILES = '^grader/(tla/(load[.]ts|kept[.]ts|tlc/)|spec-lab/source[.]ts)';
+const TLA_WITH_FILES =
+  '^grader/(tla/(load[.]ts|kept[.]ts|parser-files[.]ts|tlc/)|spec-lab/source[.]ts)';
 
 /** The code of a reader, the process that parses a submission's files. */
 const READER_SIDE = '^grader/(grade/reader/|class/intake/reader-handlers[.]ts)';

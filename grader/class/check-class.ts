@@ -2,8 +2,10 @@
 import { posix } from 'node:path';
 import type { Programs } from '../grade/build.ts';
 import { bundleIn } from '../grade/bundle-task.ts';
+import type { Reader } from '../grade/reader-process.ts';
 import { WorkQueue } from '../process/work-queue.ts';
 import { plainly } from '../report/terminal.ts';
+import { type Lab, modulesOf } from '../run/lab.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
 import { type ClassSource, findCohort } from './intake/cohort.ts';
@@ -14,6 +16,8 @@ import { unreadableSummary } from './unreadable-summary.ts';
 
 export interface ClassCheck extends ClassSource {
   readonly programs: Programs;
+  /** See `OpeningOptions`. */
+  readonly labs?: readonly Lab[];
   /** The folder of the skeleton. */
   readonly skeleton: string;
   /** The number of submissions to check at the same time. */
@@ -29,7 +33,7 @@ const BATCH_MAX = 25;
  */
 export async function checkClass(check: ClassCheck): Promise<number> {
   const skeleton = await skeletonFiles(check.skeleton);
-  const opener: OpeningOptions = { programs: check.programs, sandbox: CLASS_LEVEL, skeleton };
+  const opener: OpeningOptions = { ...check, sandbox: CLASS_LEVEL, skeleton };
   const { submissions, remarks, close } = await findCohort(check);
   const queue = new WorkQueue({ size: check.jobs, open: () => null });
   try {
@@ -55,7 +59,7 @@ export async function checkClass(check: ClassCheck): Promise<number> {
     }
     const { unreadable, lines } = unreadableSummary(all);
     const broken = all.filter(({ isBroken }) => isBroken).map(({ id }) => id);
-    const brokenLine = `Cannot run, and will get 0 points: ${broken.join(', ')}.`;
+    const brokenLine = `Cannot run, and will get 0 points${modulesOf(check.labs ?? []).length === 0 ? '' : ' for the Raft'}: ${broken.join(', ')}.`;
     for (const line of ['', ...lines, ...(broken.length === 0 ? [] : [brokenLine]), ...remarks]) {
       check.print(plainly(line));
     }
@@ -99,19 +103,27 @@ function checkOne(
   opener: OpeningOptions,
 ): Promise<CheckedSubmission> {
   return withOpen(attempts.at(-1) ?? null, opener, async (open) => {
-    const { path, reader, folder, notes, problem, hasSkippedUpload } = open;
+    const { path, reader, folder, code, notes, problem, hasSkippedUpload } = open;
+    const modules = modulesOf(opener.labs ?? []).filter((name) => code.has(name));
+    const rest = modules.map((name) => ` ${name} is still graded.`).join('');
     if (problem !== null) {
-      return { id, line: problem.message, unreadable: problem.reason, isBroken: false };
+      return { id, line: problem.message + rest, unreadable: problem.reason, isBroken: false };
     }
-    const error = await bundleIn(reader, path).then(
-      () => null,
-      (thrown: unknown) => {
-        if (thrown instanceof SubmissionError) return thrown;
-        throw thrown;
-      },
-    );
-    const found = [`found ${posix.join(folder, 'raft.ts')}.`, ...notes].join(' ');
-    const line = error?.message ?? found;
+    const hasRaft = code.has('raft.ts');
+    const error = hasRaft ? await buildError(reader, path) : null;
+    const [first = '', ...others] = hasRaft ? ['raft.ts', ...modules] : modules;
+    const found = `found ${[posix.join(folder, first), ...others].join(' and ')}.`;
+    const line = error === null ? [found, ...notes].join(' ') : error.message + rest;
     return { id, line, unreadable: null, isBroken: error !== null, hasSkippedUpload };
   });
+}
+
+function buildError(reader: Reader, path: string): Promise<SubmissionError | null> {
+  return bundleIn(reader, path).then(
+    () => null,
+    (thrown: unknown) => {
+      if (thrown instanceof SubmissionError) return thrown;
+      throw thrown;
+    },
+  );
 }

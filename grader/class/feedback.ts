@@ -20,6 +20,7 @@ import {
 } from '../report/terminal.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Grade } from '../run/points.ts';
+import type { Scenario } from '../run/scenario.ts';
 import type { RunVerdict } from '../run/verdict.ts';
 import { flightOf, PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
 import type { SubmissionFiles } from './directory.ts';
@@ -62,7 +63,7 @@ export async function feedbackFiles(graded: GradedSubmission): Promise<Submissio
       scenario,
       ...withSteps(result, descriptions),
       about: storyOf(labs, scenario.id),
-      replay: replayFor('staff', grade, { scenario, result }),
+      replay: replayFor('staff', graded, { scenario, result }),
       specification: described.explanation,
     };
     const runs = { shortest: shortTrace, whole };
@@ -114,10 +115,11 @@ async function recorded(session: Session, run: RunVerdict): Promise<Buffer | nul
 
 /** All failures, with the steps and recordings of those that were replayed. */
 function pageFor(
-  { grade, labs }: GradedSubmission,
+  graded: GradedSubmission,
   descriptions: Descriptions,
   files: readonly string[],
 ): string {
+  const { grade, labs } = graded;
   const problem = unplayable(grade);
   const failed = problem === null ? failuresOf(grade.labs.flatMap((lab) => lab.scenarios)) : [];
   const recordings = new Map(
@@ -132,7 +134,7 @@ function pageFor(
     scenario,
     ...withSteps(run, descriptions),
     about: storyOf(labs, scenario.id),
-    replay: replayFor('staff', grade, { scenario, result: run }),
+    replay: replayFor('staff', graded, { scenario, result: run }),
     recording: recordings.get(scenario.id) ?? null,
   }));
   return failuresPage({ id: grade.submission, problem, failures });
@@ -155,15 +157,23 @@ function storedCode({ submission }: Grade): string {
 }
 
 /** Students replay a run on their own code, and the staff on the stored code. Only the staff has private scenarios. */
-function replayFor(audience: Audience, grade: Grade, { scenario, result }: Failure): string | null {
+function replayFor(
+  audience: Audience,
+  { grade, labs }: Pick<GradedSubmission, 'grade' | 'labs'>,
+  { scenario, result }: Failure,
+): string | null {
+  if (scenarioIn(labs, scenario.id)?.definition !== undefined) return null;
   if (audience !== 'staff') return scenario.isPrivate ? null : replayHint('skeleton', result);
   const course = scenario.isPrivate ? ' --course ../course.yaml' : '';
   return replayHint(storedCode(grade), result) + course;
 }
 
 function storyOf(labs: readonly Lab[], wanted: string): string {
-  const scenarios = labs.flatMap((lab) => lab.scenarios);
-  return scenarios.find(({ id }) => id === wanted)?.story ?? '';
+  return scenarioIn(labs, wanted)?.story ?? '';
+}
+
+function scenarioIn(labs: readonly Lab[], wanted: string): Scenario | undefined {
+  return labs.flatMap((lab) => lab.scenarios).find(({ id }) => id === wanted);
 }
 
 /**
@@ -187,7 +197,7 @@ function textFor(
   const failures = problem === null ? failuresIn(shown).slice(0, DESCRIBED) : [];
   for (const { scenario, result: run, others } of failures) {
     const about = storyOf(labs, scenario.id);
-    const replay = replayFor(audience, grade, { scenario, result: run });
+    const replay = replayFor(audience, { grade, labs }, { scenario, result: run });
     const failure = { scenario, ...withSteps(run, descriptions), about, replay, others };
     lines.push(...failureReport(failure, plain), '');
   }

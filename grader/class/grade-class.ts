@@ -13,7 +13,7 @@ import { ClassError } from './class-error.ts';
 import { ResultsDirectory, type SubmissionFiles, type SubmissionRecord } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { type GradingSettings, gradeOne, type KnownCode } from './grade-one.ts';
-import { isMachineFault } from './intake/code-files.ts';
+import { isMachineFault, MAIN_FILES } from './intake/code-files.ts';
 import { type ClassSource, type Cohort, findCohort } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
 import { hashOf, NOTHING, type OpeningOptions } from './intake/open-submission.ts';
@@ -296,5 +296,5 @@ function leftText(milliseconds: number): string {
 
 /** True for the folder of a single submission. */
 export function isSubmission(folder: string): boolean {
-  return existsSync(join(folder, 'raft.ts'));
+  return MAIN_FILES.some((name) => existsSync(join(folder, name)));
 }

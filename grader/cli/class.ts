@@ -126,7 +126,7 @@ that some cannot run and will get 0 points.`,
         await checkGrading(sandbox);
         const programs = await buildPrograms();
         const size = { jobs: jobs ?? defaultJobs(), skeleton: inKit('skeleton') };
-        const failed = await checkClass({ ...source, ...size, programs, print: console.log });
+        const failed = await checkClass({ ...source, ...size, labs, programs, print: console.log });
         process.exitCode = failed === 0 ? 0 : UNREADABLE;
         return;
       }

@@ -33,6 +33,8 @@ Examples:
     .action(async (run, options) => {
       const { checkSubmission } = await import('./common/files.ts');
       const { debugRun } = await import('./debug/debug-run.ts');
+      const { refuseModules, usualLabs } = await import('./common/selection.ts');
+      refuseModules(usualLabs({ scenario: [run] }), 'debug');
       checkSubmission(options.folder);
       process.exitCode = await debugRun(run, options);
     });

@@ -28,8 +28,9 @@ Examples:
       const { wrapText } = await import('../report/terminal.ts');
       const { shellWord } = await import('../report/replay-hint.ts');
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
-      const labs = labsOnOffer(await openCourse(course), { scenario: [name] });
-      const stages = hintsFor(name, handoutOf, labs);
+      const { optionalHints } = await import('../../labs/hints/optional.ts');
+      const labs = labsOnOffer(await openCourse(course), { scenario: [await idOf(name)] });
+      const stages = hintsFor(name, handoutOf, labs, optionalHints);
       if (stages.length === 0) await refuse(name);
       const [heading, ...paragraphs] = stages[stage - 1] ?? [];
       if (heading === undefined)
@@ -43,6 +44,14 @@ Examples:
     });
 }
 
+/** Returns the id of an optional scenario for its name, so that the name selects its lab. */
+async function idOf(name: string): Promise<string> {
+  const { optionalLabs } = await import('../../labs/optional.ts');
+  const scenarios = optionalLabs.flatMap((lab) => lab.scenarios);
+  const key = name.replaceAll('-', '').toLowerCase();
+  return scenarios.find((one) => one.name.replaceAll('-', '') === key)?.id ?? name;
+}
+
 /** Throws the error for an unknown name. */
 async function refuse(name: string): Promise<never> {
   const { selectLabs } = await import('./common/selection.ts');
@@ -50,7 +59,8 @@ async function refuse(name: string): Promise<never> {
   if (hintsFor(name).length > 0) throw new UsageError(`${name} does not count in this course.`);
   // This error lists the ids of all scenarios.
   if (/^\d[a-z](\.\d*)?$/i.test(name)) selectLabs({ scenario: [name] });
-  const similar = similarNames(name);
+  const { allLabs } = await import('../../labs/optional.ts');
+  const similar = similarNames(name, allLabs);
   const advice =
     similar.length === 0
       ? 'Use an id such as 2A.3, or a name from a report.'

@@ -1,6 +1,6 @@
 /** `raft-lab lab`: plays the scenarios of a lab on a student's Raft. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import type { Lab } from '../run/lab.ts';
+import { type Lab, raftLabs } from '../run/lab.ts';
 import { TESTING_LAB } from '../student-tests/scenarios.ts';
 import { UsageError } from './command-line.ts';
 import { needsClone } from './common/clone-only.ts';
@@ -18,7 +18,7 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
   program
     .command('lab')
     .description('Play the scenarios of a lab on your Raft.')
-    .argument('[lab]', 'such as 2A (default: all except 2T)')
+    .argument('[lab]', 'such as 2A (default: all except 2S and 2T)')
     .option('--watch', 'play again after each save, on a screen with keys')
     .option('--test <text>', 'only scenarios with this text in id, name or title, such as 2A.3')
     .option('--past <rule...>', 'do not judge these rules, to see what else fails')
@@ -51,6 +51,7 @@ Examples:
   npx raft-lab lab 2A --open
   npx raft-lab grade skeleton --scenario 2A.3 --seed 5 --seeds 1 --open
   npx raft-lab lab 2B --past up-to-date-votes
+  npx raft-lab lab 2S --watch
   npx raft-lab lab 2T
   npx raft-lab lab 2T --test T.2 --raft any-log-wins`,
     )
@@ -73,13 +74,18 @@ Examples:
         });
         return;
       }
-      const { checkSubmission } = await import('./common/files.ts');
+      const { checkWork } = await import('./common/files.ts');
       if (ui && openLabs === undefined) throw needsClone('--ui');
       const { labs, course } = await labsToPlay(id, options);
-      checkSubmission(options.folder);
+      const rafts = raftLabs(labs);
+      if (rafts.length === 0 && (coverage || options.past)) {
+        const { refuseModules } = await import('./common/selection.ts');
+        refuseModules(labs, coverage ? '--coverage' : '--past');
+      }
+      checkWork(options.folder, coverage ? rafts : labs);
       if (coverage) {
         const { printCoverage } = await import('./debug/coverage.ts');
-        process.exitCode = (await printCoverage(labs, options)) ? 0 : 1;
+        process.exitCode = (await printCoverage(rafts, options)) ? 0 : 1;
         return;
       }
       const { runLabs } = await import('./lab/run-labs.ts');

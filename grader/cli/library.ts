@@ -19,7 +19,7 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { type RunResult, type RunVerdict, resultWithoutRun } from '../run/verdict.ts';
 import { DEFAULT_LEVEL, SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/level.ts';
 import { traceText } from '../trace/file.ts';
-import { checkSubmission } from './common/files.ts';
+import { checkSubmission, checkWork } from './common/files.ts';
 import { seedChoice } from './common/options.ts';
 import { selectLabs } from './common/selection.ts';
 import { checkLevel } from './doctor.ts';
@@ -141,11 +141,12 @@ async function openSession(folder: string, options: GradeFolderOptions): Promise
   if (!SANDBOX_LEVELS.includes(sandbox)) {
     throw new RangeError(`sandbox is ${sandbox}; it must be one of ${SANDBOX_LEVELS.join(', ')}`);
   }
-  checkSubmission(folder);
+  const selected = selectLabs({ lab: labs, scenario: scenarios });
+  checkWork(folder, selected);
   checkLevel(sandbox);
   return Session.open({
     folder,
-    labs: selectLabs({ lab: labs, scenario: scenarios }),
+    labs: selected,
     seedChoice: seedChoice({ seed, seeds, salt }),
     sandbox,
     programs: await buildPrograms(),

@@ -97,8 +97,9 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
   const { mutants } = await import('../mutants/mutants.ts');
   const { isFoundByLuck, isMisjudged, mutationTest } = await import('../mutants/mutation-test.ts');
   const { blameLines, page, resultLine, summary } = await import('../mutants/report.ts');
-  const { selectLabs } = await import('./common/selection.ts');
+  const { refuseModules, selectLabs } = await import('./common/selection.ts');
   const labs = selectLabs(options);
+  refuseModules(labs, 'mutants');
   const rafts = await selectRafts(options);
   const isPart = options.scenario !== undefined || mutants.some((one) => !rafts.includes(one));
   if (out !== undefined && isPart) {
@@ -171,7 +172,8 @@ async function testSearch(options: MutantsOptions): Promise<void> {
   const { isBlamed, searchAlone, searchedLine, searchedSummary } = await import(
     '../mutants/generated/search-alone.ts'
   );
-  const { selectLabs } = await import('./common/selection.ts');
+  const { refuseModules, selectLabs } = await import('./common/selection.ts');
+  refuseModules(selectLabs(options), 'mutants');
   const labs = selectLabs(options).map(({ id }) => id);
   const results = await searchAlone(await selectRafts(options), {
     labs,

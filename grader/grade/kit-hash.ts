@@ -9,7 +9,6 @@ import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import { build, type Plugin } from 'esbuild';
-import type { SpecSource } from '../conformance/spec-query.ts';
 import { checksumOf } from '../sandbox/contract.ts';
 
 /** The code that finds, compiles, plays and scores a submission. */
@@ -17,6 +16,7 @@ const ENTRY_POINTS = [
   'grader/class/intake/cohort.ts',
   'grader/class/intake/find-raft.ts',
   'grader/class/grade-one.ts',
+  'grader/cli/entries/module-worker.ts',
   'grader/cli/entries/reader.ts',
   'grader/cli/entries/worker.ts',
   'grader/grade/session.ts',
@@ -57,6 +57,7 @@ export const UNHASHED = [
   'grader/class/similar/syntax-file.ts',
   // They examine the machine and the installation.
   'grader/conformance/spec-source.ts',
+  'grader/grade/judge-source.ts',
   'grader/process/capacity.ts',
   'grader/process/startup.ts',
   'grader/run/installation-error.ts',
@@ -74,10 +75,14 @@ export interface GradingCode {
   readonly packages: readonly string[];
 }
 
-/** Returns a SHA-256 in hexadecimal. */
+/**
+ * Returns a SHA-256 in hexadecimal.
+ *
+ * @param specification - The parsed TLA+ modules that judge runs and exercises.
+ */
 export function kitHash(
   { script, skeleton, packages }: GradingCode,
-  specification: SpecSource,
+  specification: object,
 ): string {
   // The fields `at` are positions in the specification's files. A new comment would move them.
   const text = JSON.stringify([script, skeleton, packages, specification], (key, value: unknown) =>
@@ -121,7 +126,7 @@ const PROSE = new RegExp(`\\b(?:title|story):(?:${TEXT})|\\bsteps:\\[(?:(?:${TEX
 
 function skeletonChecksums(folder: string): readonly string[] {
   const names = readdirSync(folder).filter(
-    (name) => name.endsWith('.ts') && !name.includes('.test'),
+    (name) => /\.(ts|tla)$/.test(name) && !name.includes('.test'),
   );
   return names.map((name) => checksumOf(readFileSync(join(folder, name), 'utf8'))).sort();
 }

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { readableSpec } from '../conformance/spec-source.ts';
 import { damaged } from '../run/installation-error.ts';
 import { checkCompiler } from '../sandbox/compiler.ts';
+import { readableJudgeSource } from './judge-source.ts';
 import { gradingCode, kitHash } from './kit-hash.ts';
 
 /** The kit that graded a submission. */
@@ -32,10 +33,11 @@ export async function thisKit(): Promise<Kit> {
 
 async function ofSources(): Promise<Omit<Kit, 'node'>> {
   await checkCompiler();
-  const [{ version }, code, specification] = await Promise.all([
+  const [{ version }, code, ...specification] = await Promise.all([
     jsonOf(new URL('package.json', ROOT)),
     gradingCode(fileURLToPath(ROOT)),
     readableSpec(),
+    readableJudgeSource(),
   ]);
   return { version, hash: kitHash(code, specification) };
 }

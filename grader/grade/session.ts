@@ -1,12 +1,13 @@
 /** Grades one submission: every scenario with its seeds, on all cores. */
 
 import { randomInt } from 'node:crypto';
-import { basename, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { judged } from '../conformance/judged-scenario.ts';
 import { compiledOnce } from '../conformance/spec-query.ts';
 import { checkSpecification } from '../conformance/spec-source.ts';
 import { defaultJobs } from '../process/capacity.ts';
-import { type Lab, privateScriptsOf } from '../run/lab.ts';
+import { type Lab, privateScriptsOf, raftLabs } from '../run/lab.ts';
 import {
   type Grade,
   gradeAll,
@@ -21,6 +22,7 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import type { Bundle, Edit } from '../sandbox/bundle.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
+import { readModule, type StudentModule } from '../sandbox/module-file.ts';
 import type { Programs } from './build.ts';
 import { type Bundled, bundleIn, readerOf } from './bundle-task.ts';
 import {
@@ -32,17 +34,18 @@ import {
   reportOf,
 } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
+import { ModuleJudge } from './module-judge.ts';
 import { Pool } from './pool.ts';
 import { blameScenario } from './private/places.ts';
 import type { Reader } from './reader-process.ts';
 import { verifyPass } from './verify-pass.ts';
 
 export interface SessionOptions {
-  /** The folder with the submission's `raft.ts`. */
+  /** The folder with the submission's `raft.ts`, and its TLA+ module if a lab judges one. */
   readonly folder: string;
   /** Its name in reports; the folder's name by default. */
   readonly name?: string;
-  /** An error that already occurred while reading the files. Every run then fails with it. */
+  /** An error that already occurred while reading the files. Every run of the Raft then fails with it. */
   readonly unreadable?: SubmissionError;
   /** Changes to its files, for mutants. */
   readonly edits?: readonly Edit[];
@@ -85,18 +88,26 @@ export class Session {
   /** Set when the submission cannot be bundled. */
   readonly #broken: SubmissionError | null;
   readonly #killLimit = new KillLimit();
+  readonly #judge: ModuleJudge;
+  /** The modules by their file names. Each is read once, so that all exercises judge the same text. */
+  readonly #modules = new Map<string, Promise<StudentModule>>();
   readonly name: string;
   /** Remarks for the student about the files. */
   readonly notes: readonly string[];
 
-  private constructor(options: SessionOptions, reader: Reader, made: Bundled | SubmissionError) {
+  private constructor(
+    options: SessionOptions,
+    reader: Reader,
+    made: Bundled | SubmissionError | null,
+  ) {
     this.#options = options;
     this.#reader = reader;
     this.name = options.name ?? basename(resolve(options.folder));
-    const isBroken = made instanceof SubmissionError;
-    this.#broken = isBroken ? made : null;
-    this.notes = isBroken ? [] : made.notes;
-    this.#pool = isBroken ? null : poolOf(options, made.bundle);
+    const bundled = made instanceof SubmissionError ? null : made;
+    this.#broken = made instanceof SubmissionError ? made : null;
+    this.notes = bundled?.notes ?? [];
+    this.#pool = bundled && poolOf(options, bundled.bundle);
+    this.#judge = new ModuleJudge({ sandbox: options.sandbox ?? DEFAULT_LEVEL });
   }
 
   /** @throws InstallationError if the reader, the compiler or the specification does not work. */
@@ -105,7 +116,8 @@ export class Session {
     const reader = options.reader ?? readerOf(folder, { programs, sandbox });
     try {
       if (programs.specification !== null) checkSpecification(programs.specification);
-      const made = unreadable ?? (await bundleIn(reader, folder, edits));
+      const needsRaft = options.labs.length === 0 || raftLabs(options.labs).length > 0;
+      const made = unreadable ?? (needsRaft ? await bundleIn(reader, folder, edits) : null);
       return new Session(options, reader, made);
     } catch (error) {
       if (error instanceof SubmissionError) return new Session(options, reader, error);
@@ -170,6 +182,7 @@ export class Session {
 
   async close(): Promise<void> {
     this.#pool?.close();
+    this.#judge.close();
     this.#reader.close();
   }
 
@@ -182,7 +195,9 @@ export class Session {
     run: Pick<RunResult, 'scenario' | 'seed'>,
     take: (piece: string) => Promise<boolean>,
   ): Promise<void> {
-    await this.#pool?.record(run, take);
+    const exercise = await this.#exercise({ kind: 'record', ...run });
+    if (exercise === null) await this.#pool?.record(run, take);
+    else if (exercise.trace !== null) await take(exercise.trace);
   }
 
   #begin(scenario: Scenario): Promise<JobReport>[] {
@@ -195,6 +210,7 @@ export class Session {
   /** The results of a scenario's runs. At sandbox level `process` or higher, one of the passed runs may be verified. */
   async #results(lab: Lab, scenario: Scenario, runs: Promise<JobReport>[]): Promise<RunResult[]> {
     const reports = await Promise.all(runs);
+    if (lab.module !== undefined) return reports.map(({ result }) => result);
     const results = reports.map((report) => this.#killLimit.resultOf(report));
     const { sandbox = DEFAULT_LEVEL } = this.#options;
     const chance = atLeast(sandbox, 'process') && randomInt(VERIFY_ONE_IN) === 0;
@@ -207,7 +223,30 @@ export class Session {
     return results.with(at, await verifyPass(picked, { ...run, specification, pool, reader }));
   }
 
+  /** Judges a scenario of a lab that has a module; `null` for any other scenario. */
+  #exercise(job: RunJob): Promise<RunDescription> | null {
+    const { labs, folder } = this.#options;
+    for (const { module: name, scenarios } of labs) {
+      const scenario = scenarios.find(({ id }) => id === job.scenario);
+      if (name === undefined || scenario === undefined) continue;
+      const module = this.#modules.get(name) ?? this.#readModule(folder, name);
+      this.#modules.set(name, module);
+      const options = { seed: job.seed, record: job.kind !== 'play' };
+      return module.then((text) => this.#judge.judge(text, scenario, options));
+    }
+    return null;
+  }
+
+  /** If nothing could be read, the module has the same error as the Raft. */
+  async #readModule(folder: string, name: string): Promise<StudentModule> {
+    const { unreadable } = this.#options;
+    const isLost = unreadable !== undefined && !existsSync(join(folder, name));
+    return isLost ? unreadable : readModule(folder, name);
+  }
+
   async #do(job: RunJob): Promise<JobReport> {
+    const exercise = this.#exercise(job);
+    if (exercise !== null) return exercise;
     if (this.#pool !== null) {
       const scenarios = this.#options.labs.flatMap((lab) => lab.scenarios);
       const scenario = scenarios.find(({ id }) => id === job.scenario);

@@ -1,12 +1,16 @@
 /** The grader as students get it: minified files without source maps and without the reference. */
-import { basename, relative, sep } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { readFileSync } from 'node:fs';
+import { basename, join, relative, sep } from 'node:path';
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { SPEC_FILE, specSource } from '../conformance/spec-source.ts';
 import { builtName, OPTIONS } from '../grade/build.ts';
+import { JUDGE_FILE, readableJudgeSource } from '../grade/judge-source.ts';
 import { KIT_FILE, thisKit } from '../grade/kit.ts';
+import { MODULE_WORKER } from '../grade/module-judge.ts';
 import { recordedStories, STORIES_FILE } from '../pages/recorded-stories.ts';
 import { buildViewerFile, VIEWER_FILES, viewerFileName } from '../pages/viewer-files.ts';
+import { PARSER_FILES, packedName } from '../tla/parser-files.ts';
 import { below, type FileMap } from './files.ts';
 import { KIT } from './kit-files.ts';
 import { licensesOf } from './licenses.ts';
@@ -28,7 +32,7 @@ await import('./commands.mjs').then(({ main }) => main()).catch((error) => {
 
 const READER = 'grader/cli/entries/reader.ts';
 /** The programs that every grading starts. */
-export const GRADING_PROGRAMS = ['grader/cli/entries/worker.ts', READER] as const;
+export const GRADING_PROGRAMS = ['grader/cli/entries/worker.ts', READER, MODULE_WORKER] as const;
 /** The same, and the programs of `lab`, of real servers and of lab 2T. */
 export const ALL_PROGRAMS = [
   ...GRADING_PROGRAMS,
@@ -66,8 +70,9 @@ export async function engineFiles({ command, programs, more }: EngineParts): Pro
     ...VIEWER_FILES.map(async (source) => {
       const { text, inputs } = await buildViewerFile(source);
       refuseSecrets(source, inputs);
-      return { files: new Map([[`${ENGINE}/${viewerFileName(source)}`, text]]), inputs };
+      return { files: new Map([[`${ENGINE}/${viewerFileName(source)}`, gzipSync(text)]]), inputs };
     }),
+    parser(),
     ...(more === undefined ? [] : [more]),
   ]);
   const { version, hash } = await thisKit();
@@ -75,10 +80,22 @@ export async function engineFiles({ command, programs, more }: EngineParts): Pro
     [basename(COMMAND), STARTER],
     [STORIES_FILE, gzipSync(await recordedStories())],
     [SPEC_FILE, gzipSync(JSON.stringify(await specSource()))],
+    [JUDGE_FILE, gzipSync(JSON.stringify(await readableJudgeSource()))],
     [KIT_FILE, JSON.stringify({ version, hash })],
     ['LICENSES.txt', await licensesOf(bundles.flatMap(({ inputs }) => inputs))],
   ]);
   return new Map([...bundles.flatMap(({ files }) => [...files]), ...below(ENGINE, data)]);
+}
+
+/** The WebAssembly of the TLA+ parser. It shrinks from 5 MB to 0.2 MB; the best compression would take seconds. */
+function parser(): Bundles {
+  const inputs = Object.values(PARSER_FILES).map((file) => `node_modules/${file}`);
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 5 };
+  const files = inputs.map((file) => {
+    const packed = brotliCompressSync(readFileSync(join(KIT, file)), { params });
+    return [`${ENGINE}/${packedName(file)}`, packed] as const;
+  });
+  return { files: new Map(files), inputs };
 }
 
 /**
@@ -93,8 +110,8 @@ export async function minified(name: string, options: BuildOptions): Promise<Bun
     write: false,
     metafile: true,
     minify: true,
-    // The test subjects are made from the reference, which students do not have. Their specification is already parsed.
-    external: ['*/mutants/test-subjects.ts', 'web-tree-sitter'],
+    // The test subjects are made from the reference, which students do not have.
+    external: ['*/mutants/test-subjects.ts'],
     plugins: name === READER ? [] : [installed],
   });
   const inputs = Object.keys(metafile.inputs);

@@ -20,9 +20,9 @@ export async function kitFiles(paths: readonly string[]): Promise<FileMap> {
   return files;
 }
 
-/** The skeleton with the contract. */
+/** The skeleton with the contract and the module of lab 2S. */
 export async function kitSkeleton(): Promise<FileMap> {
   const names = await filesOf(join(KIT, 'skeleton'));
-  const sources = names.filter((name) => name.endsWith('.ts') && !name.includes('.test'));
+  const sources = names.filter((name) => /\.(ts|tla)$/.test(name) && !name.includes('.test'));
   return kitFiles(sources.map((name) => `skeleton/${name}`));
 }

@@ -3,10 +3,11 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { labs } from '../../labs/index.ts';
+import { allLabs } from '../../labs/optional.ts';
 import type { AppliedCourse } from '../course/applied-course.ts';
 import { COURSE_FILES, CourseError } from '../course/course.ts';
 import { COPY_HEADING, publicCourseText } from '../course/public-part.ts';
+import { modulesOf } from '../run/lab.ts';
 import { isInside } from '../sandbox/paths.ts';
 import { subjectsText } from '../student-tests/test-subjects.ts';
 import { BUILT_INS } from '../types/submission-types.ts';
@@ -27,11 +28,13 @@ export const STUDENT_PAGES: readonly string[] = [
   'docs/trace-format.md',
   'grader/report/results.schema.json',
   'grader/trace/trace.schema.json',
-  ...labs.map(({ id }) => `labs/${id}/README.md`),
-  ...labs
+  ...allLabs.map(({ id }) => `labs/${id}/README.md`),
+  ...allLabs
     .flatMap(({ id }) => [`docs/images/${id}.png`, `docs/images/${id}.svg`])
     .filter((path) => existsSync(join(KIT, path))),
 ];
+/** The modules with which the handout of lab 2S teaches TLA+. Students edit them. */
+const TOYS = ['labs/2S/Toy.tla', 'labs/2S/Toy.cfg', 'labs/2S/Calculator.tla'];
 /** Files for the scenarios of lab 2T. */
 const COPIED_FOR_2T = [
   'labs/2T/README.md',
@@ -64,8 +67,9 @@ export function hasLab2T(out: string): boolean {
 export async function writeStudentsFolder(out: string, options: HandoutOptions): Promise<void> {
   const files = IS_PACKAGE ? unzipped(await readPrebuilt('students')) : await studentFiles(options);
   const isUpdate = existsSync(join(out, 'skeleton/raft.ts'));
+  const modules = modulesOf(allLabs).map((name) => `skeleton/${name}`);
   const isKept = (path: string): boolean =>
-    [OWN_SCENARIOS, LAUNCH, ...OWN_TOOL_FILES].includes(path)
+    [OWN_SCENARIOS, LAUNCH, ...OWN_TOOL_FILES, ...TOYS, ...modules].includes(path)
       ? existsSync(join(out, path))
       : isUpdate && /^skeleton\/(?!contract\/)/.test(path);
   await rm(join(out, ENGINE), { recursive: true, force: true });
@@ -105,7 +109,7 @@ export async function studentFiles({ lab2T }: HandoutOptions): Promise<FileMap> 
   return new Map([
     ...(await kitSkeleton()),
     ...(await toolFiles()),
-    ...(await kitFiles(STUDENT_PAGES)),
+    ...(await kitFiles([...STUDENT_PAGES, ...TOYS])),
     ...(await engineFiles({
       command: 'grader/cli/entries/student-kit.ts',
       programs: ALL_PROGRAMS,

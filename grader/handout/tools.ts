@@ -1,5 +1,5 @@
 /** The files of the students' folder for vitest, editors and dev containers. */
-import { labs } from '../../labs/index.ts';
+import { allLabs } from '../../labs/optional.ts';
 import type { Lab } from '../run/lab.ts';
 import { GLOBALS } from '../types/submission-types.ts';
 import { COMMAND, ENGINE } from './engine.ts';
@@ -27,7 +27,7 @@ export default defineConfig({
     // The grader is already built.
     server: { deps: { external: [/commands\\.mjs$/] } },
     // The scenarios do not import your Raft, so vitest must be told to watch it.
-    forceRerunTriggers: ['**/skeleton/**/!(*.test|*.test-helper).ts', '**/vitest.config.ts'],
+    forceRerunTriggers: ['**/skeleton/**/!(*.test|*.test-helper).{ts,tla}', '**/vitest.config.ts'],
   },
 });
 `;
@@ -63,7 +63,7 @@ export async function toolFiles(): Promise<FileMap> {
   return new Map([
     ...(await kitFiles(EXAMPLES)),
     ...SETTINGS,
-    ...labs.map((lab) => [`labs/${lab.id}/lab.test.ts`, labTests(lab)] as const),
+    ...allLabs.map((lab) => [`labs/${lab.id}/lab.test.ts`, labTests(lab)] as const),
     [
       `${ENGINE}/vitest-setup.mjs`,
       "import { fixBuiltIns } from './commands.mjs';\nfixBuiltIns();\n",

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { gzipSync } from 'node:zlib';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { OPTIONS } from '../grade/build.ts';
 import type { Flight } from '../viewer/recorder/flight.ts';
@@ -42,18 +42,18 @@ export function viewerFile(source: ViewerFile): Promise<string> {
   if (earlier !== undefined) return earlier;
   const before = fileURLToPath(new URL(viewerFileName(source), import.meta.url));
   const text = existsSync(before)
-    ? Promise.resolve(readFileSync(before, 'utf8'))
+    ? Promise.resolve(gunzipSync(readFileSync(before)).toString())
     : buildViewerFile(source).then((built) => built.text);
   known.set(source, text);
   return text;
 }
 
-/** The name of a built file in a handout: `grader-viewer-recorder.html`. */
+/** The name of a built and compressed file in a handout: `grader-viewer-recorder.html.gz`. */
 export function viewerFileName(source: ViewerFile): string {
   return source
     .replaceAll('/', '-')
-    .replace(/\.tsx$/, '.html')
-    .replace(/\.ts$/, '.js');
+    .replace(/\.tsx$/, '.html.gz')
+    .replace(/\.ts$/, '.js.gz');
 }
 
 /** Bundles a script, and lists its source files. For a page, returns HTML with the script and the style. */

@@ -32,12 +32,24 @@ export interface DistinctFailure extends Failure {
 export function distinct(failures: readonly Failure[]): readonly DistinctFailure[] {
   const causes = new Map<string, Failure[]>();
   for (const failure of failures) {
-    const { verdict, rule, handler } = failure.result;
-    const place = verdict === 'no progress' ? failure.scenario.id : handler;
-    const cause = rule?.id ?? JSON.stringify([verdict, place]);
+    const cause = causeOf(failure);
     causes.set(cause, [...(causes.get(cause) ?? []), failure]);
   }
   return [...causes.values()].map(shortestOf).sort(bySeverity);
+}
+
+function causeOf({ scenario, result }: Failure): string {
+  const { verdict, rule, handler, events, text } = result;
+  // Without a run, only the text tells causes apart: a Raft that does not load has one, and each wrong formula its own.
+  if (
+    events === 0 &&
+    handler === null &&
+    verdict !== 'out of budget' &&
+    verdict !== 'endless loop'
+  ) {
+    return verdict === 'wrong' ? scenario.id : text;
+  }
+  return rule?.id ?? JSON.stringify([verdict, verdict === 'no progress' ? scenario.id : handler]);
 }
 
 function shortestOf(failures: readonly Failure[]): DistinctFailure {

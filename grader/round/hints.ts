@@ -30,15 +30,19 @@ function scenariosIn(from: readonly Lab[]): readonly LabScenario[] {
  * @param name - The id or the name of a scenario, or the id of a rule.
  * @param handoutOf - Names the handout of a lab.
  * @param course - The labs, with the points of the course.
+ * @param more - The hints of optional labs.
  */
 export function hintsFor(
   name: string,
   handoutOf = (lab: string): string => `labs/${lab}/README.md`,
   course = labs,
+  more: readonly Hint[] = [],
 ): readonly (readonly string[])[] {
   const key = keyOf(name);
+  const hintAbout = (subject: string): Hint | undefined =>
+    [...hints, ...more].find(({ about }) => about.includes(subject));
   const named = scenariosIn(course).filter(({ scenario }) =>
-    [keyOf(scenario.id), scenario.name].includes(key),
+    [keyOf(scenario.id), scenario.name, scenario.definition?.toLowerCase()].includes(key),
   );
   const namedRules = rules.filter(({ id }) => id === key);
   const checks = checksOf(named, namedRules, handoutOf);
@@ -59,10 +63,10 @@ export function hintsFor(
 }
 
 /** Returns the names of scenarios and rules that resemble an unknown name, the most similar one first. */
-export function similarNames(name: string): readonly string[] {
+export function similarNames(name: string, course = labs): readonly string[] {
   const key = keyOf(name);
   const names = new Set([
-    ...scenariosIn(labs).map(({ scenario }) => scenario.name),
+    ...scenariosIn(course).map(({ scenario }) => scenario.name),
     ...rules.map(({ id }) => id),
   ]);
   return [...names]
@@ -76,10 +80,6 @@ export function similarNames(name: string): readonly string[] {
 /** Ignores case, and the punctuation around a name that was copied from a report. */
 function keyOf(name: string): string {
   return (name.toLowerCase().match(/[a-z\d]+(?:\.\d+)?/g) ?? []).join('-');
-}
-
-function hintAbout(name: string): Hint | undefined {
-  return hints.find(({ about }) => about.includes(name));
 }
 
 /** The first stage. */
@@ -116,7 +116,7 @@ function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly
     step === null
       ? `${id} belongs to the last step in ${handout}.`
       : `${id} belongs to step ${step.number} of ${step.of} in ${handout}. ${step.text}`,
-    `${id} tests ${kind}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
+    `${id} ${lab.module === undefined ? `tests ${kind}` : `judges ${lab.module}`}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
     `To run it: npx raft-lab lab ${lab.id} --test ${id}`,
   ];
 }

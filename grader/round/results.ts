@@ -4,7 +4,7 @@ import type { FailureDetails } from '../report/failure-text.ts';
 import { shellWord } from '../report/replay-hint.ts';
 import { plainly } from '../report/terminal.ts';
 import { counted } from '../report/words.ts';
-import { hasFeature, type Lab } from '../run/lab.ts';
+import { hasFeature, type Lab, raftLabs } from '../run/lab.ts';
 import {
   earnedBy,
   gradeLab,
@@ -102,10 +102,10 @@ export function labGradeOf(lab: Lab, results: LabResults): LabGrade {
   return gradeLab(lab, judged);
 }
 
-/** The labs of the course that come before these. */
+/** The labs of the course that come before these. A change to a TLA+ module cannot break them. */
 export function labsBefore(labs: readonly Lab[], course = allLabs): readonly Lab[] {
-  const first = course.findIndex(({ id }) => id === labs[0]?.id);
-  return course.slice(0, Math.max(first, 0));
+  const first = course.findIndex(({ id }) => id === raftLabs(labs)[0]?.id);
+  return raftLabs(course.slice(0, Math.max(first, 0)));
 }
 
 /** `2A: 37 of 38 passed; 2A.33 fails since your last change.` for each earlier lab that fails. */
@@ -200,15 +200,24 @@ export function doneLines(results: LabResults, usualFolder: string): readonly st
   const [argument, option] =
     results.folder === usualFolder ? ['', ''] : [` ${folder}`, ` --folder ${folder}`];
   const after = labAfter(results);
-  const ids = done.map(({ id }) => id).join(' ');
+  const ids = raftLabs(done)
+    .map(({ id }) => id)
+    .join(' ');
+  const newest = raftLabs(done).at(-1);
   return [
     `${who} done: ${points} of ${points} points. What to try next:`,
     ...(after === undefined
       ? []
       : [`  Lab ${after.id}, ${after.title}: npx raft-lab lab ${after.id} --watch${option}`]),
-    `  More seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`,
-    `  A longer search for bugs: npx raft-lab search ${folder} --lab ${last.id}`,
-    ...(hasFeature(last, 'crashes') ? [`  Real servers: npx raft-lab cluster${argument}`] : []),
+    ...(newest === undefined
+      ? [`  Write the file to hand in: npx raft-lab pack${argument} --lab ${last.id}`]
+      : [
+          `  More seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`,
+          `  A longer search for bugs: npx raft-lab search ${folder} --lab ${newest.id}`,
+          ...(hasFeature(newest, 'crashes')
+            ? [`  Real servers: npx raft-lab cluster${argument}`]
+            : []),
+        ]),
   ];
 }
 

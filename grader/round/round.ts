@@ -7,7 +7,7 @@ import { blameScenario } from '../grade/private/places.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import { type Failure, failuresOf } from '../report/failures.ts';
 import { replayHint, shellWord } from '../report/replay-hint.ts';
-import { type Lab, privateScriptsOf } from '../run/lab.ts';
+import { type Lab, privateScriptsOf, raftLabs } from '../run/lab.ts';
 import { gradeScenario, type ScenarioGrade, worth } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { SubmissionError } from '../run/submission-error.ts';
@@ -96,7 +96,7 @@ export class LabRound {
     if (player === null || lab === undefined || failed === undefined) return null;
     const traced = await this.#describe(player, lab, failed);
     if (traced === null)
-      return { details: this.#briefly(failed), traces: { shortest: null, whole: null } };
+      return { details: this.#briefly(lab, failed), traces: { shortest: null, whole: null } };
     const specification = await this.#explain(player, lab, traced);
     return { ...traced, details: { ...traced.details, specification } };
   }
@@ -118,7 +118,7 @@ export class LabRound {
 
   #checkTypes(): void {
     const { typeErrors, signal } = this.#options;
-    if (typeErrors === undefined) return;
+    if (typeErrors === undefined || raftLabs(this.#results.labs).length === 0) return;
     this.#typeCheck = typeErrors(this.#results.folder, signal).then((errors) =>
       this.#update({ typeErrors: errors }),
     );
@@ -171,7 +171,7 @@ export class LabRound {
 
   async #playSaved(player: JobPlayer): Promise<void> {
     // The properties of the last lab include those of the others.
-    const lab = this.#results.labs.at(-1);
+    const lab = raftLabs(this.#results.labs).at(-1);
     if (lab === undefined) return;
     const saved = await this.#urgently(player, lab, 'playSaved', null).catch(
       ifKilled(({ message }) => ({
@@ -186,7 +186,7 @@ export class LabRound {
   async #findNext(player: JobPlayer, savedPlayed: Promise<void>): Promise<void> {
     await savedPlayed;
     const [saved] = this.#results.saved.failed;
-    let lab = this.#results.labs.at(-1);
+    let lab = raftLabs(this.#results.labs).at(-1);
     for (const step of this.#path) {
       const grades = step.scenarios.map((scenario) => this.#grade(player, step.lab, scenario));
       const grade = plainestOf(await Promise.all(grades));
@@ -213,13 +213,14 @@ export class LabRound {
       });
     this.#traced = null;
     if (failed === undefined) return show(null);
-    show(this.#briefly(failed));
+    show(this.#briefly(lab, failed));
     this.#traced = await this.#describe(player, lab, failed);
     if (this.#traced !== null) show(this.#traced.details);
   }
 
-  #briefly({ scenario, result: run }: Failure): FailureDetails {
-    return { scenario, run, replay: replayHint(this.#results.folder, run) };
+  #briefly({ module }: Lab, { scenario, result: run }: Failure): FailureDetails {
+    const replay = module === undefined ? replayHint(this.#results.folder, run) : null;
+    return { scenario, run, replay };
   }
 
   async #describe(player: JobPlayer, lab: Lab, failed: Failure): Promise<TracedFailure | null> {
@@ -234,7 +235,7 @@ export class LabRound {
   /** With `--past`, only `lab` can play the run again. Other commands stop at the first broken rule. */
   #replayable(lab: Lab, failure: FailureDetails): FailureDetails {
     const { past, folder } = this.#results;
-    if (past.length === 0) return failure;
+    if (past.length === 0 || lab.module !== undefined) return failure;
     const command = `npx raft-lab lab ${lab.id} --test ${failure.scenario.id} --past ${past.join(' ')}`;
     return { ...failure, replay: `${command} --folder ${shellWord(folder)}` };
   }

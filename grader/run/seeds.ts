@@ -17,9 +17,11 @@ export interface SeedChoice {
 const SEED_MAX = 999_999_999;
 
 export function seedsOf(
-  scenario: { readonly id: string; readonly seeds: number },
+  scenario: { readonly id: string; readonly seeds: number; readonly definition?: string },
   { firstSeed, seeds = scenario.seeds, salt }: SeedChoice,
 ): readonly number[] {
+  // An exercise has the same verdict with every seed.
+  if (scenario.definition !== undefined) return [firstSeed];
   if (salt === undefined) return Array.from({ length: seeds }, (_, at) => firstSeed + at);
   const stream = new Stream(JSON.stringify([salt, scenario.id]), 'seeds');
   const chosen = new Set<number>();

@@ -13,13 +13,19 @@ export type SourceFile =
   | { readonly text?: never; readonly problem: string };
 
 export async function readSource(path: string): Promise<SourceFile> {
-  const found = await stat(path);
-  if (!found.isFile()) return { problem: 'this is not a regular file. Submit text files only.' };
-  if (found.size > FILE_MAX) return { problem: tooLarge(found.size) };
-  const text = decoded(await startOf(path));
+  const bytes = await readLimited(path);
+  if (typeof bytes === 'string') return { problem: bytes };
+  const text = decoded(bytes);
   if (text === null) return { problem: 'this is not text in UTF-8. Save the file as UTF-8.' };
   const problem = tooDeep(text);
   return problem === null ? { text } : { problem };
+}
+
+/** Returns the content of a regular file within the limit, or else the problem in a sentence. */
+export async function readLimited(path: string): Promise<Buffer | string> {
+  const found = await stat(path);
+  if (!found.isFile()) return 'this is not a regular file. Submit text files only.';
+  return found.size > FILE_MAX ? tooLarge(found.size) : startOf(path);
 }
 
 /** Reads at most `FILE_MAX` bytes, because some special files report no size and never end. */

@@ -1,13 +1,13 @@
 /** Reads a model from files: a module, the modules that it needs, and its configuration. */
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { compileModel, type Model } from './check/model.ts';
 import { specError } from './error.ts';
 import { keepingParse } from './kept.ts';
+import { findParser, loadParser } from './parser-files.ts';
 import type { Module } from './syntax/ast.ts';
 import { parseConfig } from './syntax/config.ts';
-import { openParser, type Parse } from './syntax/parse.ts';
+import type { Parse } from './syntax/parse.ts';
 
 export interface ModelFiles {
   /** The file of the root module, `MC.tla`. */
@@ -30,10 +30,7 @@ let parser: Promise<Parse> | null = null;
 
 /** Returns the parser with the installed grammar. All callers share it. */
 export function tlaParser(): Promise<Parse> {
-  const grammar = createRequire(import.meta.url).resolve(
-    '@tlaplus/tree-sitter-tlaplus/tree-sitter-tlaplus.wasm',
-  );
-  parser ??= openParser(grammar);
+  parser ??= loadParser(findParser());
   return parser;
 }
 

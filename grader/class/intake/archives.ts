@@ -14,7 +14,7 @@ import {
 } from 'yauzl';
 import { isIgnored } from '../../sandbox/import-rules.ts';
 import { originalName } from '../../sandbox/saved-files.ts';
-import { isCode, isMachineFault } from './code-files.ts';
+import { isCode, isMachineFault, isModule } from './code-files.ts';
 import { isExportName } from './export-names.ts';
 import { checkedFiles, FILES_MAX, type HandedInFile, refused } from './handed-in.ts';
 import { printable, UnreadableError } from './unreadable.ts';
@@ -210,7 +210,8 @@ async function filesInTar(bytes: Buffer): Promise<readonly HandedInFile[]> {
   for await (const entry of entries) {
     const path = pathInTar(entry.header.name);
     const isNeeded =
-      (isCode(originalName(path)) || isArchive(path)) && !path.split('/').some(isIgnored);
+      (isCode(originalName(path)) || isModule(path) || isArchive(path)) &&
+      !path.split('/').some(isIgnored);
     const content = isNeeded ? await buffer(entry) : Buffer.of();
     entry.resume();
     if (entry.header.type === 'directory') continue;

@@ -1,7 +1,7 @@
 /** Separates the attempts of a student, if an export has more than one. */
 import { isArchive } from './archives.ts';
 import type { ClassEntry } from './class-entries.ts';
-import { isText } from './code-files.ts';
+import { isText, MAIN_FILES } from './code-files.ts';
 import { checkedFiles, type HandedInFile } from './handed-in.ts';
 
 /** A file or folder that somebody handed in. */
@@ -26,7 +26,7 @@ export function attemptsOf(parts: readonly Part[]): readonly (readonly Part[])[]
       .map((time) => parts.filter(({ submitted }) => (submitted ?? '') === time));
   }
   const versions = parts.map((part) => ({ part, ...versionOf(part.file) }));
-  const mains = versions.filter(({ name }) => name === 'raft.ts' || isArchive(name));
+  const mains = versions.filter(({ name }) => MAIN_FILES.includes(name) || isArchive(name));
   // If no main file occurs twice, there is only one attempt. A number in a file name then means that the student chose
   // that name, or that the export contains only the last attempt.
   if (new Set(mains.map(({ name }) => name)).size === mains.length) return [parts];

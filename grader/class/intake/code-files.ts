@@ -5,7 +5,15 @@ import { decodedText } from '../../sandbox/saved-files.ts';
 
 const TEXTS = new Set(['.ts', '.mts', '.js', '.mjs']);
 
-/** True if a grade can depend on the file. */
+/** The files that mark a folder as a student's work: the main file of a Raft, and the module of lab 2S. */
+export const MAIN_FILES: readonly string[] = ['raft.ts', 'Specify.tla'];
+
+/** True for a TLA+ module, also for `Specify.tla.txt`. */
+export function isModule(name: string): boolean {
+  return /\.tla(\.txt)?$/i.test(name);
+}
+
+/** True if the grade of a Raft can depend on the file. */
 export function isCode(name: string): boolean {
   return isText(name) || extname(name) === '.json';
 }

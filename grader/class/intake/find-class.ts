@@ -4,6 +4,7 @@ import { isIgnored } from '../../sandbox/import-rules.ts';
 import { ClassError } from '../class-error.ts';
 import { isArchive, withoutEnding } from './archives.ts';
 import { type ClassEntries, type ClassEntry, entryAt } from './class-entries.ts';
+import { MAIN_FILES } from './code-files.ts';
 import { isExportName, readExportNames } from './export-names.ts';
 import { GRADESCOPE_METADATA } from './gradescope.ts';
 import { UnreadableError } from './unreadable.ts';
@@ -40,7 +41,9 @@ export async function openClass(path: string): Promise<FoundClass> {
 }
 
 async function hasSeveralRafts(entries: readonly ClassEntry[]): Promise<boolean> {
-  return entries.every(({ name }) => name !== 'raft.ts') && (await holdersIn(entries)).length > 1;
+  return (
+    entries.every(({ name }) => !MAIN_FILES.includes(name)) && (await holdersIn(entries)).length > 1
+  );
 }
 
 /** True if a folder that counts as one submission looks like a class itself. */
@@ -128,7 +131,7 @@ export function isExport(entries: readonly ClassEntry[]): boolean {
 }
 
 function isProject(entries: readonly ClassEntry[]): boolean {
-  return entries.some(({ name }) => name === 'raft.ts' || name === 'package.json');
+  return entries.some(({ name }) => MAIN_FILES.includes(name) || name === 'package.json');
 }
 
 /** True for the folder that a student works in, if nothing in it is named like another student. */
@@ -156,7 +159,7 @@ async function holdersIn(entries: readonly ClassEntry[]): Promise<readonly Class
 
 function mayHoldRaft(entry: ClassEntry): Promise<boolean> {
   return entry.files().then(
-    (files) => files.some(({ path }) => isArchive(path) || basename(path) === 'raft.ts'),
+    (files) => files.some(({ path }) => isArchive(path) || MAIN_FILES.includes(basename(path))),
     // A whole class can exceed the limits of one submission.
     (error: unknown) => error instanceof UnreadableError && error.verdict !== 'forbidden',
   );

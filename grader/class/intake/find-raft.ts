@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { checksumOf, EARLIER_CHECKSUM } from '../../sandbox/contract.ts';
 import { FILE_MAX } from '../../sandbox/source-limits.ts';
 import { filesInArchive, isArchive } from './archives.ts';
-import { isCode } from './code-files.ts';
+import { isCode, isModule } from './code-files.ts';
 import { checkedFiles, filesInFolder, type HandedInFile } from './handed-in.ts';
 import { importedFiles } from './imported-files.ts';
 import { otherVersions } from './other-versions.ts';
@@ -30,7 +30,7 @@ const MAIN_FILE = 'raft.ts';
 /** Returns the checksums of the skeleton's files, as any release handed them out. Its tests do not count. */
 export async function skeletonFiles(folder: string): Promise<ReadonlySet<string>> {
   const files = (await filesInFolder(folder)).filter(
-    ({ path }) => isCode(path) && !path.includes('.test'),
+    ({ path }) => (isCode(path) || isModule(path)) && !path.includes('.test'),
   );
   const contents = await Promise.all(files.map((file) => file.read()));
   return new Set([
@@ -68,6 +68,18 @@ export async function findRaft(
   }
 }
 
+/** Lists the files of the last attempt, with the content of all archives. */
+export async function unpackedFiles(
+  handedIn: readonly HandedInFile[],
+): Promise<readonly HandedInFile[]> {
+  const opener = new ArchiveOpener();
+  let files = lastVersions(checkedFiles(handedIn));
+  while (files.some(({ path }) => isArchive(path))) files = await opener.open(files, () => true);
+  const [problem] = opener.problems;
+  if (files.length === 0 && problem !== undefined) throw problem;
+  return files;
+}
+
 /** Returns the note for a Raft that counts because of a problem with the last upload. */
 export function skippedNote(problem: string): string {
   return `An earlier upload counts, because the last one has no Raft to grade: ${problem}`;
@@ -88,7 +100,7 @@ async function raftIn(
     mains = await mainFilesIn(files, skeleton);
   }
   const [problem] = opener.problems;
-  if (mains.length === 0) throw problem ?? missing(files);
+  if (mains.length === 0) throw problem ?? missing(MAIN_FILE, files);
   if (mains.length > RAFTS_MAX) throw severalRafts(mains.map(({ path }) => folderOf(path)));
   const notes = opener.problems.map(({ message }) => `An archive was ignored: ${message}`);
   const found: Candidate[] = [];
@@ -280,17 +292,17 @@ function includes(one: Candidate, other: Candidate): boolean {
   return [...other.code].every(([name, content]) => one.code.get(name)?.equals(content));
 }
 
-/** Says which files were found instead of `raft.ts`. */
-function missing(files: readonly HandedInFile[]): UnreadableError {
+/** Says which files were found instead of the wanted one. */
+export function missing(wanted: string, files: readonly HandedInFile[]): UnreadableError {
   const names = files.map(({ path }) => printable(path));
   const code = names.filter(isCode);
   const shown = (code.length > 0 ? code : names).slice(0, 5).join(', ');
   const found =
     shown === '' ? 'There are no files, or only hidden ones.' : `Found instead: ${shown}.`;
-  return new UnreadableError(`no ${MAIN_FILE}`, `no ${MAIN_FILE} found. ${found}`);
+  return new UnreadableError(`no ${wanted}`, `no ${wanted} found. ${found}`);
 }
 
-function folderOf(path: string): string {
+export function folderOf(path: string): string {
   const folder = posix.dirname(path);
   return folder === '.' ? '' : folder;
 }

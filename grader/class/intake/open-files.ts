@@ -1,27 +1,26 @@
 /**
- * Finds the Raft in the files that somebody handed in, and computes its hash.
+ * Finds the work in the files that somebody handed in, and computes its hash.
  *
  * Nothing in a submission makes this function throw. For an unreadable submission it returns a `problem`, which becomes
  * the verdict.
  */
 import { createHash } from 'node:crypto';
 import { isMachineFault } from './code-files.ts';
-import { type FoundRaft, findRaft } from './find-raft.ts';
+import { type FoundWork, findWork, NO_WORK, type WantedWork } from './find-work.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { UnreadableError } from './unreadable.ts';
 
 /** A submission that was searched for a Raft. */
-export interface OpenedFiles extends FoundRaft {
+export interface OpenedFiles extends FoundWork {
   /** A hash of the code. The same hash means the same grade. */
   readonly hash: string;
-  /** The reason why it cannot be graded, or `null`. */
-  readonly problem: UnreadableError | null;
 }
 
 /** @param skeleton - See `findRaft`. */
 export async function openFiles(
   files: () => Promise<readonly HandedInFile[]>,
   skeleton: ReadonlySet<string>,
+  wanted: WantedWork = { hasRaft: true, modules: [] },
 ): Promise<OpenedFiles> {
   const hash = createHash('sha256');
   /** Adds the content to the hash when the file is read. A repaired file can have the same name and size. */
@@ -34,28 +33,21 @@ export async function openFiles(
     },
   });
   try {
-    const found = await findRaft((await files()).map(watched), skeleton);
-    return { ...found, hash: hashOfCode(found.code), problem: null };
+    const found = await findWork((await files()).map(watched), skeleton, wanted);
+    if (found.problem === null) return { ...found, hash: hashOfCode(found.code) };
+    return { ...found, hash: hash.update(found.problem.message).digest('hex') };
   } catch (error) {
     const problem = problemOf(error);
     hash.update(problem.message);
-    return { ...NO_RAFT, hash: hash.digest('hex'), problem };
+    return { ...NO_WORK, hash: hash.digest('hex'), problem };
   }
 }
 
 /** Returns the result for a submission whose files cannot even be listed. */
 export function unopened(problem: UnreadableError): OpenedFiles {
   const hash = createHash('sha256').update(problem.message).digest('hex');
-  return { ...NO_RAFT, hash, problem };
+  return { ...NO_WORK, hash, problem };
 }
-
-const NO_RAFT: FoundRaft = {
-  folder: '',
-  code: new Map(),
-  notes: [],
-  hasUnusedFiles: false,
-  hasSkippedUpload: false,
-};
 
 /** Converts a file error to a submission's problem. Rethrows system errors and unexpected errors. */
 export function problemOf(error: unknown): UnreadableError {

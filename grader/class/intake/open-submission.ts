@@ -5,6 +5,7 @@ import type { Programs } from '../../grade/build.ts';
 import { readerOf } from '../../grade/bundle-task.ts';
 import type { FileProvider, Reader } from '../../grade/reader-process.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
+import { type Lab, modulesOf, raftLabs } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { SandboxLevel } from '../../sandbox/level.ts';
 import { skippedNote, UNTOUCHED } from './find-raft.ts';
@@ -20,6 +21,8 @@ export interface OpeningOptions {
   readonly sandbox: SandboxLevel;
   /** See `findRaft`. */
   readonly skeleton: ReadonlySet<string>;
+  /** The labs to grade. They decide whether a Raft and TLA+ modules are searched for. By default, only a Raft is. */
+  readonly labs?: readonly Lab[];
   /** Computes the hash as version 0.1.0 did, see old-hash.ts. */
   readonly hasOldHash?: boolean;
   /** A reader for several submissions, which saves its start. By default, each submission gets its own. */
@@ -34,7 +37,7 @@ interface ReaderDesk {
 
 /** The time and the late mark are those of the attempt that the Raft is from. */
 export interface OpenSubmission extends OpenedFiles, Pick<Attempt, 'submitted' | 'isLate'> {
-  /** A temporary folder with the Raft and nothing else. */
+  /** A temporary folder with the Raft and the modules, and nothing else. */
   readonly path: string;
   /** A reader that may read this folder. */
   readonly reader: Reader;
@@ -66,7 +69,7 @@ export async function withOpen<T>(
   options: OpeningOptions,
   use: (submission: OpenSubmission) => Promise<T>,
 ): Promise<T> {
-  const { desk, skeleton, hasOldHash = false } = options;
+  const { desk, skeleton, labs = [], hasOldHash = false } = options;
   if (desk === undefined) {
     return withDesk(options, (own) => withOpen(attempt, { ...options, desk: own }, use));
   }
@@ -75,7 +78,7 @@ export async function withOpen<T>(
     const path = join(await mkdtemp(join(desk.folder, 'attempt-')), 'raft');
     await mkdir(path);
     const { submitted = null, isLate = null } = one ?? {};
-    const opened = await open(one, { reader, path, skeleton, hasOldHash });
+    const opened = await open(one, { reader, path, skeleton, labs, hasOldHash });
     return { ...opened, path, reader, submitted, isLate };
   };
   const last = await openOne(attempt);
@@ -98,8 +101,9 @@ export async function withOpen<T>(
   return use(last);
 }
 
-/** Returns the reason why an attempt has no Raft of the student's own, or `null`. */
-function lackOf({ problem, notes }: OpenedFiles): string | null {
+/** Returns the reason why an attempt has no work of the student's own, or `null`. A module is enough. */
+function lackOf({ problem, notes, code }: OpenedFiles): string | null {
+  if (problem !== null && code.size > 0) return null;
   return problem?.message ?? (notes.includes(UNTOUCHED) ? 'it is the unchanged skeleton.' : null);
 }
 
@@ -131,15 +135,17 @@ function remove(folder: string): Promise<void> {
 async function open(
   attempt: Pick<Attempt, 'files'> | null,
   one: Pick<OpenSubmission, 'path' | 'reader'> &
-    Required<Pick<OpeningOptions, 'skeleton' | 'hasOldHash'>>,
+    Required<Pick<OpeningOptions, 'skeleton' | 'labs' | 'hasOldHash'>>,
 ): Promise<OpenedFiles> {
-  const { path: to, reader, skeleton } = one;
+  const { path: to, reader, skeleton, labs, hasOldHash } = one;
   const folder = dirname(to);
   try {
     if (attempt === null) throw new UnreadableError(NOTHING, 'nothing was handed in.');
     const all = await attempt.files();
     const files = all.map(({ path, size }) => ({ path, size }));
-    const input = { files, folder, skeleton: [...skeleton], hasOldHash: one.hasOldHash };
+    const modules = modulesOf(labs);
+    const wanted = { hasRaft: modules.length === 0 || raftLabs(labs).length > 0, modules };
+    const input = { files, folder, skeleton: [...skeleton], hasOldHash, wanted };
     const { problem, ...others } = await reader.do(OPEN, input, providerOf(all, folder));
     const code = new Map<string, Buffer>();
     for (const [name, content] of others.code) {

@@ -11,7 +11,7 @@ import { OPEN, type Problem, problemData, problemFrom, TAKE_FINGERPRINTS } from 
 
 const opening: TaskHandler = handlerOf(
   OPEN,
-  async ({ files, folder, skeleton, hasOldHash }, requestFile) => {
+  async ({ files, folder, skeleton, hasOldHash, wanted }, requestFile) => {
     const handedIn = files.map((file, at): HandedInFile => {
       const read = async (): Promise<Buffer> => {
         const problem = await requestFile(at);
@@ -20,7 +20,11 @@ const opening: TaskHandler = handlerOf(
       };
       return { ...file, read };
     });
-    const { code, problem, ...others } = await openFiles(async () => handedIn, new Set(skeleton));
+    const { code, problem, ...others } = await openFiles(
+      async () => handedIn,
+      new Set(skeleton),
+      wanted,
+    );
     const oldHash = hasOldHash ? await oldHashOf(handedIn) : null;
     return {
       ...others,

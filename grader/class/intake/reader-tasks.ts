@@ -8,6 +8,7 @@ import {
   parseErrorData,
   type Task,
 } from '../../grade/reader-messages.ts';
+import type { WantedWork } from './find-work.ts';
 import { checkedFiles, type HandedInFile } from './handed-in.ts';
 import { CODE_MAX } from './imported-files.ts';
 import type { OpenedFiles } from './open-files.ts';
@@ -22,6 +23,7 @@ interface OpenInput {
   readonly skeleton: readonly string[];
   /** See `OpeningOptions`. */
   readonly hasOldHash: boolean;
+  readonly wanted: WantedWork;
 }
 
 /** An {@link UnreadableError} as data. */

@@ -6,7 +6,7 @@ import { isIgnored } from '../../sandbox/import-rules.ts';
 import { isArchive, withoutEnding } from './archives.ts';
 import { attemptsOf, filesOf, isLateAttempt, type Part } from './attempts.ts';
 import type { ClassEntry } from './class-entries.ts';
-import { isText } from './code-files.ts';
+import { isModule, isText } from './code-files.ts';
 import { type ExportName, readExportNames } from './export-names.ts';
 import { holdsClass, isExport, openClass } from './find-class.ts';
 import { GRADESCOPE_METADATA, type GradescopeSubmission, readGradescope } from './gradescope.ts';
@@ -219,7 +219,7 @@ function describe(entry: ClassEntry, { metadata, names, blackboard }: ExportFact
     if (login !== undefined) return { owner: login, name: login, people: [{ login }], part };
     return { owner: id.normalize('NFC'), name: id, people: [person], part };
   }
-  if (!isFolder && !isArchive(name) && !isText(name)) return null;
+  if (!isFolder && !isArchive(name) && !isText(name) && !isModule(name)) return null;
   const { people = [], submitted = null } = metadata.get(name) ?? {};
   const [first] = people;
   const number = first?.student ?? first?.email ?? name;
@@ -231,7 +231,7 @@ function describe(entry: ClassEntry, { metadata, names, blackboard }: ExportFact
 
 /** Returns `ada` for `ada`, `ada.zip` and `ada.ts`. */
 function nameOf({ name, isFolder }: ClassEntry): string {
-  return isFolder ? name : withoutEnding(name).replace(/\.m?[jt]s$/, '');
+  return isFolder ? name : withoutEnding(name).replace(/\.(m?[jt]s|tla)$/, '');
 }
 
 function namesOf(people: readonly Person[]): string {

@@ -64,6 +64,15 @@ export function selectByName(
   throw new UsageError(`No scenario has "${text}" in its name. To see all, leave out --test.`);
 }
 
+/** Refuses a lab that judges a TLA+ module, for a command or an option that needs a Raft. */
+export function refuseModules(labs: readonly Lab[], command: string): void {
+  const lab = labs.find(({ module }) => module !== undefined);
+  if (lab === undefined) return;
+  throw new UsageError(
+    `${command} needs a Raft, but lab ${lab.id} judges ${lab.module}. To check that file: npx raft-lab lab ${lab.id}`,
+  );
+}
+
 /** The same labs without some of the rules that hold in every run. */
 export function withoutRules(from: readonly Lab[], rules: readonly string[]): readonly Lab[] {
   const known = new Set(from.flatMap(({ properties }) => properties.map(({ id }) => id)));

@@ -12,6 +12,7 @@ import type { Grade } from '../../run/points.ts';
 import { emptyProgram, run } from '../command-line.ts';
 import { courseFileIn, labsOnOffer, openCourse } from '../common/course.ts';
 import { checkSubmission } from '../common/files.ts';
+import { selectLabs } from '../common/selection.ts';
 import { addConvert } from '../convert.ts';
 import { addDoctor } from '../doctor.ts';
 import { addExplain } from '../explain.ts';
@@ -27,7 +28,8 @@ async function findAndGrade(folder: string, given: GradeOptions): Promise<Grade>
   const options = { ...given, from: labsOnOffer(course, given) };
   if (!existsSync(folder)) checkSubmission(folder);
   const skeleton = await skeletonFiles(inKit('skeleton'));
-  const opening = { programs: await buildPrograms(), sandbox: options.sandbox, skeleton };
+  const labs = selectLabs(options);
+  const opening = { programs: await buildPrograms(), sandbox: options.sandbox, skeleton, labs };
   const files = () => filesInFolder(folder);
   return withOpen({ files }, opening, async (found) => {
     const usual = found.problem?.reason === SEVERAL_RAFTS ? usualRaft(await files()) : null;

@@ -13,6 +13,7 @@ import { addPack } from '../pack.ts';
 import { addPlay } from '../play.ts';
 import { addReplay } from '../replay.ts';
 import { addSearch } from '../search.ts';
+import { addOwnModules } from '../spec/own-modules.ts';
 import { addTorture } from '../torture.ts';
 
 const program = emptyProgram();
@@ -27,6 +28,7 @@ addCluster(program);
 addTorture(program);
 addReplay(program);
 addExplain(program);
+addOwnModules(program);
 addConvert(program);
 addDoctor(program);
 program

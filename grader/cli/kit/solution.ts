@@ -12,7 +12,7 @@ export function addSolution(group: CommandUnknownOpts): void {
   group
     .command('solution')
     .description('Write a model solution, on which students can build the next lab.')
-    .argument('<lab>', 'the last solved lab: 2A, 2B, 2C or 2D')
+    .argument('<lab>', 'the last solved lab: 2A, 2B, 2C or 2D; or 2S')
     .option('--out <folder>', 'new or empty folder (default: out/solution-<lab>)')
     .addHelpText(
       'after',
@@ -38,11 +38,23 @@ async function writeSolution(name: string, out: string | undefined): Promise<voi
   if (IS_PACKAGE) throw needsClone('raft-lab kit solution');
   const { solutionFiles, solvedLabs } = await import('../../handout/solutions/solution.ts');
   const { writeFiles } = await import('../../handout/files.ts');
+  const { kitText } = await import('../../handout/kit-files.ts');
+  const { allLabs } = await import('../../../labs/optional.ts');
   const { checkNewFolder } = await import('../common/files.ts');
   const lab = name.toUpperCase();
-  if (!solvedLabs().includes(lab)) throw await noSolution(name, solvedLabs());
+  const { module } = allLabs.find(({ id }) => id === lab) ?? {};
+  if (module === undefined && !solvedLabs().includes(lab))
+    throw await noSolution(name, solvedLabs());
   const folder = out ?? inProject(`out/solution-${lab}`);
   checkNewFolder(folder);
+  if (module !== undefined) {
+    await writeFiles(folder, new Map([[module, await kitText(`solutions/${lab}/${module}`)]]));
+    print([
+      `The model solution of lab ${lab} is ${join(folder, module)}. Release it after the last extension has ended.`,
+      'It states rules of Raft, so it also helps with the other labs.',
+    ]);
+    return;
+  }
   await writeFiles(folder, await solutionFiles(lab));
   print([
     `The model solution up to lab ${lab} is ${folder}. Release it after the last extension has ended.`,

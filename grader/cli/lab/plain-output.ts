@@ -126,7 +126,8 @@ function adviceLines(
   const rule = failure?.run.rule?.id;
   const isHiding =
     sameRuleCount(results) >= HIDING_SCENARIOS && lab.properties.some(({ id }) => id === rule);
-  const isCut = size !== null && failure?.replay != null && lab.scenarios.length > 1;
+  const isScenario = failure !== null && (failure.replay !== null || lab.module !== undefined);
+  const isCut = size !== null && isScenario && lab.scenarios.length > 1;
   const without = past.length === 0 ? '' : ` --past ${past.join(' ')}`;
   const others = otherFailureLines(results);
   return [

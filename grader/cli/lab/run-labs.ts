@@ -3,14 +3,16 @@
 import { url } from 'node:inspector';
 import { readableSpec } from '../../conformance/spec-source.ts';
 import { defaultJobs } from '../../process/capacity.ts';
+import type { JobPlayers } from '../../round/player.ts';
 import { labsBefore } from '../../round/results.ts';
 import { LabRound } from '../../round/round.ts';
-import type { Lab } from '../../run/lab.ts';
+import { type Lab, raftLabs } from '../../run/lab.ts';
 import { checkCompiler } from '../../sandbox/compiler.ts';
 import { typeErrors } from '../../types/type-errors.ts';
 import { withoutRules } from '../common/selection.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
 import { inFiles } from './in-files.ts';
+import { withModules } from './module-players.ts';
 import { PlainPrinter } from './play-labs.ts';
 import { inThisProcess, inWorkers } from './players.ts';
 
@@ -37,11 +39,9 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
   const isWhole = test === undefined && past.length === 0;
   const earlier = isWhole ? labsBefore(labs, course) : [];
   const choice = { labs, earlier, course, folder, past, isWhole };
-  // No change to the submission would help if one of these is broken.
-  await Promise.all([checkCompiler(), readableSpec()]);
-  const { length } = [...choice.earlier, ...labs].flatMap(({ scenarios }) => scenarios);
-  const isDebugged = url() !== undefined;
-  const players = isDebugged ? inThisProcess : await inWorkers(Math.min(jobs, length));
+  const rafts = await raftPlayers(raftLabs([...earlier, ...labs]), jobs);
+  // The screen of `--watch` can go on to any later lab of the course.
+  const players = withModules(course ?? labs, rafts);
   const running = new AbortController();
   try {
     if (watch) {
@@ -63,4 +63,14 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
     running.abort();
     players.close();
   }
+}
+
+/** Returns `null` if there is no lab. */
+async function raftPlayers(labs: readonly Lab[], jobs: number): Promise<JobPlayers | null> {
+  const { length } = labs.flatMap(({ scenarios }) => scenarios);
+  if (length === 0) return null;
+  // No change to the submission would help if one of these is broken.
+  await Promise.all([checkCompiler(), readableSpec()]);
+  const isDebugged = url() !== undefined;
+  return isDebugged ? inThisProcess : inWorkers(Math.min(jobs, length));
 }

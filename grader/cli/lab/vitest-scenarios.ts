@@ -1,6 +1,9 @@
 /** Plays scenarios as tests of vitest, in the kit and in the students' folder. */
+import { existsSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { labs } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import { explained } from '../../conformance/explained.ts';
 import { brokenRule } from '../../conformance/unspecified.ts';
 import { newestLab } from '../../explore/newest-lab.ts';
@@ -10,12 +13,15 @@ import {
   playScenario,
 } from '../../grade/local/in-process.ts';
 import { loadSubmission } from '../../grade/local/load-submission.ts';
+import { ModuleJudge } from '../../grade/module-judge.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { failuresOf } from '../../report/failures.ts';
 import { briefly, failureReport } from '../../report/terminal.ts';
 import type { Lab } from '../../run/lab.ts';
+import { gradeScenario } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { readModule } from '../../sandbox/module-file.ts';
 import { usualRaft } from '../places.ts';
 
 /** Plays a scenario. Returns the report of its failure, or `null` if it passes. */
@@ -47,7 +53,9 @@ export type ScenarioTest = (id: string, skip: (note: string) => void) => Promise
 export function scenarioTest(labId: string): ScenarioTest {
   const asked = process.env['RAFT_LAB_SUBMISSION'];
   const folder = asked ?? usualRaft();
-  const lab = labs.find(({ id }) => id === labId);
+  const lab = allLabs.find(({ id }) => id === labId);
+  if (lab?.module !== undefined)
+    return exerciseTest(lab, join(folder, lab.module), asked !== undefined);
   let loading: Promise<LoadedSubmission> | undefined;
   return async (id, skip) => {
     const scenario = lab?.scenarios.find((one) => one.id === id);
@@ -65,6 +73,27 @@ export function scenarioTest(labId: string): ScenarioTest {
     await setImmediate();
     const report = reportOf(lab, scenario, submission);
     if (report !== null) throw failure(report);
+  };
+}
+
+/**
+ * The body of the tests of a lab that judges a TLA+ module. The judge's process ends with this one.
+ *
+ * @param isAsked - False skips the exercises that the student has not started.
+ */
+export function exerciseTest(lab: Lab, file: string, isAsked: boolean): ScenarioTest {
+  const judge = new ModuleJudge();
+  return async (id, skip) => {
+    const scenario = lab.scenarios.find((one) => one.id === id);
+    if (scenario === undefined) throw failure(`There is no scenario ${id}.`);
+    const module = await readModule(dirname(file), basename(file));
+    const { result: run, steps } = await judge.judge(module, scenario, { record: true });
+    if (run.verdict === 'passed') return;
+    if (!isAsked && (run.verdict === 'not written yet' || !existsSync(file))) {
+      return skip(`You have not started ${id}. To judge it: npx raft-lab lab ${lab.id}`);
+    }
+    const details = { scenario: gradeScenario(scenario, [run]), run, steps, replay: null };
+    throw failure(failureReport(details, (_, text) => text).join('\n'));
   };
 }
 

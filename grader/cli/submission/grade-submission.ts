@@ -17,7 +17,7 @@ import { replayHint, shellWord } from '../../report/replay-hint.ts';
 import { resultsText } from '../../report/results.ts';
 import { failureReport, labHeading, plainly, scenarioLine, totals } from '../../report/terminal.ts';
 import { InstallationError } from '../../run/installation-error.ts';
-import type { Lab } from '../../run/lab.ts';
+import { type Lab, raftLabs } from '../../run/lab.ts';
 import type { Grade, ScenarioGrade } from '../../run/points.ts';
 import { PrivateScenarioError } from '../../run/private-script.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
@@ -25,11 +25,11 @@ import type { Bundle } from '../../sandbox/bundle.ts';
 import type { SandboxLevel } from '../../sandbox/level.ts';
 import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
-import { checkOutput, checkSubmission } from '../common/files.ts';
+import { checkOutput, checkSubmission, checkWork } from '../common/files.ts';
 import { convert } from '../common/formats.ts';
 import { type SeedOptions, seedChoice } from '../common/options.ts';
 import { openInBrowser, withPicture } from '../common/picture.ts';
-import { type Selection, scenarioOf, selectLabs } from '../common/selection.ts';
+import { refuseModules, type Selection, scenarioOf, selectLabs } from '../common/selection.ts';
 import { paint, print } from '../common/terminal.ts';
 import { checkLevel } from '../doctor.ts';
 
@@ -89,7 +89,8 @@ async function gradeAndPrint(
   const { beside, sandbox, jobs, trace } = options;
   const labs = selectLabs(options);
   const seeds = seedChoice(options);
-  if (found === undefined) checkSubmission(folder);
+  if (beside !== undefined && raftLabs(labs).length === 0) refuseModules(labs, '--beside');
+  if (found === undefined) checkWork(folder, labs);
   const { path = folder, problem = null, notes = [] } = found ?? {};
   checkLevel(sandbox);
   if (trace !== undefined) checkTrace(trace, options, labs);
@@ -192,8 +193,9 @@ async function explainFailures(graded: Graded, grade: Grade): Promise<void> {
     const { steps, code, explanation, shortTrace, trace } = described;
     const course = scenario.isPrivate ? options.course : undefined;
     const named = course === undefined ? '' : ` --course ${shellWord(course)}`;
-    const replay = replayHint(folder, result, options.beside) + named;
-    const { story: about = '' } = scenarioOf(labs, scenario.id) ?? {};
+    const { story: about = '', definition } = scenarioOf(labs, scenario.id) ?? {};
+    const replay =
+      definition === undefined ? replayHint(folder, result, options.beside) + named : null;
     const told: FailureDetails = {
       scenario,
       run: asDescribed(result, described),
@@ -233,6 +235,7 @@ function checkTrace(trace: string, { seeds, salt }: GradeOptions, labs: readonly
   if (scenarios.length !== 1 || seeds !== 1 || salt !== undefined) {
     throw new UsageError('--trace records one run. Add --scenario <id> --seed <number> --seeds 1');
   }
+  refuseModules(labs, '--trace');
   checkOutput(trace);
 }
 

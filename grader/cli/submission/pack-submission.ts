@@ -1,6 +1,7 @@
 /** Packs a Raft into a zip file, and grades that file as an instructor does. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { allLabs } from '../../../labs/optional.ts';
 import { filesInFolder } from '../../class/intake/handed-in.ts';
 import { importedFiles } from '../../class/intake/imported-files.ts';
 import { withOpen } from '../../class/intake/open-submission.ts';
@@ -11,6 +12,7 @@ import { type FileMap, zipped } from '../../handout/files.ts';
 import { shellWord } from '../../report/replay-hint.ts';
 import { plainly, totals } from '../../report/terminal.ts';
 import { counted } from '../../report/words.ts';
+import { modulesOf, raftLabs } from '../../run/lab.ts';
 import type { Grade } from '../../run/points.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { bundle } from '../../sandbox/bundle.ts';
@@ -18,7 +20,7 @@ import { contractNotes } from '../../sandbox/contract.ts';
 import { DEFAULT_LEVEL } from '../../sandbox/level.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { labsOnOffer, openCourse } from '../common/course.ts';
-import { checkOutput, checkSubmission } from '../common/files.ts';
+import { checkOutput, checkWork } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { selectLabs } from '../common/selection.ts';
 import { paint, print } from '../common/terminal.ts';
@@ -36,18 +38,19 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
   const { out } = options;
   const from = labsOnOffer(await openCourse(options.course), options);
   const labs = selectLabs({ ...options, from });
-  checkSubmission(folder);
+  checkWork(folder, labs);
   if (!/\.zip$/i.test(out)) throw new UsageError(`--out ${out}: the name must end in .zip.`);
   const refuse = refuseOn(SubmissionError, `Nothing was packed. ${folder} cannot be loaded`);
-  const code = await raftIn(folder).catch(refuse);
+  const needsRaft = raftLabs(labs).length > 0;
+  const code = await workIn(folder, needsRaft).catch(refuse);
   const archive = Buffer.from(zipped(code));
   const files = async () => [{ path: 'raft.zip', size: archive.length, read: async () => archive }];
   const programs = await buildPrograms();
-  const opening = { programs, sandbox: DEFAULT_LEVEL, skeleton: new Set<string>() };
+  const opening = { programs, sandbox: DEFAULT_LEVEL, skeleton: new Set<string>(), labs };
   return withOpen({ files }, opening, async ({ path, problem }) => {
     if (problem !== null) refuse(problem);
     // A Raft that cannot be loaded earns nothing, so it must not replace an earlier file.
-    await bundle(path).catch(refuse);
+    if (needsRaft) await bundle(path).catch(refuse);
     await mkdir(dirname(out), { recursive: true });
     checkOutput(out);
     await writeFile(out, archive);
@@ -66,12 +69,17 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
   });
 }
 
-/** Returns `raft.ts` and the files that it imports. */
-async function raftIn(folder: string): Promise<FileMap> {
+/** Returns `raft.ts`, the files that it imports, and the TLA+ modules. */
+async function workIn(folder: string, needsRaft: boolean): Promise<FileMap> {
   const files = await filesInFolder(folder);
   const main = files.find(({ path }) => path.toLowerCase() === 'raft.ts');
-  if (main === undefined) throw new SubmissionError('raft.ts is not a file.');
-  return importedFiles(main, 'raft.ts', files);
+  if (main === undefined && needsRaft) throw new SubmissionError('raft.ts is not a file.');
+  const work = new Map(main && (await importedFiles(main, 'raft.ts', files)));
+  for (const name of modulesOf(allLabs)) {
+    const module = files.find(({ path }) => path.toLowerCase() === name.toLowerCase());
+    if (module !== undefined) work.set(name, await module.read());
+  }
+  return work;
 }
 
 async function gradeWithProgress(

@@ -1,4 +1,6 @@
 /** The keys that change the view of `lab --watch`. `watch-labs.ts` has those that start something. */
+import { optionalHints } from '../../../labs/hints/optional.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import type { TerminalSize } from '../../report/columns.ts';
 import { hintsFor } from '../../round/hints.ts';
 import { bodyOf } from './screen.ts';
@@ -38,7 +40,10 @@ function withNextHint(state: ScreenState): ScreenState {
   if (results.next === null) return state;
   const { grade, failure } = results.next;
   const rule = failure?.run.rule?.id ?? '';
-  const [ofScenario, ofRule] = [hintsFor(grade.id), hintsFor(rule)];
+  const [ofScenario, ofRule] = [
+    hintsFor(grade.id, undefined, allLabs, optionalHints),
+    hintsFor(rule),
+  ];
   // The scenario says what happened. A broken rule says better where to look.
   const [first] = ofScenario.length > 0 ? ofScenario : ofRule;
   if (first === undefined) return { ...state, notice: 'There is no hint for this failure.' };

@@ -158,7 +158,7 @@ function keysOf({ results, view, hint }: ScreenState, columns: number): readonly
     ['f', view === 'report' ? 'back' : 'full report', hasRun || results.typeErrors.length > 0],
     ['o', 'picture', hasRun],
     ['l', view === 'list' ? 'back' : 'list', true],
-    ['d', 'debug', hasRun],
+    ['d', 'debug', hasRun && next.lab.module === undefined],
     ['n', 'next lab', labAfter(results) !== undefined],
     ['esc', 'back', view === 'hint'],
     ['q', 'quit', true],

@@ -149,7 +149,7 @@ class WatchScreen {
 
   async #debug(): Promise<void> {
     const { next, folder } = this.#state.results;
-    if (next?.failure == null) return;
+    if (next?.failure == null || next.lab.module !== undefined) return;
     const { scenario, run, replay } = next.failure;
     if (this.#skipsRules) {
       const notice = 'The debugger stops at the first broken rule. To use it, leave out --past.';

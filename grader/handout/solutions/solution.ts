@@ -18,7 +18,7 @@ export async function solutionFiles(lab: LabId): Promise<ReadonlyMap<string, str
   const solved = solvedLabs().slice(0, solvedLabs().indexOf(lab) + 1);
   const files = new Map<string, string>();
   for (const name of await filesOf(join(KIT, 'skeleton'))) {
-    if (name.endsWith('.ts')) files.set(name, await kitText(`skeleton/${name}`));
+    if (/\.(ts|tla)$/.test(name)) files.set(name, await kitText(`skeleton/${name}`));
   }
   const chapters = await solvedChapters(solved);
   // A chapter can import what a solution has added to another one.
@@ -69,8 +69,8 @@ folder. The first one keeps all your work, in \`../my-${lab}\`:
     mv ../solution-${lab} skeleton
     npx raft-lab lab ${lab}
 
-Copy your own tests, and the line \`Hours:\` of \`raft.ts\`, back from there. Leave your old Raft outside the labs' folder,
-because a submission must have only one Raft.
+Copy your own tests, your \`Specify.tla\` of lab 2S, and the line \`Hours:\` of \`raft.ts\` back from there. Leave your old
+Raft outside the labs' folder, because a submission must have only one Raft.
 
 In the browser, first download your work under "My work". Then load a zip of this folder there.
 `;

@@ -62,7 +62,8 @@ export function testResultsOfLab(lab: LabGrade, { folder, audience }: FormatCont
   return lab.scenarios.map((scenario) => {
     const status = statusOf(scenario);
     const run = scenario.violation ?? scenario.failure;
-    const isVisible = run !== null && run.verdict !== 'not judged' && !isUnloaded(run);
+    const isVisible =
+      run !== null && run.verdict !== 'not judged' && !isUnloaded(run) && !isOfModule(run);
     // Students do not have the file of a private scenario.
     const canPlay = audience === 'staff' || !scenario.isPrivate;
     const replay = isVisible && canPlay ? withoutEscapes(replayHint(folder, run)) : null;
@@ -126,6 +127,11 @@ export function isUnplayed({ failure }: ScenarioGrade): boolean {
 
 function isUnloaded(run: RunVerdict): boolean {
   return (run.verdict === 'crashed' || run.verdict === 'forbidden') && hasNoEvents(run);
+}
+
+/** A Raft can be wrong only in an event. A wrong TLA+ module has no run to play again. */
+function isOfModule(run: RunVerdict): boolean {
+  return run.verdict === 'wrong' && hasNoEvents(run);
 }
 
 function hasNoEvents({ events, server }: RunVerdict): boolean {

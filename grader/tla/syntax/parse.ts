@@ -22,11 +22,15 @@ const PIECE = 128;
  * Loads the parser.
  *
  * @param grammar - The path of the grammar's `.wasm` file, or its bytes.
+ * @param runtime - The bytes of `web-tree-sitter.wasm`. By default, tree-sitter looks for it beside its own code.
  */
-export async function openParser(grammar: string | Uint8Array): Promise<Parse> {
+export async function openParser(
+  grammar: string | Uint8Array,
+  runtime?: Uint8Array,
+): Promise<Parse> {
   // Imported only here, because it loads slowly and is not needed if all modules are in the cache.
   const { Language, Parser } = await import('web-tree-sitter');
-  await Parser.init();
+  await Parser.init(runtime && { wasmBinary: runtime });
   const parser = new Parser();
   parser.setLanguage(await Language.load(grammar));
   return (text, file) => {

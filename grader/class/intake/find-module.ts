@@ -1,0 +1,73 @@
+/** Finds a student's TLA+ module in the files that somebody handed in. */
+import { posix } from 'node:path';
+import { checksumOf } from '../../sandbox/contract.ts';
+import { FILE_MAX, tooLarge } from '../../sandbox/source-limits.ts';
+import { asUtf8, isModule } from './code-files.ts';
+import { folderOf, missing } from './find-raft.ts';
+import type { HandedInFile } from './handed-in.ts';
+import { printable, UnreadableError } from './unreadable.ts';
+
+export interface FoundModule {
+  readonly path: string;
+  /** In UTF-8, if it is text. */
+  readonly content: Buffer;
+  /** True if it is the skeleton's. */
+  readonly isUntouched: boolean;
+  /** The paths of other versions, which are not graded. */
+  readonly unused: readonly string[];
+}
+
+/** The maximum number of files that are read, and of other versions that are named. */
+const MOST = { read: 50, named: 5 } as const;
+
+/**
+ * Finds the module by its file name, or else by the name in its first line. A module that the student has changed wins
+ * over the skeleton's. Then the one beside the Raft wins, and then the one with the shortest path.
+ *
+ * @param name - Such as `Specify.tla`.
+ * @param known - The folder of the Raft, if there is one, and the checksums of the skeleton's files.
+ * @throws UnreadableError if there is none, or if it cannot be read.
+ */
+export async function findModule(
+  files: readonly HandedInFile[],
+  name: string,
+  known: { readonly folder: string | null; readonly skeleton: ReadonlySet<string> },
+): Promise<FoundModule> {
+  const isNamed = ({ path }: HandedInFile): boolean => plainName(path) === name.toLowerCase();
+  const distance = (file: HandedInFile): number =>
+    2 * Number(!isNamed(file)) + Number(folderOf(file.path) !== known.folder);
+  const candidates = files
+    .filter((file) => isNamed(file) || isModule(file.path))
+    .sort((a, b) => distance(a) - distance(b) || a.path.length - b.path.length);
+  const header = new RegExp(`-{4,}\\s*MODULE\\s+${posix.basename(name, '.tla')}\\b`);
+  const found: Omit<FoundModule, 'unused'>[] = [];
+  for (const [at, file] of candidates.slice(0, MOST.read).entries()) {
+    // Only the likeliest file can make the module unreadable.
+    const content = await contentOf(file).catch((error: unknown) => {
+      if (!(error instanceof UnreadableError) || (at === 0 && isNamed(file))) throw error;
+      return null;
+    });
+    if (content === null || !(isNamed(file) || header.test(`${content}`))) continue;
+    const isUntouched = known.skeleton.has(checksumOf(`${content}`));
+    found.push({ path: file.path, content, isUntouched });
+  }
+  const own = found.filter(({ isUntouched }) => !isUntouched);
+  const [best] = [...own, ...found];
+  if (best === undefined) throw missing(name, files);
+  const others = own.filter(({ content }) => !content.equals(best.content));
+  return { ...best, unused: others.slice(0, MOST.named).map(({ path }) => printable(path)) };
+}
+
+/** Returns `specify.tla` for `Specify (1).tla`, `Specify.tla.txt` and `Specify.txt`. */
+function plainName(path: string): string {
+  const name = posix.basename(path).toLowerCase();
+  return name.replace(/(\.tla)?\.txt$/, '.tla').replace(/ ?\(\d+\)(?=\.tla$)/, '');
+}
+
+async function contentOf(file: HandedInFile): Promise<Buffer> {
+  if (file.size > FILE_MAX) {
+    throw new UnreadableError('too much code', tooLarge(file.size), printable(file.path));
+  }
+  const content = await file.read();
+  return asUtf8(content) ?? content;
+}

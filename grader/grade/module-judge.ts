@@ -1,0 +1,179 @@
+/**
+ * Judges the exercises of a TLA+ module in a process of its own. `worker/serve-exercises.ts` is its program.
+ *
+ * No Raft runs in that process, so a Raft can neither forge these points nor cost them. The judge counts its steps, and
+ * ends a long evaluation itself. The limits here are for the parser, and for values that fill the memory.
+ */
+import { cannotStart } from '../process/startup.ts';
+import {
+  ABORTED,
+  ForeignMessage,
+  isWorthAnotherTry,
+  type ProcessEnd,
+  ProcessorTime,
+  WatchedProcess,
+} from '../process/watched-process.ts';
+import { WorkQueue } from '../process/work-queue.ts';
+import { damaged } from '../run/installation-error.ts';
+import type { Scenario } from '../run/scenario.ts';
+import { SubmissionError } from '../run/submission-error.ts';
+import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import { launch } from '../sandbox/launch.ts';
+import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
+import type { StudentModule } from '../sandbox/module-file.ts';
+import type { ExerciseOptions, JudgeSource } from '../spec-lab/judge.ts';
+import { findParser, type ParserFiles } from '../tla/parser-files.ts';
+import { buildProgram } from './build.ts';
+import { descriptionOf, type RunDescription } from './jobs.ts';
+import { readableJudgeSource } from './judge-source.ts';
+import { KILLS_MAX, notPlayed } from './kill-limit.ts';
+import { parseWorkerMessage } from './worker-message.ts';
+
+export const MODULE_WORKER = 'grader/cli/entries/module-worker.ts';
+
+const LIMITS = { heapMb: 1_024, memoryMb: 1_536, exerciseMs: 30_000 } as const;
+
+/** The first message to the process. */
+export interface JudgeStart {
+  readonly source: JudgeSource;
+  readonly parser: ParserFiles;
+  /** See `frames.ts`. */
+  readonly token: string;
+}
+
+export interface ExerciseRequest extends ExerciseOptions {
+  /** The text of the module. */
+  readonly text: string;
+}
+
+export interface ModuleJudgeOptions {
+  /** Like a reader, the process always has at least the level `process`. */
+  readonly sandbox?: SandboxLevel;
+  /** The processor time for one exercise, in milliseconds. */
+  readonly exerciseMs?: number;
+}
+
+interface JudgingOptions extends Partial<Omit<ExerciseOptions, 'scenario'>> {
+  /** Drops the exercise if it has not started. */
+  readonly signal?: AbortSignal;
+}
+
+let program: Promise<string> | null = null;
+
+/** Starts its process for the first exercise, and keeps it for other versions of the module. */
+export class ModuleJudge {
+  readonly #options: ModuleJudgeOptions;
+  readonly #queue = new WorkQueue({ size: 1, open: () => null });
+  /** The text that was judged last, and its exercises that had to be killed. */
+  #killed = { text: '', results: new Map<string, RunResult>() };
+  #child: WatchedProcess | null = null;
+  #isClosed = false;
+
+  constructor(options: ModuleJudgeOptions = {}) {
+    this.#options = options;
+  }
+
+  /**
+   * Judges one exercise. With `record`, a user waits for the report, so it goes first.
+   *
+   * @throws InstallationError if the process cannot start.
+   * @throws Error for a bug in the kit.
+   */
+  async judge(
+    module: StudentModule,
+    scenario: Scenario,
+    { seed = 1, record = false, signal }: JudgingOptions = {},
+  ): Promise<RunDescription> {
+    if (module instanceof SubmissionError) {
+      const run = { scenario: scenario.id, seed };
+      return descriptionOf(resultWithoutRun(run, module.verdict, module.message));
+    }
+    const request = { text: module, scenario, seed, record };
+    return this.#queue.run(
+      () => {
+        signal?.throwIfAborted();
+        return this.#do(request);
+      },
+      { urgent: record },
+    );
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    void this.#queue.close();
+    this.#child?.kill();
+  }
+
+  async #do(request: ExerciseRequest): Promise<RunDescription> {
+    const { text, seed, scenario, record } = request;
+    if (this.#killed.text !== text) this.#killed = { text, results: new Map() };
+    const { results } = this.#killed;
+    const run = { scenario: scenario.id, seed };
+    const last = [...results.values()].at(KILLS_MAX - 1);
+    const known = results.get(scenario.id) ?? (last && !record ? notPlayed(run, last) : null);
+    if (known !== null) return descriptionOf(known);
+    const first = await this.#ask(request);
+    const isFinal = first.kind !== 'ended' || !isWorthAnotherTry(first);
+    const answer = isFinal ? first : await this.#ask(request);
+    if (answer.kind !== 'ended') return answer;
+    const result = resultWithoutRun(run, 'out of budget', this.#reasonOf(answer, request));
+    // A search for the run that breaks must not change a verdict.
+    if (!record) results.set(scenario.id, result);
+    return descriptionOf(result);
+  }
+
+  async #ask(request: ExerciseRequest): Promise<RunDescription | ProcessEnd> {
+    const { exerciseMs = LIMITS.exerciseMs } = this.#options;
+    const { scenario, seed } = request;
+    const job = { kind: 'describe', scenario: scenario.id, seed, traceUpTo: 0 } as const;
+    this.#child ??= await this.#start();
+    if (this.#isClosed) this.#child.kill();
+    const answer = await this.#child.ask<RunDescription | ProcessEnd>(
+      request,
+      new ProcessorTime(exerciseMs),
+      (value) => {
+        const message = parseWorkerMessage(value, job);
+        if (message?.kind === 'described') return message;
+        if (message?.kind !== 'fault') throw new ForeignMessage();
+        return { kind: 'ended', why: 'fault', text: message.text, code: null };
+      },
+    );
+    if (answer.kind === 'ended') {
+      this.#child.kill();
+      this.#child = null;
+    }
+    return answer;
+  }
+
+  /** @throws Error unless the module is to blame. */
+  #reasonOf({ why, text, code }: ProcessEnd, { scenario }: ExerciseRequest): string {
+    const { exerciseMs = LIMITS.exerciseMs } = this.#options;
+    const name = scenario.definition ?? scenario.id;
+    if (why === 'unstarted') throw cannotStart('the judge of modules', MODULE_WORKER, text);
+    if (why === 'time') return `${name} takes more than ${exerciseMs / 1_000} s of processor time`;
+    if (why === 'memory' || code === ABORTED) {
+      return `${name} needs more than ${LIMITS.heapMb} MB of memory`;
+    }
+    throw new Error(`the judge of ${name} has ended: ${text || why}`);
+  }
+
+  async #start(): Promise<WatchedProcess> {
+    const { sandbox = DEFAULT_LEVEL } = this.#options;
+    program ??= buildProgram(MODULE_WORKER);
+    const first: Omit<JudgeStart, 'token'> = {
+      source: await readableJudgeSource(),
+      parser: await Promise.resolve().then(findParser).catch(damaged('the parser of TLA+')),
+    };
+    return new WatchedProcess({
+      launch: launch(atLeast(sandbox, 'process') ? sandbox : 'process', {
+        program: await program,
+        memoryMb: LIMITS.heapMb,
+        reads: Object.values(first.parser),
+      }),
+      first,
+      stdout: 'ignore',
+      memoryMb: LIMITS.memoryMb,
+      silentMs: Number.POSITIVE_INFINITY,
+    });
+  }
+}

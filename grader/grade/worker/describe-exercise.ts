@@ -1,0 +1,22 @@
+/** Turns the result of an exercise into the description that reports show. This also runs in a browser. */
+import type { ExerciseResult } from '../../spec-lab/judge.ts';
+import { traceText } from '../../trace/file.ts';
+import { descriptionOf, type RunDescription, shortLines, TRACE_MAX } from '../jobs.ts';
+
+export function describeExercise({ lines, recording, ...verdict }: ExerciseResult): RunDescription {
+  // Nothing was played. The recording only illustrates the verdict.
+  const result = {
+    ...verdict,
+    virtualMs: 0,
+    events: 0,
+    messages: 0,
+    elections: 0,
+    recording: null,
+  };
+  const trace = recording === null ? null : traceText({ ...recording, ended: result });
+  return {
+    ...descriptionOf(result),
+    steps: shortLines(lines),
+    trace: trace !== null && trace.length <= TRACE_MAX ? trace : null,
+  };
+}

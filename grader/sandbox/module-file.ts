@@ -1,0 +1,27 @@
+/** Reads a student's TLA+ module as text. Nothing here parses it. */
+import { realpath } from 'node:fs/promises';
+import { join } from 'node:path';
+import { SubmissionError } from '../run/submission-error.ts';
+import { isInside, realFolder } from './paths.ts';
+import { decodedText } from './saved-files.ts';
+import { readLimited } from './source.ts';
+
+/** The text of a module, or the error that is the verdict of all its exercises. */
+export type StudentModule = string | SubmissionError;
+
+/** Returns the text without a byte order mark, and with LF line ends. */
+export async function readModule(folder: string, name: string): Promise<StudentModule> {
+  const root = realFolder(folder);
+  const path = await realpath(join(root, name)).catch(() => null);
+  if (path === null) return new SubmissionError(`there is no ${name}. It belongs beside raft.ts.`);
+  // A syntax error quotes the text.
+  if (!isInside(root, path)) {
+    return new SubmissionError('this is a link to a file outside its folder.', name, 'forbidden');
+  }
+  const bytes = await readLimited(path);
+  if (typeof bytes === 'string') return new SubmissionError(bytes, name);
+  const text = decodedText(bytes);
+  return text === null || text.includes('\0')
+    ? new SubmissionError('this is not text in UTF-8. Save the file as UTF-8.', name)
+    : text.replace(/\r\n?/g, '\n');
+}
