@@ -55,6 +55,8 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
     FOR_VARIED_RUNS,
     `--max-old-space-size=${memoryMb}`,
     ...(atLeast(level, 'process') ? permissions : []),
+    // Otherwise WebAssembly reserves 10 GB of address space, which is more than this level allows.
+    ...(level === 'os' ? ['--disable-wasm-trap-handler'] : []),
   ];
   const node: Launch = {
     command: process.execPath,
