@@ -4,14 +4,15 @@
  * A process that compiled TypeScript would start ten times slower, and the function names that the loader adds would
  * slow down the hot path. So the code is built once, in a tenth of a second.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import { type BuildOptions, build } from 'esbuild';
 import type { SpecSource } from '../conformance/spec-query.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
-import { InstallationError, REINSTALL } from '../run/installation-error.ts';
+import { damaged, InstallationError, REINSTALL } from '../run/installation-error.ts';
 import { checkCompiler } from '../sandbox/compiler.ts';
 
 /** The paths of the built programs that process submissions, and the specification that they need. */
@@ -55,8 +56,15 @@ export async function buildProgram(entry: string): Promise<string> {
   const places = kept === undefined ? [beside] : [beside, join(kept, name)];
   const found = places.find((path) => existsSync(path));
   if (found !== undefined) return found;
+  if (existsSync(`${beside}.gz`)) return unpacked(`${beside}.gz`).catch(damaged(`${beside}.gz`));
   if (existsSync(join(ROOT, entry))) return (await buildFile(entry)).path;
   throw new InstallationError(`${beside} is missing. ${REINSTALL}`);
+}
+
+async function unpacked(archive: string): Promise<string> {
+  const path = join(temporaryFolder(), 'program.mjs');
+  writeFileSync(path, gunzipSync(readFileSync(archive)));
+  return path;
 }
 
 /** The name of the built file in a handout: `grader-cli-entries-worker.mjs` for `grader/cli/entries/worker.ts`. */

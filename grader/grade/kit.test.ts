@@ -23,14 +23,16 @@ it('the hash covers the code that finds, compiles, plays, judges and scores a Ra
     `class/intake/archives class/intake/attempts class/intake/find-raft class/intake/open-submission
     sandbox/instrument
     sandbox/forbidden sim/network checkers/election-safety conformance/trace-check run/points run/seeds
-    grade/kill-limit grade/verify-pass ../labs/index ../skeleton/contract/raft`.split(/\s+/);
+    grade/kill-limit grade/verify-pass spec-lab/judge class/intake/find-module ../labs/index ../skeleton/contract/raft`.split(
+      /\s+/,
+    );
   const files = code.files.map((file) => join(file));
   expect(deciding.filter((name) => !files.includes(join('grader', `${name}.ts`)))).toEqual([]);
 });
 
 it('the hash covers no pages, reports, commands or tests', () => {
   const other =
-    /^grader\/(site|viewer|report|handout|mutants|cluster|cli\/(?!entries\/(worker|reader)))|\.test|page|^reference/;
+    /^grader\/(site|viewer|report|handout|mutants|cluster|cli\/(?!entries\/(worker|module-worker|reader)))|\.test|page|^reference/;
   expect(code.files.filter((file) => other.test(file))).toEqual([]);
 });
 

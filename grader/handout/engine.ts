@@ -31,12 +31,13 @@ await import('./commands.mjs').then(({ main }) => main()).catch((error) => {
 `;
 
 const READER = 'grader/cli/entries/reader.ts';
+const LAB_WORKER = 'grader/cli/entries/lab-worker.ts';
 /** The programs that every grading starts. */
 export const GRADING_PROGRAMS = ['grader/cli/entries/worker.ts', READER, MODULE_WORKER] as const;
 /** The same, and the programs of `lab`, of real servers and of lab 2T. */
 export const ALL_PROGRAMS = [
   ...GRADING_PROGRAMS,
-  'grader/cli/entries/lab-worker.ts',
+  LAB_WORKER,
   'grader/cli/entries/server.ts',
   'grader/student-tests/worker.ts',
 ] as const;
@@ -64,9 +65,7 @@ export interface EngineParts {
 export async function engineFiles({ command, programs, more }: EngineParts): Promise<FileMap> {
   const bundles = await Promise.all([
     minified(command, { entryPoints: [command], outfile: `${ENGINE}/commands.mjs` }),
-    ...programs.map((entry) =>
-      minified(entry, { entryPoints: [entry], outfile: `${ENGINE}/${builtName(entry)}` }),
-    ),
+    ...programs.map(builtProgram),
     ...VIEWER_FILES.map(async (source) => {
       const { text, inputs } = await buildViewerFile(source);
       refuseSecrets(source, inputs);
@@ -85,6 +84,17 @@ export async function engineFiles({ command, programs, more }: EngineParts): Pro
     ['LICENSES.txt', await licensesOf(bundles.flatMap(({ inputs }) => inputs))],
   ]);
   return new Map([...bundles.flatMap(({ files }) => [...files]), ...below(ENGINE, data)]);
+}
+
+/** The worker of `lab` repeats a megabyte of the commands, so it is compressed. `buildProgram` unpacks it. */
+async function builtProgram(entry: string): Promise<Bundles> {
+  const built = await minified(entry, {
+    entryPoints: [entry],
+    outfile: `${ENGINE}/${builtName(entry)}`,
+  });
+  if (entry !== LAB_WORKER) return built;
+  const packed = [...built.files].map(([path, text]) => [`${path}.gz`, gzipSync(text)] as const);
+  return { ...built, files: new Map(packed) };
 }
 
 /** The WebAssembly of the TLA+ parser. It shrinks from 5 MB to 0.2 MB; the best compression would take seconds. */

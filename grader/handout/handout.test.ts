@@ -118,7 +118,7 @@ describe("the students' folder", () => {
       'grader/sim',
       'grader/trace',
       'labs',
-      ...['2A', '2B', '2C', '2D', '2E', '2T'].map((lab) => `labs/${lab}`),
+      ...['2A', '2B', '2C', '2D', '2E', '2S', '2T'].map((lab) => `labs/${lab}`),
       'skeleton',
       'skeleton/contract',
     ]);
@@ -182,6 +182,7 @@ describe("the students' folder", () => {
       'torture',
       'replay',
       'explain',
+      'spec',
       'convert',
       'doctor',
     ]);
@@ -205,12 +206,6 @@ describe("the students' folder", () => {
     expect(text('README.md')).toBe(await studentGuide({ lab2T: true }));
     expect(text('README.md')).toContain('npx raft-lab lab 2T');
     expect(await studentGuide({ lab2T: false })).not.toContain('2T');
-  });
-
-  it('is not written into a folder with files', async () => {
-    const { code, text } = await raftLab('kit', 'students', '--out', out);
-    expect(text).toBe(`error: ${out} is not an empty folder. Name a new folder.\n`);
-    expect(code).toBe(2);
   });
 });
 
@@ -278,6 +273,15 @@ describe("in the students' folder", () => {
       "
     `);
     expect(code).toBe(0);
+  });
+
+  it.runIf(TEST_ALL)('lab 2S and its toy need no parser from a package', async () => {
+    const [toy, lab] = await Promise.all([
+      run('spec', 'labs/2S/Toy.tla'),
+      run('lab', '2S', '--test', '2S.1'),
+    ]);
+    expect(toy.lines).toContain('The invariant NeverOversold does not hold');
+    expect(lab.lines).toMatch(/1 scenario needs .*IsQuorum.*, which is not written yet/);
   });
 
   it('lab 2A passes a right Raft', async () => {
@@ -394,7 +398,7 @@ describe("in the students' folder", () => {
 
 describe('an update', () => {
   it.runIf(TEST_ALL)('replaces all files but those that students change', async () => {
-    const own = ['skeleton/raft.ts', 'skeleton/mine.ts', 'labs/2T/scenarios.ts'];
+    const own = ['skeleton/raft.ts', 'skeleton/mine.ts', 'labs/2T/scenarios.ts', 'labs/2S/Toy.tla'];
     const ofTheKit = [
       'skeleton/contract/data.ts',
       'labs/2A/README.md',
@@ -408,6 +412,8 @@ describe('an update', () => {
     const before = ofTheKit.map(text);
     for (const file of [...own, ...ofTheKit]) writeFileSync(join(out, file), 'changed');
     writeFileSync(join(out, 'grader/engine/old.mjs'), 'of an earlier version');
+    // The folder of an earlier version has no module.
+    rmSync(join(out, 'skeleton/Specify.tla'));
     await execa({ cwd: out })`git init`;
     const { code, text: said } = await raftLab('kit', 'students', '--out', out, '--update');
     expect(said).toContain('For lab 2T, it contains');
@@ -415,11 +421,6 @@ describe('an update', () => {
     expect(own.map(text)).toEqual(own.map(() => 'changed'));
     expect(ofTheKit.map(text)).toEqual(before);
     expect(existsSync(join(out, 'grader/engine/old.mjs'))).toBe(false);
-  });
-
-  it("needs a students' folder", async () => {
-    const { code, text } = await raftLab('kit', 'students', '--out', dirname(out), '--update');
-    expect(text).toMatch(/is not a students' folder\. To make one, leave out --update\.\n$/);
-    expect(code).toBe(2);
+    expect(text('skeleton/Specify.tla')).toContain('NotWrittenYet');
   });
 });

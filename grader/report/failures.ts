@@ -40,15 +40,9 @@ export function distinct(failures: readonly Failure[]): readonly DistinctFailure
 
 function causeOf({ scenario, result }: Failure): string {
   const { verdict, rule, handler, events, text } = result;
-  // Without a run, only the text tells causes apart: a Raft that does not load has one, and each wrong formula its own.
-  if (
-    events === 0 &&
-    handler === null &&
-    verdict !== 'out of budget' &&
-    verdict !== 'endless loop'
-  ) {
-    return verdict === 'wrong' ? scenario.id : text;
-  }
+  // The exercises of a TLA+ module have no events. Each is judged alone, so only one syntax error fails several.
+  if (events === 0 && verdict === 'wrong') return scenario.id;
+  if (events === 0 && verdict === 'crashed') return text;
   return rule?.id ?? JSON.stringify([verdict, verdict === 'no progress' ? scenario.id : handler]);
 }
 
