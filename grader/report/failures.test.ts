@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ScenarioGrade } from '../run/points.ts';
+import { resultWithoutRun } from '../run/verdict.ts';
 import { distinct, failuresOf } from './failures.ts';
 import { sample, unloaded } from './formats/samples.test-helper.ts';
 import { failureReport } from './terminal.ts';
@@ -32,6 +33,14 @@ it('shows the run that broke a rule, and names the seeds of the others', () => {
     '  Seed 2 failed after 0.000 s of virtual time, in restart on s1.',
     '  Passed with 1 of 4 seeds; failed with 1, 2, 3.',
   ]);
+});
+
+it('shows each wrong exercise of a module', () => {
+  const wrong = (id: string, text: string) => {
+    const result = resultWithoutRun({ scenario: id, seed: 1 }, 'wrong', text);
+    return { scenario: brokenLater(id), result };
+  };
+  expect(distinct([wrong('2S.1', 'IsQuorum'), wrong('2S.2', 'VoteFree')])).toHaveLength(2);
 });
 
 it('shows one failure for each rule, and those without progress last', () => {

@@ -40,10 +40,10 @@ export function distinct(failures: readonly Failure[]): readonly DistinctFailure
 
 function causeOf({ scenario, result }: Failure): string {
   const { verdict, rule, handler, events, text } = result;
-  // The exercises of a TLA+ module have no events. Each is judged alone, so only one syntax error fails several.
-  if (events === 0 && verdict === 'wrong') return scenario.id;
-  if (events === 0 && verdict === 'crashed') return text;
-  return rule?.id ?? JSON.stringify([verdict, verdict === 'no progress' ? scenario.id : handler]);
+  if (rule !== null) return rule.id;
+  // Each exercise of a TLA+ module is judged alone. Only a module that cannot be read fails several with one text.
+  if (events === 0 && ['wrong', 'crashed', 'forbidden'].includes(verdict)) return text;
+  return JSON.stringify([verdict, verdict === 'no progress' ? scenario.id : handler]);
 }
 
 function shortestOf(failures: readonly Failure[]): DistinctFailure {
