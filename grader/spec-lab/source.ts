@@ -1,16 +1,34 @@
-/** Reads the modules that the judge needs from a clone of the kit. */
+/** Reads the parts of the specification that the judge needs from a clone of the kit. */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { tlaParser } from '../tla/load.ts';
-import type { JudgeSource } from './judge.ts';
+import { withParser } from '../tla/load.ts';
+import type { Module } from '../tla/syntax/ast.ts';
+import type { Parse } from '../tla/syntax/parse.ts';
+import type { JudgeSource, WeakeningRow } from './evidence.ts';
+import { invariants } from './invariants.ts';
 
-const FILES = ['../../spec/Raft.tla'];
+/** The result is plain JSON. It has no comments, and none of the properties that students write. */
+export function judgeSource(): Promise<JudgeSource> {
+  return withParser(process.env['RAFT_LAB_BUILT'], sourceBy);
+}
 
-/** Parses the modules. The result is plain JSON, without their text. */
-export async function judgeSource(): Promise<JudgeSource> {
-  const parse = await tlaParser();
-  return FILES.map((file) => {
-    const text = readFileSync(new URL(file, import.meta.url), 'utf8');
-    return { ...parse(text, basename(file)), text: '' };
-  });
+function sourceBy(parse: Parse): JudgeSource {
+  const moduleOf = (file: string): Module => ({ ...parse(textOf(file), basename(file)), text: '' });
+  const used = Object.values(invariants).flatMap(({ stories }) => Object.keys(stories));
+  const rows: WeakeningRow[] = JSON.parse(textOf('../../spec/weakenings/weakenings.json'));
+  const weakenings = rows
+    .filter(({ name }) => used.includes(name))
+    .map(({ name, breaks, story }) => ({ name, breaks, story }));
+  const wrong = weakenings.flatMap(({ breaks }) => Object.values(breaks));
+  return {
+    modules: [moduleOf('../../spec/Raft.tla'), moduleOf('./Scripted.tla')],
+    weakenings,
+    wrongOperators: moduleOf('../../spec/weakenings/Weakenings.tla')
+      .units.filter((unit) => unit.type === 'definition')
+      .filter(({ name }) => wrong.includes(name)),
+  };
+}
+
+function textOf(file: string): string {
+  return readFileSync(new URL(file, import.meta.url), 'utf8');
 }

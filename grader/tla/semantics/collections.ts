@@ -13,7 +13,9 @@ export function quantifier(
   const test = compiler.test(body, loops.inner);
   const exists = type === 'exists';
   const stops = exists ? test.text : `!${test.text}`;
-  const visit = each(compiler, loops.loops, false, () => `if (${stops}) return ${exists};`);
+  // The loop may stop early, so the number of evaluations depends on its order.
+  const isCounted = compiler.reach !== null;
+  const visit = each(compiler, loops.loops, isCounted, () => `if (${stops}) return ${exists};`);
   const text = compiler.program.define(`${visit} return ${!exists};`);
   return combine(compiler, [...loops.sets, closed(test, loops.first)], text, { sort: 'truth' });
 }

@@ -7,6 +7,18 @@ import { FiniteSet, Func, LazySet, type Result, type Value } from './value.ts';
 
 /** The maximum size of a listed set, as in TLC. */
 const LISTED_MAX = 1_000_000;
+let listedMax = LISTED_MAX;
+
+/** Evaluates an untrusted formula with a lower limit on the size of a listed set. */
+export function listingAtMost<Returned>(size: number, evaluate: () => Returned): Returned {
+  const before = listedMax;
+  listedMax = size;
+  try {
+    return evaluate();
+  } finally {
+    listedMax = before;
+  }
+}
 
 export const emptySet = setOfSorted([]);
 
@@ -95,7 +107,7 @@ const intervals = new Map<number, FiniteSet>();
 /** `low .. high` */
 export function interval(low: number, high: number, at: Place): FiniteSet {
   if (high < low) return emptySet;
-  if (high - low >= LISTED_MAX) throw tooMany(`${low}..${high}`, at);
+  if (high - low >= listedMax) throw tooMany(`${low}..${high}`, at);
   const key = low * (LISTED_MAX + 1) + (high - low);
   let set = intervals.get(key);
   if (set === undefined) {
@@ -227,10 +239,10 @@ function isEndless(result: Result): boolean {
 }
 
 function tooMany(name: string, at: Place): ValueError {
-  return new ValueError(at, `${name} has more than ${LISTED_MAX} elements`);
+  return new ValueError(at, `${name} has more than ${listedMax} elements`);
 }
 
 /** Throws if a set would be too large to list. */
 export function checkSize(size: number, name: string, at: Place): void {
-  if (size > LISTED_MAX) throw tooMany(name, at);
+  if (size > listedMax) throw tooMany(name, at);
 }

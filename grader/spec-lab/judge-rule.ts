@@ -1,0 +1,87 @@
+/** Compares a student's rule with the right one, input by input. */
+import { field } from '../conformance/values.ts';
+import { show } from '../tla/values/print.ts';
+import type { Value } from '../tla/values/value.ts';
+import { type Attempt, type ExerciseFailure, refused } from './attempt.ts';
+import { breakingRun } from './breaking-run.ts';
+import { Refusal } from './refusal.ts';
+import type { RuleExercise } from './rules.ts';
+import { fieldNames, isRecord, sketched, table } from './shown.ts';
+
+/** Returns the failure on the first input that has one. */
+export function judgeRule(attempt: Attempt, exercise: RuleExercise): ExerciseFailure | null {
+  const { name, formula, evidence } = attempt;
+  const { effect = (value) => value, shown = [] } = exercise;
+  const right = evidence.stage.right(name);
+  const words = new Set([...shown, ...formula.words]);
+  for (const args of evidence.inputsOf(name)) {
+    const expected = effect(right(args), args);
+    const input = () => inputLines(formula.params, args, words);
+    let value: Value;
+    try {
+      value = formula.call(args);
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      const failure = refused(attempt, error);
+      return { ...failure, lines: [...failure.lines, 'The input:', ...input()] };
+    }
+    if (effect(value, args) === expected) continue;
+    const run = attempt.record ? breakingRun(attempt) : null;
+    return {
+      verdict: 'wrong',
+      text: `${name} differs from the specification: ${differenceOf(value, expected)}`,
+      lines: [
+        'The input:',
+        ...input(),
+        ...valueLines(value, expected, words),
+        ...(run?.lines ?? []),
+      ],
+      recording: run?.recording ?? null,
+    };
+  }
+  return null;
+}
+
+function differenceOf(value: Value, expected: Value): string {
+  const fields = differingFields(value, expected);
+  if (fields !== null) return `it has another value in ${fields.join(', ')}`;
+  const [yours, right] = [value, expected].map((one) => sketched(one, new Set()));
+  const isShort = `${yours}${right}`.length <= 80 && yours !== right;
+  return isShort ? `it is ${yours} where it must be ${right}` : 'it has another value';
+}
+
+/** `null` unless both are records with the same fields. */
+function differingFields(one: Value, other: Value): string[] | null {
+  if (!isRecord(one) || !isRecord(other) || one.domain !== other.domain) return null;
+  return fieldNames(one).filter((name) => field(one, name) !== field(other, name));
+}
+
+function inputLines(
+  params: readonly string[],
+  args: readonly Value[],
+  words: ReadonlySet<string>,
+): string[] {
+  const rows = args.flatMap((value, place): [string, string][] => {
+    const param = params[place] ?? '';
+    if (!isRecord(value)) return [[param, sketched(value, words)]];
+    return fieldNames(value)
+      .filter((name) => param !== 's' || words.has(name))
+      .map((name) => [`${param}.${name}`, sketched(field(value, name), words)]);
+  });
+  return table(rows);
+}
+
+function valueLines(value: Value, expected: Value, words: ReadonlySet<string>): string[] {
+  const pair = (part: string, yours: Value, right: Value): [string, string][] => {
+    const isTold = sketched(yours, words) !== sketched(right, words);
+    const printed = (one: Value): string => (isTold ? sketched(one, words) : show(one));
+    return [
+      [`your ${part}`, printed(yours)],
+      [`right ${part}`, printed(right)],
+    ];
+  };
+  const rows = differingFields(value, expected)?.flatMap((name) =>
+    pair(name, field(value, name), field(expected, name)),
+  );
+  return ['The result:', ...table(rows ?? pair('value', value, expected))];
+}

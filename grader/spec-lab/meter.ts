@@ -1,0 +1,137 @@
+/**
+ * Limits the work of a student's formula. The compiler passes every expression through the meter. It counts steps and
+ * sizes instead of seconds and bytes, so a verdict is the same on every machine.
+ */
+import type { Program } from '../tla/semantics/program.ts';
+import { Reach } from '../tla/semantics/reach.ts';
+import type { Expr } from '../tla/syntax/ast.ts';
+import { FiniteSet, Func, LazySet, type Result, Text, type Value } from '../tla/values/value.ts';
+import { Refusal } from './refusal.ts';
+
+export const FORMULA_LIMITS = {
+  /** Expressions after all operators are expanded. */
+  expressions: 10_000,
+  /** Evaluated expressions. A large value counts as several. */
+  stepsPerInput: 1_000_000,
+  steps: 100_000_000,
+  /** Elements of a listed set. */
+  elements: 5_000,
+  /** Parts of one value, at all depths. */
+  parts: 100_000,
+  /** Elements of all different values together, which stay in memory. */
+  stored: 3_000_000,
+} as const;
+
+/** A stored value needs about as much memory as this many elements, even if it is empty. */
+const OVERHEAD = 16;
+
+/** The kinds of expressions that only pass a value on. */
+const PASSING: ReadonlySet<Expr['type']> = new Set([
+  'field',
+  'call',
+  'if',
+  'case',
+  'let',
+  'choose',
+]);
+
+export class Meter extends Reach {
+  #expressions = 0;
+  #steps = 0;
+  #stepsMax: number = FORMULA_LIMITS.stepsPerInput;
+  #stored = 0;
+  readonly #parts = new Map<Value, number>();
+
+  /** Starts the evaluation for the next input. */
+  begin(): void {
+    this.#stepsMax = Math.min(this.#steps + FORMULA_LIMITS.stepsPerInput, FORMULA_LIMITS.steps);
+  }
+
+  override counted(program: Program, expr: Expr, text: string): string {
+    this.#expressions += 1;
+    if (this.#expressions > FORMULA_LIMITS.expressions) {
+      throw exceeded(
+        'it has',
+        FORMULA_LIMITS.expressions,
+        'expressions when its operators are expanded',
+      );
+    }
+    const isName = expr.type === 'apply' && expr.args.length === 0;
+    const count = isName || PASSING.has(expr.type) ? this.#passed : this.#made;
+    return `${program.constant(count)}(${text})`;
+  }
+
+  override weighed(_program: Program, _expr: Expr, text: string): string {
+    return text;
+  }
+
+  readonly #passed = (result: Result): Result => {
+    this.#spend(typeof result === 'object' ? 1 + (sizeOf(result) >> 2) : 1);
+    return result;
+  };
+
+  readonly #made = (result: Result): Result => {
+    this.#passed(result);
+    if (result instanceof LazySet) return this.#metered(result);
+    if (this.#partsOf(result) > FORMULA_LIMITS.parts) {
+      throw exceeded('it builds a value of', FORMULA_LIMITS.parts, 'parts');
+    }
+    return result;
+  };
+
+  #spend(steps: number): void {
+    this.#steps += steps;
+    if (this.#steps <= this.#stepsMax) return;
+    throw this.#steps > FORMULA_LIMITS.steps
+      ? exceeded('it takes', FORMULA_LIMITS.steps, 'steps for all inputs together')
+      : exceeded('it takes', FORMULA_LIMITS.stepsPerInput, 'steps for one input');
+  }
+
+  /** A lazy set does its work when it is used. */
+  #metered({ name, has, list, sets }: LazySet): LazySet {
+    return new LazySet(
+      () => {
+        this.#spend(FORMULA_LIMITS.stepsPerInput / 1000);
+        return name();
+      },
+      (value, at) => has(this.#passed(value) as Value, at),
+      list &&
+        ((at) => {
+          const set = list(at);
+          this.#spend(this.#partsOf(set));
+          return this.#made(set) as FiniteSet;
+        }),
+      sets,
+    );
+  }
+
+  #partsOf(value: Value): number {
+    if (typeof value !== 'object') return 1;
+    const known = this.#parts.get(value);
+    if (known !== undefined) return known;
+    this.#stored += OVERHEAD + sizeOf(value);
+    if (this.#stored > FORMULA_LIMITS.stored) {
+      throw exceeded('its values have', FORMULA_LIMITS.stored, 'elements together');
+    }
+    let parts = 1;
+    if (value instanceof Text) parts += value.text.length;
+    if (value instanceof FiniteSet) for (const one of value.elements) parts += this.#partsOf(one);
+    if (value instanceof Func) {
+      for (const one of value.values) parts += this.#partsOf(one);
+      if (value.domain.form === 'function') parts += this.#partsOf(value.domain);
+    }
+    this.#parts.set(value, parts);
+    return parts;
+  }
+}
+
+function sizeOf(result: Result): number {
+  if (result instanceof Func) return result.values.length;
+  if (result instanceof FiniteSet) return result.elements.length;
+  return result instanceof Text ? result.text.length : 0;
+}
+
+function exceeded(subject: string, limit: number, unit: string): Refusal {
+  const message = `${subject} more than ${limit.toLocaleString('en-US')} ${unit}`;
+  return new Refusal('out of budget', null, message);
+}

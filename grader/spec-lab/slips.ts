@@ -1,0 +1,117 @@
+/** Finds the usual syntax errors of newcomers to TLA+. The parser often points only to the start of the definition. */
+import type { Complaint, Place } from '../tla/error.ts';
+
+export const MODULE_FILE = 'Specify.tla';
+
+export function placeAt(text: string, offset: number): Place {
+  const lines = text.slice(0, offset).split('\n');
+  return { file: MODULE_FILE, line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
+}
+
+/** Replaces the comments of a module with spaces. `unclosed` is about a comment that lasts to the end. */
+export function codeOf(text: string): { code: string; unclosed: Complaint | null } {
+  const marks = /"(?:[^"\\\n]|\\.)*"|\\\*.*|\(\*/g;
+  let [code, done] = ['', 0];
+  for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
+    if (mark[0].startsWith('"')) continue;
+    const end = mark[0] === '(*' ? endOfComment(text, mark.index) : marks.lastIndex;
+    code += text.slice(done, mark.index);
+    if (end === null) {
+      const message = 'syntax error: this comment never ends; close it with *)';
+      return { code, unclosed: { at: placeAt(text, mark.index), message } };
+    }
+    code += text.slice(mark.index, end).replace(/[^\n]/g, ' ');
+    done = end;
+    marks.lastIndex = end;
+  }
+  return { code: code + text.slice(done), unclosed: null };
+}
+
+/** Comments in `(*` and `*)` nest. */
+function endOfComment(text: string, start: number): number | null {
+  const marks = /\(\*|\*\)/g;
+  marks.lastIndex = start;
+  let depth = 0;
+  for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
+    depth += mark[0] === '(*' ? 1 : -1;
+    if (depth === 0) return marks.lastIndex;
+  }
+  return null;
+}
+
+/** Habits from other languages, each with the TLA+ for it. */
+const HABITS: readonly (readonly [RegExp, string])[] = [
+  [/(?<=^\w+(?:\([\w, ]*\))? *)=(?!=)/, 'a definition needs ==, with two signs'],
+  [/!==?/, 'write # for "not equal"'],
+  [/===/, 'write = to compare'],
+  [/&&|\band\b/, 'write /\\ for "and"'],
+  [/\|\||\bor\b/, 'write \\/ for "or"'],
+  [/\bnot\b|(?<!EXCEPT[^\]]*)!(?=[\w(])/, 'write ~ for "not"'],
+  [/\b(?:if|then|else|let|choose|except)\b/, 'keywords are in capital letters'],
+  [/\/\/|\/\*/, 'a comment starts with \\*'],
+  [/;\s*$/m, 'a formula does not end with a semicolon'],
+  [/[“”]/, 'a string needs straight quotes'],
+  [/==(?<===.*==)(?<!\bLET\b.*)/s, 'write = to compare; == only defines'],
+  [/(?:\/\\|\\\/|=>|==?|[-+<#,]|\b(?:THEN|ELSE|IN))(?=\s*$)(?<!<<)/, 'a formula must follow here'],
+];
+
+const CLOSERS: Readonly<Record<string, string>> = {
+  '(': ')',
+  '[': ']',
+  '{': '}',
+  '<<': '>>',
+  IF: 'THEN',
+  THEN: 'ELSE',
+  LET: 'IN',
+};
+
+/** The best complaint about a stretch of code that the parser has refused. */
+export function slipIn(
+  code: string,
+  { from, to }: { readonly from: number; readonly to: number },
+  parsers: Complaint | undefined,
+): Complaint {
+  if (parsers !== undefined && !parsers.message.startsWith('syntax error')) return parsers;
+  const text = code.slice(from, to).replace(/"[^"\n]*"/g, (string) => '_'.repeat(string.length));
+  const slip = habitIn(text) ?? unbalancedIn(text);
+  if (slip !== null) {
+    return { at: placeAt(code, from + slip.offset), message: `syntax error: ${slip.message}` };
+  }
+  const [first, last] = [placeAt(code, from), placeAt(code, from + text.trimEnd().length)];
+  const isInside =
+    parsers !== undefined && first.line <= parsers.at.line && parsers.at.line <= last.line;
+  return isInside ? parsers : { at: first, message: 'syntax error in this definition' };
+}
+
+interface Slip {
+  readonly offset: number;
+  readonly message: string;
+}
+
+function habitIn(text: string): Slip | null {
+  const short = text.trimEnd();
+  for (const [pattern, message] of HABITS) {
+    const offset = short.search(pattern);
+    if (offset >= 0) return { offset, message };
+  }
+  return null;
+}
+
+function unbalancedIn(text: string): Slip | null {
+  const open: RegExpExecArray[] = [];
+  const unclosed = ({ 0: mark, index }: RegExpExecArray): Slip => {
+    return { offset: index, message: `this ${mark} has no ${CLOSERS[mark]}` };
+  };
+  for (const found of text.matchAll(/[()[\]{}]|<<|>>|\b(?:IF|THEN|ELSE|LET|IN)\b/g)) {
+    const [mark] = found;
+    if (Object.values(CLOSERS).includes(mark)) {
+      const last = open.pop();
+      if (last === undefined)
+        return { offset: found.index, message: `this ${mark} is one too many` };
+      if (CLOSERS[last[0]] !== mark) return unclosed(last);
+    }
+    if (mark in CLOSERS) open.push(found);
+  }
+  const last = open.pop();
+  return last === undefined ? null : unclosed(last);
+}
