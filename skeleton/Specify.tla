@@ -52,8 +52,10 @@ LastIndex(s) == BaseIndex(s) + Len(s.log)
 EntryAt(s, index) == s.log[index - BaseIndex(s)]
 
 \* The term at an index from BaseIndex(s) to LastIndex(s). The term at index 0 is 0.
+\* At any other index, the value means nothing.
 TermAt(s, index) ==
-    IF index = BaseIndex(s) THEN s.snapshot.lastIncludedTerm ELSE EntryAt(s, index).term
+    IF index \in BaseIndex(s) + 1 .. LastIndex(s) THEN EntryAt(s, index).term
+    ELSE s.snapshot.lastIncludedTerm
 
 LastTerm(s) == TermAt(s, LastIndex(s))
 
@@ -85,7 +87,7 @@ VoteFree(s, m) == NotWrittenYet
 LogUpToDate(s, m) == NotWrittenYet
 
 \* 2S.4. The server after it has seen the term of any message m, and before it handles m
-\* (Figure 2, "All Servers"). In a new term, it has not voted yet.
+\* (Figure 2, "All Servers"). In a new term, it has not voted yet. Use BecomeFollower.
 UpdateTerm(s, m) == NotWrittenYet
 
 \* 2S.5. Whether the RequestVoteResponse m is a vote in an election that the server is still
@@ -113,7 +115,8 @@ Holders(i, s, index) == NotWrittenYet
 Committable(i, s) == NotWrittenYet
 
 \* 2S.11. The follower after it has installed m.snapshot, which reaches beyond s.commitIndex
-\* (Figure 13, receiver 5 to 8). Only snapshot, log, applied and commitIndex change.
+\* (Figure 13, receiver 5 to 8). Only snapshot, log, applied and commitIndex change: the server
+\* has then applied and committed exactly the entries of the snapshot.
 InstalledSnapshot(s, m) == NotWrittenYet
 
 \* 2S.12. Whether the set `new` is the set `old` with exactly one server added or removed.

@@ -52,8 +52,10 @@ LastIndex(s) == BaseIndex(s) + Len(s.log)
 EntryAt(s, index) == s.log[index - BaseIndex(s)]
 
 \* The term at an index from BaseIndex(s) to LastIndex(s). The term at index 0 is 0.
+\* At any other index, the value means nothing.
 TermAt(s, index) ==
-    IF index = BaseIndex(s) THEN s.snapshot.lastIncludedTerm ELSE EntryAt(s, index).term
+    IF index \in BaseIndex(s) + 1 .. LastIndex(s) THEN EntryAt(s, index).term
+    ELSE s.snapshot.lastIncludedTerm
 
 LastTerm(s) == TermAt(s, LastIndex(s))
 
@@ -87,7 +89,7 @@ LogUpToDate(s, m) ==
     \/ m.lastLogTerm = LastTerm(s) /\ m.lastLogIndex >= LastIndex(s)
 
 \* 2S.4. The server after it has seen the term of any message m, and before it handles m
-\* (Figure 2, "All Servers"). In a new term, it has not voted yet.
+\* (Figure 2, "All Servers"). In a new term, it has not voted yet. Use BecomeFollower.
 UpdateTerm(s, m) ==
     IF m.term > s.currentTerm
     THEN BecomeFollower([s EXCEPT !.currentTerm = m.term, !.votedFor = Nil])
@@ -127,7 +129,8 @@ Committable(i, s) ==
         IsQuorum(Holders(i, s, n), Configuration(s)) /\ TermAt(s, n) = s.currentTerm}
 
 \* 2S.11. The follower after it has installed m.snapshot, which reaches beyond s.commitIndex
-\* (Figure 13, receiver 5 to 8). Only snapshot, log, applied and commitIndex change.
+\* (Figure 13, receiver 5 to 8). Only snapshot, log, applied and commitIndex change: the server
+\* has then applied and committed exactly the entries of the snapshot.
 InstalledSnapshot(s, m) ==
     LET index == m.snapshot.lastIncludedIndex
         keeps == AgreesAt(s, index, m.snapshot.lastIncludedTerm)
