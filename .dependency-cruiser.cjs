@@ -59,6 +59,8 @@ const LAYERS = {
     'checkers',
     'run',
     'report',
+    'tla',
+    'spec-lab',
     'conformance',
     'sandbox',
     'process',

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import MarkdownIt from 'markdown-it';
-import { labs } from '../../labs/index.ts';
+import { allLabs } from '../../labs/optional.ts';
 import type { FileMap } from '../handout/files.ts';
 import { KIT, kitText } from '../handout/kit-files.ts';
 import type { HandoutSection, WebHandout } from '../web-lab/lab-site.ts';
@@ -26,7 +26,7 @@ export async function webHandouts(): Promise<{
   const handouts: Record<string, WebHandout> = {};
   const sections: Record<string, readonly HandoutSection[]> = {};
   const sources = new Map<string, string>();
-  for (const { id } of labs) {
+  for (const { id } of allLabs) {
     const source = `labs/${id}/README.md`;
     const text = (await kitText(source)).replace(LINK, (_, mark, label, to, anchor = '') => {
       const file = to === '' ? source : posix.join(posix.dirname(source), to);

@@ -32,6 +32,13 @@ export function labScripts(): Promise<readonly Bundles[]> {
       external: ['ses'],
       define: { 'process.versions.node': '""' },
     }),
+    // A build of its own, so that the chunks of the page get nothing that only TLA+ needs.
+    forBrowser({
+      entryPoints: { [nameOf(LAB_FILES.tlaWorker)]: 'grader/web-lab/tla/tla-worker.ts' },
+      // web-tree-sitter imports these only under Node. It also resolves a name against its own address, which fails for a blob.
+      external: ['fs/promises', 'module'],
+      define: { 'import.meta.url': '"file:///"' },
+    }),
     forBrowser({
       entryPoints: { [nameOf(LAB_FILES.typesWorker)]: 'grader/web-lab/types/types-worker.ts' },
       // TypeScript writes the comment for source maps in pieces. Joined, they would look like a leak.

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
+import { allLabs } from '../../labs/optional.ts';
 import { specSource } from '../conformance/spec-source.ts';
 import type { Course } from '../course/course.ts';
 import { type FileMap, writeFiles } from '../handout/files.ts';
@@ -11,11 +12,14 @@ import { kitSkeleton } from '../handout/kit-files.ts';
 import { licensesOf } from '../handout/licenses.ts';
 import { studentTsconfig } from '../handout/students.ts';
 import { recordedStories } from '../pages/recorded-stories.ts';
+import { raftLabs } from '../run/lab.ts';
 import { BUILT_INS, GLOBALS } from '../types/submission-types.ts';
 import { FRAME_SCRIPT } from '../web-lab/engine/frame-script.ts';
+import { isTla } from '../web-lab/files/file-names.ts';
 import { LAB_FILES, type LabSiteData, type SourceFiles } from '../web-lab/lab-site.ts';
 import { webHandouts } from './lab-handouts.ts';
 import { labScripts, serviceWorker } from './lab-scripts.ts';
+import { TLA_PACKAGES, tlaLabFiles } from './lab-tla.ts';
 
 /** The frames of the workers inherit this policy, and compile the student's code. CodeMirror adds styles. */
 const POLICY = [
@@ -37,7 +41,13 @@ export async function labFiles(course?: Course): Promise<FileMap> {
     webHandouts(),
   ]);
   const { compilerOptions } = JSON.parse(await studentTsconfig());
-  const data: LabSiteData = { ...(await skeletonAndContract()), compilerOptions, handouts, course };
+  const ofRafts = raftLabs(allLabs).map(({ id }) => id);
+  const data: LabSiteData = {
+    ...(await skeletonAndContract()),
+    compilerOptions,
+    handouts: Object.fromEntries(Object.entries(handouts).filter(([id]) => ofRafts.includes(id))),
+    course,
+  };
   return new Map<string, string | Uint8Array>([
     [LAB_FILES.page, htmlOf('Write Raft in your browser', 'page')],
     [LAB_FILES.viewer, htmlOf('Your Raft, step by step', 'viewer')],
@@ -46,9 +56,10 @@ export async function labFiles(course?: Course): Promise<FileMap> {
     [LAB_FILES.specification, JSON.stringify(await specSource())],
     [LAB_FILES.stories, await recordedStories()],
     [LAB_FILES.libraries, JSON.stringify(await libraries())],
-    [LICENSES, await licensesOf(scripts.flatMap(({ inputs }) => inputs))],
+    [LICENSES, await licensesOf([...scripts.flatMap(({ inputs }) => inputs), ...TLA_PACKAGES])],
     ...scripts.flatMap(({ files }) => [...files]),
     ...pictures,
+    ...(await tlaLabFiles(handouts)),
   ]);
 }
 
@@ -67,6 +78,7 @@ async function skeletonAndContract(): Promise<Pick<LabSiteData, 'skeleton' | 'co
   const contract: Record<string, string> = {};
   for (const [file, text] of await kitSkeleton()) {
     const path = file.slice('skeleton/'.length);
+    if (isTla(path)) continue;
     (path.startsWith('contract/') ? contract : skeleton)[path] = `${text}`;
   }
   return { skeleton, contract };

@@ -26,6 +26,11 @@ export const LAB_FILES = {
   jobWorker: 'lab/job-worker.js',
   playgroundWorker: 'lab/playground-worker.js',
   typesWorker: 'lab/types-worker.js',
+  /** The worker for TLA+, the specification for its judge, and the two files of its parser, packed with gzip. */
+  tlaWorker: 'lab/tla-worker.js',
+  judgeSource: 'lab/judge-source.json',
+  grammar: 'lab/grammar.bin',
+  parserRuntime: 'lab/parser.bin',
   /** It is beside the page, because a service worker serves only its own folder. */
   serviceWorker: 'lab-offline.js',
 } as const;
@@ -37,10 +42,22 @@ export interface LabSiteData {
   readonly contract: SourceFiles;
   /** The `compilerOptions` of the students' `tsconfig.json`. */
   readonly compilerOptions: Readonly<Record<string, unknown>>;
-  /** By the id of the lab. The labs themselves are in `labs/index.ts`. */
+  /** By the id of the lab; but see {@link TlaLabData}. The labs themselves are in `labs/`. */
   readonly handouts: Readonly<Record<string, WebHandout>>;
   /** The public part of the instructor's course file, if there is one. */
   readonly course?: Course | undefined;
+}
+
+/** The data of a lab with a TLA+ module. It loads when that lab is opened. */
+export interface TlaLabData {
+  /** The module with its stubs, and then the examples of the handout. The work has only those that the student changed. */
+  readonly files: SourceFiles;
+  readonly handout: WebHandout;
+}
+
+/** The address of a {@link TlaLabData}. */
+export function tlaDataOf(lab: string): string {
+  return `lab/${lab}.json`;
 }
 
 export interface WebHandout {

@@ -3,13 +3,14 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { filesOf } from '../handout/files.ts';
 import { KIT } from '../handout/kit-files.ts';
+import { isTla } from './files/file-names.ts';
 import type { SourceFiles } from './lab-site.ts';
 
-/** The files of a folder, without tests and the contract. */
+/** The files of a folder, without tests, the contract and TLA+. */
 export async function filesIn(folder: string, prefix = ''): Promise<SourceFiles> {
   const files: Record<string, string> = {};
   for (const path of await filesOf(folder)) {
-    if (path.includes('.test') || path.startsWith('contract/')) continue;
+    if (path.includes('.test') || path.startsWith('contract/') || isTla(path)) continue;
     files[prefix + path] = await readFile(join(folder, path), 'utf8');
   }
   return files;

@@ -3,37 +3,9 @@ import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { lintKeymap, setDiagnostics } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
 import { EditorState, type Text } from '@codemirror/state';
-import {
-  Decoration,
-  EditorView,
-  keymap,
-  lineNumbers,
-  MatchDecorator,
-  ViewPlugin,
-} from '@codemirror/view';
+import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { Complaint } from '../../tla/error.ts';
-
-/** Comments, strings, keywords, and the names of definitions. */
-const TOKENS =
-  /(\\\*.*|\(\*.*?\*\))|("[^"]*")|\b(EXTENDS|CONSTANTS?|VARIABLES?|IF|THEN|ELSE|LET|IN|CASE|OTHER|EXCEPT|CHOOSE|DOMAIN|SUBSET|UNION|UNCHANGED|TRUE|FALSE)\b|(^\w+(?=(?:\([^)]*\))? *==))/g;
-
-const tokens = new MatchDecorator({
-  regexp: TOKENS,
-  decoration: ([, comment, text, keyword]) =>
-    Decoration.mark({
-      class: comment ? 'comment' : text ? 'text' : keyword ? 'keyword' : 'defined',
-    }),
-});
-
-const highlighting = ViewPlugin.define(
-  (view) => ({
-    marks: tokens.createDeco(view),
-    update(update) {
-      this.marks = tokens.updateDeco(update, this.marks);
-    },
-  }),
-  { decorations: ({ marks }) => marks },
-);
+import { diagnosticsOf, tlaHighlighting } from './tla-marks.ts';
 
 export class SpecEditor {
   readonly view: EditorView;
@@ -47,7 +19,7 @@ export class SpecEditor {
           history(),
           search({ top: true }),
           keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap, ...lintKeymap]),
-          highlighting,
+          tlaHighlighting,
           changedLines(original),
           EditorView.contentAttributes.of({ 'aria-label': 'Raft.tla', tabindex: '0' }),
         ],
@@ -74,12 +46,7 @@ export class SpecEditor {
   /** Marks errors in the text, replacing any previous marks. */
   mark(complaints: readonly Complaint[]): void {
     const { state } = this.view;
-    const diagnostics = complaints.map(({ at, message }) => {
-      const { from, to } = state.doc.line(Math.min(at.line, state.doc.lines));
-      const start = Math.min(from + at.column - 1, to);
-      return { from: start, to, severity: 'error' as const, message };
-    });
-    this.view.dispatch(setDiagnostics(state, diagnostics));
+    this.view.dispatch(setDiagnostics(state, diagnosticsOf(complaints, state.doc)));
   }
 }
 

@@ -25,16 +25,39 @@ export const firstWorkerStart = new Promise<void>((resolve) => {
   noteStart = resolve;
 });
 
+/** The program of a worker. It answers each message with a `WebAnswer`. */
+export interface WorkerProgram {
+  readonly address: string;
+  /** True if it gives signs of life, so that silence means an endless loop. */
+  readonly givesSigns: boolean;
+  /** Loads the first message. */
+  start(): Promise<unknown>;
+}
+
+const JOB_PROGRAM: WorkerProgram = {
+  address: LAB_FILES.jobWorker,
+  givesSigns: true,
+  start: async (): Promise<WebRequest> => ({
+    kind: 'start',
+    specification: JSON.parse(await textAt(LAB_FILES.specification)),
+  }),
+};
+
 export class WatchedWorker {
+  readonly #program: WorkerProgram;
   #worker: IsolatedWorker | null = null;
   /** The bundle that the worker has loaded. */
   #bundle: Bundle | null = null;
+
+  constructor(program = JOB_PROGRAM) {
+    this.#program = program;
+  }
 
   /** @throws SubmissionError if the code does not compile. */
   async compile(files: SourceFiles, signal: AbortSignal): Promise<Bundle> {
     this.#bundle = null;
     try {
-      return (await this.#do(() => ({ kind: 'compile', files }), signal)) as Bundle;
+      return (await this.request((): WebRequest => ({ kind: 'compile', files }), signal)) as Bundle;
     } catch (error) {
       if (!(error instanceof KilledJob)) throw error;
       throw new SubmissionError('the code makes the compiler crash.');
@@ -48,7 +71,7 @@ export class WatchedWorker {
       this.#bundle = null;
       return isLoaded ? { kind: 'job', job } : { kind: 'job', job, bundle };
     };
-    const output = await this.#do(request, signal);
+    const output = await this.request(request, signal);
     this.#bundle = bundle;
     return output;
   }
@@ -59,7 +82,8 @@ export class WatchedWorker {
     this.#bundle = null;
   }
 
-  async #do(request: () => WebRequest, signal: AbortSignal): Promise<unknown> {
+  /** Returns the output of any request. The message is made again for each attempt. */
+  async request(request: () => unknown, signal: AbortSignal): Promise<unknown> {
     let answer = await this.#ask(request, signal);
     // Another job may have filled the memory, or the system may have ended the process.
     if (answer === 'unanswered' && !signal.aborted) answer = await this.#ask(request, signal);
@@ -69,26 +93,22 @@ export class WatchedWorker {
     throw answer.kind === 'unloadable' ? new SubmissionError(answer.text) : new Error(answer.text);
   }
 
-  async #ask(request: () => WebRequest, signal: AbortSignal): Promise<FinalWebAnswer | WorkerEnd> {
-    this.#worker ??= await started();
+  async #ask(request: () => unknown, signal: AbortSignal): Promise<FinalWebAnswer | WorkerEnd> {
+    this.#worker ??= await started(this.#program);
     noteStart();
     signal.throwIfAborted();
-    const answer = await answerOf(this.#worker, request(), endsFor(signal));
+    const answer = await answerOf(this.#worker, request(), endsFor(this.#program, signal));
     if (typeof answer === 'string' || answer.kind === 'fault') this.close();
     return answer;
   }
 }
 
 /** Starts a worker. No code of the student runs in it yet, so a failure is not a verdict. */
-async function started(): Promise<IsolatedWorker> {
-  const [text] = await Promise.all([
-    textAt(LAB_FILES.specification),
-    scriptsOf(LAB_FILES.jobWorker),
-  ]);
-  const request: WebRequest = { kind: 'start', specification: JSON.parse(text) };
+async function started({ address, start }: WorkerProgram): Promise<IsolatedWorker> {
+  const [request] = await Promise.all([start(), scriptsOf(address)]);
   // Workers share a process, so another one can end this one while it starts.
   for (const limit of START_TICKS) {
-    const worker = new IsolatedWorker(LAB_FILES.jobWorker);
+    const worker = new IsolatedWorker(address);
     const answer = await answerOf(worker, request, ({ job }) => (job > limit ? 'job' : undefined));
     if (typeof answer !== 'string' && answer.kind === 'done') return worker;
     worker.terminate();
@@ -101,18 +121,21 @@ async function started(): Promise<IsolatedWorker> {
 type TickCounts = Record<Exclude<WorkerEnd, 'outdated'>, number>;
 
 /** A worker reads no message while it plays. So an outdated job gets one tick to end, and then its worker is replaced. */
-function endsFor(signal: AbortSignal): (ticks: TickCounts) => WorkerEnd | undefined {
+function endsFor(
+  { givesSigns }: WorkerProgram,
+  signal: AbortSignal,
+): (ticks: TickCounts) => WorkerEnd | undefined {
   let outdated = 0;
   return (ticks) => {
     if (signal.aborted) outdated += 1;
-    const counts = { ...ticks, outdated };
+    const counts = { ...ticks, outdated, silent: givesSigns ? ticks.silent : 0 };
     return (Object.keys(TICKS_MAX) as WorkerEnd[]).find((end) => counts[end] > TICKS_MAX[end]);
   };
 }
 
 function answerOf(
   worker: IsolatedWorker,
-  request: WebRequest,
+  request: unknown,
   endAt: (ticks: TickCounts) => WorkerEnd | undefined,
 ): Promise<FinalWebAnswer | WorkerEnd> {
   return new Promise((resolve) => {

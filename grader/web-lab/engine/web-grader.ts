@@ -10,6 +10,7 @@ import { SubmissionError } from '../../run/submission-error.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import { type Flight, type FlightTraces, flightOf } from '../../viewer/recorder/flight.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
+import type { TlaLab } from '../tla/tla-lab.ts';
 import { markPlaying, watchForCrash } from './crash-mark.ts';
 import { WatchedWorker } from './watched-worker.ts';
 
@@ -54,8 +55,12 @@ export class WebGrader {
     this.#contract = contract;
   }
 
-  /** Plays a lab, and then the earlier labs briefly. It drops the round before. */
-  async play(files: SourceFiles, lab: Lab): Promise<void> {
+  /**
+   * Plays a lab, and then the earlier labs briefly. It drops the round before.
+   *
+   * @param tla - The judge of a lab with a module.
+   */
+  async play(files: SourceFiles, lab: Lab, tla: TlaLab | null): Promise<void> {
     this.stop();
     const running = new AbortController();
     this.#running = running;
@@ -70,7 +75,12 @@ export class WebGrader {
       past: [],
     };
     this.#round = new LabRound(choice, {
-      players: { open: () => this.#open(files, running.signal) },
+      players: {
+        open: async () => {
+          this.#refuseAfterCrash();
+          return tla?.player(lab, files, running.signal) ?? this.#open(files, running.signal);
+        },
+      },
       keeper: this.#keeper,
       before,
       signal: running.signal,
@@ -119,11 +129,13 @@ export class WebGrader {
     keep: async () => null,
   };
 
+  #refuseAfterCrash(): void {
+    if (!this.#hasCrashed) return;
+    this.#hasCrashed = false;
+    throw new SubmissionError(CRASHED);
+  }
+
   async #open(files: SourceFiles, dropped: AbortSignal): Promise<JobPlayer> {
-    if (this.#hasCrashed) {
-      this.#hasCrashed = false;
-      throw new SubmissionError(CRASHED);
-    }
     const all = { ...files, ...this.#contract };
     const bundle = await this.#queue.run((worker) => worker.compile(all, dropped), {
       urgent: true,

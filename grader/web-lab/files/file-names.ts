@@ -1,5 +1,9 @@
 /** The names that a file of the work can have. They must survive a zip file and every file system. */
+import { allLabs } from '../../../labs/optional.ts';
+import { modulesOf } from '../../run/lab.ts';
 import { EXTENSIONS, isIgnored } from '../../sandbox/import-rules.ts';
+import { originalName } from '../../sandbox/saved-files.ts';
+import type { SourceFiles } from '../lab-site.ts';
 
 const PATH_MAX = 200;
 
@@ -18,4 +22,19 @@ export function nameProblem(path: string): string | null {
 
 export function isSource(path: string): boolean {
   return EXTENSIONS.some((extension) => path.endsWith(extension));
+}
+
+/** True for a TLA+ module or its configuration. All other files belong to the Raft. */
+export function isTla(path: string): boolean {
+  return /\.(tla|cfg)$/.test(path);
+}
+
+/** Returns the module of a lab that a file is, also if a browser or Windows has renamed it: `specify (1).tla.txt`. */
+export function moduleIn(path: string): string | undefined {
+  const name = originalName(path.toLowerCase().replace(/^.*\/|(?<=\.tla)\.txt$/g, ''));
+  return modulesOf(allLabs).find((module) => module.toLowerCase() === name);
+}
+
+export function filesWhere(files: SourceFiles, isWanted: (path: string) => boolean): SourceFiles {
+  return Object.fromEntries(Object.entries(files).filter(([path]) => isWanted(path)));
 }

@@ -1,10 +1,10 @@
-/** Reads the Raft in the files that a user picks: one zip file, or single source files. */
+/** Reads the Raft and the TLA+ module in the files that a user picks: one zip file, or single source files. */
 import { unzipSync } from 'fflate';
 import { isIgnored } from '../../sandbox/import-rules.ts';
 import { decodedText, originalName } from '../../sandbox/saved-files.ts';
 import { FILE_MAX, tooLarge } from '../../sandbox/source-limits.ts';
 import { MAIN_FILE, type SourceFiles } from '../lab-site.ts';
-import { isSource, nameProblem } from './file-names.ts';
+import { isSource, moduleIn, nameProblem } from './file-names.ts';
 import { WorkError } from './work-error.ts';
 
 /** The limits of a zip file. It may contain `node_modules`. The code must fit into the browser's storage. */
@@ -27,9 +27,11 @@ interface ZipEntry {
 export async function looseFiles(picked: readonly File[]): Promise<SourceFiles> {
   const files = new Map<string, string>();
   for (const file of picked) {
-    const path = originalName(file.name);
-    if (!isSource(path))
-      refuse(`${file.name} is not a .ts file. Pick one zip file, or only .ts files.`);
+    const path = moduleIn(file.name) ?? originalName(file.name);
+    if (!isSource(path) && moduleIn(path) === undefined)
+      refuse(
+        `${file.name} is not a .ts file. Pick one zip file, or only .ts files and Specify.tla.`,
+      );
     if (files.has(path)) refuse(`two files are versions of ${path}. Pick one of them.`);
     check(path, file.size);
     files.set(path, textOf(path, await bytesOf(file)));
@@ -38,7 +40,8 @@ export async function looseFiles(picked: readonly File[]): Promise<SourceFiles> 
 }
 
 /**
- * Finds the folder with `raft.ts`. An untouched skeleton beside a Raft does not count.
+ * Finds the folder with `raft.ts`, and the module. One of them is enough. An untouched skeleton beside a Raft does not
+ * count.
  *
  * @throws WorkError
  */
@@ -64,9 +67,28 @@ export async function raftInZip(zip: File, skeleton: SourceFiles): Promise<Picke
   if (new Set(own.map(({ files }) => JSON.stringify(Object.entries(files).sort()))).size > 1) {
     several(own.map(({ main }) => main));
   }
-  const found = archive.entries.map(({ path }) => path);
-  const instead = found.length === 0 ? '' : ` Found instead: ${listOf(found)}.`;
-  return own[0] ?? rafts[0] ?? refuse(`there is no ${MAIN_FILE} in ${zip.name}.${instead}`);
+  const raft = own[0] ?? rafts[0];
+  const module = moduleOf(archive, raft?.main);
+  if (raft === undefined && Object.keys(module).length === 0) {
+    const found = archive.entries.map(({ path }) => path);
+    const instead = found.length === 0 ? '' : ` Found instead: ${listOf(found)}.`;
+    refuse(`there is no ${MAIN_FILE} in ${zip.name}.${instead}`);
+  }
+  const leftOut = raft?.leftOut.filter((path) => moduleIn(path) === undefined) ?? [];
+  return { files: { ...raft?.files, ...module }, leftOut };
+}
+
+/** Reads the module beside the Raft, or else the only one in the zip. */
+function moduleOf(archive: ZipArchive, main: ZipEntry | undefined): SourceFiles {
+  const folderOf = ({ path }: ZipEntry): string => path.replace(/[^/]*$/, '');
+  const all = archive.entries.filter(({ path }) => moduleIn(path) !== undefined);
+  const beside = all.filter((entry) => main !== undefined && folderOf(entry) === folderOf(main));
+  const found = beside.length > 0 ? beside : all;
+  if (found.length > 1) {
+    const paths = listOf(found.map(({ path }) => path));
+    refuse(`${archive.name} has several TLA+ modules: ${paths}. Zip only one of them.`);
+  }
+  return archive.read(found.map((entry) => ({ ...entry, path: moduleIn(entry.path) ?? '' })));
 }
 
 function raftAround(main: ZipEntry, archive: ZipArchive, mains: readonly ZipEntry[]): PickedRaft {
@@ -98,11 +120,11 @@ function raftAround(main: ZipEntry, archive: ZipArchive, mains: readonly ZipEntr
 class ZipArchive {
   /** The files, without those that systems and tools add. */
   readonly entries: ZipEntry[] = [];
-  readonly #name: string;
+  readonly name: string;
   readonly #bytes: Uint8Array;
 
   constructor(name: string, bytes: Uint8Array) {
-    this.#name = name;
+    this.name = name;
     this.#bytes = bytes;
     this.#unzip((entry, size) => {
       const path = entry.replaceAll('\\', '/').replace(/^(\.?\/)+/, '');
@@ -117,7 +139,7 @@ class ZipArchive {
     for (const { path, size } of entries) check(path, size);
     if (entries.reduce((sum, { size }) => sum + size, 0) > ZIP_MAX.codeBytes) {
       refuse(
-        `${this.#name} has more than ${ZIP_MAX.codeBytes / 1e6} MB of code. Zip only your Raft.`,
+        `${this.name} has more than ${ZIP_MAX.codeBytes / 1e6} MB of code. Zip only your Raft.`,
       );
     }
     const names = new Set(entries.map(({ name }) => name));
@@ -134,14 +156,15 @@ class ZipArchive {
       });
     } catch {
       return refuse(
-        `${this.#name} is damaged, has a password, or is not a zip file. Zip your folder again.`,
+        `${this.name} is damaged, has a password, or is not a zip file. Zip your folder again.`,
       );
     }
   }
 }
 
 function check(path: string, size: number): void {
-  const problem = nameProblem(path) ?? (size > FILE_MAX ? tooLarge(size) : null);
+  const ofName = moduleIn(path) === undefined ? nameProblem(path) : null;
+  const problem = ofName ?? (size > FILE_MAX ? tooLarge(size) : null);
   if (problem !== null) refuse(`${path}: ${problem}`);
 }
 

@@ -5,8 +5,8 @@
 import { batch, type ReadonlySignal, signal } from '@preact/signals';
 import { strToU8, zipSync } from 'fflate';
 import { counted } from '../../report/words.ts';
-import type { LabSiteData, SourceFiles } from '../lab-site.ts';
-import { nameProblem } from './file-names.ts';
+import { type LabSiteData, MAIN_FILE, type SourceFiles } from '../lab-site.ts';
+import { filesWhere, isTla, moduleIn, nameProblem } from './file-names.ts';
 import { changedPaths, merged } from './merge.ts';
 import { listOf, looseFiles, raftInZip } from './picked-files.ts';
 import { WorkError } from './work-error.ts';
@@ -101,9 +101,10 @@ export class Work {
     this.write(path, '');
   }
 
+  /** Removes a file. A TLA+ file then has its first text again. */
   remove(path: string): void {
     const { [path]: _, ...others } = this.#files.peek();
-    this.#replace(others, `Before removing ${path}`);
+    this.#replace(others, `Before ${isTla(path) ? 'resetting' : 'removing'} ${path}`);
   }
 
   reset(): void {
@@ -115,7 +116,8 @@ export class Work {
   }
 
   /**
-   * Replaces all files with the Raft in a zip file, or some files with single ones. Returns sentences for the user.
+   * Replaces the whole Raft with the one in a zip file, or some files with single ones. The TLA+ module stays, unless
+   * there is a new one. Returns sentences for the user.
    *
    * @throws WorkError
    */
@@ -128,12 +130,13 @@ export class Work {
       ? await raftInZip(first, skeleton)
       : { files: await looseFiles(picked), leftOut: [] };
     // `raft-lab pack` leaves out the files of the skeleton that nothing imports yet.
-    const rest = Object.keys(files).every((path) => path in skeleton) ? skeleton : {};
+    const rest = Object.keys(files).every((path) => path in skeleton || isTla(path))
+      ? skeleton
+      : {};
+    const mine = this.#files.peek();
+    const others = isZip && MAIN_FILE in files ? { ...rest, ...filesWhere(mine, isTla) } : mine;
     const name = picked.length === 1 ? first.name : counted(picked.length, 'file');
-    const isKept = this.#replace(
-      { ...(isZip ? rest : this.#files.peek()), ...files },
-      `Before loading ${name}`,
-    );
+    const isKept = this.#replace({ ...others, ...files }, `Before loading ${name}`);
     return [
       isZip
         ? `Loaded ${counted(Object.keys(files).length, 'file')} from ${name}.`
@@ -143,9 +146,10 @@ export class Work {
     ].join(' ');
   }
 
-  /** The zip file to hand in. It has the contract, so that an editor finds the types. */
+  /** The zip file to hand in. It has the contract, so that an editor finds the types, and no examples of a handout. */
   download(): File {
-    const all = Object.entries({ ...this.#files.peek(), ...this.#site.contract });
+    const mine = filesWhere(this.#files.peek(), (path) => !isTla(path) || moduleIn(path) === path);
+    const all = Object.entries({ ...mine, ...this.#site.contract });
     const zip = zipSync(Object.fromEntries(all.map(([path, text]) => [path, strToU8(text)])));
     return new File([zip], 'raft.zip', { type: 'application/zip' });
   }

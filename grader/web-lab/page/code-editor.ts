@@ -25,6 +25,8 @@ export interface EditedFiles {
   readonly files: ReadonlySignal<SourceFiles>;
   isReadOnly(path: string): boolean;
   write(path: string, text: string): void;
+  /** The support for a file that is not TypeScript. */
+  languageOf(path: string): Extension | undefined;
 }
 
 /** Tab only accepts a completion. Otherwise it leaves the editor, as everywhere on a page. */
@@ -38,7 +40,6 @@ const SHARED: Extension = [
   bracketMatching(),
   closeBrackets(),
   search({ top: true }),
-  typescriptLanguage,
   syntaxHighlighting(classHighlighter),
   EditorView.lineWrapping,
   keymap.of([
@@ -113,7 +114,10 @@ export class CodeEditor {
       doc,
       extensions: [
         SHARED,
-        new EditorTypes(this.#types, path, () => edited.files.peek()).extension,
+        edited.languageOf(path) ?? [
+          typescriptLanguage,
+          new EditorTypes(this.#types, path, () => edited.files.peek()).extension,
+        ],
         EditorState.readOnly.of(edited.isReadOnly(path)),
         EditorView.contentAttributes.of({ 'aria-label': path, tabindex: '0' }),
         EditorView.updateListener.of(({ docChanged, state }) => {

@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { visible } from '../../report/visible.ts';
 import { counted } from '../../report/words.ts';
+import { isTla } from '../files/file-names.ts';
 import { MAIN_FILE } from '../lab-site.ts';
 import type { TypesClient } from '../types/types-client.ts';
 import { CodeEditor } from './code-editor.ts';
@@ -36,7 +37,7 @@ export function CodePane({ bench, types }: BenchProps & { readonly types: TypesC
           onChoose={(name) => bench.open({ path: name, line: null }, false)}
           draw={visible}
         />
-        <FileMenu bench={bench} />
+        {isTla(path) ? <ResetButton bench={bench} /> : <FileMenu bench={bench} />}
       </div>
       {bench.isReadOnly(path) && (
         <p class="read-only">
@@ -44,7 +45,11 @@ export function CodePane({ bench, types }: BenchProps & { readonly types: TypesC
         </p>
       )}
       <div id="editor" role="tabpanel" aria-label="Editor" ref={panel} />
-      <TypeStatus bench={bench} editor={editor} types={types} />
+      {isTla(path) ? (
+        <SyntaxStatus editor={editor} />
+      ) : (
+        <TypeStatus bench={bench} editor={editor} types={types} />
+      )}
     </section>
   );
 }
@@ -78,6 +83,44 @@ function TypeStatus({ bench, editor, types }: TypeStatusProps) {
         </button>
       )}
     </p>
+  );
+}
+
+function SyntaxStatus({ editor }: Pick<TypeStatusProps, 'editor'>) {
+  const count = editor.errors.value;
+  if (count === 0) return null;
+  return (
+    <p class="type-status">
+      <button type="button" class="failed" onClick={() => editor.showNextError()}>
+        {counted(count, 'error')}
+      </button>
+    </p>
+  );
+}
+
+/** A lab in TLA+ has a fixed set of files. */
+function ResetButton({ bench }: BenchProps) {
+  const isAsking = useSignal(false);
+  const ask = (value: boolean) => (): void => {
+    isAsking.value = value;
+  };
+  const path = bench.path.value;
+  return (
+    <>
+      <button type="button" class="reset" onClick={ask(true)}>
+        Reset…
+      </button>
+      {isAsking.value && (
+        <QuestionDialog
+          title={`Reset ${path}?`}
+          verb="Reset"
+          onConfirm={() => bench.work.remove(path)}
+          onClose={ask(false)}
+        >
+          <p>You can get your text back from the earlier versions under “My work”.</p>
+        </QuestionDialog>
+      )}
+    </>
   );
 }
 

@@ -80,6 +80,11 @@ function StepPage({ bench, onHandout }: BenchProps & { onHandout(): void }) {
           opens its code.
         </p>
       )}
+      {number > 1 && bench.tla.value !== null && (
+        <p class="welcome">
+          <ActionLink text="Look up the language" onClick={onHandout} /> in the handout.
+        </p>
+      )}
       <HandoutText bench={bench} html={html} />
       <h3>Scenarios of this step</h3>
       <ScenarioList bench={bench} scenarios={part?.scenarios ?? []} />
@@ -132,8 +137,18 @@ function HandoutPage({ bench }: BenchProps) {
       <HandoutText bench={bench} html={handout.introduction} />
       <p class="translation">
         You need no terminal for the commands below. “Run” replaces <code>lab</code> and{' '}
-        <code>grade</code>, “Hint” replaces <code>hint</code>, and “Playground” replaces{' '}
-        <code>play</code>. Skip the unit tests and the other commands.
+        <code>grade</code>,{' '}
+        {bench.tla.value === null ? (
+          <>
+            “Hint” replaces <code>hint</code>, and “Playground” replaces <code>play</code>. Skip the
+            unit tests and the other commands.
+          </>
+        ) : (
+          <>
+            and “Hint” replaces <code>hint</code>. While the toy or the calculator is open in the
+            editor, “Run” replaces <code>spec</code>.
+          </>
+        )}
       </p>
       {sections.value.map(({ title, html }) => (
         <details key={title} class="section">

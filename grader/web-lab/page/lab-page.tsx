@@ -19,13 +19,16 @@ const PANES = [
 ] as const;
 
 const app = document.getElementById('app') as HTMLElement;
-const site = await loadLabSite().catch((error: unknown) => {
-  app.textContent = 'The lab cannot be loaded. Check your connection, and reload the page.';
-  throw error;
-});
+const site = await loadLabSite().catch(giveUp);
 const bench = new Workbench(site, labInAddress());
+await bench.begin(bench.lab.value).catch(giveUp);
 const types = new TypesClient();
 const offline = keepOffline();
+
+function giveUp(error: unknown): never {
+  app.textContent = 'The lab cannot be loaded. Check your connection, and reload the page.';
+  throw error;
+}
 
 function labInAddress(): string {
   return location.hash.slice(1).toUpperCase();
@@ -93,7 +96,13 @@ function Notices() {
   );
 }
 
-addEventListener('hashchange', () => bench.begin(bench.labWith(labInAddress()) ?? bench.lab.value));
+addEventListener('hashchange', () => {
+  const lab = bench.labWith(labInAddress()) ?? bench.lab.value;
+  bench.begin(lab).catch(() => {
+    bench.reportOffline(`Lab ${lab.id}`);
+    history.replaceState(null, '', `#${bench.lab.value.id}`);
+  });
+});
 addEventListener(
   'keydown',
   (event) => {
@@ -113,9 +122,10 @@ effect(() => {
 });
 render(<LabPage />, app);
 
-// TypeScript is several times as large as the page, so it waits for the first verdict.
-const hasVerdict = computed(
-  () => (bench.results.value?.grades.size ?? 0) > 0 || bench.results.value?.isPlaying === false,
-);
+// TypeScript is several times as large as the page, so it waits for the first verdict on a Raft.
+const hasVerdict = computed(() => {
+  const results = bench.tla.value === null ? bench.results.value : null;
+  return results !== null && (results.grades.size > 0 || !results.isPlaying);
+});
 await new Promise((resolve) => hasVerdict.subscribe((has) => has && resolve(null)));
 await types.load(site.compilerOptions);

@@ -15,18 +15,22 @@ export interface LinkedPart {
   readonly place: EditorPlace | null;
 }
 
-/** A name between backticks, or a file with its lines: `election.ts:32-35,39`. */
-const MENTION = /(`[^`\n]+`|(?<![\p{L}\p{N}_./-])[\p{L}\p{N}_./-]+\.\w+:\d+(?:[-,:]\d+)*)/u;
+/** A name between backticks, or a file with its lines: `election.ts:32-35,39`, or `Toy.tla, line 3`. */
+const MENTION =
+  /(`[^`\n]+`|(?<![\p{L}\p{N}_./-])[\p{L}\p{N}_./-]+\.\w+(?::\d+(?:[-,:]\d+)*|(?<=\.tla|\.cfg), line \d+))/u;
 
-/** The place of `election.ts`, `skeleton/election.ts:32`, or the declaration of `electionTimeout`. */
+/** The place of `election.ts`, `skeleton/election.ts:32`, or the declaration of `electionTimeout` or `IsQuorum`. */
 export function placeOf(name: string, files: SourceFiles): EditorPlace | null {
-  const [, path = '', line] = /^(?:skeleton\/|\.\/)?([^:]*)(?::(\d+))?/.exec(name) ?? [];
+  const [, path = '', line] =
+    /^(?:skeleton\/|labs\/\w+\/|\.\/)?(.*?)(?:(?::|, line )(\d+)|:|$)/.exec(name) ?? [];
   const file = [path, `contract/${path}`].find((one) => Object.hasOwn(files, one));
   if (file !== undefined) return { path: file, line: line === undefined ? null : Number(line) };
   if (!/^\w+$/.test(name)) return null;
   const declaration = new RegExp(`^(export )?(function|const|interface|type) ${name}\\b`);
+  const definition = new RegExp(`^${name} *(\\([^)]*\\))? *==`);
   for (const [path, text] of Object.entries(files)) {
-    const at = text.split(/\r\n?|\n/).findIndex((line) => declaration.test(line));
+    const pattern = path.endsWith('.tla') ? definition : declaration;
+    const at = text.split(/\r\n?|\n/).findIndex((line) => pattern.test(line));
     if (at >= 0) return { path, line: at + 1 };
   }
   return null;

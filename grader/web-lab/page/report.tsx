@@ -7,7 +7,7 @@ import type { ScenarioGrade } from '../../run/points.ts';
 import type { Flight } from '../../viewer/recorder/flight.ts';
 import { LinkedText } from './linked-text.tsx';
 import { ViewerDialog } from './viewer-dialog.tsx';
-import type { BenchProps } from './workbench.ts';
+import { type BenchProps, labsOf } from './workbench.ts';
 
 interface ReportProps extends BenchProps {
   readonly grade: ScenarioGrade;
@@ -21,8 +21,11 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
   const hints = useSignal<readonly (readonly string[])[]>([]);
   const hasMoreHints = useSignal(true);
   const addHint = async (): Promise<void> => {
-    const { hintsFor } = await import('../../round/hints.ts');
-    const stages = hintsFor(id, () => 'the handout');
+    const [{ hintsFor }, { optionalHints }] = await Promise.all([
+      import('../../round/hints.ts'),
+      import('../../../labs/hints/optional.ts'),
+    ]);
+    const stages = hintsFor(id, () => 'the handout', labsOf(bench.site), optionalHints);
     hints.value = stages.slice(0, hints.value.length + 1);
     hasMoreHints.value = hints.value.length < stages.length;
   };
@@ -53,8 +56,17 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
         .reverse()}
       {verdict === 'not written yet' && (
         <p>
-          Replace its call of <code>notWrittenYet</code> with your code, and run it. The comment
-          above the function says what it must do.
+          {bench.tla.value === null ? (
+            <>
+              Replace its call of <code>notWrittenYet</code> with your code, and run it. The comment
+              above the function says what it must do.
+            </>
+          ) : (
+            <>
+              Replace its <code>NotWrittenYet</code> with a formula, and run it. The comment above
+              it says what it must compute.
+            </>
+          )}
         </p>
       )}
       {rule !== null && (

@@ -11,6 +11,7 @@ import {
   progressText,
   warningLines,
 } from '../../round/results.ts';
+import { ExampleResult, exampleStatus } from './example-result.tsx';
 import { LinkedText } from './linked-text.tsx';
 import { PickedReport, ScenarioReport } from './report.tsx';
 import { type BenchProps, labsOf } from './workbench.ts';
@@ -19,11 +20,12 @@ export function ResultPane({ bench }: BenchProps) {
   const isLarge = useSignal(false);
   const results = bench.results.value;
   const fault = bench.grader.fault.value;
+  const isExample = bench.example.value !== null;
   return (
     <section class={isLarge.value ? 'result large' : 'result'} aria-label="Result">
       <div class="result-bar">
-        <p role="status">{statusOf(bench)}</p>
-        {bench.picked.value !== null && (
+        <p role="status">{isExample ? exampleStatus(bench) : statusOf(bench)}</p>
+        {bench.picked.value !== null && !isExample && (
           <button
             type="button"
             onClick={() => {
@@ -50,7 +52,11 @@ export function ResultPane({ bench }: BenchProps) {
             {fault}
           </p>
         )}
-        {results !== null && <NextToDo bench={bench} results={results} />}
+        {isExample ? (
+          <ExampleResult bench={bench} />
+        ) : (
+          results !== null && <NextToDo bench={bench} results={results} />
+        )}
       </div>
     </section>
   );
@@ -96,7 +102,8 @@ function NextToDo({ bench, results }: ResultsProps) {
     <>
       {picked !== undefined && (
         <p class="passed">
-          ✓ Scenario {picked.id} passes with every seed: {picked.title}
+          ✓ Scenario {picked.id} passes{bench.tla.value === null && ' with every seed'}:{' '}
+          {picked.title}
         </p>
       )}
       {next === null ? (

@@ -23,10 +23,6 @@ export function standingOf(
 export function ScenarioList({ bench, scenarios }: BenchProps & Pick<Lab, 'scenarios'>) {
   const results = bench.results.value;
   const counted = results === null ? [] : labGradeOf(bench.lab.value, results).scenarios;
-  const pick = (id: string): void => {
-    bench.picked.value = id;
-    bench.pane.value = 'result';
-  };
   return (
     <ul class="scenarios">
       {scenarios.map((scenario) => {
@@ -36,7 +32,11 @@ export function ScenarioList({ bench, scenarios }: BenchProps & Pick<Lab, 'scena
         const standing = standingOf({ scenarios: [scenario] }, results);
         return (
           <li key={id} data-scenario={id} data-verdict={grade?.verdict}>
-            <button type="button" aria-current={bench.picked.value === id} onClick={() => pick(id)}>
+            <button
+              type="button"
+              aria-current={bench.picked.value === id}
+              onClick={() => bench.pick(scenario)}
+            >
               <span class={`mark ${standing}`} role="img" aria-label={standing}>
                 {MARKS[standing]}
               </span>

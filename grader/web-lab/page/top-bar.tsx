@@ -16,16 +16,19 @@ export function TopBar({ bench, onRun }: BenchProps & { onRun(): void }) {
         value={bench.lab.value.id}
         onChange={({ currentTarget }) => location.assign(`#${currentTarget.value}`)}
       >
-        {labsOf(bench.site).map(({ id, title }) => (
+        {labsOf(bench.site).map(({ id, title, isOptional }) => (
           <option key={id} value={id}>
             {id}: {title}
+            {isOptional && bench.site.course === undefined && ' (optional)'}
           </option>
         ))}
       </select>
       <Points bench={bench} />
-      <button type="button" onClick={() => bench.openPlayground()}>
-        Playground
-      </button>
+      {bench.tla.value === null && (
+        <button type="button" onClick={() => bench.openPlayground()}>
+          Playground
+        </button>
+      )}
       <WorkMenu bench={bench} />
       <button
         type="button"

@@ -20,7 +20,7 @@ export function WorkMenu({ bench }: BenchProps) {
   const replace = async (change: () => string | Promise<string>): Promise<void> => {
     try {
       const sentence = await change();
-      bench.begin(bench.lab.value);
+      await bench.begin(bench.lab.value);
       bench.message.value = visible(sentence);
     } catch (error) {
       bench.message.value = complaintOf(error);
@@ -60,7 +60,7 @@ export function WorkMenu({ bench }: BenchProps) {
       <input
         ref={picker}
         type="file"
-        accept=".zip,.ts"
+        accept=".zip,.ts,.tla"
         multiple
         hidden
         onChange={({ currentTarget }) => load(currentTarget)}

@@ -1,20 +1,33 @@
 /** The state of the lab page: the lab, the step, the open file and the scenario that the student looks at. */
+import type { Extension } from '@codemirror/state';
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
-import { labs } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import { applyCourse } from '../../course/apply.ts';
 import { pathOf } from '../../round/path.ts';
 import type { LabResults } from '../../round/results.ts';
 import type { Lab } from '../../run/lab.ts';
+import type { Scenario } from '../../run/scenario.ts';
 import { WebGrader } from '../engine/web-grader.ts';
+import { filesWhere, isTla } from '../files/file-names.ts';
+import { changedPaths } from '../files/merge.ts';
 import { Work } from '../files/work.ts';
 import { type LabSiteData, MAIN_FILE, type SourceFiles } from '../lab-site.ts';
+import type { ExampleReport } from '../tla/protocol.ts';
+import type { TlaLab } from '../tla/tla-lab.ts';
 import { type EditorPlace, firstPlaceIn, placeOf } from './places.ts';
 
-/** The labs of the course that this site has handouts for. */
+/** The labs of the course that this site has handouts for. Without a course, the optional ones are offered too. */
 export function labsOf({ handouts, course }: LabSiteData): readonly Lab[] {
-  return (course === undefined ? labs : applyCourse(course, labs)).filter(
-    ({ id }) => id in handouts,
+  return (course === undefined ? allLabs : applyCourse(course, allLabs)).filter(
+    ({ id, module }) => id in handouts || module !== undefined,
   );
+}
+
+/** A check of an example, on these files. It has no report while it runs. */
+interface ExampleCheck {
+  readonly name: string;
+  readonly files: SourceFiles;
+  readonly report: ExampleReport | null;
 }
 
 export class Workbench {
@@ -22,6 +35,9 @@ export class Workbench {
   readonly work: Work;
   readonly grader: WebGrader;
   readonly lab;
+  /** The parts for TLA+, while a lab with a module is open. */
+  readonly tla = signal<TlaLab | null>(null);
+  readonly checked = signal<ExampleCheck | null>(null);
   /** The number of the handout's step that is shown. */
   readonly step = signal(1);
   /** The id of the scenario that the student has chosen in place of the next thing. */
@@ -39,24 +55,46 @@ export class Workbench {
     line: null,
     takesFocus: false,
   });
+  /** The files of this lab that the student can change. */
+  readonly #own = computed((): SourceFiles => {
+    const [work, first] = [this.work.files.value, this.tla.value?.data.files];
+    return first === undefined
+      ? filesWhere(work, (path) => !isTla(path))
+      : { ...first, ...filesWhere(work, (path) => path in first) };
+  });
   /** The student's files, and then those of the contract. */
   readonly files = computed(
-    (): SourceFiles => ({ ...this.work.files.value, ...this.site.contract }),
+    (): SourceFiles => ({ ...this.#own.value, ...(this.tla.value ? {} : this.site.contract) }),
   );
   /** The open file. Another tab of the browser may have removed the wanted one. */
   readonly path = computed(() => {
     const paths = Object.keys(this.files.value);
     return [this.wanted.value.path, MAIN_FILE, ...paths].find((one) => paths.includes(one)) ?? '';
   });
+  /** The name of the handout's example that the open file belongs to, such as `Toy`. */
+  readonly example = computed(() => {
+    const path = this.path.value;
+    return isTla(path) && path !== this.lab.value.module ? path.replace(/\.\w+$/, '') : null;
+  });
   readonly results = computed(() => {
     const results = this.grader.results.value;
     return results?.labs.at(-1)?.id === this.lab.value.id ? results : null;
   });
   readonly steps = computed(() => pathOf(this.lab.value, true));
-  readonly handout = computed(() => this.site.handouts[this.lab.value.id]);
+  readonly handout = computed(
+    () => this.tla.value?.data.handout ?? this.site.handouts[this.lab.value.id],
+  );
   /** True if the code has changed since the scenarios were played. */
-  readonly isOutdated = computed(() => this.#played.value !== this.work.files.value);
-  readonly #played = signal<SourceFiles | null>(null);
+  readonly isOutdated = computed(() => {
+    const { module } = this.lab.value;
+    const changed = changedPaths(this.#played.value, this.#own.value);
+    return changed.some((path) => module === undefined || path === module);
+  });
+  readonly #played = signal<SourceFiles>({});
+  readonly #loaded = new Map<string, TlaLab>();
+  /** The lab that was asked for last. Its parts may still be loading. */
+  #wantedLab: Lab | null = null;
+  #checking = new AbortController();
   /** True until the first result has said where the student is, or the student has gone somewhere. */
   #isFollowing = true;
 
@@ -68,7 +106,6 @@ export class Workbench {
     const lab = this.labWith(wanted) ?? this.labWith(this.work.lab) ?? labsOf(site)[0];
     if (lab === undefined) throw new Error('the site has no labs');
     this.lab = signal(lab);
-    this.begin(lab);
     effect(() => {
       const results = this.results.value;
       if (results !== null && this.#isFollowing) untracked(() => this.#follow(results));
@@ -79,22 +116,36 @@ export class Workbench {
     return labsOf(this.site).find((lab) => lab.id === id);
   }
 
-  /** Plays a lab, and goes to its first step that fails. */
-  begin(lab: Lab): void {
+  /** Plays a lab, and goes to its first step that fails. Rejects if the parts of the lab cannot be loaded. */
+  async begin(lab: Lab): Promise<void> {
+    this.#wantedLab = lab;
+    const tla = lab.module === undefined ? null : await this.#load(lab);
+    if (this.#wantedLab !== lab) return;
     this.work.lab = lab.id;
     batch(() => {
       this.lab.value = lab;
+      this.tla.value = tla;
       this.showStep(1);
-      this.run();
+      this.#play();
       this.#isFollowing = true;
     });
   }
 
+  /** Checks the open example, or else plays the lab. */
   run(): void {
-    const files = this.work.files.value;
-    this.#played.value = files;
-    this.message.value = '';
-    void this.grader.play(files, this.lab.value);
+    const [name, tla] = [this.example.value, this.tla.value];
+    if (name !== null && tla !== null) void this.#check(name, tla);
+    else this.#play();
+  }
+
+  /** Shows the result of a scenario, and the definition that it judges. */
+  pick({ id, definition }: Scenario): void {
+    const place = definition === undefined ? null : placeOf(definition, this.#own.value);
+    batch(() => {
+      if (place !== null) this.wanted.value = { ...place, takesFocus: false };
+      this.picked.value = id;
+      this.pane.value = 'result';
+    });
   }
 
   /** Shows a step of the handout, and the first function or file that it names. */
@@ -104,9 +155,7 @@ export class Workbench {
     this.picked.value = null;
     const html = this.handout.value?.steps[number - 1]?.html ?? '';
     const names = new DOMParser().parseFromString(html, 'text/html').querySelectorAll('code');
-    const [place] = [...names].flatMap(
-      (name) => placeOf(name.textContent, this.work.files.value) ?? [],
-    );
+    const [place] = [...names].flatMap((name) => placeOf(name.textContent, this.#own.value) ?? []);
     if (place !== undefined) this.wanted.value = { ...place, takesFocus: false };
   }
 
@@ -138,11 +187,41 @@ export class Workbench {
     return Object.hasOwn(this.site.contract, path);
   }
 
+  /** The editor's support for a file; `undefined` for TypeScript. */
+  languageOf(path: string): Extension | undefined {
+    return this.tla.peek()?.language(path);
+  }
+
+  async #load(lab: Lab): Promise<TlaLab> {
+    const tla =
+      this.#loaded.get(lab.id) ?? (await (await import('../tla/tla-lab.ts')).loadTlaLab(lab));
+    this.#loaded.set(lab.id, tla);
+    return tla;
+  }
+
+  #play(): void {
+    const files = this.#own.value;
+    this.#checking.abort();
+    this.#played.value = files;
+    this.message.value = '';
+    if (this.checked.value?.report === null) this.checked.value = null;
+    void this.grader.play(files, this.lab.value, this.tla.value);
+  }
+
+  async #check(name: string, tla: TlaLab): Promise<void> {
+    this.#checking.abort();
+    this.#checking = new AbortController();
+    const [{ signal: dropped }, files] = [this.#checking, this.work.files.value];
+    this.checked.value = { name, files, report: null };
+    const report = await tla.check({ name, files: this.#own.value }, dropped);
+    if (!dropped.aborted) this.checked.value = { name, files, report };
+  }
+
   #follow({ next, problem, isPlaying }: LabResults): void {
     if (next === null && isPlaying) return;
     if (problem === null) this.showStep(next?.step?.number ?? this.steps.value.length);
     this.#isFollowing = false;
-    const place = firstPlaceIn(problem ?? next?.grade.failure?.text ?? '', this.work.files.value);
+    const place = firstPlaceIn(problem ?? next?.grade.failure?.text ?? '', this.#own.value);
     if (place !== null) this.wanted.value = { ...place, takesFocus: false };
   }
 }

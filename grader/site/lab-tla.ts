@@ -1,0 +1,41 @@
+/** The files of the lab page that only the labs with a TLA+ module need, see `web-lab/tla/`. */
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { allLabs } from '../../labs/optional.ts';
+import { readableJudgeSource } from '../grade/judge-source.ts';
+import type { FileMap } from '../handout/files.ts';
+import { KIT, kitText } from '../handout/kit-files.ts';
+import { findParser, PARSER_FILES } from '../tla/parser-files.ts';
+import { isTla } from '../web-lab/files/file-names.ts';
+import { LAB_FILES, type TlaLabData, tlaDataOf, type WebHandout } from '../web-lab/lab-site.ts';
+
+/** The files of packages that are copied, and not bundled. The page's licenses must have them too. */
+export const TLA_PACKAGES = Object.values(PARSER_FILES).map((file) => `node_modules/${file}`);
+
+export async function tlaLabFiles(
+  handouts: Readonly<Record<string, WebHandout>>,
+): Promise<FileMap> {
+  const { grammar, runtime } = findParser();
+  // Not every server compresses WebAssembly, and the grammar is 5 MB of it.
+  const files = new Map<string, string | Uint8Array>([
+    [LAB_FILES.judgeSource, JSON.stringify(await readableJudgeSource())],
+    [LAB_FILES.grammar, gzipSync(await readFile(grammar))],
+    [LAB_FILES.parserRuntime, gzipSync(await readFile(runtime))],
+  ]);
+  for (const { id, module } of allLabs) {
+    const handout = handouts[id];
+    if (module === undefined || handout === undefined) continue;
+    const data: TlaLabData = { files: await editedFiles(id, module), handout };
+    files.set(tlaDataOf(id), JSON.stringify(data));
+  }
+  return files;
+}
+
+/** The module, and then the examples beside the handout, each module before its configuration. */
+async function editedFiles(lab: string, module: string): Promise<TlaLabData['files']> {
+  const examples = (await readdir(join(KIT, 'labs', lab))).filter(isTla).sort().reverse();
+  const files = { [module]: await kitText(`skeleton/${module}`) };
+  for (const name of examples) files[name] = await kitText(`labs/${lab}/${name}`);
+  return files;
+}
