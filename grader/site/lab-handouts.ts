@@ -5,7 +5,7 @@ import MarkdownIt from 'markdown-it';
 import { allLabs } from '../../labs/optional.ts';
 import type { FileMap } from '../handout/files.ts';
 import { KIT, kitText } from '../handout/kit-files.ts';
-import type { HandoutSection, WebHandout } from '../web-lab/lab-site.ts';
+import type { HandoutRest, HandoutSection, WebHandout } from '../web-lab/lab-site.ts';
 import { guidesFor } from './guides.ts';
 
 /** A link or a picture that is not on another site. */
@@ -17,14 +17,14 @@ const markdown = new MarkdownIt({ html: true });
 /** Returns the handouts and their other sections by the ids of their labs, and their pictures by their paths in the site. */
 export async function webHandouts(): Promise<{
   readonly handouts: Readonly<Record<string, WebHandout>>;
-  readonly sections: Readonly<Record<string, readonly HandoutSection[]>>;
+  readonly sections: Readonly<Record<string, HandoutRest>>;
   readonly pictures: FileMap;
 }> {
   const pages = (await guidesFor('students')).flatMap((part) => part.pages);
   const addressOf = (source: string): string | undefined =>
     pages.find((page) => 'source' in page && page.source === source)?.path.concat('.html');
   const handouts: Record<string, WebHandout> = {};
-  const sections: Record<string, readonly HandoutSection[]> = {};
+  const sections: Record<string, HandoutRest> = {};
   const sources = new Map<string, string>();
   for (const { id } of allLabs) {
     const source = `labs/${id}/README.md`;
@@ -35,25 +35,23 @@ export async function webHandouts(): Promise<{
       if (mark !== '') sources.set(address, file);
       return `${mark}[${label}](${address}${anchor})`;
     });
-    const { others, ...parts } = partsOf(text);
-    handouts[id] = { address: addressOf(source) ?? '', ...parts };
-    sections[id] = others;
+    const { steps, ...rest } = partsOf(text);
+    handouts[id] = { address: addressOf(source) ?? '', steps };
+    sections[id] = rest;
   }
   const pictures = new Map<string, Uint8Array>();
   for (const [address, file] of sources) pictures.set(address, await readFile(join(KIT, file)));
   return { handouts, sections, pictures };
 }
 
-function partsOf(
-  text: string,
-): Pick<WebHandout, 'introduction' | 'steps'> & { readonly others: readonly HandoutSection[] } {
+function partsOf(text: string): Pick<WebHandout, 'steps'> & HandoutRest {
   const [introduction = '', ...sections] = text.replace(/^# .*/, '').split(/^## /m);
   const stepsIn = (section: string): readonly string[] =>
     section.split(/^### /m).filter((part) => STEP.test(part));
   return {
     introduction: markdown.render(introduction),
     steps: sections.flatMap(stepsIn).map(sectionOf),
-    others: sections.filter((section) => stepsIn(section).length === 0).map(sectionOf),
+    sections: sections.filter((section) => stepsIn(section).length === 0).map(sectionOf),
   };
 }
 

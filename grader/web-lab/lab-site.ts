@@ -16,7 +16,7 @@ export const LAB_FILES = {
   stories: 'lab/stories.json',
   /** A {@link LabSiteData}. */
   data: 'lab/data.json',
-  /** The other sections of the handouts, see {@link loadSections}. */
+  /** A {@link HandoutRest} for each lab. */
   sections: 'lab/sections.json',
   /** The parsed specification. */
   specification: 'lab/specification.json',
@@ -63,8 +63,6 @@ export function tlaDataOf(lab: string): string {
 export interface WebHandout {
   /** The whole handout in the site, relative to the page. */
   readonly address: string;
-  /** The text before the first section, as HTML. Links are relative to the page. */
-  readonly introduction: string;
   /** The first one is step 1. */
   readonly steps: readonly HandoutSection[];
 }
@@ -72,12 +70,19 @@ export interface WebHandout {
 export interface HandoutSection {
   /** The heading, without `Step 1: `. */
   readonly title: string;
+  /** Links are relative to the page. */
   readonly html: string;
 }
 
-/** The sections of a handout besides its steps. They are large, so they load when the student opens them. */
-export async function loadSections(lab: string): Promise<readonly HandoutSection[]> {
-  return (await (await fetch(LAB_FILES.sections)).json())[lab] ?? [];
+/** A handout without its steps. It is large, so it loads when the student opens it. */
+export interface HandoutRest {
+  /** The text before the first section, as HTML. */
+  readonly introduction: string;
+  readonly sections: readonly HandoutSection[];
+}
+
+export async function loadHandoutRest(lab: string): Promise<HandoutRest | undefined> {
+  return (await (await fetch(LAB_FILES.sections)).json())[lab];
 }
 
 export async function loadLabSite(): Promise<LabSiteData> {

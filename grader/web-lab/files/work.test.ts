@@ -229,6 +229,54 @@ describe('loading', () => {
     });
   });
 
+  describe('with the module of lab 2S', () => {
+    const MODULE = { 'Specify.tla': 'module\n' };
+
+    it.each<readonly [string, File]>([
+      ['a zip of the module alone', zipOf(MODULE)],
+      [
+        'a zip with it in a folder',
+        zipOf({ 'hw/specify.tla': 'module\r\n', '__MACOSX/Specify.tla': '' }),
+      ],
+      ['a second download', new File(['\uFEFFmodule\r\n'], 'Specify (1).tla')],
+      [
+        'a file from Notepad',
+        new File([Buffer.from('\uFEFFmodule\n', 'utf16le')], 'Specify.tla.txt'),
+      ],
+    ])('keeps the Raft, and takes the module from %s', async (_, file) => {
+      const work = new FakeBrowser().open();
+      work.write('log.ts', 'mine');
+      await work.load([file]);
+      expect(work.files.value).toEqual({ ...SKELETON, 'log.ts': 'mine', ...MODULE });
+    });
+
+    it('keeps the module if a zip has only a Raft', async () => {
+      const work = new FakeBrowser().open();
+      work.write('Specify.tla', 'module\n');
+      await work.load([zipOf(MINE)]);
+      expect(work.files.value).toEqual({ ...MINE, ...MODULE });
+    });
+
+    it('takes the module beside the Raft, and does not guess among others', async () => {
+      const work = new FakeBrowser().open();
+      const old = { 'old/Specify.tla': 'old' };
+      const zip = zipOf({ ...below('a/', { 'raft.ts': 'mine', ...MODULE }), ...old });
+      expect(await work.load([zip])).toBe('Loaded 2 files from my.zip.');
+      expect(work.files.value).toEqual({ ...SKELETON, 'raft.ts': 'mine', ...MODULE });
+      await expect(work.load([zipOf({ ...below('a/', MODULE), ...old })])).rejects.toThrow(
+        'several TLA+ modules: a/Specify.tla, old/Specify.tla',
+      );
+    });
+
+    it('downloads the module, and not the toy', async () => {
+      const [from, work] = [new FakeBrowser().open(), new FakeBrowser().open()];
+      from.write('Specify.tla', 'module\n');
+      from.write('Toy.tla', 'toy');
+      expect(await work.load([from.download()])).toBe('Loaded 4 files from raft.zip.');
+      expect(work.files.value).toEqual({ ...SKELETON, ...MODULE });
+    });
+  });
+
   const many = Object.fromEntries(
     Array.from({ length: 11 }, (_, at) => [`${at}.ts`, 'x'.repeat(1e5)]),
   );

@@ -3,7 +3,7 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { pointsText } from '../../report/lab-screen.ts';
 import { labGradeOf, progressText } from '../../round/results.ts';
-import { type HandoutSection, loadSections } from '../lab-site.ts';
+import { type HandoutRest, loadHandoutRest } from '../lab-site.ts';
 import { ActionLink, HandoutText } from './linked-text.tsx';
 import { ScenarioList, standingOf } from './scenario-list.tsx';
 import { Tabs } from './tabs.tsx';
@@ -121,11 +121,11 @@ function ScenariosPage({ bench }: BenchProps) {
 function HandoutPage({ bench }: BenchProps) {
   const handout = bench.handout.value;
   const { id } = bench.lab.value;
-  const sections = useSignal<readonly HandoutSection[]>([]);
+  const rest = useSignal<HandoutRest | undefined>(undefined);
   useEffect(() => {
-    loadSections(id).then(
+    loadHandoutRest(id).then(
       (loaded) => {
-        sections.value = loaded;
+        rest.value = loaded;
       },
       () => bench.reportOffline('The handout'),
     );
@@ -134,7 +134,7 @@ function HandoutPage({ bench }: BenchProps) {
   return (
     <>
       <h2>{bench.lab.value.title}</h2>
-      <HandoutText bench={bench} html={handout.introduction} />
+      <HandoutText bench={bench} html={rest.value?.introduction ?? ''} />
       <p class="translation">
         You need no terminal for the commands below. “Run” replaces <code>lab</code> and{' '}
         <code>grade</code>,{' '}
@@ -150,7 +150,7 @@ function HandoutPage({ bench }: BenchProps) {
           </>
         )}
       </p>
-      {sections.value.map(({ title, html }) => (
+      {rest.value?.sections.map(({ title, html }) => (
         <details key={title} class="section">
           <summary>{title}</summary>
           <HandoutText bench={bench} html={html} />

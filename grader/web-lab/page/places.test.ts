@@ -7,6 +7,7 @@ const files = {
     '/** Calls function restart. */\r\nfunction restartAll() {}\r\nexport function restart() {}',
   'rôles/leader.ts': 'export const lead = () => {};',
   'contract/data.ts': '\nexport interface ServerState {}',
+  'Toy.tla': '\\* Pay(b) == first\nPayAll == TRUE\nPay(b) ==\n  TRUE',
 };
 
 describe('placeOf', () => {
@@ -17,6 +18,9 @@ describe('placeOf', () => {
     ['restart.ts', 'restart.ts', null],
     ['skeleton/restart.ts:2:7', 'restart.ts', 2],
     ['data.ts', 'contract/data.ts', null],
+    ['Pay', 'Toy.tla', 3],
+    ['labs/2S/Toy.tla', 'Toy.tla', null],
+    ['Toy.tla, line 4', 'Toy.tla', 4],
   ])('finds %s', (name, path, line) => {
     expect(placeOf(name, files)).toEqual({ path, line });
   });

@@ -13,7 +13,7 @@ export function TopBar({ bench, onRun }: BenchProps & { onRun(): void }) {
       </h1>
       <select
         aria-label="Lab"
-        value={bench.lab.value.id}
+        value={(bench.loading.value ?? bench.lab.value).id}
         onChange={({ currentTarget }) => location.assign(`#${currentTarget.value}`)}
       >
         {labsOf(bench.site).map(({ id, title, isOptional }) => (

@@ -35,6 +35,8 @@ export class Workbench {
   readonly work: Work;
   readonly grader: WebGrader;
   readonly lab;
+  /** The lab that the student has chosen, while its parts load. */
+  readonly loading = signal<Lab | null>(null);
   /** The parts for TLA+, while a lab with a module is open. */
   readonly tla = signal<TlaLab | null>(null);
   readonly checked = signal<ExampleCheck | null>(null);
@@ -92,8 +94,6 @@ export class Workbench {
   });
   readonly #played = signal<SourceFiles>({});
   readonly #loaded = new Map<string, TlaLab>();
-  /** The lab that was asked for last. Its parts may still be loading. */
-  #wantedLab: Lab | null = null;
   #checking = new AbortController();
   /** True until the first result has said where the student is, or the student has gone somewhere. */
   #isFollowing = true;
@@ -118,17 +118,13 @@ export class Workbench {
 
   /** Plays a lab, and goes to its first step that fails. Rejects if the parts of the lab cannot be loaded. */
   async begin(lab: Lab): Promise<void> {
-    this.#wantedLab = lab;
-    const tla = lab.module === undefined ? null : await this.#load(lab);
-    if (this.#wantedLab !== lab) return;
-    this.work.lab = lab.id;
-    batch(() => {
-      this.lab.value = lab;
-      this.tla.value = tla;
-      this.showStep(1);
-      this.#play();
-      this.#isFollowing = true;
-    });
+    this.loading.value = lab;
+    try {
+      const tla = lab.module === undefined ? null : await this.#load(lab);
+      if (this.loading.value === lab) this.#show(lab, tla);
+    } finally {
+      if (this.loading.value === lab) this.loading.value = null;
+    }
   }
 
   /** Checks the open example, or else plays the lab. */
@@ -197,6 +193,17 @@ export class Workbench {
       this.#loaded.get(lab.id) ?? (await (await import('../tla/tla-lab.ts')).loadTlaLab(lab));
     this.#loaded.set(lab.id, tla);
     return tla;
+  }
+
+  #show(lab: Lab, tla: TlaLab | null): void {
+    this.work.lab = lab.id;
+    batch(() => {
+      this.lab.value = lab;
+      this.tla.value = tla;
+      this.showStep(1);
+      this.#play();
+      this.#isFollowing = true;
+    });
   }
 
   #play(): void {
