@@ -2,6 +2,7 @@
 import { describeExercise } from '../../grade/worker/describe-exercise.ts';
 import { type Answers, readAnswers } from '../../spec-lab/answers.ts';
 import { type JudgeSource, judgeExercise } from '../../spec-lab/judge.ts';
+import { MODULE_FILE } from '../../spec-lab/slips.ts';
 import { SpecError } from '../../tla/error.ts';
 import { openParser, type Parse } from '../../tla/syntax/parse.ts';
 import type { WebAnswer } from '../engine/protocol.ts';
@@ -23,11 +24,11 @@ const HANDLERS: {
     parse = await openParser(input.grammar, input.runtime);
     return null;
   },
-  judge({ text, ...exercise }) {
-    if (last?.text !== text) last = { text, answers: readAnswers(text, parse) };
-    return describeExercise(judgeExercise(exercise, last.answers, source));
-  },
+  judge: ({ text, ...exercise }) =>
+    describeExercise(judgeExercise(exercise, answersIn(text), source)),
   lint({ path, text }) {
+    // The judge finds the error of each definition, and names the usual slips.
+    if (path === MODULE_FILE) return answersIn(text).unreadable;
     try {
       parse(text, path);
       return [];
@@ -38,6 +39,11 @@ const HANDLERS: {
   },
   check: (example) => checkExample(example, parse),
 };
+
+function answersIn(text: string): Answers {
+  if (last?.text !== text) last = { text, answers: readAnswers(text, parse) };
+  return last.answers;
+}
 
 async function answerTo<Kind extends keyof TlaJobs>(request: TlaRequest<Kind>): Promise<WebAnswer> {
   try {
