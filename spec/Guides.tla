@@ -24,14 +24,8 @@ Boots(i, connected)              == Event("Restart", i, Nil, connected)
 Compacts(i, index, connected)    == Event("TakeSnapshot", i, index, connected)
 ChangesTo(i, servers, connected) == Event("ChangeServers", i, servers, connected)
 
-\* The guide of a model. The configuration replaces this operator with one of the guides below.
-Guide == <<>>
-
-\* The number of events of the guide that have happened.
-Events(left) ==
-    (ElectionTimeouts - left.ElectionTimeout) + (ClientRequests - left.ClientRequest)
-        + (Restarts - left.Restart) + (Snapshots - left.TakeSnapshot)
-        + (Changes - left.ChangeServers)
+\* Replaces CanSpend. A checker then does not compute events that Follows would reject anyway.
+IsNextEvent(action) == Events(budget) < Len(Guide) /\ Guide[Events(budget) + 1].action = action
 
 \* Whether a message may still arrive. Requests are lost when their election or term is over.
 Fresh(m) ==
@@ -54,6 +48,13 @@ Follows ==
              /\ \A m \in messages \ messages' : Fresh(m)
              /\ \A m \in (messages \ messages') \cup (messages' \ messages) :
                     {m.from, m.to} \subseteq Guide[before].connected
+
+\* Like MCView, but also without the messages that the rest of the guide never delivers.
+GuidedView ==
+    LET rest     == Max({1, Events(budget)}) .. Len(Guide)
+        joins(m) == \E n \in rest : {m.from, m.to} \subseteq Guide[n].connected
+    IN  <<persistentVars, volatileVars, historyVars, budget,
+          {m \in LiveMessages : Fresh(m) /\ joins(m)}>>
 
 -----------------------------------------------------------------------------
 (* s1 has the longer log. s2 has the newer log, with a committed entry.    *)

@@ -4,9 +4,6 @@
 (*                                                                         *)
 (* It then knows of no committed configuration that contains it, but it    *)
 (* may be the only server that can win an election.                        *)
-(*                                                                         *)
-(* OneChangeAtATime is left out. It counts from commitIndex, so it fails   *)
-(* for a restarted leader whose log has two committed changes.             *)
 (***************************************************************************)
 EXTENDS MCRaft
 

@@ -29,6 +29,9 @@ Holds(i, index, entry) ==
 
 Leaders == {i \in Server : role[i] = Leader}
 
+\* Whether a server is a candidate that counts votes. MCWide also has candidates in a pre-vote.
+Campaigns(i) == role[i] = Candidate
+
 MessagesOf(type) == {m \in messages : m.type = type}
 
 IsMajority(servers, configuration) ==
@@ -118,7 +121,7 @@ TypeOK ==
     /\ committedIn \in [1..Len(committed) -> Nat]
 
 \* Candidates and leaders have voted for themselves.
-VotesForItself == \A i \in Server : role[i] # Follower => votedFor[i] = i
+VotesForItself == \A i \in Server : role[i] = Leader \/ Campaigns(i) => votedFor[i] = i
 
 \* Each vote that a candidate counts was granted to this candidate, or the voter is in a later term.
 VotesAreReal ==
@@ -142,7 +145,7 @@ OneVoiceATerm ==
     IN  \A one, other \in requests : one.term = other.term => one.from = other.from
 
 \* All entries in a candidate's log are from earlier terms.
-CandidateTermIsNew == \A i \in Server : role[i] = Candidate => LastTerm(LogOf(i)) < currentTerm[i]
+CandidateTermIsNew == \A i \in Server : Campaigns(i) => LastTerm(LogOf(i)) < currentTerm[i]
 
 -----------------------------------------------------------------------------
 (* SMALLER PROPERTIES: logs                                                *)
@@ -222,11 +225,12 @@ SnapshotIsCommitted ==
 -----------------------------------------------------------------------------
 (* SMALLER PROPERTIES: membership                                          *)
 
-\* A leader has at most one uncommitted configuration in its log.
+\* A leader has at most one uncommitted configuration in its log. Its own commitIndex does not tell
+\* which those are: after a restart, it can be below several committed changes.
 OneChangeAtATime ==
     \A i \in Leaders :
         Cardinality({n \in InLog(i) :
-            n > commitIndex[i] /\ EntryAt(LogOf(i), n).payload.kind = "config"}) <= 1
+            n > Len(committed) /\ EntryAt(LogOf(i), n).payload.kind = "config"}) <= 1
 
 \* If a server can still be elected, each majority of its configuration shares a server with each
 \* majority of the last committed configuration.

@@ -1,6 +1,6 @@
 /** `raft-lab spec`: checks the TLA+ specification without Java. */
 import { setFlagsFromString } from 'node:v8';
-import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { otherModelOption, upTo } from './common/options.ts';
 import { inKit } from './places.ts';
 import { addAgreement } from './spec/agreement.ts';
@@ -23,6 +23,7 @@ export function addSpec(program: CommandUnknownOpts): void {
     .option('--coverage', 'list the parts of a model that are never evaluated')
     .option('--dot <file>', 'write all states and steps of a small model as a graph for Graphviz')
     .option('--folder <folder>', 'folder that contains the specification', inKit('spec'))
+    .addOption(new Option('--serve', 'check the models that the parent process sends').hideHelp())
     .optionsGroup('Random walks, for models that are too large:')
     .option('--simulate', 'visit random states instead of all')
     .option('--seed <number>', 'number that selects the walks', upTo(INTEGER_MAX), 1)
@@ -35,13 +36,13 @@ export function addSpec(program: CommandUnknownOpts): void {
       'after',
       `
 Examples:
-  npx raft-lab spec                   all models but the largest ones
+  npx raft-lab spec                   the default check, on all cores
   npx raft-lab spec MCElection
   npx raft-lab spec ForgetsItsVote    what goes wrong without this rule
   npx raft-lab spec MCReplication --simulate
   npx raft-lab spec ../My.tla         your own module, with My.cfg beside it`,
     )
-    .action(async (names, { asScenario, out, ...options }) => {
+    .action(async (names, { asScenario, out, serve, ...options }) => {
       // The checker generates thousands of short functions. Inlining them costs V8 more time than it saves.
       setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
       if (asScenario) {
@@ -49,8 +50,14 @@ Examples:
         const target = out === undefined ? {} : { out };
         process.exitCode = await writeSchedules(names, { ...options, ...target });
       } else {
+        const { checkAll, serveChecks } = await import('./spec/check-all.ts');
+        if (serve) return serveChecks();
         const { checkSpec } = await import('./spec/check-models.ts');
-        process.exitCode = await checkSpec(names, options);
+        const { findByName } = await import('./spec/model-names.ts');
+        const models = await findByName(options.folder, names, options);
+        const { weakenings, simulate, coverage, dot } = options;
+        const isDefault = names.length === 0 && !(weakenings ?? simulate ?? coverage ?? dot);
+        process.exitCode = await (isDefault ? checkAll(options) : checkSpec(models, options));
       }
     });
   addTlc(command);

@@ -8,6 +8,9 @@ import { inOrder } from './values/order.ts';
 import { show } from './values/print.ts';
 import { Func, Text, type Value } from './values/value.ts';
 
+/** The witness of `MCRaft.tla` that a model refutes by playing its whole guide. */
+const GUIDE_GOAL = 'GuideNeverEnds';
+
 /** The result of a module without variables, as in TLC. */
 const ASSUMED = 'No error has been found. All assumptions hold.';
 
@@ -28,13 +31,18 @@ export function reportLines(report: Report | WalkReport, told?: readonly string[
       ? []
       : [`Liveness is not checked. Properties that contain it: ${unchecked.join(', ')}.`]),
     ...trace,
-    searched ? countsLine(report.counts) : walkedLine(report.walked),
+    sizeLine(report),
     ...takenLines(coverage, searched),
     ...coverage
       .filter((action) => action.generated === 0)
       .map(({ name, at }) => `  ${name}: never taken (${placeText(at)})`),
     ...(unreached === null ? [] : unreachedLines(unreached)),
   ];
+}
+
+/** Returns the numbers of states of a check as a sentence. */
+export function sizeLine(report: Report | WalkReport): string {
+  return 'counts' in report ? countsLine(report.counts) : walkedLine(report.walked);
 }
 
 function countsLine({ generated, distinct, queued, depth }: StateCounts): string {
@@ -83,7 +91,11 @@ export function outcomeLine(outcome: CheckResult, good: string): string {
     case 'holds':
       return good;
     case 'limit':
-      return `The search stopped at the limit of ${outcome.limit} states and found no violation so far.`;
+      return outcome.isOfMemory
+        ? `The search ran out of memory after ${outcome.limit} states and found no violation so far. Choose smaller constants, or give Node.js more memory: NODE_OPTIONS=--max-old-space-size=<MB>`
+        : `The search stopped at the limit of ${outcome.limit} states and found no violation so far.`;
+    case 'vacuous':
+      return vacuousLine(outcome.missed);
     case 'deadlock':
       return 'Deadlock: the last state has no successor.';
     case 'error':
@@ -95,6 +107,16 @@ export function outcomeLine(outcome: CheckResult, good: string): string {
     case 'initial':
       return `The property ${outcome.property} does not hold in an initial state: ${outcome.reason}.`;
   }
+}
+
+/** Returns the sentence for a model that has missed goals: the end of its guide, or witnesses. */
+export function vacuousLine(missed: readonly string[]): string {
+  const witnesses = missed.filter((goal) => goal !== GUIDE_GOAL);
+  const reasons = [
+    ...(missed.includes(GUIDE_GOAL) ? ['its guide is not played to the end'] : []),
+    ...(witnesses.length > 0 ? [`no state refutes ${witnesses.join(', ')}`] : []),
+  ];
+  return `The model does not reach what it is meant to check: ${reasons.join(', and ')}. A rule may be too strict, or a budget too small.`;
 }
 
 /** Lists each state with the action that led to it and the variables that changed, or the fields of ALIAS. */

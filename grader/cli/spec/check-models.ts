@@ -1,19 +1,21 @@
 /** Checks models and weakenings of the specification with the kit's own checker. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { getHeapStatistics } from 'node:v8';
 import { specStates } from '../../conformance/spec-state.ts';
-import { Stream } from '../../sim/random.ts';
+import { checkModel } from '../../tla/check/check.ts';
 import { stateGraph } from '../../tla/check/graph.ts';
 import type { Model } from '../../tla/check/model.ts';
-import { type Report, search } from '../../tla/check/search.ts';
-import { simulate, type WalkReport } from '../../tla/check/simulate.ts';
+import type { Report } from '../../tla/check/search.ts';
+import type { WalkReport } from '../../tla/check/simulate.ts';
 import { SpecError, ValueError } from '../../tla/error.ts';
-import { outcomeLine, reportLines } from '../../tla/report.ts';
+import { outcomeLine, reportLines, sizeLine } from '../../tla/report.ts';
+import { needsWalks } from '../../tla/tlc/default-check.ts';
 import { loadJob } from '../../tla/tlc/embedded.ts';
 import { UsageError } from '../command-line.ts';
 import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
-import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
+import type { ModelSelection, NamedModel } from './model-names.ts';
 
 /** The options of `raft-lab spec`. */
 export interface SpecOptions extends ModelSelection {
@@ -34,51 +36,69 @@ type AnyReport = Report | WalkReport;
 
 const TLC = 'To check it: npx raft-lab spec tlc';
 
+/** The verdict on a model or a weakening. */
+export interface Checked {
+  readonly passed: boolean;
+  /** The whole report. */
+  readonly lines: readonly string[];
+  /** The numbers of states, in one line. */
+  readonly summary: string;
+  /** True if the model has liveness properties, which only TLC checks. */
+  readonly unchecked: boolean;
+}
+
 /**
  * Checks, prints, and returns the exit code: 0 if all models hold and all weakenings break their properties, otherwise
  * 1. With `--weakenings`, those that only TLC can check are skipped and do not count.
  */
-export async function checkSpec(names: readonly string[], options: SpecOptions): Promise<0 | 1> {
-  let passed = true;
-  for (const one of await findByName(options.folder, names, options)) {
+export async function checkSpec(models: readonly NamedModel[], options: SpecOptions): Promise<0 | 1> {
+  let allPassed = true;
+  for (const one of models) {
     print([`${one.name}:`]);
-    try {
-      const good = await check(one, options);
-      passed &&= good;
-    } catch (error) {
-      if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
-      print([error.message]);
-      passed = false;
-    }
+    const { passed, lines } = await checkNamed(one, options);
+    print(lines);
+    allPassed &&= passed;
   }
-  return passed ? 0 : 1;
+  return allPassed ? 0 : 1;
 }
 
-async function check(model: NamedModel, options: SpecOptions): Promise<boolean> {
-  const { name, job, weakening, violates } = model;
-  const report = await run(model, options);
+/** Checks a model or a weakening. A mistake in its modules is a failure. */
+export async function checkNamed(model: NamedModel, options: SpecOptions): Promise<Checked> {
+  try {
+    const report = await run(model, options);
+    const verdict = await judge(model, report, options);
+    return { ...verdict, summary: sizeLine(report), unchecked: report.unchecked.length > 0 };
+  } catch (error) {
+    if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
+    return { passed: false, lines: [error.message], summary: '', unchecked: false };
+  }
+}
+
+async function judge(
+  { name, job, weakening, violates }: NamedModel,
+  report: AnyReport,
+  options: SpecOptions,
+): Promise<Pick<Checked, 'passed' | 'lines'>> {
   const { outcome, unchecked } = report;
   if (violates !== null && unchecked.includes(violates)) {
-    print([`Skipped. ${violates} contains liveness, which only TLC checks. ${TLC} ${name}`]);
-    return options.weakenings === true;
+    const skipped = `Skipped. ${violates} contains liveness, which only TLC checks. ${TLC} ${name}`;
+    return { passed: options.weakenings === true, lines: [skipped] };
   }
+  const lines = await toldReport(job.name, report);
+  if (unchecked.length > 0) lines.push(`${TLC} ${name}`);
+  if (weakening === null) return { passed: outcome.kind === 'holds', lines };
   const broken = 'property' in outcome ? outcome.property : null;
-  const isExpected = broken !== null && broken === (violates ?? broken);
-  if (weakening !== null) {
-    const expected = isExpected || violates === null ? '' : ` Expected: ${violates}.`;
-    const steps = 'trace' in outcome ? ` after ${counted(outcome.trace.length - 1, 'step')}` : '';
-    const found = broken === null ? 'No property is violated' : `${broken} does not hold${steps}`;
-    print([`${found}.${expected}`]);
-  }
-  await printReport(job.name, report);
-  if (unchecked.length > 0) print([`${TLC} ${name}`]);
-  return weakening === null ? outcome.kind === 'holds' : isExpected;
+  const passed = broken !== null && broken === (violates ?? broken);
+  const expected = passed || violates === null ? '' : ` Expected: ${violates}.`;
+  const steps = 'trace' in outcome ? ` after ${counted(outcome.trace.length - 1, 'step')}` : '';
+  const found = broken === null ? 'No property is violated' : `${broken} does not hold${steps}`;
+  return { passed, lines: [`${found}.${expected}`, ...lines] };
 }
 
-/** Prints a counterexample of Raft like a run of the simulator, and any other as a list of states. */
-async function printReport(name: string, report: AnyReport): Promise<void> {
+/** Tells a counterexample of Raft like a run of the simulator, and any other as a list of states. */
+async function toldReport(name: string, report: AnyReport): Promise<string[]> {
   const { outcome, variables } = report;
-  if (!('trace' in outcome)) return print(reportLines(report));
+  if (!('trace' in outcome)) return reportLines(report);
   // Imported lazily, because loading it takes longer than checking a small model.
   const { describeCounterexample, isOfRaft } = await import('./counterexample.ts');
   const file = join(inKit('out/spec'), name, 'counterexample.jsonl');
@@ -95,7 +115,7 @@ async function printReport(name: string, report: AnyReport): Promise<void> {
           file,
         )
       : undefined;
-  print(reportLines(report, story));
+  return reportLines(report, story);
 }
 
 /** A larger graph is unreadable, and Graphviz takes minutes to draw it. */
@@ -118,20 +138,19 @@ async function run({ name, folder, job }: NamedModel, options: SpecOptions): Pro
   const { coverage = false, states: stateLimit } = options;
   const model = await loadJob(folder, job, { coverage, ...(kept === undefined ? {} : { kept }) });
   if (options.dot !== undefined) await writeGraph(name, model, options.dot);
-  if (!options.simulate) {
-    return search(model, {
-      stateLimit,
-      progress: ({ generated, distinct, queued }) => {
-        console.error(`  ${generated} generated, ${distinct} distinct, ${queued} left`);
-      },
-    });
-  }
-  const stream = new Stream(String(options.seed), job.name);
-  return simulate(model, {
-    ...options,
-    random: (below) => stream.int(0, below - 1),
-    progress: ({ behaviours, generated }) => {
-      console.error(`  ${behaviours} behaviours, ${generated} generated`);
-    },
-  });
+  const { seed, behaviours, depth } = options;
+  const walks = options.simulate || needsWalks(job) ? { seed, behaviours, depth } : null;
+  const progress = (line: string) => console.error(`  ${line}`);
+  const report = checkModel(model, { walks, stateLimit, isMemoryFull, progress });
+  // Whether a few walks reach the goals of a model for searches is a matter of luck.
+  const isExcused = report.outcome.kind === 'vacuous' && walks !== null && !needsWalks(job);
+  return isExcused ? { ...report, outcome: { kind: 'holds' } } : report;
+}
+
+/** The share of the heap at which a check stops. Near the end, V8 only collects garbage, and then aborts. */
+const HEAP_SHARE_MAX = 0.7;
+
+function isMemoryFull(): boolean {
+  const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
+  return used > limit * HEAP_SHARE_MAX;
 }

@@ -3,12 +3,12 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { decodedText } from '../../sandbox/saved-files.ts';
+import { defaultModels } from '../../tla/tlc/default-check.ts';
 import {
   type Job,
   modelJob,
   modelNames,
   readWeakenings,
-  usualModels,
   type Weakening,
   weakenedIn,
   weakeningJob,
@@ -39,7 +39,7 @@ export interface ModelSelection {
 
 /**
  * Finds models and weakenings by their names, and any other model by its file, `path/My.tla`. Without names it returns
- * all weakenings, or all models but the largest.
+ * all weakenings, or the models of the default check.
  */
 export async function findByName(
   spec: string,
@@ -56,7 +56,7 @@ export async function findByName(
   if (other !== undefined && !models.includes(other)) {
     throw new UsageError(`There is no model ${other}. ${inModels}`);
   }
-  const usual = all ? weakenings.map(({ name }) => name) : await usualModels(spec);
+  const usual = all ? weakenings.map(({ name }) => name) : await defaultModels(spec);
   return await Promise.all(
     (names.length === 0 || all ? usual : names).map(async (name): Promise<NamedModel> => {
       if (isFile(name)) return await ofFile(name);

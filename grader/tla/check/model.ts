@@ -64,6 +64,8 @@ export interface Model {
   readonly unchecked: readonly string[];
   /** All modules read from files; the root module is the first. */
   readonly modules: readonly Module[];
+  /** Evaluates a definition without parameters that reads no variable; `null` if there is none with this name. */
+  readonly definition: (name: string) => Value | null;
   /** Counts evaluations; `null` unless compiled with `coverage`. */
   readonly reach: Reach | null;
 }
@@ -208,8 +210,15 @@ class Builder {
       checkDeadlock: config.checkDeadlock,
       unchecked: [...new Set(unchecked)],
       modules: [...this.#modules],
+      definition: (name) => this.#definition(name),
       reach: this.#given.reach,
     };
+  }
+
+  #definition(name: string): Value | null {
+    if (this.#scope.find(name) === undefined) return null;
+    const expr = this.#reference({ name, at: NOWHERE });
+    return this.#compiler.run(this.#compiler.value(expr, { scope: this.#scope, ...STEP }))() as Value;
   }
 
   /** Compiles every ASSUME. */

@@ -24,8 +24,10 @@ export interface TraceState {
 /** The verdict, with a counterexample for a violation. */
 export type CheckResult =
   | { readonly kind: 'holds' }
-  /** The state limit was reached before all states were seen. */
-  | { readonly kind: 'limit'; readonly limit: number }
+  /** The limit of states, or that of the memory, was reached before all states were seen. */
+  | { readonly kind: 'limit'; readonly limit: number; readonly isOfMemory?: true }
+  /** No property is violated, but the model has not reached all its goals, so that shows little. */
+  | { readonly kind: 'vacuous'; readonly missed: readonly string[] }
   | {
       readonly kind: 'invariant' | 'step' | 'initial';
       readonly property: string;

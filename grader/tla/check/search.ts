@@ -32,6 +32,8 @@ export interface Report extends CheckSummary {
 export interface SearchOptions {
   /** The search stops at this many distinct states. */
   readonly stateLimit?: number;
+  /** Asked at short intervals. The search stops if the memory is nearly full. */
+  readonly isMemoryFull?: () => boolean;
   readonly progress?: (counts: StateCounts) => void;
   /** Called with each state and all its successors, including known states and those outside the constraints. */
   readonly visit?: (state: readonly Value[], successors: readonly TraceState[]) => void;
@@ -42,6 +44,7 @@ export interface SearchOptions {
 /** The default limit of distinct states. With 15 variables, that many states take about 1 GB. */
 const STATE_LIMIT = 10_000_000;
 const STATES_BETWEEN_PROGRESS = 5_000;
+const STATES_BETWEEN_MEMORY_CHECKS = 64;
 
 export function search(model: Model, options: SearchOptions = {}): Report {
   return new BreadthFirstSearch(model, options).run();
@@ -52,6 +55,7 @@ class BreadthFirstSearch {
   readonly #check: StateCheck;
   readonly #limit: number;
   readonly #progress: ((counts: StateCounts) => void) | undefined;
+  readonly #isMemoryFull: SearchOptions['isMemoryFull'];
   readonly #visit: SearchOptions['visit'];
   readonly #allows: SearchOptions['allows'];
   readonly #states: States;
@@ -73,6 +77,7 @@ class BreadthFirstSearch {
     this.#check = new StateCheck(model);
     this.#limit = stateLimit;
     this.#progress = progress;
+    this.#isMemoryFull = options.isMemoryFull;
     this.#visit = visit;
     this.#allows = allows;
     this.#states = new States(model.machine.variables.length);
@@ -164,7 +169,11 @@ class BreadthFirstSearch {
       return true;
     }
     this.#states.add(machine.next, this.#parent, hook.action);
-    return false;
+    const { size } = this.#states;
+    judge.keeps(size);
+    if (size % STATES_BETWEEN_MEMORY_CHECKS !== 0 || !this.#isMemoryFull?.()) return false;
+    this.#ended = { kind: 'limit', limit: size, isOfMemory: true };
+    return true;
   }
 
   #isNew(): boolean {

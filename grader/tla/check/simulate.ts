@@ -19,6 +19,8 @@ export interface WalkOptions {
   readonly depth: number;
   /** Returns a random integer from 0 up to, but not including, `below`. The same numbers give the same walks. */
   readonly random: (below: number) => number;
+  /** Asked after each walk. The walks stop if the memory is nearly full. */
+  readonly isMemoryFull?: () => boolean;
   readonly progress?: (walked: WalkCounts) => void;
 }
 
@@ -65,6 +67,7 @@ class Simulation {
   }
 
   run(): WalkReport {
+    this.#model.machine.random = this.#options.random;
     this.#model.search.found = () => {
       const isOver = this.#found();
       this.#isJudging = false;
@@ -110,6 +113,9 @@ class Simulation {
       if (checkDeadlock && this.#ended === null && this.#successors === 0) {
         this.#ended = { kind: 'deadlock', trace: this.#walk };
       }
+    }
+    if (this.#ended === null && this.#options.isMemoryFull?.()) {
+      this.#ended = { kind: 'limit', limit: this.#generated, isOfMemory: true };
     }
     if (this.#behaviours % BEHAVIOURS_BETWEEN_PROGRESS === 0) progress?.(this.#walked());
   }

@@ -13,6 +13,7 @@ import {
 import { unreached } from './unreached.ts';
 
 const LEVEL = textOf('level');
+const DISTINCT = textOf('distinct');
 
 /** Checks the states of a model, and counts them for each action. */
 export class StateCheck {
@@ -22,6 +23,12 @@ export class StateCheck {
   constructor(model: Model) {
     this.#model = model;
     this.#taken = model.actions.map(() => ({ generated: 0, distinct: 0 }));
+    this.keeps(0);
+  }
+
+  /** Sets the value of `TLCGet("distinct")`: the number of stored states. Random walks store none. */
+  keeps(states: number): void {
+    this.#model.machine.kept.set(DISTINCT, states);
   }
 
   /**

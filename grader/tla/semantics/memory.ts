@@ -14,8 +14,10 @@ export class Memory {
   readonly registers: (Result | undefined)[] = [];
   /** Version counters for `now` and `next`. Cached values are valid for one version. */
   readonly versions: [number, number] = [0, 0];
-  /** The values of TLCGet, by their keys. A search keeps `"level"` there. */
+  /** The values of TLCGet, by their keys. A search keeps `"level"` and `"distinct"` there. */
   readonly kept = new Map<Value, Value>();
+  /** The source of RandomElement: returns an integer from 0 to `below - 1`. Only random walks have one. */
+  random: ((below: number) => number) | null = null;
   /** The names of the variables, in the order of the two arrays. */
   readonly variables: readonly string[];
 

@@ -20,5 +20,5 @@ export const standardModules: ReadonlyMap<string, readonly Builtin[]> = new Map(
  * use it.
  */
 export const unsupportedNames: ReadonlyMap<string, readonly string[]> = new Map([
-  ['TLC', ['JavaTime', 'RandomElement', 'TLCFP']],
+  ['TLC', ['JavaTime', 'TLCFP']],
 ]);

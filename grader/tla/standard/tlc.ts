@@ -4,6 +4,7 @@ import type { ApplyOperator, Builtin, EvaluateNow } from '../semantics/builtin.t
 import type { Memory } from '../semantics/memory.ts';
 import { functionOf } from '../values/functions.ts';
 import { func, sequence, truth } from '../values/kinds.ts';
+import { inOrder } from '../values/order.ts';
 import { brief, show } from '../values/print.ts';
 import { finiteSet, listed, setOf, tupleOf } from '../values/sets.ts';
 import { textOf } from '../values/table.ts';
@@ -109,6 +110,23 @@ function setKept(
   };
 }
 
+function randomElement(
+  args: readonly EvaluateNow[],
+  at: Place,
+  _: ApplyOperator,
+  memory: Memory,
+): EvaluateNow {
+  const set = argument(args, 0);
+  return () => {
+    if (memory.random === null) {
+      throw new ValueError(at, 'RandomElement works only in random walks. Add --simulate');
+    }
+    const elements = inOrder(finiteSet(set(), at));
+    if (elements.length === 0) throw new ValueError(at, 'RandomElement of the empty set');
+    return elements[memory.random(elements.length)] as Value;
+  };
+}
+
 const everything = new LazySet(
   () => 'Any',
   () => true,
@@ -131,5 +149,6 @@ export const tlcOperators: readonly Builtin[] = [
   { name: 'SortSeq', arity: 2, operator: 1, operands: 2, make: sorted },
   { name: 'TLCGet', arity: 1, everyTime: true, make: getKept },
   { name: 'TLCSet', arity: 2, everyTime: true, make: setKept },
+  { name: 'RandomElement', arity: 1, everyTime: true, make: randomElement },
   nullary('Any', everything),
 ];

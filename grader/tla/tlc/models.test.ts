@@ -8,7 +8,6 @@ import {
   modelJob,
   modelNames,
   readWeakenings,
-  usualModels,
   weaken,
   weakeningJob,
 } from './models.ts';
@@ -18,13 +17,6 @@ const weakenings = await readWeakenings('spec');
 const raft = readFileSync('spec/Raft.tla', 'utf8');
 const broken = readFileSync('spec/weakenings/Weakenings.tla', 'utf8');
 const guides = readFileSync('spec/Guides.tla', 'utf8');
-
-it('models that take hours are checked only if they are named', async () => {
-  const usual = await usualModels('spec');
-  expect(usual).toContain('MCEverything');
-  const left = (await modelNames('spec')).filter((name) => !usual.includes(name));
-  expect(left).toEqual(['MCLarge', 'MCReplication']);
-});
 
 describe('the table of weakenings', () => {
   it('names each once', () => {

@@ -66,14 +66,6 @@ export async function modelNames(spec: string): Promise<readonly string[]> {
     .sort();
 }
 
-/** Models that take most of an hour. They are checked only if they are named. */
-const LONG: readonly string[] = ['MCLarge', 'MCReplication'];
-
-/** Returns the models that are checked if none is named. */
-export async function usualModels(spec: string): Promise<readonly string[]> {
-  return (await modelNames(spec)).filter((name) => !LONG.includes(name));
-}
-
 export async function readWeakenings(spec: string): Promise<readonly Weakening[]> {
   return JSON.parse(await readFile(join(spec, 'weakenings', 'weakenings.json'), 'utf8'));
 }
@@ -81,21 +73,6 @@ export async function readWeakenings(spec: string): Promise<readonly Weakening[]
 /** Returns the job for a model. */
 export async function modelJob(spec: string, model: string): Promise<Job> {
   return { name: model, root: model, config: await configOf(spec, model) };
-}
-
-/**
- * Returns a job that must find a violation. The witness claims that the model never reaches an interesting situation,
- * so the violation proves that the situation is reachable.
- *
- * @param kind - `INVARIANT` for a witness about states, and `PROPERTY` for one about steps.
- */
-export async function witnessJob(
-  spec: string,
-  model: string,
-  { kind, name }: { readonly kind: 'INVARIANT' | 'PROPERTY'; readonly name: string },
-): Promise<Job> {
-  const config = `${withoutChecks(await configOf(spec, model))}${kind} ${name}\n`;
-  return { name: `${model}-${name}`, root: model, config };
 }
 
 /** Returns the job for a weakening. Its root module adds the mistakes to the module of the model. */
@@ -123,10 +100,10 @@ export function withAllStates(config: string): string {
   return config.replace(/^(SYMMETRY|VIEW) .*\n/gm, '');
 }
 
-/** Derives the configuration of a weakening from the configuration of its model. */
+/** Derives the configuration of a weakening from that of its model. The model's witnesses do not apply to it. */
 export function weaken(config: string, weakening: ModelChange): string {
   const { name, breaks, guide, constants, checks } = weakening;
-  let text = config;
+  let text = config.replace(/^ {4}Witnesses = \{[^}]*\}\n/m, '');
   for (const [constant, value] of Object.entries(constants)) {
     const line = new RegExp(`^    ${constant} = .*$`, 'm');
     if (!line.test(text)) throw new Error(`${name}: ${weakening.model} has no ${constant}`);

@@ -1,0 +1,69 @@
+/** The default check: the models that `raft-lab spec` checks if none is named, and their order. */
+import type { Walks } from '../check/check.ts';
+import { type Job, modelJob, modelNames } from './models.ts';
+
+/** A job of the default check. */
+export interface DefaultJob {
+  readonly job: Job;
+  /** `null` for a search through all states. */
+  readonly walks: Walks | null;
+}
+
+const WIDE = 'MCWide';
+
+const wide = (seed: number, behaviours: number) => ({
+  model: WIDE,
+  walks: { seed, behaviours, depth: 200 },
+});
+
+/** The models that find the most mistakes per second come first. A user's own models come last. */
+const ORDER: readonly (string | ReturnType<typeof wide>)[] = [
+  wide(1, 60),
+  'MCSnapshotOverConflict',
+  'MCTwoEarlyChanges',
+  'MCNewcomer',
+  'MCNewDisk',
+  'MCLongerIsNotNewer',
+  'MCLedBefore',
+  'MCAskedBefore',
+  'MCChoices',
+  'MCThreeCandidates',
+  wide(2, 100),
+  wide(3, 100),
+];
+
+/** Models that take minutes or hours. They are checked only if they are named. */
+const LONG: readonly string[] = [
+  'MCCrash',
+  'MCEverything',
+  'MCLarge',
+  'MCMembership',
+  'MCNoop',
+  'MCPipelining',
+  'MCReplication',
+  'MCSnapshot',
+  'MCTwoChanges',
+];
+
+/** Returns the jobs of the default check in their order. A model for walks can occur with several seeds. */
+export async function defaultJobs(spec: string): Promise<readonly DefaultJob[]> {
+  const models = await modelNames(spec);
+  const ordered = ORDER.map((one) => (typeof one === 'string' ? { model: one, walks: null } : one));
+  const others = models
+    .filter((name) => !LONG.includes(name) && ordered.every(({ model }) => model !== name))
+    .map((model) => ({ model, walks: null }));
+  const all = [...ordered.filter(({ model }) => models.includes(model)), ...others];
+  return await Promise.all(
+    all.map(async ({ model, walks }) => ({ job: await modelJob(spec, model), walks })),
+  );
+}
+
+/** Returns the names of the models of the default check. */
+export async function defaultModels(spec: string): Promise<readonly string[]> {
+  return [...new Set((await defaultJobs(spec)).map(({ job }) => job.name))];
+}
+
+/** True if a job throws dice, so that only random walks can check it. */
+export function needsWalks({ config }: Job): boolean {
+  return /^SPECIFICATION WideSpec\b/m.test(config);
+}
