@@ -53,11 +53,9 @@ Examples:
         const { checkAll, serveChecks } = await import('./spec/check-all.ts');
         if (serve) return serveChecks();
         const { checkSpec } = await import('./spec/check-models.ts');
-        const { findByName } = await import('./spec/model-names.ts');
-        const models = await findByName(options.folder, names, options);
         const { weakenings, simulate, coverage, dot } = options;
         const isDefault = names.length === 0 && !(weakenings ?? simulate ?? coverage ?? dot);
-        process.exitCode = await (isDefault ? checkAll(options) : checkSpec(models, options));
+        process.exitCode = await (isDefault ? checkAll(options) : checkSpec(names, options));
       }
     });
   addTlc(command);

@@ -5,6 +5,7 @@ import { type DefaultJob, defaultJobs } from '../../tla/tlc/default-check.ts';
 import { counted, paint, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
 import { type Checked, checkNamed, type SpecOptions } from './check-models.ts';
+import { findByName } from './model-names.ts';
 
 /** A job for a process. */
 interface ModelOrder {
@@ -14,6 +15,7 @@ interface ModelOrder {
 
 /** Checks and prints the models in their order, up to the first that fails. Returns the exit code. */
 export async function checkAll(options: SpecOptions): Promise<0 | 1> {
+  await findByName(options.folder, [], options); // Refuses a folder without models.
   const jobs = await defaultJobs(options.folder);
   const pool = new CheckerPool(Math.min(usableCores(), jobs.length));
   const started = jobs.map((planned) => ({ planned, result: pool.check({ planned, options }) }));

@@ -15,7 +15,7 @@ import { loadJob } from '../../tla/tlc/embedded.ts';
 import { UsageError } from '../command-line.ts';
 import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
-import type { ModelSelection, NamedModel } from './model-names.ts';
+import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
 
 /** The options of `raft-lab spec`. */
 export interface SpecOptions extends ModelSelection {
@@ -51,9 +51,9 @@ export interface Checked {
  * Checks, prints, and returns the exit code: 0 if all models hold and all weakenings break their properties, otherwise
  * 1. With `--weakenings`, those that only TLC can check are skipped and do not count.
  */
-export async function checkSpec(models: readonly NamedModel[], options: SpecOptions): Promise<0 | 1> {
+export async function checkSpec(names: readonly string[], options: SpecOptions): Promise<0 | 1> {
   let allPassed = true;
-  for (const one of models) {
+  for (const one of await findByName(options.folder, names, options)) {
     print([`${one.name}:`]);
     const { passed, lines } = await checkNamed(one, options);
     print(lines);

@@ -3,8 +3,11 @@ import { join } from 'node:path';
 import { traceJob } from '../../conformance/trace-job.ts';
 import { VALIDATE_TRACE } from '../../grade/trace-file.ts';
 import type { StateCounts } from '../../tla/check/search.ts';
+import { vacuousLine } from '../../tla/report.ts';
 import { type Coverage, coverageLines, coverageOf, mergeCoverage } from '../../tla/tlc/coverage.ts';
+import { needsWalks, WALK_DEPTH } from '../../tla/tlc/default-check.ts';
 import { runDistributed } from '../../tla/tlc/distributed.ts';
+import { watched } from '../../tla/tlc/goals.ts';
 import { findJar, NoTlc } from '../../tla/tlc/jar.ts';
 import { checksLiveness } from '../../tla/tlc/models.ts';
 import { runTlc, type TlcRun } from '../../tla/tlc/run.ts';
@@ -80,10 +83,18 @@ function checkerFor(jar: string, options: TlcOptions, onCoverage: (of: Coverage)
   const manner = { jar, workers, onProgress: printProgress };
   return async ({ folder, job }) => {
     if (!options.distributed) {
-      const walks = simulate ? { behaviours } : {};
-      const outcome = await runTlc(folder, OUT, job, { ...manner, ...walks, coverage });
-      if (coverage) onCoverage(coverageOf(outcome.output));
-      return outcome;
+      const isWide = needsWalks(job);
+      const walks = isWide ? { behaviours, depth: WALK_DEPTH } : simulate ? { behaviours } : {};
+      const { job: printing, missed, allows } = await watched(folder, job);
+      const outcome = await runTlc(folder, OUT, printing, { ...manner, ...walks, coverage });
+      if (coverage) onCoverage(coverageOf(outcome.output, allows));
+      // Whether a few walks reach the goals of a model for searches is a matter of luck.
+      const open = simulate && !isWide ? [] : missed(outcome.output);
+      if (outcome.ending.kind !== 'holds' || open.length === 0) return outcome;
+      return {
+        ...outcome,
+        ending: { kind: 'failed', text: vacuousLine(open), trace: [], lasso: null },
+      };
     }
     if (checksLiveness(job)) {
       throw new UsageError(

@@ -218,7 +218,9 @@ class Builder {
   #definition(name: string): Value | null {
     if (this.#scope.find(name) === undefined) return null;
     const expr = this.#reference({ name, at: NOWHERE });
-    return this.#compiler.run(this.#compiler.value(expr, { scope: this.#scope, ...STEP }))() as Value;
+    return this.#compiler.run(
+      this.#compiler.value(expr, { scope: this.#scope, ...STEP }),
+    )() as Value;
   }
 
   /** Compiles every ASSUME. */

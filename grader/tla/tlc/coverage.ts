@@ -4,13 +4,18 @@ import { CODE, messagesOf } from './messages.ts';
 /** The number of steps of each action of `Next`. */
 export type Coverage = ReadonlyMap<string, number>;
 
-/** Reads the last coverage report of a run; empty if there is none. `MCRestart` counts as `Restart`. */
-export function coverageOf(output: string): Coverage {
+/**
+ * Reads the last coverage report of a run; empty if there is none. `MCRestart` counts as `Restart`.
+ *
+ * @param allows - Whether the model allows an action. If not, the action is left out unless it was taken.
+ */
+export function coverageOf(output: string, allows = (_action: string) => true): Coverage {
   const messages = messagesOf(output);
   const begin = messages.findLastIndex(({ code }) => code === CODE.coverageStart);
   const counts = messages.slice(begin + 1).flatMap(({ code, text }) => {
-    const [, name, steps] = /^<(?:MC(?=[A-Z]))?(\S+) line .*>: \d+:(\d+)$/.exec(text) ?? [];
-    return code === CODE.coverage && name !== undefined ? [[name, Number(steps)] as const] : [];
+    const [, name, steps] = /^<(\S+) line .*>: \d+:(\d+)$/.exec(text) ?? [];
+    if (code !== CODE.coverage || name === undefined || (steps === '0' && !allows(name))) return [];
+    return [[name.replace(/^MC(?=[A-Z])/, ''), Number(steps)] as const];
   });
   return together(counts);
 }

@@ -9,11 +9,12 @@ export interface DefaultJob {
   readonly walks: Walks | null;
 }
 
-const WIDE = 'MCWide';
+/** The number of states in a walk of the wide model: enough for several terms, snapshots and changes. */
+export const WALK_DEPTH = 200;
 
 const wide = (seed: number, behaviours: number) => ({
-  model: WIDE,
-  walks: { seed, behaviours, depth: 200 },
+  model: 'MCWide',
+  walks: { seed, behaviours, depth: WALK_DEPTH },
 });
 
 /** The models that find the most mistakes per second come first. A user's own models come last. */

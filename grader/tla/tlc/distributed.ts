@@ -9,7 +9,7 @@ import { behaviourOf } from './behaviour.ts';
 import { type Ending, endingOf } from './ending.ts';
 import { lastStepJob } from './last-step.ts';
 import { CODE, countsOf, messagesOf } from './messages.ts';
-import type { Job } from './models.ts';
+import { type Job, withoutGoals } from './models.ts';
 import { JAVA_OPTIONS, layOut, type RunOptions, runTlc, type TlcRun } from './run.ts';
 
 /** The address at which workers find the server. */
@@ -47,7 +47,7 @@ export async function runDistributed(
 ): Promise<TlcRun> {
   const { onNews, onProgress } = manner;
   const folder = resolve(out, job.name);
-  await layOut(spec, folder, job);
+  await layOut(spec, folder, withoutGoals(job));
   const began = performance.now();
   const server = startServer(folder, job, manner);
   let complaint = '';
@@ -152,6 +152,9 @@ async function distributedEnding(spec: string, { out, job, jar, output }: Ended)
   const unnamed: Ending = { kind: 'violated', property: 'a property', ...behaviour };
   // The second run needs `MCNext`, which only the models of Raft have.
   if (!Object.hasOwn(before.variables, 'lastStep')) return unnamed;
-  const { ending } = await runTlc(spec, out, lastStepJob(job, before), { jar, workers: 1 });
+  const { ending } = await runTlc(spec, out, lastStepJob(withoutGoals(job), before), {
+    jar,
+    workers: 1,
+  });
   return ending.kind === 'holds' ? unnamed : { ...ending, ...behaviour };
 }

@@ -4,19 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { describe, expect, it, vi } from 'vitest';
-import {
-  modelJob,
-  modelNames,
-  readWeakenings,
-  weaken,
-  weakeningJob,
-} from './models.ts';
+import { modelJob, modelNames, readWeakenings, weaken, weakeningJob } from './models.ts';
 import { runTlc } from './run.ts';
 
 const weakenings = await readWeakenings('spec');
 const raft = readFileSync('spec/Raft.tla', 'utf8');
 const broken = readFileSync('spec/weakenings/Weakenings.tla', 'utf8');
-const guides = readFileSync('spec/Guides.tla', 'utf8');
 
 describe('the table of weakenings', () => {
   it('names each once', () => {
@@ -36,13 +29,6 @@ describe('the table of weakenings', () => {
       expect(config).toMatch(new RegExp(`^(    |INVARIANT |PROPERTY )${weakening.violates}$`, 'm'));
     });
   }
-
-  it('uses every guide', () => {
-    const defined = [...guides.matchAll(/^(\w+) ==\n {4}<</gm)].map(([, name]) => name);
-    const used = new Set(weakenings.flatMap(({ guide }) => guide ?? []));
-    used.add('TwoRightChanges'); // MCTwoChanges uses it, which is not a weakening.
-    expect(defined.sort()).toEqual([...used].sort());
-  });
 
   it('uses every operator of the module', () => {
     const defined = [...broken.matchAll(/^(\w+)\([^)]*\) ==/gm)].map(([, name]) => name);

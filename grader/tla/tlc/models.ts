@@ -95,6 +95,12 @@ export function checksLiveness({ config }: Job): boolean {
   return /^SPECIFICATION MCLiveSpec$/m.test(config);
 }
 
+/** Switches off the goals of a model: its witnesses, and the end of its guide. */
+export function withoutGoals(job: Job): Job {
+  const hasGoals = /^\s*(Witnesses =|Guide <-)/m.test(job.config);
+  return hasGoals ? { ...job, config: `CONSTANT Goals = {}\n${job.config}` } : job;
+}
+
 /** Removes VIEW and SYMMETRY from a configuration, so that no two states count as one. */
 export function withAllStates(config: string): string {
   return config.replace(/^(SYMMETRY|VIEW) .*\n/gm, '');

@@ -12,6 +12,8 @@ export interface RunOptions {
   readonly workers: number;
   /** The number of random behaviours to check; by default TLC checks all states. */
   readonly behaviours?: number;
+  /** The number of states in a random behaviour. */
+  readonly depth?: number;
   readonly coverage?: boolean;
   readonly onProgress?: (counts: StateCounts) => void;
 }
@@ -85,12 +87,12 @@ export const JAVA_OPTIONS: readonly string[] = [
 
 /** Returns the arguments of `java` to check a job in the folder that {@link layOut} has written. */
 export function javaArguments(job: Job, manner: RunOptions): readonly string[] {
-  const { jar, workers, behaviours, coverage = false } = manner;
+  const { jar, workers, behaviours, depth = 60, coverage = false } = manner;
   return [
     ...JAVA_OPTIONS,
     ...['-cp', resolve(jar), 'tlc2.TLC'],
     ...['-tool', '-workers', String(workers), '-metadir', 'states'],
-    ...(behaviours === undefined ? [] : ['-simulate', `num=${behaviours}`, '-depth', '60']),
+    ...(behaviours === undefined ? [] : ['-simulate', `num=${behaviours}`, '-depth', `${depth}`]),
     ...(coverage ? ['-coverage', '1'] : []),
     job.root,
   ];
