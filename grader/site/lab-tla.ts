@@ -8,32 +8,26 @@ import type { FileMap } from '../handout/files.ts';
 import { KIT, kitText } from '../handout/kit-files.ts';
 import { findParser, PARSER_FILES } from '../tla/parser-files.ts';
 import { isTla } from '../web-lab/files/file-names.ts';
-import { LAB_FILES, type TlaLabData, tlaDataOf, type WebHandout } from '../web-lab/lab-site.ts';
+import { LAB_FILES, type SourceFiles } from '../web-lab/lab-site.ts';
 
 /** The files of packages that are copied, and not bundled. The page's licenses must have them too. */
 export const TLA_PACKAGES = Object.values(PARSER_FILES).map((file) => `node_modules/${file}`);
 
-export async function tlaLabFiles(
-  handouts: Readonly<Record<string, WebHandout>>,
-): Promise<FileMap> {
+/** The specification and the parser, by their paths in the site. */
+export async function judgeFiles(): Promise<FileMap> {
   const { grammar, runtime } = findParser();
   // Not every server compresses WebAssembly, and the grammar is 5 MB of it.
-  const files = new Map<string, string | Uint8Array>([
+  return new Map<string, string | Uint8Array>([
     [LAB_FILES.judgeSource, JSON.stringify(await readableJudgeSource())],
     [LAB_FILES.grammar, gzipSync(await readFile(grammar))],
     [LAB_FILES.parserRuntime, gzipSync(await readFile(runtime))],
   ]);
-  for (const { id, module } of allLabs) {
-    const handout = handouts[id];
-    if (module === undefined || handout === undefined) continue;
-    const data: TlaLabData = { files: await editedFiles(id, module), handout };
-    files.set(tlaDataOf(id), JSON.stringify(data));
-  }
-  return files;
 }
 
-/** The module, and then the examples beside the handout, each module before its configuration. */
-async function editedFiles(lab: string, module: string): Promise<TlaLabData['files']> {
+/** The module of a lab, and then the examples beside its handout, each module before its configuration. */
+export async function tlaFilesOf(lab: string): Promise<SourceFiles> {
+  const module = allLabs.find(({ id }) => id === lab)?.module;
+  if (module === undefined) return {};
   const examples = (await readdir(join(KIT, 'labs', lab))).filter(isTla).sort().reverse();
   const files = { [module]: await kitText(`skeleton/${module}`) };
   for (const name of examples) files[name] = await kitText(`labs/${lab}/${name}`);

@@ -4,7 +4,6 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
-import { allLabs } from '../../labs/optional.ts';
 import { specSource } from '../conformance/spec-source.ts';
 import type { Course } from '../course/course.ts';
 import { type FileMap, writeFiles } from '../handout/files.ts';
@@ -12,14 +11,19 @@ import { kitSkeleton } from '../handout/kit-files.ts';
 import { licensesOf } from '../handout/licenses.ts';
 import { studentTsconfig } from '../handout/students.ts';
 import { recordedStories } from '../pages/recorded-stories.ts';
-import { raftLabs } from '../run/lab.ts';
 import { BUILT_INS, GLOBALS } from '../types/submission-types.ts';
 import { FRAME_SCRIPT } from '../web-lab/engine/frame-script.ts';
 import { isTla } from '../web-lab/files/file-names.ts';
-import { LAB_FILES, type LabSiteData, type SourceFiles } from '../web-lab/lab-site.ts';
+import {
+  LAB_FILES,
+  type LabSiteData,
+  labDataOf,
+  type SourceFiles,
+  type WebLabData,
+} from '../web-lab/lab-site.ts';
 import { webHandouts } from './lab-handouts.ts';
 import { labScripts, serviceWorker } from './lab-scripts.ts';
-import { TLA_PACKAGES, tlaLabFiles } from './lab-tla.ts';
+import { judgeFiles, TLA_PACKAGES, tlaFilesOf } from './lab-tla.ts';
 
 /** The frames of the workers inherit this policy, and compile the student's code. CodeMirror adds styles. */
 const POLICY = [
@@ -41,13 +45,11 @@ export async function labFiles(course?: Course): Promise<FileMap> {
     webHandouts(),
   ]);
   const { compilerOptions } = JSON.parse(await studentTsconfig());
-  const ofRafts = raftLabs(allLabs).map(({ id }) => id);
-  const data: LabSiteData = {
-    ...(await skeletonAndContract()),
-    compilerOptions,
-    handouts: Object.fromEntries(Object.entries(handouts).filter(([id]) => ofRafts.includes(id))),
-    course,
-  };
+  const data: LabSiteData = { ...(await skeletonAndContract()), compilerOptions, course };
+  const ofLabs = Object.entries(handouts).map(async ([id, handout]) => {
+    const ofLab: WebLabData = { handout, tlaFiles: await tlaFilesOf(id) };
+    return [labDataOf(id), JSON.stringify(ofLab)] as const;
+  });
   return new Map<string, string | Uint8Array>([
     [LAB_FILES.page, htmlOf('Write Raft in your browser', 'page')],
     [LAB_FILES.viewer, htmlOf('Your Raft, step by step', 'viewer')],
@@ -59,7 +61,8 @@ export async function labFiles(course?: Course): Promise<FileMap> {
     [LICENSES, await licensesOf([...scripts.flatMap(({ inputs }) => inputs), ...TLA_PACKAGES])],
     ...scripts.flatMap(({ files }) => [...files]),
     ...pictures,
-    ...(await tlaLabFiles(handouts)),
+    ...(await Promise.all(ofLabs)),
+    ...(await judgeFiles()),
   ]);
 }
 

@@ -42,21 +42,19 @@ export interface LabSiteData {
   readonly contract: SourceFiles;
   /** The `compilerOptions` of the students' `tsconfig.json`. */
   readonly compilerOptions: Readonly<Record<string, unknown>>;
-  /** By the id of the lab; but see {@link TlaLabData}. The labs themselves are in `labs/`. */
-  readonly handouts: Readonly<Record<string, WebHandout>>;
   /** The public part of the instructor's course file, if there is one. */
   readonly course?: Course | undefined;
 }
 
-/** The data of a lab with a TLA+ module. It loads when that lab is opened. */
-export interface TlaLabData {
-  /** The module with its stubs, and then the examples of the handout. The work has only those that the student changed. */
-  readonly files: SourceFiles;
+/** The data of one lab. It loads when that lab is opened. The labs themselves are in `labs/`. */
+export interface WebLabData {
   readonly handout: WebHandout;
+  /** The lab's TLA+ module with its stubs, and then the examples of the handout; none if the lab plays a Raft. */
+  readonly tlaFiles: SourceFiles;
 }
 
-/** The address of a {@link TlaLabData}. */
-export function tlaDataOf(lab: string): string {
+/** The address of a {@link WebLabData}. */
+export function labDataOf(lab: string): string {
   return `lab/${lab}.json`;
 }
 

@@ -2,15 +2,16 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { execa } from 'execa';
+import { strFromU8, unzipSync } from 'fflate';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { LONG_MS, TEST_ALL } from '../all-cases.test-helper.ts';
-import { withBrowser } from '../browser.test-helper.ts';
+import { brokenRules, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/common/browser.ts';
 import { playerOf } from '../cli/lab/players.ts';
 import { loadSubmission } from '../grade/local/load-submission.ts';
-import { KIT } from '../handout/kit-files.ts';
+import { KIT, kitText } from '../handout/kit-files.ts';
 import { MISTAKES, studentRaft } from '../mutants/student.test-helper.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { doLabJob, type LabJob } from '../round/jobs.ts';
@@ -146,6 +147,68 @@ withBrowser('the labs in a browser', () => {
       expect((await gradeOfDownload(page, ['--lab', '2A'])).labs[0]?.earned).toBe(points);
     });
 
+    it('does lab 2S offline, beside work that an earlier page has stored', async () => {
+      const { page, goOffline } = await visit();
+      const result = page.getByRole('region', { name: 'Result' });
+      const button = (name: string) => page.getByRole('button', { name, exact: true });
+      await page.locator('[data-offline="ready"]').waitFor();
+      const files = { ...SITE.skeleton, 'log.ts': '// mine' };
+      await page.evaluate(
+        (work) => localStorage.setItem('raft-lab:/course/raft/:work', work),
+        JSON.stringify({ version: 1, files, skeleton: SITE.skeleton }),
+      );
+      goOffline();
+      await page.getByRole('combobox', { name: 'Lab' }).selectOption('2S');
+      await page.reload();
+      await result.getByRole('heading', { name: 'Next, write IsQuorum' }).waitFor();
+      expect(await pointsOn(page)).toBe(0);
+      expect(await page.locator('.notices').textContent()).toBe('');
+
+      await page.getByRole('tab', { name: 'Toy.tla' }).click();
+      await page.keyboard.press('Control+Enter');
+      await result.getByText('sold = <<"ada", "bob">>').waitFor();
+      await typeFile(
+        page,
+        'Calculator.tla',
+        '---- MODULE Calculator ----\nEXTENDS TLC\nASSUME PrintT("<b>")\n====',
+      );
+      await page.keyboard.press('Control+Enter');
+      await result.getByText('"<b>"').waitFor();
+
+      const module = (await kitText('skeleton/Specify.tla'))
+        .replace(
+          /(?<=^IsQuorum.*)NotWrittenYet/m,
+          '2 * Cardinality(supporters \\cap servers) > Cardinality(servers)',
+        )
+        .replace(/(?<=^VoteFree.*)NotWrittenYet/m, 'TRUE')
+        .replace(/(?<=^DiffersByOne.*)NotWrittenYet/m, 'old != new');
+      await typeFile(page, 'Specify.tla', module);
+      await button('1 error').waitFor();
+      await page.keyboard.press('Control+Enter');
+      await result.getByText(/s\.votedFor += s\d/).waitFor();
+      expect(await pointsOn(page)).toBe(4);
+      await button('Hint').click();
+      await button('Next hint').click();
+      await page.locator('.hint').getByRole('link', { name: 'VoteFree' }).click();
+      await page.locator('.cm-activeLine', { hasText: 'VoteFree(s, m) == TRUE' }).waitFor();
+      await page.setViewportSize({ width: 390, height: 800 });
+      await page.emulateMedia({ colorScheme: 'dark' });
+      expect(await brokenRules(page)).toEqual([]);
+      await button('Result').click();
+      await button('See the run').click();
+      await page.frameLocator('dialog iframe').getByText('votes for s2').waitFor();
+      await page.keyboard.press('Escape');
+
+      const zip = join(temporaryFolder(), 'raft.zip');
+      await downloadWork(page, zip);
+      const entries = Object.entries(unzipSync(await readFile(zip)));
+      expect(Object.fromEntries(entries.map(([path, bytes]) => [path, strFromU8(bytes)]))).toEqual({
+        ...files,
+        ...SITE.contract,
+        'Specify.tla': module,
+      });
+    });
+
     it('loads at most 600 KB before types, and picks up a newer site', async () => {
       const visited = await visit();
       const { page, files } = visited;
@@ -162,6 +225,7 @@ withBrowser('the labs in a browser', () => {
         .filter((path) => !types.includes(path))
         .map((path) => gzipSync(files.get(path) ?? '').length);
       expect(paths).toEqual(expect.arrayContaining([LAB_FILES.jobWorker, LAB_FILES.specification]));
+      expect(paths).not.toContain(LAB_FILES.tlaWorker);
       const total = sizes.reduce((sum, size) => sum + size);
       console.info(`The lab page loads ${Math.ceil(total / 1_000)} KB before types.`);
       expect(total).toBeLessThanOrEqual(600_000);

@@ -7,20 +7,25 @@ import { pathOf } from '../../round/path.ts';
 import type { LabResults } from '../../round/results.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { Scenario } from '../../run/scenario.ts';
+import { textAt } from '../engine/isolated-worker.ts';
 import { WebGrader } from '../engine/web-grader.ts';
 import { filesWhere, isTla } from '../files/file-names.ts';
 import { changedPaths } from '../files/merge.ts';
 import { Work } from '../files/work.ts';
-import { type LabSiteData, MAIN_FILE, type SourceFiles } from '../lab-site.ts';
+import {
+  type LabSiteData,
+  labDataOf,
+  MAIN_FILE,
+  type SourceFiles,
+  type WebLabData,
+} from '../lab-site.ts';
 import type { ExampleReport } from '../tla/protocol.ts';
 import type { TlaLab } from '../tla/tla-lab.ts';
 import { type EditorPlace, firstPlaceIn, placeOf } from './places.ts';
 
-/** The labs of the course that this site has handouts for. Without a course, the optional ones are offered too. */
-export function labsOf({ handouts, course }: LabSiteData): readonly Lab[] {
-  return (course === undefined ? allLabs : applyCourse(course, allLabs)).filter(
-    ({ id, module }) => id in handouts || module !== undefined,
-  );
+/** The labs of the course. Without a course, the optional ones are offered too. */
+export function labsOf({ course }: LabSiteData): readonly Lab[] {
+  return course === undefined ? allLabs : applyCourse(course, allLabs);
 }
 
 /** A check of an example, on these files. It has no report while it runs. */
@@ -57,10 +62,10 @@ export class Workbench {
     line: null,
     takesFocus: false,
   });
-  /** The files of this lab that the student can change. */
+  /** The files of this lab that the student can change. The work has a TLA+ file only once it is changed. */
   readonly #own = computed((): SourceFiles => {
-    const [work, first] = [this.work.files.value, this.tla.value?.data.files];
-    return first === undefined
+    const [work, first] = [this.work.files.value, this.#data.value?.tlaFiles ?? {}];
+    return this.tla.value === null
       ? filesWhere(work, (path) => !isTla(path))
       : { ...first, ...filesWhere(work, (path) => path in first) };
   });
@@ -83,9 +88,7 @@ export class Workbench {
     return results?.labs.at(-1)?.id === this.lab.value.id ? results : null;
   });
   readonly steps = computed(() => pathOf(this.lab.value, true));
-  readonly handout = computed(
-    () => this.tla.value?.data.handout ?? this.site.handouts[this.lab.value.id],
-  );
+  readonly handout = computed(() => this.#data.value?.handout);
   /** True if the code has changed since the scenarios were played. */
   readonly isOutdated = computed(() => {
     const { module } = this.lab.value;
@@ -93,7 +96,9 @@ export class Workbench {
     return changed.some((path) => module === undefined || path === module);
   });
   readonly #played = signal<SourceFiles>({});
-  readonly #loaded = new Map<string, TlaLab>();
+  readonly #data = signal<WebLabData | null>(null);
+  /** It keeps its workers while another lab is open. */
+  #tla: TlaLab | null = null;
   #checking = new AbortController();
   /** True until the first result has said where the student is, or the student has gone somewhere. */
   #isFollowing = true;
@@ -120,8 +125,11 @@ export class Workbench {
   async begin(lab: Lab): Promise<void> {
     this.loading.value = lab;
     try {
-      const tla = lab.module === undefined ? null : await this.#load(lab);
-      if (this.loading.value === lab) this.#show(lab, tla);
+      const [data, tla] = await Promise.all([
+        textAt(labDataOf(lab.id)),
+        lab.module === undefined ? null : this.#loadTla(),
+      ]);
+      if (this.loading.value === lab) this.#show(lab, JSON.parse(data), tla);
     } finally {
       if (this.loading.value === lab) this.loading.value = null;
     }
@@ -188,17 +196,17 @@ export class Workbench {
     return this.tla.peek()?.language(path);
   }
 
-  async #load(lab: Lab): Promise<TlaLab> {
-    const tla =
-      this.#loaded.get(lab.id) ?? (await (await import('../tla/tla-lab.ts')).loadTlaLab(lab));
-    this.#loaded.set(lab.id, tla);
-    return tla;
+  async #loadTla(): Promise<TlaLab> {
+    const { TlaLab } = await import('../tla/tla-lab.ts');
+    this.#tla ??= new TlaLab();
+    return this.#tla;
   }
 
-  #show(lab: Lab, tla: TlaLab | null): void {
+  #show(lab: Lab, data: WebLabData, tla: TlaLab | null): void {
     this.work.lab = lab.id;
     batch(() => {
       this.lab.value = lab;
+      this.#data.value = data;
       this.tla.value = tla;
       this.showStep(1);
       this.#play();

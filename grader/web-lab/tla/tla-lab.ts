@@ -6,7 +6,7 @@ import { type JobPlayer, KilledJob } from '../../round/player.ts';
 import type { Lab } from '../../run/lab.ts';
 import { textAt } from '../engine/isolated-worker.ts';
 import { WatchedWorker, type WorkerProgram } from '../engine/watched-worker.ts';
-import { LAB_FILES, type SourceFiles, type TlaLabData, tlaDataOf } from '../lab-site.ts';
+import { LAB_FILES, type SourceFiles } from '../lab-site.ts';
 import { tlaLanguage } from './language.ts';
 import type { ExampleReport, TlaJobs, TlaRequest } from './protocol.ts';
 
@@ -27,19 +27,10 @@ const PROGRAM: WorkerProgram = {
 /** The worker keeps the judge's preparations, so an outdated job is not worth a new worker. */
 const NEVER = new AbortController().signal;
 
-export async function loadTlaLab(lab: Lab): Promise<TlaLab> {
-  return new TlaLab(JSON.parse(await textAt(tlaDataOf(lab.id))));
-}
-
 export class TlaLab {
-  readonly data: TlaLabData;
   readonly #judge = new WorkQueue({ size: 1, open: () => new WatchedWorker(PROGRAM) });
   /** An example can take any time, and must not delay the judge. */
   readonly #checker = new WorkQueue({ size: 1, open: () => new WatchedWorker(PROGRAM) });
-
-  constructor(data: TlaLabData) {
-    this.data = data;
-  }
 
   /** Judges the exercises on the student's module. */
   player(lab: Lab, files: SourceFiles, dropped: AbortSignal): JobPlayer {
