@@ -33,7 +33,7 @@ Move ==
     LET i       == move.server
         x       == move.input
         old     == Configuration(State(i))
-        servers == IF x \in old THEN old \ {x} ELSE old \cup {x}
+        servers == (old \ x) \cup (x \ old)
         index   == commitIndex[i] - x
     IN  \/ move.action = "ElectionTimeout"  /\ ElectionTimeout(i)        /\ Did(Nil)
         \/ move.action = "HeartbeatTimeout" /\ HeartbeatTimeout(i)       /\ Did(Nil)

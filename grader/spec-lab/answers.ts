@@ -22,20 +22,21 @@ export interface Answers {
   readonly unreadable: readonly Unreadable[];
 }
 
-export const MODULE_LIMITS = {
+const MODULE_LIMITS = {
   characters: 100_000,
+  definitions: 500,
   /** Characters of one definition, without comments and spaces. */
   definition: 4_000,
-  definitions: 500,
+  /** Junctions in one definition, and steps of proofs in the module. The parser has a small stack for them. */
+  marks: 80,
 } as const;
 
 const HEAD = String.raw`(\w+)\s*(?:\([^()]*\)|\[[^[\]]*\])?\s*(?:==|≜)`;
 const KEYWORD = 'EXTENDS|CONSTANTS?|VARIABLES?|RECURSIVE|INSTANCE|LOCAL|ASSUME|THEOREM';
-/** The start of a unit in the first column. A definition with `=` for `==` counts, too. */
-const START = new RegExp(
-  String.raw`^(?=(?:${KEYWORD})\b|-{4}|${HEAD}|[A-Z]\w*(?:\([\w, ]*\))? *=\s)`,
-  'gm',
-);
+/** The start of a unit. A definition with `=` for `==` counts, too. */
+const START = String.raw`(?:${KEYWORD})\b|-{4}|${HEAD}|[A-Z]\w*(?:\([\w, ]*\))? *=\s`;
+const JUNCTION = /\/\\|\\\/|[∧∨]|\\land|\\lor/g;
+const PROOF_STEP = /(?<!<)<(?:\d+|[+*])>/g;
 
 /** Reads a module. No text makes it throw: a mistake becomes the verdict of the exercises that it affects. */
 export function readAnswers(saved: string, parse: Parse): Answers {
@@ -43,31 +44,22 @@ export function readAnswers(saved: string, parse: Parse): Answers {
     .replace(/^\uFEFF/, '')
     .replace(/\r\n?/g, '\n')
     .replace(/\u00A0/g, ' ');
-  if (text.length > MODULE_LIMITS.characters)
-    return tooLarge(MODULE_LIMITS.characters, 'characters');
+  if (text.length > MODULE_LIMITS.characters) return tooLarge('characters', 'characters');
   const { code, unclosed } = codeOf(text);
-  const header = /-{4,}\s*MODULE\s+\w+\s*-{4,}/.exec(code);
-  const start = header === null ? 0 : header.index + header[0].length;
-  const length = code.slice(start).search(/={4}/);
-  const body = code.slice(0, length < 0 ? code.length : start + length);
-  const starts = [...body.matchAll(START)].map(({ index }) => index).filter((at) => at > start);
-  if (starts.length > MODULE_LIMITS.definitions)
-    return tooLarge(MODULE_LIMITS.definitions, 'definitions');
-  const stretches = [start, ...starts].map((from, at) => ({ from, to: starts[at] ?? body.length }));
-  const isLong = (part: Stretch): boolean =>
-    body.slice(part.from, part.to).replace(/\s/g, '').length > MODULE_LIMITS.definition;
-  const whole = stretches.some(isLong)
-    ? null
-    : parsed(body, { from: start, to: body.length }, parse);
+  const header = /-{4}\s*MODULE\s+\w+\s*-{4,}/.exec(code);
+  const from = header === null ? 0 : header.index + header[0].length;
+  const footer = code.indexOf('====', from);
+  const body = { from, to: footer < 0 ? code.length : footer };
+  const stretches = stretchesOf(code, body);
+  if (stretches.length > MODULE_LIMITS.definitions) return tooLarge('definitions', 'definitions');
+  if (countOf(PROOF_STEP, code) > MODULE_LIMITS.marks) return tooLarge('marks', 'steps of proofs');
+  const refused = stretches.map((stretch) => oversized(code, stretch));
+  const whole = refused.every((part) => part === null) ? parsed(code, body, parse) : null;
   const parts =
     whole?.unreadable.length === 0
       ? [whole]
-      : stretches.map((part) =>
-          isLong(part)
-            ? unread(body, part, { at: placeAt(body, part.from), message: TOO_LONG })
-            : parsed(body, part, parse),
-        );
-  const comment = length < 0 && unclosed !== null ? [{ ...unclosed, names: [] }] : [];
+      : stretches.map((stretch, at) => refused[at] ?? parsed(code, stretch, parse));
+  const comment = footer < 0 && unclosed !== null ? [{ ...unclosed, names: [] }] : [];
   return {
     text,
     units: parts.flatMap(({ units }) => units),
@@ -76,10 +68,35 @@ export function readAnswers(saved: string, parse: Parse): Answers {
   };
 }
 
-const TOO_LONG = `this definition has more than ${MODULE_LIMITS.definition.toLocaleString('en-US')} characters; split it`;
+/** Splits a module before each unit that is indented no further than the first one. */
+function stretchesOf(code: string, { from, to }: Stretch): Stretch[] {
+  const lines = [...code.slice(from, to).matchAll(new RegExp(`^[ \\t]*(?=${START})`, 'gm'))];
+  const margin = lines[0]?.[0].length ?? 0;
+  const starts = lines
+    .filter(([indent]) => indent.length <= margin)
+    .map(({ index }) => from + index);
+  return [from, ...starts].map((start, at) => ({ from: start, to: starts[at] ?? to }));
+}
 
-function tooLarge(limit: number, unit: string): Answers {
-  const message = `the module has more than ${limit.toLocaleString('en-US')} ${unit}`;
+function countOf(pattern: RegExp, text: string): number {
+  return text.match(pattern)?.length ?? 0;
+}
+
+function moreThan(limit: keyof typeof MODULE_LIMITS, unit: string): string {
+  return `has more than ${MODULE_LIMITS[limit].toLocaleString('en-US')} ${unit}`;
+}
+
+function oversized(code: string, stretch: Stretch): AnswersPart | null {
+  const text = code.slice(stretch.from, stretch.to);
+  const isLong = countOf(/\S/g, text) > MODULE_LIMITS.definition;
+  if (!isLong && countOf(JUNCTION, text) <= MODULE_LIMITS.marks) return null;
+  const size = isLong ? moreThan('definition', 'characters') : moreThan('marks', '/\\ and \\/');
+  const message = `this definition ${size}; split it`;
+  return unread(code, stretch, { at: placeAt(code, stretch.from), message });
+}
+
+function tooLarge(limit: keyof typeof MODULE_LIMITS, unit: string): Answers {
+  const message = `the module ${moreThan(limit, unit)}`;
   const at = { file: MODULE_FILE, line: 1, column: 1 };
   return { text: '', units: [], imports: [], unreadable: [{ at, message, names: [] }] };
 }
@@ -116,7 +133,7 @@ function parsed(code: string, stretch: Stretch, parse: Parse): AnswersPart {
 
 function unread(code: string, { from, to }: Stretch, complaint: Complaint): AnswersPart {
   const text = code.slice(from, to);
-  const first = new RegExp(`^(?:LOCAL\\s+)?(?!(?:${KEYWORD})\\b)(\\w+)`).exec(text)?.[1];
+  const first = new RegExp(`^[ \\t]*(?:LOCAL\\s+)?(?!(?:${KEYWORD})\\b)(\\w+)`).exec(text)?.[1];
   const heads = [...text.matchAll(new RegExp(`\\b${HEAD}`, 'g'))].map(([, name = '']) => name);
   const names = first === undefined ? heads : [first, ...heads];
   return { units: [], imports: [], unreadable: [{ ...complaint, names }] };

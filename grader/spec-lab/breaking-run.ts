@@ -15,25 +15,43 @@ interface BrokenRun {
   readonly violation: Violation;
 }
 
+/** A run of the specification has no answers to clients, for example, so it breaks the other properties. */
+export const specifiedProperties = safetyProperties.filter(({ unspecified }) => !unspecified);
+
+/** The search gives up after this many steps of runs in which the wrong rule makes a difference. */
+const STEPS_MAX = 2_500;
+
 const NONE =
   'None of the runs that were tried breaks a safety property with your rule. It may stop the cluster from making progress, or do harm only in other runs.';
 
 export function breakingRun(attempt: Attempt): { lines: string[]; recording: Recording | null } {
-  for (const script of [...allStories, ...attempt.evidence.rightRuns]) {
-    const found = brokenRun(attempt, script);
+  let steps = 0;
+  for (const script of [...allStories, ...attempt.evidence.walks]) {
+    const run = deviantRun(attempt, script);
+    steps += run?.moves.length ?? 0;
+    if (steps > STEPS_MAX) break;
+    const found = run && violationIn(attempt, run);
     if (found === null) continue;
     const { property } = found.violation;
     const breaks = (fewer: MoveScript) =>
       brokenRun(attempt, fewer)?.violation.property === property;
     const { recording, violation } = brokenRun(attempt, shrunk(found.script, breaks)) ?? found;
-    const line = `With your ${attempt.name}, Raft breaks a rule in the run below: "${property.sentence}" In the last step, ${violation.text}.`;
-    return { lines: [line], recording };
+    const lines = [
+      `With your ${attempt.name}, Raft breaks this property: ${property.sentence}`,
+      `In the last step of the run, ${violation.text.replace(/[.]$/, '')}.`,
+    ];
+    return { lines, recording };
   }
   return { lines: [NONE], recording: null };
 }
 
-/** Plays a script with the student's rule, up to the first violation. */
-function brokenRun({ id, name, formula, evidence }: Attempt, script: MoveScript): BrokenRun | null {
+function brokenRun(attempt: Attempt, script: MoveScript): BrokenRun | null {
+  const run = deviantRun(attempt, script);
+  return run && violationIn(attempt, run);
+}
+
+/** Plays a script with the student's rule; `null` if the rule has only right values in it. */
+function deviantRun({ name, formula, evidence }: Attempt, script: MoveScript): Performance | null {
   const right = evidence.stage.right(name);
   let differs = false;
   const rule: Callable = (args) => {
@@ -42,18 +60,20 @@ function brokenRun({ id, name, formula, evidence }: Attempt, script: MoveScript)
     return value;
   };
   const run = new Performance(evidence.stage, script.initial, { [name]: rule });
-  // A wrong rule can return any value, so neither the next step nor the trace need make sense. Such a run shows nothing.
   unlessSenseless(() => listingAtMost(FORMULA_LIMITS.elements, () => run.play(script.moves)));
-  if (!differs) return null;
+  return differs ? run : null;
+}
+
+function violationIn({ id }: Attempt, script: Performance): BrokenRun | null {
   return unlessSenseless(() => {
-    const { run: info, events } = run.recording(id);
-    const violation = judge(info, events, safetyProperties);
+    const { run, events } = script.recording(id);
+    const violation = judge(run, events, specifiedProperties);
     if (violation === null) return null;
-    const recording = { run: info, events: events.slice(0, violation.event.n) };
-    return { script: run, recording, violation };
+    return { script, recording: { run, events: events.slice(0, violation.event.n) }, violation };
   });
 }
 
+/** A wrong rule can return any value, so the next step or the trace may make no sense. Such a run shows nothing. */
 function unlessSenseless<Returned>(work: () => Returned): Returned | null {
   try {
     return work();

@@ -27,7 +27,8 @@ export interface JudgeSource {
 }
 
 interface RightRuns {
-  readonly runs: readonly Performance[];
+  readonly told: readonly Performance[];
+  readonly walked: readonly Performance[];
   /** The arguments that each rule gets in these runs. */
   readonly calls: ReadonlyMap<string, ReadonlySet<Func>>;
 }
@@ -60,7 +61,11 @@ export class Evidence {
 
   /** Runs of the right Raft: the stories, and random walks. */
   get rightRuns(): readonly Performance[] {
-    return this.#played().runs;
+    return [...this.#played().told, ...this.walks];
+  }
+
+  get walks(): readonly Performance[] {
+    return this.#played().walked;
   }
 
   /** The inputs of a rule: all small ones, those of the right runs, and large ones. */
@@ -107,7 +112,7 @@ export class Evidence {
       };
     }
     const told = allStories.map((script) => this.play(script, recorded));
-    this.#right = { runs: [...told, ...walks(this.stage, recorded)], calls };
+    this.#right = { told, walked: walks(this.stage, recorded), calls };
     return this.#right;
   }
 }

@@ -114,6 +114,7 @@ export class StudentFormula {
     let advice = '';
     if (isVariable && this.params.length > 0) advice = `; write s.${name} for the field of s`;
     else if (isLater) advice = '; define it above its first use, or declare it with RECURSIVE';
+    else if (name === '/') advice = '; write \\div to divide';
     else if (/^(true|false)$/i.test(name)) advice = `; write ${name.toUpperCase()}`;
     throw new Refusal('crashed', at, message + advice);
   }

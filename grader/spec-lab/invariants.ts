@@ -5,6 +5,8 @@
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import {
   arrives,
+  changes,
+  compacts,
   copies,
   isAnswered,
   isAsked,
@@ -17,7 +19,7 @@ import {
   timesOut,
 } from './moves.ts';
 
-const [s1, s2, s3, s4] = ['s1', 's2', 's3', 's4'];
+const [s1, s2, s3, s4, s5] = ['s1', 's2', 's3', 's4', 's5'];
 
 function story(...phrases: readonly Move[][]): MoveScript {
   const moves = phrases.flat();
@@ -147,17 +149,18 @@ export function tellingsOf(script: MoveScript): MoveScript[] {
     isAsked(s3),
     isAsked(s3),
     copies(s3, ...others, ...others),
-    [{ action: 'TakeSnapshot', server: s1, age: 1 }],
+    compacts(s1, 1),
     restarts(s3),
   );
   const mirrored = (id: ServerId): ServerId => SERVERS.at(-1 - SERVERS.indexOf(id)) ?? id;
   const moves = [...earlier.moves, ...script.moves].map(({ server, peer = server, ...move }) => {
-    return { ...move, server: mirrored(server), peer: mirrored(peer) };
+    const changed = move.changed?.map(mirrored) ?? [];
+    return { ...move, server: mirrored(server), peer: mirrored(peer), changed };
   });
   return [script, { initial: script.initial.map(mirrored).reverse(), moves }];
 }
 
-/** States of the right Raft that random runs rarely reach, and in which a slightly too strong invariant is FALSE. */
+/** Runs that random walks rarely find, in which a slightly too strong invariant or a slightly wrong rule fails. */
 // biome-ignore format: one line for each act of a story
 const rareStories: readonly MoveScript[] = [
   // s3 leads in term 2 without an entry of term 1, which is committed in term 3.
@@ -170,9 +173,28 @@ const rareStories: readonly MoveScript[] = [
     initial: SERVERS,
     moves: [
       stands(s1, s3, s4), isAsked(s1), copies(s1, s2),
-      stands(s3, s4, 's5'), isAsked(s3), copies(s3, s2),
+      stands(s3, s4, s5), isAsked(s3), copies(s3, s2),
     ].flat(),
   },
+  // An old request arrives after a newer one.
+  story(stands(s1, s2), isAsked(s1), sends(s1, s2), isAsked(s1), copies(s1, s2), arrives(s1, s2)),
+  // A heartbeat without entries brings a commitIndex to a follower with a conflict.
+  story(
+    ...deposed, isAsked(s2), copies(s2, s3),
+    copies(s2, s1).map((move) => ({ ...move, batch: 0 })),
+  ),
+  // A snapshot meets a longer log with a conflict.
+  story(...deposed, isAsked(s1), isAsked(s2), copies(s2, s3), compacts(s2), copies(s2, s1)),
+  // A snapshot arrives after the follower has acknowledged later entries.
+  story(
+    stands(s1, s2), isAsked(s1), isAsked(s1), sends(s1, s3),
+    copies(s1, s2).map((move) => ({ ...move, batch: 1 })), compacts(s1), sends(s1, s3),
+    [{ action: 'Handle', server: s3, peer: s1, age: 1 }], arrives(s3, s1), arrives(s1, s3),
+  ),
+  // A leader tries to remove two servers, to add two, to exchange one, and to do both.
+  ...[[s2, s3], [s4, s5], [s3, s4], [s3, s4, s5], [s2, s3, s4]].map((servers) =>
+    story(...committed, changes(s1, ...servers)),
+  ),
 ];
 
 /** All tellings of all stories, the shortest first. */

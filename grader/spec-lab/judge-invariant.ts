@@ -128,10 +128,11 @@ function tooWeak(
   const [first] = missed;
   if (first === undefined) return null;
   const all = Object.keys(stories).length;
+  const caught = missed.length === all ? 'none' : `only ${all - missed.length}`;
   const names = missed.map(({ weakening }) => weakening).join(', ');
   const failure: ExerciseFailure = {
     verdict: 'wrong',
-    text: `${name} holds in the right Raft, but catches only ${all - missed.length} of ${all} weakenings: it misses ${names}`,
+    text: `${name} holds in the right Raft, but catches ${caught} of ${all} weakenings: it misses ${names}`,
     lines: [
       `${first.weakening}: ${first.story}`,
       'Your formula is TRUE in every state of a run with this mistake, although the last state violates the sentence.',

@@ -16,8 +16,10 @@ export interface Move {
     | 'Handle'
     | 'Lose';
   readonly server: ServerId;
-  /** The sender of the message, the receiver of the heartbeat, or the server to add or remove. */
+  /** The sender of the message, or the receiver of the heartbeat. */
   readonly peer?: ServerId;
+  /** The servers that a change adds or removes. */
+  readonly changed?: readonly ServerId[];
   /** The number of newer messages from the peer, or of committed entries after the snapshot; 0 by default. */
   readonly age?: number;
   /** The message stays in the network. */
@@ -45,6 +47,16 @@ export function restarts(server: ServerId): Move[] {
 /** A client sends a new command. */
 export function isAsked(server: ServerId): Move[] {
   return [{ action: 'ClientRequest', server }];
+}
+
+/** A server takes a snapshot of all but the last `age` of its committed entries. */
+export function compacts(server: ServerId, age = 0): Move[] {
+  return [{ action: 'TakeSnapshot', server, age }];
+}
+
+/** A leader adds those of these servers that are not in its configuration, and removes the others. */
+export function changes(leader: ServerId, ...changed: readonly ServerId[]): Move[] {
+  return [{ action: 'ChangeServers', server: leader, changed }];
 }
 
 /** A leader sends a request, which stays in the network. */

@@ -41,7 +41,11 @@ export class Performance implements MoveScript {
 
   /** The servers that have a part in the run. */
   get cast(): readonly ServerId[] {
-    const named = this.moves.flatMap(({ server, peer = server }) => [server, peer]);
+    const named = this.moves.flatMap(({ server, peer = server, changed = [] }) => [
+      server,
+      peer,
+      ...changed,
+    ]);
     return SERVERS.filter((id) => this.initial.includes(id) || named.includes(id));
   }
 
@@ -87,7 +91,8 @@ export class Performance implements MoveScript {
     this.#network = [...sent, ...this.#network.filter((message) => messages.includes(message))];
   }
 
-  #inputOf({ action, server, peer = server, age = 0 }: Move): Value | undefined {
+  #inputOf({ action, server, peer = server, age = 0, changed = [] }: Move): Value | undefined {
+    if (action === 'ChangeServers') return serversValue(changed);
     if (action === 'ClientRequest') return modelValueOf(`v${this.#commands + 1}`);
     if (action === 'TakeSnapshot') return age;
     if (action !== 'Handle' && action !== 'Lose') return modelValueOf(peer);

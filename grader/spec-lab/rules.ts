@@ -190,7 +190,7 @@ function leader(choose: Chooser) {
   const terms = termsOf(choose, 3);
   const currentTerm = (terms.at(-1) ?? 1) + each(0, 1);
   const commitIndex = each(0, terms.length);
-  const servers = SERVERS.slice(0, each(1, SERVERS.length));
+  const servers = SERVERS.slice(0, [3, 4, 5, 2, 1][each(0, 4)]);
   const id = servers[any(0, servers.length - 1)] ?? '';
   const other = [null, null, id, SERVERS[any(0, SERVERS.length - 1)]][each(0, 3)] ?? null;
   const changesTo = SERVERS.filter((server) => servers.includes(server) !== (server === other));
@@ -200,7 +200,9 @@ function leader(choose: Chooser) {
     ...{ role: 'leader', id, terms, currentTerm, commitIndex, servers },
     ...(other === null ? {} : { changesTo }),
     base: any(0, commitIndex),
-    matchIndex: () => any(0, terms.length),
+    // A server outside the configuration may have been a member earlier.
+    matchIndex: (j) =>
+      choose.scale > 1 || servers.includes(j) || j === other ? any(0, terms.length) : 0,
   });
   return { args: [modelValueOf(id), s], commitIndex, lastIndex: terms.length };
 }

@@ -64,10 +64,16 @@ export function stateLines(
         ? [[name, '{}']]
         : run.network.map((m) => ['a message', printed(m)]);
     }
+    if (name === 'snapshot' && run.cast.every((id) => isEmptySnapshot(at(value, modelValueOf(id)))))
+      return [];
     if (isTuple(value)) return [[name, printed(value)]];
     return run.cast.map((id) => [`${name}[${id}]`, printed(at(value, modelValueOf(id)))]);
   });
   return rows.length === 0 ? [] : table(rows);
+}
+
+function isEmptySnapshot(snapshot: Value): boolean {
+  return field(snapshot, 'lastIncludedIndex') === 0;
 }
 
 /** A line of the module, and a mark below a place in it. */

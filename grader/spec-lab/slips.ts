@@ -10,7 +10,7 @@ export function placeAt(text: string, offset: number): Place {
 
 /** Replaces the comments of a module with spaces. `unclosed` is about a comment that lasts to the end. */
 export function codeOf(text: string): { code: string; unclosed: Complaint | null } {
-  const marks = /"(?:[^"\\\n]|\\.)*"|\\\*.*|\(\*/g;
+  const marks = /"(?:[^"\\\n]|\\.)*"?|\\\*.*|\(\*/g;
   let [code, done] = ['', 0];
   for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
     if (mark[0].startsWith('"')) continue;
@@ -41,13 +41,14 @@ function endOfComment(text: string, start: number): number | null {
 
 /** Habits from other languages, each with the TLA+ for it. */
 const HABITS: readonly (readonly [RegExp, string])[] = [
-  [/(?<=^\w+(?:\([\w, ]*\))? *)=(?!=)/, 'a definition needs ==, with two signs'],
+  [/=(?!=)(?<=^\s*\w+(?:\([\w, ]*\))? *=)/, 'a definition needs ==, with two signs'],
   [/!==?/, 'write # for "not equal"'],
   [/===/, 'write = to compare'],
   [/&&|\band\b/, 'write /\\ for "and"'],
   [/\|\||\bor\b/, 'write \\/ for "or"'],
-  [/\bnot\b|(?<!EXCEPT[^\]]*)!(?=[\w(])/, 'write ~ for "not"'],
+  [/\bnot\b|!(?=[\w(])(?<!EXCEPT.*|\w!)/, 'write ~ for "not"'],
   [/\b(?:if|then|else|let|choose|except)\b/, 'keywords are in capital letters'],
+  [/\\[AE] [\w, ]+ in\b/, 'write \\in for "is in"'],
   [/\/\/|\/\*/, 'a comment starts with \\*'],
   [/;\s*$/m, 'a formula does not end with a semicolon'],
   [/[“”]/, 'a string needs straight quotes'],

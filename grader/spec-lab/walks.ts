@@ -4,7 +4,17 @@ import { at, field, nameOf } from '../conformance/values.ts';
 import { Stream } from '../sim/random.ts';
 import { modelValueOf } from '../tla/values/table.ts';
 import type { Value } from '../tla/values/value.ts';
-import { copies, isAsked, type Move, restarts, SERVERS, sends, stands } from './moves.ts';
+import {
+  changes,
+  compacts,
+  copies,
+  isAsked,
+  type Move,
+  restarts,
+  SERVERS,
+  sends,
+  stands,
+} from './moves.ts';
 import { Performance } from './performance.ts';
 import type { Replacements, Stage } from './stage.ts';
 
@@ -40,12 +50,8 @@ class Walker {
       ...often(0, 2, () => this.#led((leader) => sends(leader, this.#pick(SERVERS)))),
       ...often(1, 4, () => this.#lateMessage()),
       ...often(0, 1, () => restarts(this.#pick(run.initial))),
-      ...often(0, 3, () => [
-        { action: 'TakeSnapshot', server: this.#pick(SERVERS), age: random.int(0, 1) },
-      ]),
-      ...often(-1, 2, () =>
-        this.#led((server) => [{ action: 'ChangeServers', server, peer: this.#pick(SERVERS) }]),
-      ),
+      ...often(0, 3, () => compacts(this.#pick(SERVERS), random.int(0, 1))),
+      ...often(-1, 2, () => this.#led((leader) => changes(leader, this.#pick(SERVERS)))),
     ];
   }
 
