@@ -1,14 +1,19 @@
 /** Checks an example of the handout, such as the toy. */
+
+import { readAnswers } from '../../spec-lab/answers.ts';
 import { compileModel } from '../../tla/check/model.ts';
 import { search } from '../../tla/check/search.ts';
-import { SpecError, ValueError } from '../../tla/error.ts';
+import { SpecError, specError, ValueError } from '../../tla/error.ts';
 import { reportLines } from '../../tla/report.ts';
+import type { Module } from '../../tla/syntax/ast.ts';
 import { parseConfig } from '../../tla/syntax/config.ts';
 import type { Parse } from '../../tla/syntax/parse.ts';
 import type { ExampleReport, TlaJobs } from './protocol.ts';
 
 /** The limits of a check. A toy that is made larger must not fill the memory, or the page. */
 const EXAMPLE_MAX = { states: 100_000, printedLines: 200, lineLength: 2_000 } as const;
+
+const TOO_DEEP = 'A recursion does not end, or a value is too large.';
 
 export function checkExample(example: TlaJobs['check'][0], parse: Parse): ExampleReport {
   const printed: string[] = [];
@@ -28,7 +33,7 @@ export function checkExample(example: TlaJobs['check'][0], parse: Parse): Exampl
 function checked({ name, files }: TlaJobs['check'][0], parse: Parse): ExampleReport {
   const [module, config] = [`${name}.tla`, `${name}.cfg`];
   try {
-    const root = parse(files[module] ?? '', module);
+    const root = parsed(files[module] ?? '', module, parse);
     const model = compileModel(root, parseConfig(files[config] ?? '', config), () => null);
     const report = search(model, { stateLimit: EXAMPLE_MAX.states });
     const [headline = '', ...lines] = reportLines(report);
@@ -36,9 +41,20 @@ function checked({ name, files }: TlaJobs['check'][0], parse: Parse): ExampleRep
     const isCalculator = report.variables.length === 0;
     return { holds: report.outcome.kind === 'holds', headline, lines: isCalculator ? [] : lines };
   } catch (error) {
+    if (error instanceof RangeError) return { holds: false, headline: TOO_DEEP, lines: [] };
     if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
     const [headline = '', ...lines] = error.message.split('\n');
     return { holds: false, headline, lines };
+  }
+}
+
+/** The parser often blames a whole module. The judge's reader finds the place of a beginner's slip. */
+function parsed(text: string, file: string, parse: Parse): Module {
+  try {
+    return parse(text, file);
+  } catch (error) {
+    const [slip] = readAnswers(text, parse).unreadable;
+    throw slip === undefined ? error : specError({ ...slip.at, file }, slip.message);
   }
 }
 

@@ -12,8 +12,8 @@ export interface TlaJobs {
     null,
   ];
   judge: [ExerciseOptions & { readonly text: string }, RunDescription];
-  /** The syntax errors of a module. */
-  lint: [{ readonly path: string; readonly text: string }, readonly Complaint[]];
+  /** The syntax errors in the text of a module. */
+  lint: [string, readonly Complaint[]];
   /** Checks the module with this name, as `raft-lab spec` does. */
   check: [{ readonly name: string; readonly files: SourceFiles }, ExampleReport];
 }

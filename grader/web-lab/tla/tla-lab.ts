@@ -60,8 +60,7 @@ export class TlaLab {
   language(path: string): Extension {
     return tlaLanguage(async (text) => {
       if (!path.endsWith('.tla')) return [];
-      const lint = (worker: WatchedWorker) =>
-        ask(worker, { kind: 'lint', input: { path, text } }, NEVER);
+      const lint = (worker: WatchedWorker) => ask(worker, { kind: 'lint', input: text }, NEVER);
       // A round reports a worker that fails.
       return await this.#judge.run(lint, { urgent: true }).catch(() => []);
     });

@@ -2,8 +2,6 @@
 import { describeExercise } from '../../grade/worker/describe-exercise.ts';
 import { type Answers, readAnswers } from '../../spec-lab/answers.ts';
 import { type JudgeSource, judgeExercise } from '../../spec-lab/judge.ts';
-import { MODULE_FILE } from '../../spec-lab/slips.ts';
-import { SpecError } from '../../tla/error.ts';
 import { openParser, type Parse } from '../../tla/syntax/parse.ts';
 import type { WebAnswer } from '../engine/protocol.ts';
 import { checkExample } from './check-example.ts';
@@ -26,17 +24,8 @@ const HANDLERS: {
   },
   judge: ({ text, ...exercise }) =>
     describeExercise(judgeExercise(exercise, answersIn(text), source)),
-  lint({ path, text }) {
-    // The judge finds the error of each definition, and names the usual slips.
-    if (path === MODULE_FILE) return answersIn(text).unreadable;
-    try {
-      parse(text, path);
-      return [];
-    } catch (error) {
-      if (error instanceof SpecError) return error.complaints;
-      throw error;
-    }
-  },
+  // The judge's reader finds the error of each definition, and names the usual slips.
+  lint: (text) => answersIn(text).unreadable,
   check: (example) => checkExample(example, parse),
 };
 
