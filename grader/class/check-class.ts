@@ -105,7 +105,7 @@ function checkOne(
   return withOpen(attempts.at(-1) ?? null, opener, async (open) => {
     const { path, reader, folder, code, notes, problem, hasSkippedUpload } = open;
     const modules = modulesOf(opener.labs ?? []).filter((name) => code.has(name));
-    const rest = modules.map((name) => ` ${name} is still graded.`).join('');
+    const rest = modules.map((name) => ` (${name} is still graded.)`).join('');
     if (problem !== null) {
       return { id, line: problem.message + rest, unreadable: problem.reason, isBroken: false };
     }

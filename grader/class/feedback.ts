@@ -8,7 +8,7 @@ import type { FailureDetails } from '../report/failure-text.ts';
 import { type DistinctFailure, distinct, type Failure, failuresOf } from '../report/failures.ts';
 import { AUDIENCES, type Audience } from '../report/formats/audience.ts';
 import { redactFor } from '../report/formats/redact.ts';
-import { unplayable } from '../report/formats/test-result.ts';
+import { unplayable, unplayableLabs } from '../report/formats/test-result.ts';
 import { replayHint } from '../report/replay-hint.ts';
 import {
   failureReport,
@@ -202,6 +202,9 @@ function textFor(
     lines.push(...failureReport(failure, plain), '');
   }
   if (audience === 'staff' && problem === null) lines.push(...seedLines(shown));
+  for (const [lab, error] of unplayableLabs(shown)) {
+    lines.push(plainly(`Lab ${lab} cannot be graded: ${error}`));
+  }
   lines.push(...notes.map((note) => plainly(`Note: ${note}`)));
   return `${[...lines, ...totals(shown, plain)].join('\n')}\n`;
 }

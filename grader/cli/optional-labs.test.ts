@@ -92,6 +92,8 @@ describe.runIf(TEST_ALL)('with the judge', () => {
     const played = await raftLab('lab', '2S', '--test', '2S.1', '--folder', folder);
     expect(played.text).toMatch(/^ +Verdict: wrong: .*IsQuorum/m);
     expect(played.text).not.toMatch(/Seed|Play it again/);
+    expect(played.text).toContain('The input:');
+    expect(played.text).toMatch(/The run:\n +#1/);
     expect(played.code).toBe(1);
 
     writeFileSync(join(folder, 'Specify.tla'), right);
@@ -112,8 +114,21 @@ describe.runIf(TEST_ALL)('with the judge', () => {
       return all.map(({ id, results }) => `${id} ${results.earned}`);
     };
     const [first, second] = [join(newFolder(), 'first'), join(newFolder(), 'second')];
-    await raftLab('class', 'grade', folder, '--scenario', '2A.1', '2S.1', '--out', first);
+    await raftLab(
+      'class',
+      'grade',
+      folder,
+      '--scenario',
+      '2A.1',
+      '2S.1',
+      '--salt',
+      'x',
+      '--out',
+      first,
+    );
     expect(await pointsIn(first)).toEqual(['alone 4', 'broken 0', 'none 0']);
+    const told = readFileSync(join(first, 'submissions/broken/student.txt'), 'utf8');
+    expect(told).toContain('Lab 2A cannot be graded: raft.ts:1');
     const feedback = readFileSync(join(first, 'submissions/broken/staff.txt'), 'utf8');
     expect(feedback).toMatch(/Verdict: wrong: .*IsQuorum/);
 
@@ -125,6 +140,8 @@ describe.runIf(TEST_ALL)('with the judge', () => {
       folder,
       '--only',
       'latest',
+      '--salt',
+      'x',
       '--out',
       second,
     );

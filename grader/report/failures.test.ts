@@ -35,12 +35,13 @@ it('shows the run that broke a rule, and names the seeds of the others', () => {
   ]);
 });
 
-it('shows each wrong exercise of a module', () => {
-  const wrong = (id: string, text: string) => {
-    const result = resultWithoutRun({ scenario: id, seed: 1 }, 'wrong', text);
+it('shows each syntax error in a module', () => {
+  const crashed = (id: string, text: string) => {
+    const result = resultWithoutRun({ scenario: id, seed: 1 }, 'crashed', text);
     return { scenario: brokenLater(id), result };
   };
-  expect(distinct([wrong('2S.1', 'IsQuorum'), wrong('2S.2', 'VoteFree')])).toHaveLength(2);
+  const all = [crashed('2S.1', 'line 5'), crashed('2S.2', 'line 9'), crashed('2S.3', 'line 9')];
+  expect(distinct(all).map(({ others }) => others)).toEqual([[], ['2S.3']]);
 });
 
 it('shows one failure for each rule, and those without progress last', () => {

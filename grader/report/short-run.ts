@@ -37,26 +37,39 @@ export function describeShortRun(
   const isTimed = untimed < all.length;
   const fails = ended.verdict === 'no progress' ? 'stalls' : 'fails like this';
   const what = ended.blame.rule === undefined ? fails : 'breaks this rule';
+  const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+  const [, ...healing] = isTimed ? describeLastSteps(ended.verdict, all, output, untimed) : [];
+  const length = steps === 0 ? 'only the start' : counted(steps, 'step');
+  return [
+    `${name} that ${what}: ${length}`,
+    ...indented(untimedLines(events, output, ended.blame.since)),
+    ...(isTimed ? ['Then time passes on a calm network:', ...healing] : []),
+    ...indented(verdictLines(all, ended)),
+  ];
+}
+
+/**
+ * The steps of a run without times.
+ *
+ * @param since - The number of an event that is never folded into a burst.
+ */
+export function untimedLines(
+  events: readonly TraceEvent[],
+  output: ConsoleLines = new Map(),
+  since?: number,
+): string[] {
   // The last event is the failure, and is described even if it is a start.
   const place = events.findIndex(
     (event) => event === events.at(-1) || !isPlainStart(event) || output.has(event.n),
   );
-  const isKept = ({ n }: TraceEvent): boolean => output.has(n) || n === ended.blame.since;
+  const isKept = ({ n }: TraceEvent): boolean => output.has(n) || n === since;
   const folded = foldBursts(events.slice(place), isKept);
   const shown = lastSteps(folded.events, EVENTS_SHOWN).flatMap((event) => {
     if (event.kind === 'skipped') return describeUntimed(event);
     const burst = folded.lines.get(event) ?? [];
     return [...describeUntimed(withoutTimers(event)), ...linesUnder(event, output)].concat(burst);
   });
-  const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
-  const [, ...healing] = isTimed ? describeLastSteps(ended.verdict, all, output, untimed) : [];
-  const length = steps === 0 ? 'only the start' : counted(steps, 'step');
-  return [
-    `${name} that ${what}: ${length}`,
-    ...indented([...startLines(events.slice(0, place)), ...shown]),
-    ...(isTimed ? ['Then time passes on a calm network:', ...healing] : []),
-    ...indented(verdictLines(all, ended)),
-  ];
+  return [...startLines(events.slice(0, place)), ...shown];
 }
 
 /** The verdict, and the earlier step that is to blame or that the last one contradicts. */

@@ -13,7 +13,7 @@ import {
   skipIfBasisFailed,
 } from '../run/points.ts';
 import type { SavedResults } from './jobs.ts';
-import type { PathStep } from './path.ts';
+import { type PathStep, pathOf } from './path.ts';
 
 /** The maximum number of scenarios that a line names. */
 const NAMES_MAX = 4;
@@ -87,6 +87,16 @@ export function failedOf(
   results: LabResults,
 ): readonly ScenarioGrade[] {
   return gradesOf(part, results).filter(({ verdict }) => verdict !== 'passed');
+}
+
+/** The grades whose stubs a report names. Each exercise of a module is a stub of its own, so only the next step counts. */
+export function stubGradesOf(
+  { lab, grade }: NextThing,
+  results: LabResults,
+): readonly ScenarioGrade[] {
+  const steps = lab.module === undefined ? [] : pathOf(lab, results.isWhole);
+  const step = steps.find(({ scenarios }) => scenarios.some(({ id }) => id === grade.id));
+  return gradesOf(step ?? lab, results);
 }
 
 export function isPassed(part: Pick<Lab, 'scenarios'>, { grades }: LabResults): boolean {

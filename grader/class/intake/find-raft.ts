@@ -295,7 +295,7 @@ function includes(one: Candidate, other: Candidate): boolean {
 /** Says which files were found instead of the wanted one. */
 export function missing(wanted: string, files: readonly HandedInFile[]): UnreadableError {
   const names = files.map(({ path }) => printable(path));
-  const code = names.filter(isCode);
+  const code = names.filter(isModule(wanted) ? isModule : isCode);
   const shown = (code.length > 0 ? code : names).slice(0, 5).join(', ');
   const found =
     shown === '' ? 'There are no files, or only hidden ones.' : `Found instead: ${shown}.`;

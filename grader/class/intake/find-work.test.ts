@@ -78,7 +78,7 @@ it('one part is kept without the other', async () => {
   expect(withoutRaft.module).toBe(MINE);
   expect(withoutRaft.problem).toBe(`no raft.ts found. Found instead: ${NAME}.`);
   expect([...withoutModule.code.keys()]).toEqual(['raft.ts']);
-  expect(withoutModule.notes.join()).toContain(`${NAME} was not graded: no ${NAME} found.`);
+  expect(withoutModule.notes).toEqual([`${NAME} was not handed in.`]);
 });
 
 it('the hash covers the module only if it is graded', async () => {

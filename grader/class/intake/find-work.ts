@@ -48,7 +48,7 @@ export async function findWork(
       .catch(asValue);
     if (!(found instanceof UnreadableError)) work = withModule(work, name, found);
     else if (work.code.size === 0) work = { ...work, problem: work.problem ?? found };
-    else work = { ...work, notes: [...work.notes, `${name} was not graded: ${found.message}`] };
+    else work = { ...work, notes: [...work.notes, lostNote(name, found)] };
   }
   if (work.problem !== null && work.code.size === 0) throw work.problem;
   return work;
@@ -72,6 +72,10 @@ function withModule(work: FoundWork, name: string, found: FoundModule): FoundWor
     notes,
     hasUnusedFiles: work.hasUnusedFiles || unused.length > 0,
   };
+}
+
+function lostNote(name: string, { reason, message }: UnreadableError): string {
+  return reason === `no ${name}` ? `${name} was not handed in.` : `${name} was ignored: ${message}`;
 }
 
 function asValue(error: unknown): UnreadableError {

@@ -1,7 +1,7 @@
 /** Facts about submissions that several parts of a class report use. */
 import { capText } from '../../report/failure-text.ts';
 import type { Person } from '../../report/formats/person.ts';
-import { unplayable } from '../../report/formats/test-result.ts';
+import { unplayable, unplayableLabs } from '../../report/formats/test-result.ts';
 import type { LabGrade } from '../../run/points.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { findPerson, isSamePerson } from '../intake/people.ts';
@@ -72,6 +72,9 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
   const { match, hasUnusedFiles, results } = one;
   const concerns = [
     problemOf(one) ?? (results.earned === 0 && results.points > 0 && zeroRemark(results.labs)),
+    ...unplayableLabs(results).map(
+      ([lab, error]) => one.unreadable === null && `lab ${lab} cannot run: ${reasonOf(error)}`,
+    ),
     one.hasSkippedUpload && 'an earlier upload was graded, because the last one has no Raft',
     match === 'none' && 'not on the class list',
     match === 'partial' && 'matched to the class list by a part of the name',

@@ -19,6 +19,7 @@ import {
   otherFailureLines,
   sameRuleCount,
   savedLines,
+  stubGradesOf,
   warningLines,
 } from '../../round/results.ts';
 import type { Lab } from '../../run/lab.ts';
@@ -87,7 +88,7 @@ export function resultLines(results: LabResults, output: PlainOutput): readonly 
   const room = (output.size?.rows ?? LINES_MAX) - before.length - after.length - 3;
   const report =
     next.failure === null
-      ? rowsOf(stubLines(gradesOf(next.lab, results)), output)
+      ? rowsOf(stubLines(stubGradesOf(next, results)), output)
       : reportLines(next.lab, next.failure, room, output);
   return [...before, ...(report.length === 0 ? [] : ['', ...report]), ...after];
 }

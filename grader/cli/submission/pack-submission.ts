@@ -62,7 +62,7 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
     print([
       ...totals(grade, paint),
       ...(lost === undefined ? [] : [why]),
-      `Hand in ${out}. Your instructor may grade it with other seeds.`,
+      `Hand in ${out}.${needsRaft ? ' Your instructor may grade it with other seeds.' : ''}`,
       kitLine(await thisKit()),
     ]);
     return grade;

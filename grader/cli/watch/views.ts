@@ -13,6 +13,7 @@ import {
   isPassed,
   type LabResults,
   savedLines,
+  stubGradesOf,
   warningLines,
 } from '../../round/results.ts';
 import type { Lab } from '../../run/lab.ts';
@@ -100,7 +101,7 @@ function newsOf(results: LabResults, [heading, ...tries]: readonly string[]): re
           null,
           stubLines([
             next.grade,
-            ...gradesOf(next.lab, results).filter((grade) => grade !== next.grade),
+            ...stubGradesOf(next, results).filter((grade) => grade !== next.grade),
           ]),
         );
   if (heading !== undefined) {

@@ -1,4 +1,5 @@
 /** Turns the result of an exercise into the description that reports show. This also runs in a browser. */
+import { untimedLines } from '../../report/short-run.ts';
 import type { ExerciseResult } from '../../spec-lab/judge.ts';
 import { traceText } from '../../trace/file.ts';
 import { descriptionOf, type RunDescription, shortLines, TRACE_MAX } from '../jobs.ts';
@@ -14,9 +15,13 @@ export function describeExercise({ lines, recording, ...verdict }: ExerciseResul
     recording: null,
   };
   const trace = recording === null ? null : traceText({ ...recording, ended: result });
+  const run =
+    recording === null
+      ? []
+      : ['The run:', ...untimedLines(recording.events).map((line) => `  ${line}`)];
   return {
     ...descriptionOf(result),
-    steps: shortLines(lines),
+    steps: shortLines([...lines, ...run]),
     trace: trace !== null && trace.length <= TRACE_MAX ? trace : null,
   };
 }

@@ -20,7 +20,12 @@ export function redactFor(audience: Audience, results: Results): Results {
   }
   const open = withPrivateSums(results);
   if (!isHidden(open)) return open;
-  return { ...open, labs: open.labs.map((lab) => asOneScenario(lab, loadingError(results))) };
+  return {
+    ...open,
+    labs: open.labs.map((lab) =>
+      asOneScenario(lab, loadingError(results) ?? loadingError({ labs: [lab] })),
+    ),
+  };
 }
 
 /** Hides only the private scenarios. */
@@ -79,7 +84,7 @@ function harmlessFailure(
   return shown === null ? null : { ...shown, scenario: id, seed: 1 };
 }
 
-function loadingError(results: Results): RunVerdict | null {
+function loadingError(results: Pick<Results, 'labs'>): RunVerdict | null {
   if (unplayable(results) === null) return null;
   return results.labs.flatMap(({ scenarios }) => scenarios)[0]?.failure ?? null;
 }

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { gradeScenario } from '../../run/points.ts';
+import { resultWithoutRun } from '../../run/verdict.ts';
 import { context, perfect, REPLAY, sample, unloaded } from './samples.test-helper.ts';
 import { testResults, titleOf, unplayable } from './test-result.ts';
 
@@ -14,6 +16,27 @@ describe('a test result', () => {
       ['2A.4 quiet-followers', 'passed', 3],
       ['2A.5 few-messages', 'passed', 2],
       ['2B.1 basic-agreement', 'passed', 1.5],
+    ]);
+  });
+
+  it('of a wrong TLA+ module names the command that shows the input, and no seed', () => {
+    const run = resultWithoutRun({ scenario: '2S.2', seed: 1 }, 'wrong', 'VoteFree differs');
+    const exercise = {
+      id: '2S.2',
+      name: 'vote-free',
+      title: '',
+      kind: 'safety',
+      points: 4,
+    } as const;
+    const labs = sample().labs.map((lab) => ({
+      ...lab,
+      scenarios: [gradeScenario(exercise, [run])],
+    }));
+    const [test] = testResults({ ...sample(), labs }, context);
+    expect(test?.text.split('\n')).toEqual([
+      'Verdict: wrong: VoteFree differs',
+      'To see why:',
+      '  npx raft-lab lab 2S --test 2S.2',
     ]);
   });
 

@@ -101,7 +101,7 @@ export function dataOf({ scenario, run, replay }: TestResult) {
  *
  * Some platforms show it in a special place, and do not count the submission as an attempt.
  */
-export function unplayable(results: Results): string | null {
+export function unplayable(results: Pick<Results, 'labs'>): string | null {
   const failures = results.labs.flatMap(({ scenarios }) => scenarios.map(({ failure }) => failure));
   const [first] = failures;
   if (first === undefined || first === null || !isUnloaded(first)) return null;
@@ -110,6 +110,17 @@ export function unplayable(results: Results): string | null {
     return failure.verdict === 'not judged' || failure.text === first.text;
   });
   return same ? withoutEscapes(first.text) : null;
+}
+
+/** The labs that have such an error while others do not. A Raft and a TLA+ module are graded without each other. */
+export function unplayableLabs(
+  results: Results,
+): readonly (readonly [lab: string, error: string])[] {
+  if (unplayable(results) !== null) return [];
+  return results.labs.flatMap((lab) => {
+    const error = unplayable({ labs: [lab] });
+    return error === null ? [] : [[lab.id, error] as const];
+  });
 }
 
 /** A sentence for the top of a document if the grading was interrupted; otherwise empty. */
@@ -152,6 +163,11 @@ function reasonOf(scenario: ScenarioGrade, run: RunVerdict | null): string {
 }
 
 function textOf(scenario: ScenarioGrade, run: RunVerdict | null, replay: string | null): string[] {
+  if (run !== null && isOfModule(run)) {
+    const [lab] = scenario.id.split('.');
+    const command = `npx raft-lab lab ${lab} --test ${scenario.id}`;
+    return [...failureText({ scenario, run, replay }), 'To see why:', `  ${command}`];
+  }
   if (run !== null) return failureText({ scenario, run, replay });
   return scenario.verdict === 'passed' ? [] : [hiddenText(scenario)];
 }
