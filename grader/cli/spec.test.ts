@@ -69,11 +69,18 @@ describe('spec', () => {
 
   it('checks all models, and leaves liveness to TLC', async () => {
     const { code, text } = await raftLab('spec', '--folder', folder);
-    expect(text).toMatch(
-      /^MCEnd:\nNo violation found\.\nLiveness is not checked\. Properties that contain it: Ends\.\n/,
+    expect(text).toMatch(/^pass {2}MCEnd: 10 states generated.*\npass {2}MCSmall: /);
+    expect(text).toContain(
+      'All 2 checks passed.\nLiveness is not checked. To check it: npx raft-lab spec tlc MCEnd\n',
     );
-    expect(text).toContain('\nTo check it: npx raft-lab spec tlc MCEnd\nMCSmall:\nAll properties');
     expect(code).toBe(0);
+  });
+
+  it('ends the default check at the first failure', async () => {
+    const { code, text } = await raftLab('spec', '--folder', folder, '--states', '3');
+    expect(text).toMatch(/^FAIL {2}MCEnd\nThe search stopped at the limit of 3 states/);
+    expect(text).toContain('MCEnd fails. 0 of 2 checks passed before it.');
+    expect(code).toBe(1);
   });
 
   it('checks any module, with the configuration beside it', async () => {
@@ -156,7 +163,7 @@ describe('spec --model', () => {
 
   it('refuses a model that does not exist', async () => {
     const { code, text } = await raftLab('spec', 'HalfIsEnough', '--model', 'MCNone');
-    expect(text).toContain('There is no model MCNone. Models: MCCrash, ');
+    expect(text).toContain('There is no model MCNone. Models: MCAnotherEntry, ');
     expect(code).toBe(2);
   });
 });

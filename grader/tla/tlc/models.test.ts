@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { describe, expect, it, vi } from 'vitest';
+import { watched } from './goals.ts';
 import { modelJob, modelNames, readWeakenings, weaken, weakeningJob } from './models.ts';
 import { runTlc } from './run.ts';
 
@@ -44,8 +45,8 @@ describe('the table of weakenings', () => {
   });
 });
 
-/** TLC needs minutes for longer counterexamples: `npx raft-lab spec tlc --weakenings` runs them all. */
-const STEPS_MAX = 9;
+/** Each start of TLC takes seconds: `npx raft-lab spec tlc --weakenings` runs them all. */
+const STEPS_MAX = 3;
 
 const hasJava = execaSync('java', ['-version'], { reject: false }).exitCode === 0;
 const jar = process.env['TLA2TOOLS_JAR'] ?? '';
@@ -61,6 +62,17 @@ if (hasJava && jar !== '') {
       await rm(out, { recursive: true });
       vi.unstubAllEnvs();
       expect(run.ending.kind, run.output).toBe('holds');
+    });
+
+    it.each([1, 2])('with %i workers, a model that misses a goal fails', async (workers) => {
+      const out = await mkdtemp(join(tmpdir(), 'raft-lab-kit-'));
+      const model = await modelJob('spec', 'MCTwoEarlyChanges');
+      const plain = { ...model, config: model.config.replace('{"', '{"NoNewServerLeads", "') };
+      const { job, missed } = await watched('spec', plain);
+      const run = await runTlc('spec', out, workers === 1 ? plain : job, { jar, workers });
+      await rm(out, { recursive: true });
+      if (workers === 1) expect(run.output).toContain('<<"Never refuted:", {"NoNewServerLeads"}>>');
+      else expect(missed(run.output)).toEqual(['NoNewServerLeads']);
     });
 
     for (const weakening of weakenings.filter(({ steps }) => steps <= STEPS_MAX)) {
