@@ -206,12 +206,16 @@ AppliedIsLog == \A i \in Server : \A n \in 1..Len(applied[i]) : Holds(i, n, appl
 \* Every committed entry is on a majority of a configuration. This is a configuration that some
 \* server uses, or the last committed one. The second case occurs if a leader is alone and adds a
 \* server: then no server uses the committed configuration any more.
+\* A leader of a later term can overwrite the uncommitted configuration under which an entry was
+\* committed. Half of the last committed one then has the entry, so each majority still includes it.
 CommittedIsOnQuorum ==
-    LET configurations == {NewestConfiguration(i) : i \in Server}
-                              \cup {CommittedConfiguration(Len(committed))}
+    LET last           == CommittedConfiguration(Len(committed))
+        configurations == {NewestConfiguration(i) : i \in Server} \cup {last}
+        isLaterTerm    == \E i \in Server : currentTerm[i] > committedIn[Len(committed)]
     IN  \A n \in 1..Len(committed) :
             LET holders == {j \in Server : Holds(j, n, committed[n])}
-            IN  \E servers \in configurations : IsMajority(holders, servers)
+            IN  \/ \E servers \in configurations : IsMajority(holders, servers)
+                \/ isLaterTerm /\ ~IsMajority(Server \ holders, last)
 
 \* A snapshot covers only committed entries, and has the term and the configuration of the last one.
 SnapshotIsCommitted ==
