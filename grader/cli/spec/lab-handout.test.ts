@@ -6,11 +6,13 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { lab } from '../../../labs/2S/lab.ts';
 import { hints } from '../../../labs/hints/specification.ts';
 import { isNamed } from '../../../labs/steps.ts';
+import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
 import { ROOT } from '../places.ts';
 import { raftLab } from '../run.test-helper.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
+const squeezed = (text: string): string => text.replace(/\s+/g, '');
 const handout = read('labs/2S/README.md');
 const toy = read('labs/2S/Toy.tla');
 const folder = mkdtempSync(join(tmpdir(), 'raft-2s-handout-'));
@@ -55,6 +57,23 @@ it('the calculator finds every line of "The language" true', async () => {
   expect(await checked('Calculator', calculator)).toContain('All assumptions hold.');
 });
 
+describe.runIf(TEST_ALL)('the judge', () => {
+  const judge = () => import('../../spec-lab/judged.test-helper.ts');
+
+  it('writes the report that the handout quotes', async () => {
+    const { text, lines } = (await judge()).judgedAlone('VoteFree', 'TRUE', true);
+    const [report = ''] = blocksIn('How to read a failure');
+    expect(squeezed(report)).toBe(squeezed(`Verdict: wrong: ${text}${lines.join('')}`));
+  });
+
+  it('can evaluate the worked rule, and finds the worked invariant true in the right Raft', async () => {
+    const { judgedAlone } = await judge();
+    const [rule, invariant] = blocksIn('Two formulas').map((block) => block.replace(/^.*\n */, ''));
+    expect(judgedAlone('VoteFree', rule ?? '').verdict).toBe('wrong');
+    expect(judgedAlone('TermsRise', invariant ?? '').text).toContain('holds in the right Raft');
+  });
+});
+
 describe('the steps', () => {
   const { steps = [], scenarios } = lab;
 
@@ -87,7 +106,6 @@ describe('the steps', () => {
 });
 
 it('neither the handout nor a hint has a line of an answer', () => {
-  const squeezed = (text: string): string => text.replace(/\s+/g, '');
   const stub = squeezed(read('skeleton/Specify.tla'));
   const told = squeezed(handout + JSON.stringify(hints));
   const answers = read('solutions/2S/Specify.tla')
