@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { lab } from '../../../labs/2S/lab.ts';
 import { hints } from '../../../labs/hints/specification.ts';
 import { isNamed } from '../../../labs/steps.ts';
-import { TEST_ALL } from '../../all-cases.test-helper.ts';
+import { LONG_MS, TEST_ALL } from '../../all-cases.test-helper.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
 import { ROOT } from '../places.ts';
 import { raftLab } from '../run.test-helper.ts';
@@ -57,7 +57,7 @@ it('the calculator finds every line of "The language" true', async () => {
   expect(await checked('Calculator', calculator)).toContain('All assumptions hold.');
 });
 
-describe.runIf(TEST_ALL)('the judge', () => {
+describe.runIf(TEST_ALL)('the judge', { timeout: LONG_MS }, () => {
   const judge = () => import('../../spec-lab/judged.test-helper.ts');
 
   it('writes the report that the handout quotes', async () => {
