@@ -71,6 +71,7 @@ it.each(['2S.1', 'is-quorum', 'IsQuorum'])('hint finds the exercise %s', async (
 
 const right = readFileSync('solutions/2S/Specify.tla', 'utf8');
 const wrong = right.replace(/^(IsQuorum\(.*?\) ==).*?\n\n/ms, '$1 TRUE\n\n');
+const stub = readFileSync('skeleton/Specify.tla', 'utf8');
 const BROKEN = fileOf('raft.ts', '}');
 
 it('kit solution writes the module', async () => {
@@ -89,24 +90,24 @@ describe.runIf(TEST_ALL)('with the judge', () => {
 
   it('lab and pack need no working Raft', async () => {
     const folder = onDisk({ ...BROKEN, ...fileOf('Specify.tla', wrong) });
-    const played = await raftLab('lab', '2S', '--test', '2S.1', '--folder', folder);
+    const played = await raftLab('lab', '--course', shortCourse(), '--folder', folder);
     expect(played.text).toMatch(/^ +Verdict: wrong: .*IsQuorum/m);
     expect(played.text).not.toMatch(/Seed|Play it again/);
     expect(played.text).toContain('The input:');
     expect(played.text).toMatch(/The run:\n +#1/);
     expect(played.code).toBe(1);
 
-    writeFileSync(join(folder, 'Specify.tla'), right);
+    writeFileSync(join(folder, 'Specify.tla'), stub);
     const out = join(newFolder(), 'raft.zip');
-    const packed = await raftLab('pack', folder, '--out', out, '--course', shortCourse());
-    expect(packed.text).toContain('Lab 2S Specify it: 100 of 100 points');
+    const packed = await raftLab('pack', folder, '--out', out, '--lab', '2S');
+    expect(packed.text).toContain('Lab 2S Specify it: 0 of 100 points');
     expect(Object.keys(unzipSync(readFileSync(out))).sort()).toEqual(['Specify.tla', 'raft.ts']);
   });
 
   it('a module earns its points without a Raft, and a regrade notices a new one', async () => {
     const folder = onDisk({
-      ...under('alone', fileOf('Specify.tla', right)),
-      ...under('broken', { ...BROKEN, ...fileOf('Specify.tla', wrong) }),
+      ...under('alone', fileOf('Specify.tla', wrong)),
+      ...under('broken', { ...BROKEN, ...fileOf('Specify.tla', stub) }),
       ...under('none', BROKEN),
     });
     const pointsIn = async (path: string) => {
@@ -121,6 +122,7 @@ describe.runIf(TEST_ALL)('with the judge', () => {
       '--scenario',
       '2A.1',
       '2S.1',
+      '2S.2',
       '--salt',
       'x',
       '--out',
@@ -129,7 +131,7 @@ describe.runIf(TEST_ALL)('with the judge', () => {
     expect(await pointsIn(first)).toEqual(['alone 4', 'broken 0', 'none 0']);
     const told = readFileSync(join(first, 'submissions/broken/student.txt'), 'utf8');
     expect(told).toContain('Lab 2A cannot be graded: raft.ts:1');
-    const feedback = readFileSync(join(first, 'submissions/broken/staff.txt'), 'utf8');
+    const feedback = readFileSync(join(first, 'submissions/alone/staff.txt'), 'utf8');
     expect(feedback).toMatch(/Verdict: wrong: .*IsQuorum/);
 
     writeFileSync(join(folder, 'broken/Specify.tla'), right);
@@ -146,6 +148,6 @@ describe.runIf(TEST_ALL)('with the judge', () => {
       second,
     );
     expect(text).toContain('Graded 1 submission, reused 2.');
-    expect(await pointsIn(second)).toEqual(['alone 4', 'broken 4', 'none 0']);
+    expect(await pointsIn(second)).toEqual(['alone 4', 'broken 8', 'none 0']);
   });
 });
