@@ -39,10 +39,13 @@ const definition = (name: string) => new RegExp(`^${name}\\([^)]*\\) +==.*\\n(?:
 /** Returns Raft.tla with the operators of a weakening. Its `Replications` only widens the choices of a model. */
 function weakened({ breaks: { Replications: _, ...breaks } }: Weakening): string {
   const wrong = read('weakenings/Weakenings.tla');
+  // A weakening of Disk uses NoSnapshot, which must then be defined before it.
+  const [noSnapshot = ''] = definition('NoSnapshot').exec(raft) ?? [];
+  const early = edited(/^Disk\(i\) ==/m, `${noSnapshot}Disk(i) ==`, edited(noSnapshot, ''));
   return Object.entries(breaks).reduce((text, [of, by]) => {
     const body = definition(by).exec(wrong)?.[0] ?? '';
     return edited(definition(of), body.replace(by, of), text);
-  }, raft);
+  }, early);
 }
 
 const NOBODY_WINS = edited('m.lastLogIndex >= LastIndex(s)', 'm.lastLogIndex > LastIndex(s)');
