@@ -31,7 +31,7 @@ const MODULE_LIMITS = {
   marks: 80,
 } as const;
 
-const HEAD = String.raw`(\w+)\s*(?:\([^()]*\)|\[[^[\]]*\])?\s*(?:==|≜)`;
+const HEAD = String.raw`(\w+)\s*(?:(?:\([^()]*\)|\[[^[\]]*\])\s*)?(?:==|≜)`;
 const KEYWORD = 'EXTENDS|CONSTANTS?|VARIABLES?|RECURSIVE|INSTANCE|LOCAL|ASSUME|THEOREM';
 /** The start of a unit. A definition with `=` for `==` counts, too. */
 const START = String.raw`(?:${KEYWORD})\b|-{4}|${HEAD}|[A-Z]\w*(?:\([\w, ]*\))? *=\s`;
@@ -59,7 +59,9 @@ export function readAnswers(saved: string, parse: Parse): Answers {
     whole?.unreadable.length === 0
       ? [whole]
       : stretches.map((stretch, at) => refused[at] ?? parsed(code, stretch, parse));
-  const comment = footer < 0 && unclosed !== null ? [{ ...unclosed, names: [] }] : [];
+  // A comment that never ends cuts off one definition, and hides the later ones.
+  const cutOff = parts.at(-1)?.unreadable.map(({ names }) => names) ?? [];
+  const comment = footer < 0 && unclosed !== null ? [...cutOff, []].map((names) => ({ ...unclosed, names })) : [];
   return {
     text,
     units: parts.flatMap(({ units }) => units),
@@ -113,7 +115,7 @@ type AnswersPart = Omit<Answers, 'text'>;
 function parsed(code: string, stretch: Stretch, parse: Parse): AnswersPart {
   const { from, to } = stretch;
   const start = placeAt(code, from);
-  const text = code.slice(from, to);
+  const text = code.slice(from, to).split('\n').map((line) => line.trimEnd()).join('\n');
   const header = `---- MODULE Specify ----${'\n'.repeat(start.line - 1)}`;
   try {
     const { units, extends: extended } = parse(

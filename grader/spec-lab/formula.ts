@@ -33,6 +33,16 @@ const STANDARD = ['Naturals', 'Integers', 'Sequences', 'FiniteSets'];
 /** The operators of the module TLC that have no effects. */
 const OF_TLC = [':>', '@@'];
 
+/** Names from other languages that the grammar accepts, and their TLA+. */
+const SPELLINGS: ReadonlyMap<string, string> = new Map([
+  ['true', 'TRUE'],
+  ['false', 'FALSE'],
+  ['null', 'Nil'],
+  ['&&', '/\\'],
+  ['||', '\\/'],
+  ['/', '\\div'],
+]);
+
 export class StudentFormula {
   /** The names of the parameters in the specification. */
   readonly params: readonly string[];
@@ -111,11 +121,11 @@ export class StudentFormula {
     }
     const isVariable = units.some((unit) => unit.type === 'variables' && unit.names.includes(name));
     const isLater = units.some((unit) => unit.type === 'definition' && unit.name === name);
+    const spelling = SPELLINGS.get(name.toLowerCase());
     let advice = '';
     if (isVariable && this.params.length > 0) advice = `; write s.${name} for the field of s`;
     else if (isLater) advice = '; define it above its first use, or declare it with RECURSIVE';
-    else if (name === '/') advice = '; write \\div to divide';
-    else if (/^(true|false)$/i.test(name)) advice = `; write ${name.toUpperCase()}`;
+    else if (spelling !== undefined) advice = `; write ${spelling}`;
     throw new Refusal('crashed', at, message + advice);
   }
 }
