@@ -31,6 +31,9 @@ const MODULE_LIMITS = {
   marks: 80,
 } as const;
 
+/** A module with more characters is always parsed in parts, because the parser recovers slowly from many errors. */
+const PARSED_AT_ONCE = 15_000;
+
 const HEAD = String.raw`(\w+)\s*(?:(?:\([^()]*\)|\[[^[\]]*\])\s*)?(?:==|≜)`;
 const KEYWORD = 'EXTENDS|CONSTANTS?|VARIABLES?|RECURSIVE|INSTANCE|LOCAL|ASSUME|THEOREM';
 /** The start of a unit. A definition with `=` for `==` counts, too. */
@@ -54,14 +57,16 @@ export function readAnswers(saved: string, parse: Parse): Answers {
   if (stretches.length > MODULE_LIMITS.definitions) return tooLarge('definitions', 'definitions');
   if (countOf(PROOF_STEP, code) > MODULE_LIMITS.marks) return tooLarge('marks', 'steps of proofs');
   const refused = stretches.map((stretch) => oversized(code, stretch));
-  const whole = refused.every((part) => part === null) ? parsed(code, body, parse) : null;
+  const isSmall = countOf(/\S/g, code) <= PARSED_AT_ONCE && refused.every((part) => part === null);
+  const whole = isSmall ? parsed(code, body, parse) : null;
   const parts =
     whole?.unreadable.length === 0
       ? [whole]
       : stretches.map((stretch, at) => refused[at] ?? parsed(code, stretch, parse));
   // A comment that never ends cuts off one definition, and hides the later ones.
   const cutOff = parts.at(-1)?.unreadable.map(({ names }) => names) ?? [];
-  const comment = footer < 0 && unclosed !== null ? [...cutOff, []].map((names) => ({ ...unclosed, names })) : [];
+  const comment =
+    footer < 0 && unclosed !== null ? [...cutOff, []].map((names) => ({ ...unclosed, names })) : [];
   return {
     text,
     units: parts.flatMap(({ units }) => units),
@@ -115,7 +120,11 @@ type AnswersPart = Omit<Answers, 'text'>;
 function parsed(code: string, stretch: Stretch, parse: Parse): AnswersPart {
   const { from, to } = stretch;
   const start = placeAt(code, from);
-  const text = code.slice(from, to).split('\n').map((line) => line.trimEnd()).join('\n');
+  const text = code
+    .slice(from, to)
+    .split('\n')
+    .map((line) => line.trimEnd())
+    .join('\n');
   const header = `---- MODULE Specify ----${'\n'.repeat(start.line - 1)}`;
   try {
     const { units, extends: extended } = parse(

@@ -26,6 +26,12 @@ export interface JudgeSource {
   readonly wrongOperators: readonly Definition[];
 }
 
+/** An input of a rule, and the right value. */
+interface RuleCase {
+  readonly args: readonly Value[];
+  readonly right: Value;
+}
+
 interface RightRuns {
   readonly told: readonly Performance[];
   readonly walked: readonly Performance[];
@@ -44,7 +50,7 @@ export function evidenceOf(source: JudgeSource): Evidence {
 export class Evidence {
   readonly stage: Stage;
   readonly #source: JudgeSource;
-  readonly #inputs = new Map<string, readonly (readonly Value[])[]>();
+  readonly #inputs = new Map<string, readonly RuleCase[]>();
   readonly #weakened = new Map<string, Replacements>();
   #right: RightRuns | null = null;
 
@@ -69,14 +75,15 @@ export class Evidence {
   }
 
   /** The inputs of a rule: all small ones, those of the right runs, and large ones. */
-  inputsOf(name: string): readonly (readonly Value[])[] {
+  casesOf(name: string): readonly RuleCase[] {
     const known = this.#inputs.get(name);
     const recipe = rules[name]?.recipe;
     if (known !== undefined || recipe === undefined) return known ?? [];
     const calls = this.#played().calls.get(name) ?? [];
     const listed = (inputs: (readonly Value[])[]) => inputs.map(tupleOf);
     const all = [...listed(smallInputs(recipe)), ...calls, ...listed(largeInputs(recipe))];
-    const inputs = [...new Set(all)].map(({ values }) => values);
+    const rule = this.stage.right(name);
+    const inputs = [...new Set(all)].map(({ values }) => ({ args: values, right: rule(values) }));
     this.#inputs.set(name, inputs);
     return inputs;
   }

@@ -12,10 +12,9 @@ import { fieldNames, isRecord, sketched, table } from './shown.ts';
 export function judgeRule(attempt: Attempt, exercise: RuleExercise): ExerciseFailure | null {
   const { name, formula, evidence } = attempt;
   const { effect = (value) => value, shown = [] } = exercise;
-  const right = evidence.stage.right(name);
   const words = new Set([...shown, ...formula.words]);
-  for (const args of evidence.inputsOf(name)) {
-    const expected = effect(right(args), args);
+  for (const { args, right } of evidence.casesOf(name)) {
+    const expected = effect(right, args);
     const input = () => inputLines(formula.params, args, words);
     let value: Value;
     try {

@@ -30,7 +30,9 @@ export function changesOf(part: unknown): ChangedFormula[] {
   const own = 'type' in part && 'at' in part ? changesAtRoot(part as Expr) : [];
   const inner = Object.entries(part).flatMap(([key, value]) =>
     changesOf(value).map(({ expr, change }) => {
-      const whole = Array.isArray(part) ? part.with(Number(key), expr) : { ...part, [key]: expr };
+      const whole: unknown = Array.isArray(part)
+        ? part.with(Number(key), expr)
+        : { ...part, [key]: expr };
       return { expr: whole as Expr, change };
     }),
   );

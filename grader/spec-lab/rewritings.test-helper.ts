@@ -1,4 +1,4 @@
-/** Five more right answers to each exercise, in the format of `moduleWith`. Rewriting n takes the n-th of each. */
+/** Five more right answers to each exercise, in the format of `moduleWith`. */
 const tla = String.raw;
 
 // biome-ignore format: TLA+ is laid out by hand

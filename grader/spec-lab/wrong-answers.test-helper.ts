@@ -3,7 +3,7 @@ import { SOLUTION } from './judged.test-helper.ts';
 
 const tla = String.raw;
 
-export type WrongAnswer = readonly [name: string, right: string, wrong: string, shows: string];
+export type WrongAnswer = readonly [name: string, right: string, wrong: string, text?: string];
 
 export function solutionWith([name, right, wrong]: WrongAnswer): string {
   const at = SOLUTION.indexOf(right, SOLUTION.search(new RegExp(`^${name}\\b`, 'm')));
@@ -11,39 +11,38 @@ export function solutionWith([name, right, wrong]: WrongAnswer): string {
   return SOLUTION.slice(0, at) + wrong + SOLUTION.slice(at + right.length);
 }
 
-/** The last column is the property that Raft breaks with this rule; empty if no run shows one. */
 // biome-ignore format: one answer per line
 export const WRONG_RULES: readonly WrongAnswer[] = [
-  ['IsQuorum', '> Cardinality', '>= Cardinality', ''],
-  ['IsQuorum', tla`supporters \cap servers`, 'supporters', ''],
-  ['IsQuorum', 'Cardinality(servers)', 'Cardinality(Server)', ''],
-  ['VoteFree', tla`\in {Nil, m.from}`, '= Nil', ''],
-  ['VoteFree', tla`\in {Nil, m.from}`, '# m.to', ''],
-  ['LogUpToDate', '> LastTerm', '>= LastTerm', ''],
-  ['LogUpToDate', '>= LastIndex', '> LastIndex', ''],
-  ['LogUpToDate', 'LastIndex(s)', 'Len(s.log)', ''],
-  ['LogUpToDate', tla`m.lastLogTerm = LastTerm(s) /\ `, '', ''],
-  ['UpdateTerm', 'm.term > s', 'm.term >= s', ''],
-  ['UpdateTerm', ', !.votedFor = Nil', '', ''],
-  ['UpdateTerm', 'm.term, !', '@ + 1, !', ''],
-  ['VoteCounts', tla` /\ m.term = s.currentTerm`, '', ''],
-  ['VoteCounts', '= Candidate', '# Follower', ''],
-  ['AgreesAt', tla` /\ TermAt(s, index) = term`, '', ''],
-  ['AgreesAt', 'index < BaseIndex(s)', 'FALSE', ''],
-  ['AgreesAt', '= term', '<= term', ''],
-  ['StoreEntries', 'missing = <<>>', 'FALSE', ''],
-  ['StoreEntries', 'Entries(s, BaseIndex(s), m.prevLogIndex + present)', 's.log', ''],
-  ['FollowerCommit', 'm.prevLogIndex + Len(m.entries)', 'LastIndex(s)', ''],
-  ['FollowerCommit', 'Min', 'Max', ''],
-  ['Holders', 'matchIndex', 'nextIndex', ''],
-  ['Holders', tla`j = i \/ `, '', ''],
-  ['Committable', tla` /\ TermAt(s, n) = s.currentTerm`, '', ''],
-  ['Committable', 'Configuration(s)', 's.snapshot.servers', ''],
-  ['Committable', 'Configuration(s)', tla`Configuration(s) \cup {i}`, ''],
-  ['InstalledSnapshot', 'IF keeps', 'IF FALSE', ''],
-  ['InstalledSnapshot', 'IF keeps', 'IF index <= LastIndex(s)', ''],
-  ['DiffersByOne', '= 1', '<= 1', ''],
-  ['DiffersByOne', tla`Cardinality((old \ new) \cup (new \ old)) = 1`, tla`Cardinality(old) - Cardinality(new) \in {-1, 1}`, ''],
+  ['IsQuorum', '> Cardinality', '>= Cardinality'],
+  ['IsQuorum', tla`supporters \cap servers`, 'supporters'],
+  ['IsQuorum', 'Cardinality(servers)', 'Cardinality(Server)'],
+  ['VoteFree', tla`\in {Nil, m.from}`, '= Nil'],
+  ['VoteFree', tla`\in {Nil, m.from}`, '# m.to'],
+  ['LogUpToDate', '> LastTerm', '>= LastTerm'],
+  ['LogUpToDate', '>= LastIndex', '> LastIndex'],
+  ['LogUpToDate', 'LastIndex(s)', 'Len(s.log)'],
+  ['LogUpToDate', tla`m.lastLogTerm = LastTerm(s) /\ `, ''],
+  ['UpdateTerm', 'm.term > s', 'm.term >= s'],
+  ['UpdateTerm', ', !.votedFor = Nil', ''],
+  ['UpdateTerm', 'm.term, !', '@ + 1, !'],
+  ['VoteCounts', tla` /\ m.term = s.currentTerm`, ''],
+  ['VoteCounts', '= Candidate', '# Follower'],
+  ['AgreesAt', tla` /\ TermAt(s, index) = term`, ''],
+  ['AgreesAt', 'index < BaseIndex(s)', 'FALSE'],
+  ['AgreesAt', '= term', '<= term'],
+  ['StoreEntries', 'missing = <<>>', 'FALSE'],
+  ['StoreEntries', 'Entries(s, BaseIndex(s), m.prevLogIndex + present)', 's.log'],
+  ['FollowerCommit', 'm.prevLogIndex + Len(m.entries)', 'LastIndex(s)'],
+  ['FollowerCommit', 'Min', 'Max'],
+  ['Holders', 'matchIndex', 'nextIndex'],
+  ['Holders', tla`j = i \/ `, ''],
+  ['Committable', tla` /\ TermAt(s, n) = s.currentTerm`, ''],
+  ['Committable', 'Configuration(s)', 's.snapshot.servers'],
+  ['Committable', 'Configuration(s)', tla`Configuration(s) \cup {i}`],
+  ['InstalledSnapshot', 'IF keeps', 'IF FALSE'],
+  ['InstalledSnapshot', 'IF keeps', 'IF index <= LastIndex(s)'],
+  ['DiffersByOne', '= 1', '<= 1'],
+  ['DiffersByOne', tla`Cardinality((old \ new) \cup (new \ old)) = 1`, tla`Cardinality(old) - Cardinality(new) \in {-1, 1}`],
 ];
 
 const TOO_STRONG = 'is FALSE in a state of the right Raft';
