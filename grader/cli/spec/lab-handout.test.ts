@@ -49,8 +49,11 @@ describe('the toy', () => {
   });
 });
 
-it('the calculator finds every line of "The language" true', async () => {
-  const lines = blocksIn('The language').flatMap((block) => block.trim().split('\n'));
+it('the calculator finds every formula of "The language" true', async () => {
+  const lines =
+    blocksIn('The language')
+      .join('')
+      .match(/^(?!\\\*).+/gm) ?? [];
   const assumptions = lines.map((line) => `ASSUME ${line}\n`).join('');
   const calculator = read('labs/2S/Calculator.tla').replace(/^====/m, (end) => assumptions + end);
   expect(lines.length).toBeGreaterThan(20);
