@@ -8,7 +8,7 @@ import type { Parse } from '../tla/syntax/parse.ts';
 import { codeOf, MODULE_FILE, placeAt, slipIn } from './slips.ts';
 
 /** A part of the module that cannot be parsed. */
-export interface Unreadable extends Complaint {
+interface Unreadable extends Complaint {
   /** The names that it seems to define, the main one first; none for a declaration. */
   readonly names: readonly string[];
 }

@@ -78,7 +78,7 @@ export function entriesWith(terms: readonly number[]): Value[] {
 }
 
 /** The server whose state a rule gets, unless the rule names another. */
-export const SELF: ServerId = 's1';
+const SELF: ServerId = 's1';
 
 /** The parts of a server's state that a recipe cares about. */
 export interface ServerSketch {

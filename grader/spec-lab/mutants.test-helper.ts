@@ -1,7 +1,7 @@
 /** Makes every small change of a formula, from its syntax tree. */
 import type { Expr } from '../tla/syntax/ast.ts';
 
-export interface ChangedFormula {
+interface ChangedFormula {
   readonly expr: Expr;
   /** `12:5 < to <=`: line, column and change. */
   readonly change: string;

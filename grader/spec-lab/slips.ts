@@ -42,6 +42,7 @@ function endOfComment(text: string, start: number): number | null {
 /** Habits from other languages, each with the TLA+ for it. */
 const HABITS: readonly (readonly [RegExp, string])[] = [
   [/=(?!=)(?<=^\s*\w+(?:\([\w, ]*\))? *=)/, 'a definition needs ==, with two signs'],
+  [/(?![\n\t])[\p{Cc}\p{Cf}]/u, 'there is an invisible character here; type the line again'],
   [/!==?/, 'write # for "not equal"'],
   [/===/, 'write = to compare'],
   [/&&|\band\b/, 'write /\\ for "and"'],

@@ -3,7 +3,7 @@ import { SOLUTION } from './judged.test-helper.ts';
 
 const tla = String.raw;
 
-export type WrongAnswer = readonly [name: string, right: string, wrong: string, text?: string];
+type WrongAnswer = readonly [name: string, right: string, wrong: string, text?: string];
 
 export function solutionWith([name, right, wrong]: WrongAnswer): string {
   const at = SOLUTION.indexOf(right, SOLUTION.search(new RegExp(`^${name}\\b`, 'm')));
