@@ -76,7 +76,7 @@ export function readAnswers(saved: string, parse: Parse): Answers {
 }
 
 /** Splits a module before each unit that is indented no further than the first one. */
-function stretchesOf(code: string, { from, to }: Stretch): Stretch[] {
+function stretchesOf(code: string, { from, to }: TextStretch): TextStretch[] {
   const lines = [...code.slice(from, to).matchAll(new RegExp(`^[ \\t]*(?=${START})`, 'gm'))];
   const margin = lines[0]?.[0].length ?? 0;
   const starts = lines
@@ -93,7 +93,7 @@ function moreThan(limit: keyof typeof MODULE_LIMITS, unit: string): string {
   return `has more than ${MODULE_LIMITS[limit].toLocaleString('en-US')} ${unit}`;
 }
 
-function oversized(code: string, stretch: Stretch): AnswersPart | null {
+function oversized(code: string, stretch: TextStretch): AnswersPart | null {
   const text = code.slice(stretch.from, stretch.to);
   const isLong = countOf(/\S/g, text) > MODULE_LIMITS.definition;
   if (!isLong && countOf(JUNCTION, text) <= MODULE_LIMITS.marks) return null;
@@ -109,7 +109,7 @@ function tooLarge(limit: keyof typeof MODULE_LIMITS, unit: string): Answers {
 }
 
 /** Offsets in the module's text. */
-interface Stretch {
+interface TextStretch {
   readonly from: number;
   readonly to: number;
 }
@@ -117,7 +117,7 @@ interface Stretch {
 type AnswersPart = Omit<Answers, 'text'>;
 
 /** Parses a stretch as a module of its own, in which everything keeps its line. */
-function parsed(code: string, stretch: Stretch, parse: Parse): AnswersPart {
+function parsed(code: string, stretch: TextStretch, parse: Parse): AnswersPart {
   const { from, to } = stretch;
   const start = placeAt(code, from);
   const text = code
@@ -142,7 +142,7 @@ function parsed(code: string, stretch: Stretch, parse: Parse): AnswersPart {
   }
 }
 
-function unread(code: string, { from, to }: Stretch, complaint: Complaint): AnswersPart {
+function unread(code: string, { from, to }: TextStretch, complaint: Complaint): AnswersPart {
   const text = code.slice(from, to);
   const first = new RegExp(`^[ \\t]*(?:LOCAL\\s+)?(?!(?:${KEYWORD})\\b)(\\w+)`).exec(text)?.[1];
   const heads = [...text.matchAll(new RegExp(`\\b${HEAD}`, 'g'))].map(([, name = '']) => name);

@@ -8,7 +8,7 @@ import type { Refusal } from './refusal.ts';
 import { quoted } from './shown.ts';
 
 /** One definition of a student's module, ready to be judged. */
-export interface Attempt {
+export interface ExerciseAttempt {
   /** The id of the scenario. */
   readonly id: string;
   readonly name: string;
@@ -27,7 +27,7 @@ export interface ExerciseFailure {
 }
 
 export function refused(
-  { name, answers }: Pick<Attempt, 'name' | 'answers'>,
+  { name, answers }: Pick<ExerciseAttempt, 'name' | 'answers'>,
   { verdict, at, message }: Refusal,
 ): ExerciseFailure {
   if (verdict === 'not written yet') return { verdict, text: message, lines: [] };

@@ -2,7 +2,7 @@
 import { judge, safetyProperties, type Violation } from '../checkers/index.ts';
 import type { Recording } from '../run/verdict.ts';
 import { listingAtMost } from '../tla/values/sets.ts';
-import type { Attempt } from './attempt.ts';
+import type { ExerciseAttempt } from './attempt.ts';
 import { allStories } from './invariants.ts';
 import { FORMULA_LIMITS } from './meter.ts';
 import type { MoveScript } from './moves.ts';
@@ -24,7 +24,10 @@ const STEPS_MAX = 2_500;
 const NONE =
   'None of the runs that were tried breaks a safety property with your rule. It may stop the cluster from making progress, or do harm only in other runs.';
 
-export function breakingRun(attempt: Attempt): { lines: string[]; recording: Recording | null } {
+export function breakingRun(attempt: ExerciseAttempt): {
+  lines: string[];
+  recording: Recording | null;
+} {
   let steps = 0;
   for (const script of [...allStories, ...attempt.evidence.walks]) {
     const run = deviantRun(attempt, script);
@@ -45,13 +48,16 @@ export function breakingRun(attempt: Attempt): { lines: string[]; recording: Rec
   return { lines: [NONE], recording: null };
 }
 
-function brokenRun(attempt: Attempt, script: MoveScript): BrokenRun | null {
+function brokenRun(attempt: ExerciseAttempt, script: MoveScript): BrokenRun | null {
   const run = deviantRun(attempt, script);
   return run && violationIn(attempt, run);
 }
 
 /** Plays a script with the student's rule; `null` if the rule has only right values in it. */
-function deviantRun({ name, formula, evidence }: Attempt, script: MoveScript): Performance | null {
+function deviantRun(
+  { name, formula, evidence }: ExerciseAttempt,
+  script: MoveScript,
+): Performance | null {
   const right = evidence.stage.right(name);
   let differs = false;
   const rule: Callable = (args) => {
@@ -64,7 +70,7 @@ function deviantRun({ name, formula, evidence }: Attempt, script: MoveScript): P
   return differs ? run : null;
 }
 
-function violationIn({ id }: Attempt, script: Performance): BrokenRun | null {
+function violationIn({ id }: ExerciseAttempt, script: Performance): BrokenRun | null {
   return unlessSenseless(() => {
     const { run, events } = script.recording(id);
     const violation = judge(run, events, specifiedProperties);

@@ -8,7 +8,7 @@ import { allStories } from './invariants.ts';
 import type { MoveScript } from './moves.ts';
 import { Performance } from './performance.ts';
 import { rules } from './rules.ts';
-import { type Callable, type Replacements, Stage, scopeOf } from './stage.ts';
+import { type Callable, type Replacements, SpecStage, scopeOf } from './stage.ts';
 import { walks } from './walks.ts';
 
 /** A row of `spec/weakenings/weakenings.json`. */
@@ -48,7 +48,7 @@ export function evidenceOf(source: JudgeSource): Evidence {
 }
 
 export class Evidence {
-  readonly stage: Stage;
+  readonly stage: SpecStage;
   readonly #source: JudgeSource;
   readonly #inputs = new Map<string, readonly RuleCase[]>();
   readonly #weakened = new Map<string, Replacements>();
@@ -57,7 +57,7 @@ export class Evidence {
   constructor(source: JudgeSource) {
     const broken = source.weakenings.flatMap(({ breaks }) => Object.keys(breaks));
     this.#source = source;
-    this.stage = new Stage(source.modules, new Set([...Object.keys(rules), ...broken]));
+    this.stage = new SpecStage(source.modules, new Set([...Object.keys(rules), ...broken]));
   }
 
   /** The names of `Raft.tla`. Compiled code is cached by scope, so each compiler needs its own. */

@@ -10,9 +10,9 @@ import {
   copies,
   isAnswered,
   isAsked,
-  type Move,
   type MoveScript,
   restarts,
+  type ScriptedMove,
   SERVERS,
   sends,
   stands,
@@ -21,7 +21,7 @@ import {
 
 const [s1, s2, s3, s4, s5] = ['s1', 's2', 's3', 's4', 's5'];
 
-function story(...phrases: readonly Move[][]): MoveScript {
+function story(...phrases: readonly ScriptedMove[][]): MoveScript {
   const moves = phrases.flat();
   const size = moves.some(({ server }) => server === s4) ? 4 : 3;
   return { initial: SERVERS.slice(0, size), moves };

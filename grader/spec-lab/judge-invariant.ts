@@ -1,7 +1,7 @@
 /** Judges a student's invariant: it must hold in all runs of the right Raft, and catch each of its weakenings. */
 import { brief } from '../tla/values/print.ts';
 import { idOf } from '../tla/values/table.ts';
-import { type Attempt, type ExerciseFailure, refused } from './attempt.ts';
+import { type ExerciseAttempt, type ExerciseFailure, refused } from './attempt.ts';
 import { type InvariantExercise, invariants, tellingsOf } from './invariants.ts';
 import type { MoveScript } from './moves.ts';
 import { type Performance, shrunk } from './performance.ts';
@@ -10,7 +10,7 @@ import { stateLines } from './shown.ts';
 import type { StageState } from './stage.ts';
 
 export function judgeInvariant(
-  attempt: Attempt,
+  attempt: ExerciseAttempt,
   exercise: InvariantExercise,
 ): ExerciseFailure | null {
   const watch = new InvariantWatch(attempt);
@@ -18,7 +18,7 @@ export function judgeInvariant(
 }
 
 /** The first state of a run in which the invariant is not TRUE. */
-interface Alarm {
+interface InvariantAlarm {
   /** The run up to that state. */
   readonly script: MoveScript;
   readonly state: StageState;
@@ -27,12 +27,12 @@ interface Alarm {
 }
 
 class InvariantWatch {
-  readonly #attempt: Attempt;
+  readonly #attempt: ExerciseAttempt;
   /** The places of the variables that the formula names. States that agree in them are evaluated once. */
   readonly #read: readonly number[];
   readonly #holding = new Set<string>();
 
-  constructor(attempt: Attempt) {
+  constructor(attempt: ExerciseAttempt) {
     const { evidence, formula } = attempt;
     this.#attempt = attempt;
     this.#read = evidence.stage.variables.flatMap((name, at) =>
@@ -40,7 +40,7 @@ class InvariantWatch {
     );
   }
 
-  alarmIn({ initial, moves, states }: Performance): Alarm | null {
+  alarmIn({ initial, moves, states }: Performance): InvariantAlarm | null {
     for (const [steps, state] of states.entries()) {
       const key = this.#read.map((at) => idOf(state[at] ?? false)).join();
       const value = this.#holding.has(key) || this.#valueIn(state);
@@ -67,7 +67,7 @@ class InvariantWatch {
   }
 }
 
-function tooStrong(attempt: Attempt, watch: InvariantWatch): ExerciseFailure | null {
+function tooStrong(attempt: ExerciseAttempt, watch: InvariantWatch): ExerciseFailure | null {
   const { name, evidence, record } = attempt;
   for (const run of evidence.rightRuns) {
     const first = watch.alarmIn(run);
@@ -90,7 +90,7 @@ function tooStrong(attempt: Attempt, watch: InvariantWatch): ExerciseFailure | n
   return null;
 }
 
-function reasonLines({ formula }: Attempt, state: StageState): string[] {
+function reasonLines({ formula }: ExerciseAttempt, state: StageState): string[] {
   try {
     return [`In your formula, ${formula.reasonIn(state)}.`];
   } catch (error) {
@@ -100,7 +100,7 @@ function reasonLines({ formula }: Attempt, state: StageState): string[] {
 }
 
 function tooWeak(
-  attempt: Attempt,
+  attempt: ExerciseAttempt,
   watch: InvariantWatch,
   { stories }: InvariantExercise,
 ): ExerciseFailure | null {
@@ -146,7 +146,7 @@ const GUARD =
 
 /** Adds the last state of a run, and the run itself. */
 function withRun(
-  { id, name, formula, evidence, record }: Attempt,
+  { id, name, formula, evidence, record }: ExerciseAttempt,
   failure: ExerciseFailure,
   { run, raft }: { readonly run: Performance; readonly raft: string },
 ): ExerciseFailure {

@@ -2,14 +2,17 @@
 import { field } from '../conformance/values.ts';
 import { show } from '../tla/values/print.ts';
 import type { Value } from '../tla/values/value.ts';
-import { type Attempt, type ExerciseFailure, refused } from './attempt.ts';
+import { type ExerciseAttempt, type ExerciseFailure, refused } from './attempt.ts';
 import { breakingRun } from './breaking-run.ts';
 import { Refusal } from './refusal.ts';
 import type { RuleExercise } from './rules.ts';
 import { fieldNames, isRecord, sketched, table } from './shown.ts';
 
 /** Returns the failure on the first input that has one. */
-export function judgeRule(attempt: Attempt, exercise: RuleExercise): ExerciseFailure | null {
+export function judgeRule(
+  attempt: ExerciseAttempt,
+  exercise: RuleExercise,
+): ExerciseFailure | null {
   const { name, formula, evidence } = attempt;
   const { effect = (value) => value, shown = [] } = exercise;
   const words = new Set([...shown, ...formula.words]);

@@ -6,7 +6,7 @@ import type { Scenario } from '../run/scenario.ts';
 import { shortened } from '../run/shortened.ts';
 import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import type { Answers } from './answers.ts';
-import { type Attempt, type ExerciseFailure, refused } from './attempt.ts';
+import { type ExerciseAttempt, type ExerciseFailure, refused } from './attempt.ts';
 import { evidenceOf, type JudgeSource } from './evidence.ts';
 import { StudentFormula } from './formula.ts';
 import { invariants } from './invariants.ts';
@@ -53,7 +53,7 @@ export function judgeExercise(
   };
 }
 
-function failureOf(given: Omit<Attempt, 'formula'>): ExerciseFailure | null {
+function failureOf(given: Omit<ExerciseAttempt, 'formula'>): ExerciseFailure | null {
   const { name, answers, evidence } = given;
   let formula: StudentFormula;
   try {

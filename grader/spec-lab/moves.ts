@@ -5,7 +5,7 @@ import type { ServerId } from '../../skeleton/contract/index.ts';
 export const SERVERS: readonly ServerId[] = ['s1', 's2', 's3', 's4', 's5'];
 
 /** One step of one server, see `Scripted.tla`. */
-export interface Move {
+export interface ScriptedMove {
   readonly action:
     | 'ElectionTimeout'
     | 'HeartbeatTimeout'
@@ -33,53 +33,53 @@ export interface Move {
 export interface MoveScript {
   /** The first configuration. */
   readonly initial: readonly ServerId[];
-  readonly moves: readonly Move[];
+  readonly moves: readonly ScriptedMove[];
 }
 
-export function timesOut(server: ServerId): Move[] {
+export function timesOut(server: ServerId): ScriptedMove[] {
   return [{ action: 'ElectionTimeout', server }];
 }
 
-export function restarts(server: ServerId): Move[] {
+export function restarts(server: ServerId): ScriptedMove[] {
   return [{ action: 'Restart', server }];
 }
 
 /** A client sends a new command. */
-export function isAsked(server: ServerId): Move[] {
+export function isAsked(server: ServerId): ScriptedMove[] {
   return [{ action: 'ClientRequest', server }];
 }
 
 /** A server takes a snapshot of all but the last `age` of its committed entries. */
-export function compacts(server: ServerId, age = 0): Move[] {
+export function compacts(server: ServerId, age = 0): ScriptedMove[] {
   return [{ action: 'TakeSnapshot', server, age }];
 }
 
 /** A leader adds those of these servers that are not in its configuration, and removes the others. */
-export function changes(leader: ServerId, ...changed: readonly ServerId[]): Move[] {
+export function changes(leader: ServerId, ...changed: readonly ServerId[]): ScriptedMove[] {
   return [{ action: 'ChangeServers', server: leader, changed }];
 }
 
 /** A leader sends a request, which stays in the network. */
-export function sends(leader: ServerId, follower: ServerId): Move[] {
+export function sends(leader: ServerId, follower: ServerId): ScriptedMove[] {
   return [{ action: 'HeartbeatTimeout', server: leader, peer: follower }];
 }
 
 /** The newest message between two servers arrives. */
-export function arrives(from: ServerId, to: ServerId): Move[] {
+export function arrives(from: ServerId, to: ServerId): ScriptedMove[] {
   return [{ action: 'Handle', server: to, peer: from }];
 }
 
 /** The newest message arrives, and then the answer. */
-export function isAnswered(from: ServerId, by: ServerId): Move[] {
+export function isAnswered(from: ServerId, by: ServerId): ScriptedMove[] {
   return [...arrives(from, by), ...arrives(by, from)];
 }
 
 /** A server starts an election, and these voters answer. */
-export function stands(candidate: ServerId, ...voters: readonly ServerId[]): Move[] {
+export function stands(candidate: ServerId, ...voters: readonly ServerId[]): ScriptedMove[] {
   return [...timesOut(candidate), ...voters.flatMap((voter) => isAnswered(candidate, voter))];
 }
 
 /** A leader sends one request to each follower, which answers. */
-export function copies(leader: ServerId, ...followers: readonly ServerId[]): Move[] {
+export function copies(leader: ServerId, ...followers: readonly ServerId[]): ScriptedMove[] {
   return followers.flatMap((one) => [...sends(leader, one), ...isAnswered(leader, one)]);
 }

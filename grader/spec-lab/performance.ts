@@ -10,8 +10,8 @@ import { compare } from '../tla/values/order.ts';
 import { NOWHERE } from '../tla/values/sets.ts';
 import { modelValueOf, textOf } from '../tla/values/table.ts';
 import type { Value } from '../tla/values/value.ts';
-import { type Move, type MoveScript, SERVERS } from './moves.ts';
-import type { Replacements, Stage, StageState } from './stage.ts';
+import { type MoveScript, type ScriptedMove, SERVERS } from './moves.ts';
+import type { Replacements, SpecStage, StageState } from './stage.ts';
 
 /** More entries than any log of a script has. */
 const ALL = 1000;
@@ -19,16 +19,16 @@ const ALL = 1000;
 export class Performance implements MoveScript {
   readonly initial: readonly ServerId[];
   /** The moves that were possible. */
-  readonly moves: Move[] = [];
+  readonly moves: ScriptedMove[] = [];
   /** The initial state, and the state after each move. */
   readonly states: StageState[];
-  readonly #stage: Stage;
+  readonly #stage: SpecStage;
   readonly #replaced: Replacements;
   /** The messages in the network, newest first. A set of the specification has no order. */
   #network: readonly Value[] = [];
   #commands = 0;
 
-  constructor(stage: Stage, initial: readonly ServerId[], replaced: Replacements = {}) {
+  constructor(stage: SpecStage, initial: readonly ServerId[], replaced: Replacements = {}) {
     this.initial = initial;
     this.states = [stage.start(serversValue(initial))];
     this.#stage = stage;
@@ -54,7 +54,7 @@ export class Performance implements MoveScript {
     return this.states.at(-1)?.[this.#stage.variables.indexOf(name)] ?? NIL;
   }
 
-  play(moves: readonly Move[]): this {
+  play(moves: readonly ScriptedMove[]): this {
     for (const move of moves) this.#take(move);
     return this;
   }
@@ -75,7 +75,7 @@ export class Performance implements MoveScript {
     ]);
   }
 
-  #take(move: Move): void {
+  #take(move: ScriptedMove): void {
     const { action, server, isCopy = false, hasNoop = false, batch = ALL } = move;
     const input = this.#inputOf(move);
     if (input === undefined) return;
@@ -91,7 +91,13 @@ export class Performance implements MoveScript {
     this.#network = [...sent, ...this.#network.filter((message) => messages.includes(message))];
   }
 
-  #inputOf({ action, server, peer = server, age = 0, changed = [] }: Move): Value | undefined {
+  #inputOf({
+    action,
+    server,
+    peer = server,
+    age = 0,
+    changed = [],
+  }: ScriptedMove): Value | undefined {
     if (action === 'ChangeServers') return serversValue(changed);
     if (action === 'ClientRequest') return modelValueOf(`v${this.#commands + 1}`);
     if (action === 'TakeSnapshot') return age;

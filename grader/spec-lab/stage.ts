@@ -21,7 +21,7 @@ export type Callable = (args: readonly Value[]) => Value;
 /** Functions that take the place of operators, by name. */
 export type Replacements = Readonly<Record<string, Callable>>;
 
-/** The values of all variables, in the order of {@link Stage.variables}. */
+/** The values of all variables, in the order of {@link SpecStage.variables}. */
 export type StageState = readonly Value[];
 
 /** The constants that a student's module shares with the specification. */
@@ -86,7 +86,7 @@ const SCRIPTED = [
   'Replications',
 ];
 
-export class Stage {
+export class SpecStage {
   readonly variables: readonly string[];
   readonly #scope: Scope;
   readonly #compiler: Compiler;

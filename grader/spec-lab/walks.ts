@@ -9,21 +9,21 @@ import {
   compacts,
   copies,
   isAsked,
-  type Move,
   restarts,
+  type ScriptedMove,
   SERVERS,
   sends,
   stands,
 } from './moves.ts';
 import { Performance } from './performance.ts';
-import type { Replacements, Stage } from './stage.ts';
+import type { Replacements, SpecStage } from './stage.ts';
 
 const WALKS = 48;
 /** Older messages are lost. */
 const IN_FLIGHT_MAX = 10;
 
 /** Plays the walks, the shortest first. They are the same in every grading. */
-export function walks(stage: Stage, replaced: Replacements): Performance[] {
+export function walks(stage: SpecStage, replaced: Replacements): Performance[] {
   return Array.from({ length: WALKS }, (_, number) => {
     const random = new Stream(`walk ${number}`, 'scenario');
     const initial = SERVERS.slice(0, [3, 3, 5, 3, 4, 3, 2, 5, 3, 3, 4, 1][number % 12]);
@@ -36,12 +36,12 @@ class Walker {
   readonly #run: Performance;
   readonly #random: Stream;
   /** The kinds of events. Each walk favours others, by listing them more often. */
-  readonly #events: readonly (() => Move[])[];
+  readonly #events: readonly (() => ScriptedMove[])[];
 
   constructor(run: Performance, random: Stream) {
     this.#run = run;
     this.#random = random;
-    const often = (least: number, most: number, event: () => Move[]) =>
+    const often = (least: number, most: number, event: () => ScriptedMove[]) =>
       Array.from({ length: random.int(least, most) }, () => event);
     this.#events = [
       ...often(1, 3, () => this.#election()),
@@ -66,30 +66,30 @@ class Walker {
     return run;
   }
 
-  #election(): Move[] {
+  #election(): ScriptedMove[] {
     const hasNoop = this.#random.chance(0.2);
     return stands(this.#pick(SERVERS), ...this.#some()).map((move) => ({ ...move, hasNoop }));
   }
 
-  #replication(leader: ServerId): Move[] {
+  #replication(leader: ServerId): ScriptedMove[] {
     const batch = this.#pick([0, 1, 2, 9, 9, 9]);
     return copies(leader, ...this.#some()).map((move) => ({ ...move, batch }));
   }
 
   /** An event of one of the leaders, who may be deposed already; an election if there is none. */
-  #led(event: (leader: ServerId) => Move[]): Move[] {
+  #led(event: (leader: ServerId) => ScriptedMove[]): ScriptedMove[] {
     const roles = this.#run.variable('role');
     const leaders = SERVERS.filter((id) => nameOf(at(roles, modelValueOf(id))) === 'leader');
     return leaders.length === 0 ? this.#election() : event(this.#pick(leaders));
   }
 
-  #lateMessage(): Move[] {
+  #lateMessage(): ScriptedMove[] {
     const { network } = this.#run;
     if (network.length === 0) return [];
     return [{ ...this.#moveOf('Handle', this.#pick(network)), isCopy: this.#random.chance(0.3) }];
   }
 
-  #moveOf(action: 'Handle' | 'Lose', message: Value): Move {
+  #moveOf(action: 'Handle' | 'Lose', message: Value): ScriptedMove {
     const [from, to] = [field(message, 'from'), field(message, 'to')];
     const age = this.#run.network
       .filter((other) => field(other, 'from') === from && field(other, 'to') === to)

@@ -25,7 +25,7 @@ export function remembered(compiler: Compiler, code: Code): Code {
   if (old.length + fresh.length === 0) return code;
   const run = compiler.run(code) as () => Value;
   const print = new Fingerprint();
-  const answers = new Answers();
+  const answers = new KnownAnswers();
   let [asked, known] = [0, 0];
   const ask = (): Value => {
     if (asked >= TRIAL && known * 2 < asked) return run();
@@ -52,7 +52,7 @@ export function remembered(compiler: Compiler, code: Code): Code {
 }
 
 /** An open-addressed table from fingerprints to the ids of values. */
-class Answers {
+class KnownAnswers {
   size = 0;
   #highs = new Int32Array(1 << 8);
   #lows = new Int32Array(1 << 8);
