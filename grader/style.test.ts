@@ -184,7 +184,7 @@ describe('the documents are true', () => {
       const ofNpm = [...text.matchAll(/\bnpm run ([a-z][a-z:-]*)/g)].filter(
         ([, name = '']) => scripts[name] === undefined,
       );
-      const ofKit = [...text.matchAll(/(?:npx |`)raft-lab( [a-z]+)(?:( [a-z]+)\b)?/g)].filter(
+      const ofKit = [...text.matchAll(/(?:npx |`)raft-lab( [a-z]+)(?:( [a-z]+)\b(?!\/))?/g)].filter(
         ([, first = '', second = '']) => {
           const command = commands.get(`npx raft-lab${first}`);
           if (command === undefined) return true;
