@@ -20,13 +20,13 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import { launch } from '../sandbox/launch.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
-import type { StudentModule } from '../sandbox/module-file.ts';
 import type { ExerciseOptions, JudgeSource } from '../spec-lab/judge.ts';
 import { findParser, type ParserFiles } from '../tla/parser-files.ts';
 import { buildProgram } from './build.ts';
 import { descriptionOf, type RunDescription } from './jobs.ts';
 import { readableJudgeSource } from './judge-source.ts';
 import { KILLS_MAX, notPlayed } from './kill-limit.ts';
+import type { StudentModule } from './module-file.ts';
 import { parseWorkerMessage } from './worker-message.ts';
 
 export const MODULE_WORKER = 'grader/cli/entries/module-worker.ts';

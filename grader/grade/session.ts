@@ -22,7 +22,6 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import type { Bundle, Edit } from '../sandbox/bundle.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
-import { readModule, type StudentModule } from '../sandbox/module-file.ts';
 import type { Programs } from './build.ts';
 import { type Bundled, bundleIn, readerOf } from './bundle-task.ts';
 import {
@@ -34,6 +33,7 @@ import {
   reportOf,
 } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
+import { readModule, type StudentModule } from './module-file.ts';
 import { ModuleJudge } from './module-judge.ts';
 import { Pool } from './pool.ts';
 import { blameScenario } from './private/places.ts';

@@ -1,9 +1,10 @@
 /** The players of `raft-lab lab` for labs that judge a TLA+ module. */
+
+import { readModule } from '../../grade/module-file.ts';
 import { ModuleJudge } from '../../grade/module-judge.ts';
 import { modulePlayer } from '../../round/module-player.ts';
 import type { JobPlayer, JobPlayers } from '../../round/player.ts';
 import type { Lab } from '../../run/lab.ts';
-import { readModule } from '../../sandbox/module-file.ts';
 
 /**
  * Gives the jobs of each lab with a module to a judge, and all other jobs to the players of the Raft.

@@ -13,6 +13,7 @@ import {
   playScenario,
 } from '../../grade/local/in-process.ts';
 import { loadSubmission } from '../../grade/local/load-submission.ts';
+import { readModule } from '../../grade/module-file.ts';
 import { ModuleJudge } from '../../grade/module-judge.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { failuresOf } from '../../report/failures.ts';
@@ -21,7 +22,6 @@ import type { Lab } from '../../run/lab.ts';
 import { gradeScenario } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { readModule } from '../../sandbox/module-file.ts';
 import { usualRaft } from '../places.ts';
 
 /** Plays a scenario. Returns the report of its failure, or `null` if it passes. */
