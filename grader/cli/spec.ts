@@ -5,6 +5,7 @@ import { otherModelOption, upTo } from './common/options.ts';
 import { inKit } from './places.ts';
 import { addAgreement } from './spec/agreement.ts';
 import { addConformance } from './spec/conformance.ts';
+import { addMistakes } from './spec/mistakes.ts';
 import { addTlc } from './spec/tlc.ts';
 
 const INTEGER_MAX = 2 ** 31 - 1;
@@ -61,4 +62,5 @@ Examples:
   addTlc(command);
   addConformance(command);
   addAgreement(command);
+  addMistakes(command);
 }

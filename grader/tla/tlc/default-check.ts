@@ -20,6 +20,8 @@ const wide = (seed: number, behaviours: number) => ({
 /** The models that find the most mistakes per second come first. A user's own models come last. */
 const ORDER: readonly (string | ReturnType<typeof wide>)[] = [
   wide(1, 60),
+  'MCTour',
+  { ...wide(1, 25), model: 'MCDuties' },
   'MCSnapshotOverConflict',
   'MCTwoEarlyChanges',
   'MCNewcomer',

@@ -1,0 +1,199 @@
+/** The work of `raft-lab spec mistakes`: selects mistakes, runs the default check on them, and judges the survivors. */
+import { existsSync } from 'node:fs';
+import { cp, writeFile } from 'node:fs/promises';
+import { join, relative } from 'node:path';
+import { defaultJobs as usableCores } from '../../process/capacity.ts';
+import { SpecError, ValueError } from '../../tla/error.ts';
+import { tlaParser } from '../../tla/load.ts';
+import { type MistakeFate, mistakeFates, RightSpecFails } from '../../tla/mistakes/fates.ts';
+import {
+  keyOf,
+  mistakesOf,
+  type SpecMistake,
+  sampleOf,
+  textWith,
+} from '../../tla/mistakes/mistakes.ts';
+import { fateTable, fateText, faultLines, mistakeLines } from '../../tla/mistakes/summary.ts';
+import {
+  listFaults,
+  type SafeSurvivor,
+  SurvivorsError,
+  survivorsOf,
+} from '../../tla/mistakes/survivors.ts';
+import type { TrialModel } from '../../tla/mistakes/trial.ts';
+import type { Module } from '../../tla/syntax/ast.ts';
+import { defaultJobs } from '../../tla/tlc/default-check.ts';
+import { loadJob } from '../../tla/tlc/embedded.ts';
+import { JsonError, readJson } from '../../trace/saved-json.ts';
+import { refuseOn, UsageError } from '../command-line.ts';
+import { checkNewFolder, read } from '../common/files.ts';
+import { ProgressLine } from '../common/progress-line.ts';
+import { counted, print } from '../common/terminal.ts';
+import { inKit } from '../places.ts';
+import { TrialsInProcesses } from './mistake-trials.ts';
+import { VerdictFile } from './verdict-file.ts';
+
+export interface MeasureOptions {
+  readonly sample: number;
+  readonly all?: true;
+  readonly list?: true;
+  readonly out?: string;
+  readonly model?: readonly string[];
+  readonly folder: string;
+  readonly jobs?: number;
+}
+
+const TARGET = 'Raft';
+/** As in the default check. */
+const STATE_LIMIT = 1_000_000;
+
+/** Returns the exit code: 1 if the list of survivors is wrong, or if a model fails without any mistake. */
+export async function measureCheck(
+  names: readonly string[],
+  options: MeasureOptions,
+): Promise<0 | 1> {
+  try {
+    const file = `${TARGET}.tla`;
+    const text = await read(
+      join(options.folder, file),
+      ' Name the folder of the specification: --folder <folder>',
+    );
+    const right = (await tlaParser())(text.toString(), file);
+    const all = mistakesOf(right);
+    const sample = options.all ? all : sampleOf(all, options.sample);
+    const chosen = names.length === 0 ? sample : named(names, all);
+    if (options.list) print(chosen.flatMap((mistake) => mistakeLines(mistake)));
+    else if (options.out !== undefined)
+      await writeWrong(right, chosen, { ...options, out: options.out });
+    else return await measure({ all, chosen, isNamed: names.length > 0 }, options);
+    return 0;
+  } catch (error) {
+    if (
+      !(
+        error instanceof SpecError ||
+        error instanceof ValueError ||
+        error instanceof RightSpecFails
+      )
+    )
+      throw error;
+    print([
+      error.message,
+      'Mistakes can only be measured in a specification that passes: npx raft-lab spec',
+    ]);
+    return 1;
+  }
+}
+
+function named(names: readonly string[], all: readonly SpecMistake[]): SpecMistake[] {
+  const matches = (name: string, { id, definition }: SpecMistake) =>
+    name === id || name === definition;
+  const unknown = names.find((name) => !all.some((mistake) => matches(name, mistake)));
+  if (unknown !== undefined) {
+    throw new UsageError(
+      `There is no mistake ${unknown}. To list all: npx raft-lab spec mistakes --all --list`,
+    );
+  }
+  return all.filter((mistake) => names.some((name) => matches(name, mistake)));
+}
+
+async function writeWrong(
+  right: Module,
+  [mistake, ...others]: readonly SpecMistake[],
+  { folder, out }: { readonly folder: string; readonly out: string },
+): Promise<void> {
+  if (mistake === undefined || others.length > 0) {
+    throw new UsageError(`--out needs the name of one mistake, such as ${mistake?.id}.`);
+  }
+  checkNewFolder(out);
+  if (!relative(folder, out).startsWith('..'))
+    throw new UsageError(`${out} is inside ${folder}. Name a folder outside it.`);
+  await cp(folder, out, { recursive: true });
+  await writeFile(join(out, right.at.file), textWith(right.text, mistake));
+  print([
+    ...mistakeLines(mistake),
+    `To check it: npx raft-lab spec --folder ${JSON.stringify(out)}`,
+  ]);
+}
+
+interface ChosenMistakes {
+  readonly all: readonly SpecMistake[];
+  readonly chosen: readonly SpecMistake[];
+  /** True if the command line names them. Then each fate is printed, and otherwise only the survivors. */
+  readonly isNamed: boolean;
+}
+
+async function measure(
+  { all, chosen, isNamed }: ChosenMistakes,
+  options: MeasureOptions,
+): Promise<0 | 1> {
+  const file = join(options.folder, 'survivors.json');
+  const survivors = await readSurvivors(file);
+  const models = await trialModels(options);
+  print([
+    `Trying ${chosen.length} of ${counted(all.length, 'mistake')} in ${counted(models.length, 'check')}.`,
+  ]);
+  const fates = await fatesWithProgress(chosen, models, options.jobs ?? usableCores());
+  for (const [mistake, fate] of fates) {
+    const reason = survivors.get(keyOf(mistake))?.reason;
+    if (fate === null && reason !== undefined) print(mistakeLines(mistake, `is safe. ${reason}`));
+    else if (isNamed && fate !== null) print(mistakeLines(mistake, fateText(fate)));
+  }
+  const faults = faultLines(listFaults(survivors, fates, all), fates, file);
+  print([...faults, '', ...fateTable(fates)]);
+  return faults.length === 0 ? 0 : 1;
+}
+
+async function readSurvivors(file: string): Promise<ReadonlyMap<string, SafeSurvivor>> {
+  if (!existsSync(file)) return new Map();
+  return await read(file)
+    .then((content) => survivorsOf(readJson(content)))
+    .catch(refuseOn(JsonError, file))
+    .catch(refuseOn(SurvivorsError, file));
+}
+
+/** Reads all models before the first check, so that an edit during the run changes nothing. */
+async function trialModels({ folder, model: only }: MeasureOptions): Promise<TrialModel[]> {
+  const jobs = await defaultJobs(folder);
+  const names = [...new Set(jobs.map(({ job }) => job.name))];
+  if (names.length === 0)
+    throw new UsageError(
+      `${folder} contains no model. Name the folder of the specification: --folder <folder>`,
+    );
+  const unknown = only?.find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    throw new UsageError(`The default check has no model ${unknown}. Models: ${names.join(', ')}.`);
+  }
+  const kept = process.env['RAFT_LAB_BUILT'];
+  const models: TrialModel[] = [];
+  for (const { job, walks } of jobs.filter((one) => only?.includes(one.job.name) ?? true)) {
+    const loaded = await loadJob(folder, job, kept === undefined ? {} : { kept });
+    const modules = Object.fromEntries(loaded.modules.map(({ name, text }) => [name, text]));
+    const title = walks === null ? job.name : `${job.name}, seed ${walks.seed}`;
+    const { root, config } = job;
+    if (TARGET in modules)
+      models.push({ title, root, config, walks, modules, target: TARGET, stateLimit: STATE_LIMIT });
+  }
+  return models;
+}
+
+async function fatesWithProgress(
+  mistakes: readonly SpecMistake[],
+  models: readonly TrialModel[],
+  cores: number,
+): Promise<ReadonlyMap<SpecMistake, MistakeFate>> {
+  const trials = new TrialsInProcesses(cores);
+  const line = new ProgressLine();
+  try {
+    return await mistakeFates(mistakes, models, {
+      trials,
+      store: new VerdictFile(inKit('out/spec/mistakes.jsonl')),
+      progress: (model, left) => {
+        const place = `Check ${models.indexOf(model) + 1} of ${models.length}, ${model.title}`;
+        line.show(`${place}: ${counted(left, 'mistake')} left`);
+      },
+    });
+  } finally {
+    line.clear();
+    await trials.close();
+  }
+}

@@ -1,0 +1,68 @@
+/** Checks and probes models for machine-made mistakes, in one process per core. */
+import { setFlagsFromString } from 'node:v8';
+import { WorkQueue } from '../../process/work-queue.ts';
+import { tlaParser } from '../../tla/load.ts';
+import type { MistakeTrials } from '../../tla/mistakes/fates.ts';
+import type { SpecMistake } from '../../tla/mistakes/mistakes.ts';
+import {
+  MistakeChecker,
+  type MistakeGroup,
+  type ModelVerdict,
+  type ProbeResult,
+} from '../../tla/mistakes/trial.ts';
+import { CheckerProcess, serveOrders } from './checker-process.ts';
+
+interface TrialOrder {
+  readonly group: MistakeGroup;
+  /** `null` for a probe. */
+  readonly mistake: SpecMistake | null;
+}
+
+/** More switches slow a check down by more than it costs to compile each mistake alone. */
+const SWITCHES_MAX = 100;
+
+const OUT_OF_MEMORY: ModelVerdict = { kind: 'crashed', reason: 'The check ran out of memory.' };
+
+export async function serveTrials(): Promise<void> {
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
+  const opened = tlaParser().then((parse) => new MistakeChecker(parse));
+  serveOrders(async ({ group, mistake }: TrialOrder) => {
+    const checker = await opened;
+    if (mistake === null) return checker.probe(group);
+    const isLarge = group.mistakes.length > SWITCHES_MAX;
+    return isLarge ? checker.checkAlone(group.model, mistake) : checker.check(group, mistake);
+  });
+}
+
+export class TrialsInProcesses implements MistakeTrials {
+  readonly #queue: WorkQueue<CheckerProcess>;
+
+  constructor(size: number) {
+    this.#queue = new WorkQueue({
+      size,
+      open: () => new CheckerProcess(['spec', 'mistakes', '--serve']),
+      close: (checker) => checker.close(),
+    });
+  }
+
+  async check(group: MistakeGroup, mistake: SpecMistake): Promise<ModelVerdict> {
+    return (await this.#ask<ModelVerdict>({ group, mistake })) ?? OUT_OF_MEMORY;
+  }
+
+  async probe(group: MistakeGroup): Promise<ProbeResult> {
+    return (
+      (await this.#ask<ProbeResult>({ group, mistake: null })) ?? {
+        verdict: OUT_OF_MEMORY,
+        differing: [],
+      }
+    );
+  }
+
+  close(): Promise<void> {
+    return this.#queue.close();
+  }
+
+  #ask<Answer>(order: TrialOrder): Promise<Answer | null> {
+    return this.#queue.run((checker) => checker.ask<Answer>(order));
+  }
+}

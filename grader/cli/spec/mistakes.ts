@@ -1,0 +1,38 @@
+/** `raft-lab spec mistakes`: measures the default check with machine-made mistakes in `Raft.tla`. */
+import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { jobsOption, upTo } from '../common/options.ts';
+import { inKit } from '../places.ts';
+
+/** The size of the sample for which `spec/survivors.json` has all reasons. */
+const SAMPLE = 250;
+
+export function addMistakes(program: CommandUnknownOpts): void {
+  program
+    .command('mistakes')
+    .description('Make small mistakes in Raft.tla, and run the default check on each.')
+    .argument(
+      '[names...]',
+      'only the mistakes in these definitions, or single ones such as CommitTo.2',
+    )
+    .option('--sample <count>', 'number of mistakes, if none is named', upTo(1_000_000), SAMPLE)
+    .addOption(new Option('--all', 'all mistakes instead of a sample').conflicts('sample'))
+    .option('--list', 'only print the mistakes')
+    .option('--out <folder>', 'only write a copy of the specification with one named mistake')
+    .option('--model <name...>', 'only these models of the default check')
+    .option('--folder <folder>', 'folder that contains the specification', inKit('spec'))
+    .addOption(jobsOption())
+    .addOption(new Option('--serve', 'check the mistakes that the parent process sends').hideHelp())
+    .addHelpText(
+      'after',
+      `
+Examples:
+  npx raft-lab spec mistakes
+  npx raft-lab spec mistakes LogUpToDate
+  npx raft-lab spec mistakes LogUpToDate.3 --out wrong`,
+    )
+    .action(async (names, { serve, ...options }) => {
+      if (serve) return await (await import('./mistake-trials.ts')).serveTrials();
+      const { measureCheck } = await import('./measure-check.ts');
+      process.exitCode = await measureCheck(names, options);
+    });
+}

@@ -1,0 +1,161 @@
+/** The four kinds of small changes to an expression, as edits of the module's text. */
+import type { Expr, Module } from '../syntax/ast.ts';
+import { actionTest, childrenOf, numberTest, ORDERINGS } from './expressions.ts';
+
+export const MISTAKE_KINDS = ['dropped', 'comparison', 'off by one', 'swapped'] as const;
+export type MistakeKind = (typeof MISTAKE_KINDS)[number];
+
+/** A part of the module's text, by offsets. */
+interface TextRange {
+  readonly start: number;
+  readonly end: number;
+}
+
+export interface SpecEdit extends TextRange {
+  readonly kind: MistakeKind;
+  readonly text: string;
+}
+
+/** The replacements of each comparison. An ordering is not reversed here, because swapped operands do that. */
+const COMPARISONS: Readonly<Record<string, readonly string[]>> = {
+  '<': ['<='],
+  '<=': ['<', '='],
+  '>': ['>='],
+  '>=': ['>', '='],
+  '=': ['#'],
+  '#': ['='],
+  '\\in': ['\\notin'],
+  '\\notin': ['\\in'],
+};
+
+/** The infix operators for which the order of the operands matters. */
+const ORDERED: readonly string[] = [...ORDERINGS, '-', '..', '\\', '\\o', '\\subseteq'];
+
+export class Editor {
+  readonly #text: string;
+  readonly #lineStarts: readonly number[];
+  readonly #variables: ReadonlySet<string>;
+  readonly #isAction: (expr: Expr) => boolean;
+  readonly #isNumber: (expr: Expr) => boolean;
+
+  constructor(module: Module) {
+    this.#text = module.text;
+    this.#lineStarts = [0, ...[...module.text.matchAll(/\n/g)].map(({ index }) => index + 1)];
+    this.#variables = new Set(
+      module.units.flatMap((unit) => (unit.type === 'variables' ? unit.names : [])),
+    );
+    this.#isAction = actionTest(module);
+    this.#isNumber = numberTest(module);
+  }
+
+  /** Returns the edits of an expression and of all expressions inside it. */
+  edits(expr: Expr, parent: Expr | null = null): SpecEdit[] {
+    if (['always', 'prime', 'unchanged'].includes(expr.type)) return [];
+    // `a # b` is stored as `~(a = b)`, and both have the same place.
+    const isRepeated = parent?.at === expr.at;
+    const own = isRepeated
+      ? []
+      : [
+          ...this.#dropped(expr),
+          ...this.#compared(expr),
+          ...this.#offByOne(expr, parent),
+          ...this.#swapped(expr),
+        ];
+    return [...own, ...childrenOf(expr).flatMap((child) => this.edits(child, expr))];
+  }
+
+  /** Replaces a conjunct with TRUE, or a disjunct with FALSE. Without an assignment, there would be no next state. */
+  #dropped(expr: Expr): SpecEdit[] {
+    if (expr.type !== 'and' && expr.type !== 'or') return [];
+    const text = expr.type === 'and' ? 'TRUE' : 'FALSE';
+    if (expr.items.some(({ type }) => type === 'always')) return [];
+    return expr.items
+      .filter((item) => expr.type === 'or' || !this.#assigns(item))
+      .map((item) => ({ kind: 'dropped', ...this.#range(item), text }));
+  }
+
+  #compared(expr: Expr): SpecEdit[] {
+    const infix = this.#infix(expr);
+    if (infix === null || this.#assigns(expr)) return [];
+    const sign = this.#slice(infix.sign);
+    const signs =
+      sign === '=' && infix.operands.some(this.#isNumber)
+        ? ['<=', '>=']
+        : (COMPARISONS[sign] ?? []);
+    return signs.map((text) => ({ kind: 'comparison', ...infix.sign, text }));
+  }
+
+  /** Adds or subtracts 1. A sum or a comparison needs that only once, so most of their operands stay. */
+  #offByOne(expr: Expr, parent: Expr | null): SpecEdit[] {
+    if (!this.#isNumber(expr)) return [];
+    const range = this.#range(expr);
+    const edit = (text: string): SpecEdit => ({ kind: 'off by one', ...range, text });
+    if (expr.type === 'number') {
+      return [expr.value + 1, expr.value - 1]
+        .filter((value) => value >= 0)
+        .map(String)
+        .map(edit);
+    }
+    const around = parent === null ? null : this.#infix(parent);
+    const isCovered = around !== null && this.#slice(around.sign) !== '..';
+    const hasLiteral = this.#infix(expr)?.operands.some(({ type }) => type === 'number') ?? false;
+    if (isCovered || hasLiteral) return [];
+    return ['+', '-'].map((sign) => edit(`${this.#slice(range)} ${sign} 1`));
+  }
+
+  /** Swaps the operands of an infix operator, or two numbers that follow each other in the arguments of an operator. */
+  #swapped(expr: Expr): SpecEdit[] {
+    if (expr.type !== 'apply') return [];
+    const infix = this.#infix(expr);
+    if (infix !== null)
+      return ORDERED.includes(expr.name) ? [this.#swap(infix.left, infix.right)] : [];
+    return expr.args.flatMap((one, index) => {
+      const other = expr.args[index + 1];
+      if (other === undefined || !this.#isNumber(one) || !this.#isNumber(other)) return [];
+      return [this.#swap(this.#range(one), this.#range(other))];
+    });
+  }
+
+  #swap(one: TextRange, other: TextRange): SpecEdit {
+    const text = this.#slice(other) + this.#text.slice(one.end, other.start) + this.#slice(one);
+    return { kind: 'swapped', start: one.start, end: other.end, text };
+  }
+
+  /** True for an action, and for `variable = value` in an initial predicate. */
+  #assigns(expr: Expr): boolean {
+    if (this.#isAction(expr)) return true;
+    return (
+      expr.type === 'equal' && expr.left.type === 'apply' && this.#variables.has(expr.left.name)
+    );
+  }
+
+  /** Returns the parts of `left sign right`, with the parentheses of its operands; `null` for other expressions. */
+  #infix(expr: Expr) {
+    const inner = expr.type === 'not' && expr.of.at === expr.at ? expr.of : expr;
+    const [first, second, third] = ['apply', 'equal', 'in'].includes(inner.type)
+      ? childrenOf(inner)
+      : [];
+    if (first === undefined || second === undefined || third !== undefined) return null;
+    const { start, end } = this.#range(expr);
+    const gap = { start: this.#range(first).end, end: this.#range(second).start };
+    const [, closing = '', before = '', sign, after = ''] =
+      /^((?:\s*\))*)(\s*)([^\s(),]+)(\s*)/.exec(this.#slice(gap)) ?? [];
+    if (sign === undefined) return null;
+    const at = gap.start + closing.length + before.length;
+    return {
+      operands: [first, second],
+      left: { start, end: gap.start + closing.length },
+      sign: { start: at, end: at + sign.length },
+      right: { start: at + sign.length + after.length, end },
+    };
+  }
+
+  #range({ at: { line, column, length = 0 } }: Expr): TextRange {
+    const start = (this.#lineStarts[line - 1] ?? 0) + column - 1;
+    return { start, end: start + length };
+  }
+
+  #slice({ start, end }: TextRange): string {
+    return this.#text.slice(start, end);
+  }
+}

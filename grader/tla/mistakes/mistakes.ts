@@ -1,0 +1,106 @@
+/** The machine-made mistakes of a module, and a fair sample of them. */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { specError } from '../error.ts';
+import type { Definition, Module, Unit } from '../syntax/ast.ts';
+import type { Parse } from '../syntax/parse.ts';
+import { Editor, MISTAKE_KINDS, type SpecEdit } from './edits.ts';
+import { definitionsOf } from './expressions.ts';
+
+/** A mistake as a reader sees it. It identifies the mistake even after edits of other lines. */
+export interface ChangedLine {
+  readonly definition: string;
+  /** The line before and after the change, with single spaces. Several lines are joined. */
+  readonly right: string;
+  readonly wrong: string;
+}
+
+export interface SpecMistake extends ChangedLine {
+  /** The definition and a number, such as `CommitTo.2`. */
+  readonly id: string;
+  readonly line: number;
+  readonly edit: SpecEdit;
+}
+
+export function keyOf({ definition, right, wrong }: ChangedLine): string {
+  return [definition, right, wrong].map(squeezed).join('\n');
+}
+
+/** Returns all mistakes, in the order of the text. */
+export function mistakesOf(module: Module): SpecMistake[] {
+  const { text } = module;
+  const editor = new Editor(module);
+  return definitionsOf(module).flatMap(({ name, body }) =>
+    editor
+      .edits(body)
+      .sort((one, other) => one.start - other.start)
+      .map((edit, index) => {
+        const before = text.slice(0, edit.start).split('\n');
+        const [after = ''] = text.slice(edit.end).split('\n', 1);
+        const lineWith = (part: string): string => squeezed(`${before.at(-1)}${part}${after}`);
+        return {
+          id: `${name}.${index + 1}`,
+          definition: name,
+          line: before.length,
+          right: lineWith(text.slice(edit.start, edit.end)),
+          wrong: lineWith(edit.text),
+          edit,
+        };
+      }),
+  );
+}
+
+function squeezed(text: string): string {
+  return text.trim().replace(/\s+/g, ' ');
+}
+
+/** Returns the text of a module with a mistake in it. */
+export function textWith(text: string, { edit }: SpecMistake): string {
+  return text.slice(0, edit.start) + edit.text + text.slice(edit.end);
+}
+
+/**
+ * Parses only the definition with a mistake, which is ten times faster than the whole module.
+ *
+ * @throws SpecError if the mistake breaks the syntax.
+ */
+export function wrongDefinition(right: Module, mistake: SpecMistake, parse: Parse): Definition {
+  const { at } = definitionsOf(right).find(({ name }) => name === mistake.definition) ?? right;
+  const { start, end, text } = mistake.edit;
+  const source = textWith(right.text, mistake)
+    .split('\n')
+    .slice(at.line - 1)
+    .join('\n');
+  const length = at.column - 1 + (at.length ?? 0) + text.length - (end - start);
+  const module = `---- MODULE ${right.name} ----${'\n'.repeat(at.line - 1)}${source.slice(0, length)}\n====`;
+  const [definition] = definitionsOf(parse(module, at.file));
+  if (definition === undefined) throw specError(at, 'this is no longer a definition');
+  return definition;
+}
+
+/** Returns a module in which a definition replaces the one of the same name. */
+export function moduleWith(right: Module, wrong: Definition): Module {
+  const isReplaced = (unit: Unit) => unit.type === 'definition' && unit.name === wrong.name;
+  return { ...right, units: right.units.map((unit) => (isReplaced(unit) ? wrong : unit)) };
+}
+
+/**
+ * Returns `count` mistakes, in the order of the text. One mistake of each definition comes first, and then the kinds take
+ * turns. A hash makes all choices, so a larger sample contains a smaller one, and an edit hardly changes a sample.
+ */
+export function sampleOf(all: readonly SpecMistake[], count: number): SpecMistake[] {
+  const shuffled = all
+    .map((mistake) => ({ mistake, hash: bytesToHex(sha256(utf8ToBytes(keyOf(mistake)))) }))
+    .sort((one, other) => (one.hash < other.hash ? -1 : 1))
+    .map(({ mistake }) => mistake);
+  const firsts = shuffled.filter(
+    (mistake) => mistake === shuffled.find(({ definition }) => definition === mistake.definition),
+  );
+  const inTurns = MISTAKE_KINDS.flatMap((kind) =>
+    shuffled.filter(({ edit }) => edit.kind === kind).map((mistake, turn) => ({ mistake, turn })),
+  )
+    .sort((one, other) => one.turn - other.turn)
+    .map(({ mistake }) => mistake);
+  const chosen = [...new Set([...firsts, ...inTurns])].slice(0, count);
+  return all.filter((mistake) => chosen.includes(mistake));
+}

@@ -1,0 +1,77 @@
+/** The fates of machine-made mistakes in words. */
+import { MISTAKE_KINDS } from './edits.ts';
+import type { MistakeFate } from './fates.ts';
+import type { ChangedLine, SpecMistake } from './mistakes.ts';
+import type { ListFaults } from './survivors.ts';
+
+/** Returns a mistake as a small diff, and a remark on it. */
+export function mistakeLines(mistake: SpecMistake, remark?: string): string[] {
+  const head = `${mistake.id}, line ${mistake.line}`;
+  return [remark === undefined ? head : `${head}: ${remark}`, ...diffLines(mistake)];
+}
+
+function diffLines({ right, wrong }: ChangedLine): string[] {
+  return [`  - ${right}`, `  + ${wrong}`];
+}
+
+export function fateText(fate: MistakeFate): string {
+  if (fate === null) return 'survives.';
+  return `${fate.kind === 'crashed' ? 'crashes' : 'falls in'} ${fate.model}. ${fate.reason}`;
+}
+
+const COLUMNS = [
+  ['violated', 'break a property'],
+  ['vacuous', 'miss a goal'],
+  [undefined, 'survive'],
+  ['crashed', 'crash'],
+] as const;
+
+/** Returns a table of the fates by kind of mistake, and their sum in a sentence. */
+export function fateTable(fates: ReadonlyMap<SpecMistake, MistakeFate>): string[] {
+  const all = [...fates];
+  const countsOf = (some: typeof all) =>
+    COLUMNS.map(([kind]) => some.filter(([, fate]) => fate?.kind === kind).length);
+  const row = (name: string, cells: readonly (string | number)[]): string =>
+    [
+      name.padEnd(10),
+      ...COLUMNS.map(([, title], at) => `${cells[at]}`.padStart(title.length)),
+    ].join('  ');
+  const total = countsOf(all);
+  const [violated = 0, vacuous = 0, , crashed = 0] = total;
+  return [
+    row(
+      '',
+      COLUMNS.map(([, title]) => title),
+    ),
+    ...MISTAKE_KINDS.map((kind) =>
+      row(kind, countsOf(all.filter(([{ edit }]) => edit.kind === kind))),
+    ),
+    row('all', total),
+    '',
+    `Mistakes that fall: ${violated + vacuous} of ${all.length - crashed}. Not counted, because the checker has no verdict: ${crashed}.`,
+  ];
+}
+
+/** Returns what is wrong with the list of survivors, and what to do; nothing if it is right. */
+export function faultLines(
+  { unlisted, fallen, outdated }: ListFaults,
+  fates: ReadonlyMap<SpecMistake, MistakeFate>,
+  file: string,
+): string[] {
+  const section = (title: string, lines: readonly string[]) =>
+    lines.length === 0 ? [] : ['', title, ...lines];
+  return [
+    ...section(
+      `These mistakes survive, and ${file} has no reason. Strengthen a model or a property, or list a safe one there:`,
+      unlisted.flatMap((mistake) => mistakeLines(mistake)),
+    ),
+    ...section(
+      `${file} calls these mistakes safe, but a model fails with them. Remove them there:`,
+      fallen.flatMap((mistake) => mistakeLines(mistake, fateText(fates.get(mistake) ?? null))),
+    ),
+    ...section(
+      `${file} lists mistakes that no longer exist. Update or remove them there:`,
+      outdated.flatMap((entry) => [entry.definition, ...diffLines(entry)]),
+    ),
+  ];
+}

@@ -1,0 +1,55 @@
+/** The list of mistakes that no model finds because they are safe, and its comparison with the fates. */
+import type { MistakeFate } from './fates.ts';
+import { type ChangedLine, keyOf, type SpecMistake } from './mistakes.ts';
+
+/** An entry of `survivors.json`. */
+export interface SafeSurvivor extends ChangedLine {
+  readonly reason: string;
+}
+
+/** The list has the wrong shape. */
+export class SurvivorsError extends Error {}
+
+const FIELDS = ['definition', 'right', 'wrong', 'reason'] as const;
+
+/** Checks the shape of the list, and returns its entries by {@link keyOf}. */
+export function survivorsOf(json: unknown): ReadonlyMap<string, SafeSurvivor> {
+  if (!Array.isArray(json)) throw new SurvivorsError('it must be a list, in [ and ].');
+  const survivors = new Map<string, SafeSurvivor>();
+  json.forEach((entry, index) => {
+    const missing = FIELDS.find(
+      (field) => typeof entry?.[field] !== 'string' || entry[field].trim() === '',
+    );
+    if (missing !== undefined)
+      throw new SurvivorsError(`entry ${index + 1} needs a text as "${missing}".`);
+    if (survivors.has(keyOf(entry)))
+      throw new SurvivorsError(`entry ${index + 1} repeats an earlier one. Remove it.`);
+    survivors.set(keyOf(entry), entry);
+  });
+  return survivors;
+}
+
+/** The ways in which the list can be wrong. */
+export interface ListFaults {
+  /** Survivors without an entry. */
+  readonly unlisted: readonly SpecMistake[];
+  /** Mistakes with an entry that a model finds. */
+  readonly fallen: readonly SpecMistake[];
+  /** Entries for which the module has no mistake. */
+  readonly outdated: readonly SafeSurvivor[];
+}
+
+/** @param all - All mistakes of the module, including those without a fate. */
+export function listFaults(
+  survivors: ReadonlyMap<string, SafeSurvivor>,
+  fates: ReadonlyMap<SpecMistake, MistakeFate>,
+  all: readonly SpecMistake[],
+): ListFaults {
+  const keys = new Set(all.map(keyOf));
+  const tried = [...fates.keys()];
+  return {
+    unlisted: tried.filter((one) => fates.get(one) === null && !survivors.has(keyOf(one))),
+    fallen: tried.filter((one) => fates.get(one) !== null && survivors.has(keyOf(one))),
+    outdated: [...survivors.values()].filter((entry) => !keys.has(keyOf(entry))),
+  };
+}

@@ -1,0 +1,139 @@
+/**
+ * One module that contains many mistakes, each behind a switch. It is compiled and optimized only once for all of them.
+ *
+ * The right expression `e` becomes `IF IsRight(e, wrong) THEN e ELSE wrong`. While all switches are off, `IsRight` also
+ * compares the two values. A mistake whose value is always the right one changes no step and no property of the model,
+ * so the model need not be checked with it.
+ */
+import { evaluationError } from '../check/outcome.ts';
+import type { Builtin, EvaluateNow } from '../semantics/builtin.ts';
+import type { Definition, Expr, Module } from '../syntax/ast.ts';
+import { actionTest, childrenOf, definitionsOf } from './expressions.ts';
+
+/** A wrong expression in place of a right one. */
+interface Rival {
+  readonly id: string;
+  readonly wrong: Expr;
+}
+
+export class Switchboard {
+  /** The module with the switches. It needs the operators in `builtins`. */
+  readonly module: Module;
+  readonly builtins: Builtin[] = [];
+  /** The mistakes that have made a difference so far. */
+  readonly differing = new Set<string>();
+  /** The mistake that is switched on. */
+  #active: Rival | undefined;
+  readonly #isAction: (expr: Expr) => boolean;
+  readonly #rivals = new Map<unknown, Rival[]>();
+
+  /**
+   * @param mistakes - For the id of each mistake, the definition that contains it.
+   * @param replaced - The operators that the model replaces. They may throw dice, so they are never evaluated twice.
+   */
+  constructor(
+    right: Module,
+    mistakes: ReadonlyMap<string, Definition>,
+    replaced: readonly string[],
+  ) {
+    this.#isAction = actionTest(right, replaced);
+    const bodies = new Map(definitionsOf(right).map(({ name, body }) => [name, body]));
+    for (const [id, { name, body }] of mistakes) {
+      const [place, wrong] = this.#narrowed(bodies.get(name) ?? body, body);
+      this.#rivals.set(place, [...(this.#rivals.get(place) ?? []), { id, wrong }]);
+    }
+    this.module = this.#wired(right) as Module;
+  }
+
+  /** Switches one mistake on and all others off. */
+  select(id: string | null): void {
+    this.#active = [...this.#rivals.values()].flat().find((rival) => rival.id === id);
+  }
+
+  /**
+   * Descends through actions to the largest expression that contains the change and has a value. The larger it is, the
+   * more often a difference inside it has no effect.
+   */
+  #narrowed(right: Expr, wrong: Expr): readonly [Expr, Expr] {
+    if (!this.#isAction(right) || headOf(right) !== headOf(wrong)) return [right, wrong];
+    const others = childrenOf(wrong);
+    const [only, second] = childrenOf(right)
+      .map((child, index) => [child, others[index] ?? wrong] as const)
+      .filter(([child, other]) => shapeOf(child) !== shapeOf(other));
+    return only === undefined || second !== undefined ? [right, wrong] : this.#narrowed(...only);
+  }
+
+  /** Copies a part of the syntax tree, with a switch at each place that has rivals. */
+  #wired(part: unknown): unknown {
+    if (typeof part !== 'object' || part === null) return part;
+    if (Array.isArray(part)) return part.map((item) => this.#wired(item));
+    const copy = Object.fromEntries(
+      Object.entries(part).map(([key, value]) => [key, this.#wired(value)]),
+    );
+    const rivals = this.#rivals.get(part);
+    return rivals === undefined ? copy : this.#switched(copy as Expr, rivals);
+  }
+
+  #switched(right: Expr, rivals: readonly Rival[]): Expr {
+    const { at } = right;
+    const test = (args: readonly Expr[], make: NonNullable<Builtin['make']>): Expr => {
+      const name = `switch ${this.builtins.length}`; // No module can define this name.
+      this.builtins.push({ name, arity: args.length, sort: 'truth', everyTime: true, make });
+      return { type: 'apply', prefix: [], name, args, at };
+    };
+    const no = rivals.reduce((others: Expr, rival): Expr => {
+      const { wrong } = rival;
+      if (others === right) return wrong;
+      return {
+        type: 'if',
+        test: test([], () => () => this.#active === rival),
+        yes: wrong,
+        no: others,
+        at,
+      };
+    }, right);
+    // An action has no value, so its rivals differ as soon as it is evaluated.
+    const compared = this.#isAction(right) ? [] : [right, ...rivals.map(({ wrong }) => wrong)];
+    return {
+      type: 'if',
+      test: test(compared, (runs) => this.#isRight(runs, rivals)),
+      yes: right,
+      no,
+      at,
+    };
+  }
+
+  /** Returns the test of a switch. It evaluates each rival only until that has differed. */
+  #isRight([right, ...wrongs]: readonly EvaluateNow[], rivals: readonly Rival[]): EvaluateNow {
+    let open = rivals.map(({ id }, index) => ({ id, wrong: wrongs[index] }));
+    return () => {
+      if (this.#active !== undefined) return !rivals.includes(this.#active);
+      if (open.length === 0) return true;
+      const value = attempt(right);
+      for (const { id, wrong } of open) {
+        if (value !== undefined && !this.differing.has(id) && attempt(wrong) === value) continue;
+        this.differing.add(id);
+        open = open.filter((rival) => rival.id !== id);
+      }
+      return true;
+    };
+  }
+}
+
+function headOf(expr: Expr): string {
+  return expr.type === 'apply' ? expr.name : expr.type;
+}
+
+function shapeOf(expr: Expr): string {
+  return JSON.stringify(expr, (key, value) => (key === 'at' ? undefined : value));
+}
+
+/** Evaluates an expression; `undefined` if it has no value. Equal values are the same object. */
+function attempt(evaluate: EvaluateNow | undefined): unknown {
+  try {
+    return evaluate?.();
+  } catch (error) {
+    evaluationError(error);
+    return undefined;
+  }
+}

@@ -1,0 +1,163 @@
+/** Checks one model with a mistake in it, or probes it for many. Orders and answers are plain data for another process. */
+import { checkModel, type Walks } from '../check/check.ts';
+import { compileModel, type Model } from '../check/model.ts';
+import type { CheckResult } from '../check/outcome.ts';
+import { SpecError, ValueError } from '../error.ts';
+import { outcomeLine } from '../report.ts';
+import type { Builtin } from '../semantics/builtin.ts';
+import type { Module } from '../syntax/ast.ts';
+import { type Config, parseConfig } from '../syntax/config.ts';
+import type { Parse } from '../syntax/parse.ts';
+import { moduleWith, type SpecMistake, wrongDefinition } from './mistakes.ts';
+import { Switchboard } from './switchboard.ts';
+
+/** One check of the default check, with all that it reads. */
+export interface TrialModel {
+  readonly title: string;
+  readonly root: string;
+  readonly config: string;
+  readonly walks: Walks | null;
+  readonly stateLimit: number;
+  /** The right texts, by the names of their modules. */
+  readonly modules: Readonly<Record<string, string>>;
+  /** The name of the module that gets the mistakes. */
+  readonly target: string;
+}
+
+/**
+ * The result of a model. It is `violated` for a property that does not hold, `vacuous` for a goal that is not reached,
+ * and `crashed` if the checker has no verdict: an expression has no value, or the states do not end.
+ */
+export type ModelVerdict =
+  | { readonly kind: 'holds' }
+  | { readonly kind: 'violated' | 'vacuous' | 'crashed'; readonly reason: string };
+
+export interface ProbeResult {
+  /** The verdict on the right specification. */
+  readonly verdict: ModelVerdict;
+  /** The ids of the mistakes that make a difference in the model. */
+  readonly differing: readonly string[];
+}
+
+/** A model and the mistakes that are tried in it. */
+export interface MistakeGroup {
+  readonly model: TrialModel;
+  readonly mistakes: readonly SpecMistake[];
+}
+
+/** A compiled model that contains all mistakes of a group. */
+interface WiredModel {
+  readonly board: Switchboard;
+  /** Checks the model with one mistake, or with none. */
+  readonly check: (id: string | null) => ModelVerdict;
+}
+
+/** Checks models. It parses each text only once, and compiles the model of a group only once. */
+export class MistakeChecker {
+  readonly #parse: Parse;
+  readonly #parsed = new Map<string, Module>();
+  #last: { readonly key: string; readonly wired: WiredModel | null } | null = null;
+
+  constructor(parse: Parse) {
+    this.#parse = parse;
+  }
+
+  /** Checks the right specification, and finds the mistakes that would make a difference in that check. */
+  probe(group: MistakeGroup): ProbeResult {
+    const { model, mistakes } = group;
+    const wired = this.#wired(group);
+    if (wired !== null)
+      return { verdict: wired.check(null), differing: [...wired.board.differing] };
+    return { verdict: this.checkAlone(model, null), differing: mistakes.map(({ id }) => id) };
+  }
+
+  check(group: MistakeGroup, mistake: SpecMistake): ModelVerdict {
+    return this.#wired(group)?.check(mistake.id) ?? this.checkAlone(group.model, mistake);
+  }
+
+  /** Compiles and checks a model with one mistake, or with none, and without switches. */
+  checkAlone(model: TrialModel, mistake: SpecMistake | null): ModelVerdict {
+    const right = this.#target(model);
+    try {
+      const target =
+        mistake === null ? right : moduleWith(right, wrongDefinition(right, mistake, this.#parse));
+      return verdictOf(checkModel(this.#compiled(model, target), model).outcome);
+    } catch (error) {
+      if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
+      return { kind: 'crashed', reason: error.message };
+    }
+  }
+
+  /** `null` if the switches do not compile, for example because an ASSUME depends on one. */
+  #wired(group: MistakeGroup): WiredModel | null {
+    const key = JSON.stringify(group);
+    try {
+      if (this.#last?.key !== key) this.#last = { key, wired: this.#wire(group) };
+    } catch (error) {
+      if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
+      this.#last = { key, wired: null };
+    }
+    return this.#last.wired;
+  }
+
+  #wire({ model, mistakes }: MistakeGroup): WiredModel {
+    const right = this.#target(model);
+    const wrong = new Map(
+      mistakes.map((one) => [one.id, wrongDefinition(right, one, this.#parse)]),
+    );
+    const replaced = configOf(model).constants.flatMap(({ name, to }) =>
+      'definition' in to ? [name] : [],
+    );
+    const board = new Switchboard(right, wrong, replaced);
+    const compiled = this.#compiled(model, board.module, board.builtins);
+    const { kept } = compiled.machine;
+    const registers = [...kept];
+    const check = (id: string | null): ModelVerdict => {
+      // The last check has noted its goals there.
+      kept.clear();
+      for (const [key, value] of registers) kept.set(key, value);
+      board.select(id);
+      return verdictOf(checkModel(compiled, model).outcome);
+    };
+    return { board, check };
+  }
+
+  #compiled(model: TrialModel, target: Module, builtins: readonly Builtin[] = []): Model {
+    const library = (name: string) => (name === model.target ? target : this.#module(model, name));
+    return compileModel(library(model.root) ?? target, configOf(model), library, { builtins });
+  }
+
+  #target(model: TrialModel): Module {
+    const module = this.#module(model, model.target);
+    if (module === null) throw new RangeError(`${model.title} does not use ${model.target}`);
+    return module;
+  }
+
+  #module({ modules }: TrialModel, name: string): Module | null {
+    const text = modules[name];
+    if (text === undefined) return null;
+    const module = this.#parsed.get(text) ?? this.#parse(text, `${name}.tla`);
+    this.#parsed.set(text, module);
+    return module;
+  }
+}
+
+function configOf({ config, root }: TrialModel): Config {
+  return parseConfig(config, `${root}.cfg`);
+}
+
+function verdictOf(outcome: CheckResult): ModelVerdict {
+  switch (outcome.kind) {
+    case 'holds':
+      return outcome;
+    case 'vacuous':
+      return { kind: 'vacuous', reason: `No state refutes ${outcome.missed.join(', ')}.` };
+    case 'error':
+    case 'limit':
+      return { kind: 'crashed', reason: outcomeLine(outcome, '') };
+    case 'deadlock':
+      return { kind: 'violated', reason: outcomeLine(outcome, '') };
+    default:
+      return { kind: 'violated', reason: `${outcome.property} does not hold.` };
+  }
+}
