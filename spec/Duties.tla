@@ -53,13 +53,14 @@ CandidateAsksEverybody ==
             /\ m.type = "RequestVoteRequest" /\ m.to = j
             /\ m.lastLogIndex = End(Actor) /\ m.lastLogTerm = TermOf(Actor, End(Actor))]_mcVars
 
-\* A server denies a vote only if it has voted for another one, or if its own log is newer.
+\* A server denies a vote exactly if it has voted for another one, or if its own log is newer.
 DenialsHaveAReason ==
-    [][Handles("RequestVoteRequest") /\ (\E m \in Sent : ~m.voteGranted) =>
+    [][Handles("RequestVoteRequest") => \A m \in Sent :
         LET term == TermOf(Actor, End(Actor))
-        IN  \/ Input.term = currentTerm[Actor] /\ votedFor[Actor] \notin {Nil, Input.from}
-            \/ term > Input.lastLogTerm
-            \/ term = Input.lastLogTerm /\ End(Actor) > Input.lastLogIndex]_mcVars
+        IN  ~m.voteGranted <=>
+                \/ Input.term = currentTerm[Actor] /\ votedFor[Actor] \notin {Nil, Input.from}
+                \/ term > Input.lastLogTerm
+                \/ term = Input.lastLogTerm /\ End(Actor) > Input.lastLogIndex]_mcVars
 
 \* No server stays a candidate with the votes of a majority.
 MajorityElects ==
@@ -83,14 +84,16 @@ RequestsTellTheLog ==
         /\ m.leaderCommit = commitIndex'[m.from]
         /\ m.prevLogTerm = TermOf(m.from, m.prevLogIndex)']_mcVars
 
-\* A follower with a matching log stores all entries, acknowledges them, and commits what it may.
+\* A follower accepts a request exactly if its log matches.
+\* It then acknowledges all entries, and commits what it may.
 MatchingRequestIsAccepted ==
-    [][/\ Handles("AppendEntriesRequest")
-       /\ Input.prevLogIndex <= End(Actor)
-       /\ TermOf(Actor, Input.prevLogIndex) = Input.prevLogTerm
-       => LET last == Input.prevLogIndex + Len(Input.entries)
-          IN  /\ \A m \in Sent : m.success /\ m.matchIndex = last
-              /\ commitIndex'[Actor] >= Min({Input.leaderCommit, last})]_mcVars
+    [][Handles("AppendEntriesRequest") =>
+        LET last == Input.prevLogIndex + Len(Input.entries)
+        IN  IF /\ Input.prevLogIndex <= End(Actor)
+               /\ TermOf(Actor, Input.prevLogIndex) = Input.prevLogTerm
+            THEN /\ \A m \in Sent : m.success /\ m.matchIndex = last
+                 /\ commitIndex'[Actor] >= Min({Input.leaderCommit, last})
+            ELSE \A m \in Sent : ~m.success]_mcVars
 
 \* A follower commits all entries of its leader's snapshot, and acknowledges them.
 SnapshotIsAccepted ==
