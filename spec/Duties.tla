@@ -6,8 +6,8 @@
 (* denies a good vote, or acknowledges one entry too few, violates none of *)
 (* them. A liveness property fails only in a run that gets stuck, and only *)
 (* TLC checks it. Each duty is about one state or one step instead, so a   *)
-(* random walk can check it. Like those properties, the duties use none of *)
-(* the rules that they judge.                                              *)
+(* random walk can check it. The duties are written without the rules that *)
+(* they judge.                                                             *)
 (***************************************************************************)
 EXTENDS MCRaft
 
@@ -62,6 +62,12 @@ DenialsHaveAReason ==
                 \/ term > Input.lastLogTerm
                 \/ term = Input.lastLogTerm /\ End(Actor) > Input.lastLogIndex]_mcVars
 
+\* Only a candidate counts votes, and only a leader counts acknowledgements.
+CountingFollowsTheRole ==
+    \A i \in Server :
+        /\ role[i] # Candidate => votesGranted[i] = {}
+        /\ role[i] # Leader => \A j \in Server : matchIndex[i][j] = 0
+
 \* No server stays a candidate with the votes of a majority.
 MajorityElects ==
     \A i \in Server : role[i] = Candidate => ~IsMajority(votesGranted[i], NewestConfiguration(i))
@@ -96,10 +102,14 @@ MatchingRequestIsAccepted ==
             ELSE \A m \in Sent : ~m.success]_mcVars
 
 \* A follower commits all entries of its leader's snapshot, and acknowledges them.
+\* It keeps its later entries exactly if its log matches the snapshot.
 SnapshotIsAccepted ==
-    [][Handles("InstallSnapshotRequest") =>
-        /\ commitIndex'[Actor] >= Input.snapshot.lastIncludedIndex
-        /\ \A m \in Sent : m.matchIndex = Input.snapshot.lastIncludedIndex]_mcVars
+    [][Handles("InstallSnapshotRequest") => \A i \in {Actor} :
+        LET last    == Input.snapshot.lastIncludedIndex
+            matches == last <= End(i) /\ TermOf(i, last) = Input.snapshot.lastIncludedTerm
+        IN  /\ commitIndex'[i] >= last
+            /\ \A m \in Sent : m.matchIndex = last
+            /\ End(i)' = IF matches THEN End(i) ELSE last]_mcVars
 
 \* A leader records each acknowledgement of its term.
 AcknowledgementsCount ==
@@ -107,6 +117,11 @@ AcknowledgementsCount ==
           \/ Handles("InstallSnapshotResponse")
        /\ role'[Actor] = Leader
        => matchIndex'[Actor][Input.from] >= Input.matchIndex]_mcVars
+
+\* A rejection never moves nextIndex forward.
+RejectionsLeadBack ==
+    [][Handles("AppendEntriesResponse") /\ ~Input.success =>
+        nextIndex'[Actor][Input.from] <= nextIndex[Actor][Input.from]]_mcVars
 
 \* A leader has committed each entry of its term that it knows to be on a majority.
 MajorityCommits ==

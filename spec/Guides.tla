@@ -146,4 +146,10 @@ Figure8 ==
       TimesOut(s3, {s2, s3}), IsAsked(s3, {s3}),
       Boots(s1, {s1}), TimesOut(s1, {s1}), TimesOut(s1, {s1, s2}),
       Boots(s3, {s3}), TimesOut(s3, {s3}), TimesOut(s3, {s2, s3})>>
+
+(* s1 commits an entry, and sends it to s3 as a snapshot.                  *)
+(* Then it removes s3, and crashes.                                        *)
+Tour ==
+    <<TimesOut(s1, {s1, s2}), IsAsked(s1, {s1, s2}), Compacts(s1, 1, {s1, s3}),
+      ChangesTo(s1, {s1, s2}, {s1, s2}), Boots(s1, {s1})>>
 =============================================================================
