@@ -67,7 +67,7 @@ export class Switchboard {
   #wired(part: unknown): unknown {
     if (typeof part !== 'object' || part === null) return part;
     if (Array.isArray(part)) return part.map((item) => this.#wired(item));
-    const copy = Object.fromEntries(
+    const copy: unknown = Object.fromEntries(
       Object.entries(part).map(([key, value]) => [key, this.#wired(value)]),
     );
     const rivals = this.#rivals.get(part);
