@@ -38,6 +38,11 @@ IsMember(i) ==
 \* Each message has the current term of its sender.
 MessagesTellTheTerm == [][\A m \in Sent : m.term = currentTerm'[m.from]]_mcVars
 
+\* A message from an earlier term changes no server.
+OldMessagesChangeNothing ==
+    [][\A m \in messages \ messages' :
+        m.term < currentTerm[m.to] => UNCHANGED <<persistentVars, volatileVars>>]_mcVars
+
 \* A restart changes nothing on the disk.
 RestartKeepsTheDisk == [][Does("Restart") => UNCHANGED persistentVars]_mcVars
 

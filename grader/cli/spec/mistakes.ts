@@ -4,7 +4,7 @@ import { jobsOption, upTo } from '../common/options.ts';
 import { inKit } from '../places.ts';
 
 /** The size of the sample for which `spec/survivors.json` has all reasons. */
-const SAMPLE = 250;
+const SAMPLE = 260;
 
 export function addMistakes(program: CommandUnknownOpts): void {
   program
