@@ -33,6 +33,9 @@ describe('a syntax error', () => {
     ['LET a == 1', 5, 'this LET has no IN'],
     ['Cardinality(servers > 1', 16, 'this ( has no )'],
     [tla`\A x in servers : TRUE`, 5, tla`write \in`],
+    ["servers = 'all'", 15, 'double quotes'],
+    ['[servers EXCEPT size = 1]', 21, 'write ! before'],
+    ['|servers| > 1', 5, 'write Cardinality'],
     ['TRUE /\\', 10, 'a formula must follow here'],
     [tla`TRUE /\ FALSE \/ TRUE`, 19, 'need parentheses'],
   ])('in %s is located, and costs no other exercise', (body, column, message) => {
@@ -45,6 +48,11 @@ describe('a syntax error', () => {
     expect(needsOf('Committable', readAnswers(text, parse), ['IsQuorum']).definition.name).toBe(
       'Committable',
     );
+  });
+
+  test('from a bullet that is out of line names the alignment', () => {
+    const body = ['\\/ /\\ TRUE', '      /\\ TRUE', '   \\/ FALSE'].join('\n');
+    expect(judgedAlone('IsQuorum', body).text).toContain('align it with the others');
   });
 
   test('in a helper is reported for its user', () => {
@@ -72,6 +80,7 @@ test.each([
     'forbidden',
     'no operators of Raft',
   ],
+  ['Min of two numbers', 'Min(1, 2) = 1', 'crashed', 'write Min({a, b})'],
   ['a variable', 'currentTerm = 1', 'crashed', 'write s.currentTerm'],
   ['a prime', "supporters' = servers", 'forbidden', 'about one state'],
   ['a second definition', 'IsQuorum(a, b) == TRUE\n---\nTRUE', 'crashed', 'keep one of them'],
@@ -89,6 +98,11 @@ test.each([
     verdict,
     text: expect.stringContaining(text),
   });
+});
+
+test('a renamed rule is missing', () => {
+  const text = SOLUTION.replace('VoteFree(s, m) ==', 'voteFree(s, m) ==');
+  expect(judged('VoteFree', text).text).toContain('`VoteFree`, which is missing in Specify.tla');
 });
 
 test('a rule must keep its parameters', () => {

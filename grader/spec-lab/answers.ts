@@ -2,7 +2,7 @@
  * Reads a student's module. If it has a syntax error, each definition is parsed alone, so that the error costs only
  * the exercises that need this definition.
  */
-import { type Complaint, SpecError } from '../tla/error.ts';
+import { type Complaint, SpecError, specError } from '../tla/error.ts';
 import type { Unit } from '../tla/syntax/ast.ts';
 import type { Parse } from '../tla/syntax/parse.ts';
 import { codeOf, MODULE_FILE, placeAt, slipIn } from './slips.ts';
@@ -75,6 +75,15 @@ export function readAnswers(saved: string, parse: Parse): Answers {
   };
 }
 
+/** Improves a syntax error in any module: the parser often blames all of it for a beginner's slip. */
+export function located(error: SpecError, text: string, parse: Parse): SpecError {
+  const [first] = error.complaints;
+  if (!first?.message.startsWith('syntax error')) return error;
+  const { unreadable } = readAnswers(text, parse);
+  const slip = unreadable.find(({ message }) => message.startsWith('syntax error'));
+  return slip === undefined ? error : specError({ ...slip.at, file: first.at.file }, slip.message);
+}
+
 /** Splits a module before each unit that is indented no further than the first one. */
 function stretchesOf(code: string, { from, to }: TextStretch): TextStretch[] {
   const lines = [...code.slice(from, to).matchAll(new RegExp(`^[ \\t]*(?=${START})`, 'gm'))];
@@ -134,9 +143,6 @@ function parsed(code: string, stretch: TextStretch, parse: Parse): AnswersPart {
     const instances = units.flatMap((unit) => (unit.type === 'instance' ? [unit.module] : []));
     return { units, imports: [...extended.map(({ name }) => name), ...instances], unreadable: [] };
   } catch (error) {
-    if (error instanceof RangeError) {
-      return unread(code, stretch, { at: start, message: 'this definition is nested too deeply' });
-    }
     if (!(error instanceof SpecError)) throw error;
     return unread(code, stretch, slipIn(code, stretch, error.complaints[0]));
   }

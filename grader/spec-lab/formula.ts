@@ -41,6 +41,7 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map([
   ['&&', '/\\'],
   ['||', '\\/'],
   ['/', '\\div'],
+  ['//', '\\* before a comment'],
 ]);
 
 export class StudentFormula {
@@ -111,6 +112,8 @@ export class StudentFormula {
     const { at, message } = first;
     const { unreadable, imports, units } = this.#answers;
     const name = /^(\S+) is not defined here$/.exec(message)?.[1];
+    const ofSet = /^(Min|Max) takes 1 argument/.exec(message)?.[1];
+    if (ofSet !== undefined) throw new Refusal('crashed', at, `${message}; write ${ofSet}({a, b})`);
     if (name === undefined) throw new Refusal('crashed', at, message);
     const broken = unreadable.find(({ names }) => names.length === 0 || names.includes(name));
     if (broken !== undefined) throw new Refusal('crashed', broken.at, broken.message);

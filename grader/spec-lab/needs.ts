@@ -78,7 +78,7 @@ function missing(name: string, { unreadable }: Answers): Refusal {
     unreadable.find(({ names }) => names.includes(name)) ??
     unreadable.find(({ names }) => names.length === 0);
   if (cause !== undefined) return new Refusal('crashed', cause.at, cause.message);
-  return new Refusal('not written yet', null, `\`${name}\` in ${MODULE_FILE}`);
+  return new Refusal('not written yet', null, `\`${name}\`, which is missing in ${MODULE_FILE}`);
 }
 
 /** All expressions in a part of a syntax tree. */

@@ -53,6 +53,9 @@ const HABITS: readonly (readonly [RegExp, string])[] = [
   [/\/\/|\/\*/, 'a comment starts with \\*'],
   [/;\s*$/m, 'a formula does not end with a semicolon'],
   [/[“”]/, 'a string needs straight quotes'],
+  [/(?<![\w)\]])'\w+'/, 'a string needs double quotes'],
+  [/(?<=\bEXCEPT\s+)[\w.[]/, 'write ! before the field or key, as in !.role or ![i]'],
+  [/\|\w+\|/, 'write Cardinality(set) or Len(sequence)'],
   [/==(?<===.*==)(?<!\bLET\b.*)/s, 'write = to compare; == only defines'],
   [/(?:\/\\|\\\/|=>|==?|[-+<#,]|\b(?:THEN|ELSE|IN))(?=\s*$)(?<!<<)/, 'a formula must follow here'],
 ];
@@ -73,7 +76,9 @@ export function slipIn(
   { from, to }: { readonly from: number; readonly to: number },
   parsers: Complaint | undefined,
 ): Complaint {
-  if (parsers !== undefined && !parsers.message.startsWith('syntax error')) return parsers;
+  if (parsers !== undefined && !parsers.message.startsWith('syntax error')) {
+    return withAlignment(parsers, code);
+  }
   const text = code.slice(from, to).replace(/"[^"\n]*"/g, (string) => '_'.repeat(string.length));
   const slip = habitIn(text) ?? unbalancedIn(text);
   if (slip !== null) {
@@ -83,6 +88,14 @@ export function slipIn(
   const isInside =
     parsers !== undefined && first.line <= parsers.at.line && parsers.at.line <= last.line;
   return isInside ? parsers : { at: first, message: 'syntax error in this definition' };
+}
+
+/** A bullet that is out of line is read as an operator between two formulas. */
+function withAlignment({ at, message }: Complaint, code: string): Complaint {
+  const bullet = /^\s*(?=\/\\|\\\/|[∧∨])/.exec(code.split('\n')[at.line - 1] ?? '');
+  if (bullet?.[0].length !== at.column - 1) return { at, message };
+  const advice = 'if this is an item of a list, align it with the others, with spaces and no tabs';
+  return { at, message: `${message}; ${advice}` };
 }
 
 interface Slip {

@@ -9,6 +9,7 @@ import type { Model } from '../../tla/check/model.ts';
 import type { Report } from '../../tla/check/search.ts';
 import type { WalkReport } from '../../tla/check/simulate.ts';
 import { SpecError, ValueError } from '../../tla/error.ts';
+import { tlaParser } from '../../tla/load.ts';
 import { outcomeLine, reportLines, sizeLine } from '../../tla/report.ts';
 import { needsWalks } from '../../tla/tlc/default-check.ts';
 import { loadJob } from '../../tla/tlc/embedded.ts';
@@ -70,8 +71,16 @@ export async function checkNamed(model: NamedModel, options: SpecOptions): Promi
     return { ...verdict, summary: sizeLine(report), unchecked: report.unchecked.length > 0 };
   } catch (error) {
     if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
-    return { passed: false, lines: [error.message], summary: '', unchecked: false };
+    return { passed: false, lines: [await errorText(error, model)], summary: '', unchecked: false };
   }
+}
+
+async function errorText(error: SpecError | ValueError, { job }: NamedModel): Promise<string> {
+  if (error instanceof ValueError) return error.message;
+  const text = job.modules?.[error.complaints[0]?.at.file ?? ''];
+  if (text === undefined) return error.message;
+  const { located } = await import('../../spec-lab/answers.ts');
+  return located(error, text, await tlaParser()).message;
 }
 
 async function judge(

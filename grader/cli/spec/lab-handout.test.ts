@@ -43,6 +43,12 @@ describe('the toy', () => {
     expect(broken).toBe(command + (await checked('Toy', toy)));
   });
 
+  it('has its slips located', async () => {
+    expect(await checked('Toy', paysIf('sold != <<>>'))).toContain(
+      'Toy.tla, line 21, column 13: syntax error: write # for "not equal"',
+    );
+  });
+
   it('passes with the fix, and also if nobody can pay', async () => {
     expect(fixed).toBe(command + (await checked('Toy', paysIf('SeatIsFree'))));
     expect(await checked('Toy', paysIf('FALSE'))).toContain('All properties hold.');

@@ -6,6 +6,7 @@ import type { Node } from 'web-tree-sitter';
 import { type Place, SpecError, specError } from '../error.ts';
 import type { Definition, Expr, Instance, Module, Param, Unit } from './ast.ts';
 import { boundsOf, expressionOf, operatorName } from './expression.ts';
+import { checkLists } from './nesting.ts';
 import { conflictsIn } from './precedence.ts';
 import { Tree } from './tree.ts';
 
@@ -34,6 +35,7 @@ export async function openParser(
   const parser = new Parser();
   parser.setLanguage(await Language.load(grammar));
   return (text, file) => {
+    checkLists(text, file);
     const tree = parser.parse((index) => text.slice(index, index + PIECE));
     if (tree === null)
       throw specError({ file, line: 1, column: 1 }, 'the parser gave up on this file');
@@ -58,7 +60,7 @@ function firstModule(root: Tree, text: string): Module {
 }
 
 function syntaxError(root: Node, file: string): Error {
-  const node = firstError(root) ?? root;
+  const node = firstError(root);
   const { row, column } = node.startPosition;
   const at = { file, line: row + 1, column: column + 1 };
   if (node.isMissing) return specError(at, `syntax error: ${node.type} is missing`);
@@ -67,13 +69,13 @@ function syntaxError(root: Node, file: string): Error {
 }
 
 /** Returns the first node with a syntax error, as deep in the tree as possible. */
-function firstError(node: Node): Node | null {
-  if (node.isMissing) return node;
-  for (const child of node.children) {
-    const found = child.hasError || child.isMissing ? firstError(child) : null;
-    if (found !== null) return found;
+function firstError(root: Node): Node {
+  let node = root;
+  for (;;) {
+    const inner = node.children.find((child) => child.hasError || child.isMissing);
+    if (inner === undefined) return node;
+    node = inner;
   }
-  return node.isError ? node : null;
 }
 
 function moduleOf(tree: Tree, text: string): Module {

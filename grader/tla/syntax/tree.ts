@@ -4,6 +4,7 @@
  */
 import type { TreeCursor } from 'web-tree-sitter';
 import { type Place, type SpecError, specError } from '../error.ts';
+import { nestedTooDeeply, TREE_DEPTH_MAX } from './nesting.ts';
 
 /** The text of a file and its name. */
 export interface Source {
@@ -21,18 +22,19 @@ export class Tree {
   readonly parts: readonly Tree[];
 
   /** Copies the current node of a cursor. */
-  constructor(cursor: TreeCursor, source: Source) {
+  constructor(cursor: TreeCursor, source: Source, depth = 0) {
     const { row, column } = cursor.startPosition;
     this.type = cursor.nodeType;
     this.role = cursor.currentFieldName;
     this.text = source.text.slice(cursor.startIndex, cursor.endIndex);
     const { length } = this.text;
     this.at = { file: source.file, line: row + 1, column: column + 1, length };
+    if (depth > TREE_DEPTH_MAX) throw nestedTooDeeply(this.at);
     const parts: Tree[] = [];
     if (cursor.gotoFirstChild()) {
       do {
         if (cursor.nodeIsNamed && !/comment$/.test(cursor.nodeType)) {
-          parts.push(new Tree(cursor, source));
+          parts.push(new Tree(cursor, source, depth + 1));
         }
       } while (cursor.gotoNextSibling());
       cursor.gotoParent();

@@ -25,3 +25,21 @@ describe('the specification with one mistake', () => {
     expect('trace' in outcome && outcome.trace.length).toBe(weakening.steps + 1);
   });
 });
+
+/** The default check plays the guides without the mistakes. Many of the other weakenings share a model. */
+const rightJobs = await Promise.all(
+  small
+    .filter(({ guide }) => guide === undefined)
+    .map(({ breaks: { Replications }, ...weakening }) =>
+      // `Replications` decides what a leader may send. The mistake needs it, but it is correct itself.
+      weakeningJob('spec', { ...weakening, breaks: Replications ? { Replications } : {} }),
+    ),
+);
+
+describe('the same model without the mistake', () => {
+  const distinct = [...new Map(rightJobs.map((job) => [job.config, job])).values()];
+  it.each(sample(distinct, 1))('$name: breaks no property', async (job) => {
+    const { outcome } = search(await loadJob('spec', job), { stateLimit: 500 });
+    expect(['holds', 'limit']).toContain(outcome.kind);
+  });
+});

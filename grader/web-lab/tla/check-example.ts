@@ -1,9 +1,9 @@
 /** Checks an example of the handout, such as the toy. */
 
-import { readAnswers } from '../../spec-lab/answers.ts';
+import { located } from '../../spec-lab/answers.ts';
 import { compileModel } from '../../tla/check/model.ts';
 import { search } from '../../tla/check/search.ts';
-import { SpecError, specError, ValueError } from '../../tla/error.ts';
+import { SpecError, ValueError } from '../../tla/error.ts';
 import { reportLines } from '../../tla/report.ts';
 import type { Module } from '../../tla/syntax/ast.ts';
 import { parseConfig } from '../../tla/syntax/config.ts';
@@ -48,13 +48,11 @@ function checked({ name, files }: TlaJobs['check'][0], parse: Parse): ExampleRep
   }
 }
 
-/** The parser often blames a whole module. The judge's reader finds the place of a beginner's slip. */
 function parsed(text: string, file: string, parse: Parse): Module {
   try {
     return parse(text, file);
   } catch (error) {
-    const [slip] = readAnswers(text, parse).unreadable;
-    throw slip === undefined ? error : specError({ ...slip.at, file }, slip.message);
+    throw error instanceof SpecError ? located(error, text, parse) : error;
   }
 }
 
