@@ -51,7 +51,7 @@ describe('a syntax error', () => {
   });
 
   test('from a bullet that is out of line names the alignment', () => {
-    const body = ['\\/ /\\ TRUE', '      /\\ TRUE', '   \\/ FALSE'].join('\n');
+    const body = ['\\/ /\\ TRUE', '      /\\ TRUE', '   \\/ /\\ TRUE', '     /\\ TRUE'].join('\n');
     expect(judgedAlone('IsQuorum', body).text).toContain('align it with the others');
   });
 

@@ -1,17 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { TEST_ALL } from '../../all-cases.test-helper.ts';
+import { sample, TEST_ALL } from '../../all-cases.test-helper.ts';
 import { checkModel } from '../check/check.ts';
+import { openGoals } from '../check/goals.ts';
 import { outcomeLine } from '../report.ts';
 import { type DefaultJob, defaultJobs, defaultModels } from './default-check.ts';
 import { loadJob } from './embedded.ts';
-import { type Job, modelJob, type Weakening } from './models.ts';
+import { type Job, modelJob, modelNames, type Weakening, withoutChecks } from './models.ts';
 import { safetyWeakenings } from './weakenings.test-helper.ts';
 
 const read = (file: string): string => readFileSync(`spec/${file}`, 'utf8');
 const raft = read('Raft.tla');
 const jobs = await defaultJobs('spec');
 const weakenings = await safetyWeakenings();
+const longModels = (await modelNames('spec')).filter((name) =>
+  jobs.every(({ job }) => job.name !== name),
+);
 
 async function check({ job, walks }: DefaultJob, text = raft) {
   const changed: Job = { ...job, modules: { 'Raft.tla': text } };
@@ -90,6 +94,26 @@ describe('no empty success', () => {
     expect(outcomeLine(outcome, '')).toContain(
       'its guide is not played to the end, and no state refutes NoConflict, NoEntryIsReplaced.',
     );
+  });
+
+  it.each(sample(longModels, 1))(
+    '%s, which is too long to search, can reach its goals',
+    async (name) => {
+      const job = await modelJob('spec', name);
+      const model = await loadJob('spec', { ...job, config: withoutChecks(job.config) });
+      // A model remembers the goals that earlier walks have reached.
+      for (let seed = 1; seed <= 100 && openGoals(model).length > 0; seed++) {
+        checkModel(model, { walks: { seed, behaviours: 20, depth: 60 } });
+      }
+      expect(openGoals(model)).toEqual([]);
+    },
+  );
+
+  it('every witness is a goal of some model', async () => {
+    const all = await Promise.all((await modelNames('spec')).map((name) => modelJob('spec', name)));
+    const goals = all.map(({ config }) => config).join('');
+    const witnesses = read('MCRaft.tla').match(/(?<=witness = )"No\w+"/g);
+    expect(witnesses?.filter((name) => !goals.includes(name))).toEqual([]);
   });
 
   it('only actions that the model allows are reported', async () => {

@@ -153,7 +153,7 @@ function onlyChecks(config: string, checks: readonly string[]): string {
 }
 
 /** Removes the invariants and properties, which are at the end. */
-function withoutChecks(config: string): string {
+export function withoutChecks(config: string): string {
   return config.replace(/^(INVARIANTS|PROPERTIES)[\s\S]*/m, '');
 }
 

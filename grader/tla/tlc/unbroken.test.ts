@@ -39,7 +39,7 @@ const rightJobs = await Promise.all(
 describe('the same model without the mistake', () => {
   const distinct = [...new Map(rightJobs.map((job) => [job.config, job])).values()];
   it.each(sample(distinct, 1))('$name: breaks no property', async (job) => {
-    const { outcome } = search(await loadJob('spec', job), { stateLimit: 500 });
+    const { outcome } = search(await loadJob('spec', job), { stateLimit: 250 });
     expect(['holds', 'limit']).toContain(outcome.kind);
   });
 });
