@@ -19,7 +19,7 @@ export interface VerdictStore {
   set(model: TrialModel, mistake: SpecMistake, verdict: ModelVerdict): void;
 }
 
-export interface FateOptions {
+export interface MistakeFateOptions {
   readonly trials: MistakeTrials;
   readonly store: VerdictStore;
   /** Called before each model and after each verdict, with the number of mistakes that no model has found yet. */
@@ -32,7 +32,7 @@ export class RightSpecFails extends Error {}
 export async function mistakeFates(
   mistakes: readonly SpecMistake[],
   models: readonly TrialModel[],
-  options: FateOptions,
+  options: MistakeFateOptions,
 ): Promise<ReadonlyMap<SpecMistake, MistakeFate>> {
   const { trials, store, progress } = options;
   const fates = new Map<SpecMistake, MistakeFate>(mistakes.map((mistake) => [mistake, null]));
@@ -60,7 +60,10 @@ export async function mistakeFates(
 }
 
 /** Probes a model. It holds with each mistake that makes no difference in it. */
-async function storeHarmless(group: MistakeGroup, { trials, store }: FateOptions): Promise<void> {
+async function storeHarmless(
+  group: MistakeGroup,
+  { trials, store }: MistakeFateOptions,
+): Promise<void> {
   const { model, mistakes } = group;
   const { verdict, differing } = await trials.probe(group);
   if (verdict.kind !== 'holds') {
