@@ -1,14 +1,14 @@
 /** Runs clients against real servers while injecting faults. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
-import type { Operation } from '../checkers/history.ts';
+import type { TimedOperation } from '../checkers/history.ts';
 import { Stream, seedOf } from '../sim/random.ts';
 import { KeyClient } from './key-client.ts';
 import type { KeyOperation } from './key-service.ts';
 import { canPause, type RealCluster } from './real-cluster.ts';
 
 /** A request of a client. Times are in milliseconds since the start. */
-export interface RealCall extends Operation<KeyOperation> {
+export interface RealCall extends TimedOperation<KeyOperation> {
   readonly client: string;
   /** The client's sequence number for this request, starting at 1. */
   readonly request: number;
