@@ -7,7 +7,7 @@ import { judged } from '../conformance/judged-scenario.ts';
 import { compiledOnce } from '../conformance/spec-query.ts';
 import { checkSpecification } from '../conformance/spec-source.ts';
 import { defaultJobs } from '../process/capacity.ts';
-import { type Lab, privateScriptsOf, raftLabs } from '../run/lab.ts';
+import { type Lab, moduleOf, privateScriptsOf, raftLabs } from '../run/lab.ts';
 import {
   type Grade,
   gradeAll,
@@ -210,7 +210,7 @@ export class Session {
   /** The results of a scenario's runs. At sandbox level `process` or higher, one of the passed runs may be verified. */
   async #results(lab: Lab, scenario: Scenario, runs: Promise<JobReport>[]): Promise<RunResult[]> {
     const reports = await Promise.all(runs);
-    if (lab.module !== undefined) return reports.map(({ result }) => result);
+    if (moduleOf(lab) !== null) return reports.map(({ result }) => result);
     const results = reports.map((report) => this.#killLimit.resultOf(report));
     const { sandbox = DEFAULT_LEVEL } = this.#options;
     const chance = atLeast(sandbox, 'process') && randomInt(VERIFY_ONE_IN) === 0;
@@ -226,9 +226,10 @@ export class Session {
   /** Judges a scenario of a lab that has a module; `null` for any other scenario. */
   #exercise(job: RunJob): Promise<RunDescription> | null {
     const { labs, folder } = this.#options;
-    for (const { module: name, scenarios } of labs) {
-      const scenario = scenarios.find(({ id }) => id === job.scenario);
-      if (name === undefined || scenario === undefined) continue;
+    for (const lab of labs) {
+      const name = moduleOf(lab);
+      const scenario = lab.scenarios.find(({ id }) => id === job.scenario);
+      if (name === null || scenario === undefined) continue;
       const module = this.#modules.get(name) ?? this.#readModule(folder, name);
       this.#modules.set(name, module);
       const options = { seed: job.seed, record: job.kind !== 'play' };

@@ -4,7 +4,7 @@ import type { FailureDetails } from '../report/failure-text.ts';
 import { shellWord } from '../report/replay-hint.ts';
 import { plainly } from '../report/terminal.ts';
 import { counted } from '../report/words.ts';
-import { hasFeature, type Lab, raftLabs } from '../run/lab.ts';
+import { hasFeature, type Lab, moduleOf, raftLabs } from '../run/lab.ts';
 import {
   earnedBy,
   gradeLab,
@@ -94,7 +94,7 @@ export function stubGradesOf(
   { lab, grade }: NextThing,
   results: LabResults,
 ): readonly ScenarioGrade[] {
-  const steps = lab.module === undefined ? [] : pathOf(lab, results.isWhole);
+  const steps = moduleOf(lab) === null ? [] : pathOf(lab, results.isWhole);
   const step = steps.find(({ scenarios }) => scenarios.some(({ id }) => id === grade.id));
   return gradesOf(step ?? lab, results);
 }

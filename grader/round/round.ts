@@ -7,7 +7,7 @@ import { blameScenario } from '../grade/private/places.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import { type Failure, failuresOf } from '../report/failures.ts';
 import { replayHint, shellWord } from '../report/replay-hint.ts';
-import { type Lab, privateScriptsOf, raftLabs } from '../run/lab.ts';
+import { type Lab, moduleOf, privateScriptsOf, raftLabs } from '../run/lab.ts';
 import { gradeScenario, type ScenarioGrade, worth } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { SubmissionError } from '../run/submission-error.ts';
@@ -218,8 +218,8 @@ export class LabRound {
     if (this.#traced !== null) show(this.#traced.details);
   }
 
-  #briefly({ module }: Lab, { scenario, result: run }: Failure): FailureDetails {
-    const replay = module === undefined ? replayHint(this.#results.folder, run) : null;
+  #briefly(lab: Lab, { scenario, result: run }: Failure): FailureDetails {
+    const replay = moduleOf(lab) === null ? replayHint(this.#results.folder, run) : null;
     return { scenario, run, replay };
   }
 
@@ -235,7 +235,7 @@ export class LabRound {
   /** With `--past`, only `lab` can play the run again. Other commands stop at the first broken rule. */
   #replayable(lab: Lab, failure: FailureDetails): FailureDetails {
     const { past, folder } = this.#results;
-    if (past.length === 0 || lab.module !== undefined) return failure;
+    if (past.length === 0 || moduleOf(lab) !== null) return failure;
     const command = `npx raft-lab lab ${lab.id} --test ${failure.scenario.id} --past ${past.join(' ')}`;
     return { ...failure, replay: `${command} --folder ${shellWord(folder)}` };
   }

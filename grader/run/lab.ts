@@ -11,6 +11,12 @@ export type Feature = 'replication' | 'crashes' | 'snapshots' | 'membership';
 /** All features, in the order in which a course adds them. */
 export const FEATURES: readonly Feature[] = ['replication', 'crashes', 'snapshots', 'membership'];
 
+export const RAFT_FILE = 'raft.ts';
+export const SERVICE_FILE = 'kv.ts';
+
+/** A file that is bundled with everything that it imports. A mistake in one bundle does not affect the other. */
+export type MainFile = typeof RAFT_FILE | typeof SERVICE_FILE;
+
 export interface Lab {
   /** Digits and capital letters, such as `2A`. The ids of its scenarios are `2A.1`, `2A.2` and so on. */
   readonly id: LabId;
@@ -19,10 +25,10 @@ export interface Lab {
   /** Marks a lab that counts only if the command line or the course file names it. */
   readonly isOptional?: true;
   /**
-   * The file name of a TLA+ module beside `raft.ts`, if the lab judges that module and no Raft. Its scenarios are then
-   * exercises: they are judged once, and not played.
+   * The file that the lab judges; `raft.ts` by default. `kv.ts` has a service and a client. The scenarios of a TLA+
+   * module are exercises: they are judged once, and not played.
    */
-  readonly module?: string;
+  readonly file?: MainFile | `${string}.tla`;
   /** The features that a Raft of this lab must have; none by default. Searches take only the steps of these. */
   readonly features?: readonly Feature[];
   /** The steps of the handout. Each names its scenarios; one that no step names belongs to the last step. */
@@ -41,14 +47,36 @@ export function hasFeature({ features = [] }: Pick<Lab, 'features'>, feature: Fe
   return features.includes(feature);
 }
 
+export function fileOf({ file = RAFT_FILE }: Pick<Lab, 'file'>): string {
+  return file;
+}
+
+export function isRaftLab(lab: Pick<Lab, 'file'>): boolean {
+  return fileOf(lab) === RAFT_FILE;
+}
+
+export function isServiceLab(lab: Pick<Lab, 'file'>): boolean {
+  return lab.file === SERVICE_FILE;
+}
+
+/** The file name of the TLA+ module that a lab judges; `null` if it plays code. */
+export function moduleOf(lab: Pick<Lab, 'file'>): string | null {
+  return isRaftLab(lab) || isServiceLab(lab) ? null : fileOf(lab);
+}
+
 /** The labs that play a Raft. */
 export function raftLabs(labs: readonly Lab[]): readonly Lab[] {
-  return labs.filter(({ module }) => module === undefined);
+  return labs.filter(isRaftLab);
+}
+
+/** The labs that play a service and its clients. */
+export function serviceLabs(labs: readonly Lab[]): readonly Lab[] {
+  return labs.filter(isServiceLab);
 }
 
 /** The file names of the TLA+ modules that these labs judge. */
 export function modulesOf(labs: readonly Lab[]): readonly string[] {
-  return labs.flatMap(({ module }) => module ?? []);
+  return labs.flatMap((lab) => moduleOf(lab) ?? []);
 }
 
 /** The first lab that has all these features. */

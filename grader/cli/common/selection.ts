@@ -1,6 +1,6 @@
 /** The labs and scenarios that a command line selects. */
 import { allLabs } from '../../../labs/optional.ts';
-import type { Lab } from '../../run/lab.ts';
+import { type Lab, moduleOf } from '../../run/lab.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { UsageError } from '../command-line.ts';
 
@@ -66,10 +66,10 @@ export function selectByName(
 
 /** Refuses a lab that judges a TLA+ module, for a command or an option that needs a Raft. */
 export function refuseModules(labs: readonly Lab[], command: string): void {
-  const lab = labs.find(({ module }) => module !== undefined);
+  const lab = labs.find((one) => moduleOf(one) !== null);
   if (lab === undefined) return;
   throw new UsageError(
-    `${command} needs a Raft, but lab ${lab.id} judges ${lab.module}. To check that file: npx raft-lab lab ${lab.id}`,
+    `${command} needs a Raft, but lab ${lab.id} judges ${lab.file}. To check that file: npx raft-lab lab ${lab.id}`,
   );
 }
 

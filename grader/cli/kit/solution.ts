@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../../handout/prebuilt.ts';
+import { modulesOf } from '../../run/lab.ts';
 import { UsageError } from '../command-line.ts';
 import { needsClone } from '../common/clone-only.ts';
 import { print } from '../common/terminal.ts';
@@ -42,7 +43,7 @@ async function writeSolution(name: string, out: string | undefined): Promise<voi
   const { allLabs } = await import('../../../labs/optional.ts');
   const { checkNewFolder } = await import('../common/files.ts');
   const lab = name.toUpperCase();
-  const { module } = allLabs.find(({ id }) => id === lab) ?? {};
+  const [module] = modulesOf(allLabs.filter(({ id }) => id === lab));
   if (module === undefined && !solvedLabs().includes(lab))
     throw await noSolution(name, solvedLabs());
   const folder = out ?? inProject(`out/solution-${lab}`);

@@ -4,7 +4,7 @@ import { readModule } from '../../grade/module-file.ts';
 import { ModuleJudge } from '../../grade/module-judge.ts';
 import { modulePlayer } from '../../round/module-player.ts';
 import type { JobPlayer, JobPlayers } from '../../round/player.ts';
-import type { Lab } from '../../run/lab.ts';
+import { type Lab, moduleOf } from '../../run/lab.ts';
 
 /**
  * Gives the jobs of each lab with a module to a judge, and all other jobs to the players of the Raft.
@@ -18,8 +18,9 @@ export function withModules(labs: readonly Lab[], rafts: JobPlayers | null): Job
       const raft = await rafts?.open(folder, signal);
       const players = new Map<string, JobPlayer>();
       for (const lab of labs) {
-        if (lab.module === undefined) continue;
-        const module = await readModule(folder, lab.module);
+        const name = moduleOf(lab);
+        if (name === null) continue;
+        const module = await readModule(folder, name);
         const player = modulePlayer(lab, (scenario, record) =>
           judge.judge(module, scenario, { record, signal }),
         );

@@ -22,7 +22,7 @@ import {
   stubGradesOf,
   warningLines,
 } from '../../round/results.ts';
-import type { Lab } from '../../run/lab.ts';
+import { type Lab, moduleOf } from '../../run/lab.ts';
 import { handoutOf, usualRaft } from '../places.ts';
 
 /** The number of lines of the whole output if it goes to a file or a pipe. */
@@ -127,7 +127,7 @@ function adviceLines(
   const rule = failure?.run.rule?.id;
   const isHiding =
     sameRuleCount(results) >= HIDING_SCENARIOS && lab.properties.some(({ id }) => id === rule);
-  const isScenario = failure !== null && (failure.replay !== null || lab.module !== undefined);
+  const isScenario = failure !== null && (failure.replay !== null || moduleOf(lab) !== null);
   const isCut = size !== null && isScenario && lab.scenarios.length > 1;
   const without = past.length === 0 ? '' : ` --past ${past.join(' ')}`;
   const others = otherFailureLines(results);

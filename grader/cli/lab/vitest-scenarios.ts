@@ -18,7 +18,7 @@ import { ModuleJudge } from '../../grade/module-judge.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { failuresOf } from '../../report/failures.ts';
 import { briefly, failureReport } from '../../report/terminal.ts';
-import type { Lab } from '../../run/lab.ts';
+import { fileOf, type Lab, moduleOf } from '../../run/lab.ts';
 import { gradeScenario } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
@@ -54,8 +54,8 @@ export function scenarioTest(labId: string): ScenarioTest {
   const asked = process.env['RAFT_LAB_SUBMISSION'];
   const folder = asked ?? usualRaft();
   const lab = allLabs.find(({ id }) => id === labId);
-  if (lab?.module !== undefined)
-    return exerciseTest(lab, join(folder, lab.module), asked !== undefined);
+  if (lab !== undefined && moduleOf(lab) !== null)
+    return exerciseTest(lab, join(folder, fileOf(lab)), asked !== undefined);
   let loading: Promise<LoadedSubmission> | undefined;
   return async (id, skip) => {
     const scenario = lab?.scenarios.find((one) => one.id === id);

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import type { JobPlayers } from '../../round/player.ts';
 import { type LabChoice, type LabResults, labAfter, noResults } from '../../round/results.ts';
+import { moduleOf } from '../../run/lab.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { paint, print } from '../common/terminal.ts';
 import { PlainPrinter } from '../lab/play-labs.ts';
@@ -149,7 +150,7 @@ class WatchScreen {
 
   async #debug(): Promise<void> {
     const { next, folder } = this.#state.results;
-    if (next?.failure == null || next.lab.module !== undefined) return;
+    if (next?.failure == null || moduleOf(next.lab) !== null) return;
     const { scenario, run, replay } = next.failure;
     if (this.#skipsRules) {
       const notice = 'The debugger stops at the first broken rule. To use it, leave out --past.';

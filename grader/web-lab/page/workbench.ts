@@ -5,7 +5,7 @@ import { allLabs } from '../../../labs/optional.ts';
 import { applyCourse } from '../../course/apply.ts';
 import { pathOf } from '../../round/path.ts';
 import type { LabResults } from '../../round/results.ts';
-import type { Lab } from '../../run/lab.ts';
+import { type Lab, moduleOf } from '../../run/lab.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { textAt } from '../engine/isolated-worker.ts';
 import { WebGrader } from '../engine/web-grader.ts';
@@ -81,7 +81,7 @@ export class Workbench {
   /** The name of the handout's example that the open file belongs to, such as `Toy`. */
   readonly example = computed(() => {
     const path = this.path.value;
-    return isTla(path) && path !== this.lab.value.module ? path.replace(/\.\w+$/, '') : null;
+    return isTla(path) && path !== this.lab.value.file ? path.replace(/\.\w+$/, '') : null;
   });
   readonly results = computed(() => {
     const results = this.grader.results.value;
@@ -91,9 +91,9 @@ export class Workbench {
   readonly handout = computed(() => this.#data.value?.handout);
   /** True if the code has changed since the scenarios were played. */
   readonly isOutdated = computed(() => {
-    const { module } = this.lab.value;
+    const module = moduleOf(this.lab.value);
     const changed = changedPaths(this.#played.value, this.#own.value);
-    return changed.some((path) => module === undefined || path === module);
+    return changed.some((path) => module === null || path === module);
   });
   readonly #played = signal<SourceFiles>({});
   readonly #data = signal<WebLabData | null>(null);
@@ -127,7 +127,7 @@ export class Workbench {
     try {
       const [data, tla] = await Promise.all([
         textAt(labDataOf(lab.id)),
-        lab.module === undefined ? null : this.#loadTla(),
+        moduleOf(lab) === null ? null : this.#loadTla(),
       ]);
       if (this.loading.value === lab) this.#show(lab, JSON.parse(data), tla);
     } finally {
