@@ -1,6 +1,6 @@
 /** A scenario of lab 3, and the world that it plays in. */
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
-import type { Operation, ServiceState } from '../../skeleton/contract/service.ts';
+import type { Operation, ServiceLimits, ServiceState } from '../../skeleton/contract/service.ts';
 import type { Random, Scenario } from '../run/scenario.ts';
 import type { Subject } from '../run/subject.ts';
 import type { RunResult } from '../run/verdict.ts';
@@ -19,6 +19,8 @@ export interface ServiceSetup {
   readonly servers: readonly ServerId[];
   /** Each leader of the ideal log begins its term with a no-op. By default, none does. */
   readonly hasNoops?: boolean;
+  /** By default 10,000 each, which no run reaches. */
+  readonly limits?: Partial<ServiceLimits>;
   /** By default there is no loss, no duplicates, and a delay of 1 to 10 ms. */
   readonly weather?: Partial<Weather>;
 }

@@ -5,7 +5,7 @@
  * be played again, and shortened. An action that is not possible is skipped.
  */
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import type { Operation } from '../../skeleton/contract/service.ts';
+import type { Operation, ServiceLimits } from '../../skeleton/contract/service.ts';
 
 /** The parameters of a run. */
 export interface ServiceRun {
@@ -17,6 +17,7 @@ export interface ServiceRun {
   readonly servers: readonly ServerId[];
   /** True if each leader of the ideal log begins its term with a no-op. */
   readonly hasNoops: boolean;
+  readonly limits: ServiceLimits;
 }
 
 /** All servers start before the first step, as followers in term 0. */

@@ -1,5 +1,4 @@
 /** Runs one service from its start to its crash: on the ideal log, on a simulated Raft, or on a real server. */
-import type { Environment } from '../../../skeleton/contract/index.ts';
 import type {
   RaftStatus,
   ServiceEffect,
@@ -14,9 +13,12 @@ import { NodeHost, type NodeOutlet } from './node-host.ts';
 
 export type ServiceOutlet = NodeOutlet<ServiceInput, ServiceEffect>;
 
+/** The part of `env` that never changes. Its fields must be frozen. */
+type SteadyEnvironment = Omit<ServiceEnvironment, 'raft'>;
+
 interface ServiceHostParts {
   readonly booted: BootedService;
-  readonly env: Environment;
+  readonly env: SteadyEnvironment;
   readonly log: ReplicatedLog;
   readonly outlet: ServiceOutlet;
 }
@@ -123,6 +125,9 @@ export class ServiceHost extends NodeHost<ServiceState, ServiceInput, ServiceEff
   }
 }
 
-function withStatus({ id, servers, random }: Environment, raft: RaftStatus): ServiceEnvironment {
-  return Object.freeze({ id, servers, random, raft });
+function withStatus(
+  { id, servers, random, limits }: SteadyEnvironment,
+  raft: RaftStatus,
+): ServiceEnvironment {
+  return Object.freeze({ id, servers, random, limits, raft });
 }
