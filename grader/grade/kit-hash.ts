@@ -125,8 +125,8 @@ const TEXT = /`(?:[^`\\]|\\.)*`|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/s.source;
 const PROSE = new RegExp(`\\b(?:title|story):(?:${TEXT})|\\bsteps:\\[(?:(?:${TEXT}),?)+\\]`, 'gs');
 
 function skeletonChecksums(folder: string): readonly string[] {
-  const names = readdirSync(folder).filter(
-    (name) => /\.(ts|tla)$/.test(name) && !name.includes('.test'),
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+    (name) => /\.(ts|tla)$/.test(name) && !name.includes('.test') && !name.startsWith('contract'),
   );
   return names.map((name) => checksumOf(readFileSync(join(folder, name), 'utf8'))).sort();
 }

@@ -17,6 +17,8 @@ export const SERVICE_FILE = 'kv.ts';
 /** A file that is bundled with everything that it imports. A mistake in one bundle does not affect the other. */
 export type MainFile = typeof RAFT_FILE | typeof SERVICE_FILE;
 
+export const MAIN_CODE: readonly MainFile[] = [RAFT_FILE, SERVICE_FILE];
+
 export interface Lab {
   /** Digits and capital letters, such as `2A`. The ids of its scenarios are `2A.1`, `2A.2` and so on. */
   readonly id: LabId;
@@ -77,6 +79,16 @@ export function serviceLabs(labs: readonly Lab[]): readonly Lab[] {
 /** The file names of the TLA+ modules that these labs judge. */
 export function modulesOf(labs: readonly Lab[]): readonly string[] {
   return labs.flatMap((lab) => moduleOf(lab) ?? []);
+}
+
+/** The files other than `raft.ts` that these labs judge, each once. */
+export function otherFilesOf(labs: readonly Lab[]): readonly string[] {
+  return [...new Set(labs.filter((lab) => !isRaftLab(lab)).map(fileOf))];
+}
+
+/** The files that are bundled for these labs. */
+export function mainFilesOf(labs: readonly Lab[]): readonly MainFile[] {
+  return MAIN_CODE.filter((main) => labs.some((lab) => fileOf(lab) === main));
 }
 
 /** The first lab that has all these features. */
