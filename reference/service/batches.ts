@@ -1,5 +1,5 @@
 /**
- * Chapter 6: how requests get into the log, and who replies (§8; dissertation §10.2.2).
+ * Chapter 8: how requests get into the log, and who replies (§8; dissertation §10.2.2).
  *
  * Each command is a batch: a list of requests. A leader has one batch on its way through Raft, and collects the next one
  * meanwhile. A single client never waits for company, and many clients share one write to the disk.
@@ -12,7 +12,7 @@ import { propose, sendPacket } from './effects.ts';
 import type { Request } from './packets.ts';
 import { needsEntry } from './reads.ts';
 import { execute } from './sessions.ts';
-import type { State, Step } from './state.ts';
+import type { ServerStep, State } from './state.ts';
 
 /**
  * Proposes the next batch, if there is a reason and the previous one is applied. A batch for reads may be empty.
@@ -20,7 +20,7 @@ import type { State, Step } from './state.ts';
  * Why nobody gets a reply yet: a partitioned leader accepts an entry too. The next leader replaces it, and a write that
  * was reported as done would be gone.
  */
-export function proposeBatch(s: State, env: ServiceEnvironment): Step {
+export function proposeBatch(s: State, env: ServiceEnvironment): ServerStep {
   const isWanted = s.nextBatch.length > 0 || needsEntry(s, env);
   if (s.isProposing || !isWanted) return { state: s, effects: [] };
   return { state: { ...s, isProposing: true, nextBatch: [] }, effects: [propose(s.nextBatch)] };
@@ -40,7 +40,11 @@ export function proposeBatch(s: State, env: ServiceEnvironment): Step {
  * server applies its log again after each restart, and would answer all those requests again. If the proposer is gone,
  * the client retries, and its session has the output.
  */
-export function applyBatch(s: State, { term, payload }: LogEntry, env: ServiceEnvironment): Step {
+export function applyBatch(
+  s: State,
+  { term, payload }: LogEntry,
+  env: ServiceEnvironment,
+): ServerStep {
   if (payload.kind !== 'command') return { state: s, effects: [] };
 
   const isOwn = env.raft.role === 'leader' && term === env.raft.currentTerm;

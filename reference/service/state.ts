@@ -52,7 +52,7 @@ export type State = {
 };
 
 /** The result of a server's handler. */
-export type Step = ServiceStep<State>;
+export type ServerStep = ServiceStep<State>;
 
 /** Returns the waiting requests with one more. Each client has one place, so its retries cannot pile up. */
 export function enqueue<R extends Request>(waiting: readonly R[], request: R): readonly R[] {
