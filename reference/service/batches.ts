@@ -51,7 +51,7 @@ export function applyBatch(
   const effects: ServiceEffect[] = [];
   let { replicated } = s;
   for (const request of payload.command as readonly Request[]) {
-    const outcome = execute(replicated, request, s.settings.sessionsMax);
+    const outcome = execute(replicated, request, env.limits.sessions);
     replicated = outcome.replicated;
     if (isOwn && outcome.reply !== null) {
       effects.push(sendPacket(request.client, outcome.reply, env));

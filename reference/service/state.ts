@@ -11,16 +11,6 @@ import type { ServiceStep } from '../../skeleton/contract/service.ts';
 import type { Read, Request } from './packets.ts';
 import type { Replicated } from './sessions.ts';
 
-/** The limits of a service. All servers of a cluster must have the same `sessionsMax`, or they evict differently. */
-export type Settings = {
-  /** At least 1. */
-  readonly sessionsMax: number;
-  /** The number of entries between two snapshots. */
-  readonly snapshotEvery: number;
-  /** If false, a read goes through the log like a write. */
-  readonly readsSkipTheLog: boolean;
-};
-
 /** One check that this server still leads, for all reads that arrived before it began. */
 export type Round = {
   readonly term: number;
@@ -34,7 +24,6 @@ export type Round = {
 
 /** Everything the service of one server knows. */
 export type State = {
-  readonly settings: Settings;
   readonly replicated: Replicated;
   readonly lastApplied: number;
   /** The term of the last entry that `apply` got. */

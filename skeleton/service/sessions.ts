@@ -32,7 +32,7 @@ export const nothingApplied: Replicated = { store: emptyMap };
  * Write this in lab 3A. Call `perform`, unless the request was executed before. A copy of a request can arrive at any
  * time, also after later requests of its client.
  *
- * Lab 3C: limit the number of sessions. A request of an evicted session is never executed.
+ * Lab 3C: keep at most `env.limits.sessions` sessions. A request of an evicted session is never executed.
  */
 export function execute(_r: Replicated, _request: Request): Outcome {
   return notWrittenYet('execute', '3A');

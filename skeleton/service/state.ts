@@ -9,7 +9,11 @@
 import type { ServiceStep } from '../contract/service.ts';
 import type { Replicated } from './sessions.ts';
 
-/** Everything the service of one server knows. Add the fields that you need. */
+/**
+ * Everything the service of one server knows.
+ *
+ * Lab 3B: add the fields that you need.
+ */
 export type State = {
   readonly replicated: Replicated;
   readonly lastApplied: number;

@@ -13,7 +13,7 @@ export function addSolution(group: CommandUnknownOpts): void {
   group
     .command('solution')
     .description('Write a model solution, on which students can build the next lab.')
-    .argument('<lab>', 'the last solved lab: 2A, 2B, 2C or 2D; or 2S')
+    .argument('<lab>', 'the last solved lab: 2A to 2D, or 3A to 3D; or 2S')
     .option('--out <folder>', 'new or empty folder (default: out/solution-<lab>)')
     .addHelpText(
       'after',
@@ -44,8 +44,7 @@ async function writeSolution(name: string, out: string | undefined): Promise<voi
   const { checkNewFolder } = await import('../common/files.ts');
   const lab = name.toUpperCase();
   const [module] = modulesOf(allLabs.filter(({ id }) => id === lab));
-  if (module === undefined && !solvedLabs().includes(lab))
-    throw await noSolution(name, solvedLabs());
+  if (module === undefined && !solvedLabs.includes(lab)) throw await noSolution(name, solvedLabs);
   const folder = out ?? inProject(`out/solution-${lab}`);
   checkNewFolder(folder);
   if (module !== undefined) {
