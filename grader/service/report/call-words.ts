@@ -13,10 +13,11 @@ export interface ClientCall extends TimedOperation<Operation> {
 const VALUE_LENGTH_MAX = 40;
 
 /** `get("x")`, `cas("x", null, "a")` */
-export function operationText(operation: Operation): string {
+export function operationText(operation: Operation, hasKey = true): string {
+  const key = hasKey ? [operation.key] : [];
   const expected = operation.type === 'cas' ? [operation.expected] : [];
   const value = 'value' in operation ? [operation.value] : [];
-  return `${operation.type}(${[operation.key, ...expected, ...value].map(valueText).join(', ')})`;
+  return `${operation.type}(${[...key, ...expected, ...value].map(valueText).join(', ')})`;
 }
 
 /** `c1's get("x")` */
