@@ -79,7 +79,9 @@ function columnsOf(
   calls: readonly ClientCall[],
   widthOfLabel: (call: ClientCall) => number,
 ): ReadonlyMap<number, number> {
-  const steps = new Set(calls.flatMap(({ calledAt, answer }) => [calledAt, answer?.at ?? calledAt]));
+  const steps = new Set(
+    calls.flatMap(({ calledAt, answer }) => [calledAt, answer?.at ?? calledAt]),
+  );
   const columns = new Map<number, number>();
   let free = 0;
   for (const step of [...steps].sort((one, other) => one - other)) {
