@@ -1,7 +1,7 @@
 /** The calls of clients, and short texts for them. */
 import type { Json } from '../../../skeleton/contract/index.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';
-import type { Operation as TimedOperation } from '../../checkers/history.ts';
+import type { TimedOperation } from '../../checkers/history.ts';
 import { shortened } from '../../run/shortened.ts';
 import { nameOf } from '../../trace/server-name.ts';
 
