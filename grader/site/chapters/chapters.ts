@@ -11,10 +11,10 @@ import { chapterPage } from './chapter-page.tsx';
 import { type Chapter, readChapter } from './source.ts';
 import { changesOf } from './without.ts';
 
-/** The source code of the reference, by file name. */
+/** The source code of the reference Raft, by file name. */
 export async function readReference(): Promise<ReadonlyMap<string, string>> {
   const folder = join(KIT, 'reference');
-  const files = (await readdir(folder)).filter((name) => !/\.test(-helper)?\.ts$/.test(name));
+  const files = (await readdir(folder)).filter((name) => isSource(name) && name !== 'kv.ts');
   const texts = files.map(async (file) => [file, await readFile(join(folder, file), 'utf8')]);
   return new Map((await Promise.all(texts)) as [string, string][]);
 }
@@ -36,6 +36,10 @@ export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
     title: 'The reference',
     pages: [...pages, await markdownPage('reference', 'docs/left-out.md')],
   };
+}
+
+function isSource(name: string): boolean {
+  return name.endsWith('.ts') && !/\.test(-helper)?\.ts$/.test(name);
 }
 
 /** `raft.ts` is the introduction. Helper files have no chapter number and come last. */
