@@ -7,6 +7,8 @@
 const tests = '[.]test([.]|-helper[.])ts$';
 const testTools = '^node_modules/(vitest|fast-check)/';
 const contract = '^skeleton/contract/';
+/** The one file that gives the reference service to the rest of the kit. */
+const KIT_SERVICE = '^labs/kv[.]ts$';
 
 /**
  * The folders of grader/, from the bottom to the top, each with those that it may import. Every folder imports only
@@ -70,7 +72,17 @@ const LAYERS = {
     'round',
   ],
   pages: ['checkers', 'run', 'tla', 'conformance', 'sandbox', 'viewer', 'grade'],
-  cluster: ['trace', 'sim', 'checkers', 'run', 'report', 'explore', 'sandbox', 'process'],
+  cluster: [
+    'trace',
+    'sim',
+    'checkers',
+    'run',
+    'report',
+    'explore',
+    'service',
+    'sandbox',
+    'process',
+  ],
   class: [
     'course',
     'trace',
@@ -229,8 +241,21 @@ module.exports = {
       name: 'labs-use-the-public-door',
       comment: 'A lab imports grader/index.ts, the contract and labs/. Export there what it needs.',
       severity: 'error',
-      from: { path: '^labs/', pathNot: tests },
+      from: { path: '^labs/', pathNot: [tests, KIT_SERVICE] },
       to: { pathNot: ['^labs/', '^grader/index[.]ts$', contract] },
+    },
+    {
+      name: 'the-kit-borrows-only-the-service',
+      comment: 'Students get what this file imports, so it never imports the reference Raft.',
+      severity: 'error',
+      from: { path: KIT_SERVICE },
+      to: {
+        pathNot: [
+          '^reference/(kv[.]ts$|service/)',
+          '^grader/(index|service/model)[.]ts$',
+          contract,
+        ],
+      },
     },
     {
       name: 'labs-do-not-know-each-other',

@@ -128,7 +128,7 @@ async function measureClasses(parts: readonly string[]): Promise<void> {
 async function measureWrites(): Promise<void> {
   const { compareWithEtcd } = await import('./bench/etcd.ts');
   const { prepareSubmission, withDisks } = await import('./cluster/prepare-submission.ts');
-  const submission = await prepareSubmission(inKit('reference'));
+  const submission = await prepareSubmission(inKit('reference'), 'log');
   if (submission === null) return;
   print(['Measuring. Each figure is the median of several rounds.', '']);
   await withDisks(async (disks) => {

@@ -1,13 +1,14 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it, vi } from 'vitest';
 import * as real from '../cluster/real-cluster.ts';
+import { chooseService } from './cluster/choose-service.ts';
 import { runCluster } from './cluster/cluster-session.ts';
 import { type Printed, printed } from './run.test-helper.ts';
 
 /** Runs a cluster while a user types these lines. */
 function typed(folder: string, ...lines: readonly string[]): Promise<Printed> {
   const input = Readable.from(lines.map((line) => `${line}\n`));
-  return printed(() => runCluster(folder, { servers: 2, reads: 'log' }, input));
+  return printed(() => runCluster(folder, { servers: 2 }, input));
 }
 
 describe('raft-lab cluster', () => {
@@ -30,7 +31,8 @@ describe('raft-lab cluster', () => {
     );
     const shown = text.replaceAll(/(127.0.0.1:|process |rule in )\d+/g, '$1N');
     expect(shown).toMatchInlineSnapshot(`
-      "Your Raft runs as 2 servers. Watch them in your browser: http://127.0.0.1:N/
+      "The store is your service: reference/kv.ts.
+      Your Raft runs as 2 servers. Watch them in your browser: http://127.0.0.1:N/
       Or try them in another terminal:
 
         curl -L -X PUT -d hello http://127.0.0.1:N/kv/greeting
@@ -58,6 +60,14 @@ describe('raft-lab cluster', () => {
       "
     `);
     expect(code).toBe(0);
+  });
+
+  it.each([
+    ['skeleton', undefined, "the kit's service, until you have written skeleton/kv.ts (lab 3)"],
+    ['reference', 'majority', "the kit's service, with --reads majority"],
+  ] as const)('says which service runs for %s with the reads %s', async (folder, reads, which) => {
+    const { service, announcement } = await chooseService(folder, reads);
+    expect([service.choice.kind, announcement]).toEqual(['kit', `The store is ${which}.`]);
   });
 
   it('needs a Raft that writes to its disk', async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withShortRequests } from './key-service.ts';
+import { withShortCommands } from './short-commands.ts';
 
 it.each([
   [
@@ -9,9 +9,11 @@ it.each([
     ],
     '"x=1, get y"',
   ],
+  [[{ type: 'write', operation: { type: 'append', key: 'x', value: '1' } }], '"x+=1"'],
+  [[{ type: 'register' }, { type: 'read', key: 'x' }], '"register, read x"'],
   [['noop'], '["noop"]'],
   [[null], '[null]'],
   ['text', '"text"'],
 ])('the command %j is shown as %s', (command, text) => {
-  expect(JSON.stringify({ command }, withShortRequests)).toBe(`{"command":${text}}`);
+  expect(JSON.stringify({ command }, withShortCommands)).toBe(`{"command":${text}}`);
 });

@@ -1,0 +1,86 @@
+/** The service of a real server: connects its handlers to the server's Raft, a real timer and the network. */
+import type { Json, ServerId } from '../../skeleton/contract/index.ts';
+import type { Packet, RaftStatus, ServiceLimits } from '../../skeleton/contract/service.ts';
+import type { ServiceInput } from '../service/event.ts';
+import { outputsOf, statusOf } from '../service/host/log.ts';
+import { ServiceHost } from '../service/host/service-host.ts';
+import type { ServiceSubject } from '../service/subject.ts';
+import { freezeJson } from '../sim/json.ts';
+import type { StepEvent } from '../trace/event.ts';
+import { snapshotIndex } from '../trace/log.ts';
+import type { Host } from './host.ts';
+import type { Journal } from './journal.ts';
+import { RealTimer } from './real-timer.ts';
+
+export interface RealServiceOptions {
+  readonly id: ServerId;
+  readonly servers: readonly ServerId[];
+  readonly subject: ServiceSubject;
+  readonly limits: ServiceLimits;
+  /** It has taken its first step. */
+  readonly raft: Host;
+  readonly journal: Journal;
+  /** False for a Raft without lab 2D. */
+  readonly hasSnapshots: boolean;
+  /** Must not give this service the packet before it returns. */
+  send(packet: Packet): void;
+}
+
+/** The log of a large store may grow to this multiple of `limits.logEntries`. */
+const LOG_GROWTH_MAX = 10;
+
+export class RealService {
+  readonly #options: RealServiceOptions;
+  readonly #host: ServiceHost;
+  #status: RaftStatus | null = null;
+
+  constructor(options: RealServiceOptions) {
+    const { id, servers, subject, limits, raft, send } = options;
+    const timer = new RealTimer(() => this.take({ type: 'timeout' }));
+    freezeJson([servers, limits]);
+    this.#options = options;
+    this.#host = new ServiceHost({
+      booted: subject.boot(id),
+      env: { id, servers, limits, random: () => Math.random() },
+      log: {
+        status: () => this.status(),
+        propose: (command) => raft.step({ type: 'clientRequest', command }),
+        snapshot: (index, data) => {
+          if (this.#isSnapshotDue(index)) raft.step({ type: 'takeSnapshot', index, data });
+        },
+      },
+      outlet: { send, setTimer: (ms) => timer.set(ms) },
+    });
+  }
+
+  get replicated(): Json {
+    return this.#host.state.replicated;
+  }
+
+  status(): RaftStatus {
+    this.#status = statusOf(this.#options.raft.state, this.#status);
+    return this.#status;
+  }
+
+  take(input: ServiceInput): void {
+    freezeJson(input);
+    this.#host.take(input);
+    this.#host.drain();
+  }
+
+  /** Must be called after each step of the Raft. */
+  follow(step: StepEvent): void {
+    for (const output of outputsOf(step)) this.#host.enqueue(output);
+    this.#host.drain();
+  }
+
+  /**
+   * A snapshot writes the whole store. So it waits until the log is as large as the previous snapshot, and its cost per
+   * write does not grow with the store (dissertation §5.1.2).
+   */
+  #isSnapshotDue(index: number): boolean {
+    const { raft, journal, limits, hasSnapshots } = this.#options;
+    const isLong = index - snapshotIndex(raft.state) >= LOG_GROWTH_MAX * limits.logEntries;
+    return hasSnapshots && (journal.hasOutgrownSnapshot || isLong);
+  }
+}
