@@ -88,7 +88,7 @@ export type LogAction =
   | { readonly does: 'campaign'; readonly server: ServerId }
   /** A candidate gets a vote. With a majority of these, a later `elect` makes it the leader of that term. */
   | { readonly does: 'vote'; readonly server: ServerId; readonly candidate: ServerId }
-  /** The server becomes a follower in a newer term, by default in the newest. */
+  /** The server becomes a follower in a term that exists, by default in the newest if that is newer. */
   | { readonly does: 'learnTerm'; readonly server: ServerId; readonly term?: number }
   | { readonly does: 'noop'; readonly leader: ServerId }
   | { readonly does: 'commit'; readonly leader: ServerId; readonly upTo?: number }
@@ -100,6 +100,8 @@ export type LogAction =
       readonly does: 'copy' | 'install' | 'learnCommit';
       readonly leader: ServerId;
       readonly follower: ServerId;
+      /** The term in which the leader sent this; by default the last one that it led. */
+      readonly term?: number;
       readonly upTo?: number;
     };
 
