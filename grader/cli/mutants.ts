@@ -30,7 +30,12 @@ export function addMutants(program: CommandUnknownOpts): void {
     .option('--mutant <id...>', 'only these mutants (wrong Rafts)')
     .option('--variants', 'all right Rafts instead of the mutants')
     .option('--variant <id...>', 'only these right Rafts')
-    .addOption(new Option('--services', 'the services of lab 3 instead of the Rafts').conflicts(['lab', 'scenario']))
+    .addOption(
+      new Option('--services', 'the services of lab 3 instead of the Rafts').conflicts([
+        'lab',
+        'scenario',
+      ]),
+    )
     .addOption(labOption())
     .addOption(scenarioOption())
     .option('--bases <count>', 'gradings per Raft, each with new seeds', upTo(1_000), 1)

@@ -84,8 +84,9 @@ export function playGradings(
 ): readonly GradingResult[] {
   const { bases, extent, first = [] } = plan;
   const chosen = labs.filter(({ id }) => plan.labs.includes(id));
-  const parts = playableScenarios(plan.bundle, chosen, specification)
-    .filter(({ scenario }) => plan.only?.includes(scenario.id) ?? true);
+  const parts = playableScenarios(plan.bundle, chosen, specification).filter(
+    ({ scenario }) => plan.only?.includes(scenario.id) ?? true,
+  );
   const results: GradingResult[] = [];
   for (const base of bases) {
     const known = killersOf(results[0]?.failures ?? [], parts);
@@ -179,10 +180,7 @@ interface ScenarioRuns extends PlayableScenario {
 }
 
 /** Counts the failing seeds, starting at `first`. Stops counting at {@link SEEDS_MIN}. */
-function failedSeeds(
-  { scenario, playSeed, base, seeds }: ScenarioRuns,
-  first: number,
-): number {
+function failedSeeds({ scenario, playSeed, base, seeds }: ScenarioRuns, first: number): number {
   if (scenario.search !== undefined) return Number.POSITIVE_INFINITY;
   let failed = 1;
   for (let seed = first + 1; seed < base + (seeds ?? scenario.seeds); seed += 1) {

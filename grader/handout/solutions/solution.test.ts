@@ -1,4 +1,11 @@
-import { existsSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -10,16 +17,18 @@ import { below, filesOf, jsonText, writeFiles } from '../files.ts';
 import { KIT, kitText } from '../kit-files.ts';
 import { studentTsconfig } from '../students.ts';
 import { parseChapter } from './chapter.ts';
-import { solutionFiles, solvedLabs } from './solution.ts';
+import { solutionFiles, solvedLabs, trackOf } from './solution.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-solutions-'));
-const ids = labs.map(({ id }) => id);
+const raftIds = labs.map(({ id }) => id);
 const stages = await Promise.all(
-  solvedLabs().map(async (lab, at) => {
+  solvedLabs.map(async (lab) => {
+    const ids = raftIds.includes(lab) ? raftIds : trackOf(lab);
+    const at = ids.indexOf(lab);
     const files = await solutionFiles(lab);
     const folder = join(root, 'skeleton', lab);
     await writeFiles(root, below(`skeleton/${lab}`, files));
-    return { lab, files, folder, solved: ids.slice(0, at + 1), next: ids[at + 1] ?? '' };
+    return { lab, files, folder, ids, solved: ids.slice(0, at + 1), next: ids[at + 1] ?? '' };
   }),
 );
 
@@ -29,15 +38,21 @@ const NAMES_OF: Readonly<Record<string, RegExp>> = {
   '2C': /\bpersist\(|\bdisk\b|\bconflict(Index|Term)\b/,
   '2D': /\brestore\(|\blastIncluded|\.snapshot\b/,
   '2E': /'config'|'noop'/,
+  '3B': /\bnotLeader\b|\bleaderId\b/,
+  '3C': /\b(saveSnapshot|giveUp|register)\(/,
+  '3D': /\b(commitIndex|probe)\b/,
 };
 
-it('labs 2A to 2D have a model solution', () => {
-  expect(solvedLabs()).toEqual(['2A', '2B', '2C', '2D']);
+it('every folder in solutions/ is a model solution', () => {
+  const folders = readdirSync(join(KIT, 'solutions')).filter((name) => name !== 'README.md');
+  expect(folders.sort()).toEqual([...solvedLabs, '2S'].sort());
 });
 
-describe.each(stages)('the model solution of $lab', ({ lab, files, folder, solved, next }) => {
+describe.each(stages)('the model solution of $lab', (stage) => {
+  const { lab, files, folder, ids, solved, next } = stage;
   const later = ids.filter((id) => !solved.includes(id));
-  const chapters = [...files].filter(([name]) => /^(?!raft\.)[a-z]+\.ts$/.test(name));
+  const chapter = ids === raftIds ? /^(?!raft\.|kv\.)[a-z]+\.ts$/ : /^service\/(?!map\.)/;
+  const chapters = [...files].filter(([name]) => chapter.test(name));
 
   /** Pairs each declaration of the skeleton with that of the solution. */
   async function pairs() {
@@ -50,10 +65,10 @@ describe.each(stages)('the model solution of $lab', ({ lab, files, folder, solve
     return (await Promise.all(all)).flat();
   }
 
-  it('has the files of the skeleton, and the same contract', async () => {
+  it('has the files of the skeleton, and changes only its own chapters', async () => {
     const names = await filesOf(join(KIT, 'skeleton'));
     expect([...files.keys()]).toEqual([...names, 'README.md']);
-    for (const name of names.filter((one) => one.startsWith('contract/'))) {
+    for (const name of names.filter((one) => !chapter.test(one))) {
       expect(files.get(name)).toBe(await kitText(`skeleton/${name}`));
     }
   });
@@ -92,7 +107,7 @@ describe.each(stages)('the model solution of $lab', ({ lab, files, folder, solve
     expect(full, text).toEqual(solved);
   });
 
-  it.runIf(TEST_ALL)('fails the first scenario of the next lab', async () => {
+  it.runIf(TEST_ALL && ids === raftIds)('fails the first scenario of the next lab', async () => {
     const { text } = await grade('--scenario', `${next}.1`);
     // Lab 2C has no stub of its own.
     expect(text).toMatch(lab === '2B' ? /^FAIL 2C\.1 .*durability/m : /^FAIL .*not written yet/m);
@@ -162,7 +177,7 @@ describe('kit solution', () => {
     const out = join(root, 'refused');
     const { code, text } = await raftLab('kit', 'solution', lab, '--out', out);
     expect(text).toContain(reason);
-    expect(text).toContain('Name one of 2A, 2B, 2C, 2D.');
+    expect(text).toContain('Name one of 2A, 2B, 2C, 2D, 3A, 3B, 3C, 3D.');
     expect([code, existsSync(out)]).toEqual([2, false]);
   });
 });

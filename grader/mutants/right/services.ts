@@ -1,15 +1,11 @@
 /** Right services whose design differs from that of the reference. */
 import { variantsOf } from '../mutant.ts';
-import {
-  asInLab3B,
-  asInLab3C,
-  everyServerReplies,
-  inService,
-  LINES,
-} from '../service-edits.ts';
+import { asInLab3B, asInLab3C, everyServerReplies, inService, LINES } from '../service-edits.ts';
 
-const redirects = "if (env.raft.role !== 'leader') return { state: s, effects: [redirect(request, env)] };";
-const sends = 'effects: [sendPacket(server, requestFor(s, s.operation, env), env), armTimer(RETRY_MS)],';
+const redirects =
+  "if (env.raft.role !== 'leader') return { state: s, effects: [redirect(request, env)] };";
+const sends =
+  'effects: [sendPacket(server, requestFor(s, s.operation, env), env), armTimer(RETRY_MS)],';
 const readsBody = 'const body = packet.body as ToServer;';
 
 export const services = variantsOf({

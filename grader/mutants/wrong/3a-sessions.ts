@@ -27,7 +27,10 @@ export const mutants3A = mutantsOf('3A', {
     story: `One counter serves all clients. A client's request counts as a duplicate of another client's.`,
     source: '§8',
     edits: [
-      inService.sessions('session = lookup(r.sessions, client)', "session = lookup(r.sessions, '')"),
+      inService.sessions(
+        'session = lookup(r.sessions, client)',
+        "session = lookup(r.sessions, '')",
+      ),
       inService.sessions('withKey(r.sessions, client,', "withKey(r.sessions, '',"),
     ],
   },

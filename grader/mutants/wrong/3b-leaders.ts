@@ -4,7 +4,8 @@ import { inService, LINES, serverImports } from '../service-edits.ts';
 
 const GUIDE = "Students' Guide to Raft";
 const keepsOutcome = 'replicated = outcome.replicated;';
-const applies = 'const applied = applyBatch({ ...s, lastApplied: index, appliedTerm: entry.term }, entry, env);';
+const applies =
+  'const applied = applyBatch({ ...s, lastApplied: index, appliedTerm: entry.term }, entry, env);';
 
 /** A leader notes the request that it has proposed at each index, and `applyBatch` knows it as `waiter`. */
 const waitsByIndex = [
@@ -77,7 +78,10 @@ export const mutants3B = mutantsOf('3B', {
     source: `${GUIDE}; compare RedisRaft 26`,
     edits: [
       ...waitsByIndex,
-      inService.batches(LINES.repliesIfOwn, 'if (waiter !== undefined && outcome.reply !== null) {'),
+      inService.batches(
+        LINES.repliesIfOwn,
+        'if (waiter !== undefined && outcome.reply !== null) {',
+      ),
       inService.batches(
         'sendPacket(request.client, outcome.reply, env)',
         'sendPacket(waiter.client, { ...outcome.reply, number: waiter.number }, env)',
@@ -139,12 +143,18 @@ export const mutants3B = mutantsOf('3B', {
   'stays-with-one-leader': {
     story: `The client changes the server only after "not the leader". It retries a partitioned leader forever.`,
     source: '§8; dissertation §6.2',
-    edits: inService.client('{ ...s, leaderId: null, guesses }', '{ ...s, leaderId: server, guesses }'),
+    edits: inService.client(
+      '{ ...s, leaderId: null, guesses }',
+      '{ ...s, leaderId: server, guesses }',
+    ),
   },
   'follows-hints-without-a-pause': {
     story: `The client asks the next server as soon as one says "not the leader". It floods a cluster without a leader.`,
     source: 'dissertation §6.2',
-    edits: inService.client(LINES.pauses, 'return attempt({ ...s, leaderId: reply.leaderId }, env);'),
+    edits: inService.client(
+      LINES.pauses,
+      'return attempt({ ...s, leaderId: reply.leaderId }, env);',
+    ),
   },
   'fails-on-a-no-op': {
     story: `The service expects a command in every entry, and throws an error at a no-op.`,

@@ -74,12 +74,12 @@ export const mutants3C = mutantsOf('3C', {
         `const body = packet.body as ToServer;
         s = { ...s, heard: [...(s.heard ?? []).filter((one) => one !== packet.from), packet.from].slice(-50) };`,
       ),
-      inService.batches(
-        'env.limits.sessions)',
-        'env.limits.sessions, s.heard ?? [])',
-      ),
+      inService.batches('env.limits.sessions)', 'env.limits.sessions, s.heard ?? [])'),
       inService.sessions('request: Request, sessionsMax: number)', 'request, sessionsMax, heard)'),
-      inService.sessions('register(r, request, sessionsMax)', 'register(r, request, sessionsMax, heard)'),
+      inService.sessions(
+        'register(r, request, sessionsMax)',
+        'register(r, request, sessionsMax, heard)',
+      ),
       inService.sessions('Register, sessionsMax: number)', 'Register, sessionsMax, heard)'),
       inService.sessions('evictOldest(r.sessions)', 'evictOldest(r.sessions, heard)'),
       inService.sessions('(sessions: JsonMap<Session>)', '(sessions, heard)'),
