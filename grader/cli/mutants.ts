@@ -197,7 +197,7 @@ async function testSearch(options: MutantsOptions): Promise<void> {
 /** The named mutants and variants, or all of one kind in the selected labs; and the labs that they play. */
 async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
   const { allLabs } = await import('../../labs/optional.ts');
-  const { labOf, labsOf } = await import('../mutants/labs.ts');
+  const { labsOf } = await import('../mutants/labs.ts');
   const { testedServices } = await import('../mutants/services.ts');
   const { testedRafts } = await import('../mutants/tested-rafts.ts');
   const { refuseModules, selectLabs } = await import('./common/selection.ts');
@@ -213,8 +213,8 @@ async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
   }
   const selected = options.services ? serviceLabs(allLabs) : selectLabs(options);
   refuseModules(selected, 'mutants');
-  const ownLabs = (one: TestedRaft) => (one.kind === 'mutant' ? [labOf(one)] : labsOf(one));
-  const plays = (one: TestedRaft, { id }: Lab) => ownLabs(one).some((lab) => lab.id === id);
+  const plays = (one: TestedRaft, { id }: Lab): boolean =>
+    one.kind === 'mutant' ? one.lab === id : labsOf(one).some((lab) => lab.id === id);
   const rafts = all.filter((one) => {
     if (names.length > 0) return names.includes(one.id);
     return (one.kind === 'variant') === variants && selected.some((lab) => plays(one, lab));
