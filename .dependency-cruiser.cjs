@@ -97,6 +97,7 @@ const LAYERS = {
   ],
   'student-tests': ['trace', 'run', 'report', 'sandbox', 'process'],
   mutants: [
+    'service',
     'sim',
     'checkers',
     'run',
