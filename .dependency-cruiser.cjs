@@ -240,10 +240,11 @@ module.exports = {
     },
     {
       name: 'labs-use-the-public-door',
-      comment: 'A lab imports grader/index.ts, the contract and labs/. Export there what it needs.',
+      comment:
+        'A lab imports grader/index.ts or grader/service/index.ts, the contract and labs/. Export there what it needs.',
       severity: 'error',
       from: { path: '^labs/', pathNot: [tests, KIT_SERVICE] },
-      to: { pathNot: ['^labs/', '^grader/index[.]ts$', contract] },
+      to: { pathNot: ['^labs/', '^grader/(service/)?index[.]ts$', contract] },
     },
     {
       name: 'the-kit-borrows-only-the-service',

@@ -1,0 +1,27 @@
+/** The search as a part of a scenario: random walks, until one fails or the budget is spent. */
+import { Stream, seedOf } from '../../sim/random.ts';
+import { playWith, serviceRunOf } from '../play.ts';
+import type { ServiceScript } from '../scenario.ts';
+import { drawProfile, type ServiceFeature } from './profile.ts';
+import { playWalk } from './walk.ts';
+
+/** @param budget - In handler calls. Unlike a time limit, it is the same on every machine. */
+export function serviceSearchOf(
+  features: readonly ServiceFeature[],
+  budget: number,
+): NonNullable<ServiceScript['search']> {
+  return {
+    steps: budget,
+    find({ scenario, seed, ...options }, steps) {
+      for (let attempt = 1, spent = 0; spent < steps; attempt++) {
+        const walk = { scenario: scenario.id, seed, attempt };
+        const profile = drawProfile(new Stream(seedOf(walk), 'profile'), features);
+        const run = serviceRunOf(walk, profile.setup);
+        const result = playWith(options, run, (world) => playWalk(world, profile));
+        if (result.verdict !== 'passed') return result;
+        spent += result.handlerCalls;
+      }
+      return null;
+    },
+  };
+}
