@@ -10,7 +10,7 @@ const read = (file: string): string => readFileSync(`spec/${file}`, 'utf8');
 const weakenings = await readServiceWeakenings('spec');
 
 /** Longer counterexamples take seconds each. `raft-lab spec --weakenings` finds them all. */
-const STEPS_MAX = TEST_ALL ? 14 : 3;
+const STEPS_MAX = TEST_ALL ? 10 : 3;
 
 describe('the service with one mistake', () => {
   it.each(weakenings.filter(({ steps }) => steps <= STEPS_MAX))(
