@@ -25,7 +25,7 @@ export const LINES = {
   pauses: 'return { state: { ...s, leaderId: reply.leaderId }, effects: [armTimer(PAUSE_MS)] };',
 };
 
-/** Lets an edit of `server.ts` use the map, the store and `execute`. */
+/** Lets an edit of `server.ts` use the map and `execute`. */
 export const serverImports = inService.server(
   'const noWork =',
   `import { lookup, pairsOf, withKey, withoutKey } from './map.ts';

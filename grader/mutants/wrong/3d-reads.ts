@@ -1,6 +1,6 @@
 /** Wrong services of lab 3D: reads without a log entry. */
 import { mutantsOf } from '../mutant.ts';
-import { everyServerReplies, inService } from '../service-edits.ts';
+import { asInLab3C, everyServerReplies, inService, serverImports } from '../service-edits.ts';
 
 const waitsForNextRound = 'const state = { ...s, nextReads: enqueue(s.nextReads, read) };';
 
@@ -57,5 +57,41 @@ export const mutants3D = mutantsOf('3D', {
       `if (s.appliedTerm !== env.raft.currentTerm) return { state: s, effects: [] };
       ${waitsForNextRound}`,
     ),
+  },
+  'reads-need-an-entry': {
+    story: `Every read has a log entry. The service is correct, but has not solved this lab.`,
+    source: 'dissertation §6.4',
+    edits: asInLab3C,
+  },
+  'round-omits-the-leader': {
+    story: `A leader waits for a majority among the others. Reads hang when only a bare majority is up.`,
+    source: 'dissertation §6.4, step 3',
+    edits: inService.reads('round.confirmedBy.length >', 'round.confirmedBy.length - 1 >'),
+  },
+  'probes-only-once': {
+    story: `A leader never repeats its probes. If they are lost, the open round blocks all later reads.`,
+    source: 'the contract, `Packet`',
+    edits: inService.reads('isRetry ? probes(s.round, env) : []', '[]'),
+  },
+  'follower-reads-its-own-store': {
+    story: `A follower answers a read from its store at once. It may have missed a write that has returned.`,
+    source: 'dissertation §6.4',
+    edits: [
+      serverImports,
+      inService.server(
+        'const skipsTheLog =',
+        `if (body.type === 'read' && env.raft.role === 'follower' && s.lastApplied > 0) {
+        const { reply } = execute(s.replicated, body, env.limits.sessions);
+        return { state: s, effects: [sendPacket(body.client, reply, env)] };
+      }
+      const skipsTheLog =`,
+      ),
+    ],
+  },
+  'confirmation-has-no-term': {
+    story: `A leader checks only the round of a confirmation. After a restart its rounds begin at 1 again, and a delayed
+      confirmation of an earlier term counts.`,
+    source: 'dissertation §6.4, step 3',
+    edits: inService.reads('confirm.term === round?.term', 'round !== null'),
   },
 });
