@@ -6,13 +6,10 @@ import { sameJson } from '../trace/json.ts';
 import { diskAfter, emptyDisk } from '../trace/log.ts';
 import type { StepPath } from './origin.ts';
 import { type HandlerEvent, isHandlerEvent } from './repeat-step.ts';
+import { type StepToExplain } from './step-lines.ts';
 
-export interface SuspectStep {
+export interface SuspectStep extends Pick<StepToExplain, 'path' | 'remark'> {
   readonly event: HandlerEvent;
-  /** The part of the result; `null` if the rule is about no single part, or about one that is missing. */
-  readonly path: StepPath | null;
-  /** The oddity of the step, if the verdict does not name it. Completes "Step #7 …". */
-  readonly remark?: string;
 }
 
 const VOTE = ['RequestVoteResponse.voteGranted', 'state.votedFor'];

@@ -2,14 +2,14 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { coverageOf, type UnrunCode } from '../../debug/coverage.ts';
-import { ProbedRaft } from '../../debug/probed-raft.ts';
+import { ProbedCode } from '../../debug/probed-code.ts';
 import { playScenario } from '../../grade/local/in-process.ts';
 import { plainly } from '../../report/terminal.ts';
 import { counted } from '../../report/words.ts';
 import type { Lab } from '../../run/lab.ts';
 import { withoutRules } from '../common/selection.ts';
 import { print } from '../common/terminal.ts';
-import { loadForDebugging } from './load-raft.ts';
+import { loadForDebugging } from './load-code.ts';
 
 const WIDTH = 80;
 
@@ -21,7 +21,7 @@ export async function printCoverage(
   const judging = withoutRules(labs, past);
   const submission = await loadForDebugging(folder);
   if (submission === null) return false;
-  const subject = new ProbedRaft(submission.subject, { logs: false });
+  const subject = new ProbedCode(submission.subject, { logs: false });
   const grades = judging.flatMap((lab) =>
     lab.scenarios.map((scenario) => playScenario(lab, scenario, { ...submission, subject })),
   );

@@ -12,7 +12,7 @@ import { handlerOf } from '../../trace/handler.ts';
 import { UsageError } from '../command-line.ts';
 import { print } from '../common/terminal.ts';
 import { type FoundRun, findRun } from './find-run.ts';
-import { loadForDebugging } from './load-raft.ts';
+import { loadForDebugging } from './load-code.ts';
 
 /** An inspector can run any code, so only this machine may reach it. */
 const HOST = '127.0.0.1';

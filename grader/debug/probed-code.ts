@@ -1,9 +1,7 @@
 /** A submission that runs with probes, under the same protection as the original. */
 import type { Subject } from '../run/subject.ts';
-import { checkedRaft } from '../sandbox/exported-raft.ts';
 import { EXPORTS_NAME, type Guarded, instrument, unusedStart } from '../sandbox/instrument.ts';
-import { compiled, type LoadedRaft } from '../sandbox/load.ts';
-import { membraneAround } from '../sandbox/membrane.ts';
+import { compiled, type CodeSubject, type LoadedCode } from '../sandbox/load.ts';
 import { type ModuleVariable, type ProbeSite, withProbes } from './probes.ts';
 import { ParsedBundle } from './program.ts';
 
@@ -13,11 +11,13 @@ export interface ProbeHit {
   readonly value: unknown;
 }
 
-/** One start of a server. */
-export type ProbedServer = ReturnType<Subject['boot']> & {
+/** One start of a server or a client. */
+export type ProbedServer<Handlers> = ReturnType<CodeSubject<Handlers>['boot']> & ModuleReader;
+
+interface ModuleReader {
   /** The value of each module variable as text. */
   variables(): readonly string[];
-};
+}
 
 /** The data that all servers share with the engine. */
 interface ProbeRecords {
@@ -61,16 +61,19 @@ function withRecorder(code: string, probe: string, count: number, logMax: number
     return ${probe}.around(${code})})()`;
 }
 
-export class ProbedRaft implements Subject {
+export class ProbedCode<Handlers = object> implements CodeSubject<Handlers> {
   readonly parsed: ParsedBundle;
   readonly sites: readonly ProbeSite[];
   readonly variables: readonly ModuleVariable[];
   readonly explain: Subject['explain'];
-  readonly #factory: () => Guarded & Pick<ProbedServer, 'variables'> & { records: ProbeRecords };
+  readonly #factory: () => Guarded & ModuleReader & { records: ProbeRecords };
+  readonly #handlersIn: LoadedCode<Handlers>['handlersIn'];
   readonly #records: ProbeRecords;
 
   /** @param logs - Keeps the values of the last call, for {@link hits}. */
-  constructor({ bundle, confined, explain }: LoadedRaft, { logs }: { readonly logs: boolean }) {
+  constructor(loaded: LoadedCode<Handlers>, { logs }: { readonly logs: boolean }) {
+    const { bundle, confined, explain } = loaded;
+    this.#handlersIn = loaded.handlersIn;
     this.parsed = new ParsedBundle(bundle);
     const probe = `${unusedStart(this.parsed.script)}probe`;
     const { script, sites, variables } = withProbes(this.parsed, probe);
@@ -84,11 +87,11 @@ export class ProbedRaft implements Subject {
     this.#records = this.#factory().records;
   }
 
-  boot(): ProbedServer {
+  boot(): ProbedServer<Handlers> {
     const guarded = this.#factory();
     const { log } = this.#records;
     return {
-      raft: membraneAround(checkedRaft(guarded.exports), guarded),
+      ...this.#handlersIn(guarded),
       beginCall() {
         log.length = 0;
         return guarded.beginCall();
