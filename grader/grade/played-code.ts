@@ -6,7 +6,7 @@ import { SubmissionError } from '../run/submission-error.ts';
 import { resultWithoutRun } from '../run/verdict.ts';
 import type { Bundle, Edit } from '../sandbox/bundle.ts';
 import { bundleIn } from './bundle-task.ts';
-import { type JobReport, type RunJob, reportOf } from './jobs.ts';
+import { type JobReport, type RunJob, reportOf, withoutService } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
 import type { Pool } from './pool.ts';
 import type { Reader } from './reader-process.ts';
@@ -56,10 +56,8 @@ export class PlayedCode {
 
   async do(job: RunJob): Promise<JobReport> {
     if (this.pool !== null) return this.pool.do(job);
-    const { verdict, message } = this.broken ?? NOT_BEGUN;
-    return reportOf(job, resultWithoutRun(job, verdict, message));
+    const { broken } = this;
+    return reportOf(job, broken ? resultWithoutRun(job, broken.verdict, broken.message) : withoutService(job));
   }
 }
 
-/** The text of this verdict names the missing code. */
-const NOT_BEGUN = { verdict: 'not written yet', message: SERVICE_FILE } as const;

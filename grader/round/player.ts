@@ -3,6 +3,7 @@ import { KILLS_MAX } from '../grade/kill-limit.ts';
 import type { WorkQueue } from '../process/work-queue.ts';
 import type { Verdict } from '../run/verdict.ts';
 import type { LabJob, LabJobs } from './jobs.ts';
+import { type MainFile } from '../run/lab.ts';
 
 /** Runs jobs on one version of the student's code. */
 export interface JobPlayer {
@@ -21,9 +22,10 @@ export interface JobPlayers {
    * Compiles the code in a folder as it is now.
    *
    * @param signal - Ends all jobs of this version.
+   * @param mains - The files to bundle; `raft.ts` by default.
    * @throws SubmissionError if the code does not compile.
    */
-  open(folder: string, signal: AbortSignal): Promise<JobPlayer>;
+  open(folder: string, signal: AbortSignal, mains?: readonly MainFile[]): Promise<JobPlayer>;
   close(): void;
 }
 

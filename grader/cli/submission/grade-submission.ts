@@ -29,7 +29,7 @@ import { checkOutput, checkSubmission, checkWork } from '../common/files.ts';
 import { convert } from '../common/formats.ts';
 import { type SeedOptions, seedChoice } from '../common/options.ts';
 import { openInBrowser, withPicture } from '../common/picture.ts';
-import { refuseModules, type Selection, scenarioOf, selectLabs } from '../common/selection.ts';
+import { refuseModules, requireRaftLabs, type Selection, scenarioOf, selectLabs } from '../common/selection.ts';
 import { paint, print } from '../common/terminal.ts';
 import { checkLevel } from '../doctor.ts';
 
@@ -89,7 +89,7 @@ async function gradeAndPrint(
   const { beside, sandbox, jobs, trace } = options;
   const labs = selectLabs(options);
   const seeds = seedChoice(options);
-  if (beside !== undefined && raftLabs(labs).length === 0) refuseModules(labs, '--beside');
+  if (beside !== undefined && raftLabs(labs).length === 0) requireRaftLabs(labs, '--beside');
   if (found === undefined) checkWork(folder, labs);
   const { path = folder, problem = null, notes = [] } = found ?? {};
   checkLevel(sandbox);
