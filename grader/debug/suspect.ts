@@ -57,10 +57,7 @@ export function suspectOf(events: readonly TraceEvent[], ended: RunEnding): Susp
   if (ended.verdict === 'no progress') return sleeperIn(events) ?? ignoredIn(steps);
   const event = events.findLast(isHandlerEvent);
   if (event === undefined || !['wrong', 'crashed'].includes(ended.verdict)) return null;
-  if (event.kind === 'fault') {
-    const [, path] = /returned an invalid (?:state|effect): ([\w.[\]]+)/.exec(ended.text) ?? [];
-    return { event, path: path?.match(/\w+/g) ?? null };
-  }
+  if (event.kind === 'fault') return { event, path: invalidPartIn(ended.text) };
   if (ended.rule?.id === 'durability') return unpersistedIn(steps, event);
   if (ended.verdict === 'crashed') return { event, path: strayMessage(event, ended.text) };
   if (ended.rule?.id === 'message-term') return { event, path: otherTerm(event) };
@@ -68,6 +65,12 @@ export function suspectOf(events: readonly TraceEvent[], ended: RunEnding): Susp
   const named = parts.filter((part) => ended.text.includes(` ${part.split('.')[1]} `));
   const paths = [...named, ...parts].map((part) => pathOf(part, event));
   return { event, path: paths.find((path) => path !== null) ?? null };
+}
+
+/** The part of a step that the text of a verdict calls invalid. */
+export function invalidPartIn(text: string): StepPath | null {
+  const [, path] = /returned an invalid (?:state|effect): ([\w.[\]]+)/.exec(text) ?? [];
+  return path?.match(/\w+/g) ?? null;
 }
 
 function pathOf(part: string, { before, state, effects }: StepEvent): StepPath | null {

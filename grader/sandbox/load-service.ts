@@ -12,7 +12,13 @@ import { exportedHandlers, type WantedExport } from './exported-handlers.ts';
 import type { Guarded } from './instrument.ts';
 import { type LoadedCode, type LoadOptions, loadWith } from './load.ts';
 
-export type LoadedService = LoadedCode<{ readonly service: Service; readonly client: Client }>;
+/** The exports of `kv.ts`. */
+export interface ServiceHandlers {
+  readonly service: Service;
+  readonly client: Client;
+}
+
+export type LoadedService = LoadedCode<ServiceHandlers>;
 
 const SERVICE: WantedExport = {
   file: SERVICE_FILE,

@@ -1,0 +1,28 @@
+/** Plays one run of lab 3, for a grading or for `raft-lab lab`. */
+import { nondeterministic } from '../../run/determinism.ts';
+import type { RunResult } from '../../run/verdict.ts';
+import { playService } from '../../service/play.ts';
+import { firstNodeDivergence, handlerOfCall } from '../../service/replay.ts';
+import type { ServiceOptions, ServiceResult, ServiceScenario } from '../../service/scenario.ts';
+
+/** A scenario, a seed, and the code that plays them. */
+export interface ServiceRunChoice extends Pick<ServiceOptions, 'subject' | 'raft' | 'calling'> {
+  readonly scenario: ServiceScenario;
+  readonly seed: number;
+}
+
+/** @param checksDeterminism - Gives the nodes all their inputs a second time, see `run/determinism.ts`. */
+export function playServiceRun(choice: ServiceRunChoice, checksDeterminism: boolean): RunResult {
+  const played = playService({ ...choice, record: checksDeterminism });
+  const result = plainResult(played);
+  const divergence = played.trace && firstNodeDivergence(played.trace, choice.subject, choice.calling);
+  if (divergence === null) return result;
+  const { event, seen } = divergence;
+  return nondeterministic(result, { n: event.n, server: event.node, handler: handlerOfCall(event), seen });
+}
+
+/** A result without its events and its schedule. */
+export function plainResult(played: ServiceResult): RunResult {
+  const { layer: _, schedule: _schedule, trace: _trace, handlerCalls: _calls, ...result } = played;
+  return { ...result, recording: null };
+}
