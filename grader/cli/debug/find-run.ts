@@ -1,4 +1,4 @@
-/** Finds the run that `raft-lab debug` plays. Its steps have the same numbers as in the report. */
+/** Finds the run of a Raft that `raft-lab debug` plays. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { labs } from '../../../labs/index.ts';
@@ -19,14 +19,47 @@ import { readTrace, TraceError } from '../../trace/file.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { readTraceText } from '../common/trace-file.ts';
+import { type Raft } from '../../../skeleton/contract/index.ts';
+import { raftCalls } from '../../debug/code-lines.ts';
+import { isHandlerEvent } from '../../debug/repeat-step.ts';
+import { suspectOf } from '../../debug/suspect.ts';
+import { describeUntimed } from '../../report/story.ts';
+import { firstDivergence } from '../../run/replay.ts';
+import { handlerOf } from '../../trace/handler.ts';
+import { type DebuggedRun } from './debugged-run.ts';
+import { type DebuggedSubmission } from './load-code.ts';
 
-export interface FoundRun extends Recorded {
-  /** `2A.11 one-vote, seed 1, the shortest run` */
+interface FoundRun extends Recorded {
   readonly title: string;
 }
 
 /** @param name - The id or the name of a scenario, or the path of a schedule or a trace. */
-export async function findRun(
+export async function raftRunOf(
+  name: string,
+  code: DebuggedSubmission,
+  seed?: number,
+): Promise<DebuggedRun<{ readonly raft: Raft }>> {
+  const found = await findRun(name, code, seed);
+  const { title, events, ended } = found;
+  const steps = events.filter(isHandlerEvent);
+  const divergence = quietly(() => firstDivergence(found, code.subject, {}));
+  const hasFailed = ended && ended.verdict !== 'passed';
+  return {
+    code,
+    title,
+    ended,
+    calls: raftCalls(found),
+    failing: hasFailed ? (suspectOf(events, ended)?.event ?? steps.at(-1))?.n : undefined,
+    divergence: divergence && { n: divergence.event.n, seen: divergence.seen },
+    describe(n) {
+      const event = steps.find((step) => step.n === n);
+      if (event === undefined) throw new Error(`there is no step ${n}`);
+      return { handler: handlerOf(event.input), lines: describeUntimed(event) };
+    },
+  };
+}
+
+async function findRun(
   name: string,
   submission: LoadedSubmission,
   seed?: number,
