@@ -6,7 +6,7 @@ import type { Recording } from '../run/verdict.ts';
 import { isLoaded } from '../sandbox/load.ts';
 import { handlerOf } from '../trace/handler.ts';
 import type { Recorded } from '../trace/lines.ts';
-import { type HandlerEvent, isHandlerEvent, type RecordedCall } from './repeat-step.ts';
+import { type HandlerEvent, isHandlerEvent, type RepeatableCall } from './repeat-step.ts';
 import { EXPLAINED_VERDICTS, linesBehind, type StepToExplain } from './step-lines.ts';
 import { kindOfEffect, type SuspectStep, suspectOf } from './suspect.ts';
 
@@ -29,7 +29,7 @@ export function codeLines(
 export function raftCalls(
   { run, events }: Recording,
   isWanted: (event: HandlerEvent) => boolean = () => true,
-): readonly RecordedCall<{ readonly raft: Raft }>[] {
+): readonly RepeatableCall<{ readonly raft: Raft }>[] {
   const servers = new Map(run.servers.map((id, place) => [id, new ReplayedServer(run, id, place)]));
   return events
     .filter(isHandlerEvent)

@@ -24,7 +24,7 @@ interface AnyStep {
 }
 
 /** A recorded call of a handler. */
-export interface RecordedCall<Handlers> {
+export interface RepeatableCall<Handlers> {
   /** The number of its event. */
   readonly n: number;
   /** `null` if the handler failed. */
@@ -67,7 +67,7 @@ interface HeardCall {
  */
 export function repeatStep<Handlers extends object>(
   code: ProbedCode<Handlers>,
-  { exported, calls }: { exported: keyof Handlers; calls: readonly RecordedCall<Handlers>[] },
+  { exported, calls }: { exported: keyof Handlers; calls: readonly RepeatableCall<Handlers>[] },
   alive: () => void,
 ): RepeatedStep | null {
   const heard: { booted?: ProbedServer<Handlers>; call?: HeardCall } = {};

@@ -2,7 +2,7 @@
 import type { LoadedService, ServiceHandlers } from '../sandbox/load-service.ts';
 import type { ServiceRecording } from '../service/event.ts';
 import { isNodeCall, kindOfNode, type NodeCallEvent, ReplayedNodes } from '../service/replay.ts';
-import type { RecordedCall } from './repeat-step.ts';
+import type { RepeatableCall } from './repeat-step.ts';
 import { suspectCallOf } from './service-suspect.ts';
 import { EXPLAINED_VERDICTS, linesBehind } from './step-lines.ts';
 
@@ -25,7 +25,7 @@ export function serviceLines(
 export function nodeCalls(
   { run, events }: ServiceRecording,
   isWanted: (event: NodeCallEvent) => boolean = () => true,
-): readonly RecordedCall<ServiceHandlers>[] {
+): readonly RepeatableCall<ServiceHandlers>[] {
   const nodes = new ReplayedNodes(run);
   return events
     .filter(isNodeCall)

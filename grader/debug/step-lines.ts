@@ -5,7 +5,7 @@ import { originOf, type StepPath } from './origin.ts';
 import { ProbedCode, type ProbeHit } from './probed-code.ts';
 import type { ModuleVariable, ProbeSite } from './probes.ts';
 import { placeText } from './program.ts';
-import { type OutsideState, type RecordedCall, repeatStep } from './repeat-step.ts';
+import { type OutsideState, type RepeatableCall, repeatStep } from './repeat-step.ts';
 
 const LINES_MAX = 3;
 /** The width of a list of lines. With the indentation of a report, it fits into 80 columns. */
@@ -33,7 +33,7 @@ interface NodeHistory<Handlers> {
   /** The export that runs on the node, such as `raft`. */
   readonly exported: keyof Handlers;
   /** All its calls up to the suspect, or up to the end of the run. */
-  readonly calls: readonly RecordedCall<Handlers>[];
+  readonly calls: readonly RepeatableCall<Handlers>[];
   readonly suspect: StepToExplain | null;
 }
 

@@ -152,6 +152,11 @@ export class Session {
     return gradeAll(this.name, salt === undefined ? firstSeed : null, graded, process.version);
   }
 
+  /** Plays one run, without giving points. */
+  async play(scenario: string, seed: number): Promise<RunResult> {
+    return (await this.#do({ kind: 'play', scenario, seed, checkDeterminism: false })).result;
+  }
+
   /** Plays one run again and describes it, with a trace if the run has at most `traceUpTo` events. */
   async describe(scenario: string, seed: number, traceUpTo: number): Promise<RunDescription> {
     const report = await this.#do({ kind: 'describe', scenario, seed, traceUpTo });

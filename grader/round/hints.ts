@@ -5,7 +5,7 @@ import { labs } from '../../labs/index.ts';
 import { firstStepFor } from '../../labs/steps.ts';
 import type { Rule } from '../checkers/property.ts';
 import { SIMILARITY_MIN, similarity } from '../report/similar-words.ts';
-import { type Lab, moduleOf } from '../run/lab.ts';
+import { type Lab, moduleOf, isRaftLab } from '../run/lab.ts';
 import { milestoneClauses } from '../run/milestones.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { Stream } from '../sim/random.ts';
@@ -104,7 +104,8 @@ function checksOf(
 
 function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly string[] {
   const { id, name, title, story, sometimes, points, kind } = scenario;
-  const { servers, puppets = [] } = scenario.setup(new Stream(id, 'hint'), 1);
+  const setup = isRaftLab(lab) ? scenario.setup(new Stream(id, 'hint'), 1) : null;
+  const { servers = [], puppets = [] } = setup ?? {};
   const { weight = 1 } = lab.scoring ?? {};
   const step = firstStepFor(lab, [id]);
   const needs = sometimes.map((milestone) => milestoneClauses[milestone]);

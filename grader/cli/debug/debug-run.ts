@@ -12,7 +12,7 @@ const HOST = '127.0.0.1';
 /** The port on which Chrome and the launch configuration look for Node.js. */
 const USUAL_PORT = 9229;
 
-interface DebugOptions {
+export interface DebugOptions {
   readonly step?: number;
   readonly port?: number;
 }

@@ -1,5 +1,5 @@
 /** A run of a Raft or of a service, as `raft-lab debug` plays it. */
-import type { RecordedCall } from '../../debug/repeat-step.ts';
+import type { RepeatableCall } from '../../debug/repeat-step.ts';
 import type { Divergence } from '../../run/replay.ts';
 import type { LoadedCode } from '../../sandbox/load.ts';
 import type { RunEnding } from '../../trace/event.ts';
@@ -11,7 +11,7 @@ export interface DebuggedRun<Handlers> {
   /** `2A.11 one-vote, seed 1, the shortest run` */
   readonly title: string;
   readonly ended: RunEnding | null | undefined;
-  readonly calls: readonly RecordedCall<Handlers>[];
+  readonly calls: readonly RepeatableCall<Handlers>[];
   /** The step that the report names, or else the last one; `undefined` if the run passes. */
   readonly failing: number | undefined;
   /** The first step that the code does differently now. A trace can be older than the code. */

@@ -33,13 +33,7 @@ interface FoundRun extends Recorded {
   readonly title: string;
 }
 
-/** @param name - The id or the name of a scenario, or the path of a schedule or a trace. */
-export async function raftRunOf(
-  name: string,
-  code: DebuggedSubmission,
-  seed?: number,
-): Promise<DebuggedRun<{ readonly raft: Raft }>> {
-  const found = await findRun(name, code, seed);
+export function debuggedRaft(found: FoundRun, code: DebuggedSubmission): DebuggedRun<{ readonly raft: Raft }> {
   const { title, events, ended } = found;
   const steps = events.filter(isHandlerEvent);
   const divergence = quietly(() => firstDivergence(found, code.subject, {}));
@@ -59,7 +53,8 @@ export async function raftRunOf(
   };
 }
 
-async function findRun(
+/** @param name - The id or the name of a scenario, or the path of a schedule or a trace. */
+export async function findRun(
   name: string,
   submission: LoadedSubmission,
   seed?: number,

@@ -7,10 +7,11 @@ import { bundling } from '../../grade/reader/bundling.ts';
 import { serveReader } from '../../grade/reader/serve.ts';
 import { traceFileHandlers } from '../../grade/reader/trace-files.ts';
 import { traceChecking } from '../../grade/reader/trace-judge.ts';
+import { allLabs } from '../../../labs/optional.ts';
 
 await serveReader([
   bundling,
-  traceChecking(labs, library),
+  traceChecking(allLabs, library),
   ...traceFileHandlers(labs),
   ...classHandlers,
 ]);

@@ -3,7 +3,8 @@ import { nondeterministic } from '../../run/determinism.ts';
 import type { RunResult } from '../../run/verdict.ts';
 import { playService } from '../../service/play.ts';
 import { firstNodeDivergence, handlerOfCall } from '../../service/replay.ts';
-import type { ServiceOptions, ServiceResult, ServiceScenario } from '../../service/scenario.ts';
+import { type ServiceOptions, type ServiceResult, type ServiceScenario, isServiceScenario } from '../../service/scenario.ts';
+import { type Lab } from '../../run/lab.ts';
 
 /** A scenario, a seed, and the code that plays them. */
 export interface ServiceRunChoice extends Pick<ServiceOptions, 'subject' | 'raft' | 'calling'> {
@@ -25,4 +26,12 @@ export function playServiceRun(choice: ServiceRunChoice, checksDeterminism: bool
 export function plainResult(played: ServiceResult): RunResult {
   const { layer: _, schedule: _schedule, trace: _trace, handlerCalls: _calls, ...result } = played;
   return { ...result, recording: null };
+}
+
+export function serviceScenarioIn(labs: readonly Lab[], id: string): ServiceScenario {
+  const scenario = labs.flatMap(({ scenarios }) => scenarios).find((one) => one.id === id);
+  if (scenario === undefined || !isServiceScenario(scenario)) {
+    throw new Error(`lab 3 has no scenario ${id}`);
+  }
+  return scenario;
 }
