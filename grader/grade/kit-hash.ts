@@ -27,6 +27,7 @@ const ENTRY_POINTS = [
 export const UNHASHED = [
   // They describe runs and grades.
   'grader/report/',
+  'grader/service/report/',
   'grader/viewer/',
   'grader/class/feedback.ts',
   'grader/conformance/code-text.ts',
@@ -34,6 +35,7 @@ export const UNHASHED = [
   'grader/conformance/explanation.ts',
   'grader/conformance/unspecified.ts',
   'grader/grade/worker/describe-run.ts',
+  'grader/grade/worker/describe-service.ts',
   'grader/grade/worker/explain-run.ts',
   // They serve other commands.
   'grader/explore/exhaustive.ts',

@@ -5,7 +5,7 @@ import { labs } from '../../labs/index.ts';
 import { firstStepFor } from '../../labs/steps.ts';
 import type { Rule } from '../checkers/property.ts';
 import { SIMILARITY_MIN, similarity } from '../report/similar-words.ts';
-import { type Lab, moduleOf, isRaftLab } from '../run/lab.ts';
+import { type Lab, moduleOf, isRaftLab, serviceLabs } from '../run/lab.ts';
 import { milestoneClauses } from '../run/milestones.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { Stream } from '../sim/random.ts';
@@ -39,12 +39,14 @@ export function hintsFor(
   more: readonly Hint[] = [],
 ): readonly (readonly string[])[] {
   const key = keyOf(name);
+  // A rule of lab 3 can have the same id as one of lab 2.
+  const known = course.some(isRaftLab) ? [...hints, ...more] : [...more, ...hints];
   const hintAbout = (subject: string): Hint | undefined =>
-    [...hints, ...more].find(({ about }) => about.includes(subject));
+    known.find(({ about }) => about.includes(subject));
   const named = scenariosIn(course).filter(({ scenario }) =>
     [keyOf(scenario.id), scenario.name, scenario.definition?.toLowerCase()].includes(key),
   );
-  const namedRules = rules.filter(({ id }) => id === key);
+  const namedRules = rulesWith(course, key);
   const checks = checksOf(named, namedRules, handoutOf);
   if (checks.length === 0) return [];
   const found = new Set([
@@ -67,7 +69,7 @@ export function similarNames(name: string, course = labs): readonly string[] {
   const key = keyOf(name);
   const names = new Set([
     ...scenariosIn(course).map(({ scenario }) => scenario.name),
-    ...rules.map(({ id }) => id),
+    ...[...rules, ...serviceRulesOf(course)].map(({ id }) => id),
   ]);
   return [...names]
     .map((known) => ({ known, score: similarity(key, known) }))
@@ -75,6 +77,18 @@ export function similarNames(name: string, course = labs): readonly string[] {
     .sort((a, b) => b.score - a.score)
     .slice(0, SUGGESTIONS_MAX)
     .map(({ known }) => known);
+}
+
+/** The rules with an id. Those of a service count if no rule of a Raft has the id, or if the labs play no Raft. */
+function rulesWith(course: readonly Lab[], key: string): readonly Rule[] {
+  const ofRaft = rules.filter(({ id }) => id === key);
+  const ofService = serviceRulesOf(course).find(({ id }) => id === key);
+  const prefersRaft = ofRaft.length > 0 && course.some(isRaftLab);
+  return ofService === undefined || prefersRaft ? ofRaft : [ofService];
+}
+
+function serviceRulesOf(course: readonly Lab[]): readonly Rule[] {
+  return serviceLabs(course).flatMap((lab) => [...lab.properties, ...(lab.rules ?? [])]);
 }
 
 /** Ignores case, and the punctuation around a name that was copied from a report. */

@@ -1,7 +1,7 @@
 /** A lab: its scenarios, and the properties that are checked at every event. */
 
 import type { LabId } from '../../skeleton/contract/index.ts';
-import type { Property } from '../checkers/property.ts';
+import type { Property, Rule } from '../checkers/property.ts';
 import type { PrivateScript } from './private-script.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -37,6 +37,8 @@ export interface Lab {
   readonly steps?: readonly string[];
   /** The properties that must hold in this lab. Durability, for example, is not required before lab 2C. */
   readonly properties: readonly Property[];
+  /** Further rules that its reports can name. `round/rules.ts` lists those of the labs that play a Raft. */
+  readonly rules?: readonly Rule[];
   /** Basic scenarios of this lab and earlier ones. If one of them fails with every seed, the others are not judged. */
   readonly basis: readonly string[];
   /** In the order of the report. Their points add up to 100. */
