@@ -33,7 +33,10 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .addOption(
       new Option('--ui', 'show the scenarios in Vitest UI').hideHelp(openLabs === undefined),
     )
-    .option('--raft <id...>', 'lab 3: "own" runs your service on your Raft, for no points; lab 2T: test only these Rafts, and show the steps of each failed run')
+    .option(
+      '--raft <id...>',
+      'lab 3: "own" runs your service on your Raft, for no points; lab 2T: test only these Rafts, and show the steps of each failed run',
+    )
     .addOption(courseOption())
     .addOption(jobsOption())
     .optionsGroup('Lab 2T, which runs your own scenarios on right and wrong Rafts:')

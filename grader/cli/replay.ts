@@ -1,9 +1,9 @@
 /** `raft-lab replay`: gives the inputs of a recorded run to a Raft or a service, and compares what it does. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { visible } from '../report/visible.ts';
+import { serviceLabs } from '../run/lab.ts';
 import { print } from './common/terminal.ts';
 import { usualRaft } from './places.ts';
-import { serviceLabs } from '../run/lab.ts';
 
 export function addReplay(program: CommandUnknownOpts): void {
   program

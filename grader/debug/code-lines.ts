@@ -22,7 +22,11 @@ export function codeLines(
   const last = suspect?.event ?? events.findLast(isHandlerEvent);
   if (last === undefined) return [];
   const calls = raftCalls(recorded, ({ server, n }) => server === last.server && n <= last.n);
-  return linesBehind(subject, { exported: 'raft', calls, suspect: suspect && told(suspect) }, alive);
+  return linesBehind(
+    subject,
+    { exported: 'raft', calls, suspect: suspect && told(suspect) },
+    alive,
+  );
 }
 
 /** The calls of handlers in a run. */
@@ -46,6 +50,8 @@ export function raftCalls(
 
 function told({ event, path, remark }: SuspectStep): StepToExplain {
   const made = event.kind === 'step' && path?.[0] === 'effects' && event.effects[Number(path[1])];
-  const effect = made ? `its ${made.type === 'send' ? kindOfEffect(made) : `\`${made.type}\``}` : undefined;
+  const effect = made
+    ? `its ${made.type === 'send' ? kindOfEffect(made) : `\`${made.type}\``}`
+    : undefined;
   return { n: event.n, handler: handlerOf(event.input), path, effect, remark };
 }

@@ -1,7 +1,7 @@
 /** A submission that runs with probes, under the same protection as the original. */
 import type { Subject } from '../run/subject.ts';
 import { EXPORTS_NAME, type Guarded, instrument, unusedStart } from '../sandbox/instrument.ts';
-import { compiled, type CodeSubject, type LoadedCode } from '../sandbox/load.ts';
+import { type CodeSubject, compiled, type LoadedCode } from '../sandbox/load.ts';
 import { type ModuleVariable, type ProbeSite, withProbes } from './probes.ts';
 import { ParsedBundle } from './program.ts';
 

@@ -31,10 +31,15 @@ export function suspectCallOf({ events, ended }: ServiceRecording): SuspectCall 
 }
 
 /** The step of a service that sent the packet on which a client returned. */
-function replyOf({ input, sentAt }: NodeCallEvent, calls: readonly NodeCallEvent[]): SuspectCall | null {
+function replyOf(
+  { input, sentAt }: NodeCallEvent,
+  calls: readonly NodeCallEvent[],
+): SuspectCall | null {
   const event = calls.find(({ n }) => n === sentAt);
   if (input.type !== 'receive' || event?.kind !== 'service') return null;
-  const at = event.effects.findIndex((one) => one.type === 'send' && sameJson(one.packet, input.packet));
+  const at = event.effects.findIndex(
+    (one) => one.type === 'send' && sameJson(one.packet, input.packet),
+  );
   return at < 0 ? null : { event, path: ['effects', `${at}`], effect: 'the reply' };
 }
 

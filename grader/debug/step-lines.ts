@@ -117,7 +117,8 @@ function originLines(
   }
   // The nearest source, and the last one, which computed the value.
   const sources = origin.sources.filter((_, at, all) => at === 0 || at === all.length - 1);
-  const deed = path[0] === 'state' ? `set \`${path[1]}\`` : `made ${effect ?? `effects[${path[1]}]`}`;
+  const deed =
+    path[0] === 'state' ? `set \`${path[1]}\`` : `made ${effect ?? `effects[${path[1]}]`}`;
   const value = path[0] === 'state' ? 'The value' : `Its field \`${path.at(-1)}\``;
   return [
     `${deed} at ${text(origin.made)}.`,

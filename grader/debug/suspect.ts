@@ -6,7 +6,7 @@ import { sameJson } from '../trace/json.ts';
 import { diskAfter, emptyDisk } from '../trace/log.ts';
 import type { StepPath } from './origin.ts';
 import { type HandlerEvent, isHandlerEvent } from './repeat-step.ts';
-import { type StepToExplain } from './step-lines.ts';
+import type { StepToExplain } from './step-lines.ts';
 
 export interface SuspectStep extends Pick<StepToExplain, 'path' | 'remark'> {
   readonly event: HandlerEvent;

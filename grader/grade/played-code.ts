@@ -57,7 +57,9 @@ export class PlayedCode {
   async do(job: RunJob): Promise<JobReport> {
     if (this.pool !== null) return this.pool.do(job);
     const { broken } = this;
-    return reportOf(job, broken ? resultWithoutRun(job, broken.verdict, broken.message) : withoutService(job));
+    return reportOf(
+      job,
+      broken ? resultWithoutRun(job, broken.verdict, broken.message) : withoutService(job),
+    );
   }
 }
-

@@ -5,7 +5,7 @@ import { labs } from '../../labs/index.ts';
 import { firstStepFor } from '../../labs/steps.ts';
 import type { Rule } from '../checkers/property.ts';
 import { SIMILARITY_MIN, similarity } from '../report/similar-words.ts';
-import { type Lab, moduleOf, isRaftLab, serviceLabs } from '../run/lab.ts';
+import { isRaftLab, type Lab, moduleOf, serviceLabs } from '../run/lab.ts';
 import { milestoneClauses } from '../run/milestones.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { Stream } from '../sim/random.ts';

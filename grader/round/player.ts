@@ -1,9 +1,9 @@
 /** The places where the jobs of a round run: processes for `raft-lab lab`, and Web Workers for the lab page. */
 import { KILLS_MAX } from '../grade/kill-limit.ts';
 import type { WorkQueue } from '../process/work-queue.ts';
+import type { MainFile } from '../run/lab.ts';
 import type { Verdict } from '../run/verdict.ts';
 import type { LabJob, LabJobs } from './jobs.ts';
-import { type MainFile } from '../run/lab.ts';
 
 /** Runs jobs on one version of the student's code. */
 export interface JobPlayer {

@@ -4,7 +4,7 @@ import type { FailureDetails } from '../report/failure-text.ts';
 import { shellWord } from '../report/replay-hint.ts';
 import { plainly } from '../report/terminal.ts';
 import { counted } from '../report/words.ts';
-import { hasFeature, type Lab, moduleOf, isServiceLab } from '../run/lab.ts';
+import { hasFeature, isServiceLab, type Lab, moduleOf } from '../run/lab.ts';
 import {
   earnedBy,
   gradeLab,

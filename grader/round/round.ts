@@ -7,7 +7,15 @@ import { blameScenario } from '../grade/private/places.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import { type Failure, failuresOf } from '../report/failures.ts';
 import { replayHint, shellWord } from '../report/replay-hint.ts';
-import { type Lab, moduleOf, privateScriptsOf, raftLabs, MAIN_CODE, type MainFile, mainFilesOf } from '../run/lab.ts';
+import {
+  type Lab,
+  MAIN_CODE,
+  type MainFile,
+  mainFilesOf,
+  moduleOf,
+  privateScriptsOf,
+  raftLabs,
+} from '../run/lab.ts';
 import { gradeScenario, type ScenarioGrade, worth } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { SubmissionError } from '../run/submission-error.ts';
@@ -16,7 +24,14 @@ import type { FlightTraces } from '../viewer/recorder/flight.ts';
 import type { LabJob, LabJobs, TracedFailure } from './jobs.ts';
 import { type PathStep, pathOf, plainestOf } from './path.ts';
 import { type JobPlayer, type JobPlayers, KilledJob } from './player.ts';
-import { choiceOptions, doneLabs, failedOf, type LabChoice, type LabResults, noResults } from './results.ts';
+import {
+  choiceOptions,
+  doneLabs,
+  failedOf,
+  type LabChoice,
+  type LabResults,
+  noResults,
+} from './results.ts';
 
 /** Stores the failure that a round ends with. */
 export interface FailureKeeper {
@@ -36,7 +51,11 @@ export interface RoundOptions {
   /** Ends the round with its reason. */
   readonly signal: AbortSignal;
   /** See `types/type-errors.ts`. Without it, types are not checked. */
-  typeErrors?(folder: string, signal: AbortSignal, mains: readonly MainFile[]): Promise<readonly string[]>;
+  typeErrors?(
+    folder: string,
+    signal: AbortSignal,
+    mains: readonly MainFile[],
+  ): Promise<readonly string[]>;
   onResults?(results: LabResults): void;
 }
 

@@ -3,7 +3,11 @@ import { allLabs } from '../../labs/optional.ts';
 import { asDescribed } from '../grade/jobs.ts';
 import { quietly } from '../grade/worker/console.ts';
 import { describeService } from '../grade/worker/describe-service.ts';
-import { playServiceRun, type ServiceRunChoice, serviceScenarioIn } from '../grade/worker/play-service.ts';
+import {
+  playServiceRun,
+  type ServiceRunChoice,
+  serviceScenarioIn,
+} from '../grade/worker/play-service.ts';
 import { replayHint } from '../report/replay-hint.ts';
 import { gradeScenario, type ScenarioGrade } from '../run/points.ts';
 import type { Subject } from '../run/subject.ts';

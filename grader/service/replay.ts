@@ -4,12 +4,17 @@
  * A deterministic submission repeats every step. Changed code diverges at the first step in which the change matters.
  */
 import type { Json } from '../../skeleton/contract/index.ts';
-import type { ClientEffect, RaftStatus, ServiceEffect, ServiceState } from '../../skeleton/contract/service.ts';
+import type {
+  ClientEffect,
+  RaftStatus,
+  ServiceEffect,
+  ServiceState,
+} from '../../skeleton/contract/service.ts';
 import { firstDifference, type JsonDifference } from '../run/difference.ts';
 import type { RunEnded } from '../run/verdict.ts';
 import { verdictOfError } from '../run/verdict-of-error.ts';
 import { freezeJson } from '../sim/json.ts';
-import { nodeEnvironment } from './environment.ts';
+import { Stream, seedOf } from '../sim/random.ts';
 import type {
   ClientInput,
   ClientStepEvent,
@@ -58,6 +63,7 @@ export class ReplayedNodes {
   #effects: ReplayedStep['effects'] = [];
 
   constructor(run: ServiceRun) {
+    freezeJson(run);
     this.#run = run;
   }
 
@@ -81,7 +87,11 @@ export class ReplayedNodes {
   #start(node: string, subject: ServiceSubject): ServiceHost | ClientHost {
     const starts = (this.#starts.get(node) ?? 0) + 1;
     this.#starts.set(node, starts);
-    const env = nodeEnvironment(this.#run, node, starts);
+    // The same stream as in `world/node.ts`.
+    const purpose = `${this.#raft === null ? 'client' : 'service'} ${node} boot ${starts}`;
+    const stream = new Stream(seedOf(this.#run), purpose);
+    const random = Object.freeze(() => stream.next());
+    const env = Object.freeze({ id: node, servers: this.#run.servers, random });
     const booted = subject.boot(node);
     const stepped = (_: unknown, effects: ReplayedStep['effects']): void => {
       this.#effects = effects;

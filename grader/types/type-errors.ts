@@ -1,16 +1,16 @@
 /** Finds the type errors that can change the behaviour of a Raft or a service, with the TypeScript checker. */
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { kill, start, temporaryFolder } from '../process/cleanup.ts';
+import { type MainFile, RAFT_FILE } from '../run/lab.ts';
 import { isInside, realFolder } from '../sandbox/paths.ts';
 import { contractFolder } from '../sandbox/resolve.ts';
 import { canChangeBehaviour, diagnosticsIn, shortMessage } from './diagnostics.ts';
 import { BUILT_INS, GLOBALS } from './submission-types.ts';
-import { type MainFile, RAFT_FILE } from '../run/lab.ts';
-import { existsSync } from 'node:fs';
 
 /** These options accept all code that the bundler accepts, and have no rules of style. */
 const CHECKER_OPTIONS = {
@@ -34,7 +34,11 @@ const CHECKER_OPTIONS = {
  *
  * @returns One line `file:line: message` for each error; none without TypeScript, and none after an abort.
  */
-export async function typeErrors(folder: string, signal: AbortSignal, mains: readonly MainFile[] = [RAFT_FILE]): Promise<readonly string[]> {
+export async function typeErrors(
+  folder: string,
+  signal: AbortSignal,
+  mains: readonly MainFile[] = [RAFT_FILE],
+): Promise<readonly string[]> {
   const root = realFolder(folder);
   const tsc = checkerFor(root);
   if (tsc === null) return [];
@@ -59,7 +63,11 @@ function checkerFor(root: string): string | null {
   return null;
 }
 
-async function checkerOutput(tsc: string, { root, mains }: { readonly root: string; readonly mains: readonly MainFile[] }, signal: AbortSignal): Promise<string> {
+async function checkerOutput(
+  tsc: string,
+  { root, mains }: { readonly root: string; readonly mains: readonly MainFile[] },
+  signal: AbortSignal,
+): Promise<string> {
   const project = temporaryFolder();
   // A submission without a copy of the contract gets the kit's.
   const compilerOptions = { ...CHECKER_OPTIONS, rootDirs: [root, dirname(contractFolder())] };

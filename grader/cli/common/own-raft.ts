@@ -11,7 +11,9 @@ import { UsageError } from '../command-line.ts';
 export function onOwnRaft(labs: readonly Lab[], words: readonly string[]): readonly Lab[] {
   const services = serviceLabs(labs);
   if (services.length === 0) {
-    throw new UsageError('--raft is only for lab 3 and lab 2T. Example: npx raft-lab lab 3B --raft own');
+    throw new UsageError(
+      '--raft is only for lab 3 and lab 2T. Example: npx raft-lab lab 3B --raft own',
+    );
   }
   if (words.join(' ') !== 'own') {
     throw new UsageError(`--raft ${words.join(' ')}: lab 3 knows only --raft own.`);

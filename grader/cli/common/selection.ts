@@ -1,6 +1,6 @@
 /** The labs and scenarios that a command line selects. */
 import { allLabs } from '../../../labs/optional.ts';
-import { type Lab, moduleOf, isRaftLab } from '../../run/lab.ts';
+import { isRaftLab, type Lab, moduleOf } from '../../run/lab.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { UsageError } from '../command-line.ts';
 
@@ -66,7 +66,10 @@ export function selectByName(
 
 /** Refuses a lab that judges a TLA+ module, for a command or an option that plays code. */
 export function refuseModules(labs: readonly Lab[], command: string): void {
-  requireRaftLabs(labs.filter((lab) => moduleOf(lab) !== null), command);
+  requireRaftLabs(
+    labs.filter((lab) => moduleOf(lab) !== null),
+    command,
+  );
 }
 
 /** Refuses a lab that judges a module or a service, for a command or an option that is about a Raft. */

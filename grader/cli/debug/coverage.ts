@@ -6,13 +6,13 @@ import { ProbedCode } from '../../debug/probed-code.ts';
 import { playScenario } from '../../grade/local/in-process.ts';
 import { plainly } from '../../report/terminal.ts';
 import { counted } from '../../report/words.ts';
+import { playServiceScenario } from '../../round/service-jobs.ts';
 import { type Lab, raftLabs, serviceLabs } from '../../run/lab.ts';
+import type { ScenarioGrade } from '../../run/points.ts';
+import { isServiceScenario } from '../../service/scenario.ts';
 import { withoutRules } from '../common/selection.ts';
 import { print } from '../common/terminal.ts';
 import { raftForDebugging, serviceForDebugging } from './load-code.ts';
-import { type ScenarioGrade } from '../../run/points.ts';
-import { isServiceScenario } from '../../service/scenario.ts';
-import { playServiceScenario } from '../../round/service-jobs.ts';
 
 const WIDTH = 80;
 
@@ -47,7 +47,11 @@ async function coverService(labs: readonly Lab[], folder: string): Promise<boole
   return printUnrun(subject, grades, folder);
 }
 
-async function printUnrun(subject: ProbedCode, grades: readonly ScenarioGrade[], folder: string): Promise<boolean> {
+async function printUnrun(
+  subject: ProbedCode,
+  grades: readonly ScenarioGrade[],
+  folder: string,
+): Promise<boolean> {
   const passed = grades.filter(({ verdict }) => verdict === 'passed').length;
   const { all, ran, unrun } = coverageOf(subject);
   const places = unrun.map((code) => placeOf(code, folder));

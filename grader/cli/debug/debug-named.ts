@@ -36,7 +36,8 @@ export async function debugNamed(name: string, options: NamedOptions): Promise<0
   const named = serviceLabsWith(name);
   const labs = raft === undefined ? named : onOwnRaft(named, [raft]);
   if (labs.length > 0) return debugScenario(labs, options);
-  const text = existsSync(name) && !raftCourse.some((lab) => has(lab, name)) ? await readTraceText(name) : '';
+  const text =
+    existsSync(name) && !raftCourse.some((lab) => has(lab, name)) ? await readTraceText(name) : '';
   if (isServiceTrace(text)) return debugTrace(name, text, options);
   checkSubmission(folder);
   const code = await raftForDebugging(folder);
@@ -73,15 +74,22 @@ async function debugScenario(labs: readonly Lab[], options: NamedOptions): Promi
   const code = await serviceForDebugging(folder);
   const raft = options.raft === undefined ? undefined : await raftForDebugging(folder);
   if (code === null || raft === null) return 1;
-  const { title, service, ofRaft } = serviceRunToDebug(scenario, { subject: code.subject, raft: raft?.subject }, seed);
-  if (raft !== undefined && ofRaft !== null) await debugRun(debuggedRaft({ ...ofRaft, title }, raft), options);
+  const { title, service, ofRaft } = serviceRunToDebug(
+    scenario,
+    { subject: code.subject, raft: raft?.subject },
+    seed,
+  );
+  if (raft !== undefined && ofRaft !== null)
+    await debugRun(debuggedRaft({ ...ofRaft, title }, raft), options);
   else await debugRun(debuggedService(service, title, code), options);
   return 0;
 }
 
 async function debugTrace(file: string, text: string, options: NamedOptions): Promise<0 | 1> {
   if (options.seed !== undefined) throw new UsageError(`${file} holds one run. Leave out --seed.`);
-  const recording = await Promise.resolve(text).then(readServiceTrace).catch(refuseOn(TraceError, file));
+  const recording = await Promise.resolve(text)
+    .then(readServiceTrace)
+    .catch(refuseOn(TraceError, file));
   checkWork(options.folder, services);
   const code = await serviceForDebugging(options.folder);
   if (code === null) return 1;

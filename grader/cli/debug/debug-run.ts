@@ -44,7 +44,10 @@ export async function debugRun<Handlers>(
   if (isOwn) close();
 }
 
-function checkedStep<Handlers>({ calls, title, divergence }: DebuggedRun<Handlers>, step: number): number {
+function checkedStep<Handlers>(
+  { calls, title, divergence }: DebuggedRun<Handlers>,
+  step: number,
+): number {
   if (divergence?.seen instanceof Error && divergence.n < step) {
     const reason = plainly(divergence.seen.message);
     throw new UsageError(`Your code does not get past step #${divergence.n}: ${reason}`);

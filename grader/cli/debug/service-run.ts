@@ -1,19 +1,19 @@
 /** Finds the run of a service that `raft-lab debug` plays. */
 import { nodeCalls } from '../../debug/service-lines.ts';
 import { suspectCallOf } from '../../debug/service-suspect.ts';
-import { quietly } from '../../grade/worker/console.ts';
-import { playService } from '../../service/play.ts';
-import { shortestServiceRun } from '../../service/search/shrink.ts';
 import { shortestRun } from '../../explore/shortest-run.ts';
 import { recordingOf } from '../../explore/shrink.ts';
-import { RAFT_RULES } from '../../service/log/raft-layer.ts';
+import { quietly } from '../../grade/worker/console.ts';
+import { RAFT_RULES } from '../../grade/worker/describe-service.ts';
 import type { ServiceRunChoice } from '../../grade/worker/play-service.ts';
 import { playServiceScenario } from '../../round/service-jobs.ts';
 import type { LoadedService, ServiceHandlers } from '../../sandbox/load-service.ts';
 import type { ServiceRecording } from '../../service/event.ts';
+import { playService } from '../../service/play.ts';
 import { firstNodeDivergence, handlerOfCall, isNodeCall } from '../../service/replay.ts';
-import { describeNodeCall } from '../../service/report/describe.ts';
+import { describeNodeCall } from '../../service/report/node-call.ts';
 import type { ServiceScenario } from '../../service/scenario.ts';
+import { shortestServiceRun } from '../../service/search/shrink.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import type { DebuggedRun } from './debugged-run.ts';
 import type { DebuggedCode } from './load-code.ts';
@@ -35,8 +35,11 @@ export function serviceRunToDebug(
   const seed = chosen ?? (grade?.violation ?? grade?.failure)?.seed ?? 1;
   const played = quietly(() => playService({ ...code, scenario, seed, record: true }));
   const { raft: subject } = code;
-  const shortest = played.verdict === 'passed' ? null : quietly(() => shortestServiceRun(played, code));
-  const found = subject && played.recording && quietly(() => shortestRun(played, { subject, properties: RAFT_RULES }));
+  const shortest = quietly(() => shortestServiceRun(played, code)?.trace ?? null);
+  const found =
+    subject &&
+    played.recording &&
+    quietly(() => shortestRun(played, { subject, properties: RAFT_RULES }));
   const shortestOfRaft = found ? recordingOf(found) : null;
   const service = shortest ?? played.trace;
   if (service === null) throw new Error(`${scenario.id} was not recorded`);
@@ -61,7 +64,8 @@ export function debuggedService(
     title,
     ended,
     calls: nodeCalls(recording),
-    failing: ended.verdict === 'passed' ? undefined : (suspectCallOf(recording)?.event ?? steps.at(-1))?.n,
+    failing:
+      ended.verdict === 'passed' ? undefined : (suspectCallOf(recording)?.event ?? steps.at(-1))?.n,
     divergence: divergence && { n: divergence.event.n, seen: divergence.seen },
     describe(n) {
       const event = steps.find((step) => step.n === n);

@@ -23,7 +23,7 @@ import {
   stubGradesOf,
   warningLines,
 } from '../../round/results.ts';
-import { type Lab, moduleOf, isRaftLab } from '../../run/lab.ts';
+import { isRaftLab, type Lab, moduleOf } from '../../run/lab.ts';
 import { handoutOf, usualRaft } from '../places.ts';
 
 /** The number of lines of the whole output if it goes to a file or a pipe. */
@@ -49,7 +49,11 @@ export function headingLines(results: LabResults, output: PlainOutput): readonly
   const title = others.length === 0 ? `Lab ${lab?.id} ${lab?.title}` : `Labs ${ids}`;
   const after = changed === null ? '' : `, after a change to ${changed}`;
   const without = past.length === 0 ? '' : `, without the rule ${past.join(', ')}`;
-  return rowsOf([plainly(`${title} — ${folder}${onOwnRaft ? ', on your Raft' : ''}${after}${without}`)], output, 'bold');
+  return rowsOf(
+    [plainly(`${title} — ${folder}${onOwnRaft ? ', on your Raft' : ''}${after}${without}`)],
+    output,
+    'bold',
+  );
 }
 
 export function typeErrorLines({ typeErrors }: LabResults, output: PlainOutput): readonly string[] {
@@ -127,7 +131,9 @@ function adviceLines(
   const option = results.folder === usualRaft() ? '' : ` --folder ${folder}`;
   const rule = failure?.run.rule?.id;
   const isHiding =
-    isRaftLab(lab) && sameRuleCount(results) >= HIDING_SCENARIOS && lab.properties.some(({ id }) => id === rule);
+    isRaftLab(lab) &&
+    sameRuleCount(results) >= HIDING_SCENARIOS &&
+    lab.properties.some(({ id }) => id === rule);
   const isScenario = failure !== null && (failure.replay !== null || moduleOf(lab) !== null);
   const isCut = size !== null && isScenario && lab.scenarios.length > 1;
   const without = choiceOptions(results);

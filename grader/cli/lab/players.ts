@@ -9,14 +9,15 @@ import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
 import { WorkQueue } from '../../process/work-queue.ts';
 import { type JobPlayer, type JobPlayers, pooledPlayer } from '../../round/player.ts';
-import { type Bundle, bundle } from '../../sandbox/bundle.ts';
-import { LabWorker } from './lab-worker.ts';
-import { doJob, type LabCode, loadCode } from './lab-code.ts';
 import { type MainFile, RAFT_FILE } from '../../run/lab.ts';
+import { type Bundle, bundle } from '../../sandbox/bundle.ts';
+import { doJob, type LabCode, loadCode } from './lab-code.ts';
+import { LabWorker } from './lab-worker.ts';
 
 /** Plays in this process, where a debugger sees the code. */
 export const inThisProcess: JobPlayers = {
-  open: async (folder, signal, mains = [RAFT_FILE]) => codePlayer(await loadCode(folder, mains), signal),
+  open: async (folder, signal, mains = [RAFT_FILE]) =>
+    codePlayer(await loadCode(folder, mains), signal),
   close() {},
 };
 
@@ -51,7 +52,11 @@ export async function inWorkers(size: number): Promise<JobPlayers> {
   const queue = new WorkQueue({ size, open: () => unused.pop() ?? null });
   let versions = 0;
 
-  async function open(folder: string, signal: AbortSignal, mains: readonly MainFile[] = [RAFT_FILE]): Promise<JobPlayer> {
+  async function open(
+    folder: string,
+    signal: AbortSignal,
+    mains: readonly MainFile[] = [RAFT_FILE],
+  ): Promise<JobPlayer> {
     const bundled: Partial<Record<MainFile, Bundle>> = {};
     for (const main of mains) bundled[main] = await bundle(folder, { main });
     signal.throwIfAborted();

@@ -11,8 +11,8 @@ import { checkCompiler } from '../../sandbox/compiler.ts';
 import { typeErrors } from '../../types/type-errors.ts';
 import { withoutRules } from '../common/selection.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
-import { inFiles } from './in-files.ts';
 import { coursePlayers } from './course-players.ts';
+import { inFiles } from './in-files.ts';
 import { PlainPrinter } from './play-labs.ts';
 import { inThisProcess, inWorkers } from './players.ts';
 

@@ -10,11 +10,11 @@ import type { SpecSource } from '../../conformance/spec-query.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts';
 import { BundleLoader } from '../../round/bundle-loader.ts';
 import type { LabJob } from '../../round/jobs.ts';
-import { SubmissionError } from '../../run/submission-error.ts';
-import { doJob, type LabCode } from './lab-code.ts';
-import type { Bundle } from '../../sandbox/bundle.ts';
-import { type MainFile, RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { loadLabService } from '../../round/service-jobs.ts';
+import { type MainFile, RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import type { Bundle } from '../../sandbox/bundle.ts';
+import { doJob, type LabCode } from './lab-code.ts';
 
 /** The file descriptor of the pipe for answers. */
 const ANSWERS = 3;

@@ -18,7 +18,14 @@ import { ModuleJudge } from '../../grade/module-judge.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { failuresOf } from '../../report/failures.ts';
 import { briefly, failureReport } from '../../report/terminal.ts';
-import { fileOf, type Lab, moduleOf, isServiceLab, SERVICE_FILE, serviceLabs } from '../../run/lab.ts';
+import {
+  fileOf,
+  isServiceLab,
+  type Lab,
+  moduleOf,
+  SERVICE_FILE,
+  serviceLabs,
+} from '../../run/lab.ts';
 import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
@@ -117,7 +124,8 @@ export function serviceTest(lab: Lab, folder: string, isAsked: boolean): Scenari
     if (!isAsked) {
       const { verdict } = await play(lab.scenarios[0]?.id ?? id, true);
       const isFirstLab = lab === serviceLabs(allLabs)[0];
-      if (isFirstLab ? verdict === 'not written yet' : verdict !== 'passed') return skip(notStarted);
+      if (isFirstLab ? verdict === 'not written yet' : verdict !== 'passed')
+        return skip(notStarted);
     }
     const grade = await play(id, false);
     if (grade.failure === null) return;

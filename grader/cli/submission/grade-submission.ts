@@ -29,7 +29,13 @@ import { checkOutput, checkSubmission, checkWork } from '../common/files.ts';
 import { convert } from '../common/formats.ts';
 import { type SeedOptions, seedChoice } from '../common/options.ts';
 import { openInBrowser, withPicture } from '../common/picture.ts';
-import { refuseModules, requireRaftLabs, type Selection, scenarioOf, selectLabs } from '../common/selection.ts';
+import {
+  refuseModules,
+  requireRaftLabs,
+  type Selection,
+  scenarioOf,
+  selectLabs,
+} from '../common/selection.ts';
 import { paint, print } from '../common/terminal.ts';
 import { checkLevel } from '../doctor.ts';
 

@@ -31,10 +31,16 @@ export interface SearchLimits {
 const RANGE = { size: 100_000, count: 9_000 } as const;
 
 /** Returns `true` if a failing run was found, or if the submission cannot be loaded. */
-export async function searchService(folder: string, lab: Lab, options: SearchLimits): Promise<boolean> {
+export async function searchService(
+  folder: string,
+  lab: Lab,
+  options: SearchLimits,
+): Promise<boolean> {
   const { harm, exhaustive, jobs = defaultJobs() } = options;
   if (harm || exhaustive) {
-    throw new UsageError(`--${harm ? 'harm' : 'exhaustive'} is only for a Raft. Leave it out for lab ${lab.id}.`);
+    throw new UsageError(
+      `--${harm ? 'harm' : 'exhaustive'} is only for a Raft. Leave it out for lab ${lab.id}.`,
+    );
   }
   const scenario = lab.scenarios.findLast(({ search }) => search !== undefined);
   if (scenario === undefined) throw new UsageError(`Lab ${lab.id} has no search.`);
@@ -96,7 +102,10 @@ interface ServiceFinding {
   readonly out: string | undefined;
 }
 
-async function show(failure: RunResult, { session, scenario, folder, out }: ServiceFinding): Promise<void> {
+async function show(
+  failure: RunResult,
+  { session, scenario, folder, out }: ServiceFinding,
+): Promise<void> {
   const described = await session.describe(scenario.id, failure.seed, PICTURED_EVENTS);
   const { steps, code, shortTrace, trace } = described;
   const details = {

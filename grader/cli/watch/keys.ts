@@ -3,9 +3,9 @@ import { optionalHints } from '../../../labs/hints/optional.ts';
 import { allLabs } from '../../../labs/optional.ts';
 import type { TerminalSize } from '../../report/columns.ts';
 import { hintsFor } from '../../round/hints.ts';
+import { isServiceLab } from '../../run/lab.ts';
 import { bodyOf } from './screen.ts';
 import type { ScreenState } from './views.ts';
-import { isServiceLab } from '../../run/lab.ts';
 
 /** @param key - A name as `readline` gives it, such as `h` or `pagedown`. */
 export function afterKey(state: ScreenState, key: string, size: TerminalSize): ScreenState {

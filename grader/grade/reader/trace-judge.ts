@@ -6,12 +6,12 @@ import { compiledOnce } from '../../conformance/spec-query.ts';
 import { type Lab, serviceLabs } from '../../run/lab.ts';
 import { Milestones } from '../../run/milestones.ts';
 import type { Milestone } from '../../run/scenario.ts';
+import { judgeRecording } from '../../service/properties/index.ts';
+import { readServiceTrace } from '../../service/trace/file.ts';
 import { TraceError, TraceParser } from '../../trace/file.ts';
 import { type ScenarioLibrary, withScripts } from '../private/load.ts';
-import { CHECK_TRACE, type TraceFacts, type PieceToCheck } from '../trace-check.ts';
+import { CHECK_TRACE, type PieceToCheck, type TraceFacts } from '../trace-check.ts';
 import { handlerOf, type TaskHandler } from './serve.ts';
-import { readServiceTrace } from '../../service/trace/file.ts';
-import { judgeRecording } from '../../service/properties/index.ts';
 
 /** A milestone that a trace does not show. */
 const UNSEEN: Milestone = 'duplicated';
@@ -79,7 +79,15 @@ class ServiceTraceJudge {
     const { rule, since = null } = blame;
     const { scenario, seed } = recording.run;
     const events = recording.events.length;
-    return { scenario, seed, events, broken: rule?.id ?? null, text: message, since, isWhole: true };
+    return {
+      scenario,
+      seed,
+      events,
+      broken: rule?.id ?? null,
+      text: message,
+      since,
+      isWhole: true,
+    };
   }
 }
 

@@ -1,9 +1,9 @@
 /** Describes a failed run of lab 3, using the shortest run that fails in the same way. */
 import { url } from 'node:inspector';
+import { durability, safetyProperties } from '../../checkers/index.ts';
 import { serviceLines } from '../../debug/service-lines.ts';
 import type { ConsoleLines } from '../../report/console-lines.ts';
 import type { Subject } from '../../run/subject.ts';
-import { inTheRaft, RAFT_RULES } from '../../service/log/raft-layer.ts';
 import type { LoadedService } from '../../sandbox/load-service.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import { playService } from '../../service/play.ts';
@@ -17,6 +17,9 @@ import { descriptionOf, type RunDescription, shortLines, TRACE_MAX } from '../jo
 import { eavesdropper, quietly } from './console.ts';
 import { describeFailedRun } from './describe-run.ts';
 import { plainResult, type ServiceRunChoice } from './play-service.ts';
+
+/** The rules for a Raft under a service. */
+export const RAFT_RULES = [...safetyProperties, durability];
 
 interface DescribedChoice extends ServiceRunChoice {
   readonly subject: LoadedService;
@@ -43,7 +46,9 @@ export function describeService(
   if (whole === null) return descriptionOf(plainResult(played));
   // The search for the shortest run plays hundreds of runs, and would stop at each breakpoint of a debugger.
   const isDebugged = url() !== undefined;
-  const shortest = isDebugged ? null : quietly(() => shortestServiceRun(played, choice));
+  const shortest = isDebugged
+    ? null
+    : quietly(() => shortestServiceRun(played, choice, alive)?.trace ?? null);
   const shown = shortest ?? whole;
   const output = isDebugged ? new Map() : outputIn(shown, subject, alive);
   const name = shortest === null ? {} : { name: 'The shortest run' };
@@ -66,7 +71,10 @@ function describeRaftLayer(
   const { recording } = played;
   const judged = { subject, properties: RAFT_RULES };
   const { steps, code, shorter } = describeFailedRun(played, judged, { alive });
-  const text = shorter?.ended ? inTheRaft(shorter.ended.text) : played.text;
+  // The verdict keeps its first words, which name the layer.
+  const text = shorter?.ended
+    ? played.text.replace(/: .*/s, () => `: ${shorter.ended?.text}`)
+    : played.text;
   const isPictured = recording !== null && recording.events.length <= traceUpTo;
   return {
     ...descriptionOf({ ...plainResult(played), text }),

@@ -1,10 +1,15 @@
 /** Plays one run of lab 3, for a grading or for `raft-lab lab`. */
 import { nondeterministic } from '../../run/determinism.ts';
+import type { Lab } from '../../run/lab.ts';
 import type { RunResult } from '../../run/verdict.ts';
 import { playService } from '../../service/play.ts';
 import { firstNodeDivergence, handlerOfCall } from '../../service/replay.ts';
-import { type ServiceOptions, type ServiceResult, type ServiceScenario, isServiceScenario } from '../../service/scenario.ts';
-import { type Lab } from '../../run/lab.ts';
+import {
+  isServiceScenario,
+  type ServiceOptions,
+  type ServiceResult,
+  type ServiceScenario,
+} from '../../service/scenario.ts';
 
 /** A scenario, a seed, and the code that plays them. */
 export interface ServiceRunChoice extends Pick<ServiceOptions, 'subject' | 'raft' | 'calling'> {
@@ -16,10 +21,16 @@ export interface ServiceRunChoice extends Pick<ServiceOptions, 'subject' | 'raft
 export function playServiceRun(choice: ServiceRunChoice, checksDeterminism: boolean): RunResult {
   const played = playService({ ...choice, record: checksDeterminism });
   const result = plainResult(played);
-  const divergence = played.trace && firstNodeDivergence(played.trace, choice.subject, choice.calling);
+  const divergence =
+    played.trace && firstNodeDivergence(played.trace, choice.subject, choice.calling);
   if (divergence === null) return result;
   const { event, seen } = divergence;
-  return nondeterministic(result, { n: event.n, server: event.node, handler: handlerOfCall(event), seen });
+  return nondeterministic(result, {
+    n: event.n,
+    server: event.node,
+    handler: handlerOfCall(event),
+    seen,
+  });
 }
 
 /** A result without its events and its schedule. */

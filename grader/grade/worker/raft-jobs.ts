@@ -13,7 +13,18 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { toLines } from '../../trace/file.ts';
 import { RunHash } from '../../trace/hash.ts';
 import { type Recorded, readRecording } from '../../trace/lines.ts';
-import { type JobReport, NOTHING_EXPLAINED, type ReplayJob, type RunDescription, type RunJob, type SearchJob, type SearchReport, type StreamedRun, shortLines, TRACE_MAX } from '../jobs.ts';
+import {
+  type JobReport,
+  NOTHING_EXPLAINED,
+  type ReplayJob,
+  type RunDescription,
+  type RunJob,
+  type SearchJob,
+  type SearchReport,
+  type StreamedRun,
+  shortLines,
+  TRACE_MAX,
+} from '../jobs.ts';
 import { describeFailedRun } from './describe-run.ts';
 import { explainRun } from './explain-run.ts';
 import type { JobDoer, JobSignals, JobWatch } from './job-doer.ts';
@@ -28,7 +39,10 @@ interface RaftContext {
 }
 
 /** @param parts - `beside` is another Raft that runs on every second server. */
-export function raftJobs({ beside, ...parts }: RaftContext & { readonly beside: Subject | null }): JobDoer {
+export function raftJobs({
+  beside,
+  ...parts
+}: RaftContext & { readonly beside: Subject | null }): JobDoer {
   const context = beside === null ? parts : { ...parts, subject: mixed(parts.subject, beside) };
   return (job, watch) => reportOn(context, job, watch);
 }
@@ -77,7 +91,11 @@ function searchJob(context: RaftContext, job: SearchJob, signals: JobSignals): S
   return context.searching.do(job, signals);
 }
 
-function recordJob(context: RaftContext, job: SeedJob, { calling, keepTrace }: JobWatch): StreamedRun {
+function recordJob(
+  context: RaftContext,
+  job: SeedJob,
+  { calling, keepTrace }: JobWatch,
+): StreamedRun {
   const result = playOne(context, job, calling);
   const { recording } = result;
   const { run, events = [] } = recording ?? {};
@@ -109,7 +127,11 @@ function explainJob(
   return { kind: 'explained', result: { ...result, recording: null }, ...run, forbidden };
 }
 
-function replayJob({ subject }: RaftContext, job: ReplayJob, calling: JobSignals['calling']): JobReport {
+function replayJob(
+  { subject }: RaftContext,
+  job: ReplayJob,
+  calling: JobSignals['calling'],
+): JobReport {
   const { isSame, lines } = replayRun(readRecording(job.trace), subject, calling);
   const result = resultWithoutRun(job, 'passed', '');
   return { kind: 'replayed', result, isSame, lines: shortLines(lines) };

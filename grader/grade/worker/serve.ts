@@ -15,7 +15,15 @@ import { completeStack, lockDown } from '../../sandbox/compartment.ts';
 import { load } from '../../sandbox/load.ts';
 import { loadService } from '../../sandbox/load-service.ts';
 import { RunHash } from '../../trace/hash.ts';
-import { type JobRequest, type NEXT_PIECE, PIECE_MAX, reportOf, type TracePiece, type WorkerMessage, type WorkerStart } from '../jobs.ts';
+import {
+  type JobRequest,
+  type NEXT_PIECE,
+  PIECE_MAX,
+  reportOf,
+  type TracePiece,
+  type WorkerMessage,
+  type WorkerStart,
+} from '../jobs.ts';
 import { type ScenarioLibrary, withScripts } from '../private/load.ts';
 import type { JobDoer, JobWatch } from './job-doer.ts';
 import { raftJobs } from './raft-jobs.ts';
@@ -78,7 +86,8 @@ async function openContext(
     return { doJob, send, pieces: piecesOf([]) };
   } catch (error) {
     if (error instanceof SubmissionError) {
-      const doJob: JobDoer = (job) => reportOf(job, resultWithoutRun(job, error.verdict, error.message));
+      const doJob: JobDoer = (job) =>
+        reportOf(job, resultWithoutRun(job, error.verdict, error.message));
       return { doJob, send, pieces: piecesOf([]) };
     }
     send(faultOf(error));

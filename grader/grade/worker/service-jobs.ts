@@ -4,8 +4,12 @@ import { resultWithoutRun } from '../../run/verdict.ts';
 import type { LoadedService } from '../../sandbox/load-service.ts';
 import { playService } from '../../service/play.ts';
 import { firstNodeDivergence } from '../../service/replay.ts';
-import { describeNodeCall } from '../../service/report/describe.ts';
-import { readServiceRecording, serviceRunHash, serviceTraceText } from '../../service/trace/lines.ts';
+import { describeNodeCall } from '../../service/report/node-call.ts';
+import {
+  readServiceRecording,
+  serviceRunHash,
+  serviceTraceText,
+} from '../../service/trace/lines.ts';
 import { type ReplayedRun, shortLines } from '../jobs.ts';
 import { describeService } from './describe-service.ts';
 import type { JobDoer, JobSignals } from './job-doer.ts';
@@ -18,7 +22,12 @@ export function serviceJobs(labs: readonly Lab[], subject: LoadedService): JobDo
       const result = resultWithoutRun(job, 'passed', '');
       return { kind: 'replayed', result, ...replayed(job.trace, subject, calling) };
     }
-    const choice = { scenario: serviceScenarioIn(labs, job.scenario), seed: job.seed, subject, calling };
+    const choice = {
+      scenario: serviceScenarioIn(labs, job.scenario),
+      seed: job.seed,
+      subject,
+      calling,
+    };
     switch (job.kind) {
       case 'play':
         return { kind: 'played', result: playServiceRun(choice, job.checkDeterminism) };
@@ -35,7 +44,11 @@ export function serviceJobs(labs: readonly Lab[], subject: LoadedService): JobDo
   };
 }
 
-function replayed(trace: string, subject: LoadedService, calling: JobSignals['calling']): ReplayedRun {
+function replayed(
+  trace: string,
+  subject: LoadedService,
+  calling: JobSignals['calling'],
+): ReplayedRun {
   const recording = readServiceRecording(trace);
   const { events } = recording;
   const divergence = firstNodeDivergence(recording, subject, calling);
