@@ -6,6 +6,9 @@
  */
 import type { Lab, Random } from '../grader/index.ts';
 import {
+  BOUNDED,
+  MESSAGE_BUDGET,
+  READS_SKIP_THE_LOG,
   readEveryKey,
   type ServiceScenario,
   type ServiceScript,
@@ -32,9 +35,10 @@ interface ServiceRow
 }
 
 /** The fields that labs 3A to 3D share. */
-export const SERVICE_LAB: Pick<Lab, 'isOptional' | 'file' | 'properties'> = {
+export const SERVICE_LAB: Pick<Lab, 'isOptional' | 'file' | 'properties' | 'rules'> = {
   isOptional: true,
   file: 'kv.ts',
+  rules: [BOUNDED, MESSAGE_BUDGET, READS_SKIP_THE_LOG],
   // Only the ids count here: to break one of these rules caps the lab's points. `playService` checks them.
   properties: serviceProperties.map(({ id, sentence, paper }) => {
     return { id, sentence, paper, watch: () => () => null };

@@ -39,10 +39,15 @@ export function hintsFor(
   more: readonly Hint[] = [],
 ): readonly (readonly string[])[] {
   const key = keyOf(name);
-  // A rule of lab 3 can have the same id as one of lab 2.
-  const known = course.some(isRaftLab) ? [...hints, ...more] : [...more, ...hints];
+  const isAbout = (subject: string) => (hint: Hint) => hint.about.includes(subject);
   const hintAbout = (subject: string): Hint | undefined =>
-    known.find(({ about }) => about.includes(subject));
+    [...hints, ...more].find(isAbout(subject));
+  // A rule of lab 3 can have the same id as one of lab 2.
+  const ruleHints = (id: string): readonly Hint[] => {
+    const optional = more.filter(isAbout(id));
+    const isEnough = optional.length > 0 && !course.some(isRaftLab);
+    return [...(isEnough ? [] : hints.filter(isAbout(id))), ...optional];
+  };
   const named = scenariosIn(course).filter(({ scenario }) =>
     [keyOf(scenario.id), scenario.name, scenario.definition?.toLowerCase()].includes(key),
   );
@@ -51,7 +56,7 @@ export function hintsFor(
   if (checks.length === 0) return [];
   const found = new Set([
     ...named.flatMap(({ scenario }) => hintAbout(scenario.id) ?? hintAbout(scenario.name) ?? []),
-    ...namedRules.flatMap(({ id }) => hintAbout(id) ?? []),
+    ...namedRules.flatMap(({ id }) => ruleHints(id)),
   ]);
   if (found.size === 0) return [checks];
   const [only] = named;

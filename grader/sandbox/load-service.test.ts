@@ -8,6 +8,7 @@ const env: ServiceEnvironment = {
   id: '0',
   servers: ['0'],
   random: () => 0,
+  limits: { sessions: 8, logEntries: 20 },
   raft: { role: 'leader', currentTerm: 1, leaderId: '0', commitIndex: 0 },
 };
 

@@ -1,6 +1,7 @@
 /** `--raft own`: the service of lab 3 on the student's Raft. */
 import { type Lab, serviceLabs } from '../../run/lab.ts';
-import { runsOnRaft } from '../../service/scenario.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { isServiceScenario } from '../../service/scenario.ts';
 import { UsageError } from '../command-line.ts';
 
 /**
@@ -24,4 +25,8 @@ export function onOwnRaft(labs: readonly Lab[], words: readonly string[]): reado
   if (playable.length > 0) return playable;
   const ids = services.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)).join(', ');
   throw new UsageError(`Only the ideal log can play ${ids}. Leave out --raft own.`);
+}
+
+function runsOnRaft(scenario: Scenario): boolean {
+  return isServiceScenario(scenario) && !('needsIdealLog' in scenario.script);
 }
