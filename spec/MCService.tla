@@ -42,10 +42,13 @@ MCFollow(i) ==
     /\ leaderLog # <<>> /\ i # LeaderOf(Len(leaderLog)) /\ commitIndex[i] < Len(committed)
     /\ Follow(i, Len(leaderLog), Len(committed)) /\ OnlyTheLogChanges
 
+\* Some steps only send. The checker need not look at them if the packet was sent before.
+SendsNews == packets' # packets
+
 HasRoom(i) == i \in leaders /\ Len(LogOf(i)) < MaxEntries
 
 MCReceiveWrite(i)     == HasRoom(i) /\ \E r \in Writes : ReceiveWrite(i, r)
-MCReceiveDuplicate(i) == \E r \in Writes : ReceiveDuplicate(i, r)
+MCReceiveDuplicate(i) == \E r \in Writes : ReceiveDuplicate(i, r) /\ SendsNews
 MCReceiveEarlyGet(i)  == HasRoom(i) /\ PacketsOf("get") # {} /\ ReceiveEarlyGet(i)
 
 \* A get that has returned gets no new round.
@@ -55,8 +58,8 @@ MCReceiveGet(i) ==
            /\ IsAwaited(r.client, r) /\ (IF read[i] = Nil THEN TRUE ELSE read[i].request # r)
            /\ ReceiveGet(i, r)
 
-MCReceiveProbe(i)   == MaxRounds > 0 /\ \E p \in PacketsOf("probe") : ReceiveProbe(i, p)
-MCAnswerGet(i)      == MaxRounds > 0 /\ AnswerGet(i)
+MCReceiveProbe(i)   == MaxRounds > 0 /\ \E p \in PacketsOf("probe") : ReceiveProbe(i, p) /\ SendsNews
+MCAnswerGet(i)      == MaxRounds > 0 /\ AnswerGet(i) /\ SendsNews
 MCRestart(i)        == i \in MayCrash /\ Restart(i)
 MCRestore(i)        == MaySnapshot # {} /\ \E snapshot \in snapshots : Restore(i, snapshot)
 MCTakeSnapshot(i)   == snapshots = {} /\ TakeSnapshot(i)
