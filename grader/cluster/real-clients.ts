@@ -23,7 +23,7 @@ export interface RealClientsOptions {
   readonly home: string;
   readonly servers: readonly ServerId[];
   readonly subject: ServiceSubject;
-  /** Must not deliver the packet before it returns. */
+  /** Must not give a client a packet before it returns. */
   send(packet: Packet): void;
   /** Called if a handler fails. That client is closed. */
   fail(error: unknown): void;
@@ -31,7 +31,8 @@ export interface RealClientsOptions {
 
 /** The process that gets the packets for an address: a server's id, or the part of a client's id before the slash. */
 export function homeOf(address: string): string {
-  return address.split('/', 1)[0] ?? '';
+  const slash = address.indexOf('/');
+  return slash < 0 ? address : address.slice(0, slash);
 }
 
 export class RealClients {

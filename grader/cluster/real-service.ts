@@ -22,7 +22,6 @@ export interface RealServiceOptions {
   readonly journal: Journal;
   /** False for a Raft without lab 2D. */
   readonly hasSnapshots: boolean;
-  /** Must not give this service the packet before it returns. */
   send(packet: Packet): void;
 }
 
@@ -33,10 +32,13 @@ export class RealService {
   readonly #options: RealServiceOptions;
   readonly #host: ServiceHost;
   #status: RaftStatus | null = null;
+  /** The packets that wait for the next turn. */
+  readonly #packets: Packet[] = [];
+  #isPlanned = false;
 
   constructor(options: RealServiceOptions) {
     const { id, servers, subject, limits, raft, send } = options;
-    const timer = new RealTimer(() => this.take({ type: 'timeout' }));
+    const timer = new RealTimer(() => this.#take({ type: 'timeout' }));
     freezeJson([servers, limits]);
     this.#options = options;
     this.#host = new ServiceHost({
@@ -44,7 +46,7 @@ export class RealService {
       env: { id, servers, limits, random: () => Math.random() },
       log: {
         status: () => this.status(),
-        propose: (command) => raft.step({ type: 'clientRequest', command }),
+        propose: (command) => afterPromises(() => raft.step({ type: 'clientRequest', command })),
         snapshot: (index, data) => {
           if (this.#isSnapshotDue(index)) raft.step({ type: 'takeSnapshot', index, data });
         },
@@ -62,16 +64,35 @@ export class RealService {
     return this.#status;
   }
 
-  take(input: ServiceInput): void {
-    freezeJson(input);
-    this.#host.take(input);
-    this.#host.drain();
+  start(): void {
+    this.#take({ type: 'start' });
+  }
+
+  receive(packet: Packet): void {
+    this.#packets.push(packet);
+    this.#plan();
   }
 
   /** Must be called after each step of the Raft. */
   follow(step: StepEvent): void {
     for (const output of outputsOf(step)) this.#host.enqueue(output);
-    this.#host.drain();
+    if (this.#host.queued > 0) this.#plan();
+  }
+
+  /** Plans a turn after all pending I/O. Packets come first, so that the requests in them can join the next batch. */
+  #plan(): void {
+    if (this.#isPlanned) return;
+    this.#isPlanned = true;
+    setImmediate(() => {
+      this.#isPlanned = false;
+      for (const packet of this.#packets.splice(0)) this.#take({ type: 'receive', packet });
+      this.#host.drain();
+    });
+  }
+
+  #take(input: ServiceInput): void {
+    freezeJson(input);
+    this.#host.take(input);
   }
 
   /**
@@ -83,4 +104,12 @@ export class RealService {
     const isLong = index - snapshotIndex(raft.state) >= LOG_GROWTH_MAX * limits.logEntries;
     return hasSnapshots && (journal.hasOutgrownSnapshot || isLong);
   }
+}
+
+/**
+ * Runs an action when all resolved promises are handled, but before any other input. So the HTTP replies for one batch
+ * leave before the next batch blocks on the disk.
+ */
+function afterPromises(action: () => void): void {
+  queueMicrotask(() => process.nextTick(action));
 }

@@ -92,7 +92,7 @@ export class ServerParts {
       status: () => this.#status(),
       addressOf: (server) => addressOf(this.#ports[server]),
     });
-    this.#service.take({ type: 'start' });
+    this.#service.start();
     this.#follow(restart);
   }
 
@@ -117,13 +117,13 @@ export class ServerParts {
 
   #send(packet: Packet): void {
     const home = homeOf(packet.to);
-    if (home === this.#id) setImmediate(() => this.#deliver(packet));
+    if (home === this.#id) this.#deliver(packet);
     else if (home === PARENT) this.#process.sendToParent({ packet });
     else this.links.send(home, { packet });
   }
 
   #deliver(packet: Packet): void {
-    if (packet.to === this.#id) this.#service.take({ type: 'receive', packet });
+    if (packet.to === this.#id) this.#service.receive(packet);
     else this.#clients.deliver(packet);
   }
 
