@@ -11,11 +11,11 @@ import {
   serviceCluster,
   serviceScenarios,
 } from './service-scenarios.ts';
-import type { Caller, ServiceStage } from './service-stage.ts';
+import { type Caller, put, type ServiceStage } from './service-stage.ts';
 
 /** The budget of the search for each seed, in handler calls. */
-const STEPS = { alone: 3_000, replicated: 10_000 };
-const FAULTS = 8;
+const STEPS = { alone: 1_500, replicated: 5_000 };
+const FAULTS = 4;
 
 const FAULT_WORDS: Readonly<Record<ServiceFeature, string>> = {
   replication: 'One to five servers are partitioned, crash and change their leader.',
@@ -33,7 +33,7 @@ export function serviceSearch(
   const defaults: ServiceDefaults = {
     kind: 'safety',
     points: 20,
-    seeds: 5,
+    seeds: 10,
     setup: (random) => {
       const hasNoops = isReplicated && random.chance(0.5);
       return serviceCluster(isReplicated ? [3, 5] : [1], { hasNoops, ...limits })(random);
@@ -45,7 +45,7 @@ export function serviceSearch(
       title: 'A search finds no run that breaks a rule or leaves a call open',
       story: `The grader tries many short random runs. Packets are lost, late and repeated, timers fire at any moment,
         and apply lags. ${features.map((feature) => FAULT_WORDS[feature]).join(' ')} After each run the faults end,
-        every call must return, and a new client reads each key. A long random run with real timeouts follows.`,
+        every call must return, and a new client reads each key. A random run with real timeouts follows.`,
       search: serviceSearchOf(features, isReplicated ? STEPS.replicated : STEPS.alone),
       play: (stage) => playStorm(stage, features),
     },
@@ -65,7 +65,7 @@ function playStorm(stage: ServiceStage, features: readonly ServiceFeature[]): vo
     if (features.includes('replication')) disturb(stage, random.pick(clients));
     if (!features.includes('limits')) continue;
     // Newcomers push the sessions of others out.
-    stage.client().calls(operations.write());
+    stage.client().calls(put(`newcomer${left}`, 'a'));
   }
 }
 

@@ -1,7 +1,7 @@
 /** Lab 3B: requests and replies across a change of leader (dissertation §6.3). */
 import { take } from '../clusters.ts';
 import { type ServiceDefaults, serviceCluster, serviceScenarios } from '../service-scenarios.ts';
-import { append, cas, get, MOMENT_MS, put } from '../service-stage.ts';
+import { append, cas, get, MOMENT_MS, put, type ServiceStage } from '../service-stage.ts';
 
 const defaults: ServiceDefaults = {
   kind: 'safety',
@@ -9,6 +9,47 @@ const defaults: ServiceDefaults = {
   seeds: 3,
   setup: serviceCluster([3]),
 };
+
+/** The next leader executes a retry, and the client then hears only from the old one. */
+function executeRetryElsewhere(stage: ServiceStage): void {
+  const [client, other] = [stage.regular(), stage.regular()];
+  const old = stage.leader();
+  stage.isolate(old);
+  client.asks(old, append('x', 'a'));
+  client.reaches([]);
+  other.reaches(stage.others(old));
+  other.does(put('y', 'a'));
+  client.retriesAt(stage.leader());
+  client.reaches([old]);
+  stage.rejoin();
+}
+
+/** The run of "Re-appearing indices" in the Students' Guide to Raft. */
+function bringEntryBack(stage: ServiceStage): void {
+  const { world } = stage;
+  const [early, client, rival, late] = take(4, stage.regulars(4));
+  const [first, keeper, second] = take(3, stage.byRank());
+  const voters = stage.others(first, keeper, second);
+  world.autopilot(false);
+  early.asks(first, put('y', 'b'));
+  client.asks(first, append('x', 'b'));
+  client.waits();
+  world.take({ does: 'copy', leader: first, follower: keeper });
+  early.reaches([]);
+  // The second leader's entry replaces both entries of the first one.
+  stage.elect(second, voters);
+  rival.asks(second, put('y', 'c'));
+  rival.waits();
+  rival.reaches([]);
+  world.take({ does: 'copy', leader: second, follower: first });
+  // The first leader returns, and gives the client's index to another request.
+  client.reaches([]);
+  client.replies('open');
+  stage.elect(first, voters);
+  late.asks(first, put('y', 'd'));
+  late.waits();
+  stage.elect(keeper, voters);
+}
 
 export const changes = serviceScenarios(defaults, {
   '3B.6': {
@@ -21,9 +62,9 @@ export const changes = serviceScenarios(defaults, {
       const [client, other] = [stage.regular(), stage.regular()];
       const old = stage.leader();
       stage.isolate(old);
-      client.asks(old, append('x', 'a'));
+      client.asks(old, put('x', 'a'));
       client.waits(1_000);
-      other.does(append('x', 'bb'), get('x'));
+      other.does(get('x'), append('x', 'bb'));
     },
   },
   '3B.7': {
@@ -92,34 +133,17 @@ export const changes = serviceScenarios(defaults, {
     },
   },
   '3B.11': {
-    name: 'entry-comes-back',
-    title: 'An entry that its leader has lost may still be committed',
-    story: `A leader accepts a write and copies it to one follower. A second leader overwrites the entry on the first
-      one, which is elected again and uses the index for another request. Then that follower is elected, and commits
-      the first write after all. So a reused index does not prove that a request has failed.`,
+    name: 'lost-entry-is-no-failure',
+    title: 'A lost entry does not prove that its request has failed',
+    story: `A leader sees another request take the index of one that it has accepted. The first request may take effect
+      all the same: the next leader has executed a retry, or a follower has kept the entry and is elected later. So
+      the client must go on with the same number.`,
     setup: serviceCluster([5]),
     needsIdealLog: true,
-    play(stage, world) {
-      const [early, client, rival, late] = take(4, stage.regulars(4));
-      const [first, keeper, second] = take(3, stage.byRank());
-      const voters = stage.others(first, keeper, second);
-      world.autopilot(false);
-      early.asks(first, put('y', 'a'));
-      client.asks(first, append('x', 'b'));
-      client.waits();
-      world.take({ does: 'copy', leader: first, follower: keeper });
-      for (const caller of [early, client]) caller.reaches([]);
-      client.replies('open');
-      stage.elect(second, voters);
-      rival.asks(second, put('y', 'c'));
-      rival.waits();
-      rival.reaches([]);
-      world.take({ does: 'copy', leader: second, follower: first });
-      stage.elect(first, voters);
-      late.asks(first, put('y', 'd'));
-      late.waits();
-      world.take({ does: 'learnTerm', server: keeper });
-      stage.elect(keeper, voters);
+    play(stage) {
+      executeRetryElsewhere(stage);
+      stage.heal();
+      bringEntryBack(stage);
     },
   },
   '3B.12': {

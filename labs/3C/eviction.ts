@@ -58,16 +58,30 @@ export const eviction = serviceScenarios(defaults, {
   '3C.10': {
     name: 'evicted-first-write',
     title: 'An old packet does not bring an evicted session back',
+    seeds: 1,
     story: `A client writes and is evicted. Then copies of all its packets arrive again, from the first one on. Its
       first write looks just like that of a new client. So a client must register, and a repeated registration must
       open a session in which the old writes are not valid.`,
     play(stage, world) {
-      const client = stage.client().does(append('x', 'a'), append('x', 'b'));
-      const packets = stage.sentBy(client);
-      evictAll(stage);
-      for (const packet of packets) {
-        stage.echoTo(world.servers, [packet]);
-        world.run(MOMENT_MS);
+      // The client is cut off after no reply, after one, or after two. So its write may still be open.
+      for (const replies of [0, 1, 2]) {
+        evictAll(stage);
+        const client = stage.client();
+        client.asks(stage.leader(), append('x', 'a'));
+        client.replies('held');
+        for (let left = replies; left >= 0; left--) {
+          world.run(MOMENT_MS / 3);
+          if (left > 0) stage.echoTo([client.id]);
+        }
+        client.reaches([]);
+        const packets = stage.sentBy(client);
+        evictAll(stage);
+        client.reaches(world.servers);
+        for (const packet of packets) {
+          stage.echoTo(world.servers, [packet]);
+          world.run(MOMENT_MS / 3);
+        }
+        stage.heal();
       }
     },
   },

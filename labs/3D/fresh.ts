@@ -20,6 +20,14 @@ function prepare(stage: ServiceStage): { old: ServerId; reader: Caller; writer: 
   return { old: take(1, stage.byRank())[0], reader, writer };
 }
 
+/** Goal: the others overwrite `x`. The old leader can still hear them, but none of its packets arrives. */
+function overwriteBehind(stage: ServiceStage, writer: Caller, old: ServerId): void {
+  const others = stage.others(old);
+  for (const to of others) stage.world.take({ does: 'link', from: old, to, state: 'cut' });
+  writer.reaches(others);
+  writer.does(put('x', 'new'));
+}
+
 /** Goal: these servers are partitioned, and the others overwrite `x`. */
 function overwriteWithout(stage: ServiceStage, writer: Caller, apart: readonly ServerId[]): void {
   stage.isolate(...apart);
@@ -70,7 +78,7 @@ export const fresh = serviceScenarios(defaults, {
   },
   '3D.8': {
     name: 'one-follower-twice',
-    title: 'Each server counts once, and half is no majority',
+    title: 'Each server counts once',
     story: `The leader and one follower are partitioned from three others, which overwrite a value. The network repeats
       every packet, so the follower confirms many times. These are still only two servers of five.`,
     setup: cluster(5),
@@ -90,7 +98,7 @@ export const fresh = serviceScenarios(defaults, {
     play(stage, world) {
       const { old, reader, writer } = prepare(stage);
       const earlier = world.packets.filter(({ origin }) => world.servers.includes(origin.from));
-      overwriteWithout(stage, writer, [old]);
+      overwriteBehind(stage, writer, old);
       reader.asks(old, get('x'));
       reader.waits();
       stage.echoTo([old], earlier);
@@ -110,7 +118,7 @@ export const fresh = serviceScenarios(defaults, {
       world.run(30);
       reader.reaches([]);
       const answers = world.packets.filter(({ origin }) => world.servers.includes(origin.from));
-      overwriteWithout(stage, writer, [old]);
+      overwriteBehind(stage, writer, old);
       second.asks(old, get('x'));
       stage.echoTo([old], answers);
       second.waits();
@@ -182,7 +190,7 @@ export const fresh = serviceScenarios(defaults, {
       stage.restart([old]);
       stage.elect(old);
       writer.does(put('x', 'older'));
-      overwriteWithout(stage, writer, [old]);
+      overwriteBehind(stage, writer, old);
       reader.asks(old, get('x'));
       reader.waits();
       stage.echoTo([old], earlier);

@@ -139,32 +139,38 @@ export class Flow {
   }
 
   #moveLog(): boolean {
-    const { world } = this;
-    const contacts = this.leaders().flatMap((leader) =>
-      world.servers.flatMap((follower): LogContact[] =>
-        follower === leader
-          ? [{ does: 'commit', leader, follower }]
-          : [
-              { does: 'copy', leader, follower },
-              { does: 'learnCommit', leader, follower },
-            ],
-      ),
-    );
-    return this.random.shuffle(contacts).some((contact) => {
-      return !this.obstacles.holdsLog(contact) && this.#takeLogStep(contact);
-    });
+    const contacts = this.leaders().flatMap((leader) => this.#workOf(leader));
+    return this.random.shuffle(contacts).some((contact) => this.#takeLogStep(contact));
+  }
+
+  /** The steps of a leader that may change something, and that no obstacle holds. */
+  #workOf(leader: ServerId): readonly LogContact[] {
+    const { currentTerm, commitIndex, lastIndex } = this.world.server(leader).log;
+    const contacts: LogContact[] = [];
+    if (commitIndex < lastIndex) contacts.push({ does: 'commit', leader, follower: leader });
+    for (const follower of this.world.servers) {
+      const { log } = this.world.server(follower);
+      if (follower === leader || log.currentTerm > currentTerm) continue;
+      if (log.currentTerm < currentTerm || log.leaderId !== leader || log.commitIndex < lastIndex) {
+        contacts.push({ does: 'copy', leader, follower });
+      }
+      if (log.commitIndex < commitIndex) contacts.push({ does: 'learnCommit', leader, follower });
+    }
+    return contacts.filter((contact) => !this.obstacles.holdsLog(contact));
   }
 
   /** One step in five stops at the next index, so that logs and commits also end between two entries. */
   #takeLogStep({ does, leader, follower }: LogContact): boolean {
-    const { commitIndex, lastIndex } = this.world.server(follower).log;
-    const next = (does === 'copy' ? lastIndex : commitIndex) + 1;
     const action =
       does === 'copy' || does === 'learnCommit'
         ? { does, leader, follower }
         : ({ does: 'commit', leader } as const);
-    const isShort = this.random.chance(0.2) && this.world.take({ ...action, upTo: next });
-    return isShort || this.world.take(action);
+    if (this.random.chance(0.2)) {
+      const { commitIndex, lastIndex } = this.world.server(follower).log;
+      const upTo = (does === 'copy' ? lastIndex : commitIndex) + 1;
+      if (this.world.take({ ...action, upTo })) return true;
+    }
+    return this.world.take(action);
   }
 
   /** Nothing is under way, so an election is held, a client calls, or a timer fires. */

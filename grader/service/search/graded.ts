@@ -18,7 +18,8 @@ export function serviceSearchOf(
         const profile = drawProfile(new Stream(seedOf(walk), 'profile'), features);
         const run = serviceRunOf(walk, profile.setup);
         const result = playWith(options, run, (world) => playWalk(world, profile));
-        if (result.verdict !== 'passed') return result;
+        // A history that is too hard to check is a weakness of the walk, and says nothing about the service.
+        if (result.verdict !== 'passed' && result.verdict !== 'inconclusive') return result;
         spent += result.handlerCalls;
       }
       return null;

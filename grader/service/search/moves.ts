@@ -1,8 +1,29 @@
-/** The moves of a walk: faults, and calls that go to a chosen server. None knows what a packet or a command contains. */
+/**
+ * The moves of a walk: single faults, and three plots.
+ *
+ * A mistake of a service reaches a client in few ways: a write runs twice, a request is left behind, or a read misses a
+ * write. A plot is the outline of one such way, with random faults in its gaps. It aims at no particular mistake.
+ */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import type { SentPacket } from '../scenario.ts';
+import type { Operation } from '../../../skeleton/contract/service.ts';
+import {
+  aNode,
+  aServer,
+  changeLeader,
+  crash,
+  crowd,
+  drop,
+  echo,
+  hold,
+  hurry,
+  partition,
+  pause,
+  replaceClient,
+  replay,
+  restart,
+  slowLog,
+} from './faults.ts';
 import type { Flow } from './flow.ts';
-import type { Obstacle } from './obstacles.ts';
 import type { ServiceFeature } from './profile.ts';
 
 export interface ServiceMove {
@@ -13,240 +34,139 @@ export interface ServiceMove {
   play(flow: Flow): void;
 }
 
-/** The most old packets that arrive in one move. */
-const ECHOES_MAX = 12;
+/** The check of a history takes time that grows exponentially with the calls that overlap. */
+const CLIENTS_MAX = 6;
 
-/** Mostly a leader, old or new, because most of a service's state is there. */
-function aServer(flow: Flow): ServerId {
-  const leaders = flow.leaders();
-  const isLeader = leaders.length > 0 && flow.random.chance(0.7);
-  return flow.random.pick(isLeader ? leaders : flow.world.servers);
-}
-
-function aNode(flow: Flow): string {
-  return flow.random.chance(0.5) ? aServer(flow) : flow.random.pick(flow.clients);
-}
-
-/** A client without an open call. A new one joins if all are waiting. */
-function anIdleClient(flow: Flow): string {
-  const idle = flow.clients.filter((client) => !flow.isWaiting(client));
-  if (idle.length > 0) return flow.random.pick(idle);
-  const client = flow.newClient();
-  flow.clients.push(client);
+/** Lets an idle client call, and returns it. A new one joins if all are waiting. */
+function begin(flow: Flow, operation: Operation): string {
+  const { clients } = flow;
+  const isIdle = (client: string): boolean => !flow.isWaiting(client);
+  if (!clients.some(isIdle) && clients.length < CLIENTS_MAX) clients.push(flow.newClient());
+  const client = flow.random.pick(clients.some(isIdle) ? clients.filter(isIdle) : clients);
+  flow.call(client, operation);
   return client;
 }
 
-function obstruct(flow: Flow, kind: string, begin: () => Obstacle): void {
-  flow.obstacles.add(kind, flow.random.pick([1, 2, 4, 8]), begin);
+function write(flow: Flow): void {
+  flow.serve(begin(flow, flow.operations.write()));
 }
 
-/** Delivers the newest of these packets, or any of them, in a random order. */
-function deliverSome(flow: Flow, packets: readonly SentPacket[]): void {
-  const { random } = flow;
-  const ordered = random.chance(0.5) ? packets : random.shuffle(packets);
-  for (const packet of random.shuffle(ordered.slice(-random.int(1, ECHOES_MAX)))) {
-    flow.deliver(packet);
-  }
-}
-
-/** Packets to a node arrive late, or arrive again, whatever the obstacles. */
-export function echo(flow: Flow, node: string = aNode(flow)): void {
-  const sent = flow.world.packets.filter(
-    ({ origin, fate }) => origin.to === node && fate !== 'lost',
-  );
-  deliverSome(flow, sent);
-}
-
-/** Splits off a minority, often with the leader. Clients are on one side or on both. */
-function partition(flow: Flow): void {
-  const { world, random } = flow;
-  const first = aServer(flow);
-  const others = random.shuffle(world.servers.filter((id) => id !== first));
-  const most = Math.ceil(world.servers.length / 2) - 1;
-  const apart = [first, ...others].slice(0, random.chance(0.7) ? Math.max(most, 1) : 1);
-  const sides = new Map(world.servers.map((id) => [id, apart.includes(id)]));
-  for (const client of flow.clients) if (random.chance(0.4)) sides.set(client, random.chance(0.5));
-  const isAcross = (one: string, other: string): boolean =>
-    sides.has(one) && sides.has(other) && sides.get(one) !== sides.get(other);
-  // Raft's messages can be lost while the packets of the services arrive.
-  const holdsPackets = random.chance(0.7);
-  obstruct(flow, 'partition', () => ({
-    holdsLog: ({ leader, follower }) => isAcross(leader, follower),
-    holdsPacket: ({ from, to }) => holdsPackets && isAcross(from, to),
-  }));
-  if (random.chance(0.8)) flow.elect(others.filter((id) => !apart.includes(id)));
-}
-
-function writeAtNewestLeader(flow: Flow, client: string = anIdleClient(flow)): void {
-  flow.call(client, flow.operations.write());
-  flow.serve(client);
-}
-
-/** Reads where an old value is most likely, and gives the server old answers to whatever it asks. */
-function readAt(flow: Flow, server: ServerId): void {
-  const client = anIdleClient(flow);
-  flow.call(client, flow.operations.read());
+function askAt(flow: Flow, server: ServerId, operation: Operation): string {
+  const client = begin(flow, operation);
   flow.steer(client, server);
-  if (flow.random.chance(0.5)) echo(flow, server);
+  return client;
 }
 
-const network: readonly ServiceMove[] = [
-  { weight: 3, play: (flow) => echo(flow) },
-  {
-    weight: 2,
-    play(flow) {
-      const node = aNode(flow);
-      obstruct(flow, 'deaf', () => ({ holdsPacket: ({ to }) => to === node }));
-    },
-  },
-  {
-    weight: 1,
-    play(flow) {
-      const node = aNode(flow);
-      obstruct(flow, 'mute', () => ({ holdsPacket: ({ from }) => from === node }));
-    },
-  },
-  {
-    weight: 1,
-    play(flow) {
-      const node = aNode(flow);
-      const lost = flow.flying().filter(({ origin }) => origin.to === node || origin.from === node);
-      for (const { origin } of lost) flow.world.take({ does: 'drop', packet: origin });
-    },
-  },
-  {
-    weight: 1,
-    play(flow) {
-      const node = aNode(flow);
-      for (let left = flow.random.pick([1, 1, 3, 12]); left > 0; left--) {
-        flow.world.take({ does: 'timeout', node });
-      }
-    },
-  },
-];
+/** A write takes effect, and its client does not learn that. Something happens, and the request arrives again. */
+function repeatWrite(flow: Flow): void {
+  const { random, profile } = flow;
+  const server = aServer(flow);
+  const client = askAt(flow, server, flow.operations.write());
+  hold(flow, 'unanswered', ({ to }) => to === client);
+  flow.settle();
+  if (flow.world.calls.filter((call) => call.client === client).length === 1) {
+    // The first reply to a new client may be for its registration.
+    for (const packet of flow.flying()) if (packet.origin.to === client) flow.deliver(packet);
+    flow.settle();
+  }
+  if (random.chance(0.5)) drop(flow, ({ to }) => to === client);
+  if (random.chance(0.5)) write(flow);
+  if (profile.features.includes('limits') && random.chance(0.6)) crowd(flow);
+  if (profile.features.includes('replication') && random.chance(0.4)) {
+    if (random.chance(0.5)) restart(flow, server);
+    changeLeader(flow);
+  }
+  if (random.chance(0.5)) flow.obstacles.end('unanswered');
+  if (random.chance(0.4)) replay(flow, client);
+  flow.steer(client, aServer(flow));
+  flow.settle();
+}
 
-const clients: readonly ServiceMove[] = [
-  { weight: 2, play: (flow) => writeAtNewestLeader(flow) },
-  { weight: 1, play: (flow) => readAt(flow, aServer(flow)) },
-  {
-    weight: 2,
-    play(flow) {
-      const client = flow.random.pick(flow.clients);
-      flow.call(client);
-      flow.steer(client, aServer(flow));
-    },
-  },
-  {
-    // The write takes effect, and its client does not learn that.
-    weight: 2,
-    play(flow) {
-      const client = anIdleClient(flow);
-      flow.call(client, flow.operations.write());
-      obstruct(flow, 'unanswered', () => ({ holdsPacket: ({ to }) => to === client }));
-      flow.steer(client, aServer(flow));
-      flow.settle();
-      const replies = flow.flying().filter(({ origin }) => origin.to === client);
-      for (const { origin } of replies) flow.world.take({ does: 'drop', packet: origin });
-    },
-  },
-  {
-    weight: 0.5,
-    play(flow) {
-      const place = flow.random.int(0, flow.clients.length - 1);
-      for (const node of flow.clients.splice(place, 1, flow.newClient())) {
-        flow.world.take({ does: 'crash', node });
-      }
-    },
-  },
-  {
-    needs: 'limits',
-    weight: 2,
-    play(flow) {
-      for (let left = flow.random.int(1, 3); left > 0; left--) {
-        writeAtNewestLeader(flow, flow.newClient());
-      }
-    },
-  },
-];
+/** A leader takes a request and is replaced. Others go on, and then the old leader comes back, perhaps into office. */
+function strandRequest(flow: Flow): void {
+  const { random } = flow;
+  const old = aServer(flow);
+  const client = askAt(flow, old, flow.operations.next());
+  for (let steps = random.int(0, 2); steps > 0; steps--) flow.work();
+  partition(flow, old);
+  if (random.chance(0.8)) write(flow);
+  if (random.chance(0.5)) {
+    hold(flow, 'unanswered', ({ from, to }) => to === client && from !== old);
+    flow.serve(client);
+  }
+  flow.obstacles.end('partition');
+  flow.settle();
+  if (random.chance(0.5) && flow.elect([old])) flow.serve(client);
+}
 
-const servers: readonly ServiceMove[] = [
-  {
-    weight: 2,
-    play(flow) {
-      const server = aServer(flow);
-      obstruct(flow, 'pause', () => {
-        flow.world.take({ does: 'pause', server });
-        return { end: () => flow.world.take({ does: 'resume', server }) };
-      });
-    },
-  },
-  { needs: 'replication', weight: 3, play: partition },
-  {
-    needs: 'replication',
-    weight: 2,
-    play: (flow) => flow.elect(flow.random.shuffle(flow.world.servers)),
-  },
-  {
-    needs: 'replication',
-    weight: 0.5,
-    play: (flow) => flow.world.take({ does: 'campaign', server: aServer(flow) }),
-  },
-  {
-    needs: 'replication',
-    weight: 2,
-    play(flow) {
-      const step = flow.random.pick(['copy', 'commit', 'learnCommit', 'learnCommit']);
-      const spared = flow.random.chance(0.3) ? flow.random.pick(flow.world.servers) : null;
-      obstruct(flow, 'slow log', () => ({
-        holdsLog: ({ does, follower }) => does === step && follower !== spared,
-      }));
-    },
-  },
-  {
-    needs: 'replication',
-    weight: 1,
-    play(flow) {
-      const server = aServer(flow);
-      obstruct(flow, 'down', () => {
-        flow.world.take({ does: 'crash', node: server });
-        return { end: () => flow.world.take({ does: 'restart', server }) };
-      });
-    },
-  },
-  {
-    needs: 'replication',
-    weight: 1,
-    play(flow) {
-      const restarted = flow.random.chance(0.3) ? flow.world.servers : [aServer(flow)];
-      for (const server of restarted) flow.world.take({ does: 'restart', server });
-    },
-  },
-  {
-    // A write returns, and a read follows at a server that has missed it or is new in its office.
-    needs: 'replication',
-    weight: 2,
-    play(flow) {
-      const old = aServer(flow);
-      if (flow.random.chance(0.7)) partition(flow);
-      writeAtNewestLeader(flow);
-      const isHandedOver =
-        flow.random.chance(0.3) && flow.elect(flow.random.shuffle(flow.world.servers));
-      readAt(flow, (isHandedOver ? flow.leaders().at(-1) : flow.leaders()[0]) ?? old);
-    },
-  },
-  {
-    needs: 'reads',
-    weight: 2,
-    play(flow) {
-      const server = aServer(flow);
-      const isPeer = (node: string): boolean => flow.world.servers.includes(node);
-      readAt(flow, server);
-      obstruct(flow, 'unconfirmed', () => ({
-        holdsPacket: ({ from, to }) => to === server && isPeer(from),
-      }));
-      flow.settle();
-    },
-  },
-];
+/** A server falls behind, a write returns, and a read goes to that server. It may get old answers to its questions. */
+function readBehind(flow: Flow): void {
+  const { random, world } = flow;
+  let server = aServer(flow);
+  if (random.chance(0.5)) {
+    const old = server;
+    askAt(flow, old, flow.operations.read());
+    if (random.chance(0.5))
+      hold(flow, 'peers', ({ from, to }) => to === old && world.servers.includes(from));
+    flow.settle();
+  }
+  const way = random.pick(['replaced', 'replaced', 'replaced', 'paused', 'promoted']);
+  if (way === 'replaced') partition(flow, server);
+  else if (way === 'paused') pause(flow, server);
+  else slowLog(flow, 'learnCommit');
+  write(flow);
+  if (way === 'promoted') {
+    changeLeader(flow);
+    if (random.chance(0.5)) slowLog(flow, 'commit');
+    server = flow.leaders().at(-1) ?? server;
+  }
+  const reader = askAt(flow, server, flow.operations.read());
+  for (let echoes = random.int(0, 2); echoes > 0; echoes--) {
+    flow.settle();
+    echo(flow, server);
+  }
+  flow.settle(() => !flow.isWaiting(reader));
+}
 
-export const SERVICE_MOVES: readonly ServiceMove[] = [...network, ...clients, ...servers];
+function deafen(flow: Flow, node: string): void {
+  hold(flow, 'deaf', ({ to }) => to === node);
+}
+
+function mute(flow: Flow, node: string): void {
+  hold(flow, 'mute', ({ from }) => from === node);
+}
+
+function cutOff(flow: Flow, node: string): void {
+  drop(flow, ({ from, to }) => from === node || to === node);
+}
+
+function campaign(flow: Flow, server: ServerId): void {
+  flow.world.take({ does: 'campaign', server });
+}
+
+const LOG_STEPS = ['copy', 'commit', 'learnCommit'] as const;
+
+export const SERVICE_MOVES: readonly ServiceMove[] = [
+  { weight: 3, play: (flow) => echo(flow, aNode(flow)) },
+  { weight: 1.5, play: (flow) => deafen(flow, aNode(flow)) },
+  { weight: 1, play: (flow) => mute(flow, aNode(flow)) },
+  { weight: 1, play: (flow) => cutOff(flow, aNode(flow)) },
+  { weight: 1, play: (flow) => hurry(flow, aNode(flow)) },
+  { weight: 1.5, play: (flow) => pause(flow, aServer(flow)) },
+  { weight: 0.5, play: (flow) => replay(flow, flow.random.pick(flow.clients)) },
+  { weight: 0.5, play: replaceClient },
+  { weight: 1, play: write },
+  { weight: 2, play: (flow) => askAt(flow, aServer(flow), flow.operations.next()) },
+  { weight: 2, play: repeatWrite },
+  { needs: 'replication', weight: 1.5, play: (flow) => partition(flow, aServer(flow)) },
+  { needs: 'replication', weight: 1.5, play: changeLeader },
+  { needs: 'replication', weight: 0.5, play: (flow) => campaign(flow, aServer(flow)) },
+  { needs: 'replication', weight: 1, play: (flow) => slowLog(flow, flow.random.pick(LOG_STEPS)) },
+  { needs: 'replication', weight: 0.5, play: (flow) => crash(flow, aServer(flow)) },
+  { needs: 'replication', weight: 1, play: (flow) => restart(flow, aServer(flow)) },
+  { needs: 'replication', weight: 2, play: strandRequest },
+  { needs: 'replication', weight: 1, play: readBehind },
+  { needs: 'limits', weight: 1, play: crowd },
+  { needs: 'limits', weight: 1, play: repeatWrite },
+  { needs: 'reads', weight: 4, play: readBehind },
+];

@@ -22,13 +22,17 @@ export class Obstacles {
 
   /** Adds an obstacle for a number of moves. It replaces the one of the same kind. */
   add(kind: string, moves: number, begin: () => Obstacle): void {
-    this.#end((one) => one.kind === kind);
+    this.end(kind);
     this.#all.push({ kind, obstacle: begin(), endsAt: this.#now + moves });
   }
 
   nextMove(): void {
     this.#now += 1;
     this.#end(({ endsAt }) => endsAt < this.#now);
+  }
+
+  end(kind: string): void {
+    this.#end((one) => one.kind === kind);
   }
 
   endAll(): void {

@@ -33,14 +33,19 @@ export const AWKWARD_VALUES: readonly string[] = [
   '\u00e9\u{1f6f6}',
 ];
 
-const WRITES = ['put', 'append', 'append', 'cas', 'delete'] as const;
+type WriteType = Exclude<Operation['type'], 'get'>;
+
+/** An append is twice as likely as the others, because its second execution always shows. */
+export const WRITES: readonly WriteType[] = ['put', 'append', 'append', 'cas', 'delete'];
 
 export interface OperationMix {
   readonly keys: readonly string[];
   /** The probability of a `get`. */
   readonly reads: number;
-  /** The probability of an awkward value; 0 by default. All other values are unique, so a read names its write. */
-  readonly awkward?: number;
+  /** The other operations; all of them by default. */
+  readonly writes?: readonly WriteType[];
+  /** The values to write. By default each is unique, so that a read names its write. */
+  readonly values?: readonly string[] | undefined;
 }
 
 export class Operations {
@@ -73,18 +78,19 @@ export class Operations {
   }
 
   #writeTo(key: string, values: readonly (string | null)[]): Operation {
-    const type = this.#random.pick(WRITES);
+    const type = this.#random.pick(this.#mix.writes ?? WRITES);
     if (type === 'delete') return { type, key };
     const value = this.#value();
     if (type !== 'cas') return { type, key, value };
-    // A cas that expects the next unique value fails now, and may succeed if it runs again.
-    const guesses = [...values, values.at(-1) ?? null, null, '', uniqueValue(this.#written)];
+    // A cas that expects a later value fails now, and may succeed if it runs again.
+    const later = this.#mix.values ?? [uniqueValue(this.#written)];
+    const guesses = [...values, values.at(-1) ?? null, null, ...later];
     return { type, key, expected: this.#random.pick(guesses), value };
   }
 
   #value(): string {
-    const isAwkward = this.#random.chance(this.#mix.awkward ?? 0);
-    return isAwkward ? this.#random.pick(AWKWARD_VALUES) : uniqueValue(this.#written++);
+    const { values } = this.#mix;
+    return values === undefined ? uniqueValue(this.#written++) : this.#random.pick(values);
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Random } from '../../run/scenario.ts';
 import type { ServiceSetup } from '../scenario.ts';
-import { AWKWARD_KEYS, type OperationMix } from './operations.ts';
+import { AWKWARD_KEYS, AWKWARD_VALUES, type OperationMix, WRITES } from './operations.ts';
 
 /** A part of the service beyond one server with sessions: labs 3B, 3C and 3D add one each. */
 export type ServiceFeature = 'replication' | 'limits' | 'reads';
@@ -27,15 +27,10 @@ export interface ServiceProfile {
 const SERVERS = ['s1', 's2', 's3', 's4', 's5'];
 
 export function drawProfile(random: Random, features: readonly ServiceFeature[]): ServiceProfile {
-  const isAwkward = random.chance(0.2);
   return {
     features,
     setup: drawSetup(random, features),
-    mix: {
-      keys: isAwkward ? random.pick(AWKWARD_KEYS) : random.pick([['x'], ['x'], ['x', 'y']]),
-      reads: random.pick(features.includes('reads') ? [0.3, 0.5, 0.7] : [0.1, 0.3, 0.5]),
-      awkward: isAwkward ? 0.5 : 0,
-    },
+    mix: drawMix(random, features),
     clients: random.int(2, 4),
     eagerness: random.pick([0, 0.05, 0.2]),
     packetsFirst: random.pick([0.3, 0.7, 1]),
@@ -44,12 +39,40 @@ export function drawProfile(random: Random, features: readonly ServiceFeature[])
   };
 }
 
+function drawMix(random: Random, features: readonly ServiceFeature[]): OperationMix {
+  const reads = random.pick(features.includes('reads') ? [0.3, 0.5, 0.7] : [0.1, 0.3, 0.5]);
+  const keys = random.pick([['x'], ['x'], ['x', 'y']]);
+  // Lab 3A is about the store itself. Later labs gain more from values that show every lost write.
+  if (!random.chance(features.length === 0 ? 0.7 : 0.2)) return { keys, reads };
+  return {
+    keys: random.chance(0.5) ? random.pick(AWKWARD_KEYS) : keys,
+    reads,
+    writes: random.pick([WRITES, ['put', 'cas', 'cas'], ['append', 'delete'], ['cas', 'delete']]),
+    values: random.pick([undefined, ['a', 'b'], ['', random.pick(AWKWARD_VALUES)]]),
+  };
+}
+
 function drawSetup(random: Random, features: readonly ServiceFeature[]): ServiceSetup {
   if (!features.includes('replication')) return { servers: SERVERS.slice(0, 1) };
-  const size = random.pick([1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5, 5]);
+  // Only five servers have a minority in which a leader gets answers.
+  const size = random.pick([
+    1,
+    2,
+    3,
+    3,
+    3,
+    3,
+    3,
+    3,
+    3,
+    4,
+    5,
+    5,
+    ...(features.includes('reads') ? [5, 5, 5, 5] : []),
+  ]);
   const setup = { servers: random.shuffle(SERVERS.slice(0, size)), hasNoops: random.chance(0.3) };
   if (!features.includes('limits')) return setup;
   // Tiny limits bring evictions and snapshots into short runs.
-  const sessions = random.pick(features.includes('reads') ? [2, 8, 8] : [2, 2, 3, 8]);
+  const sessions = random.pick(features.includes('reads') ? [2, 8, 8] : [2, 2, 2, 3, 8]);
   return { ...setup, limits: { sessions, logEntries: random.pick([1, 2, 3, 5, 20]) } };
 }

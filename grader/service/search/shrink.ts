@@ -22,7 +22,8 @@ export function shortestServiceRun(
   options: ServiceOptions,
   alive?: () => void,
 ): ServiceResult | null {
-  if (result.schedule === null || result.verdict === 'passed') return null;
+  const hasFailed = result.verdict !== 'passed' && result.verdict !== 'inconclusive';
+  if (result.schedule === null || !hasFailed) return null;
   const judged = { ...options, raft: undefined, record: false };
   // A stall needs its healing. Any other failure gets the healing's single steps, so that they can be left out too.
   const unfolds = result.verdict !== 'no progress';

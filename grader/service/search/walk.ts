@@ -1,12 +1,13 @@
 /** One random run: moves with ordinary work between them, then a healing and final reads. */
 import type { ServiceWorld } from '../scenario.ts';
 import { readEveryKey } from './ending.ts';
+import { echo } from './faults.ts';
 import { Flow } from './flow.ts';
-import { echo, SERVICE_MOVES, type ServiceMove } from './moves.ts';
+import { SERVICE_MOVES, type ServiceMove } from './moves.ts';
 import type { ServiceProfile } from './profile.ts';
 
 /** The most steps between two moves. Short gaps put a fault into the middle of an operation. */
-const GAPS = [0, 2, 4, 8, 24];
+const GAPS = [0, 2, 4, 8, 16];
 
 export function playWalk(world: ServiceWorld, profile: ServiceProfile): void {
   const { random } = world;
@@ -16,9 +17,9 @@ export function playWalk(world: ServiceWorld, profile: ServiceProfile): void {
   if (!isReplicated || random.chance(0.9)) flow.elect(random.shuffle(world.servers));
   // Most walks begin with clients that have a session and know the leader.
   for (const client of flow.clients) {
-    if (random.chance(0.7) && flow.call(client, flow.operations.write())) flow.serve(client);
+    if (random.chance(0.6) && flow.call(client, flow.operations.write())) flow.serve(client);
   }
-  for (let left = random.int(4, 24); left > 0; left--) {
+  for (let left = random.int(2, 12); left > 0; left--) {
     flow.obstacles.nextMove();
     random.pick(moves).play(flow);
     for (let steps = random.int(0, random.pick(GAPS)); steps > 0; steps--) flow.step();
@@ -27,11 +28,16 @@ export function playWalk(world: ServiceWorld, profile: ServiceProfile): void {
   end(flow);
 }
 
-/** Leaves out about half of the moves. Each of the others appears in proportion to its weight. */
-function drawMoves({ random, profile }: Flow): readonly ServiceMove[] {
-  const fair = SERVICE_MOVES.filter(({ needs }) => !needs || profile.features.includes(needs));
-  const chosen = random.shuffle(fair).slice(0, random.int(fair.length >> 2, fair.length));
-  return chosen.flatMap((move) => Array.from({ length: 2 * move.weight }, () => move));
+/** Leaves out some of the moves. Those of the lab's newest feature are left out less often, and count double. */
+function drawMoves({ random, profile: { features } }: Flow): readonly ServiceMove[] {
+  const fair = SERVICE_MOVES.filter(({ needs }) => needs === undefined || features.includes(needs));
+  const share = random.pick([0.3, 0.6, 1]);
+  const moves = fair.flatMap((move) => {
+    const emphasis = move.needs !== undefined && move.needs === features.at(-1) ? 2 : 1;
+    const length = random.chance(share * emphasis) ? 2 * move.weight * emphasis : 0;
+    return Array.from({ length }, () => move);
+  });
+  return moves.length > 0 ? moves : fair;
 }
 
 /** A bare majority must finish the open calls. Then each client must still work, and old packets must do no harm. */
@@ -47,5 +53,5 @@ function end(flow: Flow): void {
     flow.elect(random.shuffle(world.servers));
     flow.call(random.pick(flow.clients), flow.operations.write());
   }
-  readEveryKey(world);
+  readEveryKey(world, flow.profile.mix.keys);
 }
