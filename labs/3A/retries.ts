@@ -7,7 +7,7 @@ import { append, get, put } from '../service-stage.ts';
 const defaults: ServiceDefaults = {
   kind: 'liveness',
   points: 5,
-  seeds: 2,
+  seeds: 3,
   setup: serviceCluster([1]),
 };
 
@@ -32,7 +32,6 @@ export const retries = serviceScenarios(defaults, {
     title: 'A client neither floods the network nor falls asleep',
     story: `The server is unreachable for two minutes. The client must pause between its attempts, and must never give
       up. A pause that doubles needs a maximum, because the call must return within 10 s after the outage.`,
-    seeds: 1,
     play(stage, world) {
       const client = stage.regular();
       client.reaches([]);

@@ -6,7 +6,7 @@ import { append, cas, get, MOMENT_MS, put, remove } from '../service-stage.ts';
 const defaults: ServiceDefaults = {
   kind: 'safety',
   points: 6,
-  seeds: 2,
+  seeds: 3,
   setup: serviceCluster([1]),
 };
 
@@ -117,7 +117,6 @@ export const sessions = serviceScenarios(defaults, {
     title: 'Four clients work on a network that loses, repeats and delays packets',
     story: `A fifth of all packets is lost, a fifth arrives twice, and some arrive seconds late. All clients use the
       same two keys. One order of all operations must explain every reply.`,
-    seeds: 3,
     play(stage, world) {
       const clients = [stage.client(), stage.client(), stage.client(), stage.client()];
       world.weather({ loss: 0.2, duplicate: 0.2, late: 0.1 });

@@ -6,7 +6,7 @@ import { append, cas, get, put, remove } from '../service-stage.ts';
 const defaults: ServiceDefaults = {
   kind: 'safety',
   points: 6,
-  seeds: 1,
+  seeds: 3,
   setup: serviceCluster([1]),
 };
 

@@ -67,7 +67,6 @@ export const finding = serviceScenarios(defaults, {
       without a pause floods the servers just when they need the network for an election.`,
     kind: 'efficiency',
     setup: serviceCluster([3], { weather: { delay: [1, 1] } }),
-    seeds: 1,
     play(stage, world) {
       const client = stage.regular();
       world.take({ does: 'partition', groups: world.servers.map((server) => [server]) });

@@ -21,7 +21,6 @@ export const eviction = serviceScenarios(defaults, {
       stay below ${STATE_MAX} characters of JSON. Old outputs, answered requests and deleted keys must not pile up.`,
     kind: 'efficiency',
     points: 5,
-    seeds: 1,
     play(stage, world) {
       const client = stage.client();
       for (let count = 1; count <= 150; count++) {
@@ -37,7 +36,6 @@ export const eviction = serviceScenarios(defaults, {
     story: `150 clients write once and never come back. A service keeps at most env.limits.sessions sessions, which is
       ${LIMITS.sessions} here. A list of the evicted clients would grow just as the sessions did.`,
     kind: 'efficiency',
-    seeds: 1,
     play(stage, world) {
       for (let count = 1; count <= 150; count++) {
         stage.client(`visitor-who-writes-once-${count}`).does(put('x', `${count}`));
@@ -58,7 +56,6 @@ export const eviction = serviceScenarios(defaults, {
   '3C.10': {
     name: 'evicted-first-write',
     title: 'An old packet does not bring an evicted session back',
-    seeds: 1,
     story: `A client writes and is evicted. Then copies of all its packets arrive again, from the first one on. Its
       first write looks just like that of a new client. So a client must register, and a repeated registration must
       open a session in which the old writes are not valid.`,
@@ -109,7 +106,6 @@ export const eviction = serviceScenarios(defaults, {
       none of the seven may ever have to give up. Their long silence at the end evicts nobody.`,
     kind: 'liveness',
     points: 5,
-    seeds: 1,
     play(stage, world) {
       const regulars = stage.regulars(LIMITS.sessions - 1);
       for (let round = 1; round <= 10; round++) {

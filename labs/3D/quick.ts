@@ -43,7 +43,6 @@ export const quick = serviceScenarios(defaults, {
       changes nothing, so no disk has to remember it.`,
     kind: 'efficiency',
     points: 10,
-    seeds: 1,
     play(stage, world) {
       readWithoutLog(stage, world, [stage.client().does(put('x', 'a'))]);
     },
@@ -55,7 +54,6 @@ export const quick = serviceScenarios(defaults, {
       the leader confirms another one must get its own reply, also without the log.`,
     kind: 'efficiency',
     setup: cluster(5),
-    seeds: 1,
     play(stage, world) {
       const clients = stage.regulars(4);
       stage.restart([stage.leader()]);
