@@ -85,7 +85,8 @@ describe('a data folder', () => {
     expect(contentOf(path)).toEqual(before);
   });
 
-  it('cannot be a file, or lie below one', () => {
+  it('needs a name, and cannot be a file or lie below one', () => {
+    expect(() => openDataFolder('', shape)).toThrow('--data is empty.');
     const file = join(usedFolder(), 'cluster.json');
     expect(() => openDataFolder(file, shape)).toThrow('is a file. Give --data a folder.');
     expect(() => openDataFolder(join(file, 'data'), shape)).toThrow(DataFolderError);

@@ -83,6 +83,7 @@ export function openDataFolder(path: string, shape: ClusterShape): DataFolder {
 
 /** Returns `null` for a folder that is missing or empty. */
 function manifestIn(path: string): ClusterManifest | null {
+  if (path === '') throw new DataFolderError('--data is empty. Give it the name of a folder.');
   if (!fs.existsSync(path)) return null;
   if (!fs.statSync(path).isDirectory()) {
     throw new DataFolderError(`${path} is a file. Give --data a folder.`);

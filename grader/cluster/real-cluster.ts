@@ -51,6 +51,8 @@ export interface RealClusterOptions {
   readonly showsOutput?: boolean;
   /** Called when a server exits unexpectedly. */
   onEnd?(server: ServerId, problem: string): void;
+  /** Called when a client in this process fails. */
+  onClientEnd?(problem: string): void;
 }
 
 /** The timeout for a status request, in milliseconds. A paused server does not answer. */
@@ -96,7 +98,9 @@ export class RealCluster {
       subject: options.service.subject,
       send: (packet) => this.#route(packet),
       fail: (error) => {
-        this.serviceFailure ??= failureOf(options.service, error).message;
+        const { message } = failureOf(options.service, error);
+        this.serviceFailure ??= message;
+        options.onClientEnd?.(message);
       },
     });
     this.#named = new NamedClients({

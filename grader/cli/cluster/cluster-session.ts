@@ -82,6 +82,7 @@ function runServers(plan: ClusterPlan, input: NodeJS.ReadableStream): Promise<0 
       port: options.port,
       showsOutput: true,
       isWatched: true,
+      onClientEnd: (problem) => print([`A client is down: ${problem}.`]),
       onEnd: (server, problem) =>
         print([`${server} is down: ${problem}.`, `To start it again, type: start ${server}`]),
     });
