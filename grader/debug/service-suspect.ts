@@ -32,11 +32,14 @@ export function suspectCallOf({ events, ended }: ServiceRecording): SuspectCall 
 
 /** The step of a service that sent the packet on which a client returned. */
 function replyOf(
-  { input, sentAt }: NodeCallEvent,
+  { node, input, sentAt }: NodeCallEvent,
   calls: readonly NodeCallEvent[],
 ): SuspectCall | null {
   const event = calls.find(({ n }) => n === sentAt);
   if (input.type !== 'receive' || event?.kind !== 'service') return null;
+  // A packet from before the call cannot answer it, so the client should not have taken it.
+  const call = calls.findLast((one) => one.node === node && one.input.type === 'call');
+  if (call !== undefined && event.n < call.n) return null;
   const at = event.effects.findIndex(
     (one) => one.type === 'send' && sameJson(one.packet, input.packet),
   );

@@ -20,6 +20,8 @@ const SECRETS = SECRET_FOLDERS.join('|');
 const SECRET_PATH = new RegExp(`(^|/)(\\.git|${SECRETS})/|\\.map$|(^|/)grader/.*\\.test\\.ts$`);
 /** The endings of built programs. */
 const BUILT = /\.m?js$/;
+/** The model services. Once bundled, the reference service shares runs with them that its single files do not have. */
+const LIKE_BUILT_IN = /^solutions\/3[A-Z]\//;
 /** The minimum length of a JSON string that is searched for code. */
 const CODE_LENGTH = 200;
 /** The minimum number of consecutive matching lines that count as a leak. Fewer could match by chance. */
@@ -108,7 +110,8 @@ async function secretsOf(kit: string): Promise<Secrets> {
       lines.add(`${folder}/${name}`, codeLines(text));
       const parts = await syntaxNodes(text);
       nodes.add(`${folder}/${name}`, parts);
-      if (isBuiltIn(`${folder}/${name}`)) builtIn.push(parts);
+      if (isBuiltIn(`${folder}/${name}`) || LIKE_BUILT_IN.test(`${folder}/${name}`))
+        builtIn.push(parts);
     }
   }
   for (const name of await filesOf(join(kit, 'skeleton'))) {
