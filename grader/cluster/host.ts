@@ -29,7 +29,7 @@ export interface HostOptions {
 }
 
 export interface HostServices {
-  /** Must not give the server an input. For `sentAt`, see `Parcel`. */
+  /** Must not give the server an input. For `sentAt`, see `LinkParcel`. */
   send(message: Message, sentAt: number): void;
   /** Called after each step but the first. The event's `n` and `sentAt` hold recording timestamps, not event numbers. */
   stepped(event: StepEvent): void;

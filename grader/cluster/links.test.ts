@@ -3,10 +3,10 @@ import { type AddressInfo, connect } from 'node:net';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Message } from '../../skeleton/contract/index.ts';
 import { newToken } from '../process/frames.ts';
-import { Links, type Parcel } from './links.ts';
+import { type LinkParcel, Links } from './links.ts';
 
 const token = newToken();
-const arrived: Parcel[] = [];
+const arrived: LinkParcel[] = [];
 const arrivals = new EventEmitter();
 const receiver = new Links(token, (parcel) => {
   arrived.push(parcel);
@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 afterAll(() => receiver.listener.close());
 
-function parcel(sentAt: number): Parcel {
+function parcel(sentAt: number): LinkParcel {
   const message = { type: 'Custom', from: 's1', to: 's2', term: 1, name: '', body: null } as const;
   return { message: message satisfies Message, sentAt };
 }

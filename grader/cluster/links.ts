@@ -9,7 +9,7 @@ import type { Packet } from '../../skeleton/contract/service.ts';
 import { FrameReader, frameOf } from '../process/frames.ts';
 
 /** A message of a Raft, or a packet of a service or a client, on its way to another process. */
-export type Parcel =
+export type LinkParcel =
   /** `sentAt` is the time of the step that sent it, see `RecordedInput.at`. */
   { readonly message: Message; readonly sentAt: number } | { readonly packet: Packet };
 
@@ -28,7 +28,7 @@ export class Links {
   readonly #sockets = new Map<ServerId, Socket>();
 
   /** @param token - The secret of the cluster. Connections without it are closed. */
-  constructor(token: string, receive: (parcel: Parcel) => void) {
+  constructor(token: string, receive: (parcel: LinkParcel) => void) {
     this.#token = token;
     this.listener = createServer({ noDelay: true }, (socket) => {
       const reader = new FrameReader(token, PARCEL_MAX);
@@ -39,7 +39,7 @@ export class Links {
     });
   }
 
-  send(to: ServerId, parcel: Parcel): void {
+  send(to: ServerId, parcel: LinkParcel): void {
     const port = this.ports.get(to);
     if (port === undefined || this.cut.includes(to)) return;
     const socket = this.#sockets.get(to) ?? this.#connect(to, port);
@@ -56,9 +56,9 @@ export class Links {
   }
 }
 
-function parcelsIn(reader: FrameReader, data: Buffer, socket: Socket): readonly Parcel[] {
+function parcelsIn(reader: FrameReader, data: Buffer, socket: Socket): readonly LinkParcel[] {
   try {
-    return reader.read(data) as readonly Parcel[];
+    return reader.read(data) as readonly LinkParcel[];
   } catch {
     socket.destroy();
     return [];
