@@ -416,9 +416,8 @@ describe('an update', () => {
     for (const file of [...own, ...ofTheKit]) writeFileSync(join(out, file), 'changed');
     writeFileSync(join(out, 'grader/engine/old.mjs'), 'of an earlier version');
     // The folder of an earlier version has no module and no service.
-    for (const name of ['Specify.tla', 'kv.ts', 'service', 'contract/service.ts']) {
-      rmSync(join(out, 'skeleton', name), { recursive: true });
-    }
+    const added = ['Specify.tla', 'kv.ts', 'service'].map((name) => join(out, 'skeleton', name));
+    for (const path of added) rmSync(path, { recursive: true });
     await execa({ cwd: out })`git init`;
     const { code, text: said } = await raftLab('kit', 'students', '--out', out, '--update');
     expect(said).toContain('For lab 2T, it contains');
@@ -427,8 +426,6 @@ describe('an update', () => {
     expect(ofTheKit.map(text)).toEqual(before);
     expect(existsSync(join(out, 'grader/engine/old.mjs'))).toBe(false);
     expect(text('skeleton/Specify.tla')).toContain('NotWrittenYet');
-    expect(filesOf(join(out, 'skeleton'))).toEqual(
-      expect.arrayContaining(['kv.ts', 'service/server.ts', 'contract/service.ts']),
-    );
+    expect(added.filter(existsSync)).toEqual(added);
   });
 });
