@@ -47,6 +47,8 @@ describe.runIf(TEST_ALL)('a service', () => {
     expect(await raftLab('replay', trace, wrong)).toMatchObject({ code: 0 });
     const right = await raftLab('replay', trace, await writeService(newFolder(), false));
     expect(right.text).toMatch(/^Event \d+ differs/);
+    writeFileSync(trace, readFileSync(trace, 'utf8').replace('"call"', '"cell"'));
+    expect(await raftLab('replay', trace, wrong)).toMatchObject({ code: 2 });
   });
 
   it('and a Raft earn their points without each other', async () => {
