@@ -63,6 +63,7 @@ const KIT_ITSELF: Guides = {
     'docs/architecture.md',
     'docs/contributing.md',
     'docs/mutants.md',
+    'docs/wrong-services.md',
   ],
 };
 
