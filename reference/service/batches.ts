@@ -1,8 +1,8 @@
 /**
  * Chapter 8: how requests get into the log, and who replies (§8; dissertation §10.2.2).
  *
- * Each command is a batch: a list of requests. A leader has one batch on its way through Raft, and collects the next one
- * meanwhile. A single client never waits for company, and many clients share one write to the disk.
+ * Each command is a batch: a list of requests. A leader has one batch on its way through Raft, and collects the next
+ * one meanwhile. A single client is not delayed, and many clients share one write to the disk.
  *
  * @module
  */

@@ -59,6 +59,7 @@ export function execute(r: Replicated, request: Request, sessionsMax: number): O
  *
  * Paper   §8 "If it receives a command whose serial number has already been executed, it responds immediately without
  *         re-executing the request"
+ * Spec    Write(s, r, index)
  *
  * Why the check is here, and not where the request arrives: a retry can arrive while the first copy is in the log but
  * not applied. Both would pass a check on arrival.
@@ -91,6 +92,7 @@ function write(r: Replicated, { client, number, sessionId, operation }: Write): 
  * Opens a session, and evicts another one if there is no room.
  *
  * Paper   dissertation §6.3; Figure 6.1 "RegisterClient RPC"
+ * Spec    Register(s, c, index)
  *
  * Why a client keeps the session that it has: `register` is retried and duplicated like any request. A new session for
  * each copy would end the one that the client already uses.

@@ -1,8 +1,9 @@
 /**
  * An immutable map from strings to values, made of JSON. This file is complete.
  *
- * A plain object is a poor store. `{ ...data, [key]: value }` copies every key for each write, and `data['constructor']`
- * has a value that nobody wrote. This map takes any string as a key, and a write copies only a few short arrays.
+ * A plain object is a poor store. `{ ...data, [key]: value }` copies every key for each write, and
+ * `data['constructor']` has a value that nobody wrote. This map takes any string as a key, and a write copies only a
+ * few short arrays.
  *
  *     const one = withKey(emptyMap, 'x', 1);
  *     const two = withKey(one, 'y', 2);      // `one` is unchanged
@@ -10,7 +11,8 @@
  *     lookup(withoutKey(two, 'y'), 'y');     // undefined
  *
  * You can use it without reading on. It is a hash trie: a small map is a sorted list of pairs, and a large one has 16
- * parts, chosen by the hash of the key. Maps with equal contents are equal as JSON, in whatever order they were written.
+ * parts, chosen by the hash of the key. Maps with equal contents are equal as JSON, in whatever order they were
+ * written.
  *
  * @module
  */

@@ -1,8 +1,8 @@
 /**
  * Chapter 2: the bodies of all packets (dissertation Figure 6.1).
  *
- * You design this protocol, and the grader never looks inside a body. The network loses, duplicates, delays and reorders
- * packets.
+ * You design this protocol, and the grader never looks inside a body. The network loses, duplicates, delays and
+ * reorders packets.
  *
  * @module
  */

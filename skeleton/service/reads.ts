@@ -19,8 +19,9 @@ import type { ServerStep, State } from './state.ts';
  *
  * Paper   §8 "a leader must check whether it has been deposed before processing a read-only request"
  *
- * Write this in lab 3D, and call it from `receive`. The read must wait for the three conditions above, so other handlers
- * finish it. Ask the other services with packets of your own. A Raft need not append a no-op when it is elected.
+ * Write this in lab 3D, and call it from `receive`. The read must wait for the three conditions above, so other
+ * handlers finish it. Ask the other services with packets of your own. A Raft need not append a no-op when it is
+ * elected.
  */
 export function receiveRead(_s: State, _request: Request, _env: ServiceEnvironment): ServerStep {
   return notWrittenYet('receiveRead', '3D');

@@ -59,8 +59,8 @@ export function confirmation({ term, round }: Probe, env: ServiceEnvironment): C
 }
 
 /**
- * Counts a server's confirmation, once. The answer to an earlier round may be older than the election of another leader.
- * The term must match too, because the rounds begin at 1 again after a restart.
+ * Counts a server's confirmation, once. The answer to an earlier round may be older than the election of another
+ * leader. The term must match too, because the rounds begin at 1 again after a restart.
  */
 export function receiveConfirm(s: State, from: ServerId, confirm: Confirm): State {
   const { round } = s;
