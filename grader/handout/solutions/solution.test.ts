@@ -11,8 +11,12 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { raftLab } from '../../cli/run.test-helper.ts';
+import { playGradings } from '../../mutants/gradings.ts';
+import { SERVICE_FILE } from '../../run/lab.ts';
+import { bundle } from '../../sandbox/bundle.ts';
 import { below, filesOf, jsonText, writeFiles } from '../files.ts';
 import { KIT, kitText } from '../kit-files.ts';
 import { studentTsconfig } from '../students.ts';
@@ -101,11 +105,14 @@ describe.each(stages)('the model solution of $lab', (stage) => {
   const grade = (...what: readonly string[]) =>
     raftLab('grade', folder, '--seeds', '1', '--sandbox', 'none', ...what);
 
-  it.runIf(TEST_ALL)('has full points in its lab, and in those before it', async () => {
-    const { text } = await grade('--lab', ...solved);
-    const full = [...text.matchAll(/^Lab (\w+) .*: 100 of 100 points$/gm)].map(([, id]) => id);
-    expect(full, text).toEqual(solved);
-  });
+  it.runIf(TEST_ALL && ids === raftIds)(
+    'has full points in its lab, and in those before it',
+    async () => {
+      const { text } = await grade('--lab', ...solved);
+      const full = [...text.matchAll(/^Lab (\w+) .*: 100 of 100 points$/gm)].map(([, id]) => id);
+      expect(full, text).toEqual(solved);
+    },
+  );
 
   it.runIf(TEST_ALL && ids === raftIds)('fails the first scenario of the next lab', async () => {
     const { text } = await grade('--scenario', `${next}.1`);
@@ -113,6 +120,27 @@ describe.each(stages)('the model solution of $lab', (stage) => {
     expect(text).toMatch(lab === '2B' ? /^FAIL 2C\.1 .*durability/m : /^FAIL .*not written yet/m);
   });
 });
+
+// In this process and without the searches, because four gradings by the command would take half a minute.
+it.runIf(TEST_ALL).each(stages.filter(({ ids }) => ids !== raftIds))(
+  'the service of $lab passes the scenarios up to its lab, and fails the first of the next lab',
+  async ({ folder, solved, next }) => {
+    const scenarios = allLabs
+      .filter(({ id }) => solved.includes(id))
+      .flatMap((lab) => lab.scenarios);
+    const written = scenarios.filter(({ search }) => search === undefined).map(({ id }) => id);
+    const ahead = next === '' ? [] : [`${next}.1`];
+    const plan = {
+      bundle: await bundle(folder, { main: SERVICE_FILE }),
+      labs: [...solved, next],
+      only: [...written, ...ahead],
+      bases: [1],
+      seeds: 1,
+    };
+    const [grading] = playGradings({ ...plan, extent: 'whole' }, allLabs, () => null);
+    expect(grading?.failures.map(({ scenario }) => scenario)).toEqual(ahead);
+  },
+);
 
 it.runIf(TEST_ALL)("all pass the students' type checker, Biome and the example test", async () => {
   const { vcs: _, ...biome } = JSON.parse(await kitText('biome.json'));
@@ -123,8 +151,10 @@ it.runIf(TEST_ALL)("all pass the students' type checker, Biome and the example t
   const run = execa({ cwd: root, preferLocal: true, localDir: KIT, env: { NO_COLOR: '1' } });
   await run`tsc --incremental false --tsBuildInfoFile null`;
   await run`biome ci --error-on-warnings skeleton`;
-  const { stdout } = await run`vitest run --dir skeleton --maxWorkers 1 --no-isolate --no-cache`;
-  expect(stdout).toContain(`${stages.length} passed`);
+  // The example tests a Raft, which the solutions of lab 3 do not have.
+  const { stdout } =
+    await run`vitest run skeleton/2 --dir skeleton --maxWorkers 1 --no-isolate --no-cache`;
+  expect(stdout).toContain(`${trackOf('2A').length} passed`);
 });
 
 describe('class grade --base', () => {
