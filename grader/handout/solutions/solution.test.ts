@@ -123,22 +123,19 @@ describe.each(stages)('the model solution of $lab', (stage) => {
 
 // In this process and without the searches, because four gradings by the command would take half a minute.
 it.runIf(TEST_ALL).each(stages.filter(({ ids }) => ids !== raftIds))(
-  'the service of $lab passes the scenarios up to its lab, and fails the first of the next lab',
+  'the service of $lab passes the scenarios up to its lab, and not those of the next lab',
   async ({ folder, solved, next }) => {
-    const scenarios = allLabs
-      .filter(({ id }) => solved.includes(id))
-      .flatMap((lab) => lab.scenarios);
-    const written = scenarios.filter(({ search }) => search === undefined).map(({ id }) => id);
-    const ahead = next === '' ? [] : [`${next}.1`];
+    const scenarios = allLabs.flatMap((lab) => lab.scenarios);
     const plan = {
       bundle: await bundle(folder, { main: SERVICE_FILE }),
-      labs: [...solved, next],
-      only: [...written, ...ahead],
+      only: scenarios.filter(({ search }) => search === undefined).map(({ id }) => id),
       bases: [1],
       seeds: 1,
     };
-    const [grading] = playGradings({ ...plan, extent: 'whole' }, allLabs, () => null);
-    expect(grading?.failures.map(({ scenario }) => scenario)).toEqual(ahead);
+    const failuresIn = (ids: readonly string[]) =>
+      playGradings({ ...plan, labs: ids, extent: 'brief' }, allLabs, () => null)[0]?.failures;
+    expect(failuresIn(solved)).toEqual([]);
+    if (next !== '') expect(failuresIn([next])).toHaveLength(1);
   },
 );
 
