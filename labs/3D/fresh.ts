@@ -11,7 +11,7 @@ import {
 import { type Caller, get, MOMENT_MS, put, type ServiceStage } from '../service-stage.ts';
 
 const cluster = (...sizes: readonly number[]) => serviceCluster(sizes, { limits: LIMITS });
-const defaults: ServiceDefaults = { kind: 'safety', points: 6, seeds: 2, setup: cluster(3) };
+const defaults: ServiceDefaults = { kind: 'safety', points: 6, seeds: 3, setup: cluster(3) };
 
 /** Writes and reads `x`, and returns the leader and two clients. */
 function prepare(stage: ServiceStage): { old: ServerId; reader: Caller; writer: Caller } {

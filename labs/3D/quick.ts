@@ -10,7 +10,7 @@ import {
 import { type Caller, get, put, type ServiceStage } from '../service-stage.ts';
 
 const cluster = (...sizes: readonly number[]) => serviceCluster(sizes, { limits: LIMITS });
-const defaults: ServiceDefaults = { kind: 'liveness', points: 5, seeds: 2, setup: cluster(3) };
+const defaults: ServiceDefaults = { kind: 'liveness', points: 5, seeds: 3, setup: cluster(3) };
 
 const READS = 100;
 const ENTRIES_MAX = 2;
