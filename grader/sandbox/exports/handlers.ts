@@ -1,5 +1,7 @@
-/** Checks an object with handlers that a submission exports. */
-import { SubmissionError } from '../run/submission-error.ts';
+/** Checks the objects with handlers that a submission exports. */
+import type { Raft } from '../../../skeleton/contract/index.ts';
+import { RAFT_FILE } from '../../run/lab.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
 
 /** An export that the contract demands, such as `export const raft: Raft` in `raft.ts`. */
 export interface WantedExport {
@@ -52,4 +54,30 @@ function checkHandlers(handlers: object, { file, name, required, optional }: Wan
 
 function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
+}
+
+/** The required handlers. The type makes the compiler complain if the contract gets another one. */
+const REQUIRED: Readonly<Record<keyof Omit<Raft, 'handleCustom'>, true>> = {
+  restart: true,
+  electionTimeout: true,
+  heartbeatTimeout: true,
+  handleRequestVoteRequest: true,
+  handleRequestVoteResponse: true,
+  handleAppendEntriesRequest: true,
+  handleAppendEntriesResponse: true,
+  clientRequest: true,
+  handleInstallSnapshotRequest: true,
+  handleInstallSnapshotResponse: true,
+  takeSnapshot: true,
+  changeServers: true,
+};
+
+/**
+ * Returns the exported Raft, without calling it.
+ *
+ * @throws SubmissionError if there is none, or if it lacks a handler.
+ */
+export function checkedRaft(exported: unknown): Raft {
+  const wanted = { file: RAFT_FILE, name: 'raft', type: 'Raft', optional: ['handleCustom'] };
+  return exportedHandlers(exported, { ...wanted, required: Object.keys(REQUIRED) }) as Raft;
 }
