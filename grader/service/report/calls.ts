@@ -46,11 +46,22 @@ export function callsIn(events: readonly ServiceEvent[]): readonly RecordedCall[
 /** `null` if the failure is not about one call. A run ends with its impossible reply. */
 export function failedCallOf(calls: readonly RecordedCall[], ended: RunEnding): FailedCall | null {
   if (ended.verdict === 'no progress') {
-    const call = calls.find(({ answer, abandonedAt }) => !answer && abandonedAt === undefined);
+    // A run can also stall for another reason while a call is open.
+    const named = ended.text.split(/\W+/);
+    const open = calls.filter(({ answer, abandonedAt }) => !answer && abandonedAt === undefined);
+    const call = open.find(({ client }) => named.includes(client));
     return call === undefined ? null : { call, explanation: null };
   }
   if (ended.rule?.id !== 'linearizability') return null;
   const last = Math.max(...calls.map(({ answer }) => answer?.at ?? 0));
   const call = calls.find(({ answer }) => answer?.at === last);
   return call === undefined ? null : { call, explanation: explainReply(storeModel, calls, call) };
+}
+
+/** The calls on the key of the failed call, since no others decide its reply, and the call whose reply it got. */
+export function relatedCalls(
+  calls: readonly RecordedCall[],
+  { call, explanation }: FailedCall,
+): readonly RecordedCall[] {
+  return calls.filter((one) => one.input.key === call.input.key || one === explanation?.confused);
 }

@@ -2,10 +2,17 @@
 import { type ConsoleLines, linesUnder } from '../../report/console-lines.ts';
 import { aligned, SERVERS_HEADING } from '../../report/server-table.ts';
 import { joinShort, wrap } from '../../report/story.ts';
+import { wrapText } from '../../report/terminal.ts';
 import { counted } from '../../report/words.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { ServiceRecording } from '../event.ts';
-import { callsIn, type FailedCall, failedCallOf, type RecordedCall } from './calls.ts';
+import {
+  callsIn,
+  type FailedCall,
+  failedCallOf,
+  type RecordedCall,
+  relatedCalls,
+} from './calls.ts';
 import { rangeText } from './log-words.ts';
 import { wordsOf } from './moment-words.ts';
 import { lastIndexOf, momentsIn, type ServiceMoment } from './moments.ts';
@@ -39,7 +46,11 @@ export function describeServiceRun(
     latest.includes(moment) || moment === stall?.moment || moment.event.n === ended.since;
   const hasTimers = ended.verdict === 'no progress' || ended.rule?.id === 'message-budget';
   const describe = (moment: ServiceMoment): readonly string[] => [
-    ...stepLines(moment, hasTimers),
+    ...stepLines(
+      moment,
+      hasTimers,
+      latest.some(({ event }) => event.n === moment.origin),
+    ),
     ...linesUnder(moment.event, output),
   ];
   const what =
@@ -53,7 +64,7 @@ export function describeServiceRun(
     ...withGaps(steps, isKept, stall?.repetitions).flatMap((part) =>
       typeof part === 'string' ? [part] : describe(part),
     ),
-    ...[...verdict, ...(stall === null ? [] : [stall.text])].flatMap((text) => wrap([text])),
+    ...[...verdict, ...(stall === null ? [] : [stall.text])].flatMap(hanging),
   ];
   return [
     name === undefined ? 'Last steps:' : `${name} that ${what}: ${counted(news.length, 'step')}`,
@@ -61,6 +72,11 @@ export function describeServiceRun(
     ...(failed === null ? [] : lanesOf(calls, failed)),
     ...serverTable(serversAt(all, all.length)),
   ];
+}
+
+/** Breaks a sentence as `wrap` breaks a step, but at any space. */
+function hanging(sentence: string): readonly string[] {
+  return wrapText(sentence, 88).map((line, at) => (at === 0 ? line : `        ${line}`));
 }
 
 /** The steps that are kept. A line replaces each stretch of the others. */
@@ -84,22 +100,24 @@ function withGaps(
   return parts;
 }
 
-function stepLines(moment: ServiceMoment, hasTimers: boolean): readonly string[] {
-  const { head, changes, effects, timer } = wordsOf(moment);
+/** @param isKnown - True if an earlier step shows the packet or the command that this one gets. */
+function stepLines(moment: ServiceMoment, hasTimers: boolean, isKnown: boolean): readonly string[] {
+  const { head, received, changes, effects, timer } = wordsOf(moment);
   const more = changes.length > SHOWN.changes ? ['…'] : [];
   const timers = hasTimers && timer !== null ? [timer] : [];
   return wrap([
     `#${moment.event.n}: ${head}`,
+    ...(isKnown || received === null ? [] : [received]),
     ...joinShort([...changes.slice(0, SHOWN.changes), ...more]),
     ...joinShort([...effects, ...timers]),
   ]);
 }
 
-/** Only the calls on one key decide whether a reply is possible. */
-function lanesOf(calls: readonly RecordedCall[], { call, explanation }: FailedCall): string[] {
-  const needed = [explanation?.missed, explanation?.repeated, explanation?.confused];
-  const related = calls.filter((one) => one.input.key === call.input.key || needed.includes(one));
-  return textLanes(related, { failed: call, needed });
+function lanesOf(calls: readonly RecordedCall[], failed: FailedCall): string[] {
+  const { missed, repeated, confused } = failed.explanation ?? {};
+  const marks = { failed: failed.call, needed: [missed, repeated, confused] };
+  const related = relatedCalls(calls, failed);
+  return related.length > 1 ? textLanes(related, marks) : [];
 }
 
 function serverTable(servers: readonly ServiceThen[]): string[] {

@@ -20,6 +20,8 @@ type HandlerEvent = ServiceStepEvent | ClientStepEvent | NodeFaultEvent;
 export interface MomentWords {
   /** The node and its input. */
   readonly head: string;
+  /** The body of the packet, the command or the snapshot that it gets. */
+  readonly received: string | null;
   /** The changes of its state, those of `replicated` first. */
   readonly changes: readonly string[];
   /** Its effects in their order, without timers. */
@@ -30,22 +32,33 @@ export interface MomentWords {
 
 export function wordsOf(moment: ServiceMoment): MomentWords {
   const { event } = moment;
-  const only = (head: string): MomentWords => ({ head, changes: [], effects: [], timer: null });
+  const only = (head: string): MomentWords => ({
+    head,
+    received: null,
+    changes: [],
+    effects: [],
+    timer: null,
+  });
   switch (event.kind) {
     case 'log':
       return only(logChangeText(event, moment));
     case 'crash':
       return only(`${nameOf(event.node)} crashes`);
     case 'lost':
-      return only(lossText(event));
+      return { ...only(lossText(event)), received: `packet: ${dataText(event.packet.body)}` };
     case 'world':
       return only(surroundingsText(event));
     case 'fault':
-      return { ...only(headOf(event, moment)), effects: ['the handler failed here'] };
+      return {
+        ...only(headOf(event, moment)),
+        received: receivedText(event),
+        effects: ['the handler failed here'],
+      };
     default: {
       const timer = event.effects.findLast((effect) => effect.type === 'setTimer');
       return {
         head: headOf(event, moment),
+        received: receivedText(event),
         changes: changesOf(event, moment),
         effects: effectTexts(event.effects, moment),
         timer: timer === undefined ? null : `sets its timer to ${Math.round(timer.ms)} ms`,
@@ -75,12 +88,19 @@ function headOf(event: HandlerEvent, { isDuplicate }: ServiceMoment): string {
         ? `${name} hears that its proposal has index ${input.result.index}`
         : `${who} hears that its proposal is rejected`;
     case 'apply':
-      return `${who} applies entry ${input.index}: ${entryText(input.entry)}`;
+      return `${who} applies entry ${input.index}${input.entry.payload.kind === 'noop' ? ', a no-op' : ''}`;
     case 'restore':
       return `${who} restores a snapshot up to ${input.index}`;
     case 'statusChanged':
       return `${who} hears of its new status`;
   }
+}
+
+function receivedText({ input }: HandlerEvent): string | null {
+  if (input.type === 'receive') return `packet: ${dataText(input.packet.body)}`;
+  if (input.type === 'restore') return `data: ${dataText(input.data)}`;
+  const hasCommand = input.type === 'apply' && input.entry.payload.kind === 'command';
+  return hasCommand ? `command: ${entryText(input.entry)}` : null;
 }
 
 /** The command of an entry, or `no-op`. */

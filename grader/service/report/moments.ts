@@ -14,6 +14,8 @@ export interface ServiceMoment {
   readonly log: ServerLog;
   /** The changes of logs that are told as a part of this event: its proposals, or the voters of an election. */
   readonly parts: readonly LogChangeEvent[];
+  /** The number of the event that sent the packet, or proposed the entry that is applied. */
+  readonly origin: number | undefined;
   /** True if the packet of this event has arrived before. */
   readonly isDuplicate: boolean;
   /** True if the event is a part of another one, or changes nothing. */
@@ -33,10 +35,17 @@ export const EMPTY_LOG: ServerLog = {
 export function momentsIn(events: readonly ServiceEvent[]): readonly ServiceMoment[] {
   const states = new Map<string | null, ServiceMoment['before']>();
   const logs = new Map<string | null, ServerLog>();
+  const proposers = new Map<string, number>();
+  let isMended = true;
   const arrived = new Set<string>();
   const owners = ownersOf(events);
   const parts = new Map<ServiceEvent, LogChangeEvent[]>();
-  for (const [part, owner] of owners) parts.set(owner, [...(parts.get(owner) ?? []), part]);
+  for (const [part, owner] of owners) {
+    parts.set(owner, [...(parts.get(owner) ?? []), part]);
+    const { cause, state } = part;
+    if (cause.does === 'propose')
+      proposers.set(`${lastIndexOf(state)} ${state.currentTerm}`, owner.n);
+  }
   return events.map((event) => {
     const node = 'node' in event ? event.node : null;
     const [before, log = EMPTY_LOG] = [states.get(node), logs.get(node)];
@@ -44,12 +53,32 @@ export function momentsIn(events: readonly ServiceEvent[]): readonly ServiceMome
     const name = packet && JSON.stringify([senderOf(event), packet]);
     const isDuplicate = name !== undefined && arrived.has(name);
     if (name !== undefined) arrived.add(name);
+    const input = event.kind === 'service' ? event.input : null;
+    const origin =
+      input?.type === 'apply'
+        ? proposers.get(`${input.index} ${input.entry.term}`)
+        : senderOf(event);
+    const does = event.kind === 'world' ? event.action.does : null;
+    const isNeedless =
+      (event.kind === 'log' && !logs.has(node) && before === undefined) ||
+      (does === 'mend' && isMended);
+    if (does === 'mend' || does === 'link' || does === 'partition') isMended = does === 'mend';
     if (event.kind === 'log') logs.set(node, event.state);
     if (event.kind === 'crash') states.delete(node);
     if (event.kind === 'service' || event.kind === 'client') states.set(node, event.state);
     const isPart = event.kind === 'log' && owners.has(event);
-    const isQuiet = event !== events.at(-1) && (isPart || changesNothing(event, before, log));
-    return { event, node, before, log, parts: parts.get(event) ?? [], isDuplicate, isQuiet };
+    const isQuiet =
+      event !== events.at(-1) && (isPart || isNeedless || changesNothing(event, before, log));
+    return {
+      event,
+      node,
+      before,
+      log,
+      parts: parts.get(event) ?? [],
+      origin,
+      isDuplicate,
+      isQuiet,
+    };
   });
 }
 

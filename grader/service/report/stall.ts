@@ -1,7 +1,6 @@
 /** The end of a run in which a call never returns. Clients repeat the same few steps for seconds. */
 import { counted } from '../../report/words.ts';
 import { nameOf } from '../../trace/server-name.ts';
-import { callText } from './call-words.ts';
 import type { RecordedCall } from './calls.ts';
 import { packetOf, type ServiceMoment } from './moments.ts';
 
@@ -52,7 +51,7 @@ function hasTimer(own: readonly ServiceMoment[]): boolean {
   return set >= 0 && set >= own.findLastIndex(({ event }) => isTimeout(event));
 }
 
-/** `For c1's get("x"), c1 sent 40 packets to s1, and got none.` */
+/** `During this call, c1 sent 40 packets to s1. It got nothing.` */
 function trafficText(waiting: readonly ServiceMoment[], call: RecordedCall): string {
   const sent = waiting.flatMap(({ event }) =>
     event.kind === 'client'
@@ -68,7 +67,7 @@ function trafficText(waiting: readonly ServiceMoment[], call: RecordedCall): str
         return `${counted(count, 'packet')} ${word} ${nameOf(node)}`;
       })
       .join(', ') || 'nothing';
-  return `Since ${callText(call)} began, the client sent ${tally(sent, 'to')}. It got ${tally(got, 'from')}.`;
+  return `During this call, ${nameOf(call.client)} sent ${tally(sent, 'to')}. It got ${tally(got, 'from')}.`;
 }
 
 function repetitionsIn(moments: readonly ServiceMoment[]): Set<ServiceMoment> {
