@@ -51,7 +51,9 @@ function naiveClient(retries: boolean): Client<Operation | null> {
 function failure(count: number, drive: (world: ServiceWorld) => void, retries = true) {
   const subject = {
     boot: () => ({ service, client: naiveClient(retries), beginCall: () => 0, endCall: () => {} }),
-    explain: (thrown: unknown) => `${thrown}`,
+    explain: (thrown: unknown): never => {
+      throw thrown;
+    },
   };
   const servers = ['s1', 's2', 's3'].slice(0, count);
   const run = serviceRunOf({ scenario: '3B.1', seed: 1, attempt: 1 }, { servers });
