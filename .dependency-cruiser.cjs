@@ -20,6 +20,7 @@ const LAYERS = {
   checkers: ['trace'],
   run: ['trace', 'sim', 'checkers'],
   report: ['trace', 'checkers', 'run'],
+  service: ['trace', 'sim', 'checkers', 'run', 'report'],
   course: ['trace', 'run', 'report'],
   explore: ['trace', 'sim', 'checkers', 'run', 'report'],
   tla: [],
@@ -163,7 +164,7 @@ const PROGRAMS = ['round', 'web-lab', 'mutants', 'handout', 'site', 'cli'];
 
 /** Code that runs in a browser as well. The viewer and the playgrounds use exactly this code. */
 const BROWSER_SAFE = [
-  '^grader/(index[.]ts|(trace|sim|checkers|run|report|explore|tla|spec-lab|viewer)/)',
+  '^grader/(index[.]ts|(trace|sim|checkers|run|report|service|explore|tla|spec-lab|viewer)/)',
   '^grader/conformance/(counterexample|messages|recorded-values|server|spec-state|values)[.]ts',
   '^grader/course/(course|apply)[.]ts',
   '^grader/releases/(engine|follow)[.]ts',

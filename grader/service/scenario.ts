@@ -144,6 +144,8 @@ export interface ServiceSearchOptions extends ServiceOptions {
 
 /** The code of a scenario. */
 export interface ServiceScript {
+  /** `play` takes actions of the ideal log, or turns its autopilot off. */
+  readonly needsIdealLog?: true;
   /** Runs first, and only on the ideal log. If it finds a run that fails, that run is the result. */
   readonly search?: {
     /** The budget, in handler calls. */
@@ -180,4 +182,9 @@ export function serviceScenario(written: ScenarioFacts & ServiceScript): Service
 
 export function isServiceScenario(scenario: Scenario): scenario is ServiceScenario {
   return 'script' in scenario;
+}
+
+/** True if the scenario can also be played on a real Raft. */
+export function runsOnRaft({ script }: ServiceScenario): boolean {
+  return script.needsIdealLog !== true;
 }
