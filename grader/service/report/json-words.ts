@@ -4,7 +4,7 @@ import { shortened } from '../../run/shortened.ts';
 import { isRecord, sameJson } from '../../trace/json.ts';
 import { operationText, valueText } from './call-words.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
+type DataFields = Readonly<Record<string, unknown>>;
 
 /** The maximum length of a value, and of each side of a change. */
 const DATA_MAX = 110;
@@ -90,6 +90,6 @@ function isPair(value: unknown): value is readonly [string, unknown] {
   return Array.isArray(value) && value.length === 2 && typeof value[0] === 'string';
 }
 
-function isBranch(value: Fields): value is { readonly parts: readonly unknown[] } {
+function isBranch(value: DataFields): value is { readonly parts: readonly unknown[] } {
   return Array.isArray(value['parts']) && Object.keys(value).sort().join() === 'parts,size';
 }

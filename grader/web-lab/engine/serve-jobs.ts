@@ -11,17 +11,17 @@ import type { WebAnswer, WebRequest } from './protocol.ts';
 const SIGN_MS = 500;
 
 /** Does a job on loaded code. */
-type JobDoer = (job: LabJob, host: JobHost) => unknown;
+type LoadedJobs = (job: LabJob, host: JobHost) => unknown;
 
 let signed = 0;
 
 /** Answers the page's requests for the code that begins at `main`. */
 export function serveJobs(
   main: MainFile,
-  load: (bundle: Bundle, loader: BundleLoader) => JobDoer,
+  load: (bundle: Bundle, loader: BundleLoader) => LoadedJobs,
 ): void {
   let loader: BundleLoader | null = null;
-  let doJob: JobDoer | null = null;
+  let doJob: LoadedJobs | null = null;
   function outputOf(request: WebRequest): unknown {
     switch (request.kind) {
       case 'start':
