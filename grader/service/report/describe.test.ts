@@ -29,6 +29,7 @@ it('tells a stale read: the steps, the impossible reply, the lanes and the serve
       #24: s1 (leader, term 1) gets c1's packet from #23
           sends c1 {output: null}
       #25: c1 gets s1's packet from #24
+          packet: {output: null}
           state: get("x") → null
           returns null
       wrong: c1's get("x") returned null, but it must return "a". The reply fits a store that
@@ -49,7 +50,7 @@ it('shows a packet where it arrives if its sender is left out, and the console u
   const run = staleRead();
   const whole = describeServiceRun(appendedTwice(), { name }).join('\n');
   expect(whole).toContain('proposes entry 2: {client: "c1", operation: append("x", "a")}');
-  expect(whole).not.toMatch(/(packet|command): /);
+  expect(whole.match(/(packet|command): .*/g)).toEqual(['packet: {output: 2}']);
   const late = run.events.filter(({ n }) => n > 15);
   const lines = describeServiceRun(
     { ...run, events: late },

@@ -49,7 +49,8 @@ export function describeServiceRun(
     ...stepLines(
       moment,
       hasTimers,
-      latest.some(({ event }) => event.n === moment.origin),
+      // A small screen may leave out every step before the last one.
+      moment !== all.at(-1) && latest.some(({ event }) => event.n === moment.origin),
     ),
     ...linesUnder(moment.event, output),
   ];

@@ -15,7 +15,7 @@ import { dataText, stateChanges } from './json-words.ts';
 import { logChangeText } from './log-words.ts';
 import { lastIndexOf, type ServiceMoment } from './moments.ts';
 
-type HandlerEvent = ServiceStepEvent | ClientStepEvent | NodeFaultEvent;
+type EventWithInput = ServiceStepEvent | ClientStepEvent | NodeFaultEvent;
 
 export interface MomentWords {
   /** The node and its input. */
@@ -67,7 +67,7 @@ export function wordsOf(moment: ServiceMoment): MomentWords {
   }
 }
 
-function headOf(event: HandlerEvent, { isDuplicate }: ServiceMoment): string {
+function headOf(event: EventWithInput, { isDuplicate }: ServiceMoment): string {
   const { input, sentAt } = event;
   const name = nameOf(event.node);
   const raft = event.kind === 'client' ? null : event.raft;
@@ -96,7 +96,7 @@ function headOf(event: HandlerEvent, { isDuplicate }: ServiceMoment): string {
   }
 }
 
-function receivedText({ input }: HandlerEvent): string | null {
+function receivedText({ input }: EventWithInput): string | null {
   if (input.type === 'receive') return `packet: ${dataText(input.packet.body)}`;
   if (input.type === 'restore') return `data: ${dataText(input.data)}`;
   const hasCommand = input.type === 'apply' && input.entry.payload.kind === 'command';
