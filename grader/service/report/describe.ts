@@ -117,8 +117,7 @@ function stepLines(moment: ServiceMoment, hasTimers: boolean, isKnown: boolean):
 function lanesOf(calls: readonly RecordedCall[], failed: FailedCall): string[] {
   const { missed, repeated, confused } = failed.explanation ?? {};
   const marks = { failed: failed.call, needed: [missed, repeated, confused] };
-  const related = relatedCalls(calls, failed);
-  return related.length > 1 ? textLanes(related, marks) : [];
+  return textLanes(relatedCalls(calls, failed), marks);
 }
 
 function serverTable(servers: readonly ServiceThen[]): string[] {
