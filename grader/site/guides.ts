@@ -26,6 +26,7 @@ const LABS: Guides = {
     'docs/glossary.md',
     'docs/real-cluster.md',
     'docs/trace-format.md',
+    'docs/service-trace-format.md',
   ],
 };
 

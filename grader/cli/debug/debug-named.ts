@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import { labs as raftCourse } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
-import { readServiceTrace } from '../../grade/reader/service-trace.ts';
 import { type Lab, serviceLabs } from '../../run/lab.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
+import { readServiceTrace } from '../../service/trace/file.ts';
 import { isServiceTrace } from '../../service/trace/lines.ts';
 import { TraceError } from '../../trace/file.ts';
 import { refuseOn, UsageError } from '../command-line.ts';

@@ -6,12 +6,12 @@ import { actionLines } from '../../report/action-lines.ts';
 import { describeEvent } from '../../report/story.ts';
 import type { Lab } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { readServiceTrace } from '../../service/trace/file.ts';
 import { isServiceTrace } from '../../service/trace/lines.ts';
 import { readTrace, TraceError } from '../../trace/file.ts';
 import { shortLines } from '../jobs.ts';
 import { EXPLAIN_TRACE, VALIDATE_TRACE } from '../trace-file.ts';
 import { handlerOf, type TaskHandler } from './serve.ts';
-import { readServiceTrace } from './service-trace.ts';
 
 const OF_A_SERVICE =
   'this is a run of lab 3. Its packets are your own, so the specification does not judge its steps. To step through it: npx raft-lab debug <trace>';

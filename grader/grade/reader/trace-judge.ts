@@ -7,11 +7,11 @@ import { type Lab, serviceLabs } from '../../run/lab.ts';
 import { Milestones } from '../../run/milestones.ts';
 import type { Milestone } from '../../run/scenario.ts';
 import { judgeRecording } from '../../service/properties/index.ts';
+import { readServiceTrace } from '../../service/trace/file.ts';
 import { TraceError, TraceParser } from '../../trace/file.ts';
 import { type ScenarioLibrary, withScripts } from '../private/load.ts';
 import { CHECK_TRACE, type PieceToCheck, type TraceFacts } from '../trace-check.ts';
 import { handlerOf, type TaskHandler } from './serve.ts';
-import { readServiceTrace } from './service-trace.ts';
 
 /** A milestone that a trace does not show. */
 const UNSEEN: Milestone = 'duplicated';

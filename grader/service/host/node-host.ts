@@ -68,7 +68,8 @@ export abstract class NodeHost<S, I extends ServiceInput | ClientInput, E extend
       throw new BadStep(this.id, handlerName(this.kind, input), problem);
     }
     const { state } = step;
-    const effects: readonly E[] = step.effects.slice();
+    // The host keeps a copy. `slice` is slow for a frozen array.
+    const effects: readonly E[] = [...step.effects];
     let at = -1;
     try {
       checkNodeState(this.kind, state, this.state);

@@ -190,13 +190,11 @@ export class IdealLog {
     const { does, term } = action;
     const reign =
       term === undefined ? leader.reigns.at(-1) : leader.reigns.find((one) => one.term === term);
-    if (
-      reign === undefined ||
-      reign.term < follower.currentTerm ||
-      !this.reaches(leader, follower)
-    ) {
-      return false;
-    }
+    // After a restart, a server may even get a message that it sent to itself as the leader.
+    const isOwn =
+      term !== undefined && leader === follower && leader.isUp && leader.role !== 'leader';
+    const arrives = isOwn || this.reaches(leader, follower);
+    if (reign === undefined || reign.term < follower.currentTerm || !arrives) return false;
     const upTo = Math.min(action.upTo ?? Number.POSITIVE_INFINITY, reign.entries.length);
     const matched = reign.matched.get(follower) ?? 0;
     if (does === 'learnCommit') {
