@@ -2,7 +2,7 @@
 import type { Stream } from '../../sim/random.ts';
 import type { LogAction } from '../schedule.ts';
 import type { IdealLog } from './ideal-log.ts';
-import type { Reign, Replica } from './replica.ts';
+import type { LedTerm, Replica } from './replica.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 /** The time between two rounds of work, and the time without a leader before an election, in microseconds. */
@@ -56,7 +56,7 @@ export class Autopilot {
   }
 
   /** Does a leader's work. Returns true if it still leads, and reaches a majority. */
-  #lead(reign: Reign): boolean {
+  #lead(reign: LedTerm): boolean {
     const { leader, term } = reign;
     const followers = this.#log.replicas.filter((other) => this.#log.reaches(leader, other));
     const newer = followers.find(({ currentTerm }) => currentTerm > term);
@@ -72,7 +72,7 @@ export class Autopilot {
     return followers.length + 1 >= this.#log.majority;
   }
 
-  #update(follower: Replica, reign: Reign): void {
+  #update(follower: Replica, reign: LedTerm): void {
     const leader = reign.leader.id;
     const lacksEntries =
       follower.currentTerm < reign.term ||

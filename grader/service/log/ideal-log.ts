@@ -9,7 +9,7 @@ import type { ProposalResult } from '../../../skeleton/contract/service.ts';
 import type { LogChangeEvent, LogOutput } from '../event.ts';
 import { STATUS_CHANGED } from '../host/log.ts';
 import type { LogAction } from '../schedule.ts';
-import { Reign, Replica } from './replica.ts';
+import { LedTerm, Replica } from './replica.ts';
 
 /** The surroundings of the log. */
 export interface IdealLogParts {
@@ -122,7 +122,7 @@ export class IdealLog {
       }
     }
     this.#become(server, 'leader', term);
-    const reign = new Reign(server);
+    const reign = new LedTerm(server);
     server.reigns.push(reign);
     if (this.#parts.hasNoops) append(reign, NOOP);
     this.#parts.changed(server.id, action);
@@ -218,12 +218,12 @@ export class IdealLog {
     return true;
   }
 
-  #follow(follower: Replica, reign: Reign): void {
+  #follow(follower: Replica, reign: LedTerm): void {
     this.#become(follower, 'follower', reign.term);
     follower.leaderId = reign.leader.id;
   }
 
-  #install(follower: Replica, reign: Reign): void {
+  #install(follower: Replica, reign: LedTerm): void {
     const { index, data } = reign.snapshot;
     copy(reign, follower, index);
     follower.snapshot = reign.snapshot;
@@ -248,14 +248,14 @@ export class IdealLog {
   }
 }
 
-function append(reign: Reign, payload: Payload): void {
+function append(reign: LedTerm, payload: Payload): void {
   const entry = Object.freeze({ term: reign.term, payload });
   reign.entries.push(entry);
   reign.leader.entries.push(entry);
 }
 
 /** Gives a follower a prefix of the leader's log. Only a conflict inside that prefix removes entries (§5.3). */
-function copy(reign: Reign, follower: Replica, upTo: number): void {
+function copy(reign: LedTerm, follower: Replica, upTo: number): void {
   const shared = reign.sharedWith(follower.entries);
   if (shared < upTo) follower.entries.length = shared;
   for (let at = shared; at < upTo; at++) follower.entries.push(reign.entries[at] as LogEntry);

@@ -22,14 +22,14 @@ export class Replica {
   /** On a candidate: the servers that have voted for it, itself included. */
   votes = 0;
   /** The terms that it has led, oldest first. */
-  readonly reigns: Reign[] = [];
+  readonly reigns: LedTerm[] = [];
 
   constructor(id: ServerId) {
     this.id = id;
   }
 
   /** The present term, if the server leads it. */
-  get reign(): Reign | undefined {
+  get reign(): LedTerm | undefined {
     return this.isUp && this.role === 'leader' ? this.reigns.at(-1) : undefined;
   }
 
@@ -41,7 +41,7 @@ export class Replica {
 }
 
 /** Everything that the leader of a term may have sent. It outlives the leader, as its messages do. */
-export class Reign {
+export class LedTerm {
   readonly leader: Replica;
   readonly term: number;
   readonly entries: LogEntry[];

@@ -2,7 +2,7 @@
 
 const VALUE_LENGTH_MAX = 80;
 
-export interface JsonDifference {
+export interface StateDifference {
   /** Such as `.sessions.c1` or `[2]`; empty if the values differ as a whole. */
   readonly path: string;
   /** The two parts, in short. */
@@ -21,7 +21,7 @@ export function differenceOf(
   one: unknown,
   other: unknown,
   equal: readonly [unknown, unknown] = [undefined, undefined],
-): JsonDifference | null {
+): StateDifference | null {
   if (one === other || (one === equal[0] && other === equal[1])) return null;
   if (!hasParts(one) || !hasParts(other) || Array.isArray(one) !== Array.isArray(other)) {
     return { path: '', one: inShort(one), other: inShort(other) };

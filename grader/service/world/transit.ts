@@ -11,7 +11,7 @@ import type { NodeLinks } from './links.ts';
 import type { Parcel, Post } from './post.ts';
 
 /** One copy of a packet on its way. */
-interface Flight {
+interface PacketCopy {
   readonly parcel: Parcel;
   readonly role: 'original' | 'duplicate' | 'doomed';
 }
@@ -23,10 +23,10 @@ interface TransitParts {
   take(action: PacketAction): boolean;
 }
 
-export class Transit {
+export class PacketTransit {
   weather: Weather;
   readonly #parts: TransitParts;
-  readonly #flights = new Queue<Flight>();
+  readonly #flights = new Queue<PacketCopy>();
   /** The packets that wait on held links. */
   readonly #held: Parcel[] = [];
   readonly #released: Parcel[] = [];

@@ -18,7 +18,7 @@ import type { LinkState, ServiceAction, ServiceRun, TakenAction } from '../sched
 import { NEVER, type SimulatedNode } from './node.ts';
 import type { ServerNode } from './server-node.ts';
 import { ServiceSystem } from './system.ts';
-import { Transit } from './transit.ts';
+import { PacketTransit } from './transit.ts';
 
 /** With a connected majority, every call must end within this time. */
 const PROGRESS_MS = 10_000;
@@ -30,7 +30,7 @@ export class SimulatedWorld implements ServiceWorld {
   readonly random: Stream;
   /** The random numbers of the network and of the autopilot. */
   #chance: Stream;
-  #transit: Transit;
+  #transit: PacketTransit;
   /** True inside a healing, whose steps the schedule leaves out. */
   #isFolded = false;
 
@@ -238,9 +238,9 @@ export class SimulatedWorld implements ServiceWorld {
     return true;
   }
 
-  #newTransit(): Transit {
+  #newTransit(): PacketTransit {
     const { post, links } = this.system;
-    return new Transit(
+    return new PacketTransit(
       { post, links, random: this.#chance, take: (action) => this.take(action) },
       CALM,
     );
