@@ -1,3 +1,5 @@
+/** The simulated machine of a client. */
+
 import type { ClientEffect, Operation } from '../../../skeleton/contract/service.ts';
 import { freezeJson } from '../../sim/json.ts';
 import type { ClientInput } from '../event.ts';

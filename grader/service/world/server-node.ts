@@ -1,3 +1,5 @@
+/** The simulated machine of a service. */
+
 import type {
   RaftStatus,
   ServiceEffect,
