@@ -5,16 +5,17 @@
  */
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Message, ServerId } from '../../skeleton/contract/index.ts';
-import type { Packet } from '../../skeleton/contract/service.ts';
 import { FrameReader, frameOf } from '../process/frames.ts';
 
-/** A message of a Raft, or a packet of a service or a client, on its way to another process. */
-export type LinkParcel =
-  /** `sentAt` is the time of the step that sent it, see `RecordedInput.at`. */
-  { readonly message: Message; readonly sentAt: number } | { readonly packet: Packet };
+/** A message on its way to another process. */
+export interface Packet {
+  readonly message: Message;
+  /** The time of the step that sent it, see `RecordedInput.at`. */
+  readonly sentAt: number;
+  /** See `Reads.roundOf`. */
+  readonly round: number;
+}
 
-/** The maximum size of a parcel in bytes. A snapshot is one parcel, and Node.js has no longer strings. */
-const PARCEL_MAX = 536_870_888;
 /** The maximum number of bytes to buffer for a slow receiver. */
 const WAITING_MAX = 16_000_000;
 
@@ -28,22 +29,23 @@ export class Links {
   readonly #sockets = new Map<ServerId, Socket>();
 
   /** @param token - The secret of the cluster. Connections without it are closed. */
-  constructor(token: string, receive: (parcel: LinkParcel) => void) {
+  constructor(token: string, receive: (packet: Packet) => void) {
     this.#token = token;
     this.listener = createServer({ noDelay: true }, (socket) => {
-      const reader = new FrameReader(token, PARCEL_MAX);
+      const reader = new FrameReader(token);
       socket.on('error', () => {});
       socket.on('data', (data) => {
-        for (const parcel of parcelsIn(reader, data, socket)) receive(parcel);
+        for (const packet of packetsIn(reader, data, socket)) receive(packet);
       });
     });
   }
 
-  send(to: ServerId, parcel: LinkParcel): void {
+  send(packet: Packet): void {
+    const { to } = packet.message;
     const port = this.ports.get(to);
     if (port === undefined || this.cut.includes(to)) return;
     const socket = this.#sockets.get(to) ?? this.#connect(to, port);
-    if (socket.writableLength < WAITING_MAX) socket.write(frameOf(this.#token, parcel));
+    if (socket.writableLength < WAITING_MAX) socket.write(frameOf(this.#token, packet));
   }
 
   /** Opens a connection. If it breaks, the next `send` reconnects. */
@@ -56,9 +58,9 @@ export class Links {
   }
 }
 
-function parcelsIn(reader: FrameReader, data: Buffer, socket: Socket): readonly LinkParcel[] {
+function packetsIn(reader: FrameReader, data: Buffer, socket: Socket): readonly Packet[] {
   try {
-    return reader.read(data) as readonly LinkParcel[];
+    return reader.read(data) as readonly Packet[];
   } catch {
     socket.destroy();
     return [];

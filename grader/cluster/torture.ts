@@ -1,16 +1,17 @@
 /** Runs clients against real servers while injecting faults. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
-import type { Operation } from '../../skeleton/contract/service.ts';
-import type { TimedOperation } from '../checkers/history.ts';
+import type { Operation } from '../checkers/history.ts';
 import { Stream, seedOf } from '../sim/random.ts';
-import type { RunInfo } from '../trace/event.ts';
-import type { RealClient } from './real-clients.ts';
+import { KeyClient } from './key-client.ts';
+import type { KeyOperation } from './key-service.ts';
 import { canPause, type RealCluster } from './real-cluster.ts';
 
 /** A request of a client. Times are in milliseconds since the start. */
-export interface RealCall extends TimedOperation<Operation> {
+export interface RealCall extends Operation<KeyOperation> {
   readonly client: string;
+  /** The client's sequence number for this request, starting at 1. */
+  readonly request: number;
   /** `calledAt` and `answer.at` in whole milliseconds, for display. */
   readonly sentMs: number;
   readonly answeredMs: number | null;
@@ -21,18 +22,6 @@ const CLIENTS = 8;
 const READERS = 2;
 /** Few keys, so that clients contend for them. */
 const KEYS = 5;
-const TYPES = [
-  'get',
-  'get',
-  'get',
-  'put',
-  'put',
-  'append',
-  'append',
-  'cas',
-  'cas',
-  'delete',
-] as const;
 /** The longest time between the answer to a client and its next request, in milliseconds. */
 const REST_MS = 15;
 /** The range for the duration of a fault in milliseconds, and for the time until the next one. */
@@ -79,19 +68,19 @@ export async function torture(
   const began = performance.now();
   const now = (): number => performance.now() - began;
   const over = (): boolean => now() >= seconds * 1000;
-  const callers = Array.from({ length: CLIENTS }, () => cluster.openClient());
+  const ending = new AbortController();
   const history: RealCall[] = [];
-  const clients = callers.map(async (caller, place) => {
+  const clients = Array.from({ length: CLIENTS }, async (_, place) => {
     const client = `c${place + 1}`;
-    const requests = requestsOf(caller, { name: client, onlyReads: place < READERS }, cluster.run);
-    while (!over()) {
+    const requests = requestsOf(cluster, client, ending.signal, place < READERS);
+    for (let request = 1; !over(); request++) {
       const input = requests.next();
       const calledAt = now();
       const output = await requests.send(input);
       const answer = output === undefined ? null : { at: now(), output };
       const answeredMs = answer === null ? null : Math.round(answer.at);
       const sentMs = Math.round(calledAt);
-      history.push({ client, input, calledAt, answer, sentMs, answeredMs });
+      history.push({ client, request, input, calledAt, answer, sentMs, answeredMs });
       if (answer === null) return;
       await delay(requests.random.int(0, REST_MS));
     }
@@ -110,9 +99,7 @@ export async function torture(
     await delay(random.int(...FAULT_MS));
     await Promise.all(hit.map((server) => fault.end(cluster, server)));
   }
-  const timer = setTimeout(() => {
-    for (const caller of callers) caller.close();
-  }, PATIENCE_MS);
+  const timer = setTimeout(() => ending.abort(), PATIENCE_MS);
   await Promise.all(clients);
   clearTimeout(timer);
   return history;
@@ -120,17 +107,20 @@ export async function torture(
 
 interface ClientRequests {
   readonly random: Stream;
-  next(): Operation;
-  send(operation: Operation): Promise<Json | undefined>;
+  next(): KeyOperation;
+  send(operation: KeyOperation): Promise<Json | undefined>;
 }
 
 /** The random requests of one client. */
 function requestsOf(
-  client: RealClient,
-  { name, onlyReads }: { readonly name: string; readonly onlyReads: boolean },
-  run: RunInfo,
+  cluster: RealCluster,
+  name: string,
+  signal: AbortSignal,
+  onlyReads: boolean,
 ): ClientRequests {
-  const random = new Stream(seedOf(run), `client ${name}`);
+  const random = new Stream(seedOf(cluster.run), `client ${name}`);
+  const { servers } = cluster.run;
+  const client = new KeyClient(name, () => servers.map((server) => cluster.addressOf(server)));
   /** The last value of each key that this client has read. */
   const seen = new Map<string, string | null>();
   let count = 0;
@@ -140,13 +130,13 @@ function requestsOf(
       count += 1;
       const key = `k${random.int(1, KEYS)}`;
       const value = `${name}.${count} `;
-      const type = onlyReads ? 'get' : random.pick(TYPES);
-      if (type === 'get' || type === 'delete') return { type, key };
+      const type = onlyReads ? 'get' : random.pick(['get', 'get', 'put', 'append', 'cas'] as const);
+      if (type === 'get') return { type, key };
       if (type === 'cas') return { type, key, expected: seen.get(key) ?? null, value };
       return { type, key, value };
     },
     async send(operation) {
-      const output = await client.call(operation);
+      const output = await client.call(operation, signal);
       if (operation.type === 'get' && (typeof output === 'string' || output === null)) {
         seen.set(operation.key, output);
       }

@@ -5,23 +5,29 @@ import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import { parse } from 'acorn';
 import { simple } from 'acorn-walk';
+import { ReplayedServer } from '../run/replay.ts';
+import type { Subject } from '../run/subject.ts';
+import type { Recording } from '../run/verdict.ts';
 import { unconfined } from '../sandbox/built-ins.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
-import type { CodeSubject, LoadedCode } from '../sandbox/load.ts';
+import { checkedRaft } from '../sandbox/exported-raft.ts';
+import type { LoadedRaft } from '../sandbox/load.ts';
+import { membraneAround } from '../sandbox/membrane.ts';
 import { fileScripts } from './file-scripts.ts';
+import { isHandlerEvent } from './repeat-step.ts';
 
 /** See `file-scripts.ts`. */
 type FileFunction = (this: object) => () => Generator<object, unknown>;
 
-export interface DebuggableCode<Handlers> extends CodeSubject<Handlers> {
+export interface DebuggableRaft extends Subject {
   /** Makes the next call of a handler stop in the debugger. */
   stopInNextCall(): void;
 }
 
-export function debuggable<Handlers>(
-  { bundle, explain, handlersIn }: LoadedCode<Handlers>,
+export function debuggable(
+  { bundle, explain }: Pick<LoadedRaft, 'bundle' | 'explain'>,
   folder: string,
-): DebuggableCode<Handlers> {
+): DebuggableRaft {
   const { scripts, order, stop, assigned } = fileScripts(bundle);
   const { globals } = unconfined(bundle);
   const functions = [...scripts].map(([file, layout]) => {
@@ -36,7 +42,7 @@ export function debuggable<Handlers>(
     return [file, script.runInThisContext() as FileFunction] as const;
   });
   let stops = false;
-  const boot: CodeSubject<Handlers>['boot'] = () => {
+  const boot: Subject['boot'] = () => {
     const scope: Record<string, unknown> = Object.assign(Object.create(null), globals, {
       [stop]: false,
     });
@@ -55,7 +61,7 @@ export function debuggable<Handlers>(
       return 0;
     };
     const unguarded = { exports, beginCall, endCall() {}, ticks: () => 0 };
-    return { ...unguarded, ...handlersIn(unguarded) };
+    return { ...unguarded, raft: membraneAround(checkedRaft(exports), unguarded) };
   };
   return {
     boot,
@@ -64,6 +70,26 @@ export function debuggable<Handlers>(
       stops = true;
     },
   };
+}
+
+/**
+ * Gives the inputs of a run to a Raft, and stops in the handler of one event.
+ *
+ * @param last - The number of the last event to play.
+ */
+export function playAndStop(
+  raft: DebuggableRaft,
+  { run, events }: Recording,
+  stopAt: number,
+  last: number,
+): void {
+  const servers = new Map(run.servers.map((id, place) => [id, new ReplayedServer(run, id, place)]));
+  for (const event of events.filter(isHandlerEvent).filter(({ n }) => n <= last)) {
+    if (event.n === stopAt) raft.stopInNextCall();
+    const server = servers.get(event.server);
+    if (event.kind === 'step') server?.step(event, raft);
+    else server?.call(event, raft);
+  }
 }
 
 /** Blanks the `debugger` statements, which would stop in each of the hundreds of runs that shorten a failure. */

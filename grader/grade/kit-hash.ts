@@ -27,7 +27,6 @@ const ENTRY_POINTS = [
 export const UNHASHED = [
   // They describe runs and grades.
   'grader/report/',
-  'grader/service/report/',
   'grader/viewer/',
   'grader/class/feedback.ts',
   'grader/conformance/code-text.ts',
@@ -35,7 +34,6 @@ export const UNHASHED = [
   'grader/conformance/explanation.ts',
   'grader/conformance/unspecified.ts',
   'grader/grade/worker/describe-run.ts',
-  'grader/grade/worker/describe-service.ts',
   'grader/grade/worker/explain-run.ts',
   // They serve other commands.
   'grader/explore/exhaustive.ts',
@@ -127,8 +125,8 @@ const TEXT = /`(?:[^`\\]|\\.)*`|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/s.source;
 const PROSE = new RegExp(`\\b(?:title|story):(?:${TEXT})|\\bsteps:\\[(?:(?:${TEXT}),?)+\\]`, 'gs');
 
 function skeletonChecksums(folder: string): readonly string[] {
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
-    (name) => /\.(ts|tla)$/.test(name) && !name.includes('.test') && !name.startsWith('contract'),
+  const names = readdirSync(folder).filter(
+    (name) => /\.(ts|tla)$/.test(name) && !name.includes('.test'),
   );
   return names.map((name) => checksumOf(readFileSync(join(folder, name), 'utf8'))).sort();
 }

@@ -33,8 +33,8 @@ function heading(text: string): string {
 }
 
 describe('the skeleton', () => {
-  it('has the same files as the reference, except for the one that only saves time', () => {
-    expect(['arrays.ts', ...chapters('skeleton')]).toEqual(chapters('reference'));
+  it('has the same files as the reference', () => {
+    expect(chapters('skeleton')).toEqual(chapters('reference'));
   });
 
   it('has the same chapters as the reference', () => {
@@ -59,21 +59,6 @@ describe('the skeleton', () => {
     for (const name of ['effects.ts', 'assert.ts']) {
       expect(source('skeleton', name)).toBe(code(source('reference', name)));
     }
-  });
-
-  it('gives the very same map and effects of a service as the reference has', () => {
-    for (const name of ['service/map.ts', 'service/effects.ts']) {
-      const code = source('reference', name).replaceAll('../../skeleton/contract', '../contract');
-      expect(source('skeleton', name)).toBe(code);
-    }
-  });
-
-  it('has the same chapters of a service as the reference, except for the batches', () => {
-    const headings = (folder: string) =>
-      chapters(folder).map((name) => `${name}: ${heading(source(folder, name))}`);
-    expect(['batches.ts: Chapter 8', ...headings('skeleton/service')]).toEqual(
-      headings('reference/service'),
-    );
   });
 
   it('has every handler of the contract and no other', () => {

@@ -86,9 +86,8 @@ export function indexLine(server: ServerId, state: ServerState): string {
   return `${nameOf(server)}: ${parts.join('; ')}`;
 }
 
-/** The lines of a table whose first row has the headings. */
-export function aligned(rows: readonly (readonly string[])[]): string[] {
-  const widths = (rows[0] ?? []).map((_, column) =>
+function aligned(rows: readonly (readonly string[])[]): string[] {
+  const widths = HEADINGS.map((_, column) =>
     Math.max(...rows.map((row) => (row[column] ?? '').length)),
   );
   return rows.map((row) =>

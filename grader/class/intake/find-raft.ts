@@ -131,7 +131,7 @@ async function hasOwnCode(
   return false;
 }
 
-export function isUntouched(code: FoundRaft['code'], skeleton: ReadonlySet<string>): boolean {
+function isUntouched(code: FoundRaft['code'], skeleton: ReadonlySet<string>): boolean {
   return [...code.values()].every((content) => skeleton.has(checksumOf(content.toString('utf8'))));
 }
 
@@ -288,8 +288,7 @@ function severalRafts(folders: readonly string[]): UnreadableError {
   return new UnreadableError(SEVERAL_RAFTS, text);
 }
 
-/** True if the first has all files of the second. */
-export function includes(one: Pick<FoundRaft, 'code'>, other: Pick<FoundRaft, 'code'>): boolean {
+function includes(one: Candidate, other: Candidate): boolean {
   return [...other.code].every(([name, content]) => one.code.get(name)?.equals(content));
 }
 

@@ -6,24 +6,18 @@ import { actionLines } from '../../report/action-lines.ts';
 import { describeEvent } from '../../report/story.ts';
 import type { Lab } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { readServiceTrace } from '../../service/trace/file.ts';
-import { isServiceTrace } from '../../service/trace/lines.ts';
-import { readTrace, TraceError } from '../../trace/file.ts';
+import { readTrace, type Trace, TraceError } from '../../trace/file.ts';
 import { shortLines } from '../jobs.ts';
 import { EXPLAIN_TRACE, VALIDATE_TRACE } from '../trace-file.ts';
 import { handlerOf, type TaskHandler } from './serve.ts';
 
-const OF_A_SERVICE =
-  'this is a run of lab 3. Its packets are your own, so the specification does not judge its steps. To step through it: npx raft-lab debug <trace>';
-
 export const traceFileHandlers = (labs: readonly Lab[]): readonly TaskHandler[] => [
   handlerOf(VALIDATE_TRACE, async ({ text }) => {
-    valid(() => (isServiceTrace(text) ? readServiceTrace(text) : readTrace(text)));
+    validTrace(text);
     return true;
   }),
   handlerOf(EXPLAIN_TRACE, async ({ text, specification }) => {
-    if (isServiceTrace(text)) throw new SubmissionError(OF_A_SERVICE);
-    const trace = valid(() => readTrace(text));
+    const trace = validTrace(text);
     const findings = checkTrace(new Specification(specification), trace, { labs });
     const isAllowed = findings.forbidden === null;
     const actions = isAllowed ? actionLines(Object.fromEntries(findings.actions)) : [];
@@ -39,9 +33,9 @@ export const traceFileHandlers = (labs: readonly Lab[]): readonly TaskHandler[] 
   }),
 ];
 
-function valid<Run>(read: () => Run): Run {
+function validTrace(text: string): Trace {
   try {
-    return read();
+    return readTrace(text);
   } catch (error) {
     throw error instanceof TraceError ? new SubmissionError(error.message) : error;
   }

@@ -147,8 +147,7 @@ function Marks({ runView, failure, changed, layout, part }: LanesProps & PartPro
   );
 }
 
-/** The head of an arrow, and the hatching of a server that is down. */
-export function Definitions() {
+function Definitions() {
   return (
     <defs>
       <marker

@@ -1,14 +1,14 @@
 /** A search field, and buttons that replace the navigation keys for mouse and touch. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import type { RunCursor } from './keys.ts';
+import type { RunView } from './run-view.ts';
 
 export function Moves({
   runView,
   onHelp,
   children,
 }: {
-  readonly runView: RunCursor;
+  readonly runView: RunView;
   onHelp?(): void;
   /** More buttons. */
   readonly children?: ComponentChildren;

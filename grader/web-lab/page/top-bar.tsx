@@ -1,8 +1,7 @@
 /** The bar above the page: the lab, its points, the playground, the work and the button that runs it. */
 import { labGradeOf } from '../../round/results.ts';
-import { isRaftLab } from '../../run/lab.ts';
 import { WorkMenu } from './work-menu.tsx';
-import type { BenchProps } from './workbench.ts';
+import { type BenchProps, labsOf } from './workbench.ts';
 
 const RUN_KEY = /Mac|iP/.test(navigator.platform) ? '⌘ ↵' : 'Ctrl ↵';
 
@@ -17,7 +16,7 @@ export function TopBar({ bench, onRun }: BenchProps & { onRun(): void }) {
         value={(bench.loading.value ?? bench.lab.value).id}
         onChange={({ currentTarget }) => location.assign(`#${currentTarget.value}`)}
       >
-        {bench.site.labs.map(({ id, title, isOptional }) => (
+        {labsOf(bench.site).map(({ id, title, isOptional }) => (
           <option key={id} value={id}>
             {id}: {title}
             {isOptional && bench.site.course === undefined && ' (optional)'}
@@ -25,7 +24,7 @@ export function TopBar({ bench, onRun }: BenchProps & { onRun(): void }) {
         ))}
       </select>
       <Points bench={bench} />
-      {isRaftLab(bench.lab.value) && (
+      {bench.tla.value === null && (
         <button type="button" onClick={() => bench.openPlayground()}>
           Playground
         </button>

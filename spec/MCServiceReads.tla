@@ -1,4 +1,0 @@
------ MODULE MCServiceReads -----
-\* Lab 3D: reads at an old leader and at a new one.
-EXTENDS MCService
-=====
