@@ -22,7 +22,7 @@ export function childrenOf(expr: Expr): Expr[] {
 }
 
 /** Returns an expression and all expressions inside it, the outer ones first. */
-export function allOf(expr: Expr): Expr[] {
+function allOf(expr: Expr): Expr[] {
   return [expr, ...childrenOf(expr).flatMap(allOf)];
 }
 
