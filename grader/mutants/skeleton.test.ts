@@ -33,8 +33,8 @@ function heading(text: string): string {
 }
 
 describe('the skeleton', () => {
-  it('has the same files as the reference', () => {
-    expect(chapters('skeleton')).toEqual(chapters('reference'));
+  it('has the same files as the reference, except for the one that only saves time', () => {
+    expect(['arrays.ts', ...chapters('skeleton')]).toEqual(chapters('reference'));
   });
 
   it('has the same chapters as the reference', () => {
