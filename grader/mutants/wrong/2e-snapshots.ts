@@ -56,7 +56,7 @@ export const mutants2ESnapshots = mutantsOf('2E', {
         'return entriesFrom(s, index + 1, s.log.length);',
         'const rest = entriesFrom(s, index + 1, s.log.length);\n  lastConfigurations.set(rest, -1);\n  return rest;',
       ),
-      change.log('import { slice,', 'import { lastConfigurations, slice,'),
+      change.log('import { copy,', 'import { copy, lastConfigurations,'),
       change.arrays('const lastConfigurations =', 'export const lastConfigurations ='),
     ],
   },
