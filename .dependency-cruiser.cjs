@@ -7,6 +7,8 @@
 const tests = '[.]test([.]|-helper[.])ts$';
 const testTools = '^node_modules/(vitest|fast-check)/';
 const contract = '^skeleton/contract/';
+/** The one file that gives the reference service to the rest of the kit. */
+const KIT_SERVICE = '^labs/kv[.]ts$';
 
 /**
  * The folders of grader/, from the bottom to the top, each with those that it may import. Every folder imports only
@@ -18,16 +20,28 @@ const LAYERS = {
   checkers: ['trace'],
   run: ['trace', 'sim', 'checkers'],
   report: ['trace', 'checkers', 'run'],
+  service: ['trace', 'sim', 'checkers', 'run', 'report'],
   course: ['trace', 'run', 'report'],
   explore: ['trace', 'sim', 'checkers', 'run', 'report'],
   tla: [],
   conformance: ['trace', 'sim', 'checkers', 'run', 'explore', 'tla'],
   'spec-lab': ['trace', 'sim', 'checkers', 'run', 'tla', 'conformance'],
   sandbox: ['run'],
-  debug: ['trace', 'run', 'report', 'sandbox'],
+  debug: ['trace', 'run', 'report', 'service', 'sandbox'],
   process: ['run', 'report', 'sandbox'],
-  types: ['sandbox', 'process'],
-  viewer: ['trace', 'sim', 'checkers', 'run', 'report', 'explore', 'tla', 'conformance', 'sandbox'],
+  types: ['run', 'sandbox', 'process'],
+  viewer: [
+    'trace',
+    'sim',
+    'checkers',
+    'run',
+    'report',
+    'explore',
+    'tla',
+    'conformance',
+    'service',
+    'sandbox',
+  ],
   grade: [
     'trace',
     'checkers',
@@ -37,6 +51,7 @@ const LAYERS = {
     'tla',
     'conformance',
     'spec-lab',
+    'service',
     'sandbox',
     'debug',
     'process',
@@ -48,6 +63,7 @@ const LAYERS = {
     'run',
     'report',
     'conformance',
+    'service',
     'sandbox',
     'process',
     'viewer',
@@ -70,7 +86,17 @@ const LAYERS = {
     'round',
   ],
   pages: ['checkers', 'run', 'tla', 'conformance', 'sandbox', 'viewer', 'grade'],
-  cluster: ['trace', 'sim', 'checkers', 'run', 'report', 'explore', 'sandbox', 'process'],
+  cluster: [
+    'trace',
+    'sim',
+    'checkers',
+    'run',
+    'report',
+    'explore',
+    'service',
+    'sandbox',
+    'process',
+  ],
   class: [
     'course',
     'trace',
@@ -85,6 +111,7 @@ const LAYERS = {
   ],
   'student-tests': ['trace', 'run', 'report', 'sandbox', 'process'],
   mutants: [
+    'service',
     'sim',
     'checkers',
     'run',
@@ -137,7 +164,7 @@ const PROGRAMS = ['round', 'web-lab', 'mutants', 'handout', 'site', 'cli'];
 
 /** Code that runs in a browser as well. The viewer and the playgrounds use exactly this code. */
 const BROWSER_SAFE = [
-  '^grader/(index[.]ts|(trace|sim|checkers|run|report|explore|tla|spec-lab|viewer)/)',
+  '^grader/(index[.]ts|(trace|sim|checkers|run|report|service|explore|tla|spec-lab|viewer)/)',
   '^grader/conformance/(counterexample|messages|recorded-values|server|spec-state|values)[.]ts',
   '^grader/course/(course|apply)[.]ts',
   '^grader/releases/(engine|follow)[.]ts',
@@ -227,10 +254,24 @@ module.exports = {
     },
     {
       name: 'labs-use-the-public-door',
-      comment: 'A lab imports grader/index.ts, the contract and labs/. Export there what it needs.',
+      comment:
+        'A lab imports grader/index.ts or grader/service/index.ts, the contract and labs/. Export there what it needs.',
       severity: 'error',
-      from: { path: '^labs/', pathNot: tests },
-      to: { pathNot: ['^labs/', '^grader/index[.]ts$', contract] },
+      from: { path: '^labs/', pathNot: [tests, KIT_SERVICE] },
+      to: { pathNot: ['^labs/', '^grader/(service/)?index[.]ts$', contract] },
+    },
+    {
+      name: 'the-kit-borrows-only-the-service',
+      comment: 'Students get what this file imports, so it never imports the reference Raft.',
+      severity: 'error',
+      from: { path: KIT_SERVICE },
+      to: {
+        pathNot: [
+          '^reference/(kv[.]ts$|service/)',
+          '^grader/(index|service/model)[.]ts$',
+          contract,
+        ],
+      },
     },
     {
       name: 'labs-do-not-know-each-other',

@@ -1,20 +1,17 @@
 /**
- * Clients of the key-value store: they send requests, repeat them when no reply arrives, and record the replies.
+ * Clients of the key-value store for the scenarios of a Raft. They call random operations, and record the replies, which
+ * {@link linearizable} checks.
  *
- * Dissertation §6.2-§6.4. A client sends its requests to the server that it believes to be the leader. A server that is
- * not the leader names the leader. If no reply arrives in time, the client cannot know whether its request was
- * executed. So it sends the same request again, with the same number, perhaps to another server. {@link linearizable}
- * checks the replies.
- *
- * A server replies as soon as it has applied the entry with the request. If it applies another entry at that index, the
- * request is lost, and the client sends it again.
+ * Each one is the client of lab 3, but its packets cross no network. A request is proposed at once, and gets its reply as
+ * soon as that server has applied the entry. Without a reply, the client sends the request again (dissertation §6.3).
  *
  * Use: `const clients = new Clients(world, plan)`, then `clients.run(ms)` and `clients.expect(...)` instead of
  * `world.run` and `world.expect`. End with `clients.finish()` and `linearizable(world, clients.history)`.
  */
-import type { Operation, Proposal, Random, World } from '../grader/index.ts';
-import type { Json, Payload, ServerId } from '../skeleton/contract/index.ts';
-import { isRequest, type KvOperation, type KvRequest } from './kv.ts';
+import type { Proposal, Random, Operation as TimedOperation, World } from '../grader/index.ts';
+import type { Environment, Json, ServerId } from '../skeleton/contract/index.ts';
+import type { ClientStep, Operation, Packet } from '../skeleton/contract/service.ts';
+import { isRequest, kvClient, notLeader } from './kv.ts';
 
 /** The number of clients and their behaviour. Times are in milliseconds. */
 export interface ClientsPlan {
@@ -23,21 +20,18 @@ export interface ClientsPlan {
   readonly keys: readonly string[];
   /** The time between a reply and the next request. */
   readonly pause: readonly [least: number, most: number];
-  /** The time after which a client resends an unanswered request. */
-  readonly patience: number;
 }
 
 /** A request and its reply. `calledAt` and `answer.at` give the order of all events. The times are for reports. */
-export interface KvCall extends Operation<KvOperation> {
+export interface KvCall extends TimedOperation<Operation> {
   readonly client: string;
-  readonly request: number;
   readonly sentMs: number;
   readonly answeredMs: number | null;
 }
 
 export class Clients {
   readonly #world: World;
-  readonly #clients: readonly Client[];
+  readonly #clients: readonly LabClient[];
   readonly #answered: KvCall[] = [];
   #closed = false;
   #moment = 0;
@@ -46,16 +40,16 @@ export class Clients {
     this.#world = world;
     this.#clients = Array.from(
       { length: plan.clients },
-      (_, place) => new Client(`c${place + 1}`, world, plan),
+      (_, place) => new LabClient(`c${place + 1}`, world, plan),
     );
   }
 
-  /** All requests so far: first those with a reply, in the order of the replies, then the open ones. */
+  /** All requests so far: first those that have ended, in that order, then the open ones. */
   get history(): readonly KvCall[] {
     return [...this.#answered, ...this.#clients.flatMap(({ open }) => open ?? [])];
   }
 
-  /** The number of replies so far. */
+  /** The number of requests that have ended. */
   get answers(): number {
     return this.#answered.length;
   }
@@ -97,27 +91,35 @@ interface Seen {
   readonly value: string;
 }
 
+type KvClientState = Parameters<typeof kvClient.timeout>[0];
+
+/** A request that a server has accepted. */
+interface AcceptedRequest extends Proposal {
+  readonly request: Json;
+}
+
 /** One client. It has at most one open request. */
-class Client {
-  readonly #name: string;
+class LabClient {
   readonly #world: World;
   readonly #plan: ClientsPlan;
-  #requests = 0;
+  readonly #env: Environment;
+  #state: KvClientState;
+  #calls = 0;
   #open: KvCall | null = null;
-  /** The server that it believes to be the leader. */
-  #server: ServerId;
-  /** The place in the log that a server has given its open request. */
-  #proposal: Proposal | null = null;
+  /** The end of the open call. Its output is `undefined` if the client has given up. */
+  #ended: { readonly output: Json | undefined } | null = null;
+  #accepted: readonly AcceptedRequest[] = [];
   #seen: Seen | null = null;
-  /** The time at which it sends a new request or repeats the open one. */
-  #sendsAt: number;
+  /** The time of its next call or, while a call is open, of its timeout. */
+  #wakesAt: number;
 
-  constructor(name: string, world: World, plan: ClientsPlan) {
-    this.#name = name;
+  constructor(id: string, world: World, plan: ClientsPlan) {
+    const { random } = world;
     this.#world = world;
     this.#plan = plan;
-    this.#server = world.random.pick(world.servers);
-    this.#sendsAt = world.now + world.random.int(...plan.pause);
+    this.#env = { id, servers: random.shuffle(world.servers), random: () => random.next() };
+    this.#state = kvClient.start(this.#env).state;
+    this.#wakesAt = world.now + random.int(...plan.pause);
   }
 
   /** The request that is waiting for a reply, if any. */
@@ -125,68 +127,67 @@ class Client {
     return this.#open;
   }
 
-  /** Sends a new request or repeats the open one, if it is time. Returns the request when its reply has arrived. */
+  /** Takes the steps that are due. Returns the open call when it has ended. */
   work(moment: number, closed: boolean): KvCall | null {
-    const isTime = this.#world.now >= this.#sendsAt;
+    const { now } = this.#world;
     if (this.#open === null) {
-      if (!closed && isTime) this.#begin(moment);
+      if (!closed && now >= this.#wakesAt) this.#begin(moment);
       return null;
     }
-    const reply = this.#reply();
-    if (reply !== null && reply !== 'lost') return this.#end(this.#open, moment, reply.output);
-    if (reply === 'lost' || isTime) this.#send(this.#open);
+    this.#receiveReplies();
+    if (this.#ended !== null) return this.#end(this.#open, moment, this.#ended.output);
+    if (now >= this.#wakesAt) this.#take(kvClient.timeout(this.#state, this.#env));
     return null;
   }
 
   #begin(moment: number): void {
-    this.#requests += 1;
-    const value = `${this.#name}.${this.#requests}`;
-    this.#open = {
-      client: this.#name,
-      request: this.#requests,
-      input: anyOperation(this.#world.random, this.#plan.keys, { value, seen: this.#seen }),
-      calledAt: moment,
-      sentMs: this.#world.now,
-      answer: null,
-      answeredMs: null,
-    };
-    this.#send(this.#open);
+    const { random, now: sentMs } = this.#world;
+    const { id: client } = this.#env;
+    this.#calls += 1;
+    const value = `${client}.${this.#calls}`;
+    const input = anyOperation(random, this.#plan.keys, { value, seen: this.#seen });
+    this.#open = { client, input, calledAt: moment, sentMs, answer: null, answeredMs: null };
+    this.#take(kvClient.call(this.#state, input, this.#env));
   }
 
-  /** Sends a request to the server that it believes to be the leader, or to any server if that one has not replied. */
-  #send({ client, request, input }: KvCall): void {
-    const { random, servers, now } = this.#world;
-    if (this.#proposal !== null) this.#server = random.pick(servers);
-    const command: KvRequest = { client, request, operation: input };
-    this.#proposal = this.#world.propose(this.#server, command);
-    if (this.#proposal !== null) {
-      this.#sendsAt = now + this.#plan.patience;
-      return;
+  #take({ state, effects }: ClientStep<KvClientState>): void {
+    this.#state = state;
+    for (const effect of effects) {
+      if (effect.type === 'setTimer') this.#wakesAt = this.#world.now + effect.ms;
+      if (effect.type === 'return') this.#ended = effect;
+      if (effect.type === 'giveUp') this.#ended = { output: undefined };
     }
-    this.#server = leaderKnownTo(this.#world, this.#server) ?? random.pick(servers);
-    this.#sendsAt = now + random.int(5, 50);
+    // A server may reply at once, and that is a later step of the client.
+    for (const effect of effects) if (effect.type === 'send') this.#send(effect.packet);
   }
 
-  /** The reply to the open request; `null` if there is none yet, `lost` if another entry has taken its place. */
-  #reply(): { readonly output: Json } | 'lost' | null {
-    if (this.#proposal === null) return null;
-    const { server, index, term } = this.#proposal;
-    if (!this.#world.isUp(server)) return null;
-    const entry = this.#world.applied(server)[index - 1];
-    if (entry === undefined) return null;
-    if (entry.term !== term || !this.#isOpenRequest(entry.payload)) return 'lost';
-    // There is no result if the server has restarted since, or has installed a snapshot with this entry.
-    const output = this.#world.result(server, index);
-    return output === undefined ? null : { output };
+  #send({ to: server, body: request }: Packet): void {
+    if (!isRequest(request)) throw new Error('the client has sent an unknown request');
+    const proposal = this.#world.propose(server, request);
+    if (proposal !== null) this.#accepted = [...this.#accepted, { ...proposal, request }];
+    else this.#receive(server, notLeader(request, hintOf(this.#world, server)));
   }
 
-  #isOpenRequest(payload: Payload): boolean {
-    if (payload.kind !== 'command' || !isRequest(payload.command)) return false;
-    const { client, request } = payload.command;
-    return client === this.#name && request === this.#requests;
+  #receiveReplies(): void {
+    for (const accepted of this.#accepted) {
+      const { server, index, term, request } = accepted;
+      const entry = this.#world.isUp(server) ? this.#world.applied(server)[index - 1] : undefined;
+      if (entry === undefined) continue;
+      // There is no result if the server has restarted since, or has installed a snapshot with this entry.
+      const reply = this.#world.result(server, index);
+      if (reply === undefined) continue;
+      this.#accepted = this.#accepted.filter((other) => other !== accepted);
+      const command = entry.payload.kind === 'command' ? entry.payload.command : null;
+      const isOwn = entry.term === term && JSON.stringify(command) === JSON.stringify(request);
+      if (isOwn && reply !== null) this.#receive(server, reply);
+    }
   }
 
-  #end(call: KvCall, moment: number, output: Json): KvCall {
+  #receive(from: ServerId, body: Json): void {
+    this.#take(kvClient.receive(this.#state, { from, to: this.#env.id, body }, this.#env));
+  }
+
+  #end(call: KvCall, moment: number, output: Json | undefined): KvCall {
     const { now, random } = this.#world;
     const { input } = call;
     if (input.type === 'put') this.#seen = input;
@@ -194,15 +195,20 @@ class Client {
       this.#seen = { key: input.key, value: output };
     }
     this.#open = null;
-    this.#proposal = null;
-    this.#sendsAt = now + random.int(...this.#plan.pause);
+    this.#ended = null;
+    this.#accepted = [];
+    this.#wakesAt = now + random.int(...this.#plan.pause);
+    if (output === undefined) return call;
     return { ...call, answer: { at: moment, output }, answeredMs: now };
   }
 }
 
-/** The leader that a server names; `null` if it is down or knows none. */
-function leaderKnownTo(world: World, server: ServerId): ServerId | null {
-  if (!world.isUp(server)) return null;
+/**
+ * The leader that a server names; `null` if it is down or knows none. Some hints are withheld, because the stale hints
+ * of removed servers could send a client in a circle.
+ */
+function hintOf(world: World, server: ServerId): ServerId | null {
+  if (!world.isUp(server) || world.random.chance(0.1)) return null;
   const { leaderId } = world.state(server);
   return leaderId !== null && world.servers.includes(leaderId) ? leaderId : null;
 }
@@ -212,7 +218,7 @@ function anyOperation(
   random: Random,
   keys: readonly string[],
   { value, seen }: { readonly value: string; readonly seen: Seen | null },
-): KvOperation {
+): Operation {
   const key = random.pick(keys);
   switch (random.int(1, 7)) {
     case 1:

@@ -1,7 +1,8 @@
 /** The rule for the replies that clients get. */
 import { checkLinearizable, type Misfit, type Rule, type World } from '../grader/index.ts';
+import type { Operation } from '../skeleton/contract/service.ts';
 import type { KvCall } from './clients.ts';
-import { type KvOperation, kvModel } from './kv.ts';
+import { storeModel } from './kv.ts';
 
 /** Broken by replies that a single copy of the data could not give. */
 export const linearizability: Rule = {
@@ -22,7 +23,7 @@ export function linearizable(
   history: readonly KvCall[],
   stepsMax: number = STEPS_MAX,
 ): void {
-  const found = checkLinearizable<KvOperation, KvCall>(kvModel, history, stepsMax);
+  const found = checkLinearizable<Operation, KvCall>(storeModel, history, stepsMax);
   if (found.verdict === 'unknown') {
     world.inconclusive(`the check of key ${found.part} takes more than ${found.steps} steps`);
   }
@@ -57,11 +58,12 @@ function describeCall({ client, input, sentMs, answer, answeredMs }: KvCall): st
   return `${client} sent ${describeOperation(input)} at ${sentMs} ms and got ${reply}`;
 }
 
-function describeOperation(operation: KvOperation): string {
+function describeOperation(operation: Operation): string {
   const { type, key } = operation;
   switch (type) {
     case 'get':
-      return `get ${key}`;
+    case 'delete':
+      return `${type} ${key}`;
     case 'cas':
       return `cas ${key} ${JSON.stringify(operation.expected)} to ${JSON.stringify(operation.value)}`;
     default:

@@ -1,6 +1,6 @@
 /** A lab as a vitest suite with one test per scenario, for `npm test` and `npx raft-lab lab --ui`. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { reportOf } from '../grader/cli/lab/vitest-scenarios.ts';
+import { reportOf, serviceTest } from '../grader/cli/lab/vitest-scenarios.ts';
 import type { LoadedSubmission } from '../grader/grade/local/in-process.ts';
 import { loadSubmission } from '../grader/grade/local/load-submission.ts';
 import type { Lab } from '../grader/index.ts';
@@ -21,6 +21,16 @@ export function suite(lab: Lab): void {
         const report = reportOf(lab, scenario, submission);
         if (report !== null) expect.fail(report);
       });
+    }
+  });
+}
+
+/** Declares the tests of a lab that plays a service. */
+export function serviceSuite(lab: Lab): void {
+  const play = serviceTest(lab, folder, true);
+  describe(`Lab ${lab.id} ${lab.title}: ${folder}`, () => {
+    for (const { id, name, title, points } of lab.scenarios) {
+      test(`${id} ${name}: ${title} [${points}]`, ({ skip }) => play(id, skip));
     }
   });
 }

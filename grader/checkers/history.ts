@@ -2,7 +2,7 @@
 import type { Json } from '../../skeleton/contract/index.ts';
 
 /** One operation of a client: its input, its times and its answer. */
-export interface Operation<Input> {
+export interface TimedOperation<Input> {
   readonly input: Input;
   /** The time of the call, on any clock that never goes back. At equal times, calls come before answers. */
   readonly calledAt: number;

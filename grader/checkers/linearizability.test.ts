@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../skeleton/contract/index.ts';
-import type { Operation, ServiceModel } from './history.ts';
+import type { ServiceModel, TimedOperation } from './history.ts';
 import { checkLinearizable } from './linearizability.ts';
 
 /** Independent registers with reads, writes, and swaps, which return the old value. */
@@ -10,7 +10,7 @@ type Input = {
   readonly do: 'write' | 'read' | 'swap';
   readonly value: number;
 };
-type Call = Operation<Input>;
+type Call = TimedOperation<Input>;
 
 const registers: ServiceModel<Input> = {
   init: null,

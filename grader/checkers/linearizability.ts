@@ -9,7 +9,7 @@
  * A history is linearizable exactly when the history of each part of the service is (Herlihy and Wing: locality). So
  * each part is judged on its own, as in Porcupine, and one hard problem becomes several easy ones.
  */
-import type { Operation, ServiceModel } from './history.ts';
+import type { ServiceModel, TimedOperation } from './history.ts';
 import { findOrder, type Misfit } from './linearization.ts';
 
 /** The result of the check. */
@@ -26,7 +26,7 @@ export type Linearizability<O> =
  * @param stepsMax - The search stops after this many tries for one part. In the worst case, the time grows
  *   exponentially with the number of concurrent operations.
  */
-export function checkLinearizable<Input, O extends Operation<Input>>(
+export function checkLinearizable<Input, O extends TimedOperation<Input>>(
   model: ServiceModel<Input>,
   history: readonly O[],
   stepsMax: number,
@@ -40,7 +40,7 @@ export function checkLinearizable<Input, O extends Operation<Input>>(
   return unknown ?? { verdict: 'ok' };
 }
 
-function partsOf<Input, O extends Operation<Input>>(
+function partsOf<Input, O extends TimedOperation<Input>>(
   model: ServiceModel<Input>,
   history: readonly O[],
 ): ReadonlyMap<string, readonly O[]> {

@@ -10,7 +10,7 @@
  */
 import type { Json } from '../../skeleton/contract/index.ts';
 import { canonical, sameJson } from '../trace/json.ts';
-import type { Operation, ServiceModel } from './history.ts';
+import type { ServiceModel, TimedOperation } from './history.ts';
 import { type AnswerMoment, type CallMoment, Timeline } from './timeline.ts';
 
 /** An answer that no order explains. All earlier answers can be explained. */
@@ -36,7 +36,7 @@ interface PlacedCall<O> {
 }
 
 /** Looks for an order of the operations on one part. */
-export function findOrder<Input, O extends Operation<Input>>(
+export function findOrder<Input, O extends TimedOperation<Input>>(
   model: ServiceModel<Input>,
   operations: readonly O[],
   stepsMax: number,
@@ -79,7 +79,7 @@ export function findOrder<Input, O extends Operation<Input>>(
 function tryNext<Input>(
   model: ServiceModel<Input>,
   state: Json,
-  { input, answer }: Operation<Input>,
+  { input, answer }: TimedOperation<Input>,
 ): Json | undefined {
   const after = model.step(state, input);
   // Skip an unanswered operation if it leaves the state unchanged.
@@ -144,7 +144,7 @@ function sameBits(one: Uint32Array, other: Uint32Array): boolean {
 }
 
 /** The order that explained the most answers, and the first answer that it could not explain. */
-class Furthest<O extends Operation<unknown>> {
+class Furthest<O extends TimedOperation<unknown>> {
   #missing: AnswerMoment<O> | null = null;
   #order: readonly PlacedCall<O>[] = [];
   #state: Json = null;

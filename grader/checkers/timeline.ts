@@ -2,7 +2,7 @@
  * The calls and answers of a history in chronological order. It is a linked list, so the search can remove and reinsert
  * operations in constant time.
  */
-import type { Operation } from './history.ts';
+import type { TimedOperation } from './history.ts';
 
 /** The start of an operation. */
 export interface CallMoment<O> {
@@ -28,7 +28,7 @@ export interface AnswerMoment<O> {
 export type Moment<O> = CallMoment<O> | AnswerMoment<O>;
 
 /** The moments of all operations that the search has not placed. */
-export class Timeline<O extends Operation<unknown>> {
+export class Timeline<O extends TimedOperation<unknown>> {
   first: Moment<O> | null = null;
   /** The number of operations in the list that have an answer. */
   answersLeft = 0;
@@ -74,7 +74,7 @@ export class Timeline<O extends Operation<unknown>> {
   }
 }
 
-function inOrder<O extends Operation<unknown>>(operations: readonly O[]): Moment<O>[] {
+function inOrder<O extends TimedOperation<unknown>>(operations: readonly O[]): Moment<O>[] {
   const moments = operations.flatMap((operation, number) => momentsOf(operation, number));
   return moments.sort((one, other) => {
     const calls = Number(other.kind === 'call') - Number(one.kind === 'call');
@@ -82,7 +82,7 @@ function inOrder<O extends Operation<unknown>>(operations: readonly O[]): Moment
   });
 }
 
-function momentsOf<O extends Operation<unknown>>(operation: O, number: number): Moment<O>[] {
+function momentsOf<O extends TimedOperation<unknown>>(operation: O, number: number): Moment<O>[] {
   const call: CallMoment<O> = {
     kind: 'call',
     operation,
@@ -98,6 +98,6 @@ function momentsOf<O extends Operation<unknown>>(operation: O, number: number): 
   return [call, call.answer];
 }
 
-function timeOf<O extends Operation<unknown>>(moment: Moment<O>): number {
+function timeOf<O extends TimedOperation<unknown>>(moment: Moment<O>): number {
   return moment.kind === 'call' ? moment.operation.calledAt : moment.at;
 }

@@ -1,11 +1,11 @@
-/** Looks for a Raft in every submission of a class, and builds it. Runs no scenarios. */
+/** Looks for the work in every submission of a class, and builds it. Runs no scenarios. */
 import { posix } from 'node:path';
 import type { Programs } from '../grade/build.ts';
 import { bundleIn } from '../grade/bundle-task.ts';
 import type { Reader } from '../grade/reader-process.ts';
 import { WorkQueue } from '../process/work-queue.ts';
 import { plainly } from '../report/terminal.ts';
-import { type Lab, modulesOf } from '../run/lab.ts';
+import { type Lab, MAIN_CODE, type MainFile, otherFilesOf, RAFT_FILE } from '../run/lab.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
 import { type ClassSource, findCohort } from './intake/cohort.ts';
@@ -51,20 +51,17 @@ export async function checkClass(check: ClassCheck): Promise<number> {
       return results;
     });
     const all = checked.flat();
-    const isReady = (one: CheckedSubmission): boolean => one.unreadable === null && !one.isBroken;
     const ready = all.filter(isReady);
     // Submissions with a problem come last, where they are easy to see.
     for (const { id, line } of [...ready, ...all.filter((one) => !isReady(one))]) {
       check.print(plainly(`${id}: ${line}`));
     }
     const { unreadable, lines } = unreadableSummary(all);
-    const broken = all.filter(({ isBroken }) => isBroken).map(({ id }) => id);
-    const brokenLine = `Cannot run, and will get 0 points${modulesOf(check.labs ?? []).length === 0 ? '' : ' for the Raft'}: ${broken.join(', ')}.`;
-    for (const line of ['', ...lines, ...(broken.length === 0 ? [] : [brokenLine]), ...remarks]) {
+    for (const line of ['', ...lines, ...brokenLines(all, check.labs ?? []), ...remarks]) {
       check.print(plainly(line));
     }
     check.print(`Ready to grade: ${ready.length} of ${all.length}.`);
-    return unreadable + broken.length;
+    return unreadable + all.filter(({ broken }) => broken.length > 0).length;
   } finally {
     close();
   }
@@ -75,10 +72,24 @@ interface CheckedSubmission {
   readonly line: string;
   /** See `SubmissionRecord`. */
   readonly unreadable: string | null;
-  /** True if the Raft was found, but cannot be built. */
-  readonly isBroken: boolean;
+  /** The main files that were found, but cannot be built. */
+  readonly broken: readonly string[];
   /** See `FoundRaft`. */
   readonly hasSkippedUpload?: boolean;
+}
+
+function isReady({ unreadable, broken }: CheckedSubmission): boolean {
+  return unreadable === null && broken.length === 0;
+}
+
+/** A line for the Rafts that cannot be built, and one for the services. */
+function brokenLines(all: readonly CheckedSubmission[], labs: readonly Lab[]): readonly string[] {
+  return MAIN_CODE.flatMap((main) => {
+    const ids = all.filter(({ broken }) => broken.includes(main)).map(({ id }) => id);
+    const part = main === RAFT_FILE ? ' for the Raft' : ' for the service';
+    const points = `0 points${otherFilesOf(labs).length === 0 ? '' : part}`;
+    return ids.length === 0 ? [] : [`Cannot run, and will get ${points}: ${ids.join(', ')}.`];
+  });
 }
 
 function checkBatch(
@@ -91,7 +102,7 @@ function checkBatch(
       const result = await checkOne(submission, { ...opener, desk });
       results.push(result);
       // A bad submission may have left the reader short of memory.
-      if (result.unreadable !== null || result.isBroken) desk.reader.close();
+      if (!isReady(result)) desk.reader.close();
       await emptyDesk(desk);
     }
     return results;
@@ -104,22 +115,30 @@ function checkOne(
 ): Promise<CheckedSubmission> {
   return withOpen(attempts.at(-1) ?? null, opener, async (open) => {
     const { path, reader, folder, code, notes, problem, hasSkippedUpload } = open;
-    const modules = modulesOf(opener.labs ?? []).filter((name) => code.has(name));
-    const rest = modules.map((name) => ` (${name} is still graded.)`).join('');
-    if (problem !== null) {
-      return { id, line: problem.message + rest, unreadable: problem.reason, isBroken: false };
+    const parts = [RAFT_FILE, ...otherFilesOf(opener.labs ?? [])].filter((name) => code.has(name));
+    const errors = new Map<string, SubmissionError>();
+    for (const main of MAIN_CODE.filter((name) => parts.includes(name))) {
+      const error = await buildError(reader, path, main);
+      if (error !== null) errors.set(main, error);
     }
-    const hasRaft = code.has('raft.ts');
-    const error = hasRaft ? await buildError(reader, path) : null;
-    const [first = '', ...others] = hasRaft ? ['raft.ts', ...modules] : modules;
-    const found = `found ${[posix.join(folder, first), ...others].join(' and ')}.`;
-    const line = error === null ? [found, ...notes].join(' ') : error.message + rest;
-    return { id, line, unreadable: null, isBroken: error !== null, hasSkippedUpload };
+    const faults = [...(problem === null ? [] : [problem]), ...errors.values()];
+    const rest = parts.filter((name) => !errors.has(name));
+    const [first = '', ...others] = parts;
+    const sentences =
+      faults.length === 0
+        ? [`found ${[posix.join(folder, first), ...others].join(' and ')}.`, ...notes]
+        : [
+            ...faults.map(({ message }) => message),
+            ...rest.map((name) => `(${name} is still graded.)`),
+          ];
+    const line = sentences.join(' ');
+    if (problem !== null) return { id, line, unreadable: problem.reason, broken: [] };
+    return { id, line, unreadable: null, broken: [...errors.keys()], hasSkippedUpload };
   });
 }
 
-function buildError(reader: Reader, path: string): Promise<SubmissionError | null> {
-  return bundleIn(reader, path).then(
+function buildError(reader: Reader, path: string, main: MainFile): Promise<SubmissionError | null> {
+  return bundleIn(reader, path, { main }).then(
     () => null,
     (thrown: unknown) => {
       if (thrown instanceof SubmissionError) return thrown;

@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { csv } from '../report/formats/csv.ts';
 import { PERSON_FIELDS } from '../report/formats/person.ts';
 import { unplayable } from '../report/formats/test-result.ts';
+import { MAIN_CODE } from '../run/lab.ts';
 import { type ResultsDirectory, type StoredSubmission, submissionFolder } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { readBrief } from './report/brief-results.ts';
@@ -44,8 +45,10 @@ export async function writeSummaries(
   const similar = similarCode(shown, earlier);
   const labs = labsOf(all).map(({ id }) => id);
   const hours: Hours[] = [];
-  for (const { id } of all)
-    hours.push(hoursIn((await directory.textOf(id, 'code/raft.ts')) ?? '', labs));
+  for (const { id } of all) {
+    const texts = await Promise.all(MAIN_CODE.map((name) => directory.textOf(id, `code/${name}`)));
+    hours.push(new Map(texts.flatMap((text) => [...hoursIn(text ?? '', labs)])));
+  }
   await rememberEarlierClasses(directory, earlierClasses);
   await directory.writeSummary('grades.csv', gradesCsv(all));
   await directory.writeSummary(

@@ -32,6 +32,10 @@ export function addBench(program: CommandUnknownOpts): void {
         'instead, compare the costs of class grade --check and class report for 200 and 2,000 submissions; needs Linux',
       ).choices(['check', 'report'] as const),
     )
+    .option(
+      '--service',
+      'instead, measure a grading of labs 3A to 3D, and play the reference service on all right Rafts; needs Linux',
+    )
     .option('--shrink', 'measure the shortening of failed runs instead, on all mutants')
     .option('--viewer', 'instead, measure the speed of the pictures in Chromium')
     .option(
@@ -66,6 +70,8 @@ Examples:
         await measureSite(site);
       } else if (others.class !== undefined) {
         await measureClasses(others.class === true ? ['check', 'report'] : [others.class]);
+      } else if (others.service) {
+        await measureLab3();
       } else if (viewer) {
         const { measureViewer } = await import('./bench/viewer.ts');
         for await (const line of measureViewer()) print([line]);
@@ -125,10 +131,18 @@ async function measureClasses(parts: readonly string[]): Promise<void> {
   for await (const line of measureClass(parts)) print([line]);
 }
 
+async function measureLab3(): Promise<void> {
+  const { canMeasure } = await import('./bench/cost.ts');
+  const { measureService } = await import('./bench/service.ts');
+  if (!canMeasure) throw new UsageError('bench --service needs Linux.');
+  print(['Measuring, which takes a minute.', '']);
+  for await (const line of measureService()) print([line]);
+}
+
 async function measureWrites(): Promise<void> {
   const { compareWithEtcd } = await import('./bench/etcd.ts');
   const { prepareSubmission, withDisks } = await import('./cluster/prepare-submission.ts');
-  const submission = await prepareSubmission(inKit('reference'));
+  const submission = await prepareSubmission(inKit('reference'), 'log');
   if (submission === null) return;
   print(['Measuring. Each figure is the median of several rounds.', '']);
   await withDisks(async (disks) => {

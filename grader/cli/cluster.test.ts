@@ -1,13 +1,20 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it, vi } from 'vitest';
+import { TEST_ALL } from '../all-cases.test-helper.ts';
+import type { RealClient } from '../cluster/real-clients.ts';
 import * as real from '../cluster/real-cluster.ts';
+import { bundle } from '../sandbox/bundle.ts';
+import { chooseService } from './cluster/choose-service.ts';
 import { runCluster } from './cluster/cluster-session.ts';
+import { loadChoice } from './cluster/load-choice.ts';
+import { prepareSubmission, withDisks } from './cluster/prepare-submission.ts';
+import { reportService } from './cluster/verdict.ts';
 import { type Printed, printed } from './run.test-helper.ts';
 
 /** Runs a cluster while a user types these lines. */
 function typed(folder: string, ...lines: readonly string[]): Promise<Printed> {
   const input = Readable.from(lines.map((line) => `${line}\n`));
-  return printed(() => runCluster(folder, { servers: 2, reads: 'log' }, input));
+  return printed(() => runCluster(folder, { servers: 2 }, input));
 }
 
 describe('raft-lab cluster', () => {
@@ -30,7 +37,8 @@ describe('raft-lab cluster', () => {
     );
     const shown = text.replaceAll(/(127.0.0.1:|process |rule in )\d+/g, '$1N');
     expect(shown).toMatchInlineSnapshot(`
-      "Your Raft runs as 2 servers. Watch them in your browser: http://127.0.0.1:N/
+      "The store is your service: reference/kv.ts.
+      Your Raft runs as 2 servers. Watch them in your browser: http://127.0.0.1:N/
       Or try them in another terminal:
 
         curl -L -X PUT -d hello http://127.0.0.1:N/kv/greeting
@@ -58,6 +66,42 @@ describe('raft-lab cluster', () => {
       "
     `);
     expect(code).toBe(0);
+  });
+
+  it.each([
+    ['skeleton', undefined, "the kit's service, until you have written skeleton/kv.ts (lab 3)"],
+    ['reference', 'majority', "the kit's service, with --reads majority"],
+  ] as const)('says which service runs for %s with the reads %s', async (folder, reads, which) => {
+    const { service, announcement } = await chooseService(folder, reads);
+    expect([service.choice.kind, announcement]).toEqual(['kit', `The store is ${which}.`]);
+  });
+
+  it.runIf(TEST_ALL)('names the handler of kv.ts that fails', async () => {
+    const find = 'export function apply(';
+    const replace = `export function apply() { throw new Error('oops'); }\nfunction unused(`;
+    const edits = [{ file: 'service/server.ts', find, replace }];
+    const code = await bundle('reference', { main: 'kv.ts', edits });
+    const submission = await prepareSubmission('reference', 'log');
+    if (submission === null) expect.fail('the reference must run');
+    await withDisks(async (folder) => {
+      const service = loadChoice({ kind: 'own', code });
+      const onEnd = (): void => client.close();
+      const cluster = await real.RealCluster.open({
+        ...submission,
+        service,
+        size: 1,
+        folder,
+        onEnd,
+      });
+      const client: RealClient = cluster.openClient();
+      await client.call({ type: 'delete', key: 'x' });
+      await cluster.stop();
+      const report = await printed(async () => reportService(cluster));
+      expect(report.text).toMatch(
+        /^Your service failed: service.apply on s1 throws .*server.ts.*oops/,
+      );
+      expect(report.code).toBe(1);
+    });
   });
 
   it('needs a Raft that writes to its disk', async () => {

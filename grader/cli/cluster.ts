@@ -8,7 +8,8 @@ export function addCluster(program: CommandUnknownOpts): void {
     .command('cluster')
     .description('Run your Raft as real servers with a key-value store.')
     .argument('[folder]', 'folder that contains raft.ts', usualRaft())
-    .option('--servers <count>', 'number of servers', upTo(9), 3)
+    .option('--servers <count>', 'number of servers (default: 3, or as in --data)', upTo(9))
+    .option('--data <folder>', 'keep the disks in this folder for the next start')
     .option('--port <port>', 'port of the first server (default: free ports)', upTo(65_000))
     .option('--open', 'watch the cluster in your browser')
     .addOption(readsOption())
@@ -16,10 +17,12 @@ export function addCluster(program: CommandUnknownOpts): void {
       'after',
       `
 Each server is a process on this machine, with its own disk. No other machine can
-reach them. Your Raft needs the code of labs 2A, 2B and 2C.
+reach them. Your Raft needs the code of labs 2A, 2B and 2C. The store is the
+service in your kv.ts (lab 3), or the kit's until you have written one.
 
-Example:
-  npx raft-lab cluster skeleton --servers 5`,
+Examples:
+  npx raft-lab cluster skeleton --servers 5
+  npx raft-lab cluster --data my-store`,
     )
     .action(async (folder, options) => {
       const { runCluster } = await import('./cluster/cluster-session.ts');

@@ -11,7 +11,7 @@ import { MISTAKES, studentRaft } from '../mutants/student.test-helper.ts';
 import { traceText } from '../trace/file.ts';
 import { findRun } from './debug/find-run.ts';
 import { type InspectedProcess, inspected } from './debug/inspector.test-helper.ts';
-import { loadForDebugging } from './debug/load-raft.ts';
+import { raftForDebugging } from './debug/load-code.ts';
 import { inKit } from './places.ts';
 import { raftLab } from './run.test-helper.ts';
 
@@ -91,7 +91,7 @@ describe.runIf(TEST_ALL)('a debugger', () => {
     const folder = await studentRaft('typo-state');
     const run = await findRun(
       '2A.11',
-      (await loadForDebugging(folder)) ?? expect.fail('not loaded'),
+      (await raftForDebugging(folder)) ?? expect.fail('not loaded'),
     );
     await writeFile(
       join(folder, 'saved.json'),

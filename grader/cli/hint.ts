@@ -44,12 +44,17 @@ Examples:
     });
 }
 
-/** Returns the id of an optional scenario for its name, so that the name selects its lab. */
+/** Returns the id of an optional scenario or lab for the name of a scenario or a rule, so that the name selects its lab. */
 async function idOf(name: string): Promise<string> {
   const { optionalLabs } = await import('../../labs/optional.ts');
+  const { hintsFor } = await import('../round/hints.ts');
+  if (hintsFor(name).length > 0) return name;
   const scenarios = optionalLabs.flatMap((lab) => lab.scenarios);
   const key = name.replaceAll('-', '').toLowerCase();
-  return scenarios.find((one) => one.name.replaceAll('-', '') === key)?.id ?? name;
+  const named =
+    scenarios.find((one) => one.name.replaceAll('-', '') === key) ??
+    optionalLabs.find((lab) => hintsFor(name, handoutOf, [lab]).length > 0);
+  return named?.id ?? name;
 }
 
 /** Throws the error for an unknown name. */

@@ -73,8 +73,8 @@ async function makeStudentsFolder(
     return;
   }
   const contents = lab2T
-    ? 'For lab 2T, it contains right and wrong Rafts as minified code.'
-    : 'It contains no code from the reference.';
+    ? 'For lab 2T, it contains right and wrong Rafts as minified code. The reference service is in it as minified code, too.'
+    : 'It contains no code from the reference Raft. The reference service is in it as minified code.';
   const later = 'Lab 2T is not in it; to add it later, use --update --with 2T.';
   print([
     `The students' folder is ${out}. ${contents}${lab2T || IS_PACKAGE ? '' : ` ${later}`}`,

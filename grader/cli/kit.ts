@@ -90,7 +90,7 @@ docs/classroom50.md has all steps.`,
         return;
       }
       print([
-        `The autograder is ${out}. It contains no salt, no private scenario and no solution.`,
+        `The autograder is ${out}. It contains no salt, no private scenario and no Raft.`,
         'Commit it to the repository classroom50 as <classroom>/autograders/<assignment>.',
       ]);
     });

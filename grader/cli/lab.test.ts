@@ -26,7 +26,7 @@ describe('lab plays', () => {
 });
 
 it.each([
-  [['3A'], 'There is no lab 3A. Labs: 2A, 2B, 2C, 2D, 2E.'],
+  [['4A'], 'There is no lab 4A. Labs: 2A, 2B, 2C, 2D, 2E.'],
   [
     ['2A', '--test', '2B.1'],
     /There is no scenario 2B\.1 in lab 2A\. Scenarios: 2A\.1 to 2A\.\d+\./,

@@ -1,13 +1,12 @@
-/** `raft-lab lab`: plays the scenarios of a lab on a student's Raft. */
+/** `raft-lab lab`: plays the scenarios of a lab on a student's work. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { type Lab, raftLabs } from '../run/lab.ts';
 import { TESTING_LAB } from '../student-tests/scenarios.ts';
 import { UsageError } from './command-line.ts';
 import { needsClone } from './common/clone-only.ts';
 import { courseOption, jobsOption } from './common/options.ts';
 import { inProject, usualRaft } from './places.ts';
 
-const ONLY_2T = ['file', 'subjects', 'raft'];
+const ONLY_2T = ['file', 'subjects'];
 const NOT_2T = ['folder', 'watch', 'past', 'open', 'coverage', 'ui', 'course'];
 
 /** Opens labs in a browser, see `vitest-ui.ts`. */
@@ -17,15 +16,15 @@ export type OpenLabs = typeof import('./lab/vitest-ui.ts').openLabs;
 export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
   program
     .command('lab')
-    .description('Play the scenarios of a lab on your Raft.')
-    .argument('[lab]', 'such as 2A (default: all except 2S and 2T)')
+    .description('Play the scenarios of a lab on your code.')
+    .argument('[lab]', 'such as 2A (default: 2A to 2E)')
     .option('--watch', 'play again after each save, on a screen with keys')
     .option('--test <text>', 'only scenarios with this text in id, name or title, such as 2A.3')
     .option('--past <rule...>', 'do not judge these rules, to see what else fails')
-    .option('--folder <folder>', 'folder that contains raft.ts', usualRaft())
+    .option('--folder <folder>', 'folder that contains raft.ts and kv.ts', usualRaft())
     .option('--open', 'open the picture of the failure in your browser')
     .addOption(
-      new Option('--coverage', 'list the lines of your Raft that no scenario runs').conflicts([
+      new Option('--coverage', 'list the lines of your code that no scenario runs').conflicts([
         'watch',
         'open',
         'ui',
@@ -34,12 +33,15 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .addOption(
       new Option('--ui', 'show the scenarios in Vitest UI').hideHelp(openLabs === undefined),
     )
+    .option(
+      '--raft <id...>',
+      'lab 3: "own" runs your service on your Raft, for no points; lab 2T: test only these Rafts, and show the steps of each failed run',
+    )
     .addOption(courseOption())
     .addOption(jobsOption())
     .optionsGroup('Lab 2T, which runs your own scenarios on right and wrong Rafts:')
     .option('--file <file>', 'file with your scenarios', inProject('labs/2T/scenarios.ts'))
     .option('--subjects <file>', 'file with other Rafts')
-    .option('--raft <id...>', 'test only these Rafts, and show the steps of each failed run')
     .addHelpText(
       'after',
       `
@@ -52,6 +54,8 @@ Examples:
   npx raft-lab grade skeleton --scenario 2A.3 --seed 5 --seeds 1 --open
   npx raft-lab lab 2B --past up-to-date-votes
   npx raft-lab lab 2S --watch
+  npx raft-lab lab 3A --watch
+  npx raft-lab lab 3B --raft own
   npx raft-lab lab 2T
   npx raft-lab lab 2T --test T.2 --raft any-log-wins`,
     )
@@ -74,36 +78,18 @@ Examples:
         });
         return;
       }
-      const { checkWork } = await import('./common/files.ts');
       if (ui && openLabs === undefined) throw needsClone('--ui');
-      const { labs, course } = await labsToPlay(id, options);
-      const rafts = raftLabs(labs);
-      if (rafts.length === 0 && (coverage || options.past)) {
-        const { refuseModules } = await import('./common/selection.ts');
-        refuseModules(labs, coverage ? '--coverage' : '--past');
-      }
-      checkWork(options.folder, coverage ? rafts : labs);
+      const { labsToPlay } = await import('./lab/lab-choice.ts');
+      const { labs, course } = await labsToPlay(id, { ...options, raft, coverage, ui });
       if (coverage) {
         const { printCoverage } = await import('./debug/coverage.ts');
-        process.exitCode = (await printCoverage(rafts, options)) ? 0 : 1;
+        process.exitCode = (await printCoverage(labs, options)) ? 0 : 1;
         return;
       }
       const { runLabs } = await import('./lab/run-labs.ts');
       const passed = ui
         ? await openLabs?.(labs, options.folder)
-        : await runLabs(labs, { ...options, course, jobs });
+        : await runLabs(labs, { ...options, course, jobs, onOwnRaft: raft !== undefined });
       process.exitCode = passed ? 0 : 1;
     });
-}
-
-/** Returns the selected labs, and all labs of the course. */
-async function labsToPlay(
-  id: string | undefined,
-  { test = '', course: named }: { readonly test?: string; readonly course?: string },
-): Promise<{ readonly labs: readonly Lab[]; readonly course: readonly Lab[] }> {
-  const { labsOnOffer, openCourse } = await import('./common/course.ts');
-  const { selectByName } = await import('./common/selection.ts');
-  const selection = { lab: id === undefined ? [] : [id], scenario: test === '' ? [] : [test] };
-  const course = labsOnOffer(await openCourse(named), selection);
-  return { labs: selectByName(id, test, course), course };
 }

@@ -1,10 +1,12 @@
-/** `raft-lab mutants`: tests the labs with wrong and right Rafts. */
+/** `raft-lab mutants`: tests the labs with wrong and right Rafts and services. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { GeneratedResult } from '../mutants/generated/fates.ts';
+import type { TestedRaft } from '../mutants/mutant.ts';
 import type { MutationResult } from '../mutants/mutation-test.ts';
+import { type Lab, serviceLabs } from '../run/lab.ts';
 import { UsageError } from './command-line.ts';
 import { jobsOption, labOption, scenarioOption, seedsOption, upTo } from './common/options.ts';
 import { ProgressLine } from './common/progress-line.ts';
@@ -13,7 +15,7 @@ import { print } from './common/terminal.ts';
 /** The distance between the first seeds of two gradings. No scenario has more seeds. */
 const BASE_STEP = 1_000;
 /** The options that neither `--generated` nor `--search-alone` can follow. */
-const OF_GRADINGS = ['scenario', 'bases', 'seeds', 'explained', 'out'];
+const OF_GRADINGS = ['services', 'scenario', 'bases', 'seeds', 'explained', 'out'];
 /** The program of the processes that play trials. */
 const TRIAL_PROGRAM = [
   fileURLToPath(new URL('raft-lab.mjs', import.meta.url)),
@@ -28,6 +30,12 @@ export function addMutants(program: CommandUnknownOpts): void {
     .option('--mutant <id...>', 'only these mutants (wrong Rafts)')
     .option('--variants', 'all right Rafts instead of the mutants')
     .option('--variant <id...>', 'only these right Rafts')
+    .addOption(
+      new Option('--services', 'the services of lab 3 instead of the Rafts').conflicts([
+        'lab',
+        'scenario',
+      ]),
+    )
     .addOption(labOption())
     .addOption(scenarioOption())
     .option('--bases <count>', 'gradings per Raft, each with new seeds', upTo(1_000), 1)
@@ -59,6 +67,7 @@ export function addMutants(program: CommandUnknownOpts): void {
 Examples:
   npx raft-lab mutants --mutant votes-for-everybody
   npx raft-lab mutants --variants --scenario 2B.10
+  npx raft-lab mutants --services --variants
   npx raft-lab mutants --bases 20 --out docs/mutants.md
   npx raft-lab mutants --generated --sample 20`,
     )
@@ -81,6 +90,7 @@ interface MutantsOptions {
   readonly mutant?: readonly string[];
   readonly variant?: readonly string[];
   readonly variants?: true;
+  readonly services?: true;
   readonly lab?: string[];
   readonly scenario?: string[];
   readonly bases: number;
@@ -97,16 +107,16 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
   const { mutants } = await import('../mutants/mutants.ts');
   const { isFoundByLuck, isMisjudged, mutationTest } = await import('../mutants/mutation-test.ts');
   const { blameLines, page, resultLine, summary } = await import('../mutants/report.ts');
-  const { refuseModules, selectLabs } = await import('./common/selection.ts');
-  const labs = selectLabs(options);
-  refuseModules(labs, 'mutants');
-  const rafts = await selectRafts(options);
-  const isPart = options.scenario !== undefined || mutants.some((one) => !rafts.includes(one));
-  if (out !== undefined && isPart) {
+  const { isService, wrongServices } = await import('../mutants/services.ts');
+  const { labs, rafts } = await selectTested(options);
+  const all = rafts.some(isService) ? wrongServices : mutants;
+  const isWhole = rafts.length === all.length && all.every((one) => rafts.includes(one));
+  if (out !== undefined && (options.scenario !== undefined || !isWhole)) {
     throw new UsageError(
       '--out needs all mutants. Leave out --mutant, --variant, --lab and --scenario.',
     );
   }
+  if (options.explained) refuseServices(labs, '--explained');
   const results = await mutationTest({
     rafts,
     labs: labs.map(({ id }) => id),
@@ -172,11 +182,10 @@ async function testSearch(options: MutantsOptions): Promise<void> {
   const { isBlamed, searchAlone, searchedLine, searchedSummary } = await import(
     '../mutants/generated/search-alone.ts'
   );
-  const { refuseModules, selectLabs } = await import('./common/selection.ts');
-  refuseModules(selectLabs(options), 'mutants');
-  const labs = selectLabs(options).map(({ id }) => id);
-  const results = await searchAlone(await selectRafts(options), {
-    labs,
+  const { labs, rafts } = await selectTested(options);
+  refuseServices(labs, '--search-alone');
+  const results = await searchAlone(rafts, {
+    labs: labs.map(({ id }) => id),
     program: TRIAL_PROGRAM,
     jobs: options.jobs,
     onResult: (result) => print([searchedLine(result)]),
@@ -185,25 +194,40 @@ async function testSearch(options: MutantsOptions): Promise<void> {
   process.exitCode = results.some(isBlamed) ? 1 : 0;
 }
 
-/** The named Rafts, or all of one kind. */
-async function selectRafts(
-  options: Pick<MutantsOptions, 'mutant' | 'variant' | 'variants' | 'lab'>,
-) {
-  const { mutant = [], variant = [], variants = false, lab = [] } = options;
+/** The named mutants and variants, or all of one kind in the selected labs; and the labs that they play. */
+async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
+  const { allLabs } = await import('../../labs/optional.ts');
+  const { labsOf } = await import('../mutants/labs.ts');
+  const { testedServices } = await import('../mutants/services.ts');
   const { testedRafts } = await import('../mutants/tested-rafts.ts');
+  const { refuseModules, selectLabs } = await import('./common/selection.ts');
+  const { mutant = [], variant = [], variants = false } = options;
+  const all = [...testedRafts, ...testedServices];
   const names = [...mutant, ...variant];
-  const unknown = names.find((name) => testedRafts.every(({ id }) => id !== name));
+  const unknown = names.find((name) => all.every(({ id }) => id !== name));
   if (unknown !== undefined) {
     const advice = unknown.includes(':')
       ? 'For a generated mutant, add --generated.'
-      : 'docs/mutants.md lists them all.';
+      : 'docs/mutants.md lists them all, and docs/wrong-services.md the services.';
     throw new UsageError(`There is no Raft ${unknown}. ${advice}`);
   }
-  return testedRafts.filter((raft) => {
-    if (names.length > 0) return names.includes(raft.id);
-    if (raft.kind === 'variant') return variants;
-    return !variants && (lab.length === 0 || lab.includes(raft.lab));
+  const selected = options.services ? serviceLabs(allLabs) : selectLabs(options);
+  refuseModules(selected, 'mutants');
+  const plays = (one: TestedRaft, { id }: Lab): boolean =>
+    one.kind === 'mutant' ? one.lab === id : labsOf(one).some((lab) => lab.id === id);
+  const rafts = all.filter((one) => {
+    if (names.length > 0) return names.includes(one.id);
+    return (one.kind === 'variant') === variants && selected.some((lab) => plays(one, lab));
   });
+  const isOpen = names.length > 0 && options.lab === undefined && options.scenario === undefined;
+  const labs = isOpen ? allLabs.filter((lab) => rafts.some((one) => plays(one, lab))) : selected;
+  return { labs, rafts };
+}
+
+function refuseServices(labs: readonly Lab[], option: string): void {
+  const [lab] = serviceLabs(labs);
+  if (lab === undefined) return;
+  throw new UsageError(`${option} needs a Raft, but lab ${lab.id} judges a service. Leave it out.`);
 }
 
 /** Prints the verdict of the specification on each mutant. Returns whether it explains all of them. */

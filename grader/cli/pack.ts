@@ -16,8 +16,8 @@ export function addPack(program: CommandUnknownOpts): void {
     .addHelpText(
       'after',
       `
-The file has raft.ts, all files that it imports, and the module of lab 2S, also
-with --lab. Your tests are not in it.
+The file has raft.ts and kv.ts with all files that they import, and the module of
+lab 2S, also with --lab. Your tests are not in it.
 
 Examples:
   npx raft-lab pack

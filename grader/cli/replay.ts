@@ -1,6 +1,7 @@
-/** `raft-lab replay`: gives the inputs of a recorded run to a Raft, and compares what it does. */
+/** `raft-lab replay`: gives the inputs of a recorded run to a Raft or a service, and compares what it does. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { visible } from '../report/visible.ts';
+import { serviceLabs } from '../run/lab.ts';
 import { print } from './common/terminal.ts';
 import { usualRaft } from './places.ts';
 
@@ -9,7 +10,7 @@ export function addReplay(program: CommandUnknownOpts): void {
     .command('replay')
     .description('Repeat a recorded run, and show what differs.')
     .argument('<trace>', 'file from npx raft-lab grade --trace')
-    .argument('[folder]', 'folder that contains raft.ts', usualRaft())
+    .argument('[folder]', 'folder that contains raft.ts or kv.ts', usualRaft())
     .addHelpText(
       'after',
       `
@@ -26,18 +27,22 @@ Exit code: 0 if every step is the same, 1 if one differs.`,
 
 /** Replays, prints, and returns the exit code. */
 export async function replayOn(file: string, folder: string): Promise<0 | 1> {
-  const { checkSubmission } = await import('./common/files.ts');
+  const { checkWork } = await import('./common/files.ts');
   const { inReader, readTraceText } = await import('./common/trace-file.ts');
   const { VALIDATE_TRACE } = await import('../grade/trace-file.ts');
   const { buildPrograms } = await import('../grade/build.ts');
   const { Session } = await import('../grade/session.ts');
-  checkSubmission(folder);
+  const { isServiceTrace } = await import('../service/trace/lines.ts');
+  const { allLabs } = await import('../../labs/optional.ts');
   const text = await readTraceText(file);
+  // The labs only choose the code to load.
+  const labs = isServiceTrace(text) ? serviceLabs(allLabs) : [];
+  checkWork(folder, labs);
   await inReader(file, VALIDATE_TRACE, { text });
   const session = await Session.open({
     folder,
     programs: await buildPrograms(),
-    labs: [],
+    labs,
     seedChoice: { firstSeed: 1 },
     sandbox: 'process',
     jobs: 1,

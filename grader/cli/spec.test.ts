@@ -67,6 +67,26 @@ describe('spec', () => {
     writeFileSync(join(folder, `${place}/${name}.cfg`), `INIT Init\nNEXT Next\n${config}\n`);
   }
 
+  it('tells a counterexample of the service in words', async () => {
+    const { code, text } = await raftLab('spec', 'RepliesEarly');
+    expect(text).toContain(`
+  #1 s1 is elected in term 1, with the log []
+  #2 c1 calls append; sent: append c1.1
+  #3 s1 (term 1) accepts append c1.1 at index 1; sent: reply [c1.1] to c1.1
+  #4 c1's append returns [c1.1]
+`);
+    expect(code).toBe(0);
+  });
+
+  it.each([
+    [['RepliesEarly', '--model', 'MCElection'], 'changes a rule that MCElection does not have', 2],
+    [['RepliesEarly', '--as-scenario'], 'has no schedule: it is no mistake of a Raft', 1],
+  ])('keeps the service apart from Raft: %j', async (args, said, exitCode) => {
+    const { code, text } = await raftLab('spec', ...args);
+    expect(text).toContain(said);
+    expect(code).toBe(exitCode);
+  });
+
   it('checks all models, and leaves liveness to TLC', async () => {
     const { code, text } = await raftLab('spec', '--folder', folder);
     expect(text).toMatch(/^pass {2}MCEnd: 10 states generated.*\npass {2}MCSmall: /);

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../skeleton/contract/index.ts';
+import type { Operation } from '../../skeleton/contract/service.ts';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
-import { KeyClient } from '../cluster/key-client.ts';
-import type { KeyOperation } from '../cluster/key-service.ts';
 import { RealCluster } from '../cluster/real-cluster.ts';
 import type { RealCall } from '../cluster/torture.ts';
 import { prepareSubmission, withDisks } from './cluster/prepare-submission.ts';
@@ -10,20 +9,20 @@ import { describeHistory, runTorture } from './cluster/torture-session.ts';
 import { printed } from './run.test-helper.ts';
 
 /** A request that takes 10 ms. Without an output, it gets no answer. */
-function call(sentMs: number, input: KeyOperation, output?: Json): RealCall {
+function call(sentMs: number, input: Operation, output?: Json): RealCall {
   const answeredMs = output === undefined ? null : sentMs + 10;
   const answer = output === undefined ? null : { at: sentMs + 10, output };
-  return { client: 'c1', request: 1, input, calledAt: sentMs, answer, sentMs, answeredMs };
+  return { client: 'c1', input, calledAt: sentMs, answer, sentMs, answeredMs };
 }
 const put = call(0, { type: 'put', key: 'a', value: 'x' }, null);
-const get: KeyOperation = { type: 'get', key: 'a' };
+const get: Operation = { type: 'get', key: 'a' };
 
 describe('raft-lab torture', () => {
   it.runIf(TEST_ALL)('finds no fault in the reference', async () => {
-    const { code, text } = await printed(() =>
-      runTorture('reference', { servers: 3, seconds: 1, reads: 'log' }),
+    const { code, text } = await printed(() => runTorture('reference', { servers: 3, seconds: 1 }));
+    expect(text).toMatch(
+      /^The store is your service: .*\nClients use 3 servers for 1 s\. Faults:\n +\d\.\d s {2}s\d/,
     );
-    expect(text).toMatch(/^Clients use 3 servers for 1 s\. Faults:\n +\d\.\d s {2}s\d/);
     expect(text).toMatch(/The clients got \d+ answers, and all are correct\./);
     expect(text).toMatch(/Your Raft broke no rule in \d+ events\./);
     expect(code).toBe(0);
@@ -47,23 +46,17 @@ describe('raft-lab torture', () => {
   });
 
   it.runIf(TEST_ALL)('finds a value that a replaced leader read from its memory', async () => {
-    const submission = await prepareSubmission('reference');
+    const submission = await prepareSubmission('reference', 'memory');
     if (submission === null) expect.fail('the reference must run');
     const history = await withDisks(async (folder) => {
-      const cluster = await RealCluster.open({ ...submission, size: 3, folder, reads: 'memory' });
-      const { servers } = cluster.run;
-      const { signal } = new AbortController();
-      /** Sends a request to these servers, until one answers. */
-      const ask = async (asked: readonly string[], place: number, input: KeyOperation) => {
-        const client = new KeyClient(`c${place}`, () => asked.map((one) => cluster.addressOf(one)));
-        return call(place * 100, input, await client.call(input, signal));
-      };
-      const first = await ask(servers, 1, { type: 'put', key: 'a', value: 'old' });
+      const cluster = await RealCluster.open({ ...submission, size: 3, folder });
+      const write = (value: string): Operation => ({ type: 'put', key: 'a', value });
+      const first = call(100, write('old'), await cluster.openClient().call(write('old')));
       const leader = (await cluster.leader()) ?? '';
       cluster.isolate(leader);
-      const others = servers.filter((server) => server !== leader);
-      const second = await ask(others, 2, { type: 'put', key: 'a', value: 'new' });
-      const read = await ask([leader], 3, get);
+      const second = call(200, write('new'), await cluster.openClient().call(write('new')));
+      const answer = await fetch(`${cluster.addressOf(leader)}/kv/a`);
+      const read = call(300, get, (await answer.json()) as Json);
       await cluster.stop();
       return [first, second, read];
     });

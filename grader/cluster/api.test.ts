@@ -2,16 +2,16 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { kvModel } from '../../labs/kv.ts';
-import { createApi } from './api.ts';
-import { type KeyRequest, KeyService } from './key-service.ts';
-import type { Reply } from './requests.ts';
+import type { Json } from '../../skeleton/contract/index.ts';
+import { storeModel } from '../service/model.ts';
+import { createApi, type KeyRequest, type Reply } from './api.ts';
 
+const values = new Map<string, Json>();
 /** A server that executes each request at once, unless a test says otherwise. */
-const service = new KeyService(kvModel);
-const execute = (asked: KeyRequest): Reply => {
-  const [body = null] = service.apply({ term: 1, payload: { kind: 'command', command: [asked] } });
-  return { status: 200, body };
+const execute = ({ operation }: KeyRequest): Reply => {
+  const { state, output } = storeModel.step(values.get(operation.key) ?? null, operation);
+  values.set(operation.key, state);
+  return { status: 200, body: output };
 };
 let reply = execute;
 const api = createApi({
@@ -76,13 +76,12 @@ describe('the HTTP interface', () => {
     expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200]));
   });
 
-  it('executes a repeated request once', async () => {
+  it('passes on the name of a request', async () => {
+    reply = ({ name }) => ({ status: 200, body: [name?.client ?? null, name?.request ?? null] });
     const headers = { 'x-client': 'me', 'x-request': '1' };
-    const twice = { body: 'x', headers };
-    expect((await send('POST', '/kv/once', twice)).body).toBe(1);
-    expect((await send('POST', '/kv/once', twice)).body).toBe(1);
-    const next = { body: 'x', headers: { ...headers, 'x-request': '2' } };
-    expect((await send('POST', '/kv/once', next)).body).toBe(2);
+    expect((await send('POST', '/kv/once', { headers })).body).toEqual(['me', 1]);
+    expect((await send('POST', '/kv/once')).body).toEqual([null, null]);
+    reply = execute;
   });
 
   it('sends clients to the leader', async () => {

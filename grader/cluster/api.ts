@@ -1,9 +1,32 @@
 /** The HTTP interface of a real server: a key-value store, for `curl` and for programs. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
+import type { Operation } from '../../skeleton/contract/service.ts';
 import { isFromHere } from './from-here.ts';
-import type { KeyRequest } from './key-service.ts';
-import type { Reply } from './requests.ts';
+
+/** The headers `x-client` and `x-request`. */
+export interface RequestName {
+  readonly client: string;
+  readonly request: number;
+}
+
+export interface KeyRequest {
+  readonly operation: Operation;
+  /** `null` if the caller does not repeat its requests. */
+  readonly name: RequestName | null;
+}
+
+/** The answer to a request, with its HTTP status. */
+export type Reply =
+  | { readonly status: 200; readonly body: Json }
+  /** Another server leads. */
+  | { readonly status: 307; readonly leader: ServerId }
+  /** The outcome of a named request is lost, and repeating the request does not help. */
+  | { readonly status: 410; readonly body: string }
+  /** The request was not executed, and never will be. */
+  | { readonly status: 503; readonly body: string }
+  /** The request may be executed now, later or never. */
+  | { readonly status: 504; readonly body: string };
 
 /** The server behind the interface. */
 export interface ApiTarget {
@@ -66,8 +89,10 @@ async function respond(
 }
 
 function send(response: ServerResponse, status: number, body: Json): void {
-  response.writeHead(status, { 'content-type': 'application/json' });
-  response.end(`${JSON.stringify(body)}\n`);
+  const text = `${JSON.stringify(body)}\n`;
+  const length = Buffer.byteLength(text);
+  response.writeHead(status, { 'content-type': 'application/json', 'content-length': length });
+  response.end(text);
 }
 
 async function readRequest(request: IncomingMessage): Promise<KeyRequest> {
@@ -75,7 +100,7 @@ async function readRequest(request: IncomingMessage): Promise<KeyRequest> {
   if (name === undefined) throw new BadRequest(404, USAGE);
   const key = decoded(name);
   const value = await readValue(request);
-  return { operation: operationOf(request.method, key, value, query), session: sessionOf(request) };
+  return { operation: operationOf(request.method, key, value, query), name: nameOf(request) };
 }
 
 function operationOf(
@@ -83,7 +108,7 @@ function operationOf(
   key: string,
   value: string,
   query: string,
-): KeyRequest['operation'] {
+): Operation {
   switch (method) {
     case 'GET':
       return { type: 'get', key };
@@ -103,7 +128,7 @@ function operationOf(
 }
 
 /** A client that repeats a request sends the same two headers again. */
-function sessionOf({ headers }: IncomingMessage): KeyRequest['session'] {
+function nameOf({ headers }: IncomingMessage): RequestName | null {
   const { 'x-client': client, 'x-request': number } = headers;
   if (client === undefined && number === undefined) return null;
   const request = Number(number);
@@ -113,15 +138,18 @@ function sessionOf({ headers }: IncomingMessage): KeyRequest['session'] {
   return { client, request };
 }
 
-async function readValue(request: IncomingMessage): Promise<string> {
-  const parts: Buffer[] = [];
-  let size = 0;
-  for await (const part of request as AsyncIterable<Buffer>) {
-    parts.push(part);
-    size += part.length;
-    if (size > VALUE_MAX) throw new BadRequest(413, `The value exceeds ${VALUE_MAX} bytes.`);
-  }
-  return Buffer.concat(parts).toString('utf8');
+function readValue(request: IncomingMessage): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const parts: Buffer[] = [];
+    let size = 0;
+    request.on('data', (part: Buffer) => {
+      size += part.length;
+      if (size <= VALUE_MAX) parts.push(part);
+      else reject(new BadRequest(413, `The value exceeds ${VALUE_MAX} bytes.`));
+    });
+    request.on('end', () => resolve(Buffer.concat(parts).toString('utf8')));
+    request.on('error', reject);
+  });
 }
 
 function decoded(name: string): string {

@@ -11,7 +11,7 @@ export class EventOrder {
   readonly #steps = new Map<string, number>();
 
   /**
-   * @param slowness - See `HostOptions`. Event times are divided by this factor to match the timer durations.
+   * @param slowness - See `SLOWNESS`. Event times are divided by this factor to match the timer durations.
    * @param stepsMax - The number of recent steps to remember, for matching a message to the step that sent it.
    */
   constructor(slowness: number, stepsMax = Number.POSITIVE_INFINITY) {

@@ -1,24 +1,22 @@
 /**
- * One real server: connects the submission's handlers to timers, a disk and a network.
+ * The Raft of a real server: connects the submission's handlers to timers, a disk and a network.
  *
  * It calls the handlers and validates their results with the same code as the simulator.
  */
 import type {
   Effect,
   Environment,
-  Json,
-  LogEntry,
   Message,
   ServerState,
-  Snapshot,
   TimerName,
 } from '../../skeleton/contract/index.ts';
 import type { Subject } from '../run/subject.ts';
 import { freezeJson } from '../sim/json.ts';
-import { environmentOf, Machine } from '../sim/machine.ts';
+import { type Booted, environmentOf, Machine, type StepResult } from '../sim/machine.ts';
 import { purposeOf, Stream, seedOf } from '../sim/random.ts';
 import type { Input, RunInfo, StepEvent } from '../trace/event.ts';
 import type { Journal } from './journal.ts';
+import { RealTimer } from './real-timer.ts';
 import type { Recorder } from './recorder.ts';
 
 export interface HostOptions {
@@ -28,17 +26,12 @@ export interface HostOptions {
   readonly subject: Subject;
   readonly journal: Journal;
   readonly recorder: Recorder;
-  /** The factor by which all timer durations are multiplied. */
-  readonly slowness: number;
 }
 
-/** Callbacks that receive a server's effects. They must not call back into the server with a new input. */
 export interface HostServices {
-  /** @param sentAt - See `Packet`. */
+  /** Must not give the server an input. For `sentAt`, see `LinkParcel`. */
   send(message: Message, sentAt: number): void;
-  apply(index: number, entry: LogEntry): void;
-  restore(snapshot: Snapshot): void;
-  /** Called after each step. The event's `n` and `sentAt` hold recording timestamps, not event numbers. */
+  /** Called after each step but the first. The event's `n` and `sentAt` hold recording timestamps, not event numbers. */
   stepped(event: StepEvent): void;
 }
 
@@ -47,7 +40,10 @@ export class Host {
   readonly #around: HostServices;
   readonly #machine: Machine;
   readonly #environment: Environment;
-  readonly #timers = new Map<TimerName, NodeJS.Timeout>();
+  readonly #timers: Readonly<Record<TimerName, RealTimer>> = {
+    election: new RealTimer(() => this.step({ type: 'electionTimeout' })),
+    heartbeat: new RealTimer(() => this.step({ type: 'heartbeatTimeout' })),
+  };
 
   constructor(options: HostOptions, around: HostServices) {
     const { run, place, subject, journal, recorder } = options;
@@ -55,7 +51,7 @@ export class Host {
     this.#options = options;
     this.#around = around;
     this.#machine = new Machine(id, place);
-    this.#machine.booted = subject.boot(place);
+    this.#machine.booted = withoutRunBudget(subject.boot(place));
     this.#machine.disk = journal.state;
     freezeJson(journal.state);
     // A replay of the recording gives the server the same random numbers.
@@ -63,18 +59,14 @@ export class Host {
     this.#environment = environmentOf(run, id, stream);
   }
 
-  /** Starts the server from the state in its journal. */
-  start(): void {
-    this.step({ type: 'restart' });
+  /** Starts the server from the state in its journal, and returns that first step. */
+  start(): StepEvent {
+    return this.#take({ type: 'restart' });
   }
 
   /** The state after the last step. */
   get state(): ServerState {
     return this.#machine.state as ServerState;
-  }
-
-  propose(command: Json): readonly Effect[] {
-    return this.step({ type: 'clientRequest', command });
   }
 
   deliver(message: Message, sentAt: number): void {
@@ -84,7 +76,11 @@ export class Host {
   }
 
   /** Handles an input, and carries out all effects before it returns. */
-  step(input: Input, sentAt?: number): readonly Effect[] {
+  step(input: Input, sentAt?: number): void {
+    this.#around.stepped(this.#take(input, sentAt));
+  }
+
+  #take(input: Input, sentAt?: number): StepEvent {
     freezeJson(input);
     const { journal, recorder } = this.#options;
     const at = recorder.add(input, {
@@ -92,65 +88,57 @@ export class Host {
       ...(input.type === 'restart' ? { persists: journal.persists } : {}),
     });
     const result = this.#machine.call(input, this.#environment);
-    const { effects } = result;
-    for (const effect of effects) this.#carryOut(effect, at);
+    for (const effect of result.effects) {
+      if (!mayPrecedeSync(effect, input, result)) journal.sync();
+      this.#carryOut(effect, at);
+    }
+    journal.sync();
     const server = this.#machine.id;
-    this.#around.stepped({
-      kind: 'step',
-      n: at,
-      at,
-      server,
-      input,
-      sentAt,
-      ...result,
-      crashed: false,
-    });
-    return effects;
+    return { kind: 'step', n: at, at, server, input, sentAt, ...result, crashed: false };
   }
 
   #carryOut(effect: Effect, at: number): void {
     switch (effect.type) {
       case 'persist':
-        this.#options.journal.persist(effect.state);
+        this.#options.journal.write(effect.state);
         this.#machine.disk = effect.state;
         break;
       case 'send':
         this.#around.send(effect.message, at);
         break;
       case 'setTimer':
-        this.#setTimer(effect.timer, effect.ms * this.#options.slowness);
+        this.#timers[effect.timer].set(effect.ms);
         break;
       case 'cancelTimer':
-        this.#stopTimer(effect.timer);
-        break;
-      case 'apply':
-        this.#around.apply(effect.index, effect.entry);
-        break;
-      case 'restore':
-        this.#around.restore(effect.snapshot);
+        this.#timers[effect.timer].cancel();
         break;
       default:
         break;
     }
   }
+}
 
-  #setTimer(timer: TimerName, ms: number): void {
-    this.#stopTimer(timer);
-    const alarm = setTimeout(() => {
-      // If the process was paused, handle the messages that arrived in the meantime before the timeout.
-      setImmediate(() => setImmediate(() => this.#ring(timer, alarm)));
-    }, ms);
-    this.#timers.set(timer, alarm);
-  }
+/**
+ * Lets a leader send a new entry while its own disk is still writing it (dissertation §10.2.1). This is safe because
+ * the step ends only when the write is complete, so the leader handles no reply before that.
+ */
+function mayPrecedeSync(effect: Effect, input: Input, { before, state }: StepResult): boolean {
+  const onlyAppends =
+    input.type === 'clientRequest' &&
+    before?.currentTerm === state.currentTerm &&
+    before.commitIndex === state.commitIndex;
+  if (!onlyAppends) return false;
+  if (effect.type === 'send') return effect.message.type === 'AppendEntriesRequest';
+  return effect.type === 'accepted' || effect.type === 'setTimer';
+}
 
-  #stopTimer(timer: TimerName): void {
-    clearTimeout(this.#timers.get(timer));
-    this.#timers.delete(timer);
-  }
-
-  #ring(timer: TimerName, alarm: NodeJS.Timeout): void {
-    if (this.#timers.get(timer) !== alarm) return; // It was set again or cancelled.
-    this.#timers.delete(timer);
-    this.step({ type: timer === 'election' ? 'electionTimeout' : 'heartbeatTimeout' });
-  }
+/** Each handler call keeps its budget of loop turns, but their sum has no limit: a real server may run for days. */
+function withoutRunBudget(booted: Booted): Booted {
+  return {
+    ...booted,
+    beginCall() {
+      booted.beginCall();
+      return 0;
+    },
+  };
 }

@@ -47,7 +47,7 @@ function written(all: readonly PersistentState[]): readonly Buffer[] {
   const folder = newFolder();
   const journal = new Journal(folder);
   return all.map((state) => {
-    journal.persist(state);
+    journal.write(state);
     return contentOf(folder);
   });
 }
@@ -57,7 +57,7 @@ describe('a journal', () => {
     const folder = newFolder();
     expect(new Journal(folder).state).toBe(null);
     for (const [at, state] of [...states, ...later].entries()) {
-      new Journal(folder).persist(state);
+      new Journal(folder).write(state);
       expect(new Journal(folder)).toMatchObject({ state, persists: at + 1 });
     }
   });
@@ -70,7 +70,7 @@ describe('a journal', () => {
       const persists = contents.filter((content) => content.length <= length).length;
       const journal = new Journal(folder);
       expect(journal).toMatchObject({ state: states[persists - 1] ?? null, persists });
-      journal.persist(states[2] ?? emptyDisk);
+      journal.write(states[2] ?? emptyDisk);
       expect(new Journal(folder)).toMatchObject({ state: states[2], persists: persists + 1 });
     }
   });
@@ -86,9 +86,21 @@ describe('a journal', () => {
     expect(zeros).toMatchObject({ state: states[0], persists: 1 });
   });
 
-  it('has each state on the disk before `persist` returns', () => {
+  it('refuses a changed byte before its last record, and leaves the file as it is', () => {
+    const [first = Buffer.alloc(0), second = first] = written(states.slice(0, 2));
+    for (let at = 0; at < first.length; at++) {
+      const changed = Buffer.from(second);
+      changed.writeUInt8((second[at] ?? 0) ^ 1, at);
+      const folder = newFolder(changed);
+      expect(() => new Journal(folder)).toThrow(/journal is damaged after byte 0$/);
+      expect(contentOf(folder)).toEqual(changed);
+    }
+  });
+
+  it('has each state on the disk before `sync` returns', () => {
     const folder = newFolder();
     const journal = new Journal(folder);
+    vi.clearAllMocks();
     /** The number of bytes that survive a power failure, by file. */
     const safe = new Map<number, number>();
     const syncFile = vi.spyOn(fs, 'fdatasyncSync').mockImplementation((file) => {
@@ -98,7 +110,8 @@ describe('a journal', () => {
     const rename = vi.spyOn(fs, 'renameSync');
     const syncFolder = vi.spyOn(fs, 'fsyncSync');
     for (const state of [...states, ...later]) {
-      journal.persist(state);
+      journal.write(state);
+      journal.sync();
       const { ino, size } = fs.statSync(join(folder, 'journal'));
       expect(safe.get(ino)).toBe(size);
     }

@@ -3,14 +3,14 @@ import { type AddressInfo, connect } from 'node:net';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Message } from '../../skeleton/contract/index.ts';
 import { newToken } from '../process/frames.ts';
-import { Links, type Packet } from './links.ts';
+import { type LinkParcel, Links } from './links.ts';
 
 const token = newToken();
-const arrived: Packet[] = [];
+const arrived: LinkParcel[] = [];
 const arrivals = new EventEmitter();
-const receiver = new Links(token, (packet) => {
-  arrived.push(packet);
-  if (packet.sentAt === 3) arrivals.emit('last');
+const receiver = new Links(token, (parcel) => {
+  arrived.push(parcel);
+  if (arrived.length === 2) arrivals.emit('last');
 });
 const sender = new Links(token, () => {});
 let port = 0;
@@ -21,20 +21,20 @@ beforeAll(async () => {
 });
 afterAll(() => receiver.listener.close());
 
-function packet(sentAt: number): Packet {
+function parcel(sentAt: number): LinkParcel {
   const message = { type: 'Custom', from: 's1', to: 's2', term: 1, name: '', body: null } as const;
-  return { message: message satisfies Message, sentAt, round: 0 };
+  return { message: message satisfies Message, sentAt };
 }
 
 it('messages arrive in their order, except in a partition', async () => {
-  sender.send(packet(1));
+  sender.send('s2', parcel(1));
   sender.cut = ['s2'];
-  sender.send(packet(2));
+  sender.send('s2', parcel(2));
   sender.cut = [];
   const last = once(arrivals, 'last');
-  sender.send(packet(3));
+  sender.send('s2', parcel(3));
   await last;
-  expect(arrived).toEqual([packet(1), packet(3)]);
+  expect(arrived).toEqual([parcel(1), parcel(3)]);
 });
 
 it('a connection without the token is closed', async () => {

@@ -5,17 +5,16 @@
  */
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Message, ServerId } from '../../skeleton/contract/index.ts';
+import type { Packet } from '../../skeleton/contract/service.ts';
 import { FrameReader, frameOf } from '../process/frames.ts';
 
-/** A message on its way to another process. */
-export interface Packet {
-  readonly message: Message;
-  /** The time of the step that sent it, see `RecordedInput.at`. */
-  readonly sentAt: number;
-  /** See `Reads.roundOf`. */
-  readonly round: number;
-}
+/** A message of a Raft, or a packet of a service or a client, on its way to another process. */
+export type LinkParcel =
+  /** `sentAt` is the time of the step that sent it, see `RecordedInput.at`. */
+  { readonly message: Message; readonly sentAt: number } | { readonly packet: Packet };
 
+/** The maximum size of a parcel in bytes. A snapshot is one parcel, and Node.js has no longer strings. */
+const PARCEL_MAX = 536_870_888;
 /** The maximum number of bytes to buffer for a slow receiver. */
 const WAITING_MAX = 16_000_000;
 
@@ -29,23 +28,22 @@ export class Links {
   readonly #sockets = new Map<ServerId, Socket>();
 
   /** @param token - The secret of the cluster. Connections without it are closed. */
-  constructor(token: string, receive: (packet: Packet) => void) {
+  constructor(token: string, receive: (parcel: LinkParcel) => void) {
     this.#token = token;
     this.listener = createServer({ noDelay: true }, (socket) => {
-      const reader = new FrameReader(token);
+      const reader = new FrameReader(token, PARCEL_MAX);
       socket.on('error', () => {});
       socket.on('data', (data) => {
-        for (const packet of packetsIn(reader, data, socket)) receive(packet);
+        for (const parcel of parcelsIn(reader, data, socket)) receive(parcel);
       });
     });
   }
 
-  send(packet: Packet): void {
-    const { to } = packet.message;
+  send(to: ServerId, parcel: LinkParcel): void {
     const port = this.ports.get(to);
     if (port === undefined || this.cut.includes(to)) return;
     const socket = this.#sockets.get(to) ?? this.#connect(to, port);
-    if (socket.writableLength < WAITING_MAX) socket.write(frameOf(this.#token, packet));
+    if (socket.writableLength < WAITING_MAX) socket.write(frameOf(this.#token, parcel));
   }
 
   /** Opens a connection. If it breaks, the next `send` reconnects. */
@@ -58,9 +56,9 @@ export class Links {
   }
 }
 
-function packetsIn(reader: FrameReader, data: Buffer, socket: Socket): readonly Packet[] {
+function parcelsIn(reader: FrameReader, data: Buffer, socket: Socket): readonly LinkParcel[] {
   try {
-    return reader.read(data) as readonly Packet[];
+    return reader.read(data) as readonly LinkParcel[];
   } catch {
     socket.destroy();
     return [];

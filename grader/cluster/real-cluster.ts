@@ -5,52 +5,62 @@ import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ServerId } from '../../skeleton/contract/index.ts';
+import type { Packet, ServiceLimits } from '../../skeleton/contract/service.ts';
 import { newToken } from '../process/frames.ts';
 import { cannotStart, Startup } from '../process/startup.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
 import type { Link, RunInfo, WorldChange } from '../trace/event.ts';
+import { CLIENTS_FILE } from './data-folder.ts';
 import { LiveRun } from './live-run.ts';
-import type { ReadMode } from './reads.ts';
-import type { RealRun, RecordedChange } from './recorded-run.ts';
-import { clock } from './recorder.ts';
 import {
   addressOf,
-  type Neighbours,
+  PARENT,
+  type ParentMessage,
   type Ports,
+  type ServerCode,
   type ServerMessage,
   type ServerOptions,
-} from './server.ts';
+} from './messages.ts';
+import { NamedClients } from './named-clients.ts';
+import { homeOf, type RealClient, RealClients } from './real-clients.ts';
+import { SLOWNESS } from './real-timer.ts';
+import type { RealRun, RecordedChange } from './recorded-run.ts';
+import { clock } from './recorder.ts';
+import { type ChosenService, failureOf } from './service-choice.ts';
 
 export interface RealClusterOptions {
+  /** The Raft. */
   readonly code: Bundle;
+  readonly service: ChosenService;
   /** The number of servers. */
   readonly size: number;
-  /** An empty folder for their disks. */
+  /** An empty folder for their recordings. */
   readonly folder: string;
+  /** The folder of their disks, see `data-folder.ts`. By default, the disks are new, and lie in `folder`. */
+  readonly disks?: string | undefined;
   /** The path of the bundled server program. */
   readonly program: string;
   /** False for a Raft without snapshots. */
   readonly hasSnapshots: boolean;
-  /** The number of entries between two snapshots. */
-  readonly snapshotEvery?: number;
+  readonly limits?: Partial<ServiceLimits>;
   /** The HTTP port of the first server. The others use the following ports. By default, any free ports are used. */
-  readonly port?: number;
-  /** `log` by default. */
-  readonly reads?: ReadMode;
+  readonly port?: number | undefined;
   /** The servers report their steps, see {@link RealCluster.live}. */
   readonly isWatched?: boolean;
   /** Shows the output of the submission. */
   readonly showsOutput?: boolean;
   /** Called when a server exits unexpectedly. */
   onEnd?(server: ServerId, problem: string): void;
+  /** Called when a client in this process fails. */
+  onClientEnd?(problem: string): void;
 }
 
 /** The timeout for a status request, in milliseconds. A paused server does not answer. */
 const STATUS_MS = 500;
 
-/** The factor by which timer durations are multiplied, so that a slow disk does not look like a dead leader. */
-const SLOWNESS = 2;
+const SESSIONS_MAX = 10_000;
 const SNAPSHOT_EVERY = 2000;
+const CODE_FILE = 'code.json';
 
 /** False on Windows, which has no signal that suspends a process. */
 export function canPause(): boolean {
@@ -61,7 +71,13 @@ export class RealCluster {
   readonly run: RunInfo;
   /** The cluster's events. They include the servers' steps only if `isWatched` is set. */
   readonly live: LiveRun;
+  /** The first failure of a handler of the service or of a client, in words. */
+  serviceFailure: string | null = null;
   readonly #options: RealClusterOptions;
+  readonly #limits: ServiceLimits;
+  /** The clients in this process. No partition affects them. */
+  readonly #clients: RealClients;
+  readonly #named: NamedClients;
   readonly #token = newToken();
   /** The running servers. */
   readonly #processes = new Map<ServerId, ChildProcess>();
@@ -75,6 +91,23 @@ export class RealCluster {
     const seed = randomInt(1, 1_000_000_000);
     this.run = { scenario: 'cluster', seed, attempt: 1, servers, puppets: [], initial: servers };
     this.live = new LiveRun(this.run, SLOWNESS);
+    this.#limits = { sessions: SESSIONS_MAX, logEntries: SNAPSHOT_EVERY, ...options.limits };
+    this.#clients = new RealClients({
+      home: PARENT,
+      servers,
+      subject: options.service.subject,
+      send: (packet) => this.#route(packet),
+      fail: (error) => {
+        const { message } = failureOf(options.service, error);
+        this.serviceFailure ??= message;
+        options.onClientEnd?.(message);
+      },
+    });
+    this.#named = new NamedClients({
+      open: (leader) => this.#clients.open(leader),
+      clientsMax: this.#limits.sessions,
+      file: options.disks === undefined ? null : join(options.disks, CLIENTS_FILE),
+    });
   }
 
   /**
@@ -83,7 +116,8 @@ export class RealCluster {
    * @throws InstallationError if the program of a server cannot start.
    */
   static async open(options: RealClusterOptions): Promise<RealCluster> {
-    writeFileSync(join(options.folder, 'code.json'), JSON.stringify(options.code));
+    const code: ServerCode = { raft: options.code, service: options.service.choice };
+    writeFileSync(join(options.folder, CODE_FILE), JSON.stringify(code));
     const cluster = new RealCluster(options);
     const failures = await Promise.all(cluster.run.servers.map((server) => cluster.#start(server)));
     const failure = failures.find((one) => one !== null);
@@ -95,6 +129,11 @@ export class RealCluster {
   /** The address of a server's HTTP interface. It stays the same after a restart, unless another program takes the port. */
   addressOf(server: ServerId): string {
     return addressOf(this.#ports.get(server)) ?? '';
+  }
+
+  /** Starts a client of the service. It ends with the cluster. */
+  openClient(): RealClient {
+    return this.#clients.open();
   }
 
   /** Returns a server that claims to be the leader, or `undefined` if there is none. */
@@ -139,17 +178,9 @@ export class RealCluster {
     const failure = await new Promise<string | null>((resolve) => {
       child.on('message', (message: ServerMessage) => {
         startup.ready();
-        if ('line' in message) {
-          this.live.add(message.line);
-          return;
-        }
-        if ('problem' in message) {
-          problem = message.problem;
-          this.live.add({ kind: 'world', n: 0, at: clock(), text: problem });
-        } else {
-          this.#ports.set(server, message.ports);
-        }
-        resolve(null);
+        if ('problem' in message) problem = message.problem;
+        this.#hear(server, child, message);
+        if ('problem' in message || 'ports' in message) resolve(null);
       });
       // Records the crash on `disconnect`, because all of the server's reports have arrived by then.
       child.on('disconnect', () => this.live.add({ kind: 'crash', n: 0, at: clock(), server }));
@@ -164,6 +195,26 @@ export class RealCluster {
     });
     this.#introduce();
     return failure;
+  }
+
+  #hear(server: ServerId, child: ChildProcess, message: ServerMessage): void {
+    if ('line' in message) {
+      this.live.add(message.line);
+    } else if ('packet' in message) {
+      this.#clients.deliver(message.packet);
+    } else if ('ticket' in message) {
+      const { ticket, name, operation } = message;
+      void this.#named.ask(name, operation, server).then((reply) => tell(child, { ticket, reply }));
+    } else if ('problem' in message) {
+      if (message.inService) this.serviceFailure ??= message.problem;
+      this.live.add({ kind: 'world', n: 0, at: clock(), text: message.problem });
+    } else {
+      this.#ports.set(server, message.ports);
+    }
+  }
+
+  #route(packet: Packet): void {
+    tell(this.#processes.get(homeOf(packet.to)), { packet });
   }
 
   /** Kills a server: `kill -9`. Resolves when its process is gone. */
@@ -208,6 +259,8 @@ export class RealCluster {
     const { folder } = this.#options;
     const down = this.run.servers.filter((server) => !this.#processes.has(server));
     await Promise.all(this.run.servers.map((server) => this.kill(server)));
+    this.#named.close();
+    this.#clients.close();
     return { run: this.run, folder, slowness: SLOWNESS, down, changes: this.#changes };
   }
 
@@ -230,27 +283,31 @@ export class RealCluster {
     const ports = Object.fromEntries(this.#ports);
     for (const [server, child] of this.#processes) {
       const cut = this.#isolated.has(server) ? this.run.servers : [...this.#isolated];
-      const neighbours: Neighbours = { ports, cut };
-      if (child.connected) child.send(neighbours);
+      tell(child, { ports, cut });
     }
   }
 
   #serverOptions(server: ServerId): ServerOptions {
-    const { folder, hasSnapshots, snapshotEvery = SNAPSHOT_EVERY, ...more } = this.#options;
-    const { reads: readMode = 'log', isWatched: reports = false, port } = more;
+    const { folder, disks = folder, hasSnapshots, isWatched = false, port } = this.#options;
     const place = this.run.servers.indexOf(server);
-    const own = join(folder, server);
-    mkdirSync(own, { recursive: true });
+    const [disk, recording] = [join(disks, server), join(folder, server)];
+    for (const own of [disk, recording]) mkdirSync(own, { recursive: true });
     return {
       run: this.run,
       place,
-      folder: own,
+      codeFile: join(folder, CODE_FILE),
+      disk,
+      recording,
       token: this.#token,
-      slowness: SLOWNESS,
-      snapshotEvery: hasSnapshots ? snapshotEvery : null,
-      readMode,
-      reports,
+      limits: this.#limits,
+      hasSnapshots,
+      reports: isWatched,
       ports: this.#ports.get(server) ?? { raft: 0, http: port === undefined ? 0 : port + place },
     };
   }
+}
+
+/** A message to a server that is down is lost. */
+function tell(child: ChildProcess | undefined, message: ParentMessage): void {
+  if (child?.connected) child.send(message);
 }

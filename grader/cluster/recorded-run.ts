@@ -28,7 +28,7 @@ export interface RealRun {
   readonly run: RunInfo;
   /** The folder that contains one subfolder per server. */
   readonly folder: string;
-  /** See `HostOptions`. Times in the trace are divided by this factor to match the timer durations. */
+  /** See `SLOWNESS`. Times in the trace are divided by this factor to match the timer durations. */
   readonly slowness: number;
   /** The servers that were down at the end. */
   readonly down: readonly ServerId[];

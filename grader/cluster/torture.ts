@@ -1,17 +1,16 @@
 /** Runs clients against real servers while injecting faults. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
-import type { Operation } from '../checkers/history.ts';
+import type { Operation } from '../../skeleton/contract/service.ts';
+import type { TimedOperation } from '../checkers/history.ts';
 import { Stream, seedOf } from '../sim/random.ts';
-import { KeyClient } from './key-client.ts';
-import type { KeyOperation } from './key-service.ts';
+import type { RunInfo } from '../trace/event.ts';
+import type { RealClient } from './real-clients.ts';
 import { canPause, type RealCluster } from './real-cluster.ts';
 
 /** A request of a client. Times are in milliseconds since the start. */
-export interface RealCall extends Operation<KeyOperation> {
+export interface RealCall extends TimedOperation<Operation> {
   readonly client: string;
-  /** The client's sequence number for this request, starting at 1. */
-  readonly request: number;
   /** `calledAt` and `answer.at` in whole milliseconds, for display. */
   readonly sentMs: number;
   readonly answeredMs: number | null;
@@ -22,6 +21,18 @@ const CLIENTS = 8;
 const READERS = 2;
 /** Few keys, so that clients contend for them. */
 const KEYS = 5;
+const TYPES = [
+  'get',
+  'get',
+  'get',
+  'put',
+  'put',
+  'append',
+  'append',
+  'cas',
+  'cas',
+  'delete',
+] as const;
 /** The longest time between the answer to a client and its next request, in milliseconds. */
 const REST_MS = 15;
 /** The range for the duration of a fault in milliseconds, and for the time until the next one. */
@@ -68,19 +79,19 @@ export async function torture(
   const began = performance.now();
   const now = (): number => performance.now() - began;
   const over = (): boolean => now() >= seconds * 1000;
-  const ending = new AbortController();
+  const callers = Array.from({ length: CLIENTS }, () => cluster.openClient());
   const history: RealCall[] = [];
-  const clients = Array.from({ length: CLIENTS }, async (_, place) => {
+  const clients = callers.map(async (caller, place) => {
     const client = `c${place + 1}`;
-    const requests = requestsOf(cluster, client, ending.signal, place < READERS);
-    for (let request = 1; !over(); request++) {
+    const requests = requestsOf(caller, { name: client, onlyReads: place < READERS }, cluster.run);
+    while (!over()) {
       const input = requests.next();
       const calledAt = now();
       const output = await requests.send(input);
       const answer = output === undefined ? null : { at: now(), output };
       const answeredMs = answer === null ? null : Math.round(answer.at);
       const sentMs = Math.round(calledAt);
-      history.push({ client, request, input, calledAt, answer, sentMs, answeredMs });
+      history.push({ client, input, calledAt, answer, sentMs, answeredMs });
       if (answer === null) return;
       await delay(requests.random.int(0, REST_MS));
     }
@@ -99,7 +110,9 @@ export async function torture(
     await delay(random.int(...FAULT_MS));
     await Promise.all(hit.map((server) => fault.end(cluster, server)));
   }
-  const timer = setTimeout(() => ending.abort(), PATIENCE_MS);
+  const timer = setTimeout(() => {
+    for (const caller of callers) caller.close();
+  }, PATIENCE_MS);
   await Promise.all(clients);
   clearTimeout(timer);
   return history;
@@ -107,20 +120,17 @@ export async function torture(
 
 interface ClientRequests {
   readonly random: Stream;
-  next(): KeyOperation;
-  send(operation: KeyOperation): Promise<Json | undefined>;
+  next(): Operation;
+  send(operation: Operation): Promise<Json | undefined>;
 }
 
 /** The random requests of one client. */
 function requestsOf(
-  cluster: RealCluster,
-  name: string,
-  signal: AbortSignal,
-  onlyReads: boolean,
+  client: RealClient,
+  { name, onlyReads }: { readonly name: string; readonly onlyReads: boolean },
+  run: RunInfo,
 ): ClientRequests {
-  const random = new Stream(seedOf(cluster.run), `client ${name}`);
-  const { servers } = cluster.run;
-  const client = new KeyClient(name, () => servers.map((server) => cluster.addressOf(server)));
+  const random = new Stream(seedOf(run), `client ${name}`);
   /** The last value of each key that this client has read. */
   const seen = new Map<string, string | null>();
   let count = 0;
@@ -130,13 +140,13 @@ function requestsOf(
       count += 1;
       const key = `k${random.int(1, KEYS)}`;
       const value = `${name}.${count} `;
-      const type = onlyReads ? 'get' : random.pick(['get', 'get', 'put', 'append', 'cas'] as const);
-      if (type === 'get') return { type, key };
+      const type = onlyReads ? 'get' : random.pick(TYPES);
+      if (type === 'get' || type === 'delete') return { type, key };
       if (type === 'cas') return { type, key, expected: seen.get(key) ?? null, value };
       return { type, key, value };
     },
     async send(operation) {
-      const output = await client.call(operation, signal);
+      const output = await client.call(operation);
       if (operation.type === 'get' && (typeof output === 'string' || output === null)) {
         seen.set(operation.key, output);
       }

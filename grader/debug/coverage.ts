@@ -1,5 +1,5 @@
 /** The code of a submission that has not run. */
-import type { ProbedRaft } from './probed-raft.ts';
+import type { ProbedCode } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import type { CodePlace } from './program.ts';
 
@@ -19,7 +19,7 @@ export interface CodeCoverage {
   readonly unrun: readonly UnrunCode[];
 }
 
-export function coverageOf(raft: ProbedRaft): CodeCoverage {
+export function coverageOf(raft: ProbedCode): CodeCoverage {
   const { parsed } = raft;
   const counted = raft.sites
     .map((site, at) => ({ site, hasRun: raft.hasRun(at) }))

@@ -5,29 +5,23 @@ import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import { parse } from 'acorn';
 import { simple } from 'acorn-walk';
-import { ReplayedServer } from '../run/replay.ts';
-import type { Subject } from '../run/subject.ts';
-import type { Recording } from '../run/verdict.ts';
 import { unconfined } from '../sandbox/built-ins.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
-import { checkedRaft } from '../sandbox/exported-raft.ts';
-import type { LoadedRaft } from '../sandbox/load.ts';
-import { membraneAround } from '../sandbox/membrane.ts';
+import type { CodeSubject, LoadedCode } from '../sandbox/load.ts';
 import { fileScripts } from './file-scripts.ts';
-import { isHandlerEvent } from './repeat-step.ts';
 
 /** See `file-scripts.ts`. */
 type FileFunction = (this: object) => () => Generator<object, unknown>;
 
-export interface DebuggableRaft extends Subject {
+export interface DebuggableCode<Handlers> extends CodeSubject<Handlers> {
   /** Makes the next call of a handler stop in the debugger. */
   stopInNextCall(): void;
 }
 
-export function debuggable(
-  { bundle, explain }: Pick<LoadedRaft, 'bundle' | 'explain'>,
+export function debuggable<Handlers>(
+  { bundle, explain, handlersIn }: LoadedCode<Handlers>,
   folder: string,
-): DebuggableRaft {
+): DebuggableCode<Handlers> {
   const { scripts, order, stop, assigned } = fileScripts(bundle);
   const { globals } = unconfined(bundle);
   const functions = [...scripts].map(([file, layout]) => {
@@ -42,7 +36,7 @@ export function debuggable(
     return [file, script.runInThisContext() as FileFunction] as const;
   });
   let stops = false;
-  const boot: Subject['boot'] = () => {
+  const boot: CodeSubject<Handlers>['boot'] = () => {
     const scope: Record<string, unknown> = Object.assign(Object.create(null), globals, {
       [stop]: false,
     });
@@ -61,7 +55,7 @@ export function debuggable(
       return 0;
     };
     const unguarded = { exports, beginCall, endCall() {}, ticks: () => 0 };
-    return { ...unguarded, raft: membraneAround(checkedRaft(exports), unguarded) };
+    return { ...unguarded, ...handlersIn(unguarded) };
   };
   return {
     boot,
@@ -70,26 +64,6 @@ export function debuggable(
       stops = true;
     },
   };
-}
-
-/**
- * Gives the inputs of a run to a Raft, and stops in the handler of one event.
- *
- * @param last - The number of the last event to play.
- */
-export function playAndStop(
-  raft: DebuggableRaft,
-  { run, events }: Recording,
-  stopAt: number,
-  last: number,
-): void {
-  const servers = new Map(run.servers.map((id, place) => [id, new ReplayedServer(run, id, place)]));
-  for (const event of events.filter(isHandlerEvent).filter(({ n }) => n <= last)) {
-    if (event.n === stopAt) raft.stopInNextCall();
-    const server = servers.get(event.server);
-    if (event.kind === 'step') server?.step(event, raft);
-    else server?.call(event, raft);
-  }
 }
 
 /** Blanks the `debugger` statements, which would stop in each of the hundreds of runs that shorten a failure. */

@@ -4,7 +4,7 @@
  */
 import type { AnyNode } from 'acorn';
 import { isRecord } from '../trace/json.ts';
-import type { ProbeHit } from './probed-raft.ts';
+import type { ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 
 /** The keys that lead from a step to one of its parts, such as `effects`, `2`, `message`, `term`. */

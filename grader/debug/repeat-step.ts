@@ -1,23 +1,38 @@
 /**
- * Repeats the steps of one server with probes, up to a chosen step.
+ * Repeats the steps of one server or client with probes, up to a chosen step.
  *
  * A handler is a function of its arguments. If freshly loaded code gives another result for the same arguments, the
  * submission keeps state outside the state.
  */
-import type { Environment, Raft, Step } from '../../skeleton/contract/index.ts';
-import { ReplayedServer } from '../run/replay.ts';
-import type { Subject } from '../run/subject.ts';
-import type { Recording } from '../run/verdict.ts';
+import type { Environment } from '../../skeleton/contract/index.ts';
+import type { CodeSubject } from '../sandbox/load.ts';
 import type { FaultEvent, StepEvent, TraceEvent } from '../trace/event.ts';
 import { sameJson } from '../trace/json.ts';
-import type { ProbedRaft, ProbedServer, ProbeHit } from './probed-raft.ts';
+import type { ProbedCode, ProbedServer, ProbeHit } from './probed-code.ts';
 import type { ModuleVariable } from './probes.ts';
 
-/** An event in which a handler was called. */
+/** An event in which a handler of a Raft was called. */
 export type HandlerEvent = StepEvent | FaultEvent;
 
 export function isHandlerEvent(event: TraceEvent): event is HandlerEvent {
   return event.kind === 'step' || event.kind === 'fault';
+}
+
+interface AnyStep {
+  readonly state: unknown;
+  readonly effects: readonly { readonly type: string }[];
+}
+
+/** A recorded call of a handler. */
+export interface RepeatableCall<Handlers> {
+  /** The number of its event. */
+  readonly n: number;
+  /** `null` if the handler failed. */
+  readonly step: AnyStep | null;
+  /** True if a crash has cut its effects short. */
+  readonly isCut?: boolean | undefined;
+  /** Gives the recorded input to the code. The calls before it must have been repeated. */
+  again(subject: CodeSubject<Handlers>): AnyStep | Error;
 }
 
 export interface RepeatedStep {
@@ -45,56 +60,54 @@ interface HeardCall {
   readonly randoms: number[];
 }
 
-/** Returns `null` if a step does not repeat as it was recorded. */
-export function repeatStep(
-  raft: ProbedRaft,
-  { run, events }: Recording,
-  last: HandlerEvent,
+/**
+ * Returns `null` if a step does not repeat as it was recorded.
+ *
+ * @param exported - The export whose handlers are called, such as `raft`.
+ */
+export function repeatStep<Handlers extends object>(
+  code: ProbedCode<Handlers>,
+  { exported, calls }: { exported: keyof Handlers; calls: readonly RepeatableCall<Handlers>[] },
   alive: () => void,
 ): RepeatedStep | null {
-  const steps = events
-    .filter(isHandlerEvent)
-    .filter(({ server, n }) => server === last.server && n <= last.n);
-  const server = new ReplayedServer(run, last.server, run.servers.indexOf(last.server));
-  const heard: { booted?: ProbedServer; call?: HeardCall } = {};
-  const subject: Subject = {
-    explain: raft.explain,
+  const heard: { booted?: ProbedServer<Handlers>; call?: HeardCall } = {};
+  const subject: CodeSubject<Handlers> = {
+    explain: code.explain,
     boot() {
-      const booted = raft.boot();
+      const booted = code.boot();
       heard.booted = booted;
-      return {
-        ...booted,
-        raft: listening(booted.raft, (call) => {
-          heard.call = call;
-        }),
-      };
+      const handlers = listening(booted[exported] as object, (call) => {
+        heard.call = call;
+      });
+      return { ...booted, [exported]: handlers };
     },
   };
   let repeated: RepeatedStep = { hits: [], outside: null };
-  for (const [at, event] of steps.entries()) {
+  for (const [at, { n, step, isCut, again }] of calls.entries()) {
     alive();
-    const isLate = at >= steps.length - FRESH_STEPS;
+    const isLate = at >= calls.length - FRESH_STEPS;
     const variables = isLate ? (heard.booted?.variables() ?? []) : [];
-    const again = event.kind === 'step' ? server.step(event, subject) : server.call(event, subject);
-    if (!(again instanceof Error ? event.kind === 'fault' : isSameStep(event, again))) return null;
+    const now = again(subject);
+    if (!(now instanceof Error ? step === null : isSameStep(step, now))) return null;
     if (!isLate) continue;
-    const hits = raft.hits() ?? [];
+    const hits = code.hits() ?? [];
     repeated = { ...repeated, hits };
-    if (event.kind === 'fault' || event.crashed || heard.call === undefined) continue;
-    const fresh = raft.boot();
+    if (step === null || isCut || heard.call === undefined) continue;
+    const fresh = code.boot();
     const first = fresh.variables();
-    if (givesSameStep(fresh, heard.call, event)) continue;
-    const changed = raft.variables.filter((_, one) => variables[one] !== first[one]);
-    repeated = { hits, outside: { n: event.n, hits, changed } };
+    fresh.beginCall();
+    if (givesSameStep(fresh[exported] as object, heard.call, step)) continue;
+    const changed = code.variables.filter((_, one) => variables[one] !== first[one]);
+    repeated = { hits, outside: { n, hits, changed } };
   }
   return repeated;
 }
 
-type AnyHandler = (...args: unknown[]) => Step;
+type AnyHandler = (...args: unknown[]) => AnyStep;
 
 /** Tells a listener about each call, and collects the random numbers that it draws. */
-function listening(raft: Raft, hear: (call: HeardCall) => void): Raft {
-  const handlers = Object.entries(raft).map(([name, handler]: [string, AnyHandler]) => {
+function listening(handlers: object, hear: (call: HeardCall) => void): object {
+  const entries = Object.entries(handlers).map(([name, handler]: [string, AnyHandler]) => {
     const heard: AnyHandler = (...all) => {
       const call: HeardCall = {
         name,
@@ -112,35 +125,29 @@ function listening(raft: Raft, hear: (call: HeardCall) => void): Raft {
     };
     return [name, heard];
   });
-  return Object.fromEntries(handlers);
+  return Object.fromEntries(entries);
 }
 
 function withRandom(env: Environment, random: () => number): Environment {
   return Object.freeze({ ...env, random: Object.freeze(random) });
 }
 
-function givesSameStep(fresh: ProbedServer, call: HeardCall, event: StepEvent): boolean {
-  const handler: AnyHandler = Reflect.get(fresh.raft, call.name);
+function givesSameStep(fresh: object, call: HeardCall, step: AnyStep): boolean {
+  const handler: AnyHandler = Reflect.get(fresh, call.name);
   const randoms = [...call.randoms];
+  const env = withRandom(call.env, () => randoms.shift() ?? 0);
   try {
-    fresh.beginCall();
-    return isSameStep(
-      event,
-      handler(
-        ...call.args,
-        withRandom(call.env, () => randoms.shift() ?? 0),
-      ),
-    );
+    return isSameStep(step, handler(...call.args, env));
   } catch {
     return false;
   }
 }
 
 /** Notes do not count, because a counter for debugging harms nobody. */
-function isSameStep(event: HandlerEvent, step: Pick<StepEvent, 'state' | 'effects'>): boolean {
-  if (event.kind === 'fault') return false;
-  const [was, is] = [event, step].map(({ effects }) =>
+function isSameStep(recorded: AnyStep | null, step: AnyStep): boolean {
+  if (recorded === null) return false;
+  const [was, is] = [recorded, step].map(({ effects }) =>
     effects.filter(({ type }) => type !== 'note'),
   );
-  return sameJson(event.state, step.state) && sameJson(was, is);
+  return sameJson(recorded.state, step.state) && sameJson(was, is);
 }

@@ -10,7 +10,7 @@ import { firstDivergence } from '../run/replay.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
 import { debuggable } from './debuggable.ts';
-import { ProbedRaft } from './probed-raft.ts';
+import { ProbedCode } from './probed-code.ts';
 
 /** Syntax that a probe or a line break in the wrong place would change. */
 const ODD = `import data from './data.json';
@@ -48,7 +48,7 @@ async function expectSameRuns(folder: string, id: string): Promise<string> {
   const subject = load(await bundle(folder), { copied: true });
   const { verdict, recording } = play({ scenario, seed: 1, subject, properties: [], record: true });
   expect(verdict).toBe('passed');
-  for (const other of [new ProbedRaft(subject, { logs: true }), debuggable(subject, folder)]) {
+  for (const other of [new ProbedCode(subject, { logs: true }), debuggable(subject, folder)]) {
     expect(firstDivergence(recording ?? expect.fail('no recording'), other, {})).toBeNull();
   }
   return JSON.stringify(

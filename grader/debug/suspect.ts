@@ -6,13 +6,10 @@ import { sameJson } from '../trace/json.ts';
 import { diskAfter, emptyDisk } from '../trace/log.ts';
 import type { StepPath } from './origin.ts';
 import { type HandlerEvent, isHandlerEvent } from './repeat-step.ts';
+import type { StepToExplain } from './step-lines.ts';
 
-export interface SuspectStep {
+export interface SuspectStep extends Pick<StepToExplain, 'path' | 'remark'> {
   readonly event: HandlerEvent;
-  /** The part of the result; `null` if the rule is about no single part, or about one that is missing. */
-  readonly path: StepPath | null;
-  /** The oddity of the step, if the verdict does not name it. Completes "Step #7 …". */
-  readonly remark?: string;
 }
 
 const VOTE = ['RequestVoteResponse.voteGranted', 'state.votedFor'];
@@ -60,10 +57,7 @@ export function suspectOf(events: readonly TraceEvent[], ended: RunEnding): Susp
   if (ended.verdict === 'no progress') return sleeperIn(events) ?? ignoredIn(steps);
   const event = events.findLast(isHandlerEvent);
   if (event === undefined || !['wrong', 'crashed'].includes(ended.verdict)) return null;
-  if (event.kind === 'fault') {
-    const [, path] = /returned an invalid (?:state|effect): ([\w.[\]]+)/.exec(ended.text) ?? [];
-    return { event, path: path?.match(/\w+/g) ?? null };
-  }
+  if (event.kind === 'fault') return { event, path: invalidPartIn(ended.text) };
   if (ended.rule?.id === 'durability') return unpersistedIn(steps, event);
   if (ended.verdict === 'crashed') return { event, path: strayMessage(event, ended.text) };
   if (ended.rule?.id === 'message-term') return { event, path: otherTerm(event) };
@@ -71,6 +65,12 @@ export function suspectOf(events: readonly TraceEvent[], ended: RunEnding): Susp
   const named = parts.filter((part) => ended.text.includes(` ${part.split('.')[1]} `));
   const paths = [...named, ...parts].map((part) => pathOf(part, event));
   return { event, path: paths.find((path) => path !== null) ?? null };
+}
+
+/** The part of a step that the text of a verdict calls invalid. */
+export function invalidPartIn(text: string): StepPath | null {
+  const [, path] = /returned an invalid (?:state|effect): ([\w.[\]]+)/.exec(text) ?? [];
+  return path?.match(/\w+/g) ?? null;
 }
 
 function pathOf(part: string, { before, state, effects }: StepEvent): StepPath | null {

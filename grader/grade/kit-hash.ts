@@ -27,6 +27,7 @@ const ENTRY_POINTS = [
 export const UNHASHED = [
   // They describe runs and grades.
   'grader/report/',
+  'grader/service/report/',
   'grader/viewer/',
   'grader/class/feedback.ts',
   'grader/conformance/code-text.ts',
@@ -34,6 +35,7 @@ export const UNHASHED = [
   'grader/conformance/explanation.ts',
   'grader/conformance/unspecified.ts',
   'grader/grade/worker/describe-run.ts',
+  'grader/grade/worker/describe-service.ts',
   'grader/grade/worker/explain-run.ts',
   // They serve other commands.
   'grader/explore/exhaustive.ts',
@@ -125,8 +127,8 @@ const TEXT = /`(?:[^`\\]|\\.)*`|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/s.source;
 const PROSE = new RegExp(`\\b(?:title|story):(?:${TEXT})|\\bsteps:\\[(?:(?:${TEXT}),?)+\\]`, 'gs');
 
 function skeletonChecksums(folder: string): readonly string[] {
-  const names = readdirSync(folder).filter(
-    (name) => /\.(ts|tla)$/.test(name) && !name.includes('.test'),
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+    (name) => /\.(ts|tla)$/.test(name) && !name.includes('.test') && !name.startsWith('contract'),
   );
   return names.map((name) => checksumOf(readFileSync(join(folder, name), 'utf8'))).sort();
 }

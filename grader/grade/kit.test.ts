@@ -31,8 +31,9 @@ it('the hash covers the code that finds, compiles, plays, judges and scores a Ra
 });
 
 it('the hash covers no pages, reports, commands or tests', () => {
+  // Labs 2D and 2E play the reference service, so it decides grades.
   const other =
-    /^grader\/(site|viewer|report|handout|mutants|cluster|cli\/(?!entries\/(worker|module-worker|reader)))|\.test|page|^reference/;
+    /^grader\/(site|viewer|report|handout|mutants|cluster|cli\/(?!entries\/(worker|module-worker|reader)))|\.test|page|^reference\/(?!kv|service\/|assert)/;
   expect(code.files.filter((file) => other.test(file))).toEqual([]);
 });
 

@@ -7,7 +7,15 @@ import { judged } from '../conformance/judged-scenario.ts';
 import { compiledOnce } from '../conformance/spec-query.ts';
 import { checkSpecification } from '../conformance/spec-source.ts';
 import { defaultJobs } from '../process/capacity.ts';
-import { type Lab, privateScriptsOf, raftLabs } from '../run/lab.ts';
+import {
+  fileOf,
+  type Lab,
+  type MainFile,
+  mainFilesOf,
+  moduleOf,
+  privateScriptsOf,
+  RAFT_FILE,
+} from '../run/lab.ts';
 import {
   type Grade,
   gradeAll,
@@ -18,36 +26,29 @@ import {
 } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { type SeedChoice, seedsOf } from '../run/seeds.ts';
-import { SubmissionError } from '../run/submission-error.ts';
-import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import type { SubmissionError } from '../run/submission-error.ts';
+import type { RunResult } from '../run/verdict.ts';
 import type { Bundle, Edit } from '../sandbox/bundle.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
 import type { Programs } from './build.ts';
-import { type Bundled, bundleIn, readerOf } from './bundle-task.ts';
-import {
-  type ExplainedRun,
-  type JobReport,
-  type ReplayedRun,
-  type RunDescription,
-  type RunJob,
-  reportOf,
-} from './jobs.ts';
-import { KillLimit } from './kill-limit.ts';
+import { readerOf } from './bundle-task.ts';
+import type { ExplainedRun, JobReport, ReplayedRun, RunDescription, RunJob } from './jobs.ts';
 import { readModule, type StudentModule } from './module-file.ts';
 import { ModuleJudge } from './module-judge.ts';
+import { PlayedCode } from './played-code.ts';
 import { Pool } from './pool.ts';
 import { blameScenario } from './private/places.ts';
 import type { Reader } from './reader-process.ts';
 import { verifyPass } from './verify-pass.ts';
 
 export interface SessionOptions {
-  /** The folder with the submission's `raft.ts`, and its TLA+ module if a lab judges one. */
+  /** The folder with the files that the labs judge, such as `raft.ts`. */
   readonly folder: string;
   /** Its name in reports; the folder's name by default. */
   readonly name?: string;
   /** An error that already occurred while reading the files. Every run of the Raft then fails with it. */
   readonly unreadable?: SubmissionError;
-  /** Changes to its files, for mutants. */
+  /** Changes to its files, for mutants. The labs must then all judge the same file. */
   readonly edits?: readonly Edit[];
   /** Another Raft that runs on every second server, see `mixed.ts`. */
   readonly beside?: Bundle;
@@ -84,10 +85,8 @@ export interface SeedExplanation extends ExplainedRun {
 export class Session {
   readonly #options: SessionOptions;
   readonly #reader: Reader;
-  readonly #pool: Pool | null;
-  /** Set when the submission cannot be bundled. */
-  readonly #broken: SubmissionError | null;
-  readonly #killLimit = new KillLimit();
+  /** The bundles that the labs play, by their main files. */
+  readonly #code: ReadonlyMap<string, PlayedCode>;
   readonly #judge: ModuleJudge;
   /** The modules by their file names. Each is read once, so that all exercises judge the same text. */
   readonly #modules = new Map<string, Promise<StudentModule>>();
@@ -98,29 +97,30 @@ export class Session {
   private constructor(
     options: SessionOptions,
     reader: Reader,
-    made: Bundled | SubmissionError | null,
+    code: ReadonlyMap<string, PlayedCode>,
   ) {
     this.#options = options;
     this.#reader = reader;
+    this.#code = code;
     this.name = options.name ?? basename(resolve(options.folder));
-    const bundled = made instanceof SubmissionError ? null : made;
-    this.#broken = made instanceof SubmissionError ? made : null;
-    this.notes = bundled?.notes ?? [];
-    this.#pool = bundled && poolOf(options, bundled.bundle);
+    this.notes = [...new Set([...code.values()].flatMap(({ notes }) => notes))];
     this.#judge = new ModuleJudge({ sandbox: options.sandbox ?? DEFAULT_LEVEL });
   }
 
   /** @throws InstallationError if the reader, the compiler or the specification does not work. */
   static async open(options: SessionOptions): Promise<Session> {
-    const { folder, programs, sandbox = DEFAULT_LEVEL, unreadable, edits = [] } = options;
+    const { folder, programs, sandbox = DEFAULT_LEVEL, unreadable, edits = [], labs } = options;
     const reader = options.reader ?? readerOf(folder, { programs, sandbox });
     try {
       if (programs.specification !== null) checkSpecification(programs.specification);
-      const needsRaft = options.labs.length === 0 || raftLabs(options.labs).length > 0;
-      const made = unreadable ?? (needsRaft ? await bundleIn(reader, folder, edits) : null);
-      return new Session(options, reader, made);
+      const code = new Map<string, PlayedCode>();
+      for (const main of labs.length === 0 ? ([RAFT_FILE] as const) : mainFilesOf(labs)) {
+        const source = { folder, main, edits, unreadable };
+        const played = await PlayedCode.open(reader, source, (one) => poolOf(options, main, one));
+        code.set(main, played);
+      }
+      return new Session(options, reader, code);
     } catch (error) {
-      if (error instanceof SubmissionError) return new Session(options, reader, error);
       reader.close();
       throw error;
     }
@@ -129,19 +129,17 @@ export class Session {
   /** Plays and grades all scenarios. */
   async grade(): Promise<Grade> {
     const { labs, seedChoice, onScenario } = this.#options;
-    const started = labs.map((lab) => ({
-      lab,
-      scenarios: lab.scenarios.map((scenario) => ({ scenario, runs: this.#begin(scenario) })),
-    }));
-    // A bug in the kit ends the grading at the first scenario that triggers it, and is reported once.
-    for (const { scenarios } of started) {
-      for (const { runs } of scenarios) for (const run of runs) run.catch(() => {});
-    }
+    const started = new Map<Scenario, Promise<JobReport>[]>();
     const graded = [];
     const earlier: ScenarioGrade[] = [];
-    for (const { lab, scenarios } of started) {
+    for (const lab of labs) {
+      // Each file has its own processes, so the files take turns on the cores.
+      for (const { scenarios } of labs.filter((one) => fileOf(one) === fileOf(lab))) {
+        for (const one of scenarios) if (!started.has(one)) started.set(one, this.#begin(one));
+      }
       const grades: ScenarioGrade[] = [];
-      for (const { scenario, runs } of scenarios) {
+      for (const scenario of lab.scenarios) {
+        const runs = started.get(scenario) ?? [];
         const whole = gradeScenario(scenario, await this.#results(lab, scenario, runs));
         const grade = skipIfBasisFailed(whole, lab.basis, earlier);
         earlier.push(whole);
@@ -152,6 +150,11 @@ export class Session {
     }
     const { firstSeed, salt } = seedChoice;
     return gradeAll(this.name, salt === undefined ? firstSeed : null, graded, process.version);
+  }
+
+  /** Plays one run, without giving points. */
+  async play(scenario: string, seed: number): Promise<RunResult> {
+    return (await this.#do({ kind: 'play', scenario, seed, checkDeterminism: false })).result;
   }
 
   /** Plays one run again and describes it, with a trace if the run has at most `traceUpTo` events. */
@@ -167,9 +170,10 @@ export class Session {
    * @throws SubmissionError if the submission cannot be bundled.
    */
   async explain(scenario: string, seeds: readonly number[]): Promise<readonly SeedExplanation[]> {
-    if (this.#pool === null) throw this.#broken;
+    const { pool, broken } = this.#codeOf(scenario);
+    if (pool === null) throw broken;
     const jobs = seeds.map((seed) => ({ kind: 'explain', scenario, seed }) as const);
-    const reports = await this.#pool.doApart(jobs);
+    const reports = await pool.doApart(jobs);
     return reports.flatMap((report) => (report.kind === 'explained' ? [report] : []));
   }
 
@@ -181,7 +185,7 @@ export class Session {
   }
 
   async close(): Promise<void> {
-    this.#pool?.close();
+    for (const { pool } of this.#code.values()) pool?.close();
     this.#judge.close();
     this.#reader.close();
   }
@@ -196,28 +200,37 @@ export class Session {
     take: (piece: string) => Promise<boolean>,
   ): Promise<void> {
     const exercise = await this.#exercise({ kind: 'record', ...run });
-    if (exercise === null) await this.#pool?.record(run, take);
+    if (exercise === null) await this.#codeOf(run.scenario).pool?.record(run, take);
     else if (exercise.trace !== null) await take(exercise.trace);
   }
 
   #begin(scenario: Scenario): Promise<JobReport>[] {
     return seedsOf(scenario, this.#options.seedChoice).map((seed, at) => {
       // Code with its own source of randomness uses it in every run, so one check is enough.
-      return this.#do({ kind: 'play', scenario: scenario.id, seed, checkDeterminism: at === 0 });
+      const run = this.#do({
+        kind: 'play',
+        scenario: scenario.id,
+        seed,
+        checkDeterminism: at === 0,
+      });
+      // A bug in the kit ends the grading at the first scenario that triggers it, and is reported once.
+      run.catch(() => {});
+      return run;
     });
   }
 
   /** The results of a scenario's runs. At sandbox level `process` or higher, one of the passed runs may be verified. */
   async #results(lab: Lab, scenario: Scenario, runs: Promise<JobReport>[]): Promise<RunResult[]> {
     const reports = await Promise.all(runs);
-    if (lab.module !== undefined) return reports.map(({ result }) => result);
-    const results = reports.map((report) => this.#killLimit.resultOf(report));
+    if (moduleOf(lab) !== null) return reports.map(({ result }) => result);
+    const { pool, killLimit } = this.#codeOf(scenario.id);
+    const results = reports.map((report) => killLimit.resultOf(report));
     const { sandbox = DEFAULT_LEVEL } = this.#options;
     const chance = atLeast(sandbox, 'process') && randomInt(VERIFY_ONE_IN) === 0;
     const at = chance ? randomInt(Math.max(results.length, 1)) : -1;
     const picked = results[at];
-    if (picked?.verdict !== 'passed' || this.#pool === null) return results;
-    const [pool, reader] = [this.#pool, this.#reader];
+    if (picked?.verdict !== 'passed' || pool === null) return results;
+    const reader = this.#reader;
     const { specification } = this.#options.programs;
     const run = judged(lab, scenario, compiledOnce(specification));
     return results.with(at, await verifyPass(picked, { ...run, specification, pool, reader }));
@@ -226,9 +239,10 @@ export class Session {
   /** Judges a scenario of a lab that has a module; `null` for any other scenario. */
   #exercise(job: RunJob): Promise<RunDescription> | null {
     const { labs, folder } = this.#options;
-    for (const { module: name, scenarios } of labs) {
-      const scenario = scenarios.find(({ id }) => id === job.scenario);
-      if (name === undefined || scenario === undefined) continue;
+    for (const lab of labs) {
+      const name = moduleOf(lab);
+      const scenario = lab.scenarios.find(({ id }) => id === job.scenario);
+      if (name === null || scenario === undefined) continue;
       const module = this.#modules.get(name) ?? this.#readModule(folder, name);
       this.#modules.set(name, module);
       const options = { seed: job.seed, record: job.kind !== 'play' };
@@ -247,23 +261,31 @@ export class Session {
   async #do(job: RunJob): Promise<JobReport> {
     const exercise = this.#exercise(job);
     if (exercise !== null) return exercise;
-    if (this.#pool !== null) {
-      const scenarios = this.#options.labs.flatMap((lab) => lab.scenarios);
-      const scenario = scenarios.find(({ id }) => id === job.scenario);
-      return this.#pool.do(job).catch(blameScenario(scenario, `seed ${job.seed} on ${this.name}`));
-    }
-    const { message = '', verdict = 'crashed' } = this.#broken ?? {};
-    return reportOf(job, resultWithoutRun(job, verdict, message));
+    const scenarios = this.#options.labs.flatMap((lab) => lab.scenarios);
+    const scenario = scenarios.find(({ id }) => id === job.scenario);
+    const blame = blameScenario(scenario, `seed ${job.seed} on ${this.name}`);
+    return this.#codeOf(job.scenario).do(job).catch(blame);
+  }
+
+  /** The bundle that a scenario plays. A replay has no scenario, and plays the only bundle. */
+  #codeOf(scenario: string): PlayedCode {
+    const lab = this.#options.labs.find(({ scenarios }) =>
+      scenarios.some(({ id }) => id === scenario),
+    );
+    const [code] = lab === undefined ? this.#code.values() : [this.#code.get(fileOf(lab))];
+    if (code === undefined) throw new Error(`${scenario} plays no code`);
+    return code;
   }
 }
 
-function poolOf(options: SessionOptions, bundle: Bundle): Pool {
-  const { programs, beside = null, sandbox = DEFAULT_LEVEL, memoryMb, labs, seedChoice } = options;
+function poolOf(options: SessionOptions, main: MainFile, bundle: Bundle): Pool {
+  const { programs, beside = null, sandbox = DEFAULT_LEVEL, memoryMb, seedChoice } = options;
+  const labs = options.labs.filter((lab) => fileOf(lab) === main);
   const scenarios = labs.flatMap((lab) => lab.scenarios);
   const runs = scenarios.flatMap((scenario) => seedsOf(scenario, seedChoice)).length;
   return new Pool({
     program: programs.worker,
-    rafts: { bundle, beside, sandbox },
+    rafts: { main, bundle, beside, sandbox },
     specification: programs.specification,
     privateScripts: privateScriptsOf(labs),
     size: options.jobs ?? defaultJobs(),

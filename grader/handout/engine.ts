@@ -1,4 +1,4 @@
-/** The grader as students get it: minified files without source maps and without the reference. */
+/** The grader as students get it: minified files without source maps and without the reference Raft. */
 import { readFileSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';

@@ -91,7 +91,7 @@ async function execute(
 describe("the students' folder", () => {
   it('contains the reference only as minified code for lab 2T', () => {
     expect(printed.text).toBe(
-      `The students' folder is ${out}. For lab 2T, it contains right and wrong Rafts as minified code.\nIn that folder, start with: npm ci && npx raft-lab lab 2A\n`,
+      `The students' folder is ${out}. For lab 2T, it contains right and wrong Rafts as minified code. The reference service is in it as minified code, too.\nIn that folder, start with: npm ci && npx raft-lab lab 2A\n`,
     );
     expect(printed.code).toBe(0);
   });
@@ -118,9 +118,12 @@ describe("the students' folder", () => {
       'grader/sim',
       'grader/trace',
       'labs',
-      ...['2A', '2B', '2C', '2D', '2E', '2S', '2T'].map((lab) => `labs/${lab}`),
+      ...['2A', '2B', '2C', '2D', '2E', '2S', '2T', '3A', '3B', '3C', '3D'].map(
+        (lab) => `labs/${lab}`,
+      ),
       'skeleton',
       'skeleton/contract',
+      'skeleton/service',
     ]);
     const bytes = files.reduce((sum, file) => sum + readFileSync(join(out, file)).length, 0);
     expect(bytes).toBeLessThan(7_000_000);
@@ -131,7 +134,7 @@ describe("the students' folder", () => {
     expect(files.filter((file) => file.startsWith('skeleton/'))).toEqual(
       skeleton.map((file) => `skeleton/${file}`),
     );
-    for (const file of files.filter((file) => /^(skeleton|labs\/2.\/README)/.test(file))) {
+    for (const file of files.filter((file) => /^(skeleton|labs\/..\/README)/.test(file))) {
       expect(text(file)).toBe(readFileSync(join(KIT, file), 'utf8'));
     }
   });
@@ -412,8 +415,9 @@ describe('an update', () => {
     const before = ofTheKit.map(text);
     for (const file of [...own, ...ofTheKit]) writeFileSync(join(out, file), 'changed');
     writeFileSync(join(out, 'grader/engine/old.mjs'), 'of an earlier version');
-    // The folder of an earlier version has no module.
-    rmSync(join(out, 'skeleton/Specify.tla'));
+    // The folder of an earlier version has no module and no service.
+    const added = ['Specify.tla', 'kv.ts', 'service'].map((name) => join(out, 'skeleton', name));
+    for (const path of added) rmSync(path, { recursive: true });
     await execa({ cwd: out })`git init`;
     const { code, text: said } = await raftLab('kit', 'students', '--out', out, '--update');
     expect(said).toContain('For lab 2T, it contains');
@@ -422,5 +426,6 @@ describe('an update', () => {
     expect(ofTheKit.map(text)).toEqual(before);
     expect(existsSync(join(out, 'grader/engine/old.mjs'))).toBe(false);
     expect(text('skeleton/Specify.tla')).toContain('NotWrittenYet');
+    expect(added.filter(existsSync)).toEqual(added);
   });
 });

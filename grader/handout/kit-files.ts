@@ -20,7 +20,7 @@ export async function kitFiles(paths: readonly string[]): Promise<FileMap> {
   return files;
 }
 
-/** The skeleton with the contract and the module of lab 2S. */
+/** The skeleton with the contract, the module of lab 2S, and the service of lab 3. */
 export async function kitSkeleton(): Promise<FileMap> {
   const names = await filesOf(join(KIT, 'skeleton'));
   const sources = names.filter((name) => /\.(ts|tla)$/.test(name) && !name.includes('.test'));

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SPEC_FILE, specSource } from '../conformance/spec-source.ts';
 import { buildFile } from '../grade/build.ts';
 import { makeSubjects } from '../mutants/test-subjects.ts';
+import { scriptOf } from '../sandbox/bundle.ts';
 import { subjectsText } from '../student-tests/test-subjects.ts';
 import { engineFiles } from './engine.ts';
 import { zipped } from './files.ts';
@@ -53,6 +54,10 @@ beforeAll(async () => {
   plant('skeleton/quorum.ts', kitText('skeleton/quorum.ts'));
   plant('skeleton/effects.ts', kitText('skeleton/effects.ts'));
   plant('docs/base.zip', zipped(await solutionFiles('2A')));
+  const { script } = await scriptOf(join(KIT, 'reference'), { main: 'kv.ts', minify: true });
+  plant('grader/engine/service.mjs', script);
+  plant('docs/service.txt', script);
+  plant('grader/engine/readable.mjs', kitText('reference/service/sessions.ts'));
   leaks = await leaksIn(folder, KIT);
 });
 
@@ -114,6 +119,14 @@ describe('these are leaks:', () => {
 
   it('the test subjects of lab 2T outside their own file, minified, in JSON, or with loop counters', () => {
     expect(foundIn('labs/panel.json')).toContain('code of reference/election.ts');
+  });
+
+  it('the reference service, unless it is minified in a built program', () => {
+    expect(foundIn('grader/engine/service.mjs')).toEqual([]);
+    expect(foundIn('docs/service.txt')).not.toEqual([]);
+    expect(foundIn('grader/engine/readable.mjs')).toContain(
+      'a copy of reference/service/sessions.ts',
+    );
   });
 
   it('a text of the reference in a compressed file', () => {
@@ -194,6 +207,12 @@ describe('the engine is not built if', () => {
     const { inputs } = await buildFile('grader/cli/lab/own-scenarios.ts');
     const secret = secretsAmong(inputs);
     expect(secret).toContain('grader/mutants/test-subjects.ts');
-    expect(secretsAmong(['reference/log.ts', 'grader/run/play.ts'])).toEqual(['reference/log.ts']);
+    const paths = [
+      'reference/log.ts',
+      'reference/kv.ts',
+      'solutions/3A/service/server.ts',
+      'grader/run/play.ts',
+    ];
+    expect(secretsAmong(paths)).toEqual(['reference/log.ts', 'solutions/3A/service/server.ts']);
   });
 });

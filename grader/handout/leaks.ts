@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { RUN_LENGTH, syntaxNodes } from '../sandbox/code-fingerprint.ts';
 import { below, type FileMap, filesOf, unzipped } from './files.ts';
 import { RunIndex } from './run-index.ts';
-import { SECRET_FOLDERS } from './secrets.ts';
+import { isBuiltIn, SECRET_FOLDERS } from './secrets.ts';
 
 export interface Leak {
   /** The path, relative to the handout. */
@@ -18,6 +18,10 @@ const SUBJECTS = 'labs/2T/panel.json';
 const SECRETS = SECRET_FOLDERS.join('|');
 /** Secret folders, source maps, and the place of the kit's own tests. Students have tests, too. */
 const SECRET_PATH = new RegExp(`(^|/)(\\.git|${SECRETS})/|\\.map$|(^|/)grader/.*\\.test\\.ts$`);
+/** The endings of built programs. */
+const BUILT = /\.m?js$/;
+/** The model services. Once bundled, the reference service shares runs with them that its single files do not have. */
+const LIKE_BUILT_IN = /^solutions\/3[A-Z]\//;
 /** The minimum length of a JSON string that is searched for code. */
 const CODE_LENGTH = 200;
 /** The minimum number of consecutive matching lines that count as a leak. Fewer could match by chance. */
@@ -88,12 +92,15 @@ interface Secrets {
   readonly lines: RunIndex;
   /** The runs of syntax nodes. They also find renamed and minified code. */
   readonly nodes: RunIndex;
+  /** The same for built programs, which may contain the reference service. Its lines are still a leak there. */
+  readonly builtNodes: RunIndex;
 }
 
 async function secretsOf(kit: string): Promise<Secrets> {
   const files = new Map<string, string>();
   const lines = new RunIndex(LINES);
   const nodes = new RunIndex(RUN_LENGTH);
+  const builtIn: (readonly string[])[] = [];
   for (const folder of SECRET_FOLDERS) {
     for (const name of await filesOf(join(kit, folder))) {
       const text = await readFile(join(kit, folder, name), 'utf8');
@@ -101,7 +108,10 @@ async function secretsOf(kit: string): Promise<Secrets> {
       // Tests set up states and clusters as the engine does. So only a whole copy of one is a leak.
       if (name.includes('.test')) continue;
       lines.add(`${folder}/${name}`, codeLines(text));
-      nodes.add(`${folder}/${name}`, await syntaxNodes(text));
+      const parts = await syntaxNodes(text);
+      nodes.add(`${folder}/${name}`, parts);
+      if (isBuiltIn(`${folder}/${name}`) || LIKE_BUILT_IN.test(`${folder}/${name}`))
+        builtIn.push(parts);
     }
   }
   for (const name of await filesOf(join(kit, 'skeleton'))) {
@@ -112,7 +122,7 @@ async function secretsOf(kit: string): Promise<Secrets> {
     lines.remove(codeLines(text));
     nodes.remove(await syntaxNodes(text));
   }
-  return { files, lines, nodes };
+  return { files, lines, nodes, builtNodes: nodes.without(builtIn) };
 }
 
 /** Names each secret file that shares code with a file. */
@@ -120,10 +130,11 @@ async function sourcesOf(file: string, text: string, secrets: Secrets): Promise<
   const texts = [text];
   if (file.endsWith('.json')) texts.push(...longTexts(jsonIn(text)));
   if (file.endsWith('.html')) texts.push(visibleText(text));
+  const nodes = BUILT.test(file) ? secrets.builtNodes : secrets.nodes;
   const sources = await Promise.all(
     texts.map(async (one) => [
       ...secrets.lines.filesSharing(codeLines(one)),
-      ...secrets.nodes.filesSharing(await syntaxNodes(one)),
+      ...nodes.filesSharing(await syntaxNodes(one)),
     ]),
   );
   return [...new Set(sources.flat())].map((source) => `code of ${source}`);

@@ -23,6 +23,15 @@ export class RunIndex {
     for (const run of this.#runsOf(parts)) this.#files.delete(run);
   }
 
+  /** Returns an index with the same runs, except those that occur in one of the texts. */
+  without(texts: readonly (readonly string[])[]): RunIndex {
+    const index = new RunIndex(this.#length);
+    for (const [part, number] of this.#numbers) index.#numbers.set(part, number);
+    for (const [run, file] of this.#files) index.#files.set(run, file);
+    for (const parts of texts) index.remove(parts);
+    return index;
+  }
+
   /** Returns the file of each known run in `parts`. */
   filesSharing(parts: readonly string[]): readonly string[] {
     const files = new Set<string>();

@@ -7,7 +7,17 @@
 /** Relative to the root of the kit. A test checks that each exists. */
 export const SECRET_FOLDERS = ['solutions', 'reference', 'grader/mutants', 'spec'] as const;
 
-/** Returns the paths that lie in a secret folder. */
+/**
+ * True for the files of the reference service. Labs 2D and 2E and the real cluster need a service before lab 3, so the
+ * built programs contain this one, minified.
+ */
+export function isBuiltIn(path: string): boolean {
+  return /^reference\/(kv\.ts$|assert\.ts$|service\/)/.test(path) && !path.includes('.test');
+}
+
+/** Returns the paths that no built program may contain. */
 export function secretsAmong(paths: readonly string[]): readonly string[] {
-  return paths.filter((path) => SECRET_FOLDERS.some((folder) => path.startsWith(`${folder}/`)));
+  const isSecret = (path: string): boolean =>
+    SECRET_FOLDERS.some((folder) => path.startsWith(`${folder}/`));
+  return paths.filter((path) => isSecret(path) && !isBuiltIn(path));
 }

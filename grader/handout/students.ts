@@ -7,7 +7,7 @@ import { allLabs } from '../../labs/optional.ts';
 import type { AppliedCourse } from '../course/applied-course.ts';
 import { COURSE_FILES, CourseError } from '../course/course.ts';
 import { COPY_HEADING, publicCourseText } from '../course/public-part.ts';
-import { modulesOf } from '../run/lab.ts';
+import { modulesOf, SERVICE_FILE } from '../run/lab.ts';
 import { isInside } from '../sandbox/paths.ts';
 import { subjectsText } from '../student-tests/test-subjects.ts';
 import { BUILT_INS } from '../types/submission-types.ts';
@@ -50,6 +50,9 @@ const OWN_SCENARIOS = 'labs/2T/scenarios.ts';
 /** The test subjects. The file keeps its first name, because students' repositories have it. */
 const SUBJECTS = 'labs/2T/panel.json';
 
+/** The files of lab 3. */
+const SERVICE_FILES = /^skeleton\/(kv\.ts$|service\/)/;
+
 /** The configurations for `raft-lab debug` in VS Code. */
 const LAUNCH = '.vscode/launch.json';
 
@@ -68,8 +71,13 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
   const files = IS_PACKAGE ? unzipped(await readPrebuilt('students')) : await studentFiles(options);
   const isUpdate = existsSync(join(out, 'skeleton/raft.ts'));
   const modules = modulesOf(allLabs).map((name) => `skeleton/${name}`);
+  // A folder from before lab 3 gets the files of the service. A student who has them may have deleted some.
+  const lacksService = !existsSync(join(out, 'skeleton', SERVICE_FILE));
+  const isAddedIfMissing = (path: string): boolean =>
+    [OWN_SCENARIOS, LAUNCH, ...OWN_TOOL_FILES, ...TOYS, ...modules].includes(path) ||
+    (lacksService && SERVICE_FILES.test(path));
   const isKept = (path: string): boolean =>
-    [OWN_SCENARIOS, LAUNCH, ...OWN_TOOL_FILES, ...TOYS, ...modules].includes(path)
+    isAddedIfMissing(path)
       ? existsSync(join(out, path))
       : isUpdate && /^skeleton\/(?!contract\/)/.test(path);
   await rm(join(out, ENGINE), { recursive: true, force: true });

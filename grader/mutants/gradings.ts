@@ -1,15 +1,18 @@
 /** Grades one mutant or variant, in one thread. */
 import type { LabId } from '../../skeleton/contract/index.ts';
-import { type JudgedScenario, judged } from '../conformance/judged-scenario.ts';
+import { judged } from '../conformance/judged-scenario.ts';
 import type { OpenSpecification } from '../conformance/spec-query.ts';
-import type { Lab } from '../run/lab.ts';
+import { isServiceLab, type Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
-import type { Subject } from '../run/subject.ts';
-import type { Verdict } from '../run/verdict.ts';
+import type { Scenario } from '../run/scenario.ts';
+import type { RunResult, Verdict } from '../run/verdict.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
+import { loadService } from '../sandbox/load-service.ts';
+import { playService } from '../service/play.ts';
+import { isServiceScenario } from '../service/scenario.ts';
 
-/** The gradings of one Raft. */
+/** The gradings of one Raft or service. */
 export interface GradingPlan {
   readonly bundle: Bundle;
   readonly labs: readonly LabId[];
@@ -80,11 +83,10 @@ export function playGradings(
   specification: OpenSpecification,
 ): readonly GradingResult[] {
   const { bases, extent, first = [] } = plan;
-  const subject = load(plan.bundle);
   const chosen = labs.filter(({ id }) => plan.labs.includes(id));
-  const parts = chosen
-    .flatMap((lab) => lab.scenarios.map((scenario) => judged(lab, scenario, specification)))
-    .filter(({ scenario }) => plan.only?.includes(scenario.id) ?? true);
+  const parts = playableScenarios(plan.bundle, chosen, specification).filter(
+    ({ scenario }) => plan.only?.includes(scenario.id) ?? true,
+  );
   const results: GradingResult[] = [];
   for (const base of bases) {
     const known = killersOf(results[0]?.failures ?? [], parts);
@@ -97,7 +99,7 @@ export function playGradings(
       const isFound =
         place < known.length ? failures.length > 1 : isFirmlyFound({ failures, seeds });
       if (enough && isFound) break;
-      const run = { ...part, subject, base, seeds: plan.seeds };
+      const run = { ...part, base, seeds: plan.seeds };
       const { failure, setup } = playSeeds(run);
       hardestSetup = harderSetup(hardestSetup, setup);
       if (failure === null) continue;
@@ -110,10 +112,38 @@ export function playGradings(
   return results;
 }
 
+/** A scenario with the mutant or variant that plays it. */
+interface PlayableScenario {
+  readonly scenario: Scenario;
+  playSeed(seed: number): RunResult;
+}
+
+function playableScenarios(
+  bundle: Bundle,
+  labs: readonly Lab[],
+  specification: OpenSpecification,
+): readonly PlayableScenario[] {
+  if (labs.some(isServiceLab)) {
+    const subject = loadService(bundle);
+    const scenarios = labs.flatMap((lab) => lab.scenarios).filter(isServiceScenario);
+    return scenarios.map((scenario) => ({
+      scenario,
+      playSeed: (seed) => playService({ scenario, seed, subject }),
+    }));
+  }
+  const subject = load(bundle);
+  return labs
+    .flatMap((lab) => lab.scenarios.map((scenario) => judged(lab, scenario, specification)))
+    .map(({ scenario, properties }) => ({
+      scenario,
+      playSeed: (seed) => play({ scenario, seed, subject, properties }),
+    }));
+}
+
 /** The scenarios of these failures, the cheapest first. A search takes long, so it is left out if there are others. */
 function killersOf(
   failures: readonly ScenarioFailure[],
-  parts: readonly JudgedScenario[],
+  parts: readonly PlayableScenario[],
 ): readonly string[] {
   const searches = parts.flatMap(({ scenario }) =>
     scenario.search === undefined ? [] : [scenario.id],
@@ -130,9 +160,9 @@ export function cheapestFirst(failures: readonly ScenarioFailure[]): readonly Sc
 /** Moves the scenarios with these ids to the start, in the order of the ids. */
 function startingWith(
   ids: readonly string[],
-  parts: readonly JudgedScenario[],
-): readonly JudgedScenario[] {
-  const rank = ({ scenario }: JudgedScenario): number => {
+  parts: readonly PlayableScenario[],
+): readonly PlayableScenario[] {
+  const rank = ({ scenario }: PlayableScenario): number => {
     const place = ids.indexOf(scenario.id);
     return place === -1 ? ids.length : place;
   };
@@ -144,22 +174,18 @@ export function harderSetup(one: SetupTries | null, other: SetupTries | null): S
   return (other?.tries ?? 0) > (one?.tries ?? 0) ? other : one;
 }
 
-interface ScenarioRuns extends JudgedScenario {
-  readonly subject: Subject;
+interface ScenarioRuns extends PlayableScenario {
   readonly base: number;
   readonly seeds: number | undefined;
 }
 
 /** Counts the failing seeds, starting at `first`. Stops counting at {@link SEEDS_MIN}. */
-function failedSeeds(
-  { scenario, properties, subject, base, seeds }: ScenarioRuns,
-  first: number,
-): number {
+function failedSeeds({ scenario, playSeed, base, seeds }: ScenarioRuns, first: number): number {
   if (scenario.search !== undefined) return Number.POSITIVE_INFINITY;
   let failed = 1;
   for (let seed = first + 1; seed < base + (seeds ?? scenario.seeds); seed += 1) {
     if (failed === SEEDS_MIN) break;
-    if (play({ scenario, seed, subject, properties }).verdict !== 'passed') failed += 1;
+    if (playSeed(seed).verdict !== 'passed') failed += 1;
   }
   return failed;
 }
@@ -169,12 +195,12 @@ function playSeeds(part: ScenarioRuns): {
   readonly failure: ScenarioFailure | null;
   readonly setup: SetupTries | null;
 } {
-  const { scenario, properties, subject, base } = part;
+  const { scenario, playSeed, base } = part;
   const count = part.seeds ?? scenario.seeds;
   let setup: SetupTries | null = null;
   let events = scenario.search?.steps ?? 0;
   for (let seed = base; seed < base + count; seed += 1) {
-    const result = play({ scenario, seed, subject, properties });
+    const result = playSeed(seed);
     const { verdict, rule, text, tries } = result;
     events += result.events;
     if (verdict !== 'passed') {

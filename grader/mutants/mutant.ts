@@ -4,6 +4,8 @@
  * A mutant has one bug, and its lab must kill it: with any seeds, some scenario fails. A variant is correct, and no
  * scenario may fail ("blame") it. Some variants are written from scratch, because an edit keeps most of the reference's
  * design.
+ *
+ * Lab 3 has mutants and variants of the reference service, see `services.ts`.
  */
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { Feature } from '../run/lab.ts';
@@ -42,6 +44,8 @@ export interface Variant extends EditedRaft {
   readonly kind: 'variant';
   /** It is correct only for the labs without this feature. By default, it is correct for all labs. */
   readonly lacks?: Feature;
+  /** Only for a service: the last lab for which it is correct. */
+  readonly lastLab?: LabId;
   /** The folder of a Raft that is written from scratch, next to this file. Default: the reference. */
   readonly folder?: string;
 }
@@ -81,7 +85,7 @@ export function variantsOf<Id extends string>(
 }
 
 /** Returns a function that creates edits for one file. */
-function editsOf(file: string) {
+export function editsOf(file: string) {
   return (find: string, replace: string): Edit => ({ file, find, replace });
 }
 

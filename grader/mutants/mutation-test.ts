@@ -12,11 +12,13 @@ import { readableSpec } from '../conformance/spec-source.ts';
 import { buildProgram } from '../grade/build.ts';
 import { defaultJobs } from '../process/capacity.ts';
 import { WorkQueue } from '../process/work-queue.ts';
+import { RAFT_FILE, SERVICE_FILE } from '../run/lab.ts';
 import { type Bundle, type BundleOptions, bundle, type Edit } from '../sandbox/bundle.ts';
 import { type GradingPlan, type GradingResult, isFirmlyFound } from './gradings.ts';
 import { labsOf } from './labs.ts';
 import { type TestedRaft, withoutAssertions } from './mutant.ts';
 import { combined } from './right/combined.ts';
+import { hostOf, isService } from './services.ts';
 
 export interface MutationTestOptions {
   readonly rafts: readonly TestedRaft[];
@@ -75,7 +77,8 @@ export async function codeOf(
   raft: TestedRaft,
   options: Pick<BundleOptions, 'minify'> = {},
 ): Promise<Bundle> {
-  return bundle(folderOf(raft), { ...options, edits: editsOf(raft) });
+  const main = isService(raft) ? SERVICE_FILE : RAFT_FILE;
+  return bundle(folderOf(raft), { ...options, main, edits: editsOf(raft) });
 }
 
 /** The folder to which the edits of a mutant or variant apply. */
@@ -86,6 +89,7 @@ export function folderOf(raft: TestedRaft): string {
 
 function editsOf(raft: TestedRaft): readonly Edit[] {
   if (raft.kind === 'variant') return raft.edits;
+  if (isService(raft)) return [...hostOf(raft), ...raft.edits];
   const host = raft.host === 'batching' ? combined['one-entry-and-empty-heartbeats'].edits : [];
   return [withoutAssertions, ...host, ...raft.edits];
 }

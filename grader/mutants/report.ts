@@ -1,5 +1,5 @@
-/** The results of a mutation test, as lines for the terminal and as the page docs/mutants.md. */
-import type { Lab } from '../run/lab.ts';
+/** The results of a mutation test, as lines for the terminal and as the pages docs/mutants.md and wrong-services.md. */
+import { isServiceLab, type Lab } from '../run/lab.ts';
 import { TRIES } from '../run/play.ts';
 import {
   cheapestFirst,
@@ -12,6 +12,7 @@ import {
 import type { Mutant } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { isFoundByLuck, isMisjudged, type MutationResult } from './mutation-test.ts';
+import { rightServices, wrongServices } from './services.ts';
 import { variants } from './variants.ts';
 
 /** One line for one mutant or variant. */
@@ -64,6 +65,36 @@ function hardestSetupLine(ofVariants: readonly MutationResult[]): readonly strin
   return [`The hardest setup took ${tries} of ${TRIES} tries: ${scenario} seed ${seed}.`];
 }
 
+const RAFT_PAGE = {
+  opening: [
+    '# Mutants and variants',
+    '',
+    'For maintainers of the labs. `npx raft-lab mutants --bases 20 --out docs/mutants.md` writes this page.',
+    '',
+    'A mutant is the reference with one bug and without assertions. At least one scenario of its lab must fail, with any seeds.',
+  ],
+  onVariants: [
+    'A variant is a correct Raft that differs from the reference. No scenario may deduct points from it.',
+    '`npx raft-lab mutants --variants --seeds 300` checks this.',
+  ],
+  variants,
+};
+
+const SERVICE_PAGE = {
+  opening: [
+    '# Wrong and right services',
+    '',
+    'For maintainers of lab 3. `npx raft-lab mutants --services --bases 20 --out docs/wrong-services.md` writes this page.',
+    '',
+    'A mutant is the reference service with one bug, and without the parts of later labs. At least one scenario of its lab must fail, with any seeds.',
+  ],
+  onVariants: [
+    'A variant is a correct service. No scenario of the labs that it solves may deduct points from it.',
+    '`npx raft-lab mutants --services --variants --seeds 300` checks this.',
+  ],
+  variants: rightServices,
+};
+
 /** The page with all mutants, scenarios and variants. It is the same on every machine. */
 export function page(results: readonly MutationResult[], labs: readonly Lab[]): string {
   const rows = results.flatMap(({ raft, gradings }) =>
@@ -71,12 +102,9 @@ export function page(results: readonly MutationResult[], labs: readonly Lab[]): 
   );
   const tested = labs.filter(({ id }) => rows.some(({ mutant }) => mutant.lab === id));
   const idle = idleScenarios(results, labs);
+  const words = tested.some(isServiceLab) ? SERVICE_PAGE : RAFT_PAGE;
   return [
-    '# Mutants and variants',
-    '',
-    'For maintainers of the labs. `npx raft-lab mutants --bases 20 --out docs/mutants.md` writes this page.',
-    '',
-    'A mutant is the reference with one bug and without assertions. At least one scenario of its lab must fail, with any seeds.',
+    ...words.opening,
     'Each table lists the rules that a mutant breaks and the scenarios that kill it with the default seeds, starting at 1.',
     'The scenario that needs the fewest events comes first.',
     '',
@@ -97,10 +125,9 @@ export function page(results: readonly MutationResult[], labs: readonly Lab[]): 
     '',
     '## Variants',
     '',
-    'A variant is a correct Raft that differs from the reference. No scenario may deduct points from it.',
-    '`npx raft-lab mutants --variants --seeds 300` checks this.',
+    ...words.onVariants,
     '',
-    ...variants.map(({ id, story }) => `- **${id}**: ${story}`),
+    ...words.variants.map(({ id, story }) => `- **${id}**: ${story}`),
     '',
   ].join('\n');
 }
@@ -171,8 +198,9 @@ function idleScenarios(
   const killers = new Set(
     ofMutants.flatMap(({ gradings }) => gradings[0]?.failures.map((one) => one.scenario) ?? []),
   );
+  const all = [...mutants, ...wrongServices];
   return labs
-    .filter((lab) => mutants.every(({ id, lab: own }) => own !== lab.id || tested.has(id)))
+    .filter((lab) => all.every(({ id, lab: own }) => own !== lab.id || tested.has(id)))
     .flatMap(({ scenarios }) => scenarios)
     .filter(({ id }) => !killers.has(id))
     .map(({ id, name }) => `${id} ${name}`);

@@ -61,6 +61,21 @@ describe('the skeleton', () => {
     }
   });
 
+  it('gives the very same map and effects of a service as the reference has', () => {
+    for (const name of ['service/map.ts', 'service/effects.ts']) {
+      const code = source('reference', name).replaceAll('../../skeleton/contract', '../contract');
+      expect(source('skeleton', name)).toBe(code);
+    }
+  });
+
+  it('has the same chapters of a service as the reference, except for the batches', () => {
+    const headings = (folder: string) =>
+      chapters(folder).map((name) => `${name}: ${heading(source(folder, name))}`);
+    expect(['batches.ts: Chapter 8', ...headings('skeleton/service')]).toEqual(
+      headings('reference/service'),
+    );
+  });
+
   it('has every handler of the contract and no other', () => {
     expect(Object.keys(raft).sort()).toEqual(Object.keys(labOf).sort());
   });

@@ -46,12 +46,14 @@ export function writeFrame(fd: number, frame: Buffer): void {
 /** Assembles frames from the chunks in which they arrive. */
 export class FrameReader {
   readonly #token: string | null;
+  readonly #bodyMax: number;
   #pieces: Buffer[] = [];
   #size = 0;
   #wanted = TOKEN_BYTES + LENGTH_BYTES;
 
   /** @param token - The token that must start every frame. Workers pass `null` (no check): they trust the grader. */
-  constructor(token: string | null) {
+  constructor(token: string | null, bodyMax = FRAME_MAX) {
+    this.#bodyMax = bodyMax;
     this.#token = token;
   }
 
@@ -82,7 +84,7 @@ export class FrameReader {
   #lengthIn(all: Buffer): number {
     const token = all.toString('hex', 0, TOKEN_BYTES);
     const length = all.readUInt32BE(TOKEN_BYTES);
-    if (this.#token !== null && (token !== this.#token || length > FRAME_MAX)) {
+    if (this.#token !== null && (token !== this.#token || length > this.#bodyMax)) {
       throw new ForeignFrame();
     }
     return length;

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { sample, TEST_ALL } from '../all-cases.test-helper.ts';
+import { loadChoice } from '../cli/cluster/load-choice.ts';
 import { RealCluster } from '../cluster/real-cluster.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
 import { buildPrograms, type Programs } from '../grade/build.ts';
@@ -56,7 +57,14 @@ describe.each(sample(DAMAGES, 1))('a program that is %s is no verdict', (_, text
   });
 
   it('a real server', async () => {
-    const options = { code: bundle, size: 1, folder: temporaryFolder(), hasSnapshots: false };
+    const service = loadChoice({ kind: 'kit', reads: 'log' });
+    const options = {
+      code: bundle,
+      service,
+      size: 1,
+      folder: temporaryFolder(),
+      hasSnapshots: false,
+    };
     const refusal = await refusalOf(RealCluster.open({ ...options, program: fileWith(text) }));
     expect(refusal).toContain(reason);
   });

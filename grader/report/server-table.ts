@@ -86,8 +86,9 @@ export function indexLine(server: ServerId, state: ServerState): string {
   return `${nameOf(server)}: ${parts.join('; ')}`;
 }
 
-function aligned(rows: readonly (readonly string[])[]): string[] {
-  const widths = HEADINGS.map((_, column) =>
+/** The lines of a table whose first row has the headings. */
+export function aligned(rows: readonly (readonly string[])[]): string[] {
+  const widths = (rows[0] ?? []).map((_, column) =>
     Math.max(...rows.map((row) => (row[column] ?? '').length)),
   );
   return rows.map((row) =>

@@ -256,7 +256,7 @@ function effectText(effect: Exclude<Effect, { readonly type: 'send' }>): string 
 }
 
 /** Joins short texts into lines. */
-function joinShort(texts: readonly string[]): string[] {
+export function joinShort(texts: readonly string[]): string[] {
   const lines: string[] = [];
   for (const text of texts) {
     const last = lines.at(-1);

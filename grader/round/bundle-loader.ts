@@ -27,15 +27,20 @@ export class BundleLoader {
     this.restoreBuiltIns();
     // A specification keeps every value that it has computed, so each bundle gets a new one.
     const loaded = loadBundle(folder, bundle, compiledOnce(this.#specification));
-    const boot: LoadedSubmission['subject']['boot'] = (server) => {
-      const booted = loaded.subject.boot(server);
+    return { ...loaded, subject: this.ticking(loaded.subject) };
+  }
+
+  /** Makes loaded code call `tick`. */
+  ticking<Code extends { boot(node: never): { beginCall(): number } }>(code: Code): Code {
+    const boot = (node: never): ReturnType<Code['boot']> => {
+      const booted = code.boot(node) as ReturnType<Code['boot']>;
       const beginCall = (): number => {
         if (++this.#calls % CALLS_PER_TICK === 0) this.#tick();
         return booted.beginCall();
       };
       return { ...booted, beginCall };
     };
-    return { ...loaded, subject: { ...loaded.subject, boot } };
+    return { ...code, boot };
   }
 }
 

@@ -5,7 +5,7 @@ import { labs } from '../../labs/index.ts';
 import { firstStepFor } from '../../labs/steps.ts';
 import type { Rule } from '../checkers/property.ts';
 import { SIMILARITY_MIN, similarity } from '../report/similar-words.ts';
-import type { Lab } from '../run/lab.ts';
+import { isRaftLab, type Lab, moduleOf, serviceLabs } from '../run/lab.ts';
 import { milestoneClauses } from '../run/milestones.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { Stream } from '../sim/random.ts';
@@ -39,17 +39,24 @@ export function hintsFor(
   more: readonly Hint[] = [],
 ): readonly (readonly string[])[] {
   const key = keyOf(name);
+  const isAbout = (subject: string) => (hint: Hint) => hint.about.includes(subject);
   const hintAbout = (subject: string): Hint | undefined =>
-    [...hints, ...more].find(({ about }) => about.includes(subject));
+    [...hints, ...more].find(isAbout(subject));
+  // A rule of lab 3 can have the same id as one of lab 2.
+  const ruleHints = (id: string): readonly Hint[] => {
+    const optional = more.filter(isAbout(id));
+    const isEnough = optional.length > 0 && !course.some(isRaftLab);
+    return [...(isEnough ? [] : hints.filter(isAbout(id))), ...optional];
+  };
   const named = scenariosIn(course).filter(({ scenario }) =>
     [keyOf(scenario.id), scenario.name, scenario.definition?.toLowerCase()].includes(key),
   );
-  const namedRules = rules.filter(({ id }) => id === key);
+  const namedRules = rulesWith(course, key);
   const checks = checksOf(named, namedRules, handoutOf);
   if (checks.length === 0) return [];
   const found = new Set([
     ...named.flatMap(({ scenario }) => hintAbout(scenario.id) ?? hintAbout(scenario.name) ?? []),
-    ...namedRules.flatMap(({ id }) => hintAbout(id) ?? []),
+    ...namedRules.flatMap(({ id }) => ruleHints(id)),
   ]);
   if (found.size === 0) return [checks];
   const [only] = named;
@@ -67,7 +74,7 @@ export function similarNames(name: string, course = labs): readonly string[] {
   const key = keyOf(name);
   const names = new Set([
     ...scenariosIn(course).map(({ scenario }) => scenario.name),
-    ...rules.map(({ id }) => id),
+    ...[...rules, ...serviceRulesOf(course)].map(({ id }) => id),
   ]);
   return [...names]
     .map((known) => ({ known, score: similarity(key, known) }))
@@ -75,6 +82,18 @@ export function similarNames(name: string, course = labs): readonly string[] {
     .sort((a, b) => b.score - a.score)
     .slice(0, SUGGESTIONS_MAX)
     .map(({ known }) => known);
+}
+
+/** The rules with an id. Those of a service count if no rule of a Raft has the id, or if the labs play no Raft. */
+function rulesWith(course: readonly Lab[], key: string): readonly Rule[] {
+  const ofRaft = rules.filter(({ id }) => id === key);
+  const ofService = serviceRulesOf(course).find(({ id }) => id === key);
+  const prefersRaft = ofRaft.length > 0 && course.some(isRaftLab);
+  return ofService === undefined || prefersRaft ? ofRaft : [ofService];
+}
+
+function serviceRulesOf(course: readonly Lab[]): readonly Rule[] {
+  return serviceLabs(course).flatMap((lab) => [...lab.properties, ...(lab.rules ?? [])]);
 }
 
 /** Ignores case, and the punctuation around a name that was copied from a report. */
@@ -104,7 +123,8 @@ function checksOf(
 
 function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly string[] {
   const { id, name, title, story, sometimes, points, kind } = scenario;
-  const { servers, puppets = [] } = scenario.setup(new Stream(id, 'hint'), 1);
+  const setup = isRaftLab(lab) ? scenario.setup(new Stream(id, 'hint'), 1) : null;
+  const { servers = [], puppets = [] } = setup ?? {};
   const { weight = 1 } = lab.scoring ?? {};
   const step = firstStepFor(lab, [id]);
   const needs = sometimes.map((milestone) => milestoneClauses[milestone]);
@@ -116,7 +136,7 @@ function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly
     step === null
       ? `${id} belongs to the last step in ${handout}.`
       : `${id} belongs to step ${step.number} of ${step.of} in ${handout}. ${step.text}`,
-    `${id} ${lab.module === undefined ? `tests ${kind}` : `judges ${lab.module}`}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
+    `${id} ${moduleOf(lab) === null ? `tests ${kind}` : `judges ${lab.file}`}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
     `To run it: npx raft-lab lab ${lab.id} --test ${id}`,
   ];
 }

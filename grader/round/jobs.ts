@@ -57,6 +57,8 @@ export interface LabJob<Kind extends keyof LabJobs = keyof LabJobs> {
   readonly lab: string;
   /** The rules that are not judged. */
   readonly past: readonly string[];
+  /** See `LabChoice`. */
+  readonly onOwnRaft?: boolean;
   readonly input: LabJobs[Kind][0];
   /** The files of the lab's private scenarios. */
   readonly privateScripts?: readonly PrivateScript[];

@@ -1,6 +1,7 @@
 /** The places where the jobs of a round run: processes for `raft-lab lab`, and Web Workers for the lab page. */
 import { KILLS_MAX } from '../grade/kill-limit.ts';
 import type { WorkQueue } from '../process/work-queue.ts';
+import type { MainFile } from '../run/lab.ts';
 import type { Verdict } from '../run/verdict.ts';
 import type { LabJob, LabJobs } from './jobs.ts';
 
@@ -21,9 +22,10 @@ export interface JobPlayers {
    * Compiles the code in a folder as it is now.
    *
    * @param signal - Ends all jobs of this version.
+   * @param mains - The files to bundle; `raft.ts` by default.
    * @throws SubmissionError if the code does not compile.
    */
-  open(folder: string, signal: AbortSignal): Promise<JobPlayer>;
+  open(folder: string, signal: AbortSignal, mains?: readonly MainFile[]): Promise<JobPlayer>;
   close(): void;
 }
 

@@ -4,7 +4,7 @@ import type { FailureDetails } from '../report/failure-text.ts';
 import { shellWord } from '../report/replay-hint.ts';
 import { plainly } from '../report/terminal.ts';
 import { counted } from '../report/words.ts';
-import { hasFeature, type Lab, raftLabs } from '../run/lab.ts';
+import { hasFeature, isServiceLab, type Lab, moduleOf } from '../run/lab.ts';
 import {
   earnedBy,
   gradeLab,
@@ -31,6 +31,13 @@ export interface LabChoice {
   readonly isWhole: boolean;
   /** The rules that are not judged. */
   readonly past: readonly string[];
+  /** Runs the service of lab 3 on the student's Raft, instead of the ideal log. */
+  readonly onOwnRaft?: boolean;
+}
+
+/** The options of `lab` that change how a run is played, each after a space. */
+export function choiceOptions({ past, onOwnRaft }: LabChoice): string {
+  return `${past.length === 0 ? '' : ` --past ${past.join(' ')}`}${onOwnRaft ? ' --raft own' : ''}`;
 }
 
 /** The one thing to work on next. */
@@ -94,7 +101,7 @@ export function stubGradesOf(
   { lab, grade }: NextThing,
   results: LabResults,
 ): readonly ScenarioGrade[] {
-  const steps = lab.module === undefined ? [] : pathOf(lab, results.isWhole);
+  const steps = moduleOf(lab) === null ? [] : pathOf(lab, results.isWhole);
   const step = steps.find(({ scenarios }) => scenarios.some(({ id }) => id === grade.id));
   return gradesOf(step ?? lab, results);
 }
@@ -112,10 +119,11 @@ export function labGradeOf(lab: Lab, results: LabResults): LabGrade {
   return gradeLab(lab, judged);
 }
 
-/** The labs of the course that come before these. A change to a TLA+ module cannot break them. */
+/** The labs of the course that come before these, and play the same code. */
 export function labsBefore(labs: readonly Lab[], course = allLabs): readonly Lab[] {
-  const first = course.findIndex(({ id }) => id === raftLabs(labs)[0]?.id);
-  return raftLabs(course.slice(0, Math.max(first, 0)));
+  const first = labs.find((lab) => moduleOf(lab) === null);
+  const place = course.findIndex(({ id }) => id === first?.id);
+  return course.slice(0, Math.max(place, 0)).filter(({ file }) => file === first?.file);
 }
 
 /** `2A: 37 of 38 passed; 2A.33 fails since your last change.` for each earlier lab that fails. */
@@ -210,10 +218,9 @@ export function doneLines(results: LabResults, usualFolder: string): readonly st
   const [argument, option] =
     results.folder === usualFolder ? ['', ''] : [` ${folder}`, ` --folder ${folder}`];
   const after = labAfter(results);
-  const ids = raftLabs(done)
-    .map(({ id }) => id)
-    .join(' ');
-  const newest = raftLabs(done).at(-1);
+  const played = done.filter((lab) => moduleOf(lab) === null);
+  const ids = played.map(({ id }) => id).join(' ');
+  const newest = played.at(-1);
   return [
     `${who} done: ${points} of ${points} points. What to try next:`,
     ...(after === undefined
@@ -224,7 +231,10 @@ export function doneLines(results: LabResults, usualFolder: string): readonly st
       : [
           `  More seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`,
           `  A longer search for bugs: npx raft-lab search ${folder} --lab ${newest.id}`,
-          ...(hasFeature(newest, 'crashes')
+          ...(isServiceLab(newest)
+            ? [`  On your own Raft: npx raft-lab lab ${newest.id} --raft own${option}`]
+            : []),
+          ...(hasFeature(newest, 'crashes') || isServiceLab(newest)
             ? [`  Real servers: npx raft-lab cluster${argument}`]
             : []),
         ]),

@@ -7,7 +7,15 @@ import { blameScenario } from '../grade/private/places.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import { type Failure, failuresOf } from '../report/failures.ts';
 import { replayHint, shellWord } from '../report/replay-hint.ts';
-import { type Lab, privateScriptsOf, raftLabs } from '../run/lab.ts';
+import {
+  type Lab,
+  MAIN_CODE,
+  type MainFile,
+  mainFilesOf,
+  moduleOf,
+  privateScriptsOf,
+  raftLabs,
+} from '../run/lab.ts';
 import { gradeScenario, type ScenarioGrade, worth } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { SubmissionError } from '../run/submission-error.ts';
@@ -16,7 +24,14 @@ import type { FlightTraces } from '../viewer/recorder/flight.ts';
 import type { LabJob, LabJobs, TracedFailure } from './jobs.ts';
 import { type PathStep, pathOf, plainestOf } from './path.ts';
 import { type JobPlayer, type JobPlayers, KilledJob } from './player.ts';
-import { doneLabs, failedOf, type LabChoice, type LabResults, noResults } from './results.ts';
+import {
+  choiceOptions,
+  doneLabs,
+  failedOf,
+  type LabChoice,
+  type LabResults,
+  noResults,
+} from './results.ts';
 
 /** Stores the failure that a round ends with. */
 export interface FailureKeeper {
@@ -36,7 +51,11 @@ export interface RoundOptions {
   /** Ends the round with its reason. */
   readonly signal: AbortSignal;
   /** See `types/type-errors.ts`. Without it, types are not checked. */
-  typeErrors?(folder: string, signal: AbortSignal): Promise<readonly string[]>;
+  typeErrors?(
+    folder: string,
+    signal: AbortSignal,
+    mains: readonly MainFile[],
+  ): Promise<readonly string[]>;
   onResults?(results: LabResults): void;
 }
 
@@ -69,7 +88,7 @@ export class LabRound {
     const { players, signal } = this.#options;
     this.#update({});
     try {
-      this.#player = await players.open(this.#results.folder, signal);
+      this.#player = await players.open(this.#results.folder, signal, this.#mains());
       await this.#playWith(this.#player, first);
     } catch (error) {
       if (!(error instanceof SubmissionError)) throw error;
@@ -116,10 +135,16 @@ export class LabRound {
     await this.#finishReport(player);
   }
 
+  #mains(): readonly MainFile[] {
+    const { labs, onOwnRaft } = this.#results;
+    return onOwnRaft ? MAIN_CODE : mainFilesOf(labs);
+  }
+
   #checkTypes(): void {
     const { typeErrors, signal } = this.#options;
-    if (typeErrors === undefined || raftLabs(this.#results.labs).length === 0) return;
-    this.#typeCheck = typeErrors(this.#results.folder, signal).then((errors) =>
+    const mains = this.#mains();
+    if (typeErrors === undefined || mains.length === 0) return;
+    this.#typeCheck = typeErrors(this.#results.folder, signal, mains).then((errors) =>
       this.#update({ typeErrors: errors }),
     );
     this.#typeCheck.catch(() => {}); // `typesChecked` throws it.
@@ -218,8 +243,8 @@ export class LabRound {
     if (this.#traced !== null) show(this.#traced.details);
   }
 
-  #briefly({ module }: Lab, { scenario, result: run }: Failure): FailureDetails {
-    const replay = module === undefined ? replayHint(this.#results.folder, run) : null;
+  #briefly(lab: Lab, { scenario, result: run }: Failure): FailureDetails {
+    const replay = moduleOf(lab) === null ? replayHint(this.#results.folder, run) : null;
     return { scenario, run, replay };
   }
 
@@ -232,12 +257,12 @@ export class LabRound {
     return this.#urgently(player, lab, 'explain', traced).catch(ifKilled(() => []));
   }
 
-  /** With `--past`, only `lab` can play the run again. Other commands stop at the first broken rule. */
+  /** With `--past` or `--raft own`, only `lab` can play the run again. */
   #replayable(lab: Lab, failure: FailureDetails): FailureDetails {
-    const { past, folder } = this.#results;
-    if (past.length === 0 || lab.module !== undefined) return failure;
-    const command = `npx raft-lab lab ${lab.id} --test ${failure.scenario.id} --past ${past.join(' ')}`;
-    return { ...failure, replay: `${command} --folder ${shellWord(folder)}` };
+    const options = choiceOptions(this.#results);
+    if (options === '' || moduleOf(lab) !== null) return failure;
+    const command = `npx raft-lab lab ${lab.id} --test ${failure.scenario.id}${options}`;
+    return { ...failure, replay: `${command} --folder ${shellWord(this.#results.folder)}` };
   }
 
   /** Adds the explanation and the picture, and saves a finding of the search as a test. */
@@ -266,7 +291,8 @@ export class LabRound {
   }
 
   #about(lab: Lab): Omit<LabJob, 'kind' | 'input'> {
-    return { lab: lab.id, past: this.#results.past, privateScripts: privateScriptsOf([lab]) };
+    const { past, onOwnRaft = false } = this.#results;
+    return { lab: lab.id, past, onOwnRaft, privateScripts: privateScriptsOf([lab]) };
   }
 
   #update(change: Partial<LabResults>): void {

@@ -41,7 +41,7 @@ function storm(shown: Shown, stepsMax?: number): Pick<Scenario, 'play' | 'setup'
     }),
     play(world) {
       const keys = ['x', 'y'];
-      const clients = new Clients(world, { clients: 5, keys, pause: [0, 60], patience: 300 });
+      const clients = new Clients(world, { clients: 5, keys, pause: [0, 60] });
       for (let round = 1; round <= 10; round += 1) {
         clients.run(world.random.int(50, 500));
         mischief(world);
@@ -77,7 +77,7 @@ function copiesIn(world: World): number {
   const [server = ''] = world.servers;
   const commands = world.applied(server).flatMap(({ payload }) => {
     const isKv = payload.kind === 'command' && isRequest(payload.command);
-    return isKv ? [`${payload.command.client} ${payload.command.request}`] : [];
+    return isKv ? [JSON.stringify(payload.command)] : [];
   });
   return commands.length - new Set(commands).size;
 }
@@ -161,7 +161,7 @@ describe('clients notice', () => {
   };
 
   it.runIf(TEST_ALL)('a deposed leader that still answers reads', () => {
-    const reads = (command: Json) => isRequest(command) && command.operation.type === 'get';
+    const reads = (command: Json) => isRequest(command) && command.type === 'read';
     const wrong = caught(tooEarly(reads));
     expect(wrong[0]?.text).toMatch(/sent get [xy] at .* and got .* This reply fits no order/);
   });
@@ -175,8 +175,9 @@ describe('clients notice', () => {
       machine: {
         initial: kv.initial,
         apply(state, command) {
-          const { data } = state as { readonly data: Json };
-          return kv.apply({ data, sessions: {} }, command);
+          // Each session forgets the number of its last write.
+          const forget = (name: string, value: Json): Json => (name === 'number' ? 0 : value);
+          return kv.apply(JSON.parse(JSON.stringify(state), forget), command);
         },
       },
     };

@@ -21,24 +21,31 @@ export function checkDeterminism(
 ): RunResult {
   const divergence = recording === null ? null : firstDivergence(recording, subject, listener);
   if (divergence === null) return { ...result, recording: null };
-  const { event } = divergence;
-  return {
-    ...result,
-    recording: null,
-    verdict: 'nondeterministic',
-    rule: null,
-    text: textOf(divergence),
-    server: event.server,
-    handler: handlerOf(event.input),
-    since: null,
-  };
+  const { event, seen } = divergence;
+  const call = { n: event.n, server: event.server, handler: handlerOf(event.input), seen };
+  return nondeterministic({ ...result, recording: null }, call);
+}
+
+/** A call of a handler that went differently the second time. */
+interface DifferingCall extends Pick<Divergence, 'seen'> {
+  /** The number of its event. */
+  readonly n: number;
+  readonly server: string;
+  readonly handler: string;
+}
+
+/** Replaces the verdict of a run. */
+export function nondeterministic(result: RunResult, call: DifferingCall): RunResult {
+  const { server, handler } = call;
+  const text = textOf(call);
+  return { ...result, verdict: 'nondeterministic', rule: null, text, server, handler, since: null };
 }
 
 /** The maximum length of a value in the text, in characters. */
 const VALUE_MAX = 1_000;
 
-function textOf({ event, seen }: Divergence): string {
-  const call = `${handlerOf(event.input)} on ${nameOf(event.server)} (event #${event.n})`;
+function textOf({ n, server, handler, seen }: DifferingCall): string {
+  const call = `${handler} on ${nameOf(server)} (event #${n})`;
   const again = `${call} got the same input twice`;
   if (seen === null) return `${again}, but it failed only the first time`;
   if (seen instanceof Error) return `${again}, but it failed only the second time: ${seen.message}`;

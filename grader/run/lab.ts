@@ -1,7 +1,7 @@
 /** A lab: its scenarios, and the properties that are checked at every event. */
 
 import type { LabId } from '../../skeleton/contract/index.ts';
-import type { Property } from '../checkers/property.ts';
+import type { Property, Rule } from '../checkers/property.ts';
 import type { PrivateScript } from './private-script.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -11,6 +11,14 @@ export type Feature = 'replication' | 'crashes' | 'snapshots' | 'membership';
 /** All features, in the order in which a course adds them. */
 export const FEATURES: readonly Feature[] = ['replication', 'crashes', 'snapshots', 'membership'];
 
+export const RAFT_FILE = 'raft.ts';
+export const SERVICE_FILE = 'kv.ts';
+
+/** A file that is bundled with everything that it imports. A mistake in one bundle does not affect the other. */
+export type MainFile = typeof RAFT_FILE | typeof SERVICE_FILE;
+
+export const MAIN_CODE: readonly MainFile[] = [RAFT_FILE, SERVICE_FILE];
+
 export interface Lab {
   /** Digits and capital letters, such as `2A`. The ids of its scenarios are `2A.1`, `2A.2` and so on. */
   readonly id: LabId;
@@ -19,16 +27,18 @@ export interface Lab {
   /** Marks a lab that counts only if the command line or the course file names it. */
   readonly isOptional?: true;
   /**
-   * The file name of a TLA+ module beside `raft.ts`, if the lab judges that module and no Raft. Its scenarios are then
-   * exercises: they are judged once, and not played.
+   * The file that the lab judges; `raft.ts` by default. `kv.ts` has a service and a client. The scenarios of a TLA+
+   * module are exercises: they are judged once, and not played.
    */
-  readonly module?: string;
+  readonly file?: MainFile | `${string}.tla`;
   /** The features that a Raft of this lab must have; none by default. Searches take only the steps of these. */
   readonly features?: readonly Feature[];
   /** The steps of the handout. Each names its scenarios; one that no step names belongs to the last step. */
   readonly steps?: readonly string[];
   /** The properties that must hold in this lab. Durability, for example, is not required before lab 2C. */
   readonly properties: readonly Property[];
+  /** Further rules that its reports can name. `round/rules.ts` lists those of the labs that play a Raft. */
+  readonly rules?: readonly Rule[];
   /** Basic scenarios of this lab and earlier ones. If one of them fails with every seed, the others are not judged. */
   readonly basis: readonly string[];
   /** In the order of the report. Their points add up to 100. */
@@ -41,14 +51,46 @@ export function hasFeature({ features = [] }: Pick<Lab, 'features'>, feature: Fe
   return features.includes(feature);
 }
 
+export function fileOf({ file = RAFT_FILE }: Pick<Lab, 'file'>): string {
+  return file;
+}
+
+export function isRaftLab(lab: Pick<Lab, 'file'>): boolean {
+  return fileOf(lab) === RAFT_FILE;
+}
+
+export function isServiceLab(lab: Pick<Lab, 'file'>): boolean {
+  return lab.file === SERVICE_FILE;
+}
+
+/** The file name of the TLA+ module that a lab judges; `null` if it plays code. */
+export function moduleOf(lab: Pick<Lab, 'file'>): string | null {
+  return isRaftLab(lab) || isServiceLab(lab) ? null : fileOf(lab);
+}
+
 /** The labs that play a Raft. */
 export function raftLabs(labs: readonly Lab[]): readonly Lab[] {
-  return labs.filter(({ module }) => module === undefined);
+  return labs.filter(isRaftLab);
+}
+
+/** The labs that play a service and its clients. */
+export function serviceLabs(labs: readonly Lab[]): readonly Lab[] {
+  return labs.filter(isServiceLab);
 }
 
 /** The file names of the TLA+ modules that these labs judge. */
 export function modulesOf(labs: readonly Lab[]): readonly string[] {
-  return labs.flatMap(({ module }) => module ?? []);
+  return labs.flatMap((lab) => moduleOf(lab) ?? []);
+}
+
+/** The files other than `raft.ts` that these labs judge, each once. */
+export function otherFilesOf(labs: readonly Lab[]): readonly string[] {
+  return [...new Set(labs.filter((lab) => !isRaftLab(lab)).map(fileOf))];
+}
+
+/** The files that are bundled for these labs. */
+export function mainFilesOf(labs: readonly Lab[]): readonly MainFile[] {
+  return MAIN_CODE.filter((main) => labs.some((lab) => fileOf(lab) === main));
 }
 
 /** The first lab that has all these features. */

@@ -5,7 +5,7 @@
  */
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { Rule } from '../checkers/property.ts';
-import type { Lab } from './lab.ts';
+import { type Lab, moduleOf } from './lab.ts';
 import type { Scenario } from './scenario.ts';
 import { type RunResult, type RunVerdict, resultWithoutRun, type Verdict } from './verdict.ts';
 
@@ -168,7 +168,7 @@ export function gradeLab(lab: Lab, scenarios: readonly ScenarioGrade[]): LabGrad
   const unsafe = scenarios.find(({ id, kind, violation }) => {
     const rule = violation?.rule ?? null;
     // A wrong formula loses no data.
-    if (rule === null || lab.module !== undefined) return false;
+    if (rule === null || moduleOf(lab) !== null) return false;
     // A safety scenario can have rules of its own.
     const hasOwnRules = kind === 'safety' && !specified.some((scenario) => scenario.id === id);
     return hasOwnRules || properties.has(rule.id);

@@ -28,6 +28,12 @@ export class Copier {
   #copies = new Map<object, object>();
   #values = 0;
   #text = 0;
+  readonly #takesAnyName: boolean;
+
+  /** @param options - `takesAnyName` allows a field named `__proto__`: the keys of a store can be field names. */
+  constructor({ takesAnyName = false } = {}) {
+    this.#takesAnyName = takesAnyName;
+  }
 
   /**
    * Copies the result of a handler.
@@ -42,17 +48,30 @@ export class Copier {
     { before, given }: { readonly before: object | null; readonly given: object | null },
     ticks: () => number,
   ): unknown {
+    return this.#copy(returned, ticks, () => this.#step(returned, before as Fields | null, given));
+  }
+
+  /**
+   * Copies data of any shape, and freezes all of it.
+   *
+   * @throws Refused, which names the field.
+   */
+  copyData(returned: unknown, ticks: () => number): unknown {
+    return this.#copy(returned, ticks, () => this.#value(returned, 0));
+  }
+
+  #copy(returned: unknown, ticks: () => number, makeCopy: () => unknown): unknown {
     const start = ticks();
     this.#values = 0;
     this.#text = 0;
     if (this.#copies.size > 0) this.#copies = new Map();
     try {
-      const copy = this.#step(returned, before as Fields | null, given);
+      const copy = makeCopy();
       if (ticks() === start) return copy;
     } catch (error) {
       if (error !== STOP) throw error;
     }
-    throw refusalOf(returned);
+    throw refusalOf(returned, this.#takesAnyName);
   }
 
   #step(returned: unknown, before: Fields | null, given: object | null): unknown {
@@ -206,7 +225,10 @@ export class Copier {
     for (const key in fields) {
       if (++this.#values > VALUES_MAX) throw STOP;
       const value = fields[key];
-      define(copy, key, typeof value === 'number' ? value : this.#value(value, depth + 1));
+      const part = typeof value === 'number' ? value : this.#value(value, depth + 1);
+      if (this.#takesAnyName && key === '__proto__') {
+        Object.defineProperty(copy, key, { value: part, enumerable: true });
+      } else define(copy, key, part);
     }
     return copy;
   }

@@ -14,13 +14,14 @@ export const VALUES_MAX = 1_000_000;
 /** The maximum number of characters in one step. */
 export const TEXT_MAX = 16_000_000;
 
-export function refusalOf(returned: unknown): Refused {
-  const found = search(returned, '', { depth: 0, left: VALUES_MAX, text: TEXT_MAX });
+export function refusalOf(returned: unknown, takesAnyName: boolean): Refused {
+  const found = search(returned, '', { depth: 0, left: VALUES_MAX, text: TEXT_MAX, takesAnyName });
   return new Refused(found ?? 'a value changes while it is read');
 }
 
 interface Budget {
   readonly depth: number;
+  readonly takesAnyName: boolean;
   left: number;
   text: number;
 }
@@ -54,7 +55,8 @@ function searchObject(value: object, path: string, name: string, budget: Budget)
   for (const key of Object.keys(value)) {
     if (--budget.left < 0) return tooLarge(name);
     const inner = Array.isArray(value) ? `${path}[${key}]` : path === '' ? key : `${path}.${key}`;
-    if (key === '__proto__') return `${inner} has a name that is not allowed`;
+    if (key === '__proto__' && !budget.takesAnyName)
+      return `${inner} has a name that is not allowed`;
     const property = Object.getOwnPropertyDescriptor(value, key);
     if (property === undefined) continue;
     if (!('value' in property)) return `${inner} is a getter, which JSON cannot hold`;

@@ -39,6 +39,19 @@ export function raftText(parts: { readonly top?: string; readonly restart?: stri
   ].join('\n');
 }
 
+/** The text of a `kv.ts` with all handlers. The body of the service's `receive` is in line 4; the others do nothing. */
+export function serviceText(receive = 'return same(state);'): string {
+  return [
+    'const same = (state) => ({ state, effects: [] });',
+    'export const service = { start: () => same({ replicated: {}, lastApplied: 0 }),',
+    '  proposed: same, apply: same, restore: same, receive(state, packet, env) {',
+    receive,
+    '} };',
+    'export const client = { start: () => same(null), call: same, receive: same, timeout: same };',
+    '',
+  ].join('\n');
+}
+
 /** Writes files into a new temporary folder and returns its path. */
 export async function writeSubmission(files: Readonly<Record<string, string>>): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'raft-submission-'));

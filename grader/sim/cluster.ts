@@ -29,7 +29,7 @@ import { type Arrival, type Booted, environmentOf, Machine, type StepResult } fr
 import { type Hold, type Letter, Network } from './network.ts';
 import { Queue } from './queue.ts';
 import { purposeOf, Stream, seedOf } from './random.ts';
-import { Service, type ServicePlan } from './service.ts';
+import { MachineService, type ServicePlan } from './service.ts';
 import { EchoBudget, MessageBudget } from './storms.ts';
 import { Traffic } from './traffic.ts';
 
@@ -149,7 +149,7 @@ export class Cluster {
     const stream = new Stream(this.#seed, purposeOf(machine.id, machine.boots));
     this.#environments[machine.index] = environmentOf(this.#options.run, machine.id, stream);
     const { service } = this.#options;
-    machine.service = service === null ? null : new Service(service);
+    machine.service = service === null ? null : new MachineService(service);
     this.#step(machine, { type: 'restart' });
   }
 
@@ -344,7 +344,7 @@ export class Cluster {
     }
   }
 
-  #apply(machine: Machine, service: Service, { index, entry }: Apply): void {
+  #apply(machine: Machine, service: MachineService, { index, entry }: Apply): void {
     service.apply(index, entry);
     if (!service.wantsSnapshot()) return;
     const [least, most] = this.#options.service?.snapshotDelay ?? [0, 0];

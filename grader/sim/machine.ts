@@ -17,7 +17,7 @@ import { BadStep, HandlerThrew, handlerOf, handlerOfMessage, OutOfBudget } from 
 import { WrongShape, wrong } from './field.ts';
 import { Guard } from './guard.ts';
 import type { Stream } from './random.ts';
-import type { Service } from './service.ts';
+import type { MachineService } from './service.ts';
 import { checkEffect, checkState } from './shape.ts';
 
 /** The limit on loop iterations and function calls per server and run. The reference needs about 100,000. */
@@ -61,7 +61,7 @@ export class Machine {
   /** The highest `lastIncludedIndex` from which the state machine was restored. */
   restoredTo = 0;
   /** The state machine since the last restart, if the scenario has one. */
-  service: Service | null = null;
+  service: MachineService | null = null;
   readonly alarms: Record<TimerName, Alarm> = {
     election: new Alarm(),
     heartbeat: new Alarm(),

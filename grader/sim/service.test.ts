@@ -3,7 +3,7 @@ import type { Effect, LogEntry, Snapshot } from '../../skeleton/contract/index.t
 import { entry } from '../trace/events.test-helper.ts';
 import { HandlerThrew } from './fault.ts';
 import { inputsOf, obedient, order, pass, start, stepsOf } from './servers.test-helper.ts';
-import { Service, type ServicePlan, type StateMachine } from './service.ts';
+import { MachineService, type ServicePlan, type StateMachine } from './service.ts';
 
 /** The list of all commands. The answer is its length. */
 const list: StateMachine = {
@@ -27,7 +27,7 @@ function apply(...indexes: number[]): readonly Effect[] {
 
 describe('a service', () => {
   it('applies commands, and only counts no-ops and configurations', () => {
-    const service = new Service({ machine: list });
+    const service = new MachineService({ machine: list });
     service.apply(1, entry(1, 'a'));
     service.apply(2, noop);
     service.apply(3, config);
@@ -51,7 +51,7 @@ describe('a service', () => {
   });
 
   it('restores a snapshot and continues from there', () => {
-    const service = new Service({ machine: list });
+    const service = new MachineService({ machine: list });
     service.apply(1, entry(1, 'mine'));
     service.restore(snapshot(7, ['x', 'y']));
     expect([service.state, service.index, service.stateAt(7)]).toEqual([['x', 'y'], 7, ['x', 'y']]);
@@ -61,7 +61,7 @@ describe('a service', () => {
 
   it('wants a snapshot after the given number of entries, and by default never', () => {
     const wants = (plan: Partial<ServicePlan>, restoreAt?: number) => {
-      const service = new Service({ machine: list, ...plan });
+      const service = new MachineService({ machine: list, ...plan });
       const indexes: number[] = [];
       for (let index = 1; index <= 10; index++) {
         if (index === restoreAt) service.restore(snapshot(index, []));

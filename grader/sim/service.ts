@@ -21,7 +21,7 @@ export interface ServicePlan {
 }
 
 /** The service of one server, from its start until its next crash. */
-export class Service {
+export class MachineService {
   state: Json;
   /** The index of the last entry in `state`. */
   index = 0;

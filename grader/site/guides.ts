@@ -26,6 +26,7 @@ const LABS: Guides = {
     'docs/glossary.md',
     'docs/real-cluster.md',
     'docs/trace-format.md',
+    'docs/service-trace-format.md',
   ],
 };
 
@@ -63,6 +64,7 @@ const KIT_ITSELF: Guides = {
     'docs/architecture.md',
     'docs/contributing.md',
     'docs/mutants.md',
+    'docs/wrong-services.md',
   ],
 };
 

@@ -8,6 +8,16 @@ import { LAB_FILES } from '../web-lab/lab-site.ts';
 /** The modules of Node.js for which `web-lab/engine/node-parts.ts` stands in. */
 const NODE_PARTS = ['console', 'inspector', 'stream', 'util', 'v8', 'vm'];
 
+/** The options for code that loads a submission. */
+const WITH_SANDBOX: BuildOptions = {
+  alias: Object.fromEntries(
+    NODE_PARTS.map((name) => [`node:${name}`, './grader/web-lab/engine/node-parts.ts']),
+  ),
+  // Only the sandbox of a grading loads it.
+  external: ['ses'],
+  define: { 'process.versions.node': '""' },
+};
+
 /** The modules and styles by their names in `lab/`. Code that several modules need is in shared chunks. */
 const MODULES = [
   ['page', 'grader/web-lab/page/lab-page.tsx'],
@@ -25,12 +35,12 @@ export function labScripts(): Promise<readonly Bundles[]> {
       entryPoints: MODULES.map(([out, source]) => ({ out, in: source })),
       splitting: true,
       chunkNames: 'chunk-[hash]',
-      alias: Object.fromEntries(
-        NODE_PARTS.map((name) => [`node:${name}`, './grader/web-lab/engine/node-parts.ts']),
-      ),
-      // Only the sandbox of a grading loads it.
-      external: ['ses'],
-      define: { 'process.versions.node': '""' },
+      ...WITH_SANDBOX,
+    }),
+    // A build of its own, so that the chunks of the page get nothing that only lab 3 needs.
+    forBrowser({
+      entryPoints: { [nameOf(LAB_FILES.kvWorker)]: 'grader/web-lab/engine/kv-worker.ts' },
+      ...WITH_SANDBOX,
     }),
     // A build of its own, so that the chunks of the page get nothing that only TLA+ needs.
     forBrowser({

@@ -6,6 +6,7 @@ import { allLabs } from '../../labs/optional.ts';
 import { readableJudgeSource } from '../grade/judge-source.ts';
 import type { FileMap } from '../handout/files.ts';
 import { KIT, kitText } from '../handout/kit-files.ts';
+import { modulesOf } from '../run/lab.ts';
 import { findParser, PARSER_FILES } from '../tla/parser-files.ts';
 import { isTla } from '../web-lab/files/file-names.ts';
 import { LAB_FILES, type SourceFiles } from '../web-lab/lab-site.ts';
@@ -26,7 +27,7 @@ export async function judgeFiles(): Promise<FileMap> {
 
 /** The module of a lab, and then the examples beside its handout, each module before its configuration. */
 export async function tlaFilesOf(lab: string): Promise<SourceFiles> {
-  const module = allLabs.find(({ id }) => id === lab)?.module;
+  const [module] = modulesOf(allLabs.filter(({ id }) => id === lab));
   if (module === undefined) return {};
   const examples = (await readdir(join(KIT, 'labs', lab))).filter(isTla).sort().reverse();
   const files = { [module]: await kitText(`skeleton/${module}`) };

@@ -4,7 +4,9 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
+import { allLabs } from '../../labs/optional.ts';
 import { specSource } from '../conformance/spec-source.ts';
+import { applyCourse } from '../course/apply.ts';
 import type { Course } from '../course/course.ts';
 import { type FileMap, writeFiles } from '../handout/files.ts';
 import { kitSkeleton } from '../handout/kit-files.ts';
@@ -13,7 +15,7 @@ import { studentTsconfig } from '../handout/students.ts';
 import { recordedStories } from '../pages/recorded-stories.ts';
 import { BUILT_INS, GLOBALS } from '../types/submission-types.ts';
 import { FRAME_SCRIPT } from '../web-lab/engine/frame-script.ts';
-import { isTla } from '../web-lab/files/file-names.ts';
+import { filesWhere, isOfService, isTla } from '../web-lab/files/file-names.ts';
 import {
   LAB_FILES,
   type LabSiteData,
@@ -45,7 +47,19 @@ export async function labFiles(course?: Course): Promise<FileMap> {
     webHandouts(),
   ]);
   const { compilerOptions } = JSON.parse(await studentTsconfig());
-  const data: LabSiteData = { ...(await skeletonAndContract()), compilerOptions, course };
+  const { skeleton, contract } = await skeletonAndContract();
+  const offered = course === undefined ? allLabs : applyCourse(course, allLabs);
+  const data: LabSiteData = {
+    labs: offered.map(({ id, title, isOptional }) => ({
+      id,
+      title,
+      ...(isOptional && { isOptional }),
+    })),
+    skeleton: filesWhere(skeleton, (path) => !isOfService(path)),
+    contract,
+    compilerOptions,
+    course,
+  };
   const ofLabs = Object.entries(handouts).map(async ([id, handout]) => {
     const ofLab: WebLabData = { handout, tlaFiles: await tlaFilesOf(id) };
     return [labDataOf(id), JSON.stringify(ofLab)] as const;
@@ -54,6 +68,7 @@ export async function labFiles(course?: Course): Promise<FileMap> {
     [LAB_FILES.page, htmlOf('Write Raft in your browser', 'page')],
     [LAB_FILES.viewer, htmlOf('Your Raft, step by step', 'viewer')],
     [LAB_FILES.data, JSON.stringify(data)],
+    [LAB_FILES.kvSkeleton, JSON.stringify(filesWhere(skeleton, isOfService))],
     [LAB_FILES.sections, JSON.stringify(sections)],
     [LAB_FILES.specification, JSON.stringify(await specSource())],
     [LAB_FILES.stories, await recordedStories()],

@@ -1,5 +1,6 @@
 /** Lists the parts of the site, and writes their pages. */
 import { reference } from './chapters/chapters.ts';
+import { referenceService } from './chapters/service-chapters.tsx';
 import { guidesFor } from './guides.ts';
 import { homeFor } from './home.tsx';
 import { mutantsIn, type SitePlan, weakeningsIn } from './plan.ts';
@@ -11,7 +12,7 @@ export async function writePages(out: string, plan: SitePlan, extent: PagesExten
   const { audience, hasApi, url } = plan;
   const isForStudents = audience === 'students';
   const parts = [
-    ...(isForStudents ? [] : [await reference(mutantsIn(plan))]),
+    ...(isForStudents ? [] : [await reference(mutantsIn(plan)), await referenceService()]),
     await storiesFor(audience, out),
     ...(isForStudents ? [] : [await specification(await weakeningsIn(plan))]),
     ...(await guidesFor(audience)),

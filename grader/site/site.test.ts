@@ -56,10 +56,13 @@ describe('the site for everybody', () => {
       'index',
       'reference/election',
       'reference/left-out',
+      'service/sessions',
       'stories/figure-8',
       'specification/without',
       'labs/2a',
+      'specification/service',
       'labs/2s',
+      'labs/3a',
     ]) {
       expect(pages).toContain(`${page}.html`);
     }

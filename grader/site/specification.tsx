@@ -11,12 +11,14 @@ import { SPEC_PLAYGROUND } from './slow/bundles.ts';
 import { withoutPage } from './without-page.tsx';
 
 const MODULES = ['Raft', 'RaftProperties'];
+const SERVICE_MODULES = ['AtomicStore', 'Service', 'IdealLog'];
 
 /** The look-up pages, in the order of the table in `spec/README.md`. */
 const LOOK_UP_PAGES = [
   'spec/names.md',
   'spec/models.md',
   'spec/weakenings.md',
+  'spec/service.md',
   'spec/conformance.md',
   'spec/tlc.md',
   'docs/tla-checker.md',
@@ -43,7 +45,7 @@ export async function specification(weakenings: readonly Weakening[]): Promise<S
       { ...(await markdownPage('specification', 'spec/README.md')), path: 'specification/guide' },
       playgroundPage(),
       withoutPage(cards),
-      ...modules.map(modulePage),
+      ...[...modules, ...(await Promise.all(SERVICE_MODULES.map(moduleOf)))].map(modulePage),
       ...(await Promise.all(LOOK_UP_PAGES.map((source) => markdownPage('specification', source)))),
     ],
   };
@@ -89,7 +91,8 @@ async function moduleOf(name: string): Promise<TlaModule> {
 
 function modulePage({ name, text }: TlaModule): MadePage {
   return {
-    path: `specification/${name.toLowerCase()}`,
+    // `specification/service` is the guide to the service.
+    path: `specification/${name.toLowerCase()}${SERVICE_MODULES.includes(name) ? '-tla' : ''}`,
     title: `${name}.tla`,
     text,
     render: () => (

@@ -87,10 +87,12 @@ function lacksField(before: Log, after: Log): boolean {
 function logChange(before: Log, after: Log): LogChange | null {
   if (before.log === after.log && snapshotIndex(before) === snapshotIndex(after)) return null;
   const kept = entriesLeft(before, after);
-  const parted = after.log.findIndex((entry, place) => !sameJson(entry, kept[place]));
-  const same = parted < 0 ? after.log.length : parted;
+  // Logs are frozen, and V8 reads a copy many times faster.
+  const [old, log] = [[...kept], [...after.log]];
+  let same = 0;
+  while (same < log.length && (log[same] === old[same] || sameJson(log[same], old[same]))) same++;
   if (same === kept.length && same === after.log.length) return null;
-  return { from: firstIndex(after) + same, entries: after.log.slice(same) };
+  return { from: firstIndex(after) + same, entries: log.slice(same) };
 }
 
 /** The entries of a log that a later snapshot does not replace. */

@@ -1,10 +1,12 @@
-/** Finds the type errors that can change the behaviour of a Raft, with the TypeScript checker. */
+/** Finds the type errors that can change the behaviour of a Raft or a service, with the TypeScript checker. */
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { kill, start, temporaryFolder } from '../process/cleanup.ts';
+import { type MainFile, RAFT_FILE } from '../run/lab.ts';
 import { isInside, realFolder } from '../sandbox/paths.ts';
 import { contractFolder } from '../sandbox/resolve.ts';
 import { canChangeBehaviour, diagnosticsIn, shortMessage } from './diagnostics.ts';
@@ -28,16 +30,20 @@ const CHECKER_OPTIONS = {
 } as const;
 
 /**
- * Checks `raft.ts` and the files that it imports, in another process. The student's `tsconfig.json` does not count.
+ * Checks the main files and the files that they import, in another process. The student's `tsconfig.json` does not count.
  *
  * @returns One line `file:line: message` for each error; none without TypeScript, and none after an abort.
  */
-export async function typeErrors(folder: string, signal: AbortSignal): Promise<readonly string[]> {
+export async function typeErrors(
+  folder: string,
+  signal: AbortSignal,
+  mains: readonly MainFile[] = [RAFT_FILE],
+): Promise<readonly string[]> {
   const root = realFolder(folder);
   const tsc = checkerFor(root);
   if (tsc === null) return [];
   const lines = new Set<string>();
-  for (const error of diagnosticsIn(await checkerOutput(tsc, root, signal))) {
+  for (const error of diagnosticsIn(await checkerOutput(tsc, { root, mains }, signal))) {
     if (!isInside(root, error.path) || !(await canChangeBehaviour(error))) continue;
     const file = relative(root, error.path).replaceAll(sep, '/');
     lines.add(`${file}:${error.line}: ${shortMessage(error)}`);
@@ -57,11 +63,15 @@ function checkerFor(root: string): string | null {
   return null;
 }
 
-async function checkerOutput(tsc: string, root: string, signal: AbortSignal): Promise<string> {
+async function checkerOutput(
+  tsc: string,
+  { root, mains }: { readonly root: string; readonly mains: readonly MainFile[] },
+  signal: AbortSignal,
+): Promise<string> {
   const project = temporaryFolder();
   // A submission without a copy of the contract gets the kit's.
   const compilerOptions = { ...CHECKER_OPTIONS, rootDirs: [root, dirname(contractFolder())] };
-  const files = [join(root, 'raft.ts'), 'globals.d.ts'];
+  const files = [...mains.map((main) => join(root, main)).filter(existsSync), 'globals.d.ts'];
   await writeFile(join(project, 'globals.d.ts'), GLOBALS);
   await writeFile(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, files }));
   // One thread leaves the other cores to the scenarios.

@@ -1,11 +1,9 @@
 /** The files of the lab page in a site, and the data in them. `site/labs.ts` writes them. */
 import type { Course } from '../course/course.ts';
+import type { Lab } from '../run/lab.ts';
 
 /** The texts of files by their paths, such as `raft.ts`. */
 export type SourceFiles = Readonly<Record<string, string>>;
-
-/** The file that exports the Raft. */
-export const MAIN_FILE = 'raft.ts';
 
 /** The addresses of the page's files, relative to the page. */
 export const LAB_FILES = {
@@ -26,6 +24,9 @@ export const LAB_FILES = {
   jobWorker: 'lab/job-worker.js',
   playgroundWorker: 'lab/playground-worker.js',
   typesWorker: 'lab/types-worker.js',
+  /** The worker for lab 3, and its skeleton as {@link SourceFiles}. */
+  kvWorker: 'lab/kv-worker.js',
+  kvSkeleton: 'lab/kv-skeleton.json',
   /** The worker for TLA+, the specification for its judge, and the two files of its parser, packed with gzip. */
   tlaWorker: 'lab/tla-worker.js',
   judgeSource: 'lab/judge-source.json',
@@ -35,8 +36,12 @@ export const LAB_FILES = {
   serviceWorker: 'lab-offline.js',
 } as const;
 
+export type OfferedLab = Pick<Lab, 'id' | 'title' | 'isOptional'>;
+
 export interface LabSiteData {
-  /** The files that a student starts with, without the contract. */
+  /** The labs of the course. Without a course, the optional ones are offered too. */
+  readonly labs: readonly OfferedLab[];
+  /** The files of the Raft that a student starts with, without the contract. */
   readonly skeleton: SourceFiles;
   /** `contract/index.ts` and so on. Students read them, and cannot change them. */
   readonly contract: SourceFiles;

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { filesOf } from '../handout/files.ts';
 import { KIT } from '../handout/kit-files.ts';
-import { isTla } from './files/file-names.ts';
+import { filesWhere, isOfService, isTla } from './files/file-names.ts';
 import type { SourceFiles } from './lab-site.ts';
 
 /** The files of a folder, without tests, the contract and TLA+. */
@@ -16,7 +16,9 @@ export async function filesIn(folder: string, prefix = ''): Promise<SourceFiles>
   return files;
 }
 
+const SKELETON = await filesIn(join(KIT, 'skeleton'));
+
 export const SITE = {
-  skeleton: await filesIn(join(KIT, 'skeleton')),
+  skeleton: filesWhere(SKELETON, (path) => !isOfService(path)),
   contract: await filesIn(join(KIT, 'skeleton/contract'), 'contract/'),
 };

@@ -20,6 +20,7 @@ import { LabRound } from '../round/round.ts';
 import type { Grade } from '../run/points.ts';
 import { withServiceWorker } from '../site/labs.ts';
 import type { WebAnswer, WebRequest } from './engine/protocol.ts';
+import { filesWhere, isOfService } from './files/file-names.ts';
 import {
   downloadWork,
   type LabVisit,
@@ -209,6 +210,34 @@ withBrowser('the labs in a browser', () => {
       });
     });
 
+    it('plays lab 3 offline, draws an impossible reply, and downloads the service', async () => {
+      const { page, goOffline } = await visit();
+      await page.locator('[data-offline="ready"]').waitFor();
+      goOffline();
+      await page.getByRole('combobox', { name: 'Lab' }).selectOption('3A');
+      await page.getByRole('heading', { name: /^Next, write/ }).waitFor();
+      await page.getByRole('tab', { name: 'kv.ts', exact: true }).waitFor();
+      expect(await page.getByRole('tab', { name: 'raft.ts', exact: true }).count()).toBe(0);
+
+      const files = filesWhere(await filesIn(join(KIT, 'reference')), isOfService);
+      await loadRaft(page, files);
+      expect(await pointsOn(page)).toBe(100);
+      const effects = files['service/effects.ts'] ?? '';
+      const wrong = effects.replace("type: 'return', output", "type: 'return', output: 7");
+      expect(wrong).not.toBe(effects);
+      await typeFile(page, 'service/effects.ts', wrong);
+      await page.keyboard.press('ControlOrMeta+Enter');
+      await page.getByRole('button', { name: 'See the run' }).click();
+      const picture = page.frameLocator('dialog[open] iframe');
+      await picture.locator('.call.failed', { hasText: '→ 7' }).waitFor();
+      await page.keyboard.press('Escape');
+
+      const zip = join(temporaryFolder(), 'raft.zip');
+      await downloadWork(page, zip);
+      const paths = Object.keys(unzipSync(await readFile(zip)));
+      expect(paths).toEqual(expect.arrayContaining(['raft.ts', ...Object.keys(files)]));
+    });
+
     it('loads at most 600 KB before types, and picks up a newer site', async () => {
       const visited = await visit();
       const { page, files } = visited;
@@ -225,7 +254,9 @@ withBrowser('the labs in a browser', () => {
         .filter((path) => !types.includes(path))
         .map((path) => gzipSync(files.get(path) ?? '').length);
       expect(paths).toEqual(expect.arrayContaining([LAB_FILES.jobWorker, LAB_FILES.specification]));
-      expect(paths).not.toContain(LAB_FILES.tlaWorker);
+      for (const later of [LAB_FILES.tlaWorker, LAB_FILES.kvWorker, LAB_FILES.kvSkeleton]) {
+        expect(paths).not.toContain(later);
+      }
       const total = sizes.reduce((sum, size) => sum + size);
       console.info(`The lab page loads ${Math.ceil(total / 1_000)} KB before types.`);
       expect(total).toBeLessThanOrEqual(600_000);

@@ -92,7 +92,7 @@ export const swarms = scenarios(defaults, {
       rolls back returns stale values.`,
     points: 2,
     play(world) {
-      const plan = { clients: 4, keys: ['x', 'y'], pause: [0, 60], patience: 300 } as const;
+      const plan = { clients: 4, keys: ['x', 'y'], pause: [0, 60] } as const;
       const clients = new Clients(world, plan);
       for (let round = 1; round <= 12; round += 1) {
         clients.run(world.random.int(50, 500));

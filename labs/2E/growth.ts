@@ -131,7 +131,7 @@ export const growth = scenarios(defaults, {
     }),
     play(world) {
       const { servers, random } = world;
-      const plan = { clients: 3, keys: ['x', 'y'], pause: [50, 200], patience: 2_000 } as const;
+      const plan = { clients: 3, keys: ['x', 'y'], pause: [50, 200] } as const;
       const clients = new Clients(world, plan);
       let members = servers.slice(0, 1);
       const change = (next: readonly ServerId[]): void => {

@@ -88,7 +88,7 @@ export const swarms = scenarios(defaults, {
     play(world) {
       const { random } = world;
       const keys = ['x', 'y', 'z'];
-      const clients = new Clients(world, { clients: 3, keys, pause: [50, 200], patience: 800 });
+      const clients = new Clients(world, { clients: 3, keys, pause: [50, 200] });
       waitForLeader(world);
       for (let round = 1; round <= 14; round += 1) {
         changeSomething(world);

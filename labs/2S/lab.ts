@@ -57,7 +57,7 @@ export const lab: Lab = {
   id: '2S',
   title: 'Specify it',
   isOptional: true,
-  module: 'Specify.tla',
+  file: 'Specify.tla',
   steps: [
     '2S.1 to 2S.3: you state when a candidate gets a vote, and how many it needs.',
     '2S.4 and 2S.5: you state what a term changes, and which votes count.',

@@ -1,5 +1,6 @@
 /** The hints of the optional labs. They are apart from `index.ts`, so that the lab page can load them late. */
 import type { Hint } from './hint.ts';
+import { serviceHints } from './service.ts';
 import { hints as specificationHints } from './specification.ts';
 
-export const optionalHints: readonly Hint[] = [...specificationHints];
+export const optionalHints: readonly Hint[] = [...specificationHints, ...serviceHints];

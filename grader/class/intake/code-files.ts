@@ -5,8 +5,8 @@ import { decodedText } from '../../sandbox/saved-files.ts';
 
 const TEXTS = new Set(['.ts', '.mts', '.js', '.mjs']);
 
-/** The files that mark a folder as a student's work: the main file of a Raft, and the module of lab 2S. */
-export const MAIN_FILES: readonly string[] = ['raft.ts', 'Specify.tla'];
+/** The files that mark a folder as a student's work: a Raft, the module of lab 2S, and the service of lab 3. */
+export const MAIN_FILES: readonly string[] = ['raft.ts', 'Specify.tla', 'kv.ts'];
 
 /** True for a TLA+ module, also for `Specify.tla.txt`. */
 export function isModule(name: string): boolean {

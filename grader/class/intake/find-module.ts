@@ -4,18 +4,9 @@ import { checksumOf } from '../../sandbox/contract.ts';
 import { FILE_MAX, tooLarge } from '../../sandbox/source-limits.ts';
 import { asUtf8, isModule } from './code-files.ts';
 import { folderOf, missing } from './find-raft.ts';
+import type { FoundPart, KnownWork } from './find-service.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { printable, UnreadableError } from './unreadable.ts';
-
-export interface FoundModule {
-  readonly path: string;
-  /** In UTF-8, if it is text. */
-  readonly content: Buffer;
-  /** True if it is the skeleton's. */
-  readonly isUntouched: boolean;
-  /** The paths of other versions, which are not graded. */
-  readonly unused: readonly string[];
-}
 
 /** The maximum number of files that are read, and of other versions that are named. */
 const MOST = { read: 50, named: 5 } as const;
@@ -25,14 +16,13 @@ const MOST = { read: 50, named: 5 } as const;
  * over the skeleton's. Then the one beside the Raft wins, and then the one with the shortest path.
  *
  * @param name - Such as `Specify.tla`.
- * @param known - The folder of the Raft, if there is one, and the checksums of the skeleton's files.
  * @throws UnreadableError if there is none, or if it cannot be read.
  */
 export async function findModule(
   files: readonly HandedInFile[],
   name: string,
-  known: { readonly folder: string | null; readonly skeleton: ReadonlySet<string> },
-): Promise<FoundModule> {
+  known: KnownWork,
+): Promise<FoundPart> {
   const isNamed = ({ path }: HandedInFile): boolean => plainName(path) === name.toLowerCase();
   const distance = (file: HandedInFile): number =>
     2 * Number(!isNamed(file)) + Number(folderOf(file.path) !== known.folder);
@@ -40,7 +30,7 @@ export async function findModule(
     .filter((file) => isNamed(file) || isModule(file.path))
     .sort((a, b) => distance(a) - distance(b) || a.path.length - b.path.length);
   const header = new RegExp(`-{4,}\\s*MODULE\\s+${posix.basename(name, '.tla')}\\b`);
-  const found: Omit<FoundModule, 'unused'>[] = [];
+  const found: (Pick<FoundPart, 'path' | 'isUntouched'> & { readonly content: Buffer })[] = [];
   for (const [at, file] of candidates.slice(0, MOST.read).entries()) {
     // Only the likeliest file can make the module unreadable.
     const content = await contentOf(file).catch((error: unknown) => {
@@ -55,7 +45,9 @@ export async function findModule(
   const [best] = [...own, ...found];
   if (best === undefined) throw missing(name, files);
   const others = own.filter(({ content }) => !content.equals(best.content));
-  return { ...best, unused: others.slice(0, MOST.named).map(({ path }) => printable(path)) };
+  const unused = others.slice(0, MOST.named).map(({ path }) => printable(path));
+  const { content, ...part } = best;
+  return { ...part, code: new Map([[name, content]]), unused };
 }
 
 /** Returns `specify.tla` for `Specify (1).tla`, `Specify.tla.txt` and `Specify.txt`. */

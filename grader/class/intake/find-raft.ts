@@ -131,7 +131,7 @@ async function hasOwnCode(
   return false;
 }
 
-function isUntouched(code: FoundRaft['code'], skeleton: ReadonlySet<string>): boolean {
+export function isUntouched(code: FoundRaft['code'], skeleton: ReadonlySet<string>): boolean {
   return [...code.values()].every((content) => skeleton.has(checksumOf(content.toString('utf8'))));
 }
 
@@ -288,7 +288,8 @@ function severalRafts(folders: readonly string[]): UnreadableError {
   return new UnreadableError(SEVERAL_RAFTS, text);
 }
 
-function includes(one: Candidate, other: Candidate): boolean {
+/** True if the first has all files of the second. */
+export function includes(one: Pick<FoundRaft, 'code'>, other: Pick<FoundRaft, 'code'>): boolean {
   return [...other.code].every(([name, content]) => one.code.get(name)?.equals(content));
 }
 

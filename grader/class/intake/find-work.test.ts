@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
-import { modulesOf } from '../../run/lab.ts';
+import { fileOf as labFile } from '../../run/lab.ts';
 import { checksumOf } from '../../sandbox/contract.ts';
 import { MAIN_FILES } from './code-files.ts';
 import { fileOf, zipped } from './exports.test-helper.ts';
@@ -16,8 +16,8 @@ const textOf = (answer: string): string => `---- MODULE Specify ----\nIsQuorum =
 const [STUB, MINE, OLD] = [textOf('NotWrittenYet'), textOf('TRUE'), textOf('FALSE')];
 const mine = fileOf(NAME, MINE);
 
-const ONLY_MODULE: WantedWork = { hasRaft: false, modules: [NAME] };
-const BOTH: WantedWork = { hasRaft: true, modules: [NAME] };
+const ONLY_MODULE: WantedWork = { hasRaft: false, others: [NAME] };
+const BOTH: WantedWork = { hasRaft: true, others: [NAME] };
 
 async function opened(files: Files, wanted?: WantedWork) {
   const skeleton = new Set([checksumOf(STUB)]);
@@ -102,6 +102,6 @@ it.each<[string, Files]>([
   expect(submissions.map(({ id }) => id)).toEqual(['ada', 'bob']);
 });
 
-it('the module of each lab marks a folder as a submission', () => {
-  expect(MAIN_FILES).toEqual(['raft.ts', ...modulesOf(allLabs)]);
+it('the file of each lab marks a folder as a submission', () => {
+  expect(MAIN_FILES).toEqual(expect.arrayContaining(allLabs.map(labFile)));
 });

@@ -1,20 +1,22 @@
-/** Finds everything that the selected labs grade: a Raft, TLA+ modules, or both. One part is graded without the other. */
+/** Finds everything that the selected labs grade: a Raft, a service, TLA+ modules. Each part is graded without the others. */
 import { posix } from 'node:path';
-import { type FoundModule, findModule } from './find-module.ts';
+import { SERVICE_FILE } from '../../run/lab.ts';
+import { findModule } from './find-module.ts';
 import { type FoundRaft, findRaft, folderOf, UNTOUCHED, unpackedFiles } from './find-raft.ts';
+import { type FoundPart, findService } from './find-service.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { printable, UnreadableError } from './unreadable.ts';
 
 /** The parts of a submission that the selected labs grade. */
 export interface WantedWork {
   readonly hasRaft: boolean;
-  /** The file names of the modules. */
-  readonly modules: readonly string[];
+  /** The main files of the other parts, such as `kv.ts` and `Specify.tla`. */
+  readonly others: readonly string[];
 }
 
-/** The modules are among the `code`, beside `raft.ts`. */
+/** The other parts are among the `code`, beside `raft.ts`. */
 export interface FoundWork extends FoundRaft {
-  /** The reason why the Raft cannot be graded or, if none is wanted, a module; otherwise `null`. */
+  /** The reason why the Raft cannot be graded; otherwise `null`. */
   readonly problem: UnreadableError | null;
 }
 
@@ -34,7 +36,7 @@ export const NO_WORK: FoundWork = {
 export async function findWork(
   handedIn: readonly HandedInFile[],
   skeleton: ReadonlySet<string>,
-  { hasRaft, modules }: WantedWork,
+  { hasRaft, others }: WantedWork,
 ): Promise<FoundWork> {
   const raft = hasRaft ? await findRaft(handedIn, skeleton).catch(asValue) : null;
   let work: FoundWork =
@@ -42,21 +44,26 @@ export async function findWork(
       ? { ...NO_WORK, problem: raft }
       : { ...NO_WORK, ...(raft ?? { notes: [UNTOUCHED] }) };
   const folder = work.code.size === 0 ? null : work.folder;
-  for (const name of modules) {
+  const lost = new Map<string, UnreadableError>();
+  for (const name of others) {
+    const known = { folder, skeleton };
     const found = await unpackedFiles(handedIn)
-      .then((files) => findModule(files, name, { folder, skeleton }))
+      .then((files) =>
+        name === SERVICE_FILE ? findService(files, known) : findModule(files, name, known),
+      )
       .catch(asValue);
-    if (!(found instanceof UnreadableError)) work = withModule(work, name, found);
-    else if (work.code.size === 0) work = { ...work, problem: work.problem ?? found };
-    else work = { ...work, notes: [...work.notes, lostNote(name, found)] };
+    if (found instanceof UnreadableError) lost.set(name, found);
+    else work = withPart(work, name, found);
   }
-  if (work.problem !== null && work.code.size === 0) throw work.problem;
-  return work;
+  const [problem = null] = work.problem === null ? lost.values() : [work.problem];
+  if (problem !== null && work.code.size === 0) throw problem;
+  const notes = [...lost].map(([name, error]) => lostNote(name, error));
+  return { ...work, notes: [...work.notes, ...notes] };
 }
 
-function withModule(work: FoundWork, name: string, found: FoundModule): FoundWork {
-  const { path, content, isUntouched, unused } = found;
-  // The skeleton's module beside a missing Raft is no work.
+function withPart(work: FoundWork, name: string, found: FoundPart): FoundWork {
+  const { path, isUntouched, unused } = found;
+  // The skeleton's part beside a missing Raft is no work.
   if (isUntouched && work.problem !== null) return work;
   const notes = [
     ...work.notes.filter((note) => isUntouched || note !== UNTOUCHED),
@@ -68,10 +75,23 @@ function withModule(work: FoundWork, name: string, found: FoundModule): FoundWor
   return {
     ...work,
     folder: work.code.size === 0 ? folderOf(path) : work.folder,
-    code: new Map(work.code).set(name, content),
+    code: joined(work.code, found.code),
     notes,
     hasUnusedFiles: work.hasUnusedFiles || unused.length > 0,
   };
+}
+
+/** The folder for a service from another folder than the Raft's, if the two have different files of the same name. */
+const APART = 'lab-3';
+
+function joined(code: FoundWork['code'], more: FoundPart['code']): FoundWork['code'] {
+  const clashes = [...more].some(([name, content]) => code.get(name)?.equals(content) === false);
+  if (!clashes) return new Map([...code, ...more]);
+  return new Map([
+    ...code,
+    ...[...more].map(([name, content]) => [`${APART}/${name}`, content] as const),
+    [SERVICE_FILE, Buffer.from(`export * from './${APART}/${SERVICE_FILE}';\n`)],
+  ]);
 }
 
 function lostNote(name: string, { reason, message }: UnreadableError): string {

@@ -20,7 +20,7 @@ export interface OpenedFiles extends FoundWork {
 export async function openFiles(
   files: () => Promise<readonly HandedInFile[]>,
   skeleton: ReadonlySet<string>,
-  wanted: WantedWork = { hasRaft: true, modules: [] },
+  wanted: WantedWork = { hasRaft: true, others: [] },
 ): Promise<OpenedFiles> {
   const hash = createHash('sha256');
   /** Adds the content to the hash when the file is read. A repaired file can have the same name and size. */

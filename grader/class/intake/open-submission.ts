@@ -5,7 +5,7 @@ import type { Programs } from '../../grade/build.ts';
 import { readerOf } from '../../grade/bundle-task.ts';
 import type { FileProvider, Reader } from '../../grade/reader-process.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
-import { type Lab, modulesOf, raftLabs } from '../../run/lab.ts';
+import { type Lab, otherFilesOf, raftLabs } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { SandboxLevel } from '../../sandbox/level.ts';
 import { skippedNote, UNTOUCHED } from './find-raft.ts';
@@ -21,7 +21,7 @@ export interface OpeningOptions {
   readonly sandbox: SandboxLevel;
   /** See `findRaft`. */
   readonly skeleton: ReadonlySet<string>;
-  /** The labs to grade. They decide whether a Raft and TLA+ modules are searched for. By default, only a Raft is. */
+  /** The labs to grade. They decide which parts are searched for. By default, only a Raft is. */
   readonly labs?: readonly Lab[];
   /** Computes the hash as version 0.1.0 did, see old-hash.ts. */
   readonly hasOldHash?: boolean;
@@ -37,7 +37,7 @@ interface ReaderDesk {
 
 /** The time and the late mark are those of the attempt that the Raft is from. */
 export interface OpenSubmission extends OpenedFiles, Pick<Attempt, 'submitted' | 'isLate'> {
-  /** A temporary folder with the Raft and the modules, and nothing else. */
+  /** A temporary folder with the parts that are graded, and nothing else. */
   readonly path: string;
   /** A reader that may read this folder. */
   readonly reader: Reader;
@@ -101,7 +101,7 @@ export async function withOpen<T>(
   return use(last);
 }
 
-/** Returns the reason why an attempt has no work of the student's own, or `null`. A module is enough. */
+/** Returns the reason why an attempt has no work of the student's own, or `null`. One part is enough. */
 function lackOf({ problem, notes, code }: OpenedFiles): string | null {
   if (problem !== null && code.size > 0) return null;
   return problem?.message ?? (notes.includes(UNTOUCHED) ? 'it is the unchanged skeleton.' : null);
@@ -143,8 +143,8 @@ async function open(
     if (attempt === null) throw new UnreadableError(NOTHING, 'nothing was handed in.');
     const all = await attempt.files();
     const files = all.map(({ path, size }) => ({ path, size }));
-    const modules = modulesOf(labs);
-    const wanted = { hasRaft: modules.length === 0 || raftLabs(labs).length > 0, modules };
+    const parts = otherFilesOf(labs);
+    const wanted = { hasRaft: parts.length === 0 || raftLabs(labs).length > 0, others: parts };
     const input = { files, folder, skeleton: [...skeleton], hasOldHash, wanted };
     const { problem, ...others } = await reader.do(OPEN, input, providerOf(all, folder));
     const code = new Map<string, Buffer>();

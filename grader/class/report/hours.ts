@@ -1,7 +1,7 @@
 /**
  * The hours that students spent on each lab, for planning the next course.
  *
- * Students write their hours in a comment in `raft.ts`, such as `Hours: 2A 6, 2B 9.5`. So the hours arrive with the
+ * Students write their hours in a comment in `raft.ts` or `kv.ts`, such as `Hours: 2A 6, 2B 9.5`. So the hours arrive with the
  * code, and a course needs no survey.
  */
 
@@ -9,7 +9,7 @@
 export type Hours = ReadonlyMap<string, number>;
 
 /**
- * Reads the comment in the text of `raft.ts`.
+ * Reads the comment in the text of a main file.
  *
  * @param graded - The ids of the graded labs. Labs with the same number count too, such as 2A if only 2B was graded.
  */

@@ -5,6 +5,8 @@
  * consecutive hashes is kept ("winnowing": Schleimer, Wilkerson, Aiken, 2003). This leaves few enough to store, and two
  * submissions that share 35 nodes in a row always share a fingerprint.
  */
+
+import { MAIN_CODE, type MainFile } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { type BundleOptions, bundle, scriptOf } from '../../sandbox/bundle.ts';
 import { type SyntaxRun, syntaxRuns } from '../../sandbox/code-fingerprint.ts';
@@ -41,10 +43,13 @@ export async function fingerprintsOfKnown(
   folder: string,
   skeleton: ReadonlySet<string>,
 ): Promise<readonly string[]> {
-  const { script } = await scriptOf(folder, { minify: true });
-  const { code } = await bundle(folder, { minify: true });
   const files = await withoutTests(folder);
-  const whole = [script, `export default ${code}`].map((text) => ({ text, linesBefore: 0 }));
+  const whole: Pick<CodeText, 'text' | 'linesBefore'>[] = [];
+  for (const main of mainsAmong(files)) {
+    const { script } = await scriptOf(folder, { main, minify: true });
+    const { code } = await bundle(folder, { main, minify: true });
+    whole.push(...[script, `export default ${code}`].map((text) => ({ text, linesBefore: 0 })));
+  }
   return chosenFrom(await runsOf([...files, ...whole]), skeleton).map(({ hash }) => hash);
 }
 
@@ -77,24 +82,32 @@ function chosenFrom(
 }
 
 /**
- * Returns the runs of each file, and those of the bundle. A file can be written so that only the bundler can parse it,
+ * Returns the runs of each file, and those of each bundle. A file can be written so that only the bundler can parse it,
  * but the bundle is the code that is graded. Its runs have no lines.
  *
- * @returns No runs if the bundle cannot be parsed. The report then names the submission.
+ * @returns No runs if a bundle cannot be parsed. The report then names the submission.
  */
 async function runsIn(
   folder: string,
   texts: readonly CodeText[],
   options: BundleOptions = {},
 ): Promise<readonly (readonly SyntaxRun[])[]> {
-  const files = await runsOf(texts);
-  const built = await scriptOf(folder, options).catch((error: unknown) => {
-    if (error instanceof SubmissionError) return null;
-    throw error;
-  });
-  if (built === null) return files;
-  const runs = await syntaxRuns(built.script).catch(() => []);
-  return runs.length === 0 ? [] : [...files, runs.map(({ hash }) => ({ hash, lines: [] }))];
+  const all = [...(await runsOf(texts))];
+  for (const main of mainsAmong(texts)) {
+    const built = await scriptOf(folder, { ...options, main }).catch((error: unknown) => {
+      if (error instanceof SubmissionError) return null;
+      throw error;
+    });
+    if (built === null) continue;
+    const runs = await syntaxRuns(built.script).catch(() => []);
+    if (runs.length === 0) return [];
+    all.push(runs.map(({ hash }) => ({ hash, lines: [] })));
+  }
+  return all;
+}
+
+function mainsAmong(texts: readonly CodeText[]): readonly MainFile[] {
+  return MAIN_CODE.filter((main) => texts.some(({ path }) => path === main));
 }
 
 /** Returns the runs of each text. A text that cannot be parsed has none. */

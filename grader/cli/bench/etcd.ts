@@ -1,9 +1,9 @@
 /**
  * Compares the write throughput of real servers with etcd's: three members each, on the same disk, with the same
- * client.
+ * client. Also compares a large store with a small one.
  */
 import { once } from 'node:events';
-import { mkdir } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -22,6 +22,8 @@ const ROUNDS = 5;
 const SECONDS = 3;
 const MEMBERS = [0, 1, 2];
 const KEYS = 1000;
+/** The numbers of keys in a large and in a small store, and the number of clients that write to them. */
+const [MANY_KEYS, FEW_KEYS, GROWTH_CLIENTS] = [100_000, 10_000, 64];
 const VALUE = 'v'.repeat(256);
 
 interface Store {
@@ -31,8 +33,15 @@ interface Store {
   write(leader: string, key: string): Promise<number>;
 }
 
+/** A store, and the writes that it gets. */
+interface WriteLoad {
+  readonly store: Store;
+  readonly clients: number;
+  readonly keys: number;
+}
+
 /**
- * Yields a line for each number of clients. The stores take turns, so that other load on the machine hits both.
+ * Yields a line for each number of clients, and one for a large store.
  *
  * @param folder - An empty folder for the disks.
  */
@@ -44,41 +53,67 @@ export async function* compareWithEtcd(
   if (stdout === undefined || stdout === '') {
     throw new UsageError('etcd is not installed. On Debian: apt-get install etcd-server');
   }
-  const own = join(folder, 'own');
-  await mkdir(own);
-  const cluster = await RealCluster.open({ ...submission, size: MEMBERS.length, folder: own });
-  const etcd = await startEtcd(folder);
+  const [own, etcd] = [await startOwn(submission, folder), await startEtcd(folder)];
   try {
-    const stores = [storeOf(cluster), etcd] as const;
     for (const clients of CLIENTS) {
-      const rounds: (readonly [own: number, etcd: number])[] = [];
-      for (let round = 0; round < ROUNDS; round++) {
-        rounds.push([await rateOf(stores[0], clients), await rateOf(stores[1], clients)]);
-      }
-      const [rate, etcd] = median(rounds, ([one, other]) => one / other);
-      const ratio = (rate / etcd).toFixed(2).padStart(8);
-      const count = counted(clients, 'client');
-      yield `${ratio}  of the writes of etcd, with ${count} (${Math.round(rate)} / ${Math.round(etcd)} per second)`;
+      const load = { clients, keys: KEYS };
+      const about = `of the writes of etcd, with ${counted(clients, 'client')}`;
+      yield await compare({ ...load, store: own }, { ...load, store: etcd }, about);
     }
   } finally {
-    await Promise.all([cluster.stop(), etcd.stop()]);
+    await Promise.all([own.stop(), etcd.stop()]);
+  }
+  yield await compareSizes(submission, folder);
+}
+
+async function compareSizes(submission: RealSubmission, folder: string): Promise<string> {
+  const stores = [await startOwn(submission, folder), await startOwn(submission, folder)] as const;
+  try {
+    const large = { store: stores[0], clients: GROWTH_CLIENTS, keys: MANY_KEYS };
+    const small = { store: stores[1], clients: GROWTH_CLIENTS, keys: FEW_KEYS };
+    // The same number of writes warms up both stores.
+    for (const load of [large, small]) await write(load, (n) => n < MANY_KEYS);
+    const [many, few] = [large, small].map(({ keys }) => keys.toLocaleString('en-US'));
+    const about = `of its own writes with ${few} keys, with ${many} keys`;
+    return await compare(large, small, about);
+  } finally {
+    await Promise.all(stores.map((store) => store.stop()));
   }
 }
 
-/** Measures the writes per second with this many concurrent clients. */
-async function rateOf(store: Store, clients: number): Promise<number> {
-  let leader = await leaderOf(store);
-  let count = 0;
+/** Describes the round with the median ratio. The stores take turns, so that other load on the machine hits both. */
+async function compare(one: WriteLoad, other: WriteLoad, about: string): Promise<string> {
+  const rounds: (readonly [number, number])[] = [];
+  for (let round = 0; round < ROUNDS; round++)
+    rounds.push([await rateOf(one), await rateOf(other)]);
+  const [rate, base] = median(rounds, ([first, second]) => first / second);
+  const ratio = (rate / base).toFixed(2).padStart(8);
+  return `${ratio}  ${about} (${Math.round(rate)} / ${Math.round(base)} per second)`;
+}
+
+/** Measures the writes per second. */
+async function rateOf(load: WriteLoad): Promise<number> {
+  await leaderOf(load.store);
   const began = performance.now();
   const seconds = (): number => (performance.now() - began) / 1000;
-  const writing = Array.from({ length: clients }, async (_, client) => {
-    for (let n = client; seconds() < SECONDS; n += clients) {
-      if ((await store.write(leader, `k${n % KEYS}`)) === 200) count += 1;
-      else leader = await leaderOf(store);
+  return (await write(load, () => seconds() < SECONDS)) / seconds();
+}
+
+/** Writes one key after the other as long as `goesOn` allows the next write. Returns the number of writes. */
+async function write(
+  { store, clients, keys }: WriteLoad,
+  goesOn: (writes: number) => boolean,
+): Promise<number> {
+  let leader = await leaderOf(store);
+  let writes = 0;
+  const writing = Array.from({ length: clients }, async () => {
+    while (goesOn(writes)) {
+      const key = `k${writes++ % keys}`;
+      while ((await store.write(leader, key)) !== 200) leader = await leaderOf(store);
     }
   });
   await Promise.all(writing);
-  return count / seconds();
+  return writes;
 }
 
 async function leaderOf(store: Store): Promise<string> {
@@ -89,8 +124,13 @@ async function leaderOf(store: Store): Promise<string> {
   }
 }
 
-function storeOf(cluster: RealCluster): Store {
+async function startOwn(submission: RealSubmission, parent: string): Promise<RunningStore> {
+  const folder = await mkdtemp(join(parent, 'own-'));
+  const cluster = await RealCluster.open({ ...submission, size: MEMBERS.length, folder });
   return {
+    async stop() {
+      await cluster.stop();
+    },
     async leader() {
       const leader = await cluster.leader();
       return leader === undefined ? undefined : cluster.addressOf(leader);

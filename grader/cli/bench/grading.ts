@@ -21,11 +21,11 @@ export function requireClone(folder: string): void {
 /** Each clone grades its own reference in all labs. Yields a line for each round, and then the median ratio. */
 export async function* compareGradings(own: string, other: string): AsyncGenerator<string> {
   // A clone builds its commands at their first use.
-  for (const clone of [other, own]) await grade(clone, ['--lab', '2A']);
+  for (const clone of [other, own]) await gradeReference(clone, ['--lab', '2A']);
   const ratios: number[] = [];
   for (let round = 1; round <= ROUNDS; round++) {
-    const theirs = (await grade(other)).processor;
-    const ours = (await grade(own)).processor;
+    const theirs = (await gradeReference(other)).processor;
+    const ours = (await gradeReference(own)).processor;
     ratios.push(ours / theirs);
     yield line(ours / theirs, `round ${round} (${ours.toFixed(1)} s / ${theirs.toFixed(1)} s)`);
   }
@@ -38,7 +38,10 @@ export function line(figure: number, what: string): string {
 }
 
 /** A grading that failed may have ended early, so its time would mean nothing. */
-async function grade(clone: string, options: readonly string[] = []): Promise<Cost> {
+export async function gradeReference(
+  clone: string,
+  options: readonly string[] = [],
+): Promise<Cost> {
   const cost = await costOf(process.execPath, [COMMAND, 'grade', 'reference', ...options], clone);
   if (!cost.failed) return cost;
   const end = cost.output.trimEnd().split('\n').slice(-10).join('\n');

@@ -1,9 +1,9 @@
 /** The server for the page that shows a running cluster. */
-import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import { KeyClient } from '../../cluster/key-client.ts';
-import { type KeyOperation, withShortRequests } from '../../cluster/key-service.ts';
+import type { Operation } from '../../../skeleton/contract/service.ts';
+import type { RealClient } from '../../cluster/real-clients.ts';
 import type { RealCluster } from '../../cluster/real-cluster.ts';
+import { withShortCommands } from '../../cluster/short-commands.ts';
 import { viewerFile } from '../../pages/viewer-files.ts';
 import { answer, bodyOf, openStream, PageError, startPageServer } from '../servers/page-server.ts';
 
@@ -21,6 +21,8 @@ export function startClusterPage(
   cluster: RealCluster,
   act: (command: string) => Promise<unknown>,
 ): Promise<Server> {
+  /** The clients without an open operation. A new client needs a log entry for its session. */
+  const idle: RealClient[] = [];
   return startPageServer(0, async (request, response) => {
     switch (`${request.method} ${request.url}`) {
       case 'GET /':
@@ -34,7 +36,7 @@ export function startClusterPage(
         answer(response, 200, 'text/plain', '');
         break;
       default:
-        answer(response, 200, 'application/json', await askStore(cluster, request));
+        answer(response, 200, 'application/json', await askStore(cluster, request, idle));
     }
   });
 }
@@ -43,7 +45,7 @@ export function startClusterPage(
 function sendEvents({ live }: RealCluster, response: ServerResponse): void {
   openStream(response);
   const end = live.watch((lines) => {
-    const text = lines.map((line) => `data: ${JSON.stringify(line, withShortRequests)}\n`).join('');
+    const text = lines.map((line) => `data: ${JSON.stringify(line, withShortCommands)}\n`).join('');
     // A page that lost its connection reconnects and continues with the newest events.
     if (response.writableLength > UNREAD_MAX) response.destroy();
     else response.write(`${text}\n`);
@@ -52,16 +54,25 @@ function sendEvents({ live }: RealCluster, response: ServerResponse): void {
 }
 
 /** Writes or reads a key, and returns the answer as JSON. */
-async function askStore(cluster: RealCluster, request: IncomingMessage): Promise<string> {
+async function askStore(
+  cluster: RealCluster,
+  request: IncomingMessage,
+  idle: RealClient[],
+): Promise<string> {
   const operation = await operationOf(request);
-  const { servers } = cluster.run;
-  const client = new KeyClient(randomUUID(), () => servers.map((one) => cluster.addressOf(one)));
-  const found = await client.call(operation, AbortSignal.timeout(ANSWER_MAX_MS));
-  if (found !== undefined) return JSON.stringify(found);
-  throw new PageError(504, 'No answer within 10 s. Is there a leader with a majority?');
+  const client = idle.pop() ?? cluster.openClient();
+  const timer = setTimeout(() => client.close(), ANSWER_MAX_MS);
+  const found = await client.call(operation);
+  clearTimeout(timer);
+  if (found === undefined) {
+    client.close();
+    throw new PageError(504, 'No answer. Is there a leader with a majority?');
+  }
+  idle.push(client);
+  return JSON.stringify(found);
 }
 
-async function operationOf(request: IncomingMessage): Promise<KeyOperation> {
+async function operationOf(request: IncomingMessage): Promise<Operation> {
   const [, name] = /^\/kv\/([^/?]+)$/.exec(request.url ?? '') ?? [];
   if (name === undefined) throw new PageError(404, 'There is no such page.');
   const key = decodeURIComponent(name);

@@ -2,22 +2,33 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import type { ReadMode } from '../../cluster/reads.ts';
+import {
+  type DataFolder,
+  DataFolderError,
+  openDataFolder,
+  serversIn,
+} from '../../cluster/data-folder.ts';
 import { canPause, RealCluster } from '../../cluster/real-cluster.ts';
+import type { ReadMode } from '../../cluster/service-choice.ts';
+import { UsageError } from '../command-line.ts';
 import { openInBrowser } from '../common/picture.ts';
-import { print } from '../common/terminal.ts';
+import { counted, print } from '../common/terminal.ts';
 import { addressOf } from '../servers/page-server.ts';
 import { startClusterPage } from './cluster-page.ts';
-import { prepareSubmission, withDisks } from './prepare-submission.ts';
-import { reportRealRun } from './verdict.ts';
+import { prepareSubmission, type RealSubmission, withDisks } from './prepare-submission.ts';
+import { reportRealRun, reportService } from './verdict.ts';
 
 export interface ClusterCommandOptions {
-  readonly servers: number;
+  readonly servers?: number;
+  /** The folder that keeps the disks. */
+  readonly data?: string;
   readonly port?: number;
-  readonly reads: ReadMode;
+  readonly reads?: ReadMode;
   /** Opens the page of the cluster in a browser. */
   readonly open?: true;
 }
+
+const USUAL_SIZE = 3;
 
 const HELP = [
   'Type a command here:',
@@ -31,47 +42,79 @@ const HELP = [
  * Runs the servers until the user stops them.
  *
  * @param input - The commands, one per line.
- * @returns The exit code: 1 if the Raft broke a rule.
+ * @returns The exit code: 1 if the Raft broke a rule, or the service failed.
  */
 export async function runCluster(
   folder: string,
-  { servers: size, open: opens, ...options }: ClusterCommandOptions,
+  options: ClusterCommandOptions,
   input: NodeJS.ReadableStream,
 ): Promise<0 | 1> {
-  const submission = await prepareSubmission(folder);
+  const submission = await prepareSubmission(folder, options.reads);
   if (submission === null) return 1;
-  return withDisks(async (disks) => {
+  const { data: path, servers } = options;
+  const plan = { folder, submission, options };
+  if (path === undefined) return runServers({ ...plan, size: servers ?? USUAL_SIZE }, input);
+  try {
+    const size = servers ?? serversIn(path) ?? USUAL_SIZE;
+    const data = openDataFolder(path, { servers: size, service: submission.service.choice.kind });
+    return await runServers({ ...plan, size, data }, input).finally(data.close);
+  } catch (error) {
+    throw error instanceof DataFolderError ? new UsageError(error.message) : error;
+  }
+}
+
+interface ClusterPlan {
+  readonly folder: string;
+  readonly submission: RealSubmission;
+  readonly options: ClusterCommandOptions;
+  readonly size: number;
+  readonly data?: DataFolder;
+}
+
+function runServers(plan: ClusterPlan, input: NodeJS.ReadableStream): Promise<0 | 1> {
+  const { folder, submission, options, size, data } = plan;
+  return withDisks(async (recordings) => {
     const cluster = await RealCluster.open({
       ...submission,
-      ...options,
       size,
-      folder: disks,
+      folder: recordings,
+      disks: data?.path,
+      port: options.port,
       showsOutput: true,
       isWatched: true,
+      onClientEnd: (problem) => print([`A client is down: ${problem}.`]),
       onEnd: (server, problem) =>
         print([`${server} is down: ${problem}.`, `To start it again, type: start ${server}`]),
     });
     const act = async (command: string): Promise<void> => print(await obey(cluster, command));
     const page = await startClusterPage(cluster, act);
     const address = addressOf(page);
+    print([submission.announcement, ...(data === undefined ? [] : [dataLine(data)])]);
     print([...introduction(cluster, address), ...HELP]);
-    if (opens) await openInBrowser(address);
+    if (options.open) await openInBrowser(address);
     await actUntilStopped(act, input);
     page.close();
     page.closeAllConnections();
-    return reportRealRun(await cluster.stop(), {
-      command: 'cluster',
-      folder,
-      subject: submission.subject,
-    });
+    const real = await cluster.stop();
+    const serviceCode = reportService(cluster);
+    if (data?.isNew === false) {
+      print(['The servers have stopped. The rules are checked only if the disks start empty.']);
+      return serviceCode;
+    }
+    const { subject } = submission;
+    return (await reportRealRun(real, { command: 'cluster', folder, subject })) || serviceCode;
   });
+}
+
+function dataLine({ path, isNew }: DataFolder): string {
+  return isNew ? `Its data is kept in ${path}.` : `It continues with the data in ${path}.`;
 }
 
 function introduction(cluster: RealCluster, page: string): readonly string[] {
   const { servers } = cluster.run;
   const address = cluster.addressOf(servers[0] ?? '');
   return [
-    `Your Raft runs as ${servers.length} servers. Watch them in your browser: ${page}`,
+    `Your Raft runs as ${counted(servers.length, 'server')}. Watch them in your browser: ${page}`,
     'Or try them in another terminal:',
     '',
     `  curl -L -X PUT -d hello ${address}/kv/greeting`,

@@ -1,6 +1,7 @@
 /** Prepares a submission for real servers. */
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import type { RealClusterOptions } from '../../cluster/real-cluster.ts';
+import type { ReadMode } from '../../cluster/service-choice.ts';
 import { persists, takesSnapshots } from '../../explore/newest-lab.ts';
 import { buildProgram } from '../../grade/build.ts';
 import { quietly } from '../../grade/worker/console.ts';
@@ -11,16 +12,22 @@ import { load } from '../../sandbox/load.ts';
 import { checkSubmission } from '../common/files.ts';
 import { print } from '../common/terminal.ts';
 import { inProject } from '../places.ts';
+import { type AnnouncedService, chooseService } from './choose-service.ts';
 
 /** A submission that can run as real servers. */
 export interface RealSubmission
-  extends Pick<RealClusterOptions, 'code' | 'program' | 'hasSnapshots'> {
+  extends Pick<RealClusterOptions, 'code' | 'program' | 'hasSnapshots'>,
+    AnnouncedService {
   readonly subject: Subject;
 }
 
 /** Loads a submission. If it cannot run as real servers, it prints the reason and returns `null`. */
-export async function prepareSubmission(folder: string): Promise<RealSubmission | null> {
+export async function prepareSubmission(
+  folder: string,
+  reads?: ReadMode,
+): Promise<RealSubmission | null> {
   checkSubmission(folder);
+  let advice: readonly string[] = [];
   try {
     const code = await bundle(folder);
     const subject = quietly(() => load(code));
@@ -28,16 +35,19 @@ export async function prepareSubmission(folder: string): Promise<RealSubmission 
       print([`The Raft in ${folder} never writes to its disk. First do labs 2A, 2B and 2C.`]);
       return null;
     }
+    advice = [`To run the kit's service instead of your kv.ts, add --reads log.`];
+    const chosen = await chooseService(folder, reads);
     const program = await buildProgram('grader/cli/entries/server.ts');
-    return { code, subject, program, hasSnapshots: quietly(() => takesSnapshots({ subject })) };
+    const hasSnapshots = quietly(() => takesSnapshots({ subject }));
+    return { code, subject, program, hasSnapshots, ...chosen };
   } catch (error) {
     if (!(error instanceof SubmissionError)) throw error;
-    print([`${folder} cannot be loaded. ${error.message}`]);
+    print([`${folder} cannot be loaded. ${error.message}`, ...advice]);
     return null;
   }
 }
 
-/** Gives `use` a new folder for the disks of a cluster, and removes it afterwards. */
+/** Gives `use` a new folder for the recordings and disks of a cluster, and removes it afterwards. */
 export async function withDisks<T>(use: (folder: string) => Promise<T>): Promise<T> {
   await mkdir(inProject('out'), { recursive: true });
   const folder = await mkdtemp(inProject('out/cluster-'));

@@ -1,15 +1,16 @@
 /** Injects faults into real servers under load, and judges the answers and the run. */
 
-import { type KvOperation, kvModel } from '../../../labs/kv.ts';
 import { describeMisfit, linearizability } from '../../../labs/linearizable.ts';
+import type { Operation } from '../../../skeleton/contract/service.ts';
 import { checkLinearizable, type Linearizability } from '../../checkers/linearizability.ts';
-import type { ReadMode } from '../../cluster/reads.ts';
 import { RealCluster } from '../../cluster/real-cluster.ts';
+import type { ReadMode } from '../../cluster/service-choice.ts';
 import { longestSilence, type RealCall, torture } from '../../cluster/torture.ts';
 import { wrapText } from '../../report/terminal.ts';
+import { storeModel } from '../../service/model.ts';
 import { counted, print } from '../common/terminal.ts';
 import { prepareSubmission, withDisks } from './prepare-submission.ts';
-import { reportRealRun } from './verdict.ts';
+import { reportRealRun, reportService } from './verdict.ts';
 
 /** The step limit for the linearizability check. A correct history takes a few steps per request. */
 const STEPS_MAX = 20_000_000;
@@ -23,36 +24,39 @@ const SNAPSHOT_EVERY = 50;
 interface TortureOptions {
   readonly servers: number;
   readonly seconds: number;
-  readonly reads: ReadMode;
+  readonly reads?: ReadMode;
 }
 
-/** Returns the exit code: 1 if an answer is wrong or missing, or if the Raft broke a rule. */
+/** Returns the exit code: 1 if an answer is wrong or missing, if the service failed, or if the Raft broke a rule. */
 export async function runTorture(
   folder: string,
-  { servers: size, seconds, ...options }: TortureOptions,
+  { servers: size, seconds, reads }: TortureOptions,
 ): Promise<0 | 1> {
-  const submission = await prepareSubmission(folder);
+  const submission = await prepareSubmission(folder, reads);
   if (submission === null) return 1;
   return withDisks(async (disks) => {
     const cluster = await RealCluster.open({
       ...submission,
-      ...options,
       size,
       folder: disks,
-      snapshotEvery: SNAPSHOT_EVERY,
+      limits: { logEntries: SNAPSHOT_EVERY },
       onEnd: (server, problem) => print([`${server} is down: ${problem}.`]),
     });
-    print([`Clients use ${counted(size, 'server')} for ${seconds} s. Faults:`]);
+    print([
+      submission.announcement,
+      `Clients use ${counted(size, 'server')} for ${seconds} s. Faults:`,
+    ]);
     const history = await torture(cluster, seconds, (fault) => print([fault]));
     const real = await cluster.stop();
     const { isCorrect, lines } = describeHistory(history);
     print(['', ...lines.flatMap((line) => wrapText(line))]);
+    const hasFailed = reportService(cluster) === 1;
     const code = await reportRealRun(real, {
       command: 'torture',
       folder,
       subject: submission.subject,
     });
-    return isCorrect ? code : 1;
+    return isCorrect && !hasFailed ? code : 1;
   });
 }
 
@@ -61,7 +65,7 @@ export function describeHistory(history: readonly RealCall[]): {
   readonly isCorrect: boolean;
   readonly lines: readonly string[];
 } {
-  const found = checkLinearizable<KvOperation, RealCall>(kvModel, history, STEPS_MAX);
+  const found = checkLinearizable<Operation, RealCall>(storeModel, history, STEPS_MAX);
   const lost = history.filter(({ answer }) => answer === null).length;
   const silence = (longestSilence(history) / 1000).toFixed(1);
   return {

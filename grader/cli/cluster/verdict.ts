@@ -1,8 +1,9 @@
 /** Judges what real servers did, and prints the result. */
 import { writeFile } from 'node:fs/promises';
 import { durability, safetyProperties } from '../../checkers/index.ts';
-import { withShortRequests } from '../../cluster/key-service.ts';
+import type { RealCluster } from '../../cluster/real-cluster.ts';
 import { judgeRealRun, type RealRun } from '../../cluster/recorded-run.ts';
+import { withShortCommands } from '../../cluster/short-commands.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { describeFailedRun } from '../../grade/worker/describe-run.ts';
 import { shellWord } from '../../report/replay-hint.ts';
@@ -73,10 +74,17 @@ export async function reportRealRun(
   return result.verdict === 'passed' ? 0 : 1;
 }
 
+/** Prints the first failure of a handler in `kv.ts`, if there was one. Returns the exit code. */
+export function reportService({ serviceFailure }: RealCluster): 0 | 1 {
+  if (serviceFailure === null) return 0;
+  print([`Your service failed: ${serviceFailure}`]);
+  return 1;
+}
+
 /** A trace as the picture shows it. */
 function shown(trace: string): string {
   const lines = trace.split('\n');
-  return lines.map((line) => JSON.stringify(JSON.parse(line), withShortRequests)).join('\n');
+  return lines.map((line) => JSON.stringify(JSON.parse(line), withShortCommands)).join('\n');
 }
 
 /** The trace of the run, or `null` if it is too long. */

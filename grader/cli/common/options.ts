@@ -62,9 +62,10 @@ export const sandboxOption = (level: SandboxLevel) =>
     .default(level);
 
 export const readsOption = () =>
-  new Option('--reads <from>', 'how a leader answers reads; "memory" can return stale values')
-    .choices(['log', 'majority', 'memory'])
-    .default('log');
+  new Option(
+    '--reads <from>',
+    `run the kit's service instead of kv.ts, with this kind of reads; "memory" can return stale values`,
+  ).choices(['log', 'majority', 'memory']);
 
 export const formatOption = (about: string) =>
   new Option('--to <format>', about).choices([...formatsOfOne.keys(), ...formatsOfMany.keys()]);

@@ -1,6 +1,6 @@
 /** The labs and scenarios that a command line selects. */
 import { allLabs } from '../../../labs/optional.ts';
-import type { Lab } from '../../run/lab.ts';
+import { isRaftLab, type Lab, moduleOf } from '../../run/lab.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { UsageError } from '../command-line.ts';
 
@@ -64,12 +64,20 @@ export function selectByName(
   throw new UsageError(`No scenario has "${text}" in its name. To see all, leave out --test.`);
 }
 
-/** Refuses a lab that judges a TLA+ module, for a command or an option that needs a Raft. */
+/** Refuses a lab that judges a TLA+ module, for a command or an option that plays code. */
 export function refuseModules(labs: readonly Lab[], command: string): void {
-  const lab = labs.find(({ module }) => module !== undefined);
+  requireRaftLabs(
+    labs.filter((lab) => moduleOf(lab) !== null),
+    command,
+  );
+}
+
+/** Refuses a lab that judges a module or a service, for a command or an option that is about a Raft. */
+export function requireRaftLabs(labs: readonly Lab[], command: string): void {
+  const lab = labs.find((one) => !isRaftLab(one));
   if (lab === undefined) return;
   throw new UsageError(
-    `${command} needs a Raft, but lab ${lab.id} judges ${lab.module}. To check that file: npx raft-lab lab ${lab.id}`,
+    `${command} needs a Raft, but lab ${lab.id} judges ${lab.file}. To check that file: npx raft-lab lab ${lab.id}`,
   );
 }
 

@@ -1,15 +1,18 @@
-/** `raft-lab lab --coverage`: lists the lines of a Raft that no scenario has run. */
+/** `raft-lab lab --coverage`: lists the lines of a Raft or a service that no scenario has run. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { coverageOf, type UnrunCode } from '../../debug/coverage.ts';
-import { ProbedRaft } from '../../debug/probed-raft.ts';
+import { ProbedCode } from '../../debug/probed-code.ts';
 import { playScenario } from '../../grade/local/in-process.ts';
 import { plainly } from '../../report/terminal.ts';
 import { counted } from '../../report/words.ts';
-import type { Lab } from '../../run/lab.ts';
+import { playServiceScenario } from '../../round/service-jobs.ts';
+import { type Lab, raftLabs, serviceLabs } from '../../run/lab.ts';
+import type { ScenarioGrade } from '../../run/points.ts';
+import { isServiceScenario } from '../../service/scenario.ts';
 import { withoutRules } from '../common/selection.ts';
 import { print } from '../common/terminal.ts';
-import { loadForDebugging } from './load-raft.ts';
+import { raftForDebugging, serviceForDebugging } from './load-code.ts';
 
 const WIDTH = 80;
 
@@ -18,13 +21,37 @@ export async function printCoverage(
   labs: readonly Lab[],
   { folder, past = [] }: { readonly folder: string; readonly past?: readonly string[] },
 ): Promise<boolean> {
-  const judging = withoutRules(labs, past);
-  const submission = await loadForDebugging(folder);
+  const [rafts, services] = [raftLabs(withoutRules(labs, past)), serviceLabs(labs)];
+  const passed: boolean[] = [];
+  if (rafts.length > 0) passed.push(await coverRaft(rafts, folder));
+  if (services.length > 0) passed.push(await coverService(services, folder));
+  return passed.every(Boolean);
+}
+
+async function coverRaft(labs: readonly Lab[], folder: string): Promise<boolean> {
+  const submission = await raftForDebugging(folder);
   if (submission === null) return false;
-  const subject = new ProbedRaft(submission.subject, { logs: false });
-  const grades = judging.flatMap((lab) =>
+  const subject = new ProbedCode(submission.subject, { logs: false });
+  const grades = labs.flatMap((lab) =>
     lab.scenarios.map((scenario) => playScenario(lab, scenario, { ...submission, subject })),
   );
+  return printUnrun(subject, grades, folder);
+}
+
+async function coverService(labs: readonly Lab[], folder: string): Promise<boolean> {
+  const code = await serviceForDebugging(folder);
+  if (code === null) return false;
+  const subject = new ProbedCode(code.subject, { logs: false });
+  const scenarios = labs.flatMap((lab) => lab.scenarios).filter(isServiceScenario);
+  const grades = scenarios.map((scenario) => playServiceScenario(scenario, { subject }));
+  return printUnrun(subject, grades, folder);
+}
+
+async function printUnrun(
+  subject: ProbedCode,
+  grades: readonly ScenarioGrade[],
+  folder: string,
+): Promise<boolean> {
   const passed = grades.filter(({ verdict }) => verdict === 'passed').length;
   const { all, ran, unrun } = coverageOf(subject);
   const places = unrun.map((code) => placeOf(code, folder));

@@ -1,8 +1,12 @@
-/** Finds the run that `raft-lab debug` plays. Its steps have the same numbers as in the report. */
+/** Finds the run of a Raft that `raft-lab debug` plays. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { labs } from '../../../labs/index.ts';
+import type { Raft } from '../../../skeleton/contract/index.ts';
 import { judged, searchRules } from '../../conformance/judged-scenario.ts';
+import { raftCalls } from '../../debug/code-lines.ts';
+import { isHandlerEvent } from '../../debug/repeat-step.ts';
+import { suspectOf } from '../../debug/suspect.ts';
 import { readSchedule, ScheduleError } from '../../explore/file.ts';
 import { newestLab } from '../../explore/newest-lab.ts';
 import { playSchedule } from '../../explore/player.ts';
@@ -10,19 +14,46 @@ import { shortestRun } from '../../explore/shortest-run.ts';
 import { recordingOf } from '../../explore/shrink.ts';
 import { type LoadedSubmission, playScenario } from '../../grade/local/in-process.ts';
 import { quietly } from '../../grade/worker/console.ts';
+import { describeUntimed } from '../../report/story.ts';
 import type { Lab } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
+import { firstDivergence } from '../../run/replay.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { runOf, type Schedule } from '../../run/schedule.ts';
 import { endingOf } from '../../run/verdict.ts';
 import { readTrace, TraceError } from '../../trace/file.ts';
+import { handlerOf } from '../../trace/handler.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { readTraceText } from '../common/trace-file.ts';
+import type { DebuggedRun } from './debugged-run.ts';
+import type { DebuggedSubmission } from './load-code.ts';
 
-export interface FoundRun extends Recorded {
-  /** `2A.11 one-vote, seed 1, the shortest run` */
+interface FoundRun extends Recorded {
   readonly title: string;
+}
+
+export function debuggedRaft(
+  found: FoundRun,
+  code: DebuggedSubmission,
+): DebuggedRun<{ readonly raft: Raft }> {
+  const { title, events, ended } = found;
+  const steps = events.filter(isHandlerEvent);
+  const divergence = quietly(() => firstDivergence(found, code.subject, {}));
+  const hasFailed = ended && ended.verdict !== 'passed';
+  return {
+    code,
+    title,
+    ended,
+    calls: raftCalls(found),
+    failing: hasFailed ? (suspectOf(events, ended)?.event ?? steps.at(-1))?.n : undefined,
+    divergence: divergence && { n: divergence.event.n, seen: divergence.seen },
+    describe(n) {
+      const event = steps.find((step) => step.n === n);
+      if (event === undefined) throw new Error(`there is no step ${n}`);
+      return { handler: handlerOf(event.input), lines: describeUntimed(event) };
+    },
+  };
 }
 
 /** @param name - The id or the name of a scenario, or the path of a schedule or a trace. */

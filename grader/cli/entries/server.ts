@@ -1,5 +1,5 @@
-/** The entry point of a real server that runs the labs' key-value store. */
-import { kvModel } from '../../../labs/kv.ts';
-import { serveKeys } from '../../cluster/server.ts';
+/** The entry point of a real server. */
+import { serve } from '../../cluster/server.ts';
+import { loadChoice } from '../cluster/load-choice.ts';
 
-await serveKeys(kvModel);
+await serve(loadChoice);

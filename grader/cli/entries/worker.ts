@@ -1,7 +1,7 @@
 /** The entry point of a worker process: the engine with all labs. */
 
-import { labs } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import * as library from '../../../labs/scenario-api.ts';
 import { serve } from '../../grade/worker/serve.ts';
 
-serve(labs, library);
+serve(allLabs, library);

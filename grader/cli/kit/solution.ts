@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../../handout/prebuilt.ts';
+import { modulesOf } from '../../run/lab.ts';
 import { UsageError } from '../command-line.ts';
 import { needsClone } from '../common/clone-only.ts';
 import { print } from '../common/terminal.ts';
@@ -12,7 +13,7 @@ export function addSolution(group: CommandUnknownOpts): void {
   group
     .command('solution')
     .description('Write a model solution, on which students can build the next lab.')
-    .argument('<lab>', 'the last solved lab: 2A, 2B, 2C or 2D; or 2S')
+    .argument('<lab>', 'the last solved lab: 2A to 2D, or 3A to 3D; or 2S')
     .option('--out <folder>', 'new or empty folder (default: out/solution-<lab>)')
     .addHelpText(
       'after',
@@ -42,9 +43,8 @@ async function writeSolution(name: string, out: string | undefined): Promise<voi
   const { allLabs } = await import('../../../labs/optional.ts');
   const { checkNewFolder } = await import('../common/files.ts');
   const lab = name.toUpperCase();
-  const { module } = allLabs.find(({ id }) => id === lab) ?? {};
-  if (module === undefined && !solvedLabs().includes(lab))
-    throw await noSolution(name, solvedLabs());
+  const [module] = modulesOf(allLabs.filter(({ id }) => id === lab));
+  if (module === undefined && !solvedLabs.includes(lab)) throw await noSolution(name, solvedLabs);
   const folder = out ?? inProject(`out/solution-${lab}`);
   checkNewFolder(folder);
   if (module !== undefined) {

@@ -9,6 +9,7 @@ import { visible } from '../../report/visible.ts';
 import { counted } from '../../report/words.ts';
 import {
   brokenLabLines,
+  choiceOptions,
   doneLines,
   gradesOf,
   intactLabLines,
@@ -22,7 +23,7 @@ import {
   stubGradesOf,
   warningLines,
 } from '../../round/results.ts';
-import type { Lab } from '../../run/lab.ts';
+import { isRaftLab, type Lab, moduleOf } from '../../run/lab.ts';
 import { handoutOf, usualRaft } from '../places.ts';
 
 /** The number of lines of the whole output if it goes to a file or a pipe. */
@@ -42,13 +43,17 @@ export interface PlainOutput {
 
 /** `Lab 2B Log replication — skeleton, after a change to log.ts` */
 export function headingLines(results: LabResults, output: PlainOutput): readonly string[] {
-  const { labs, folder, changed, past } = results;
+  const { labs, folder, changed, past, onOwnRaft } = results;
   const [lab, ...others] = labs;
   const ids = labs.map(({ id }) => id).join(', ');
   const title = others.length === 0 ? `Lab ${lab?.id} ${lab?.title}` : `Labs ${ids}`;
   const after = changed === null ? '' : `, after a change to ${changed}`;
   const without = past.length === 0 ? '' : `, without the rule ${past.join(', ')}`;
-  return rowsOf([plainly(`${title} — ${folder}${after}${without}`)], output, 'bold');
+  return rowsOf(
+    [plainly(`${title} — ${folder}${onOwnRaft ? ', on your Raft' : ''}${after}${without}`)],
+    output,
+    'bold',
+  );
 }
 
 export function typeErrorLines({ typeErrors }: LabResults, output: PlainOutput): readonly string[] {
@@ -126,11 +131,14 @@ function adviceLines(
   const option = results.folder === usualRaft() ? '' : ` --folder ${folder}`;
   const rule = failure?.run.rule?.id;
   const isHiding =
-    sameRuleCount(results) >= HIDING_SCENARIOS && lab.properties.some(({ id }) => id === rule);
-  const isScenario = failure !== null && (failure.replay !== null || lab.module !== undefined);
+    isRaftLab(lab) &&
+    sameRuleCount(results) >= HIDING_SCENARIOS &&
+    lab.properties.some(({ id }) => id === rule);
+  const isScenario = failure !== null && (failure.replay !== null || moduleOf(lab) !== null);
   const isCut = size !== null && isScenario && lab.scenarios.length > 1;
-  const without = past.length === 0 ? '' : ` --past ${past.join(' ')}`;
+  const without = choiceOptions(results);
   const others = otherFailureLines(results);
+  const all = ` To see all: npx raft-lab grade ${folder} --lab ${lab.id}`;
   return [
     ...(isCut ? [`The full report: ${command} --test ${grade.id}${without}${option}`] : []),
     ...(kept === null ? [] : [kept]),
@@ -139,7 +147,7 @@ function adviceLines(
           ...others,
           `To see what else fails: ${command} --past ${[...past, rule].join(' ')}${option}`,
         ]
-      : others.map((line) => `${line} To see all: npx raft-lab grade ${folder} --lab ${lab.id}`)),
+      : others.map((line) => `${line}${results.onOwnRaft ? '' : all}`)),
     ...(step === null
       ? []
       : [

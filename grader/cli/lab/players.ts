@@ -6,23 +6,26 @@ import { setImmediate } from 'node:timers/promises';
 import { readableSpec } from '../../conformance/spec-source.ts';
 import { buildProgram } from '../../grade/build.ts';
 import type { LoadedSubmission } from '../../grade/local/in-process.ts';
-import { loadSubmission } from '../../grade/local/load-submission.ts';
-import { playSavedSchedules } from '../../grade/local/saved-schedules.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
 import { WorkQueue } from '../../process/work-queue.ts';
-import { doLabJob } from '../../round/jobs.ts';
 import { type JobPlayer, type JobPlayers, pooledPlayer } from '../../round/player.ts';
-import { bundle } from '../../sandbox/bundle.ts';
+import { type MainFile, RAFT_FILE } from '../../run/lab.ts';
+import { type Bundle, bundle } from '../../sandbox/bundle.ts';
+import { doJob, type LabCode, loadCode } from './lab-code.ts';
 import { LabWorker } from './lab-worker.ts';
-import { labsWith } from './private-labs.ts';
 
 /** Plays in this process, where a debugger sees the code. */
 export const inThisProcess: JobPlayers = {
-  open: async (folder, signal) => playerOf(await loadSubmission(folder), signal),
+  open: async (folder, signal, mains = [RAFT_FILE]) =>
+    codePlayer(await loadCode(folder, mains), signal),
   close() {},
 };
 
 export function playerOf(submission: LoadedSubmission, signal: AbortSignal): JobPlayer {
+  return codePlayer({ folder: submission.folder, raft: submission }, signal);
+}
+
+function codePlayer(code: LabCode, signal: AbortSignal): JobPlayer {
   const queue = new WorkQueue({ size: 1, open: () => null });
   return {
     size: 1,
@@ -30,7 +33,7 @@ export function playerOf(submission: LoadedSubmission, signal: AbortSignal): Job
       queue.run(
         async () => {
           await setImmediate(undefined, { signal });
-          return await doLabJob(job, submission, { labsWith, playSaved: playSavedSchedules });
+          return await doJob(job, code);
         },
         { urgent },
       ),
@@ -49,8 +52,13 @@ export async function inWorkers(size: number): Promise<JobPlayers> {
   const queue = new WorkQueue({ size, open: () => unused.pop() ?? null });
   let versions = 0;
 
-  async function open(folder: string, signal: AbortSignal): Promise<JobPlayer> {
-    const bundled = await bundle(folder);
+  async function open(
+    folder: string,
+    signal: AbortSignal,
+    mains: readonly MainFile[] = [RAFT_FILE],
+  ): Promise<JobPlayer> {
+    const bundled: Partial<Record<MainFile, Bundle>> = {};
+    for (const main of mains) bundled[main] = await bundle(folder, { main });
     signal.throwIfAborted();
     const file = join(bundles, `${++versions}.json`);
     writeFileSync(file, JSON.stringify(bundled));

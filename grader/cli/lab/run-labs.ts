@@ -6,13 +6,13 @@ import { defaultJobs } from '../../process/capacity.ts';
 import type { JobPlayers } from '../../round/player.ts';
 import { labsBefore } from '../../round/results.ts';
 import { LabRound } from '../../round/round.ts';
-import { type Lab, raftLabs } from '../../run/lab.ts';
+import type { Lab } from '../../run/lab.ts';
 import { checkCompiler } from '../../sandbox/compiler.ts';
 import { typeErrors } from '../../types/type-errors.ts';
 import { withoutRules } from '../common/selection.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
+import { coursePlayers } from './course-players.ts';
 import { inFiles } from './in-files.ts';
-import { withModules } from './module-players.ts';
 import { PlainPrinter } from './play-labs.ts';
 import { inThisProcess, inWorkers } from './players.ts';
 
@@ -26,6 +26,8 @@ export interface LabOptions {
   readonly test?: string;
   /** The rules that are not judged. */
   readonly past?: readonly string[];
+  /** See `LabChoice`. */
+  readonly onOwnRaft?: boolean;
   /** Opens the picture of the failure. */
   readonly open?: true;
   /** The number of workers; one per core by default. */
@@ -35,13 +37,14 @@ export interface LabOptions {
 /** Returns whether all scenarios passed. With `watch`, returns `true` when the user quits. */
 export async function runLabs(selected: readonly Lab[], options: LabOptions): Promise<boolean> {
   const { folder, course, watch, test, past = [], open = false, jobs = defaultJobs() } = options;
+  const { onOwnRaft = false } = options;
   const labs = withoutRules(selected, past);
-  const isWhole = test === undefined && past.length === 0;
+  const isWhole = test === undefined && past.length === 0 && !onOwnRaft;
   const earlier = isWhole ? labsBefore(labs, course) : [];
-  const choice = { labs, earlier, course, folder, past, isWhole };
-  const rafts = await raftPlayers(raftLabs([...earlier, ...labs]), jobs);
+  const choice = { labs, earlier, course, folder, past, isWhole, onOwnRaft };
+  const { length } = [...earlier, ...labs].flatMap(({ scenarios }) => scenarios);
   // The screen of `--watch` can go on to any later lab of the course.
-  const players = withModules(course ?? labs, rafts);
+  const players = coursePlayers(course ?? labs, () => codePlayers(Math.min(jobs, length)));
   const running = new AbortController();
   try {
     if (watch) {
@@ -65,12 +68,9 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
   }
 }
 
-/** Returns `null` if there is no lab. */
-async function raftPlayers(labs: readonly Lab[], jobs: number): Promise<JobPlayers | null> {
-  const { length } = labs.flatMap(({ scenarios }) => scenarios);
-  if (length === 0) return null;
+async function codePlayers(workers: number): Promise<JobPlayers> {
   // No change to the submission would help if one of these is broken.
   await Promise.all([checkCompiler(), readableSpec()]);
   const isDebugged = url() !== undefined;
-  return isDebugged ? inThisProcess : inWorkers(Math.min(jobs, length));
+  return isDebugged ? inThisProcess : inWorkers(workers);
 }

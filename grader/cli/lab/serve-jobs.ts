@@ -1,19 +1,20 @@
 /**
  * The program of a worker of `raft-lab lab`. It outlives the code that it plays, so V8 keeps the engine compiled.
  *
- * Each request names the file with the bundle. The command removes this file when a save outdates it. The worker
+ * Each request names the file with the bundles. The command removes this file when a save outdates it. The worker
  * notices that between two handler calls, and drops its job.
  */
 
 import { existsSync, readFileSync } from 'node:fs';
 import type { SpecSource } from '../../conformance/spec-query.ts';
-import type { LoadedSubmission } from '../../grade/local/in-process.ts';
-import { playSavedSchedules } from '../../grade/local/saved-schedules.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts';
 import { BundleLoader } from '../../round/bundle-loader.ts';
-import { doLabJob, type LabJob } from '../../round/jobs.ts';
+import type { LabJob } from '../../round/jobs.ts';
+import { loadLabService } from '../../round/service-jobs.ts';
+import { type MainFile, RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { labsWith } from './private-labs.ts';
+import type { Bundle } from '../../sandbox/bundle.ts';
+import { doJob, type LabCode } from './lab-code.ts';
 
 /** The file descriptor of the pipe for answers. */
 const ANSWERS = 3;
@@ -26,9 +27,12 @@ interface LabWorkerStart {
   readonly specification: SpecSource;
 }
 
+/** One version of the student's code. */
+export type LabBundles = Readonly<Partial<Record<MainFile, Bundle>>>;
+
 export interface LabRequest {
   readonly folder: string;
-  /** The file with the bundle, as JSON. */
+  /** The file with the {@link LabBundles}, as JSON. */
   readonly file: string;
   readonly job: LabJob;
 }
@@ -57,7 +61,7 @@ class JobServer {
   readonly #start: LabWorkerStart;
   readonly #loader: BundleLoader;
   #file = '';
-  #submission: LoadedSubmission | null = null;
+  #code: LabCode | null = null;
   #looked = 0;
   #signed = 0;
 
@@ -69,14 +73,10 @@ class JobServer {
 
   async answer({ folder, file, job }: LabRequest): Promise<void> {
     try {
-      if (file !== this.#file) this.#submission = null;
+      if (file !== this.#file) this.#code = null;
       this.#file = file;
-      this.#submission ??= this.#load(folder);
-      const output = await doLabJob(job, this.#submission, {
-        labsWith,
-        playSaved: playSavedSchedules,
-        alive: () => this.#tick(),
-      });
+      this.#code ??= this.#load(folder);
+      const output = await doJob(job, this.#code, () => this.#tick());
       this.#send({ kind: 'done', output });
     } catch (error) {
       if (!existsSync(file)) this.#send({ kind: 'outdated' });
@@ -87,8 +87,16 @@ class JobServer {
     }
   }
 
-  #load(folder: string): LoadedSubmission {
-    return this.#loader.load(folder, JSON.parse(readFileSync(this.#file, 'utf8')));
+  #load(folder: string): LabCode {
+    const bundles: LabBundles = JSON.parse(readFileSync(this.#file, 'utf8'));
+    const { [RAFT_FILE]: raft, [SERVICE_FILE]: service } = bundles;
+    const loader = this.#loader;
+    loader.restoreBuiltIns();
+    return {
+      folder,
+      raft: raft && loader.load(folder, raft),
+      service: service && loader.ticking(loadLabService(service)),
+    };
   }
 
   /** @throws Error if the bundle is outdated. */

@@ -18,11 +18,19 @@ import { ModuleJudge } from '../../grade/module-judge.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { failuresOf } from '../../report/failures.ts';
 import { briefly, failureReport } from '../../report/terminal.ts';
-import type { Lab } from '../../run/lab.ts';
-import { gradeScenario } from '../../run/points.ts';
+import {
+  fileOf,
+  isServiceLab,
+  type Lab,
+  moduleOf,
+  SERVICE_FILE,
+  serviceLabs,
+} from '../../run/lab.ts';
+import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { usualRaft } from '../places.ts';
+import { doJob, type LabCode, loadCode } from './lab-code.ts';
 
 /** Plays a scenario. Returns the report of its failure, or `null` if it passes. */
 export function reportOf(
@@ -54,16 +62,14 @@ export function scenarioTest(labId: string): ScenarioTest {
   const asked = process.env['RAFT_LAB_SUBMISSION'];
   const folder = asked ?? usualRaft();
   const lab = allLabs.find(({ id }) => id === labId);
-  if (lab?.module !== undefined)
-    return exerciseTest(lab, join(folder, lab.module), asked !== undefined);
+  if (lab !== undefined && moduleOf(lab) !== null)
+    return exerciseTest(lab, join(folder, fileOf(lab)), asked !== undefined);
+  if (lab !== undefined && isServiceLab(lab)) return serviceTest(lab, folder, asked !== undefined);
   let loading: Promise<LoadedSubmission> | undefined;
   return async (id, skip) => {
     const scenario = lab?.scenarios.find((one) => one.id === id);
     if (lab === undefined || scenario === undefined) throw failure(`There is no scenario ${id}.`);
-    loading ??= loadSubmission(folder).catch((error: unknown) => {
-      if (!(error instanceof SubmissionError)) throw error;
-      throw failure(`${folder} cannot be loaded. ${error.message}`);
-    });
+    loading ??= loadSubmission(folder).catch(unloadable(folder));
     const submission = await loading;
     const newest = quietly(() => newestLab(labs, submission));
     if (asked === undefined && labs.indexOf(lab) > labs.indexOf(newest)) {
@@ -94,6 +100,46 @@ export function exerciseTest(lab: Lab, file: string, isAsked: boolean): Scenario
     }
     const details = { scenario: gradeScenario(scenario, [run]), run, steps, replay: null };
     throw failure(failureReport(details, (_, text) => text).join('\n'));
+  };
+}
+
+/**
+ * The body of the tests of a lab that plays a service.
+ *
+ * @param isAsked - False skips a lab that the student has not started. The labs share their handlers, so a later lab
+ *   counts as started when its first scenario passes.
+ */
+export function serviceTest(lab: Lab, folder: string, isAsked: boolean): ScenarioTest {
+  let loading: Promise<LabCode> | undefined;
+  return async (id, skip) => {
+    const notStarted = `You have not started lab ${lab.id}. To play it: npx raft-lab lab ${lab.id}`;
+    if (!isAsked && !existsSync(join(folder, SERVICE_FILE))) return skip(notStarted);
+    loading ??= loadCode(folder, [SERVICE_FILE]).catch(unloadable(folder));
+    const code = await loading;
+    // Lets vitest report the previous test.
+    await setImmediate();
+    const job = { lab: lab.id, past: [] };
+    const play = (scenario: string, isBrief: boolean): Promise<ScenarioGrade> =>
+      doJob({ ...job, kind: 'play', input: { scenario, isBrief } }, code);
+    if (!isAsked) {
+      const { verdict } = await play(lab.scenarios[0]?.id ?? id, true);
+      const isFirstLab = lab === serviceLabs(allLabs)[0];
+      if (isFirstLab ? verdict === 'not written yet' : verdict !== 'passed')
+        return skip(notStarted);
+    }
+    const grade = await play(id, false);
+    if (grade.failure === null) return;
+    const [input] = failuresOf([grade]);
+    if (input === undefined) throw failure(briefly(grade));
+    const { details } = await doJob({ ...job, kind: 'describe', input }, code);
+    throw failure(failureReport(details, (_, text) => text).join('\n'));
+  };
+}
+
+function unloadable(folder: string): (error: unknown) => never {
+  return (error) => {
+    if (!(error instanceof SubmissionError)) throw error;
+    throw failure(`${folder} cannot be loaded. ${error.message}`);
   };
 }
 

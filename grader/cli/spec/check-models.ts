@@ -17,6 +17,7 @@ import { UsageError } from '../command-line.ts';
 import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
 import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
+import { isOfService, serviceStory } from './service-story.ts';
 
 /** The options of `raft-lab spec`. */
 export interface SpecOptions extends ModelSelection {
@@ -104,10 +105,13 @@ async function judge(
   return { passed, lines: [`${found}.${expected}`, ...lines] };
 }
 
-/** Tells a counterexample of Raft like a run of the simulator, and any other as a list of states. */
+/** Tells a counterexample of Raft or of the service in words, and any other as a list of states. */
 async function toldReport(name: string, report: AnyReport): Promise<string[]> {
   const { outcome, variables } = report;
   if (!('trace' in outcome)) return reportLines(report);
+  if (isOfService(variables)) {
+    return reportLines(report, serviceStory(specStates(outcome.trace, variables)));
+  }
   // Imported lazily, because loading it takes longer than checking a small model.
   const { describeCounterexample, isOfRaft } = await import('./counterexample.ts');
   const file = join(inKit('out/spec'), name, 'counterexample.jsonl');

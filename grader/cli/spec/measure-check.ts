@@ -22,7 +22,7 @@ import {
 } from '../../tla/mistakes/survivors.ts';
 import type { TrialModel } from '../../tla/mistakes/trial.ts';
 import type { Module } from '../../tla/syntax/ast.ts';
-import { defaultJobs } from '../../tla/tlc/default-check.ts';
+import { raftJobs } from '../../tla/tlc/default-check.ts';
 import { loadJob } from '../../tla/tlc/embedded.ts';
 import { JsonError, readJson } from '../../trace/saved-json.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
@@ -153,7 +153,7 @@ async function readSurvivors(file: string): Promise<ReadonlyMap<string, SafeSurv
 
 /** Reads all models before the first check, so that an edit during the run changes nothing. */
 async function trialModels({ folder, model: only }: MeasureOptions): Promise<TrialModel[]> {
-  const jobs = await defaultJobs(folder);
+  const jobs = await raftJobs(folder);
   const names = [...new Set(jobs.map(({ job }) => job.name))];
   if (names.length === 0)
     throw new UsageError(

@@ -5,9 +5,11 @@ import { basename, dirname, join } from 'node:path';
 import { decodedText } from '../../sandbox/saved-files.ts';
 import { defaultModels } from '../../tla/tlc/default-check.ts';
 import {
+  isServiceModel,
   type Job,
   modelJob,
   modelNames,
+  readServiceWeakenings,
   readWeakenings,
   type Weakening,
   weakenedIn,
@@ -51,17 +53,23 @@ export async function findByName(
   if (models.length === 0) {
     throw new UsageError(`${spec} contains no specification. Name its folder: --folder <folder>`);
   }
-  const weakenings = existsSync(join(spec, 'weakenings')) ? await readWeakenings(spec) : [];
+  const weakenings = await allWeakenings(spec);
   const inModels = `Models: ${models.join(', ')}.`;
   if (other !== undefined && !models.includes(other)) {
     throw new UsageError(`There is no model ${other}. ${inModels}`);
   }
-  const usual = all ? weakenings.map(({ name }) => name) : await defaultModels(spec);
+  const fits = ({ model }: Weakening) => isServiceModel(model) === isServiceModel(other ?? model);
+  const usual = all ? weakenings.filter(fits).map(({ name }) => name) : await defaultModels(spec);
   return await Promise.all(
     (names.length === 0 || all ? usual : names).map(async (name): Promise<NamedModel> => {
       if (isFile(name)) return await ofFile(name);
       const weakening = weakenings.find((one) => one.name === name) ?? null;
       if (weakening !== null) {
+        if (!fits(weakening)) {
+          throw new UsageError(
+            `${name} changes a rule that ${other} does not have. Name a model like ${weakening.model}.`,
+          );
+        }
         const change = other === undefined ? weakening : weakenedIn(other, weakening);
         const violates = other === undefined ? weakening.violates : null;
         return { name, folder: spec, job: await weakeningJob(spec, change), weakening, violates };
@@ -74,6 +82,11 @@ export async function findByName(
       );
     }),
   );
+}
+
+async function allWeakenings(spec: string): Promise<readonly Weakening[]> {
+  if (!existsSync(join(spec, 'weakenings'))) return [];
+  return [...(await readWeakenings(spec)), ...(await readServiceWeakenings(spec))];
 }
 
 function isFile(name: string): boolean {

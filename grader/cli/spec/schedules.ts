@@ -6,7 +6,7 @@ import { specStates } from '../../conformance/spec-state.ts';
 import type { Counterexample } from '../../run/schedule.ts';
 import { search } from '../../tla/check/search.ts';
 import { loadJob } from '../../tla/tlc/embedded.ts';
-import { type Weakening, weakeningJob } from '../../tla/tlc/models.ts';
+import { isServiceModel, type Weakening, weakeningJob } from '../../tla/tlc/models.ts';
 import { UsageError } from '../command-line.ts';
 import { counted, print } from '../common/terminal.ts';
 import type { SpecOptions } from './check-models.ts';
@@ -29,6 +29,10 @@ export async function writeSchedules(
   );
   for (const { name, weakening } of all) {
     if (weakening === null) throw new UsageError(`${name} is a model. Name a weakening.`);
+    if (isServiceModel(weakening.model)) {
+      if (names.length > 0) without.push(`${name} has no schedule: it is no mistake of a Raft.`);
+      continue;
+    }
     const schedule = await scheduleFor(weakening, options);
     if (schedule !== null) schedules.push(schedule);
     else without.push(`${name} has no schedule: ${weakening.violates} is a liveness property.`);

@@ -1,4 +1,4 @@
-/** Describes what TLC has found: a counterexample of Raft like a run of the simulator, and any other as its states. */
+/** Describes what TLC has found: a counterexample of Raft or of the service in words, and any other as its states. */
 import { traceOf } from '../../conformance/counterexample.ts';
 import type { SpecState } from '../../conformance/spec-state.ts';
 import { visible } from '../../report/visible.ts';
@@ -9,6 +9,7 @@ import type { TlcRun } from '../../tla/tlc/run.ts';
 import { readValue } from '../../tla/values/read.ts';
 import { counted } from '../common/terminal.ts';
 import { describeCounterexample, isOfRaft } from './counterexample.ts';
+import { isOfService, serviceStory } from './service-story.ts';
 
 /** The number of lines of `Print` that are shown. An action can print in every state. */
 const PRINTED_MAX = 50;
@@ -21,7 +22,10 @@ export async function endingLines(
 ): Promise<readonly string[]> {
   if (ending.kind === 'holds') return [];
   if (ending.kind === 'failed') return [...ending.text.split('\n').map(visible), ...listed(ending)];
-  const states = raftStates(ending.trace);
+  const variables = Object.keys(ending.trace[0]?.variables ?? {});
+  const ofService = isOfService(variables) ? readStates(ending.trace) : undefined;
+  if (ofService) return serviceStory(ofService);
+  const states = isOfRaft(variables) ? readStates(ending.trace) : undefined;
   const broken = `${ending.property} does not hold.`;
   const story = states && (await describeCounterexample({ name, states, broken }, file));
   if (!states || !story) return listed(ending);
@@ -46,9 +50,8 @@ export function remarkLines({ output, ending }: TlcRun): readonly string[] {
   ].map(visible);
 }
 
-/** Returns the values of the states if they are those of a Raft model, and the kit can read them. */
-function raftStates(trace: readonly State[]): readonly SpecState[] | undefined {
-  if (!isOfRaft(Object.keys(trace[0]?.variables ?? {}))) return undefined;
+/** Returns the values of the states if the kit can read them. */
+function readStates(trace: readonly State[]): readonly SpecState[] | undefined {
   try {
     return trace.map(({ variables }) =>
       Object.fromEntries(Object.entries(variables).map(([key, text]) => [key, readValue(text)])),

@@ -29,7 +29,13 @@ import { checkOutput, checkSubmission, checkWork } from '../common/files.ts';
 import { convert } from '../common/formats.ts';
 import { type SeedOptions, seedChoice } from '../common/options.ts';
 import { openInBrowser, withPicture } from '../common/picture.ts';
-import { refuseModules, type Selection, scenarioOf, selectLabs } from '../common/selection.ts';
+import {
+  refuseModules,
+  requireRaftLabs,
+  type Selection,
+  scenarioOf,
+  selectLabs,
+} from '../common/selection.ts';
 import { paint, print } from '../common/terminal.ts';
 import { checkLevel } from '../doctor.ts';
 
@@ -89,7 +95,7 @@ async function gradeAndPrint(
   const { beside, sandbox, jobs, trace } = options;
   const labs = selectLabs(options);
   const seeds = seedChoice(options);
-  if (beside !== undefined && raftLabs(labs).length === 0) refuseModules(labs, '--beside');
+  if (beside !== undefined && raftLabs(labs).length === 0) requireRaftLabs(labs, '--beside');
   if (found === undefined) checkWork(folder, labs);
   const { path = folder, problem = null, notes = [] } = found ?? {};
   checkLevel(sandbox);
@@ -239,8 +245,8 @@ function checkTrace(trace: string, { seeds, salt }: GradeOptions, labs: readonly
   checkOutput(trace);
 }
 
-/** The last line of a trace contains the hash and the verdict, and is shorter than this. */
-const LAST_LINE_MAX = 50_000;
+/** The start of the last line of a trace, and a length that it does not reach. */
+const LAST_LINE = { start: /\n\{"kind":"end","events":\d+,"hash":"(\w+)"/, most: 200 } as const;
 
 async function writeTrace(
   path: string,
@@ -251,16 +257,17 @@ async function writeTrace(
   const id = labs[0]?.scenarios[0]?.id ?? '';
   const file = await open(path, 'w');
   let end = '';
+  let hash: string | undefined;
   try {
     await session.record({ scenario: id, seed }, async (piece) => {
       await file.write(piece);
-      end = (end + piece).slice(-LAST_LINE_MAX);
+      hash ??= LAST_LINE.start.exec(end + piece)?.[1];
+      end = (end + piece).slice(-LAST_LINE.most);
       return true;
     });
   } finally {
     await file.close();
   }
-  const hash = /^\{"kind":"end","events":\d+,"hash":"(\w+)".*\n$/m.exec(end)?.[1];
   if (hash !== undefined) {
     print([`The trace is in ${path}. Its hash is ${hash}.`]);
     return;

@@ -1,4 +1,4 @@
-/** Packs a Raft into a zip file, and grades that file as an instructor does. */
+/** Packs a student's work into a zip file, and grades that file as an instructor does. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
@@ -12,7 +12,7 @@ import { type FileMap, zipped } from '../../handout/files.ts';
 import { shellWord } from '../../report/replay-hint.ts';
 import { plainly, totals } from '../../report/terminal.ts';
 import { counted } from '../../report/words.ts';
-import { modulesOf, raftLabs } from '../../run/lab.ts';
+import { MAIN_CODE, type MainFile, mainFilesOf, modulesOf, RAFT_FILE } from '../../run/lab.ts';
 import type { Grade } from '../../run/points.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { bundle } from '../../sandbox/bundle.ts';
@@ -41,16 +41,16 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
   checkWork(folder, labs);
   if (!/\.zip$/i.test(out)) throw new UsageError(`--out ${out}: the name must end in .zip.`);
   const refuse = refuseOn(SubmissionError, `Nothing was packed. ${folder} cannot be loaded`);
-  const needsRaft = raftLabs(labs).length > 0;
-  const code = await workIn(folder, needsRaft).catch(refuse);
+  const mains = mainFilesOf(labs);
+  const code = await workIn(folder, mains).catch(refuse);
   const archive = Buffer.from(zipped(code));
   const files = async () => [{ path: 'raft.zip', size: archive.length, read: async () => archive }];
   const programs = await buildPrograms();
   const opening = { programs, sandbox: DEFAULT_LEVEL, skeleton: new Set<string>(), labs };
   return withOpen({ files }, opening, async ({ path, problem }) => {
     if (problem !== null) refuse(problem);
-    // A Raft that cannot be loaded earns nothing, so it must not replace an earlier file.
-    if (needsRaft) await bundle(path).catch(refuse);
+    // Code that cannot be loaded earns nothing, so it must not replace an earlier file.
+    for (const main of mains) if (code.has(main)) await bundle(path, { main }).catch(refuse);
     await mkdir(dirname(out), { recursive: true });
     checkOutput(out);
     await writeFile(out, archive);
@@ -62,19 +62,33 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
     print([
       ...totals(grade, paint),
       ...(lost === undefined ? [] : [why]),
-      `Hand in ${out}.${needsRaft ? ' Your instructor may grade it with other seeds.' : ''}`,
+      `Hand in ${out}.${mains.length > 0 ? ' Your instructor may grade it with other seeds.' : ''}`,
       kitLine(await thisKit()),
     ]);
     return grade;
   });
 }
 
-/** Returns `raft.ts`, the files that it imports, and the TLA+ modules. */
-async function workIn(folder: string, needsRaft: boolean): Promise<FileMap> {
+/**
+ * Returns `raft.ts` and `kv.ts` with the files that they import, and the TLA+ modules.
+ *
+ * @param graded - The main files of the selected labs. A mistake in another one stops nothing.
+ */
+async function workIn(folder: string, graded: readonly MainFile[]): Promise<FileMap> {
   const files = await filesInFolder(folder);
-  const main = files.find(({ path }) => path.toLowerCase() === 'raft.ts');
-  if (main === undefined && needsRaft) throw new SubmissionError('raft.ts is not a file.');
-  const work = new Map(main && (await importedFiles(main, 'raft.ts', files)));
+  const work = new Map<string, Buffer>();
+  for (const name of MAIN_CODE) {
+    const main = files.find(({ path }) => path.toLowerCase() === name);
+    if (main === undefined) continue;
+    const code = await importedFiles(main, name, files).catch((error: unknown) => {
+      if (graded.includes(name) || !(error instanceof SubmissionError)) throw error;
+      return [];
+    });
+    for (const [path, content] of code) work.set(path, content);
+  }
+  if (graded.includes(RAFT_FILE) && !work.has(RAFT_FILE)) {
+    throw new SubmissionError(`${RAFT_FILE} is not a file.`);
+  }
   for (const name of modulesOf(allLabs)) {
     const module = files.find(({ path }) => path.toLowerCase() === name.toLowerCase());
     if (module !== undefined) work.set(name, await module.read());

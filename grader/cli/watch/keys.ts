@@ -3,6 +3,7 @@ import { optionalHints } from '../../../labs/hints/optional.ts';
 import { allLabs } from '../../../labs/optional.ts';
 import type { TerminalSize } from '../../report/columns.ts';
 import { hintsFor } from '../../round/hints.ts';
+import { isServiceLab } from '../../run/lab.ts';
 import { bodyOf } from './screen.ts';
 import type { ScreenState } from './views.ts';
 
@@ -38,11 +39,11 @@ export function afterKey(state: ScreenState, key: string, size: TerminalSize): S
 function withNextHint(state: ScreenState): ScreenState {
   const { results, hint, view } = state;
   if (results.next === null) return state;
-  const { grade, failure } = results.next;
+  const { lab, grade, failure } = results.next;
   const rule = failure?.run.rule?.id ?? '';
   const [ofScenario, ofRule] = [
     hintsFor(grade.id, undefined, allLabs, optionalHints),
-    hintsFor(rule),
+    hintsFor(rule, undefined, [lab], isServiceLab(lab) ? optionalHints : []),
   ];
   // The scenario says what happened. A broken rule says better where to look.
   const [first] = ofScenario.length > 0 ? ofScenario : ofRule;

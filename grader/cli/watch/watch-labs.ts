@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import type { JobPlayers } from '../../round/player.ts';
 import { type LabChoice, type LabResults, labAfter, noResults } from '../../round/results.ts';
+import { moduleOf } from '../../run/lab.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { paint, print } from '../common/terminal.ts';
 import { PlainPrinter } from '../lab/play-labs.ts';
@@ -60,7 +61,6 @@ interface WatchScreenOptions extends WatchLabsOptions {
 
 class WatchScreen {
   readonly #options: WatchScreenOptions;
-  readonly #skipsRules: boolean;
   readonly #rounds: WatchedRounds;
   readonly #screen: FullScreen;
   #state: ScreenState;
@@ -70,7 +70,6 @@ class WatchScreen {
 
   constructor(choice: LabChoice, options: WatchScreenOptions) {
     this.#options = options;
-    this.#skipsRules = choice.past.length > 0;
     const results = noResults(choice);
     this.#state = {
       results,
@@ -148,10 +147,10 @@ class WatchScreen {
   }
 
   async #debug(): Promise<void> {
-    const { next, folder } = this.#state.results;
-    if (next?.failure == null || next.lab.module !== undefined) return;
+    const { next, folder, past, onOwnRaft } = this.#state.results;
+    if (next?.failure == null || moduleOf(next.lab) !== null) return;
     const { scenario, run, replay } = next.failure;
-    if (this.#skipsRules) {
+    if (past.length > 0) {
       const notice = 'The debugger stops at the first broken rule. To use it, leave out --past.';
       this.#state = { ...this.#state, notice };
       return;
@@ -160,6 +159,7 @@ class WatchScreen {
     const what =
       replay === null ? [join(folder, scenario.id)] : [scenario.id, '--seed', `${run.seed}`];
     const args = [...process.argv.slice(1, 2), 'debug', ...what, `--folder=${folder}`];
+    if (onOwnRaft) args.push('--raft', 'own');
     await this.#screen.lend(async () => {
       const [code] = await once(spawn(process.execPath, args, { stdio: 'inherit' }), 'close');
       // After Ctrl-C there is no exit code, and nothing to read.

@@ -6,18 +6,24 @@ import { actionLines } from '../../report/action-lines.ts';
 import { describeEvent } from '../../report/story.ts';
 import type { Lab } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { readTrace, type Trace, TraceError } from '../../trace/file.ts';
+import { readServiceTrace } from '../../service/trace/file.ts';
+import { isServiceTrace } from '../../service/trace/lines.ts';
+import { readTrace, TraceError } from '../../trace/file.ts';
 import { shortLines } from '../jobs.ts';
 import { EXPLAIN_TRACE, VALIDATE_TRACE } from '../trace-file.ts';
 import { handlerOf, type TaskHandler } from './serve.ts';
 
+const OF_A_SERVICE =
+  'this is a run of lab 3. Its packets are your own, so the specification does not judge its steps. To step through it: npx raft-lab debug <trace>';
+
 export const traceFileHandlers = (labs: readonly Lab[]): readonly TaskHandler[] => [
   handlerOf(VALIDATE_TRACE, async ({ text }) => {
-    validTrace(text);
+    valid(() => (isServiceTrace(text) ? readServiceTrace(text) : readTrace(text)));
     return true;
   }),
   handlerOf(EXPLAIN_TRACE, async ({ text, specification }) => {
-    const trace = validTrace(text);
+    if (isServiceTrace(text)) throw new SubmissionError(OF_A_SERVICE);
+    const trace = valid(() => readTrace(text));
     const findings = checkTrace(new Specification(specification), trace, { labs });
     const isAllowed = findings.forbidden === null;
     const actions = isAllowed ? actionLines(Object.fromEntries(findings.actions)) : [];
@@ -33,9 +39,9 @@ export const traceFileHandlers = (labs: readonly Lab[]): readonly TaskHandler[] 
   }),
 ];
 
-function validTrace(text: string): Trace {
+function valid<Run>(read: () => Run): Run {
   try {
-    return readTrace(text);
+    return read();
   } catch (error) {
     throw error instanceof TraceError ? new SubmissionError(error.message) : error;
   }

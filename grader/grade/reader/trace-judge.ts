@@ -3,12 +3,14 @@
 import { type Violation, watchAll } from '../../checkers/judge.ts';
 import { type JudgedScenario, judgedById } from '../../conformance/judged-scenario.ts';
 import { compiledOnce } from '../../conformance/spec-query.ts';
-import type { Lab } from '../../run/lab.ts';
+import { type Lab, serviceLabs } from '../../run/lab.ts';
 import { Milestones } from '../../run/milestones.ts';
 import type { Milestone } from '../../run/scenario.ts';
+import { judgeRecording } from '../../service/properties/index.ts';
+import { readServiceTrace } from '../../service/trace/file.ts';
 import { TraceError, TraceParser } from '../../trace/file.ts';
 import { type ScenarioLibrary, withScripts } from '../private/load.ts';
-import { CHECK_TRACE, type TraceFacts } from '../trace-check.ts';
+import { CHECK_TRACE, type PieceToCheck, type TraceFacts } from '../trace-check.ts';
 import { handlerOf, type TaskHandler } from './serve.ts';
 
 /** A milestone that a trace does not show. */
@@ -63,17 +65,48 @@ class TraceJudge {
   }
 }
 
+/** Judges a trace of lab 3. It is read at its end, because the order of the replies is judged only then. */
+class ServiceTraceJudge {
+  readonly #pieces: string[] = [];
+
+  add(piece: string): void {
+    this.#pieces.push(piece);
+  }
+
+  finish(): TraceFacts {
+    const recording = readServiceTrace(this.#pieces.join(''));
+    const { blame = {}, message = '' } = judgeRecording(recording) ?? {};
+    const { rule, since = null } = blame;
+    const { scenario, seed } = recording.run;
+    const events = recording.events.length;
+    return {
+      scenario,
+      seed,
+      events,
+      broken: rule?.id ?? null,
+      text: message,
+      since,
+      isWhole: true,
+    };
+  }
+}
+
 /**
  * @param labs - All labs.
  * @param library - The module that private scenarios import.
  */
 export function traceChecking(labs: readonly Lab[], library: ScenarioLibrary = {}): TaskHandler {
-  let current: TraceJudge | 'invalid' | null = null;
+  const judgeOf = ({ scenario, specification, privateScripts = [] }: PieceToCheck) => {
+    if (serviceLabs(labs).some(({ scenarios }) => scenarios.some(({ id }) => id === scenario))) {
+      return new ServiceTraceJudge();
+    }
+    const all = withScripts(labs, privateScripts, library);
+    return new TraceJudge(judgedById(all, scenario, compiledOnce(specification ?? null)));
+  };
+  let current: TraceJudge | ServiceTraceJudge | 'invalid' | null = null;
   return handlerOf(CHECK_TRACE, async (input) => {
     const isEnd = input.piece === '';
-    const specification = compiledOnce(input.specification ?? null);
-    const all = current === null ? withScripts(labs, input.privateScripts ?? [], library) : labs;
-    const judge = current ?? new TraceJudge(judgedById(all, input.scenario, specification));
+    const judge = current ?? judgeOf(input);
     current = isEnd ? null : judge;
     if (judge === 'invalid') return { facts: null };
     try {

@@ -25,21 +25,44 @@ export function overheard<T>(run: (listener: Property) => T): readonly [T, Conso
     watch() {
       lines.clear(); // A run may be tried several times.
       return ({ n }) => {
-        if (text !== '') lines.set(n, text.replace(/\n$/, '').split('\n'));
+        if (text !== '') lines.set(n, linesOf(text));
         text = '';
         return null;
       };
     },
   };
+  const hearing = consoleFor((written) => {
+    text += written;
+  });
+  return [withConsole(hearing, () => run(listener)), lines];
+}
+
+/** Returns a function that calls `run`, and returns the lines that it has written with `console`. */
+export function eavesdropper(): (run: () => unknown) => readonly string[] {
+  let text = '';
+  const hearing = consoleFor((written) => {
+    text += written;
+  });
+  return (run) => {
+    text = '';
+    withConsole(hearing, run);
+    return text === '' ? [] : linesOf(text);
+  };
+}
+
+function linesOf(text: string): readonly string[] {
+  return text.replace(/\n$/, '').split('\n');
+}
+
+function consoleFor(hear: (text: string) => void): Console {
   const stdout = new Writable({
     decodeStrings: false,
     write(written, _encoding, done) {
-      text += written;
+      hear(written);
       done();
     },
   });
-  const result = withConsole(new Console({ stdout, colorMode: false }), () => run(listener));
-  return [result, lines];
+  return new Console({ stdout, colorMode: false });
 }
 
 function withConsole<T>(other: Console, run: () => T): T {

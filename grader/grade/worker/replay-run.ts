@@ -21,10 +21,11 @@ export function replayRun(
 /** The recorded event, and the first field that differs. */
 function differenceLines({ event, seen }: Divergence): readonly string[] {
   const recorded = describeEvent(event).map((line) => `  ${line}`);
-  return [`Event ${event.n} differs. Recorded:`, ...recorded, `Now: ${textOf(seen)}`];
+  return [`Event ${event.n} differs. Recorded:`, ...recorded, `Now: ${nowText(seen)}`];
 }
 
-function textOf(seen: Divergence['seen']): string {
+/** The difference between a step and its recording. */
+export function nowText(seen: Divergence['seen']): string {
   if (seen === null) return 'the handler returns.';
   if (seen instanceof Error) return `${seen.verdict}: ${seen.message}`;
   const show = (value: unknown): string => JSON.stringify(value) ?? 'missing';

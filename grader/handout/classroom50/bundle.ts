@@ -1,7 +1,7 @@
 /**
  * The folder that Classroom 50 runs for an assignment: `autograder.py` and the built grader.
  *
- * Classroom 50 publishes the folder on GitHub Pages, so it has no salt, no private scenario and no solution.
+ * Classroom 50 publishes the folder on GitHub Pages, so it has no salt, no private scenario and no Raft.
  */
 import { builtAutograder } from '../autograder.ts';
 import { type FileMap, jsonText } from '../files.ts';

@@ -9,7 +9,7 @@ const NO_REFERENCE = /\/\*.*?\*\/|\/\/[^\n]*|'[^'\n]*'|(?<!\.\.)\.\w+/gs;
 /**
  * Returns the import statements for some code, sorted and formatted as Biome does it.
  *
- * @param modules - The text of each module that the code can import, by its path.
+ * @param modules - The text of each module that the code can import, by its specifier.
  */
 export function importsFor(code: string, modules: ReadonlyMap<string, string>): string {
   const used = new Set(code.replace(NO_REFERENCE, ' ').match(/\w+/g));
@@ -27,9 +27,9 @@ export function importsFor(code: string, modules: ReadonlyMap<string, string>): 
 }
 
 function statement(keyword: string, items: readonly string[], path: string): string {
-  const line = `${keyword} { ${items.join(', ')} } from './${path}';`;
+  const line = `${keyword} { ${items.join(', ')} } from '${path}';`;
   if (line.length <= WIDTH) return `${line}\n`;
-  return `${keyword} {\n${items.map((item) => `  ${item},\n`).join('')}} from './${path}';\n`;
+  return `${keyword} {\n${items.map((item) => `  ${item},\n`).join('')}} from '${path}';\n`;
 }
 
 /** Biome's order of letters is A, a, B, b. */

@@ -1,25 +1,38 @@
-import { existsSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { raftLab } from '../../cli/run.test-helper.ts';
+import { playGradings } from '../../mutants/gradings.ts';
+import { SERVICE_FILE } from '../../run/lab.ts';
+import { bundle } from '../../sandbox/bundle.ts';
 import { below, filesOf, jsonText, writeFiles } from '../files.ts';
 import { KIT, kitText } from '../kit-files.ts';
 import { studentTsconfig } from '../students.ts';
 import { parseChapter } from './chapter.ts';
-import { solutionFiles, solvedLabs } from './solution.ts';
+import { solutionFiles, solvedLabs, trackOf } from './solution.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-solutions-'));
-const ids = labs.map(({ id }) => id);
+const raftIds = labs.map(({ id }) => id);
 const stages = await Promise.all(
-  solvedLabs().map(async (lab, at) => {
+  solvedLabs.map(async (lab) => {
+    const ids = raftIds.includes(lab) ? raftIds : trackOf(lab);
+    const at = ids.indexOf(lab);
     const files = await solutionFiles(lab);
     const folder = join(root, 'skeleton', lab);
     await writeFiles(root, below(`skeleton/${lab}`, files));
-    return { lab, files, folder, solved: ids.slice(0, at + 1), next: ids[at + 1] ?? '' };
+    return { lab, files, folder, ids, solved: ids.slice(0, at + 1), next: ids[at + 1] ?? '' };
   }),
 );
 
@@ -29,15 +42,21 @@ const NAMES_OF: Readonly<Record<string, RegExp>> = {
   '2C': /\bpersist\(|\bdisk\b|\bconflict(Index|Term)\b/,
   '2D': /\brestore\(|\blastIncluded|\.snapshot\b/,
   '2E': /'config'|'noop'/,
+  '3B': /\bnotLeader\b|\bleaderId\b/,
+  '3C': /\b(saveSnapshot|giveUp|register)\(/,
+  '3D': /\b(commitIndex|probe)\b/,
 };
 
-it('labs 2A to 2D have a model solution', () => {
-  expect(solvedLabs()).toEqual(['2A', '2B', '2C', '2D']);
+it('every folder in solutions/ is a model solution', () => {
+  const folders = readdirSync(join(KIT, 'solutions')).filter((name) => name !== 'README.md');
+  expect(folders.sort()).toEqual([...solvedLabs, '2S'].sort());
 });
 
-describe.each(stages)('the model solution of $lab', ({ lab, files, folder, solved, next }) => {
+describe.each(stages)('the model solution of $lab', (stage) => {
+  const { lab, files, folder, ids, solved, next } = stage;
   const later = ids.filter((id) => !solved.includes(id));
-  const chapters = [...files].filter(([name]) => /^(?!raft\.)[a-z]+\.ts$/.test(name));
+  const chapter = ids === raftIds ? /^(?!raft\.|kv\.)[a-z]+\.ts$/ : /^service\/(?!map\.)/;
+  const chapters = [...files].filter(([name]) => chapter.test(name));
 
   /** Pairs each declaration of the skeleton with that of the solution. */
   async function pairs() {
@@ -50,10 +69,10 @@ describe.each(stages)('the model solution of $lab', ({ lab, files, folder, solve
     return (await Promise.all(all)).flat();
   }
 
-  it('has the files of the skeleton, and the same contract', async () => {
+  it('has the files of the skeleton, and changes only its own chapters', async () => {
     const names = await filesOf(join(KIT, 'skeleton'));
     expect([...files.keys()]).toEqual([...names, 'README.md']);
-    for (const name of names.filter((one) => one.startsWith('contract/'))) {
+    for (const name of names.filter((one) => !chapter.test(one))) {
       expect(files.get(name)).toBe(await kitText(`skeleton/${name}`));
     }
   });
@@ -86,18 +105,39 @@ describe.each(stages)('the model solution of $lab', ({ lab, files, folder, solve
   const grade = (...what: readonly string[]) =>
     raftLab('grade', folder, '--seeds', '1', '--sandbox', 'none', ...what);
 
-  it.runIf(TEST_ALL)('has full points in its lab, and in those before it', async () => {
-    const { text } = await grade('--lab', ...solved);
-    const full = [...text.matchAll(/^Lab (\w+) .*: 100 of 100 points$/gm)].map(([, id]) => id);
-    expect(full, text).toEqual(solved);
-  });
+  it.runIf(TEST_ALL && ids === raftIds)(
+    'has full points in its lab, and in those before it',
+    async () => {
+      const { text } = await grade('--lab', ...solved);
+      const full = [...text.matchAll(/^Lab (\w+) .*: 100 of 100 points$/gm)].map(([, id]) => id);
+      expect(full, text).toEqual(solved);
+    },
+  );
 
-  it.runIf(TEST_ALL)('fails the first scenario of the next lab', async () => {
+  it.runIf(TEST_ALL && ids === raftIds)('fails the first scenario of the next lab', async () => {
     const { text } = await grade('--scenario', `${next}.1`);
     // Lab 2C has no stub of its own.
     expect(text).toMatch(lab === '2B' ? /^FAIL 2C\.1 .*durability/m : /^FAIL .*not written yet/m);
   });
 });
+
+// In this process and without the searches, because four gradings by the command would take half a minute.
+it.runIf(TEST_ALL).each(stages.filter(({ ids }) => ids !== raftIds))(
+  'the service of $lab passes the scenarios up to its lab, and not those of the next lab',
+  async ({ folder, solved, next }) => {
+    const scenarios = allLabs.flatMap((lab) => lab.scenarios);
+    const plan = {
+      bundle: await bundle(folder, { main: SERVICE_FILE }),
+      only: scenarios.filter(({ search }) => search === undefined).map(({ id }) => id),
+      bases: [1],
+      seeds: 1,
+    };
+    const failuresIn = (ids: readonly string[]) =>
+      playGradings({ ...plan, labs: ids, extent: 'brief' }, allLabs, () => null)[0]?.failures;
+    expect(failuresIn(solved)).toEqual([]);
+    if (next !== '') expect(failuresIn([next])).toHaveLength(1);
+  },
+);
 
 it.runIf(TEST_ALL)("all pass the students' type checker, Biome and the example test", async () => {
   const { vcs: _, ...biome } = JSON.parse(await kitText('biome.json'));
@@ -108,8 +148,10 @@ it.runIf(TEST_ALL)("all pass the students' type checker, Biome and the example t
   const run = execa({ cwd: root, preferLocal: true, localDir: KIT, env: { NO_COLOR: '1' } });
   await run`tsc --incremental false --tsBuildInfoFile null`;
   await run`biome ci --error-on-warnings skeleton`;
-  const { stdout } = await run`vitest run --dir skeleton --maxWorkers 1 --no-isolate --no-cache`;
-  expect(stdout).toContain(`${stages.length} passed`);
+  // The example tests a Raft, which the solutions of lab 3 do not have.
+  const { stdout } =
+    await run`vitest run skeleton/2 --dir skeleton --maxWorkers 1 --no-isolate --no-cache`;
+  expect(stdout).toContain(`${trackOf('2A').length} passed`);
 });
 
 describe('class grade --base', () => {
@@ -162,7 +204,7 @@ describe('kit solution', () => {
     const out = join(root, 'refused');
     const { code, text } = await raftLab('kit', 'solution', lab, '--out', out);
     expect(text).toContain(reason);
-    expect(text).toContain('Name one of 2A, 2B, 2C, 2D.');
+    expect(text).toContain('Name one of 2A, 2B, 2C, 2D, 3A, 3B, 3C, 3D.');
     expect([code, existsSync(out)]).toEqual([2, false]);
   });
 });

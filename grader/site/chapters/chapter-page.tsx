@@ -1,4 +1,5 @@
 /** The page of a chapter: each rule with the paper and the specification beside it. */
+import { basename } from 'node:path';
 import { Fragment, type VNode } from 'preact';
 import type { Mutant } from '../../mutants/mutant.ts';
 import type { Definitions, DefinitionText } from '../../viewer/spec/definitions.ts';
@@ -21,7 +22,7 @@ export interface Without {
 
 interface ChapterParts {
   readonly chapter: Chapter;
-  /** The definitions in `Raft.tla`. */
+  /** The definitions in `Raft.tla` or `Service.tla`. */
   readonly specification: Definitions;
   readonly all: readonly Without[];
   readonly next: Chapter | undefined;
@@ -51,7 +52,7 @@ export function chapterPage({ chapter, specification, all, next }: ChapterParts)
         ))}
         {next !== undefined && (
           <p class="next">
-            Next: <a href={next.file.replace('.ts', '.html')}>{next.title}</a>
+            Next: <a href={`${basename(next.file, '.ts')}.html`}>{next.title}</a>
           </p>
         )}
       </article>

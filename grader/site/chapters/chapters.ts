@@ -11,10 +11,10 @@ import { chapterPage } from './chapter-page.tsx';
 import { type Chapter, readChapter } from './source.ts';
 import { changesOf } from './without.ts';
 
-/** The source code of the reference, by file name. */
+/** The source code of the reference Raft, by file name. */
 export async function readReference(): Promise<ReadonlyMap<string, string>> {
   const folder = join(KIT, 'reference');
-  const files = (await readdir(folder)).filter((name) => !/\.test(-helper)?\.ts$/.test(name));
+  const files = (await readdir(folder)).filter((name) => isSource(name) && name !== 'kv.ts');
   const texts = files.map(async (file) => [file, await readFile(join(folder, file), 'utf8')]);
   return new Map((await Promise.all(texts)) as [string, string][]);
 }
@@ -28,7 +28,7 @@ export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
     changes: changesOf(mutant, texts),
     finding: awaitedFinding(`mutants/${mutant.id}`),
   }));
-  const chapters = [...texts].map(([file, text]) => readChapter(file, text)).sort(inOrder);
+  const chapters = chaptersOf(texts);
   const pages = chapters.map((chapter, at) => {
     return chapterPage({ chapter, specification, all, next: chapters[at + 1] });
   });
@@ -38,8 +38,18 @@ export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
   };
 }
 
-/** `raft.ts` is the introduction. Helper files have no chapter number and come last. */
+/** Reads files as chapters, in the order for a reader. */
+export function chaptersOf(texts: ReadonlyMap<string, string>): readonly Chapter[] {
+  return [...texts].map(([file, text]) => readChapter(file, text)).sort(inOrder);
+}
+
+export function isSource(name: string): boolean {
+  return name.endsWith('.ts') && !/\.test(-helper)?\.ts$/.test(name);
+}
+
+/** `raft.ts` or `kv.ts` is the introduction. Helper files have no chapter number and come last. */
 function inOrder(one: Chapter, other: Chapter): number {
-  const keyOf = ({ file, place }: Chapter): string => (file === 'raft.ts' ? '' : place || file);
+  const keyOf = ({ file, place }: Chapter): string =>
+    /^(raft|kv)\.ts$/.test(file) ? '' : place || file;
   return keyOf(one) < keyOf(other) ? -1 : 1;
 }

@@ -74,7 +74,10 @@ function nameOf(statement: ts.Statement, file: ts.SourceFile): string {
   const [constant] = ts.isVariableStatement(statement)
     ? statement.declarationList.declarations
     : [];
-  const isNamed = ts.isFunctionDeclaration(statement) || ts.isInterfaceDeclaration(statement);
+  const isNamed =
+    ts.isFunctionDeclaration(statement) ||
+    ts.isInterfaceDeclaration(statement) ||
+    ts.isTypeAliasDeclaration(statement);
   const name = isNamed ? statement.name : constant?.name;
   return name?.getText(file) ?? '';
 }

@@ -1,6 +1,6 @@
 /**
- * The goals of a model that extends `spec/MCRaft.tla`: the end of its guide, and its witnesses. The module keeps the
- * open goals in a register, and asserts at the end of a search that none is left.
+ * The goals of a model that extends `spec/MCRaft.tla` or `spec/MCService.tla`: the end of its guide, and its witnesses.
+ * `ModelGoals.tla` keeps the open goals in a register, and asserts at the end of a search that none is left.
  */
 import { FiniteSet, Text, type Value } from '../values/value.ts';
 import type { Model } from './model.ts';
@@ -32,7 +32,9 @@ export function withGoals<Summary extends CheckSummary>(model: Model, report: Su
 }
 
 function hasGoals({ modules }: Model): boolean {
-  return modules.some(({ name, text }) => name === 'MCRaft' && text.includes('\nWatchGoals =='));
+  return modules.some(
+    ({ name, text }) => /^MC(Raft|Service)$/.test(name) && text.includes('\nWatchGoals =='),
+  );
 }
 
 /** True for an action that a model adds to those of `MCRaft.tla`. */

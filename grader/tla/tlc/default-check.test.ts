@@ -4,18 +4,17 @@ import { sample, TEST_ALL } from '../../all-cases.test-helper.ts';
 import { checkModel } from '../check/check.ts';
 import { openGoals } from '../check/goals.ts';
 import { outcomeLine } from '../report.ts';
-import { type DefaultJob, defaultJobs, defaultModels } from './default-check.ts';
+import { type DefaultJob, defaultModels, raftJobs } from './default-check.ts';
 import { loadJob } from './embedded.ts';
 import { type Job, modelJob, modelNames, type Weakening, withoutChecks } from './models.ts';
 import { safetyWeakenings } from './weakenings.test-helper.ts';
 
 const read = (file: string): string => readFileSync(`spec/${file}`, 'utf8');
 const raft = read('Raft.tla');
-const jobs = await defaultJobs('spec');
+const jobs = await raftJobs('spec');
 const weakenings = await safetyWeakenings();
-const longModels = (await modelNames('spec')).filter((name) =>
-  jobs.every(({ job }) => job.name !== name),
-);
+const usualModels = await defaultModels('spec');
+const longModels = (await modelNames('spec')).filter((name) => !usualModels.includes(name));
 
 async function check({ job, walks }: DefaultJob, text = raft) {
   const changed: Job = { ...job, modules: { 'Raft.tla': text } };
@@ -112,7 +111,7 @@ describe('no empty success', () => {
   it('every witness is a goal of some model', async () => {
     const all = await Promise.all((await modelNames('spec')).map((name) => modelJob('spec', name)));
     const goals = all.map(({ config }) => config).join('');
-    const witnesses = read('MCRaft.tla').match(/(?<=witness = )"No\w+"/g);
+    const witnesses = (read('MCRaft.tla') + read('MCService.tla')).match(/(?<=witness = )"No\w+"/g);
     expect(witnesses?.filter((name) => !goals.includes(name))).toEqual([]);
   });
 

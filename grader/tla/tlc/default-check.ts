@@ -17,8 +17,10 @@ const wide = (seed: number, behaviours: number) => ({
   walks: { seed, behaviours, depth: WALK_DEPTH },
 });
 
-/** The models that find the most mistakes per second come first. A user's own models come last. */
-const ORDER: readonly (string | ReturnType<typeof wide>)[] = [
+type Planned = string | ReturnType<typeof wide>;
+
+/** The models that find the most mistakes per second come first. Small models and a user's own come last. */
+const ORDER: readonly Planned[] = [
   wide(1, 60),
   'MCTour',
   { ...wide(1, 25), model: 'MCDuties' },
@@ -33,6 +35,17 @@ const ORDER: readonly (string | ReturnType<typeof wide>)[] = [
   'MCThreeCandidates',
   wide(2, 100),
   wide(3, 100),
+];
+
+/** The models of lab 3: Raft implements the ideal log, and the service on it implements an atomic store. */
+const SERVICE: readonly Planned[] = [
+  'MCIdealLogFigure8',
+  { ...wide(1, 20), model: 'MCIdealLogWide' },
+  'MCServiceRetries',
+  'MCServiceLeaders',
+  'MCServiceSnapshots',
+  'MCServiceEviction',
+  'MCServiceReads',
 ];
 
 /** Models that take minutes or hours. They are checked only if they are named. */
@@ -51,7 +64,7 @@ const LONG: readonly string[] = [
 /** Returns the jobs of the default check in their order. A model for walks can occur with several seeds. */
 export async function defaultJobs(spec: string): Promise<readonly DefaultJob[]> {
   const models = await modelNames(spec);
-  const ordered = ORDER.map((one) => (typeof one === 'string' ? { model: one, walks: null } : one));
+  const ordered = [...ORDER, ...SERVICE].map(plannedJob);
   const others = models
     .filter((name) => !LONG.includes(name) && ordered.every(({ model }) => model !== name))
     .map((model) => ({ model, walks: null }));
@@ -61,6 +74,16 @@ export async function defaultJobs(spec: string): Promise<readonly DefaultJob[]> 
   );
 }
 
+/** Returns the jobs of the default check that are about Raft alone. */
+export async function raftJobs(spec: string): Promise<readonly DefaultJob[]> {
+  const others = SERVICE.map((one) => plannedJob(one).model);
+  return (await defaultJobs(spec)).filter(({ job }) => !others.includes(job.name));
+}
+
+function plannedJob(one: Planned): { readonly model: string; readonly walks: Walks | null } {
+  return typeof one === 'string' ? { model: one, walks: null } : one;
+}
+
 /** Returns the names of the models of the default check. */
 export async function defaultModels(spec: string): Promise<readonly string[]> {
   return [...new Set((await defaultJobs(spec)).map(({ job }) => job.name))];
@@ -68,5 +91,5 @@ export async function defaultModels(spec: string): Promise<readonly string[]> {
 
 /** True if a job throws dice, so that only random walks can check it. */
 export function needsWalks({ config }: Job): boolean {
-  return /^SPECIFICATION WideSpec\b/m.test(config);
+  return /^SPECIFICATION \w*WideSpec\b/m.test(config);
 }

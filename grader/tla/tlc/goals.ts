@@ -1,5 +1,5 @@
 /**
- * The goals of a model under TLC. With one worker, `MCRaft.tla` fails by itself if it misses a goal. Several workers and
+ * The goals of a model under TLC. With one worker, a model fails by itself if it misses a goal. Several workers and
  * random walks cannot tell when they are done, so the module prints each goal that it reaches.
  */
 import { allowsAction, openGoals } from '../check/goals.ts';
@@ -16,9 +16,11 @@ export interface WatchedJob {
   readonly allows: (action: string) => boolean;
 }
 
-/** Prepares a job. A module that does not extend `MCRaft.tla` has no goals, and allows all its actions. */
+/** Prepares a job. A module that extends neither `MCRaft.tla` nor `MCService.tla` has no goals, and allows all its actions. */
 export async function watched(spec: string, job: Job): Promise<WatchedJob> {
-  const model = /\bMayStand\b/.test(job.config) ? await loadJob(spec, job).catch(leftToTlc) : null;
+  const model = /\b(MayStand|MayCrash)\b/.test(job.config)
+    ? await loadJob(spec, job).catch(leftToTlc)
+    : null;
   if (model === null) return { job, missed: () => [], allows: () => true };
   const goals = openGoals(model);
   const config = goals.length === 0 ? job.config : `${job.config}\nCONSTANT PrintsGoals = TRUE\n`;

@@ -3,10 +3,10 @@ import { existsSync, statSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** A specification with one rule broken on purpose: a row of `weakenings.json`. */
+/** A specification with one rule broken on purpose: a row of a table in `spec/weakenings/`. */
 export interface Weakening {
   readonly name: string;
-  /** Maps each broken definition of `Raft.tla` to its replacement. */
+  /** Maps each broken definition of `Raft.tla` or `Service.tla` to its replacement. */
   readonly breaks: Readonly<Record<string, string>>;
   /** An operator of `Guides.tla` that restricts the order of events; any order is allowed by default. */
   readonly guide?: string;
@@ -66,8 +66,20 @@ export async function modelNames(spec: string): Promise<readonly string[]> {
     .sort();
 }
 
+/** Returns the weakenings of `Raft.tla`. */
 export async function readWeakenings(spec: string): Promise<readonly Weakening[]> {
   return JSON.parse(await readFile(join(spec, 'weakenings', 'weakenings.json'), 'utf8'));
+}
+
+/** Returns the weakenings of `Service.tla`; none if the folder specifies only Raft. */
+export async function readServiceWeakenings(spec: string): Promise<readonly Weakening[]> {
+  const file = join(spec, 'weakenings', 'service-weakenings.json');
+  return existsSync(file) ? JSON.parse(await readFile(file, 'utf8')) : [];
+}
+
+/** True for a model of `Service.tla`. */
+export function isServiceModel(model: string): boolean {
+  return model.startsWith('MCService');
 }
 
 /** Returns the job for a model. */
@@ -79,7 +91,8 @@ export async function modelJob(spec: string, model: string): Promise<Job> {
 export async function weakeningJob(spec: string, weakening: ModelChange): Promise<Job> {
   const { name, model, guide } = weakening;
   const root = `${guide === undefined ? '' : 'Guided'}${model}Weakened`;
-  const parts = ['Weakenings', ...(guide === undefined ? [] : ['Guides']), model];
+  const mistakes = isServiceModel(model) ? 'ServiceWeakenings' : 'Weakenings';
+  const parts = [mistakes, ...(guide === undefined ? [] : ['Guides']), model];
   const text = `---- MODULE ${root} ----\nEXTENDS ${parts.join(', ')}\n====\n`;
   const config = weaken(await configOf(spec, model), weakening);
   return { name, root, config, modules: { [`${root}.tla`]: text } };

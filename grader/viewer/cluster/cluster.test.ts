@@ -8,6 +8,7 @@ import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { startClusterPage } from '../../cli/cluster/cluster-page.ts';
 import { obey } from '../../cli/cluster/cluster-session.ts';
+import { loadChoice } from '../../cli/cluster/load-choice.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { RealCluster } from '../../cluster/real-cluster.ts';
@@ -24,6 +25,7 @@ withBrowser('the page of a running cluster', () => {
     beforeAll(async () => {
       cluster = await RealCluster.open({
         code: await bundle('reference'),
+        service: loadChoice({ kind: 'kit', reads: 'log' }),
         size: 3,
         folder,
         hasSnapshots: true,

@@ -3,7 +3,7 @@ import { type Layout, type Row, spaceFor, xOf } from './layout.ts';
 import type { Band } from './picture.ts';
 import { termColour } from './terms.ts';
 
-const BAND_HEIGHT: Readonly<Record<Band['role'], number>> = {
+export const BAND_HEIGHT: Readonly<Record<Band['role'], number>> = {
   down: 12,
   follower: 10,
   candidate: 18,

@@ -1,5 +1,5 @@
 /** Explains the keys and the picture. */
-import type { RefObject } from 'preact';
+import type { ComponentChildren, RefObject } from 'preact';
 
 const SIGNS: readonly (readonly [sign: string, meaning: string])[] = [
   ['thick bar', 'a leader; each term has a colour'],
@@ -27,9 +27,12 @@ const RING_SIGNS: typeof SIGNS = [
 export function Help({
   dialog,
   keys,
+  children = <RaftSigns />,
 }: {
   readonly dialog: RefObject<HTMLDialogElement | null>;
   readonly keys: readonly (readonly [keys: string, meaning: string])[];
+  /** Explains the picture. */
+  readonly children?: ComponentChildren;
 }) {
   return (
     <dialog ref={dialog} aria-labelledby="help">
@@ -44,15 +47,31 @@ export function Help({
           </div>
         ))}
       </dl>
-      <h2>The ring</h2>
-      <Signs signs={RING_SIGNS} />
-      <h2>The lanes</h2>
-      <p>Each column is one event. The distance between columns does not show time.</p>
-      <Signs signs={SIGNS} />
+      {children}
       <form method="dialog">
         <button type="submit">Close</button>
       </form>
     </dialog>
+  );
+}
+
+function RaftSigns() {
+  return (
+    <>
+      <h2>The ring</h2>
+      <Signs signs={RING_SIGNS} />
+      <LaneSigns signs={SIGNS} />
+    </>
+  );
+}
+
+export function LaneSigns({ signs }: { readonly signs: typeof SIGNS }) {
+  return (
+    <>
+      <h2>The lanes</h2>
+      <p>Each column is one event. The distance between columns does not show time.</p>
+      <Signs signs={signs} />
+    </>
   );
 }
 

@@ -1,6 +1,9 @@
 /** The keys that move through a run. */
 import type { RunView } from './run-view.ts';
 
+/** The ways to move through the events of any run. */
+export type RunCursor = Pick<RunView, 'move' | 'moveOnServer' | 'moveToCause' | 'find'>;
+
 /** The effect of each key, in the order in which the help lists them. */
 export const RUN_KEYS: readonly (readonly [keys: string, meaning: string])[] = [
   ['← →', 'previous or next event'],
@@ -10,7 +13,7 @@ export const RUN_KEYS: readonly (readonly [keys: string, meaning: string])[] = [
 ];
 
 /** Returns false if the key means nothing here. */
-export function moveByKey(runView: RunView, { key, shiftKey }: KeyboardEvent): boolean {
+export function moveByKey(runView: RunCursor, { key, shiftKey }: KeyboardEvent): boolean {
   switch (key) {
     case 'ArrowLeft':
     case 'ArrowRight': {

@@ -147,7 +147,8 @@ function Marks({ runView, failure, changed, layout, part }: LanesProps & PartPro
   );
 }
 
-function Definitions() {
+/** The head of an arrow, and the hatching of a server that is down. */
+export function Definitions() {
   return (
     <defs>
       <marker

@@ -1,14 +1,14 @@
 /** A search field, and buttons that replace the navigation keys for mouse and touch. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import type { RunView } from './run-view.ts';
+import type { RunCursor } from './keys.ts';
 
 export function Moves({
   runView,
   onHelp,
   children,
 }: {
-  readonly runView: RunView;
+  readonly runView: RunCursor;
   onHelp?(): void;
   /** More buttons. */
   readonly children?: ComponentChildren;

@@ -3,7 +3,7 @@ import type { Subject } from '../../run/subject.ts';
 import { unconfined } from '../../sandbox/built-ins.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import { explainError } from '../../sandbox/explain.ts';
-import { checkedRaft } from '../../sandbox/exported-raft.ts';
+import { checkedRaft } from '../../sandbox/exports/handlers.ts';
 import type { Guarded } from '../../sandbox/instrument.ts';
 
 /**

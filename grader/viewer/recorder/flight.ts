@@ -29,10 +29,10 @@ export interface FlightTraces {
 }
 
 /** A {@link Flight} as the page gets it, with the lines of its traces. */
-export interface FlightData {
+export interface FlightData<Line = TraceLine> {
   readonly about: Omit<Flight, 'traces'>;
-  readonly shortest: readonly TraceLine[] | null;
-  readonly whole: readonly TraceLine[] | null;
+  readonly shortest: readonly Line[] | null;
+  readonly whole: readonly Line[] | null;
 }
 
 /** The page of a failure. It shows what the report says, and the runs. */

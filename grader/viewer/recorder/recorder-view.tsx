@@ -1,20 +1,18 @@
 /** The flight recorder: shows why a run failed. */
 import { computed, useSignal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { capitalized, counted } from '../../report/words.ts';
+import { counted } from '../../report/words.ts';
 import { Help } from '../drawing/help.tsx';
 import { moveByKey, onKey, RUN_KEYS } from '../drawing/keys.ts';
 import { Moves } from '../drawing/moves.tsx';
 import { Overview } from '../drawing/overview.tsx';
 import { RunView, type ShownRun } from '../drawing/run-view.ts';
 import { momentsOf, type ViewName, withoutStarts } from '../drawing/views.ts';
-import { Cited } from '../paper.tsx';
 import { type PictureKind, VIEW_KEY, ViewSwitch } from '../ring/view-switch.tsx';
 import { StepRules } from '../spec/step-rules.tsx';
 import { type Film, FilmView, filmOf } from './film.tsx';
 import type { FlightData } from './flight.ts';
-
-type AboutRun = FlightData['about'];
+import { About, FlightHeader } from './flight-frame.tsx';
 
 /** A view that the user can select: a run, and how much of it to show. */
 interface Choice {
@@ -56,44 +54,18 @@ export function Recorder({ data }: { readonly data: FlightData }) {
     [],
   );
   const { film } = choice.value;
-  const { ended } = film.recorded;
-  const isPassed = ended?.verdict === 'passed';
   return (
     <>
-      <header class={isPassed ? 'fine' : ''}>
-        <p class="title">{about.title}</p>
-        <h1>
-          <span aria-hidden="true">{isPassed ? '✓ ' : '✗ '}</span>
-          {ended?.text || ended?.rule?.sentence || headingOf(ended?.verdict)}
-        </h1>
-        {ended?.rule && (
-          <p class="seen">
-            Rule: {ended.rule.sentence}{' '}
-            <small>
-              <Cited text={ended.rule.paper} />
-            </small>
-          </p>
-        )}
-        <div class="bar">
-          <div role="toolbar" aria-label="How much of the run" class="choices">
-            {choices.map((one, at) => (
-              <button
-                key={one.name}
-                type="button"
-                aria-pressed={one === choice.value}
-                onClick={() => {
-                  choice.value = one;
-                }}
-              >
-                <kbd>{at + 1}</kbd> {one.name}
-              </button>
-            ))}
-          </div>
-          <Moves runView={runView} onHelp={() => help.current?.showModal()}>
-            <ViewSwitch view={view} />
-          </Moves>
-        </div>
-      </header>
+      <FlightHeader
+        title={about.title}
+        ended={film.recorded.ended}
+        choices={choices}
+        choice={choice}
+      >
+        <Moves runView={runView} onHelp={() => help.current?.showModal()}>
+          <ViewSwitch view={view} />
+        </Moves>
+      </FlightHeader>
       <main>
         {choice.value.film === films.whole && <Overview runView={runView} />}
         <FilmView runView={runView} film={film} kind={view.value} isTimed={film === films.whole} />
@@ -146,39 +118,4 @@ function choiceOf(name: string, film: Film, view: ViewName): Choice {
       : { picture, moments };
   };
   return { name, film, select };
-}
-
-function headingOf(verdict: string | undefined): string {
-  return verdict === undefined ? 'A run' : capitalized(verdict);
-}
-
-function About({
-  about: { story, specification, replay },
-  isOfShortest,
-}: {
-  readonly about: AboutRun;
-  /** True if the specification explains the shortest run, but the whole run is on the screen. */
-  readonly isOfShortest: boolean;
-}) {
-  return (
-    <footer>
-      {specification.length > 0 && (
-        <details open>
-          <summary>In terms of the specification{isOfShortest && ', for the shortest run'}</summary>
-          <pre>{specification.join('\n')}</pre>
-        </details>
-      )}
-      {story !== '' && (
-        <details>
-          <summary>About this scenario</summary>
-          <p>{story}</p>
-        </details>
-      )}
-      {replay !== null && (
-        <p>
-          Play it again: <code>{replay}</code>
-        </p>
-      )}
-    </footer>
-  );
 }

@@ -1,10 +1,9 @@
 /** The page of the flight recorder. It holds the data of its run. */
 import { render } from 'preact';
-import type { FlightData } from './flight.ts';
-import { Recorder } from './recorder-view.tsx';
+import { type AnyFlightData, AnyRecorder } from './any-recorder.tsx';
 
 /** Unpacks the data of the page: JSON, compressed with gzip, as Base64. */
-async function unpacked(text: string): Promise<FlightData> {
+async function unpacked(text: string): Promise<AnyFlightData> {
   const bytes = Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
   return new Response(stream).json();
@@ -12,4 +11,4 @@ async function unpacked(text: string): Promise<FlightData> {
 
 const data = await unpacked(document.getElementById('flight')?.textContent ?? '');
 document.title = `${data.about.title} — Raft flight recorder`;
-render(<Recorder data={data} />, document.getElementById('app') as HTMLElement);
+render(<AnyRecorder data={data} />, document.getElementById('app') as HTMLElement);

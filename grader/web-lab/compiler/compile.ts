@@ -1,23 +1,27 @@
 /** Bundles a submission in a browser, where esbuild would be a download of megabytes. */
+import { type MainFile, RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import { checked } from '../../sandbox/checked.ts';
-import { MAIN_FILE, type SourceFiles } from '../lab-site.ts';
+import type { SourceFiles } from '../lab-site.ts';
 import { link } from './link.ts';
 import { modulesFrom } from './module-graph.ts';
+
+const EXPORTS: Readonly<Record<MainFile, string>> = {
+  [RAFT_FILE]: '`export const raft: Raft = { ... }`',
+  [SERVICE_FILE]: 'the exports `service` and `client`',
+};
 
 /**
  * The counterpart of `bundle` in `sandbox/bundle.ts`. `compile.test.ts` compares the two.
  *
  * @param files - The files of the submission and of the contract.
- * @throws {@link SubmissionError} for a missing `raft.ts`, a syntax error, and forbidden imports or names.
+ * @throws {@link SubmissionError} for a missing main file, a syntax error, and forbidden imports or names.
  */
-export function compile(files: SourceFiles): Bundle {
-  if (!Object.hasOwn(files, MAIN_FILE)) {
-    throw new SubmissionError(
-      `there is no ${MAIN_FILE}. Add it, with \`export const raft: Raft = { ... }\`.`,
-    );
+export function compile(files: SourceFiles, main: MainFile = RAFT_FILE): Bundle {
+  if (!Object.hasOwn(files, main)) {
+    throw new SubmissionError(`there is no ${main}. Add it, with ${EXPORTS[main]}.`);
   }
-  const { script, sourceMap } = link(modulesFrom(MAIN_FILE, files));
+  const { script, sourceMap } = link(modulesFrom(main, files));
   return { name: 'skeleton', ...checked(script, sourceMap), sourceMap };
 }

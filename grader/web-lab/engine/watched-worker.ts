@@ -43,6 +43,9 @@ const JOB_PROGRAM: WorkerProgram = {
   }),
 };
 
+/** The worker of lab 3 answers the same requests, for `kv.ts`. */
+export const KV_PROGRAM: WorkerProgram = { ...JOB_PROGRAM, address: LAB_FILES.kvWorker };
+
 export class WatchedWorker {
   readonly #program: WorkerProgram;
   #worker: IsolatedWorker | null = null;

@@ -5,20 +5,26 @@ import type { FailureDetails } from '../../report/failure-text.ts';
 import { type JobPlayer, pooledPlayer } from '../../round/player.ts';
 import { type LabResults, labsBefore } from '../../round/results.ts';
 import { type FailureKeeper, LabRound } from '../../round/round.ts';
-import type { Lab } from '../../run/lab.ts';
+import { isRaftLab, isServiceLab, type Lab } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import { type Flight, type FlightTraces, flightOf } from '../../viewer/recorder/flight.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
 import type { TlaLab } from '../tla/tla-lab.ts';
 import { markPlaying, watchForCrash } from './crash-mark.ts';
-import { WatchedWorker } from './watched-worker.ts';
+import { KV_PROGRAM, WatchedWorker } from './watched-worker.ts';
 
 /** The maximum number of workers. They share the memory of one process. */
 const WORKERS_MAX = 4;
 
 const CRASHED =
   'the tab crashed while this code ran, probably because the code filled the memory. It runs again when you change it.';
+
+interface LabInCourse {
+  readonly lab: Lab;
+  /** See `LabChoice`. */
+  readonly course: readonly Lab[];
+}
 
 export interface WebReport {
   readonly failure: FailureDetails;
@@ -32,7 +38,7 @@ export class WebGrader {
   readonly #flight = signal<Flight | null>(null);
   readonly #fault = signal<string | null>(null);
   readonly results: ReadonlySignal<LabResults | null> = this.#results;
-  /** The last code that compiled. */
+  /** The last Raft that compiled. */
   readonly bundle: ReadonlySignal<Bundle | null> = this.#bundle;
   /** The picture of the next thing. It comes at the end of a round. */
   readonly flight: ReadonlySignal<Flight | null> = this.#flight;
@@ -40,18 +46,20 @@ export class WebGrader {
   readonly fault: ReadonlySignal<string | null> = this.#fault;
 
   readonly #contract: SourceFiles;
-  readonly #course: readonly Lab[] | undefined;
   readonly #size = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX);
   readonly #queue = new WorkQueue({ size: this.#size, open: () => new WatchedWorker() });
+  /** Its workers start when lab 3 is played. */
+  readonly #kvQueue = new WorkQueue({
+    size: this.#size,
+    open: () => new WatchedWorker(KV_PROGRAM),
+  });
   #hasCrashed = watchForCrash();
   #running = new AbortController();
   #round: LabRound | null = null;
   /** The scenario that failed last. */
   #first: string | undefined;
 
-  /** @param course - See `LabChoice`. */
-  constructor({ contract }: Pick<LabSiteData, 'contract'>, course?: readonly Lab[]) {
-    this.#course = course;
+  constructor({ contract }: Pick<LabSiteData, 'contract'>) {
     this.#contract = contract;
   }
 
@@ -60,7 +68,7 @@ export class WebGrader {
    *
    * @param tla - The judge of a lab with a module.
    */
-  async play(files: SourceFiles, lab: Lab, tla: TlaLab | null): Promise<void> {
+  async play(files: SourceFiles, { lab, course }: LabInCourse, tla: TlaLab | null): Promise<void> {
     this.stop();
     const running = new AbortController();
     this.#running = running;
@@ -68,8 +76,8 @@ export class WebGrader {
     this.#first = before?.next?.grade.id ?? this.#first;
     const choice = {
       labs: [lab],
-      earlier: labsBefore([lab], this.#course),
-      course: this.#course,
+      earlier: labsBefore([lab], course),
+      course,
       folder: 'skeleton',
       isWhole: true,
       past: [],
@@ -78,7 +86,7 @@ export class WebGrader {
       players: {
         open: async () => {
           this.#refuseAfterCrash();
-          return tla?.player(lab, files, running.signal) ?? this.#open(files, running.signal);
+          return tla?.player(lab, files, running.signal) ?? this.#open(lab, files, running.signal);
         },
       },
       keeper: this.#keeper,
@@ -135,14 +143,15 @@ export class WebGrader {
     throw new SubmissionError(CRASHED);
   }
 
-  async #open(files: SourceFiles, dropped: AbortSignal): Promise<JobPlayer> {
+  async #open(lab: Lab, files: SourceFiles, dropped: AbortSignal): Promise<JobPlayer> {
     const all = { ...files, ...this.#contract };
-    const bundle = await this.#queue.run((worker) => worker.compile(all, dropped), {
+    const queue = isServiceLab(lab) ? this.#kvQueue : this.#queue;
+    const bundle = await queue.run((worker) => worker.compile(all, dropped), {
       urgent: true,
     });
     dropped.throwIfAborted();
-    this.#bundle.value = bundle;
-    return pooledPlayer({ queue: this.#queue, size: this.#size }, dropped, (job, worker) =>
+    if (isRaftLab(lab)) this.#bundle.value = bundle;
+    return pooledPlayer({ queue, size: this.#size }, dropped, (job, worker) =>
       worker.do(job, bundle, dropped),
     );
   }

@@ -1,6 +1,6 @@
 /** The names that a file of the work can have. They must survive a zip file and every file system. */
-import { allLabs } from '../../../labs/optional.ts';
-import { modulesOf } from '../../run/lab.ts';
+import { lab as lab2S } from '../../../labs/2S/lab.ts';
+import { modulesOf, SERVICE_FILE } from '../../run/lab.ts';
 import { EXTENSIONS, isIgnored } from '../../sandbox/import-rules.ts';
 import { originalName } from '../../sandbox/saved-files.ts';
 import type { SourceFiles } from '../lab-site.ts';
@@ -24,7 +24,12 @@ export function isSource(path: string): boolean {
   return EXTENSIONS.some((extension) => path.endsWith(extension));
 }
 
-/** True for a TLA+ module or its configuration. All other files belong to the Raft. */
+/** True for `kv.ts` and the files in `service/`. */
+export function isOfService(path: string): boolean {
+  return path === SERVICE_FILE || path.startsWith('service/');
+}
+
+/** True for a TLA+ module or its configuration. */
 export function isTla(path: string): boolean {
   return /\.(tla|cfg)$/.test(path);
 }
@@ -32,7 +37,7 @@ export function isTla(path: string): boolean {
 /** Returns the module of a lab that a file is, also if a browser or Windows has renamed it: `specify (1).tla.txt`. */
 export function moduleIn(path: string): string | undefined {
   const name = originalName(path.toLowerCase().replace(/^.*\/|(?<=\.tla)\.txt$/g, ''));
-  return modulesOf(allLabs).find((module) => module.toLowerCase() === name);
+  return modulesOf([lab2S]).find((module) => module.toLowerCase() === name);
 }
 
 export function filesWhere(files: SourceFiles, isWanted: (path: string) => boolean): SourceFiles {

@@ -1,10 +1,11 @@
-/** Reads the Raft and the TLA+ module in the files that a user picks: one zip file, or single source files. */
+/** Reads the Raft, the service and the TLA+ module in the files that a user picks: one zip file, or single source files. */
 import { unzipSync } from 'fflate';
+import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { isIgnored } from '../../sandbox/import-rules.ts';
 import { decodedText, originalName } from '../../sandbox/saved-files.ts';
 import { FILE_MAX, tooLarge } from '../../sandbox/source-limits.ts';
-import { MAIN_FILE, type SourceFiles } from '../lab-site.ts';
-import { isSource, moduleIn, nameProblem } from './file-names.ts';
+import type { SourceFiles } from '../lab-site.ts';
+import { isOfService, isSource, moduleIn, nameProblem } from './file-names.ts';
 import { WorkError } from './work-error.ts';
 
 /** The limits of a zip file. It may contain `node_modules`. The code must fit into the browser's storage. */
@@ -23,11 +24,17 @@ interface ZipEntry {
   readonly size: number;
 }
 
-/** @throws WorkError */
-export async function looseFiles(picked: readonly File[]): Promise<SourceFiles> {
+/**
+ * A browser does not tell the folder of a picked file. So it replaces the only file of the work with that name.
+ *
+ * @throws WorkError
+ */
+export async function looseFiles(picked: readonly File[], work: SourceFiles): Promise<SourceFiles> {
   const files = new Map<string, string>();
   for (const file of picked) {
-    const path = moduleIn(file.name) ?? originalName(file.name);
+    const name = moduleIn(file.name) ?? originalName(file.name);
+    const namesakes = Object.keys(work).filter((one) => one.split('/').at(-1) === name);
+    const [path = name] = namesakes.length === 1 ? namesakes : [];
     if (!isSource(path) && moduleIn(path) === undefined)
       refuse(
         `${file.name} is not a .ts file. Pick one zip file, or only .ts files and Specify.tla.`,
@@ -40,7 +47,7 @@ export async function looseFiles(picked: readonly File[]): Promise<SourceFiles> 
 }
 
 /**
- * Finds the folder with `raft.ts`, and the module. One of them is enough. An untouched skeleton beside a Raft does not
+ * Finds the folder with `raft.ts` or else `kv.ts`, and the module. One of them is enough. An untouched skeleton beside a Raft does not
  * count.
  *
  * @throws WorkError
@@ -48,21 +55,25 @@ export async function looseFiles(picked: readonly File[]): Promise<SourceFiles> 
 export async function raftInZip(zip: File, skeleton: SourceFiles): Promise<PickedRaft> {
   if (zip.size > ZIP_MAX.megabytes * 1e6) {
     refuse(
-      `${zip.name} has more than ${ZIP_MAX.megabytes} MB. Zip only the folder with ${MAIN_FILE}.`,
+      `${zip.name} has more than ${ZIP_MAX.megabytes} MB. Zip only the folder with ${RAFT_FILE}.`,
     );
   }
   const archive = new ZipArchive(zip.name, await bytesOf(zip));
-  const mains = archive.entries.filter(
-    ({ path }) => path.toLowerCase().split('/').at(-1) === MAIN_FILE,
-  );
+  const named = (name: string): readonly ZipEntry[] =>
+    archive.entries.filter(({ path }) => path.toLowerCase().split('/').at(-1) === name);
+  const hasRaft = named(RAFT_FILE).length > 0;
+  const mains = named(hasRaft ? RAFT_FILE : SERVICE_FILE);
   const several = (some: readonly ZipEntry[]): never =>
     refuse(
-      `${zip.name} has several Rafts: ${listOf(some.map(({ path }) => path))}. Zip only one folder.`,
+      `${zip.name} has several ${hasRaft ? 'Rafts' : 'services'}: ${listOf(some.map(({ path }) => path))}. Zip only one folder.`,
     );
   if (mains.length > ZIP_MAX.rafts) several(mains);
   const rafts = mains.map((main) => ({ main, ...raftAround(main, archive, mains) }));
+  // The skeleton of lab 3 is unknown until that lab is opened.
+  const isComparable = (path: string): boolean =>
+    !isOfService(path) || SERVICE_FILE in skeleton || !hasRaft;
   const own = rafts.filter(({ files }) =>
-    Object.entries(files).some(([path, text]) => text !== skeleton[path]),
+    Object.entries(files).some(([path, text]) => isComparable(path) && text !== skeleton[path]),
   );
   if (new Set(own.map(({ files }) => JSON.stringify(Object.entries(files).sort()))).size > 1) {
     several(own.map(({ main }) => main));
@@ -72,7 +83,7 @@ export async function raftInZip(zip: File, skeleton: SourceFiles): Promise<Picke
   if (raft === undefined && Object.keys(module).length === 0) {
     const found = archive.entries.map(({ path }) => path);
     const instead = found.length === 0 ? '' : ` Found instead: ${listOf(found)}.`;
-    refuse(`there is no ${MAIN_FILE} in ${zip.name}.${instead}`);
+    refuse(`there is no ${RAFT_FILE} in ${zip.name}.${instead}`);
   }
   const leftOut = raft?.leftOut.filter((path) => moduleIn(path) === undefined) ?? [];
   return { files: { ...raft?.files, ...module }, leftOut };
@@ -80,7 +91,6 @@ export async function raftInZip(zip: File, skeleton: SourceFiles): Promise<Picke
 
 /** Reads the module beside the Raft, or else the only one in the zip. */
 function moduleOf(archive: ZipArchive, main: ZipEntry | undefined): SourceFiles {
-  const folderOf = ({ path }: ZipEntry): string => path.replace(/[^/]*$/, '');
   const all = archive.entries.filter(({ path }) => moduleIn(path) !== undefined);
   const beside = all.filter((entry) => main !== undefined && folderOf(entry) === folderOf(main));
   const found = beside.length > 0 ? beside : all;
@@ -91,8 +101,11 @@ function moduleOf(archive: ZipArchive, main: ZipEntry | undefined): SourceFiles 
   return archive.read(found.map((entry) => ({ ...entry, path: moduleIn(entry.path) ?? '' })));
 }
 
+function folderOf({ path }: ZipEntry): string {
+  return path.replace(/[^/]*$/, '');
+}
+
 function raftAround(main: ZipEntry, archive: ZipArchive, mains: readonly ZipEntry[]): PickedRaft {
-  const folderOf = ({ path }: ZipEntry): string => path.slice(0, -MAIN_FILE.length);
   const folder = folderOf(main);
   const others = [
     ...mains.map(folderOf).filter((one) => one.length > folder.length),
@@ -102,7 +115,7 @@ function raftAround(main: ZipEntry, archive: ZipArchive, mains: readonly ZipEntr
     .filter(({ path }) => path.startsWith(folder) && !others.some((one) => path.startsWith(one)))
     .map((entry) => ({
       ...entry,
-      path: entry === main ? MAIN_FILE : entry.path.slice(folder.length),
+      path: (entry === main ? entry.path.toLowerCase() : entry.path).slice(folder.length),
     }));
   const isOfTools = (path: string): boolean =>
     /\.(test|test-helper|spec|config|d)\.\w+$|\.json$/.test(path);

@@ -296,3 +296,58 @@ describe('loading', () => {
     expect(work.files.value).toEqual(SKELETON);
   });
 });
+
+describe('the service of lab 3', () => {
+  const SERVICE = { 'kv.ts': 'kv\n', 'service/client.ts': 'client\n', 'service/map.ts': 'map\n' };
+  const MINE = { ...SKELETON, ...SERVICE, 'log.ts': 'mine', 'service/client.ts': 'mine' };
+
+  function begun(browser = new FakeBrowser()): Work {
+    const work = browser.open();
+    work.write('log.ts', 'mine');
+    work.addService(SERVICE);
+    work.write('service/client.ts', 'mine');
+    return work;
+  }
+
+  it('joins the work without a remark, and stays in a visit without lab 3', () => {
+    const browser = new FakeBrowser();
+    for (const work of [begun(browser), browser.open()]) {
+      expect([work.files.value, work.notice.value, work.earlier.value]).toEqual([MINE, null, []]);
+    }
+    browser.isDenied = true;
+    expect(begun(browser).files.value).toEqual(MINE);
+  });
+
+  it('follows a newer skeleton when the lab is opened again', () => {
+    const browser = new FakeBrowser();
+    begun(browser);
+    const work = browser.open();
+    work.addService({ ...SERVICE, 'service/client.ts': 'new', 'service/map.ts': 'new' });
+    expect(work.files.value).toEqual({ ...MINE, 'service/map.ts': 'new' });
+    expect(work.notice.value).toContain(
+      'Updated: service/map.ts. Kept as you wrote it: service/client.ts.',
+    );
+  });
+
+  it('and the Raft each survive a zip file with only the other', async () => {
+    const work = begun();
+    await work.load([zipOf({ 'a/raft.ts': 'other' })]);
+    expect(work.files.value).toEqual({ ...MINE, ...SKELETON, 'raft.ts': 'other' });
+    await work.load([zipOf({ 'a/kv.ts': 'other' })]);
+    const both = { 'raft.ts': 'other', 'kv.ts': 'other' };
+    expect(work.files.value).toEqual({ ...SKELETON, ...SERVICE, ...both });
+  });
+
+  it('comes back from a download, also before the lab is opened', async () => {
+    const work = new FakeBrowser().open();
+    await work.load([begun().download()]);
+    work.addService(SERVICE);
+    expect([work.files.value, work.notice.value]).toEqual([MINE, null]);
+  });
+
+  it('takes a single file into its folder', async () => {
+    const work = begun();
+    await work.load([new File(['other'], 'client (1).ts')]);
+    expect(work.files.value).toEqual({ ...MINE, 'service/client.ts': 'other' });
+  });
+});

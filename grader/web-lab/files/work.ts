@@ -5,8 +5,9 @@
 import { batch, type ReadonlySignal, signal } from '@preact/signals';
 import { strToU8, zipSync } from 'fflate';
 import { counted } from '../../report/words.ts';
-import { type LabSiteData, MAIN_FILE, type SourceFiles } from '../lab-site.ts';
-import { filesWhere, isTla, moduleIn, nameProblem } from './file-names.ts';
+import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
+import type { LabSiteData, SourceFiles } from '../lab-site.ts';
+import { filesWhere, isOfService, isTla, moduleIn, nameProblem } from './file-names.ts';
 import { changedPaths, merged } from './merge.ts';
 import { listOf, looseFiles, raftInZip } from './picked-files.ts';
 import { WorkError } from './work-error.ts';
@@ -44,6 +45,10 @@ export class Work {
 
   readonly #site: Pick<LabSiteData, 'skeleton' | 'contract'>;
   readonly #store: WorkStore;
+  /** The skeleton of lab 3, once that lab has been opened in this visit. */
+  #service: SourceFiles | null = null;
+  /** The files to start from. Those of lab 3 may be known only from an earlier visit. */
+  #skeleton: SourceFiles;
   /** The files as this tab last saw them in the storage. */
   #stored: SourceFiles;
   /** The earlier versions that are not stored yet. */
@@ -60,6 +65,7 @@ export class Work {
       page.location.pathname.replace(/[^/]*$/, ''),
     );
     this.#stored = site.skeleton;
+    this.#skeleton = site.skeleton;
     this.#change(site.skeleton);
     // A page that comes back from the browser's history has missed the events of other tabs.
     for (const event of ['storage', 'pageshow']) {
@@ -87,6 +93,17 @@ export class Work {
     }
   }
 
+  /** Adds the skeleton of lab 3, or brings it up to date. It loads only when that lab is opened. */
+  addService(skeleton: SourceFiles): void {
+    this.#change(this.#files.peek(), true);
+    const mine = this.#files.peek();
+    const isBegun = SERVICE_FILE in mine && SERVICE_FILE in this.#skeleton;
+    this.#isUpToDate &&= this.#service !== null;
+    this.#service = skeleton;
+    this.#skeleton = { ...this.#site.skeleton, ...skeleton };
+    this.#change(isBegun ? mine : { ...mine, ...skeleton, ...mine });
+  }
+
   write(path: string, text: string): void {
     if (this.#files.peek()[path] !== text) this.#change({ ...this.#files.peek(), [path]: text });
   }
@@ -108,7 +125,7 @@ export class Work {
   }
 
   reset(): void {
-    this.#replace(this.#site.skeleton, 'Before starting again');
+    this.#replace(this.#skeleton, 'Before starting again');
   }
 
   restore({ files }: EarlierWork): void {
@@ -116,25 +133,19 @@ export class Work {
   }
 
   /**
-   * Replaces the whole Raft with the one in a zip file, or some files with single ones. The TLA+ module stays, unless
-   * there is a new one. Returns sentences for the user.
+   * Replaces the whole Raft with the one in a zip file, or some files with single ones. The Raft, the service and the
+   * TLA+ module each stay, unless there is a new one. Returns sentences for the user.
    *
    * @throws WorkError
    */
   async load(picked: readonly File[]): Promise<string> {
     const [first] = picked;
     if (first === undefined) throw new WorkError('Nothing was loaded: no file was picked.');
-    const { skeleton } = this.#site;
     const isZip = picked.length === 1 && /\.zip$/i.test(first.name);
     const { files, leftOut } = isZip
-      ? await raftInZip(first, skeleton)
-      : { files: await looseFiles(picked), leftOut: [] };
-    // `raft-lab pack` leaves out the files of the skeleton that nothing imports yet.
-    const rest = Object.keys(files).every((path) => path in skeleton || isTla(path))
-      ? skeleton
-      : {};
-    const mine = this.#files.peek();
-    const others = isZip && MAIN_FILE in files ? { ...rest, ...filesWhere(mine, isTla) } : mine;
+      ? await raftInZip(first, this.#skeleton)
+      : { files: await looseFiles(picked, this.#files.peek()), leftOut: [] };
+    const others = isZip ? this.#beside(files) : this.#files.peek();
     const name = picked.length === 1 ? first.name : counted(picked.length, 'file');
     const isKept = this.#replace({ ...others, ...files }, `Before loading ${name}`);
     return [
@@ -154,13 +165,27 @@ export class Work {
     return new File([zip], 'raft.zip', { type: 'application/zip' });
   }
 
+  /** The files that the work has besides those of a zip file. */
+  #beside(loaded: SourceFiles): SourceFiles {
+    const mine = this.#files.peek();
+    const partOf = (path: string): string =>
+      isTla(path) ? path : isOfService(path) ? SERVICE_FILE : RAFT_FILE;
+    const isLoaded = (path: string): boolean => partOf(path) in loaded;
+    // `raft-lab pack` leaves out the files of the skeleton that nothing imports yet.
+    const ownLayouts = Object.keys(loaded).filter((path) => !(path in this.#skeleton));
+    const isLeftOut = (path: string): boolean =>
+      isLoaded(path) && !ownLayouts.map(partOf).includes(partOf(path));
+    return {
+      ...filesWhere(this.#skeleton, isLeftOut),
+      ...filesWhere(mine, (path) => !isLoaded(path)),
+    };
+  }
+
   /** Returns whether there was work to keep. */
   #replace(files: SourceFiles, reason: string): boolean {
     this.#change(this.#files.peek(), true);
     const before = this.#files.peek();
-    const isWork = [files, this.#site.skeleton].every(
-      (one) => changedPaths(before, one).length > 0,
-    );
+    const isWork = [files, this.#skeleton].every((one) => changedPaths(before, one).length > 0);
     if (isWork) this.#keep(before, reason);
     this.#change(files);
     return isWork;
@@ -214,9 +239,13 @@ export class Work {
   }
 
   /** Gives the files that the student has not touched their text in a changed skeleton, once in a visit. */
-  #skeletonAfterUpdate(base: SourceFiles): SourceFiles {
-    if (this.#isUpToDate) return base;
-    const [mine, { skeleton }] = [this.#files.peek(), this.#site];
+  #skeletonAfterUpdate(stored: SourceFiles): SourceFiles {
+    if (this.#isUpToDate) return stored;
+    const service = this.#service ?? filesWhere(stored, isOfService);
+    // The first skeleton of lab 3 is no change.
+    const base = SERVICE_FILE in stored ? stored : { ...stored, ...service };
+    const [mine, skeleton] = [this.#files.peek(), { ...this.#site.skeleton, ...service }];
+    this.#skeleton = skeleton;
     const { files, conflicts } = merged(base, mine, skeleton);
     const updated = changedPaths(mine, files);
     this.#show(files);

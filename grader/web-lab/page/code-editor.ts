@@ -23,6 +23,8 @@ import type { TypesClient } from '../types/types-client.ts';
 /** The files that an editor works on. */
 export interface EditedFiles {
   readonly files: ReadonlySignal<SourceFiles>;
+  /** These, and the files without a tab that they may import. */
+  readonly importable: ReadonlySignal<SourceFiles>;
   isReadOnly(path: string): boolean;
   write(path: string, text: string): void;
   /** The support for a file that is not TypeScript. */
@@ -116,7 +118,7 @@ export class CodeEditor {
         SHARED,
         edited.languageOf(path) ?? [
           typescriptLanguage,
-          new EditorTypes(this.#types, path, () => edited.files.peek()).extension,
+          new EditorTypes(this.#types, path, () => edited.importable.peek()).extension,
         ],
         EditorState.readOnly.of(edited.isReadOnly(path)),
         EditorView.contentAttributes.of({ 'aria-label': path, tabindex: '0' }),

@@ -3,8 +3,8 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { visible } from '../../report/visible.ts';
 import { counted } from '../../report/words.ts';
+import { fileOf, isServiceLab } from '../../run/lab.ts';
 import { isTla } from '../files/file-names.ts';
-import { MAIN_FILE } from '../lab-site.ts';
 import type { TypesClient } from '../types/types-client.ts';
 import { CodeEditor } from './code-editor.ts';
 import { MenuChoice, PopoverMenu, QuestionDialog } from './dialogs.tsx';
@@ -68,7 +68,9 @@ interface TypeStatusProps extends BenchProps {
 /** The type errors of the open file, or else those of the first file that has some. */
 function TypeStatus({ bench, editor, types }: TypeStatusProps) {
   const [status, errors] = [types.status.value, editor.errors.value];
-  const other = Object.entries(types.counts.value).find(([path]) => path !== bench.path.value);
+  const other = Object.entries(types.counts.value).find(
+    ([path]) => path !== bench.path.value && path in bench.files.value,
+  );
   const [path = null, count = errors] = errors === 0 && other ? other : [];
   const show = (): void =>
     path === null ? editor.showNextError() : bench.open({ path, line: null });
@@ -140,7 +142,7 @@ function FileMenu({ bench }: BenchProps) {
     <>
       <PopoverMenu label="Files">
         <MenuChoice onChoose={ask('add')}>New file…</MenuChoice>
-        {path !== MAIN_FILE && !bench.isReadOnly(path) && (
+        {path !== fileOf(bench.lab.value) && !bench.isReadOnly(path) && (
           <MenuChoice onChoose={ask('remove')}>Remove {visible(path)}…</MenuChoice>
         )}
         <hr />
@@ -156,7 +158,7 @@ function FileMenu({ bench }: BenchProps) {
             Name
             <input
               name="path"
-              placeholder="roles.ts"
+              placeholder={isServiceLab(bench.lab.value) ? 'service/reads.ts' : 'roles.ts'}
               required
               autocomplete="off"
               autocapitalize="off"

@@ -3,6 +3,7 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { pointsText } from '../../report/lab-screen.ts';
 import { labGradeOf, progressText } from '../../round/results.ts';
+import { isServiceLab } from '../../run/lab.ts';
 import { type HandoutRest, loadHandoutRest } from '../lab-site.ts';
 import { ActionLink, HandoutText } from './linked-text.tsx';
 import { ScenarioList, standingOf } from './scenario-list.tsx';
@@ -138,7 +139,12 @@ function HandoutPage({ bench }: BenchProps) {
       <p class="translation">
         You need no terminal for the commands below. “Run” replaces <code>lab</code> and{' '}
         <code>grade</code>,{' '}
-        {bench.tla.value === null ? (
+        {isServiceLab(bench.lab.value) ? (
+          <>
+            and “Hint” replaces <code>hint</code>. Skip the other commands: running your service on
+            your own Raft, or on real servers, needs a terminal.
+          </>
+        ) : bench.tla.value === null ? (
           <>
             “Hint” replaces <code>hint</code>, and “Playground” replaces <code>play</code>. Skip the
             unit tests and the other commands.

@@ -20,8 +20,8 @@ const PANES = [
 
 const app = document.getElementById('app') as HTMLElement;
 const site = await loadLabSite().catch(giveUp);
-const bench = new Workbench(site, labInAddress());
-await bench.begin(bench.lab.value).catch(giveUp);
+const bench = new Workbench(site);
+await bench.begin(bench.labWith(labInAddress())).catch(giveUp);
 const types = new TypesClient();
 const offline = keepOffline();
 
@@ -97,7 +97,7 @@ function Notices() {
 }
 
 addEventListener('hashchange', () => {
-  const lab = bench.labWith(labInAddress()) ?? bench.lab.value;
+  const lab = bench.labWith(labInAddress());
   bench.begin(lab).catch(() => {
     bench.reportOffline(`Lab ${lab.id}`);
     history.replaceState(null, '', `#${bench.lab.value.id}`);

@@ -7,7 +7,7 @@ import type { ScenarioGrade } from '../../run/points.ts';
 import type { Flight } from '../../viewer/recorder/flight.ts';
 import { LinkedText } from './linked-text.tsx';
 import { ViewerDialog } from './viewer-dialog.tsx';
-import { type BenchProps, labsOf } from './workbench.ts';
+import type { BenchProps } from './workbench.ts';
 
 interface ReportProps extends BenchProps {
   readonly grade: ScenarioGrade;
@@ -25,7 +25,7 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
       import('../../round/hints.ts'),
       import('../../../labs/hints/optional.ts'),
     ]);
-    const stages = hintsFor(id, () => 'the handout', labsOf(bench.site), optionalHints);
+    const stages = hintsFor(id, () => 'the handout', bench.course, optionalHints);
     hints.value = stages.slice(0, hints.value.length + 1);
     hasMoreHints.value = hints.value.length < stages.length;
   };

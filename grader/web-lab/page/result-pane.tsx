@@ -14,7 +14,7 @@ import {
 import { ExampleResult, exampleStatus } from './example-result.tsx';
 import { LinkedText } from './linked-text.tsx';
 import { PickedReport, ScenarioReport } from './report.tsx';
-import { type BenchProps, labsOf } from './workbench.ts';
+import type { BenchProps } from './workbench.ts';
 
 export function ResultPane({ bench }: BenchProps) {
   const isLarge = useSignal(false);
@@ -166,7 +166,7 @@ function NoFailure({ bench, results }: ResultsProps) {
   if (!isPassed(lab, results))
     return <p class="quiet">No failure so far. {progressText(results)}</p>;
   const { earned, points } = labGradeOf(lab, results);
-  const labs = labsOf(bench.site);
+  const { labs } = bench.site;
   const after = labs[labs.findIndex(({ id }) => id === lab.id) + 1];
   return (
     <GoodNews

@@ -1,7 +1,8 @@
 /** The bar above the page: the lab, its points, the playground, the work and the button that runs it. */
 import { labGradeOf } from '../../round/results.ts';
+import { isRaftLab } from '../../run/lab.ts';
 import { WorkMenu } from './work-menu.tsx';
-import { type BenchProps, labsOf } from './workbench.ts';
+import type { BenchProps } from './workbench.ts';
 
 const RUN_KEY = /Mac|iP/.test(navigator.platform) ? '⌘ ↵' : 'Ctrl ↵';
 
@@ -16,7 +17,7 @@ export function TopBar({ bench, onRun }: BenchProps & { onRun(): void }) {
         value={(bench.loading.value ?? bench.lab.value).id}
         onChange={({ currentTarget }) => location.assign(`#${currentTarget.value}`)}
       >
-        {labsOf(bench.site).map(({ id, title, isOptional }) => (
+        {bench.site.labs.map(({ id, title, isOptional }) => (
           <option key={id} value={id}>
             {id}: {title}
             {isOptional && bench.site.course === undefined && ' (optional)'}
@@ -24,7 +25,7 @@ export function TopBar({ bench, onRun }: BenchProps & { onRun(): void }) {
         ))}
       </select>
       <Points bench={bench} />
-      {bench.tla.value === null && (
+      {isRaftLab(bench.lab.value) && (
         <button type="button" onClick={() => bench.openPlayground()}>
           Playground
         </button>

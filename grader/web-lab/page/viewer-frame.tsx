@@ -9,8 +9,8 @@ import {
   viewOfStory,
 } from '../../viewer/playground/playground-app.tsx';
 import { newPlayground } from '../../viewer/playground/worker-runner.ts';
+import { AnyRecorder } from '../../viewer/recorder/any-recorder.tsx';
 import type { Flight } from '../../viewer/recorder/flight.ts';
-import { Recorder } from '../../viewer/recorder/recorder-view.tsx';
 import type { AnyStory } from '../../viewer/stories/record.ts';
 import { IsolatedWorker } from '../engine/isolated-worker.ts';
 import { LAB_FILES } from '../lab-site.ts';
@@ -22,7 +22,7 @@ const dialog = frameElement?.closest('dialog');
 
 function showFlight({ traces, ...about }: Flight): void {
   const data = { about, shortest: linesOf(traces.shortest), whole: linesOf(traces.whole) };
-  render(<Recorder key={traces} data={data} />, app);
+  render(<AnyRecorder key={traces} data={data} />, app);
 }
 
 function linesOf(trace: string | null): readonly TraceLine[] | null {

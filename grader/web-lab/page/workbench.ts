@@ -1,32 +1,22 @@
 /** The state of the lab page: the lab, the step, the open file and the scenario that the student looks at. */
 import type { Extension } from '@codemirror/state';
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
-import { allLabs } from '../../../labs/optional.ts';
-import { applyCourse } from '../../course/apply.ts';
+import { labs as usualLabs } from '../../../labs/index.ts';
 import { pathOf } from '../../round/path.ts';
 import type { LabResults } from '../../round/results.ts';
-import type { Lab } from '../../run/lab.ts';
+import { fileOf, isServiceLab, type Lab, moduleOf, RAFT_FILE } from '../../run/lab.ts';
 import type { Scenario } from '../../run/scenario.ts';
-import { textAt } from '../engine/isolated-worker.ts';
 import { WebGrader } from '../engine/web-grader.ts';
-import { filesWhere, isTla } from '../files/file-names.ts';
+import { filesWhere, isOfService, isTla } from '../files/file-names.ts';
 import { changedPaths } from '../files/merge.ts';
 import { Work } from '../files/work.ts';
-import {
-  type LabSiteData,
-  labDataOf,
-  MAIN_FILE,
-  type SourceFiles,
-  type WebLabData,
-} from '../lab-site.ts';
+import type { LabSiteData, OfferedLab, SourceFiles, WebLabData } from '../lab-site.ts';
 import type { ExampleReport } from '../tla/protocol.ts';
 import type { TlaLab } from '../tla/tla-lab.ts';
+import { type LoadedLab, loadLab } from './load-lab.ts';
 import { type EditorPlace, firstPlaceIn, placeOf } from './places.ts';
 
-/** The labs of the course. Without a course, the optional ones are offered too. */
-export function labsOf({ course }: LabSiteData): readonly Lab[] {
-  return course === undefined ? allLabs : applyCourse(course, allLabs);
-}
+const SERVICE_CONTRACT = 'contract/service.ts';
 
 /** A check of an example, on these files. It has no report while it runs. */
 interface ExampleCheck {
@@ -39,9 +29,12 @@ export class Workbench {
   readonly site: LabSiteData;
   readonly work: Work;
   readonly grader: WebGrader;
-  readonly lab;
+  /** It is meaningless until the first {@link begin} has ended. */
+  readonly lab = signal(usualLabs[0] as Lab);
+  /** See {@link LoadedLab.course}. */
+  course: readonly Lab[] = [];
   /** The lab that the student has chosen, while its parts load. */
-  readonly loading = signal<Lab | null>(null);
+  readonly loading = signal<OfferedLab | null>(null);
   /** The parts for TLA+, while a lab with a module is open. */
   readonly tla = signal<TlaLab | null>(null);
   readonly checked = signal<ExampleCheck | null>(null);
@@ -58,7 +51,7 @@ export class Workbench {
   readonly message = signal('');
   /** The last request to show a place in the editor. */
   readonly wanted = signal<EditorPlace & { readonly takesFocus: boolean }>({
-    path: MAIN_FILE,
+    path: RAFT_FILE,
     line: null,
     takesFocus: false,
   });
@@ -69,19 +62,30 @@ export class Workbench {
       ? filesWhere(work, (path) => !isTla(path))
       : { ...first, ...filesWhere(work, (path) => path in first) };
   });
-  /** The student's files, and then those of the contract. */
-  readonly files = computed(
+  /** The student's files, and then those of the contract. A service may import a file of the Raft. */
+  readonly importable = computed(
     (): SourceFiles => ({ ...this.#own.value, ...(this.tla.value ? {} : this.site.contract) }),
   );
+  /** The files with a tab. Lab 3 hides the skeleton of the Raft, and the other labs hide that of the service. */
+  readonly files = computed((): SourceFiles => {
+    const isService = isServiceLab(this.lab.value);
+    return filesWhere(this.importable.value, (path) =>
+      isService ? !(path in this.site.skeleton) : !isOfService(path) && path !== SERVICE_CONTRACT,
+    );
+  });
   /** The open file. Another tab of the browser may have removed the wanted one. */
   readonly path = computed(() => {
     const paths = Object.keys(this.files.value);
-    return [this.wanted.value.path, MAIN_FILE, ...paths].find((one) => paths.includes(one)) ?? '';
+    return (
+      [this.wanted.value.path, fileOf(this.lab.value), ...paths].find((one) =>
+        paths.includes(one),
+      ) ?? ''
+    );
   });
   /** The name of the handout's example that the open file belongs to, such as `Toy`. */
   readonly example = computed(() => {
     const path = this.path.value;
-    return isTla(path) && path !== this.lab.value.module ? path.replace(/\.\w+$/, '') : null;
+    return isTla(path) && path !== this.lab.value.file ? path.replace(/\.\w+$/, '') : null;
   });
   readonly results = computed(() => {
     const results = this.grader.results.value;
@@ -91,9 +95,9 @@ export class Workbench {
   readonly handout = computed(() => this.#data.value?.handout);
   /** True if the code has changed since the scenarios were played. */
   readonly isOutdated = computed(() => {
-    const { module } = this.lab.value;
+    const module = moduleOf(this.lab.value);
     const changed = changedPaths(this.#played.value, this.#own.value);
-    return changed.some((path) => module === undefined || path === module);
+    return changed.some((path) => module === null || path === module);
   });
   readonly #played = signal<SourceFiles>({});
   readonly #data = signal<WebLabData | null>(null);
@@ -103,33 +107,32 @@ export class Workbench {
   /** True until the first result has said where the student is, or the student has gone somewhere. */
   #isFollowing = true;
 
-  /** @param wanted - The id of a lab. If the site has no such lab, the student continues with the last one. */
-  constructor(site: LabSiteData, wanted: string) {
+  constructor(site: LabSiteData) {
     this.site = site;
     this.work = new Work(site);
-    this.grader = new WebGrader(site, labsOf(site));
-    const lab = this.labWith(wanted) ?? this.labWith(this.work.lab) ?? labsOf(site)[0];
-    if (lab === undefined) throw new Error('the site has no labs');
-    this.lab = signal(lab);
+    this.grader = new WebGrader(site);
     effect(() => {
       const results = this.results.value;
       if (results !== null && this.#isFollowing) untracked(() => this.#follow(results));
     });
   }
 
-  labWith(id: string | null): Lab | undefined {
-    return labsOf(this.site).find((lab) => lab.id === id);
+  /** The lab with an id. If the site has no such lab, the student continues with the last one. */
+  labWith(id: string): OfferedLab {
+    const { labs } = this.site;
+    const last = this.#data.peek() === null ? this.work.lab : this.lab.peek().id;
+    const lab = labs.find((one) => one.id === id) ?? labs.find((one) => one.id === last) ?? labs[0];
+    if (lab === undefined) throw new Error('the site has no labs');
+    return lab;
   }
 
   /** Plays a lab, and goes to its first step that fails. Rejects if the parts of the lab cannot be loaded. */
-  async begin(lab: Lab): Promise<void> {
+  async begin(lab: OfferedLab): Promise<void> {
     this.loading.value = lab;
     try {
-      const [data, tla] = await Promise.all([
-        textAt(labDataOf(lab.id)),
-        lab.module === undefined ? null : this.#loadTla(),
-      ]);
-      if (this.loading.value === lab) this.#show(lab, JSON.parse(data), tla);
+      const loaded = await loadLab(this.site, lab.id);
+      const tla = moduleOf(loaded.lab) === null ? null : await this.#loadTla();
+      if (this.loading.value === lab) this.#show(loaded, tla);
     } finally {
       if (this.loading.value === lab) this.loading.value = null;
     }
@@ -159,7 +162,8 @@ export class Workbench {
     this.picked.value = null;
     const html = this.handout.value?.steps[number - 1]?.html ?? '';
     const names = new DOMParser().parseFromString(html, 'text/html').querySelectorAll('code');
-    const [place] = [...names].flatMap((name) => placeOf(name.textContent, this.#own.value) ?? []);
+    const mine = filesWhere(this.files.value, (path) => !this.isReadOnly(path));
+    const [place] = [...names].flatMap((name) => placeOf(name.textContent, mine) ?? []);
     if (place !== undefined) this.wanted.value = { ...place, takesFocus: false };
   }
 
@@ -202,9 +206,11 @@ export class Workbench {
     return this.#tla;
   }
 
-  #show(lab: Lab, data: WebLabData, tla: TlaLab | null): void {
+  #show({ lab, course, data, service }: LoadedLab, tla: TlaLab | null): void {
     this.work.lab = lab.id;
+    this.course = course;
     batch(() => {
+      if (service !== null) this.work.addService(service);
       this.lab.value = lab;
       this.#data.value = data;
       this.tla.value = tla;
@@ -220,7 +226,7 @@ export class Workbench {
     this.#played.value = files;
     this.message.value = '';
     if (this.checked.value?.report === null) this.checked.value = null;
-    void this.grader.play(files, this.lab.value, this.tla.value);
+    void this.grader.play(files, { lab: this.lab.value, course: this.course }, this.tla.value);
   }
 
   async #check(name: string, tla: TlaLab): Promise<void> {

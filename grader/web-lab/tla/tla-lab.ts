@@ -34,7 +34,7 @@ export class TlaLab {
 
   /** Judges the exercises on the student's module. */
   player(lab: Lab, files: SourceFiles, dropped: AbortSignal): JobPlayer {
-    const text = files[lab.module ?? ''] ?? '';
+    const text = files[lab.file ?? ''] ?? '';
     return modulePlayer(lab, ({ id, title, definition = '' }, record) => {
       const input = { text, scenario: { id, title, definition }, seed: 1, record };
       const judge = (worker: WatchedWorker) => {

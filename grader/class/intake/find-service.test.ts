@@ -1,0 +1,93 @@
+import { describe, expect, it } from 'vitest';
+import { checksumOf } from '../../sandbox/contract.ts';
+import { fileOf } from './exports.test-helper.ts';
+import { UNTOUCHED } from './find-raft.ts';
+import type { WantedWork } from './find-work.ts';
+import { filesInFolder } from './handed-in.ts';
+import { openFiles } from './open-files.ts';
+import { type Files, onDisk, under, zip } from './shapes.test-helper.ts';
+
+const MAIN = "export * from './service/server.ts';";
+const [STUB, MINE, OLD] = ['export const a = 0;', 'export const a = 1;', 'export const a = 2;'];
+const serviceWith = (server: string): Files => ({
+  ...fileOf('kv.ts', MAIN),
+  ...fileOf('service/server.ts', server),
+});
+const mine = serviceWith(MINE);
+const STUB_RAFT = 'export const raft = 0;';
+const raft = fileOf('raft.ts', 'export const raft = 1;');
+
+const ALONE: WantedWork = { hasRaft: false, others: ['kv.ts'] };
+const BOTH: WantedWork = { hasRaft: true, others: ['kv.ts'] };
+
+function textsOf(files: Files): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(files).map(([name, bytes]) => [name, `${Buffer.from(bytes)}`]),
+  );
+}
+
+async function opened(files: Files, wanted?: WantedWork) {
+  const skeleton = new Set([MAIN, STUB, STUB_RAFT].map(checksumOf));
+  const work = await openFiles(() => filesInFolder(onDisk(files)), skeleton, wanted);
+  const code = textsOf(Object.fromEntries(work.code));
+  return { ...work, code, problem: work.problem?.reason ?? null };
+}
+
+describe('the service is found', () => {
+  it.each<[string, Files, string[]]>([
+    ['alone', mine, []],
+    ['in nested archives', { 'a.zip': zip({ 'b.zip': zip(under('skeleton', mine)) }) }, []],
+    ['beside the stubs', { ...serviceWith(STUB), ...under('final', mine) }, []],
+    ['beside a copy', { ...mine, 'raft.zip': zip(mine) }, []],
+    [
+      'after a download',
+      { ...fileOf('KV (1).ts', MAIN), ...fileOf('service/server.ts', MINE) },
+      ['KV (1).ts was graded as kv.ts.'],
+    ],
+    [
+      'beside a backup',
+      { ...mine, ...under('old', serviceWith(OLD)) },
+      ['kv.ts was graded. Another version was ignored: old/kv.ts, old/service/server.ts.'],
+    ],
+  ])('%s', async (_, files, notes) => {
+    expect(await opened(files, ALONE)).toMatchObject({ code: textsOf(mine), notes, problem: null });
+  });
+
+  it('beside a Raft that is missing, or still the skeleton', async () => {
+    expect(await opened(mine, BOTH)).toMatchObject({ code: textsOf(mine), problem: 'no raft.ts' });
+    expect((await opened({ ...mine, ...fileOf('raft.ts', STUB_RAFT) }, BOTH)).notes).toEqual([]);
+    const stubs = { ...serviceWith(STUB), ...fileOf('raft.ts', STUB_RAFT) };
+    expect((await opened(stubs, BOTH)).notes).toEqual([UNTOUCHED]);
+  });
+
+  it('in another folder than the Raft, with a different file of the same name', async () => {
+    const helped = (name: string, help: string): Files => ({
+      ...fileOf(`${name}.ts`, `export { ${name} } from './help.ts';`),
+      ...fileOf('help.ts', help),
+    });
+    const files = { ...under('2', helped('raft', OLD)), ...under('3', helped('kv', MINE)) };
+    expect((await opened(files, BOTH)).code).toMatchObject({
+      'help.ts': OLD,
+      'kv.ts': "export * from './lab-3/kv.ts';\n",
+      'lab-3/help.ts': MINE,
+    });
+  });
+});
+
+it('a missing service costs the Raft nothing', async () => {
+  expect(await opened(raft, BOTH)).toMatchObject({
+    code: textsOf(raft),
+    notes: ['kv.ts was not handed in.'],
+    problem: null,
+  });
+  expect((await opened(raft, ALONE)).problem).toBe('no kv.ts');
+});
+
+it('the service counts for the hash and the notes only if a lab judges it', async () => {
+  const [one, other] = [
+    { ...raft, ...mine },
+    { ...raft, ...serviceWith(OLD) },
+  ];
+  expect(await opened(one)).toEqual(await opened(raft));
+  expect((await opened(one, BOTH)).hash).not.toBe((await opened(other, BOTH)).hash);
+});

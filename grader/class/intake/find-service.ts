@@ -1,0 +1,68 @@
+/** Finds the service of lab 3 in the files that somebody handed in. */
+import { posix } from 'node:path';
+import { SERVICE_FILE } from '../../run/lab.ts';
+import { originalName } from '../../sandbox/saved-files.ts';
+import { folderOf, includes, isUntouched, missing } from './find-raft.ts';
+import type { HandedInFile } from './handed-in.ts';
+import { importedFiles } from './imported-files.ts';
+import { otherVersions } from './other-versions.ts';
+import { printable, UnreadableError } from './unreadable.ts';
+
+/** A part of a submission that is graded without its Raft: the service, or a TLA+ module. */
+export interface FoundPart {
+  /** The main file, as it was handed in. */
+  readonly path: string;
+  /** The content of each file, by its path in the folder of the main file. */
+  readonly code: ReadonlyMap<string, Buffer>;
+  /** True if it is the skeleton's. */
+  readonly isUntouched: boolean;
+  /** The paths of other versions, which are not graded. */
+  readonly unused: readonly string[];
+}
+
+/** The folder of the Raft, if there is one, and the checksums of the skeleton's files. */
+export interface KnownWork {
+  readonly folder: string | null;
+  readonly skeleton: ReadonlySet<string>;
+}
+
+/** The maximum number of services that are read, and of other versions that are named. */
+const MOST = { read: 10, named: 5 } as const;
+
+/**
+ * Finds `kv.ts`, with the files that it imports. A service that the student has changed wins over the skeleton's. Then
+ * the one beside the Raft wins, then the exact name, and then the shortest path.
+ *
+ * @throws UnreadableError if there is none, or if it cannot be read.
+ */
+export async function findService(
+  files: readonly HandedInFile[],
+  { folder, skeleton }: KnownWork,
+): Promise<FoundPart> {
+  const distance = ({ path }: HandedInFile): number =>
+    2 * Number(folderOf(path) !== folder) + Number(posix.basename(path) !== SERVICE_FILE);
+  const candidates = files
+    .filter(({ path }) => plainName(path) === SERVICE_FILE)
+    .sort((a, b) => distance(a) - distance(b) || a.path.length - b.path.length);
+  const found: Omit<FoundPart, 'unused'>[] = [];
+  for (const [at, file] of candidates.slice(0, MOST.read).entries()) {
+    // Only the likeliest file can make the service unreadable.
+    const code = await importedFiles(file, SERVICE_FILE, files).catch((error: unknown) => {
+      if (!(error instanceof UnreadableError) || at === 0) throw error;
+      return null;
+    });
+    if (code === null) continue;
+    found.push({ path: file.path, code, isUntouched: isUntouched(code, skeleton) });
+  }
+  const own = found.filter((one) => !one.isUntouched);
+  const [best] = [...own, ...found];
+  if (best === undefined) throw missing(SERVICE_FILE, files);
+  const others = own.filter((one) => !includes(best, one)).map(({ path }) => path);
+  const unused = new Set([...others, ...(await otherVersions(best.code, files, skeleton))]);
+  return { ...best, unused: [...unused].slice(0, MOST.named).map(printable) };
+}
+
+/** Returns `kv.ts` for `KV.ts`, `kv (1).ts`, `kv.ts.txt` and `kv.txt`. */
+function plainName(path: string): string {
+  return posix.basename(originalName(path)).toLowerCase();
+}

@@ -1,0 +1,32 @@
+/** `--raft own`: the service of lab 3 on the student's Raft. */
+import { type Lab, serviceLabs } from '../../run/lab.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { isServiceScenario } from '../../service/scenario.ts';
+import { UsageError } from '../command-line.ts';
+
+/**
+ * Returns the labs of the service, with the scenarios that do not steer the ideal log.
+ *
+ * @param words - The values of `--raft`.
+ */
+export function onOwnRaft(labs: readonly Lab[], words: readonly string[]): readonly Lab[] {
+  const services = serviceLabs(labs);
+  if (services.length === 0) {
+    throw new UsageError(
+      '--raft is only for lab 3 and lab 2T. Example: npx raft-lab lab 3B --raft own',
+    );
+  }
+  if (words.join(' ') !== 'own') {
+    throw new UsageError(`--raft ${words.join(' ')}: lab 3 knows only --raft own.`);
+  }
+  const playable = services
+    .map((lab) => ({ ...lab, scenarios: lab.scenarios.filter(runsOnRaft) }))
+    .filter(({ scenarios }) => scenarios.length > 0);
+  if (playable.length > 0) return playable;
+  const ids = services.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)).join(', ');
+  throw new UsageError(`Only the ideal log can play ${ids}. Leave out --raft own.`);
+}
+
+function runsOnRaft(scenario: Scenario): boolean {
+  return isServiceScenario(scenario) && !('needsIdealLog' in scenario.script);
+}

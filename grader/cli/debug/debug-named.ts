@@ -1,0 +1,98 @@
+/** Finds out whether the run that `raft-lab debug` names is one of a Raft or of a service, and debugs it. */
+import { existsSync } from 'node:fs';
+import { labs as raftCourse } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/optional.ts';
+import { type Lab, serviceLabs } from '../../run/lab.ts';
+import { isServiceScenario } from '../../service/scenario.ts';
+import { readServiceTrace } from '../../service/trace/file.ts';
+import { isServiceTrace } from '../../service/trace/lines.ts';
+import { TraceError } from '../../trace/file.ts';
+import { refuseOn, UsageError } from '../command-line.ts';
+import { checkSubmission, checkWork } from '../common/files.ts';
+import { onOwnRaft } from '../common/own-raft.ts';
+import { refuseModules, selectLabs, usualLabs } from '../common/selection.ts';
+import { readTraceText } from '../common/trace-file.ts';
+import { type DebugOptions, debugRun } from './debug-run.ts';
+import { debuggedRaft, findRun } from './find-run.ts';
+import { raftForDebugging, serviceForDebugging } from './load-code.ts';
+import { debuggedService, serviceRunToDebug } from './service-run.ts';
+
+interface NamedOptions extends DebugOptions {
+  readonly folder: string;
+  readonly seed?: number;
+  readonly raft?: string;
+}
+
+const services = serviceLabs(allLabs);
+
+/**
+ * Returns the exit code.
+ *
+ * @param name - The id or the name of a scenario, or the path of a schedule or a trace.
+ */
+export async function debugNamed(name: string, options: NamedOptions): Promise<0 | 1> {
+  const { folder, seed, raft } = options;
+  refuseModules(usualLabs({ scenario: [name] }), 'debug');
+  const named = serviceLabsWith(name);
+  const labs = raft === undefined ? named : onOwnRaft(named, [raft]);
+  if (labs.length > 0) return debugScenario(labs, options);
+  const text =
+    existsSync(name) && !raftCourse.some((lab) => has(lab, name)) ? await readTraceText(name) : '';
+  if (isServiceTrace(text)) return debugTrace(name, text, options);
+  checkSubmission(folder);
+  const code = await raftForDebugging(folder);
+  if (code === null) return 1;
+  await debugRun(debuggedRaft(await findRun(name, code, seed), code), options);
+  return 0;
+}
+
+function has({ scenarios }: Lab, name: string): boolean {
+  return scenarios.some((one) => one.name === name);
+}
+
+/** The labs of the service with only the scenario of this id or name. A name of lab 2 keeps its meaning. */
+function serviceLabsWith(name: string): readonly Lab[] {
+  if (serviceLabs(usualLabs({ scenario: [name] })).length > 0) {
+    return selectLabs({ from: services, scenario: [name] });
+  }
+  if (raftCourse.some((lab) => has(lab, name))) return [];
+  return services
+    .map((lab) => ({ ...lab, scenarios: lab.scenarios.filter((one) => one.name === name) }))
+    .filter(({ scenarios }) => scenarios.length > 0);
+}
+
+async function debugScenario(labs: readonly Lab[], options: NamedOptions): Promise<0 | 1> {
+  const { folder, seed } = options;
+  const all = labs.flatMap(({ scenarios }) => scenarios).filter(isServiceScenario);
+  const [scenario, other] = all;
+  if (scenario === undefined || other !== undefined) {
+    const ids = all.map(({ id }) => id).join(', ');
+    throw new UsageError(`Several labs have a scenario ${other?.name}. Name one of them: ${ids}.`);
+  }
+  checkWork(folder, labs);
+  if (options.raft !== undefined) checkSubmission(folder);
+  const code = await serviceForDebugging(folder);
+  const raft = options.raft === undefined ? undefined : await raftForDebugging(folder);
+  if (code === null || raft === null) return 1;
+  const { title, service, ofRaft } = serviceRunToDebug(
+    scenario,
+    { subject: code.subject, raft: raft?.subject },
+    seed,
+  );
+  if (raft !== undefined && ofRaft !== null)
+    await debugRun(debuggedRaft({ ...ofRaft, title }, raft), options);
+  else await debugRun(debuggedService(service, title, code), options);
+  return 0;
+}
+
+async function debugTrace(file: string, text: string, options: NamedOptions): Promise<0 | 1> {
+  if (options.seed !== undefined) throw new UsageError(`${file} holds one run. Leave out --seed.`);
+  const recording = await Promise.resolve(text)
+    .then(readServiceTrace)
+    .catch(refuseOn(TraceError, file));
+  checkWork(options.folder, services);
+  const code = await serviceForDebugging(options.folder);
+  if (code === null) return 1;
+  await debugRun(debuggedService(recording, file, code), options);
+  return 0;
+}

@@ -1,0 +1,48 @@
+/** Loads a Raft or a service for many runs in which no debugger should stop. */
+import { compiledOnce } from '../../conformance/spec-query.ts';
+import { readableSpec } from '../../conformance/spec-source.ts';
+import { withoutDebuggerStatements } from '../../debug/debuggable.ts';
+import type { LoadedSubmission } from '../../grade/local/in-process.ts';
+import { quietly } from '../../grade/worker/console.ts';
+import { type MainFile, RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import { type Bundle, bundle } from '../../sandbox/bundle.ts';
+import { type LoadedRaft, type LoadOptions, load } from '../../sandbox/load.ts';
+import { type LoadedService, loadService } from '../../sandbox/load-service.ts';
+import { print } from '../common/terminal.ts';
+
+export interface DebuggedCode<Code> {
+  readonly folder: string;
+  readonly subject: Code;
+  /** The code with the student's `debugger` statements. */
+  readonly original: Bundle;
+}
+
+export type DebuggedSubmission = DebuggedCode<LoadedRaft> & Pick<LoadedSubmission, 'specification'>;
+
+/** If the Raft cannot be loaded, prints the reason and returns `null`. */
+export async function raftForDebugging(folder: string): Promise<DebuggedSubmission | null> {
+  const code = await loaded(folder, RAFT_FILE, load);
+  return code && { ...code, specification: compiledOnce(await readableSpec()) };
+}
+
+/** If the service cannot be loaded, prints the reason and returns `null`. */
+export function serviceForDebugging(folder: string): Promise<DebuggedCode<LoadedService> | null> {
+  return loaded(folder, SERVICE_FILE, loadService);
+}
+
+async function loaded<Code>(
+  folder: string,
+  main: MainFile,
+  loadCode: (bundled: Bundle, options: LoadOptions) => Code,
+): Promise<DebuggedCode<Code> | null> {
+  try {
+    const original = await bundle(folder, { main });
+    const subject = quietly(() => loadCode(withoutDebuggerStatements(original), { copied: true }));
+    return { folder, subject, original };
+  } catch (error) {
+    if (!(error instanceof SubmissionError)) throw error;
+    print([`${folder} cannot be loaded. ${error.message}`]);
+    return null;
+  }
+}

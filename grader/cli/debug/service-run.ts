@@ -1,0 +1,76 @@
+/** Finds the run of a service that `raft-lab debug` plays. */
+import { nodeCalls } from '../../debug/service-lines.ts';
+import { suspectCallOf } from '../../debug/service-suspect.ts';
+import { shortestRun } from '../../explore/shortest-run.ts';
+import { recordingOf } from '../../explore/shrink.ts';
+import { quietly } from '../../grade/worker/console.ts';
+import { RAFT_RULES } from '../../grade/worker/describe-service.ts';
+import type { ServiceRunChoice } from '../../grade/worker/play-service.ts';
+import { playServiceScenario } from '../../round/service-jobs.ts';
+import type { LoadedService, ServiceHandlers } from '../../sandbox/load-service.ts';
+import type { ServiceRecording } from '../../service/event.ts';
+import { playService } from '../../service/play.ts';
+import { firstNodeDivergence, handlerOfCall, isNodeCall } from '../../service/replay.ts';
+import { describeNodeCall } from '../../service/report/node-call.ts';
+import type { ServiceScenario } from '../../service/scenario.ts';
+import { shortestServiceRun } from '../../service/search/shrink.ts';
+import type { Recorded } from '../../trace/lines.ts';
+import type { DebuggedRun } from './debugged-run.ts';
+import type { DebuggedCode } from './load-code.ts';
+
+interface FoundServiceRun {
+  readonly title: string;
+  readonly service: ServiceRecording;
+  /** The run of the student's Raft, if that is to blame. */
+  readonly ofRaft: Recorded | null;
+}
+
+/** Returns the run that the report shows. */
+export function serviceRunToDebug(
+  scenario: ServiceScenario,
+  code: Pick<ServiceRunChoice, 'subject' | 'raft'>,
+  chosen?: number,
+): FoundServiceRun {
+  const grade = chosen === undefined ? playServiceScenario(scenario, code) : null;
+  const seed = chosen ?? (grade?.violation ?? grade?.failure)?.seed ?? 1;
+  const played = quietly(() => playService({ ...code, scenario, seed, record: true }));
+  const { raft: subject } = code;
+  const shortest = quietly(() => shortestServiceRun(played, code)?.trace ?? null);
+  const found =
+    subject &&
+    played.recording &&
+    quietly(() => shortestRun(played, { subject, properties: RAFT_RULES }));
+  const shortestOfRaft = found ? recordingOf(found) : null;
+  const service = shortest ?? played.trace;
+  if (service === null) throw new Error(`${scenario.id} was not recorded`);
+  const isShort = shortest !== null || shortestOfRaft !== null;
+  return {
+    title: `${scenario.id} ${scenario.name}, seed ${seed}${isShort ? ', the shortest run' : ''}`,
+    service,
+    ofRaft: shortestOfRaft ?? (played.recording && { ...played.recording, ended: played }),
+  };
+}
+
+export function debuggedService(
+  recording: ServiceRecording,
+  title: string,
+  code: DebuggedCode<LoadedService>,
+): DebuggedRun<ServiceHandlers> {
+  const { events, ended } = recording;
+  const steps = events.filter(isNodeCall);
+  const divergence = quietly(() => firstNodeDivergence(recording, code.subject));
+  return {
+    code,
+    title,
+    ended,
+    calls: nodeCalls(recording),
+    failing:
+      ended.verdict === 'passed' ? undefined : (suspectCallOf(recording)?.event ?? steps.at(-1))?.n,
+    divergence: divergence && { n: divergence.event.n, seen: divergence.seen },
+    describe(n) {
+      const event = steps.find((step) => step.n === n);
+      if (event === undefined) throw new Error(`there is no step ${n}`);
+      return { handler: handlerOfCall(event), lines: describeNodeCall(events, n) };
+    },
+  };
+}

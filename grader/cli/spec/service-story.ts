@@ -1,0 +1,157 @@
+/** Tells a counterexample of `spec/Service.tla` in words, by comparing each state with the one before it. */
+import { type SpecState, variable } from '../../conformance/spec-state.ts';
+import { show } from '../../tla/values/print.ts';
+import { FiniteSet, Func, ModelValue, Text, type Value } from '../../tla/values/value.ts';
+
+/** Two consecutive states. */
+interface ModelTransition {
+  readonly before: SpecState;
+  readonly after: SpecState;
+}
+
+/** True if the variables belong to a model of the service. */
+export function isOfService(variables: readonly string[]): boolean {
+  return ['replicated', 'leaderLog', 'calls', 'packets'].every((name) => variables.includes(name));
+}
+
+/** Returns one numbered line for each step. */
+export function serviceStory(states: readonly SpecState[]): readonly string[] {
+  const steps = states.slice(1).map((after, at) => {
+    const step = { before: states[at] ?? after, after };
+    const parts = [...logEvents(step), ...serverEvents(step), ...clientEvents(step)];
+    const packets = added(step, 'packets').map(packetText);
+    const sent = packets.length === 0 ? [] : [`sent: ${packets.join(', ')}`];
+    return `${`#${at + 1}`.padStart(4)} ${[...parts, ...sent].join('; ')}`;
+  });
+  return ['c1.2 is call 2 of client c1. Each write appends this name to the only key.', ...steps];
+}
+
+function logEvents(step: ModelTransition): readonly string[] {
+  const { before, after } = step;
+  const termOf = (id: string) => word(part(variable(after, 'currentTerm'), id));
+  const logOf = (state: SpecState, id: string) =>
+    members(part(variable(state, 'leaderLog'), termOf(id)));
+  const leaders = members(variable(after, 'leaders')).map(word);
+  const terms = (state: SpecState) => members(variable(state, 'leaderLog')).length;
+  if (terms(after) > terms(before)) {
+    return leaders
+      .filter((id) => part(variable(before, 'leaderLog'), termOf(id)) === undefined)
+      .map((id) => {
+        const entries = logOf(after, id).map(entryText).join(', ');
+        return `${id} is elected in term ${termOf(id)}, with the log [${entries}]`;
+      });
+  }
+  const accepted = leaders
+    .filter((id) => logOf(after, id).length > logOf(before, id).length)
+    .map((id) => {
+      const log = logOf(after, id);
+      return `${id} (term ${termOf(id)}) accepts ${entryText(log.at(-1))} at index ${log.length}`;
+    });
+  const learned = changed(step, 'commitIndex').map(([id, index]) => {
+    if (index === 0) return `${id} restarts`;
+    return leaders.includes(id)
+      ? `${id} commits up to index ${index}`
+      : `${id} follows in term ${termOf(id)}, and learns that index ${index} is committed`;
+  });
+  return [...accepted, ...learned];
+}
+
+function serverEvents(step: ModelTransition): readonly string[] {
+  const stateOf = (id: string) => stateText(part(variable(step.after, 'replicated'), id));
+  const moved = changed(step, 'lastApplied').filter(([, index]) => index !== 0);
+  const outside = changed(step, 'lastApplied').length > 0 ? [] : changed(step, 'replicated');
+  return [
+    ...moved.map(([id, index]) => `${id} has applied index ${word(index)}: ${stateOf(id)}`),
+    ...outside.map(([id]) => `${id} now has ${stateOf(id)}`),
+    ...changed(step, 'read')
+      .filter(([, read]) => read instanceof Func)
+      .map(
+        ([id, read]) =>
+          `${id} notes index ${word(part(read, 'index'))} for ${packetText(part(read, 'request'))}`,
+      ),
+    ...added(step, 'snapshots').map(
+      (one) =>
+        `a snapshot is taken at index ${word(part(one, 'index'))}: ${stateText(part(one, 'data'))}`,
+    ),
+  ];
+}
+
+function clientEvents(step: ModelTransition): readonly string[] {
+  const calls = changed(step, 'calls').map(([id, all]) => {
+    const call = members(all).at(-1);
+    const [type, status] = [word(part(call, 'type')), word(part(call, 'status'))];
+    if (status === 'open') return `${id} calls ${type}`;
+    if (status === 'unknown') return `${id} gives up`;
+    return `${id}'s ${type} returns ${valueText(part(call, 'output'))}`;
+  });
+  const sessions = changed(step, 'session').filter(([, id]) => typeof id === 'number');
+  return [...calls, ...sessions.map(([client, id]) => `${client} gets session ${word(id)}`)];
+}
+
+function packetText(packet: Value | undefined): string {
+  const of = (name: string) => word(part(packet, name));
+  const request = `${of('client')}.${of('number')}`;
+  switch (of('type')) {
+    case 'register':
+    case 'registered':
+      return `${of('type')} ${of('client')}`;
+    case 'reply':
+      return `reply ${valueText(part(packet, 'output'))} to ${request}`;
+    case 'probe':
+      return `probe of round ${of('round')} in term ${of('term')}`;
+    case 'confirm':
+      return `${of('from')} confirms round ${of('round')} in term ${of('term')}`;
+    default:
+      return `${of('type')} ${request}`;
+  }
+}
+
+function entryText(entry: Value | undefined): string {
+  const payload = part(entry, 'payload');
+  return payload instanceof Func ? packetText(payload) : 'a no-op';
+}
+
+function stateText(state: Value | undefined): string {
+  const sessions = members(part(state, 'sessions'))
+    .map((one) => `${word(part(one, 'client'))} at ${word(part(one, 'number'))}`)
+    .sort();
+  return `value ${valueText(part(state, 'value'))}, sessions ${sessions.join(' and ')}`;
+}
+
+function valueText(value: Value | undefined): string {
+  const items = members(value).map((item) => members(item).map(word).join('.'));
+  return `[${items.join(', ')}]`;
+}
+
+/** Returns the servers or clients for which a variable has changed, with the new values. */
+function changed({ before, after }: ModelTransition, name: string): readonly [string, Value][] {
+  return pairs(variable(after, name)).filter(
+    ([id, value]) => value !== part(variable(before, name), id),
+  );
+}
+
+/** Returns the new elements of a set. */
+function added({ before, after }: ModelTransition, name: string): readonly Value[] {
+  const old = members(variable(before, name));
+  return members(variable(after, name)).filter((one) => !old.includes(one));
+}
+
+function pairs(value: Value | undefined): readonly [string, Value][] {
+  if (!(value instanceof Func)) return [];
+  return value.values.map((one, at) => [word(value.domain.elements[at]), one]);
+}
+
+function part(value: Value | undefined, key: string): Value | undefined {
+  return pairs(value).find(([name]) => name === key)?.[1];
+}
+
+function members(value: Value | undefined): readonly Value[] {
+  if (value instanceof FiniteSet) return value.elements;
+  return value instanceof Func ? value.values : [];
+}
+
+function word(value: Value | undefined): string {
+  if (value instanceof Text) return value.text;
+  if (value instanceof ModelValue) return value.name;
+  return value === undefined ? '' : show(value);
+}

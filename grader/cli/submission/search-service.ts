@@ -1,0 +1,124 @@
+/** Searches for a run that breaks the service of lab 3: plays the search of a lab with one seed after the other. */
+import { writeFile } from 'node:fs/promises';
+import { buildPrograms } from '../../grade/build.ts';
+import { asDescribed } from '../../grade/jobs.ts';
+import { Session } from '../../grade/session.ts';
+import { defaultJobs } from '../../process/capacity.ts';
+import { replayHint } from '../../report/replay-hint.ts';
+import { failureReport, plainly } from '../../report/terminal.ts';
+import { counted } from '../../report/words.ts';
+import type { Lab } from '../../run/lab.ts';
+import { gradeScenario } from '../../run/points.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import type { RunResult } from '../../run/verdict.ts';
+import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
+import { UsageError } from '../command-line.ts';
+import { withPicture } from '../common/picture.ts';
+import { ProgressLine } from '../common/progress-line.ts';
+import { paint, print } from '../common/terminal.ts';
+
+/** The options of `raft-lab search`, except the lab. */
+export interface SearchLimits {
+  readonly seed: number;
+  readonly seconds: number;
+  readonly exhaustive?: true;
+  readonly harm?: true;
+  readonly out?: string;
+  readonly jobs?: number;
+}
+
+/** Each `--seed` has its own range of the scenario's seeds, and `grade --seed` accepts all of them. */
+const RANGE = { size: 100_000, count: 9_000 } as const;
+
+/** Returns `true` if a failing run was found, or if the submission cannot be loaded. */
+export async function searchService(
+  folder: string,
+  lab: Lab,
+  options: SearchLimits,
+): Promise<boolean> {
+  const { harm, exhaustive, jobs = defaultJobs() } = options;
+  if (harm || exhaustive) {
+    throw new UsageError(
+      `--${harm ? 'harm' : 'exhaustive'} is only for a Raft. Leave it out for lab ${lab.id}.`,
+    );
+  }
+  const scenario = lab.scenarios.findLast(({ search }) => search !== undefined);
+  if (scenario === undefined) throw new UsageError(`Lab ${lab.id} has no search.`);
+  const session = await Session.open({
+    folder,
+    programs: await buildPrograms(),
+    labs: [{ ...lab, scenarios: [scenario] }],
+    seedChoice: { firstSeed: 1 },
+    jobs,
+    // The seconds limit the search.
+    runMs: Number.POSITIVE_INFINITY,
+  });
+  try {
+    print([`Searching with the rules of lab ${lab.id}. To stop, press Ctrl-C.`]);
+    const { failure, seeds } = await firstFailure(session, scenario, { ...options, jobs });
+    if (failure?.events === 0 && failure.verdict !== 'out of budget') {
+      print([`${folder} cannot be loaded. ${failure.text}`]);
+    } else if (failure?.verdict === 'not written yet') {
+      print([plainly(`There is nothing to search until you write ${failure.text}.`)]);
+      return false;
+    } else {
+      const extent = `${counted(seeds, 'seed')} of ${scenario.id}`;
+      print([paint('bold', `${failure === null ? 'No' : 'A'} failure after ${extent}.`)]);
+      if (failure !== null) await show(failure, { session, scenario, folder, out: options.out });
+    }
+    return failure !== null;
+  } finally {
+    await session.close();
+  }
+}
+
+/** The failure with the lowest seed is the result, so it does not depend on the number of cores. */
+async function firstFailure(
+  session: Session,
+  { id }: Scenario,
+  { seed, seconds, jobs }: SearchLimits & { readonly jobs: number },
+): Promise<{ readonly failure: RunResult | null; readonly seeds: number }> {
+  const first = 1 + (1 + ((seed - 1) % RANGE.count)) * RANGE.size;
+  const end = performance.now() + seconds * 1000;
+  const line = new ProgressLine();
+  const failures: RunResult[] = [];
+  let next = first;
+  const search = async (): Promise<void> => {
+    do {
+      line.show(`${counted(next - first, 'seed')} of ${id}`);
+      const result = await session.play(id, next++);
+      if (result.verdict !== 'passed') failures.push(result);
+    } while (failures.length === 0 && performance.now() < end);
+  };
+  await Promise.all(Array.from({ length: jobs }, search)).finally(() => line.clear());
+  const [failure = null] = failures.sort((one, other) => one.seed - other.seed);
+  return { failure, seeds: (failure === null ? next : failure.seed + 1) - first };
+}
+
+interface ServiceFinding {
+  readonly session: Session;
+  readonly scenario: Scenario;
+  readonly folder: string;
+  readonly out: string | undefined;
+}
+
+async function show(
+  failure: RunResult,
+  { session, scenario, folder, out }: ServiceFinding,
+): Promise<void> {
+  const described = await session.describe(scenario.id, failure.seed, PICTURED_EVENTS);
+  const { steps, code, shortTrace, trace } = described;
+  const details = {
+    scenario: gradeScenario(scenario, [failure]),
+    run: asDescribed(failure, described),
+    code,
+    steps,
+    replay: replayHint(folder, failure),
+  };
+  const pictured = await withPicture(details, { shortest: shortTrace, whole: trace });
+  print(failureReport(pictured, paint).slice(1));
+  const text = shortTrace ?? trace;
+  if (out === undefined || text === null) return;
+  await writeFile(out, `${text}\n`);
+  print(['', `The run is in ${out}.`]);
+}

@@ -1,0 +1,124 @@
+/**
+ * A file of JSON records with checksums, which grows at its end.
+ *
+ * A crash can truncate the last record. Opening the file removes that record, which is safe because it was never
+ * synced. A bad record before a good one is damage, and such a file is left as it is.
+ */
+import fs from 'node:fs';
+import { dirname } from 'node:path';
+import { crc32 } from 'node:zlib';
+
+/** A record starts with the length of its text in bytes and the CRC-32 of the text: two 32-bit little-endian numbers. */
+const HEAD_BYTES = 8;
+
+/** A file has changed in a way that no crash explains. */
+export class DamagedFile extends Error {}
+
+export class RecordFile<T extends object> {
+  readonly #path: string;
+  #file: number;
+  #isSynced = true;
+
+  /** Opens or creates the file, and gives each of its records to `read`. */
+  constructor(path: string, read: (record: T) => void) {
+    const end = readRecords(path, read);
+    this.#path = path;
+    this.#file = fs.openSync(path, 'a', 0o600);
+    fs.truncateSync(path, end);
+    // A killed process may have left records that are not on the disk yet.
+    fs.fdatasyncSync(this.#file);
+    syncFolder(dirname(path));
+  }
+
+  /** Returns the record's size in bytes. It now survives `kill -9`, and after {@link sync} also a power failure. */
+  append(record: T): number {
+    const bytes = bytesOf(record);
+    fs.writeFileSync(this.#file, bytes);
+    this.#isSynced = false;
+    return bytes.length;
+  }
+
+  /** Blocks until all records are on the disk. */
+  sync(): void {
+    if (!this.#isSynced) fs.fdatasyncSync(this.#file);
+    this.#isSynced = true;
+  }
+
+  /** Replaces all records, and returns the new size in bytes. */
+  replace(records: readonly T[]): number {
+    const bytes = Buffer.concat(records.map(bytesOf));
+    // Windows does not replace a file that is open.
+    this.close();
+    replaceFile(this.#path, bytes);
+    this.#file = fs.openSync(this.#path, 'a');
+    this.#isSynced = true;
+    return bytes.length;
+  }
+
+  close(): void {
+    fs.closeSync(this.#file);
+  }
+}
+
+/**
+ * Gives each whole record to `read`, and returns their size in bytes. A missing file has no records.
+ *
+ * @throws {@link DamagedFile}
+ */
+export function readRecords<T>(path: string, read: (record: T) => void): number {
+  const content = fs.existsSync(path) ? fs.readFileSync(path) : Buffer.alloc(0);
+  let end = 0;
+  for (let text = textAt(content, 0); text !== null; text = textAt(content, end)) {
+    read(JSON.parse(text.toString()));
+    end += HEAD_BYTES + text.length;
+  }
+  if (hasRecordAfter(content, end)) throw new DamagedFile(`${path} is damaged after byte ${end}`);
+  return end;
+}
+
+/** Replaces a file atomically: a crash leaves either the old one or the new one. */
+export function replaceFile(path: string, content: Buffer | string): void {
+  const draft = `${path}.new`;
+  const file = fs.openSync(draft, 'w', 0o600);
+  fs.writeFileSync(file, content);
+  fs.fdatasyncSync(file);
+  fs.closeSync(file);
+  fs.renameSync(draft, path);
+  syncFolder(dirname(path));
+}
+
+function bytesOf(record: object): Buffer {
+  const text = Buffer.from(JSON.stringify(record));
+  const head = Buffer.alloc(HEAD_BYTES);
+  head.writeUInt32LE(text.length, 0);
+  head.writeUInt32LE(crc32(text), 4);
+  return Buffer.concat([head, text]);
+}
+
+/** The text of the record at this offset, or `null` if the record is incomplete or corrupt. */
+function textAt(content: Buffer, place: number): Buffer | null {
+  const start = place + HEAD_BYTES;
+  if (start > content.length) return null;
+  const end = start + content.readUInt32LE(place);
+  const text = content.subarray(start, end);
+  // Rejects empty records: their checksum is 0, so a run of zero bytes would look valid.
+  const isWhole = end > start && end <= content.length;
+  return isWhole && crc32(text) === content.readUInt32LE(place + 4) ? text : null;
+}
+
+/** The text of each record starts with a brace, so only those places need a test. */
+function hasRecordAfter(content: Buffer, place: number): boolean {
+  let brace = content.indexOf('{', place + HEAD_BYTES + 1);
+  while (brace >= 0 && textAt(content, brace - HEAD_BYTES) === null) {
+    brace = content.indexOf('{', brace + 1);
+  }
+  return brace >= 0;
+}
+
+/** Makes sure that a new directory entry survives a power failure. Windows cannot sync a folder. */
+function syncFolder(folder: string): void {
+  if (process.platform === 'win32') return;
+  const file = fs.openSync(folder, 'r');
+  fs.fsyncSync(file);
+  fs.closeSync(file);
+}

@@ -1,0 +1,161 @@
+/** Names the lines of the student's code behind a step. Each sentence says what the code did, not that it is wrong. */
+import { full } from 'acorn-walk';
+import type { LoadedCode } from '../sandbox/load.ts';
+import { originOf, type StepPath } from './origin.ts';
+import { ProbedCode, type ProbeHit } from './probed-code.ts';
+import type { ModuleVariable, ProbeSite } from './probes.ts';
+import { placeText } from './program.ts';
+import { type OutsideState, type RepeatableCall, repeatStep } from './repeat-step.ts';
+
+const LINES_MAX = 3;
+/** The width of a list of lines. With the indentation of a report, it fits into 80 columns. */
+const WIDTH = 76;
+/** The skeleton has these files complete, so their lines are left out of the list. */
+const GIVEN_FILES = ['assert.ts', 'effects.ts', 'service/effects.ts', 'service/map.ts'];
+
+/** The verdicts that a step of the code can explain. */
+export const EXPLAINED_VERDICTS: readonly string[] = ['wrong', 'crashed', 'no progress'];
+
+/** The step that a failure is about. */
+export interface StepToExplain {
+  readonly n: number;
+  /** The name of its handler. */
+  readonly handler: string;
+  /** The part of the result; `null` if the rule is about no single part, or about one that is missing. */
+  readonly path: StepPath | null;
+  /** The effect that the path leads to, such as `its AppendEntriesRequest`. */
+  readonly effect?: string | undefined;
+  /** The oddity of the step, if the verdict does not name it. Completes "Step #7 …". */
+  readonly remark?: string | undefined;
+}
+
+interface NodeHistory<Handlers> {
+  /** The export that runs on the node, such as `raft`. */
+  readonly exported: keyof Handlers;
+  /** All its calls up to the suspect, or up to the end of the run. */
+  readonly calls: readonly RepeatableCall<Handlers>[];
+  readonly suspect: StepToExplain | null;
+}
+
+/** Repeats the steps of one node, and returns up to three sentences; none if nothing is known. */
+export function linesBehind<Handlers extends object>(
+  loaded: LoadedCode<Handlers>,
+  history: NodeHistory<Handlers>,
+  alive: () => void,
+): readonly string[] {
+  try {
+    const code = new ProbedCode(loaded, { logs: true });
+    const repeated = repeatStep(code, history, alive);
+    if (repeated === null) return [];
+    const { hits, outside } = repeated;
+    return [
+      ...(outside === null ? [] : outsideLines(code, outside)),
+      ...(history.suspect === null ? [] : stepLines(code, history.suspect, hits)),
+    ].slice(0, LINES_MAX);
+  } catch {
+    // Code that notices the probes can throw anything. The report is complete without these lines.
+    return [];
+  }
+}
+
+function outsideLines(code: ProbedCode, { n, hits, changed }: OutsideState): readonly string[] {
+  const ran = new Set(hits.map(({ site }) => site));
+  for (const variable of changed) {
+    const [use] = [...ran].filter((site) => site.use.kind !== 'statement' && reads(site, variable));
+    const site = use ?? [...ran].findLast((one) => reads(one, variable));
+    if (site === undefined) continue;
+    const name = `\`${code.parsed.nameOf(variable.id)}\` (${placeText(variable.place)})`;
+    return [
+      `State outside the state: ${name} changes. Move it into the state.`,
+      `Step #${n} uses it at ${siteText(code, site)}.`,
+    ];
+  }
+  return [
+    `State outside the state: with freshly loaded code, step #${n} ends differently.`,
+    'Keep all data of a server in its state.',
+  ];
+}
+
+function reads({ node }: ProbeSite, { id }: ModuleVariable): boolean {
+  let isFound = false;
+  full(node, (inner) => {
+    isFound ||= inner.type === 'Identifier' && inner.name === id.name;
+  });
+  return isFound;
+}
+
+function stepLines(
+  code: ProbedCode,
+  suspect: StepToExplain,
+  hits: readonly ProbeHit[],
+): readonly string[] {
+  if (hits.length === 0) return [];
+  const { n, remark } = suspect;
+  const facts = [
+    ...(remark === undefined ? [] : [`${remark}.`]),
+    ...originLines(code, suspect, hits),
+  ];
+  const step = `Step #${n}`;
+  const lines = facts.map((fact, at) =>
+    /^[A-Z]/.test(fact) ? fact : `${at === 0 ? step : 'It'} ${fact}`,
+  );
+  return [...lines, ranLine(`${lines.length === 0 ? step : 'The step'} ran`, code, hits)];
+}
+
+/** The first sentence has no subject yet. */
+function originLines(
+  code: ProbedCode,
+  suspect: StepToExplain,
+  hits: readonly ProbeHit[],
+): readonly string[] {
+  const { handler, path, remark, effect } = suspect;
+  const text = (site: ProbeSite): string => siteText(code, site, handler);
+  const origin = path === null ? null : originOf(hits, path);
+  if (path === null || origin === null) {
+    const end = hits.findLast(({ site }) => site.use.kind === 'return');
+    return remark === undefined || end === undefined ? [] : [`returned at ${text(end.site)}.`];
+  }
+  // The nearest source, and the last one, which computed the value.
+  const sources = origin.sources.filter((_, at, all) => at === 0 || at === all.length - 1);
+  const deed =
+    path[0] === 'state' ? `set \`${path[1]}\`` : `made ${effect ?? `effects[${path[1]}]`}`;
+  const value = path[0] === 'state' ? 'The value' : `Its field \`${path.at(-1)}\``;
+  return [
+    `${deed} at ${text(origin.made)}.`,
+    ...(sources.length === 0 ? [] : [`${value} comes from ${sources.map(text).join(' and ')}.`]),
+  ];
+}
+
+/** `log.ts:6 (entryAt)`. The report has already named the handler. */
+function siteText({ parsed }: ProbedCode, { place, within }: ProbeSite, handler = ''): string {
+  const name = within === null ? handler : parsed.nameOf(within.id);
+  return name === handler ? placeText(place) : `${placeText(place)} (${name})`;
+}
+
+/** `Step #7 ran election.ts:32-35,39-40 term.ts:5 …`, with the files in the order in which it entered them. */
+function ranLine(head: string, { sites }: ProbedCode, hits: readonly ProbeHit[]): string {
+  const ran = [...new Set(hits.map(({ site }) => site))];
+  let text = head;
+  for (const file of new Set(ran.map(({ place }) => place.file))) {
+    if (GIVEN_FILES.includes(file)) continue;
+    const linesIn = (some: readonly ProbeSite[]): number[] =>
+      some.flatMap(({ place }) => (place.file === file ? [place.line] : []));
+    const more = ` ${file}:${rangesOf(new Set(linesIn(ran)), linesIn(sites))}`;
+    if (text !== head && text.length + more.length > WIDTH - 2) return `${text} …`;
+    text += more;
+  }
+  return text;
+}
+
+/** `32-35,39`. A range may include lines without statements. */
+function rangesOf(ran: ReadonlySet<number>, all: readonly number[]): string {
+  const ranges: [number, number][] = [];
+  let isOpen = false;
+  for (const line of [...new Set(all)].sort((a, b) => a - b)) {
+    const last = ranges.at(-1);
+    if (ran.has(line) && isOpen && last !== undefined) last[1] = line;
+    else if (ran.has(line)) ranges.push([line, line]);
+    isOpen = ran.has(line);
+  }
+  return ranges.map(([from, to]) => (from === to ? `${from}` : `${from}-${to}`)).join(',');
+}

@@ -1,0 +1,107 @@
+/** Describes a failed run of lab 3, using the shortest run that fails in the same way. */
+import { url } from 'node:inspector';
+import { durability, safetyProperties } from '../../checkers/index.ts';
+import { serviceLines } from '../../debug/service-lines.ts';
+import type { ConsoleLines } from '../../report/console-lines.ts';
+import type { Subject } from '../../run/subject.ts';
+import type { LoadedService } from '../../sandbox/load-service.ts';
+import type { ServiceRecording } from '../../service/event.ts';
+import { playService } from '../../service/play.ts';
+import { isNodeCall, ReplayedNodes } from '../../service/replay.ts';
+import { describeServiceRun } from '../../service/report/describe.ts';
+import type { ServiceResult } from '../../service/scenario.ts';
+import { shortestServiceRun } from '../../service/search/shrink.ts';
+import { serviceTraceText } from '../../service/trace/lines.ts';
+import { traceText } from '../../trace/file.ts';
+import { descriptionOf, type RunDescription, shortLines, TRACE_MAX } from '../jobs.ts';
+import { eavesdropper, quietly } from './console.ts';
+import { describeFailedRun } from './describe-run.ts';
+import { plainResult, type ServiceRunChoice } from './play-service.ts';
+
+/** The rules for a Raft under a service. */
+export const RAFT_RULES = [...safetyProperties, durability];
+
+interface DescribedChoice extends ServiceRunChoice {
+  readonly subject: LoadedService;
+}
+
+interface ServiceDescribing {
+  /** The description has the trace of the whole run if it has at most this number of events. */
+  readonly traceUpTo: number;
+  /** Called often, for a watchdog. */
+  alive(): void;
+}
+
+/** Plays a run again, and describes it. */
+export function describeService(
+  choice: DescribedChoice,
+  { traceUpTo, alive }: ServiceDescribing,
+): RunDescription {
+  const { subject, raft } = choice;
+  const played = quietly(() => playService({ ...choice, record: true }));
+  if (played.layer === 'raft' && raft !== undefined) {
+    return describeRaftLayer(played, raft, { traceUpTo, alive });
+  }
+  const { trace: whole } = played;
+  if (whole === null) return descriptionOf(plainResult(played));
+  // The search for the shortest run plays hundreds of runs, and would stop at each breakpoint of a debugger.
+  const isDebugged = url() !== undefined;
+  const shortest = isDebugged
+    ? null
+    : quietly(() => shortestServiceRun(played, choice, alive)?.trace ?? null);
+  const shown = shortest ?? whole;
+  const output = isDebugged ? new Map() : outputIn(shown, subject, alive);
+  const name = shortest === null ? {} : { name: 'The shortest run' };
+  return {
+    // The report shows one run, so the verdict text must come from that run.
+    ...descriptionOf({ ...plainResult(played), text: shown.ended.text }),
+    steps: shortLines(describeServiceRun(shown, { ...name, output })),
+    code: isDebugged ? [] : shortLines(quietly(() => serviceLines(subject, shown, alive))),
+    shortTrace: shortest && fitting(serviceTraceText(shortest)),
+    trace: whole.events.length <= traceUpTo ? fitting(serviceTraceText(whole)) : null,
+  };
+}
+
+/** A fault of the student's Raft is described as in lab 2. */
+function describeRaftLayer(
+  played: ServiceResult,
+  subject: Subject,
+  { traceUpTo, alive }: ServiceDescribing,
+): RunDescription {
+  const { recording } = played;
+  const judged = { subject, properties: RAFT_RULES };
+  const { steps, code, shorter } = describeFailedRun(played, judged, { alive });
+  // The verdict keeps its first words, which name the layer.
+  const text = shorter?.ended
+    ? played.text.replace(/: .*/s, () => `: ${shorter.ended?.text}`)
+    : played.text;
+  const isPictured = recording !== null && recording.events.length <= traceUpTo;
+  return {
+    ...descriptionOf({ ...plainResult(played), text }),
+    steps,
+    code,
+    shortTrace: shorter && fitting(traceText(shorter)),
+    trace: isPictured ? fitting(traceText({ ...recording, ended: played })) : null,
+  };
+}
+
+function fitting(trace: string): string | null {
+  return trace.length <= TRACE_MAX ? trace : null;
+}
+
+/** Repeats the steps of a run, and collects what they write with `console`. */
+function outputIn(
+  { run, events }: ServiceRecording,
+  subject: LoadedService,
+  alive: () => void,
+): ConsoleLines {
+  const nodes = new ReplayedNodes(run);
+  const printedBy = eavesdropper();
+  const output = new Map<number, readonly string[]>();
+  for (const event of events.filter(isNodeCall)) {
+    alive();
+    const lines = printedBy(() => nodes.call(event, subject));
+    if (lines.length > 0) output.set(event.n, lines);
+  }
+  return output;
+}

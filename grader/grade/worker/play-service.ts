@@ -1,0 +1,51 @@
+/** Plays one run of lab 3, for a grading or for `raft-lab lab`. */
+import { nondeterministic } from '../../run/determinism.ts';
+import type { Lab } from '../../run/lab.ts';
+import type { RunResult } from '../../run/verdict.ts';
+import { playService } from '../../service/play.ts';
+import { firstNodeDivergence, handlerOfCall } from '../../service/replay.ts';
+import {
+  isServiceScenario,
+  type ServiceOptions,
+  type ServiceResult,
+  type ServiceScenario,
+} from '../../service/scenario.ts';
+
+/** A scenario, a seed, and the code that plays them. */
+export interface ServiceRunChoice extends Pick<ServiceOptions, 'subject' | 'raft' | 'calling'> {
+  readonly scenario: ServiceScenario;
+  readonly seed: number;
+}
+
+/** @param checksDeterminism - Gives the nodes all their inputs a second time, see `run/determinism.ts`. */
+export function playServiceRun(choice: ServiceRunChoice, checksDeterminism: boolean): RunResult {
+  const played = playService({ ...choice, record: checksDeterminism });
+  const result = plainResult(played);
+  const divergence =
+    played.trace && firstNodeDivergence(played.trace, choice.subject, choice.calling);
+  if (divergence === null) return result;
+  const { event, seen } = divergence;
+  return nondeterministic(result, {
+    n: event.n,
+    server: event.node,
+    handler: handlerOfCall(event),
+    seen,
+  });
+}
+
+/** A result without its events and its schedule. */
+export function plainResult(played: ServiceResult): RunResult {
+  const { layer: _, schedule: _schedule, trace: _trace, handlerCalls: _calls, ...result } = played;
+  // The text of this verdict is only the name of a stub, without the layer.
+  const isStub = result.verdict === 'not written yet';
+  const text = isStub ? result.text.replace(/^[^`]*: /, '') : result.text;
+  return { ...result, text, recording: null };
+}
+
+export function serviceScenarioIn(labs: readonly Lab[], id: string): ServiceScenario {
+  const scenario = labs.flatMap(({ scenarios }) => scenarios).find((one) => one.id === id);
+  if (scenario === undefined || !isServiceScenario(scenario)) {
+    throw new Error(`lab 3 has no scenario ${id}`);
+  }
+  return scenario;
+}

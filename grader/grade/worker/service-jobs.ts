@@ -1,0 +1,63 @@
+/** The jobs of a worker that plays a service and its clients. */
+import type { Lab } from '../../run/lab.ts';
+import { resultWithoutRun } from '../../run/verdict.ts';
+import type { LoadedService } from '../../sandbox/load-service.ts';
+import { playService } from '../../service/play.ts';
+import { firstNodeDivergence } from '../../service/replay.ts';
+import { describeNodeCall } from '../../service/report/node-call.ts';
+import {
+  readServiceRecording,
+  serviceRunHash,
+  serviceTraceText,
+} from '../../service/trace/lines.ts';
+import { type ReplayedRun, shortLines } from '../jobs.ts';
+import { describeService } from './describe-service.ts';
+import type { JobDoer, JobSignals } from './job-doer.ts';
+import { plainResult, playServiceRun, serviceScenarioIn } from './play-service.ts';
+import { nowText } from './replay-run.ts';
+
+export function serviceJobs(labs: readonly Lab[], subject: LoadedService): JobDoer {
+  return (job, { calling, alive, keepTrace }) => {
+    if (job.kind === 'replay') {
+      const result = resultWithoutRun(job, 'passed', '');
+      return { kind: 'replayed', result, ...replayed(job.trace, subject, calling) };
+    }
+    const choice = {
+      scenario: serviceScenarioIn(labs, job.scenario),
+      seed: job.seed,
+      subject,
+      calling,
+    };
+    switch (job.kind) {
+      case 'play':
+        return { kind: 'played', result: playServiceRun(choice, job.checkDeterminism) };
+      case 'describe':
+        return describeService(choice, { traceUpTo: job.traceUpTo, alive });
+      case 'record': {
+        const played = playService({ ...choice, record: true });
+        if (played.trace !== null) keepTrace([serviceTraceText(played.trace)]);
+        return { kind: 'recorded', result: plainResult(played) };
+      }
+      default:
+        throw new Error(`a service has no job of the kind ${job.kind}`);
+    }
+  };
+}
+
+function replayed(
+  trace: string,
+  subject: LoadedService,
+  calling: JobSignals['calling'],
+): ReplayedRun {
+  const recording = readServiceRecording(trace);
+  const { events } = recording;
+  const divergence = firstNodeDivergence(recording, subject, calling);
+  if (divergence === null) {
+    const line = `All ${events.length} events are the same. Hash: ${serviceRunHash(events)}`;
+    return { isSame: true, lines: [line] };
+  }
+  const { event, seen } = divergence;
+  const recorded = describeNodeCall(events, event.n).map((line) => `  ${line}`);
+  const lines = [`Event ${event.n} differs. Recorded:`, ...recorded, `Now: ${nowText(seen)}`];
+  return { isSame: false, lines: shortLines(lines) };
+}

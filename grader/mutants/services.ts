@@ -1,0 +1,41 @@
+/** The services with which labs 3A to 3D are tested: mutants and variants of the reference service. */
+import type { LabId } from '../../skeleton/contract/index.ts';
+import type { Edit } from '../sandbox/bundle.ts';
+import type { Mutant, TestedRaft, Variant } from './mutant.ts';
+import { services } from './right/services.ts';
+import { asInLab3B, asInLab3C } from './service-edits.ts';
+import { mutants3A } from './wrong/3a-sessions.ts';
+import { mutants3B } from './wrong/3b-leaders.ts';
+import { mutants3C } from './wrong/3c-memory.ts';
+import { mutants3D } from './wrong/3d-reads.ts';
+
+/** The wrong services, by lab. Their edits apply after those of {@link hostOf}. */
+export const wrongServices: readonly Mutant[] = [
+  ...mutants3A,
+  ...mutants3B,
+  ...mutants3C,
+  ...mutants3D,
+];
+
+/** The right services, the reference first. */
+export const rightServices: readonly Variant[] = Object.values<Variant>(services);
+
+/** The wrong services, and then the right ones. */
+export const testedServices: readonly TestedRaft[] = [...wrongServices, ...rightServices];
+
+/** True for a mutant or variant of the service, and false for one of Raft. */
+export function isService(tested: TestedRaft): boolean {
+  return tested.kind === 'mutant' ? tested.lab in HOSTS : tested.lastLab !== undefined;
+}
+
+const HOSTS: Readonly<Record<LabId, readonly Edit[]>> = {
+  '3A': asInLab3B,
+  '3B': asInLab3B,
+  '3C': asInLab3C,
+  '3D': [],
+};
+
+/** The edits that take the later labs out of the reference, so that a mistake looks as it does in a student's work. */
+export function hostOf({ lab }: Mutant): readonly Edit[] {
+  return HOSTS[lab] ?? [];
+}

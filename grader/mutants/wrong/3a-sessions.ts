@@ -1,0 +1,89 @@
+/** Wrong services of lab 3A: the store, the retries of a client, and sessions. */
+import { mutantsOf } from '../mutant.ts';
+import { inService, LINES } from '../service-edits.ts';
+
+const retries = 'return attempt(s, env);';
+
+export const mutants3A = mutantsOf('3A', {
+  'no-sessions': {
+    story: `The service executes every copy of a request. A retry after a lost reply appends twice.`,
+    source: 'Nebula 3109; §8',
+    edits: [
+      inService.sessions(LINES.dropsOlder, ''),
+      inService.sessions(LINES.repeatsEqual, 'if (false) {'),
+    ],
+  },
+  'retry-gets-a-new-number': {
+    story: `The client gives each retry a new number. The service takes it for a new operation, and executes it again.`,
+    source: '§8',
+    edits: inService.client(retries, 'return attempt({ ...s, number: s.number + 1 }, env);'),
+  },
+  'number-never-rises': {
+    story: `The client gives all operations the same number. Each one gets the output of the first.`,
+    source: '§8',
+    edits: inService.client('operation, number: s.number + 1 }', 'operation, number: 1 }'),
+  },
+  'one-session-for-all': {
+    story: `One counter serves all clients. A client's request counts as a duplicate of another client's.`,
+    source: '§8',
+    edits: [
+      inService.sessions(
+        'session = lookup(r.sessions, client)',
+        "session = lookup(r.sessions, '')",
+      ),
+      inService.sessions('withKey(r.sessions, client,', "withKey(r.sessions, '',"),
+    ],
+  },
+  'older-duplicate-runs-again': {
+    story: `The service detects only a request with the number of the last one. A delayed copy of an older request is
+      executed again.`,
+    source: 'dissertation §6.3',
+    edits: inService.sessions(LINES.dropsOlder, ''),
+  },
+  'duplicate-answered-from-the-store': {
+    story: `The service does not execute a duplicate, but computes its output from the current value. If another client
+      has written since, the output is wrong.`,
+    source: '§8',
+    edits: inService.sessions(
+      "return { replicated: r, reply: { type: 'done', number, output: session.output } };",
+      `const now = valueAt(r.store, operation.key);
+      const outputs = { get: now, put: null, append: now?.length ?? 0, cas: now === operation.value, delete: now === null };
+      return { replicated: r, reply: { type: 'done', number, output: outputs[operation.type] } };`,
+    ),
+  },
+  'failed-cas-is-not-saved': {
+    story: `A cas that fails changes nothing, so the service does not record it. A late copy succeeds after the client
+      has learned that it failed.`,
+    source: '§8',
+    edits: inService.sessions(
+      LINES.performs,
+      `${LINES.performs}
+      if (operation.type === 'cas' && !output) return { replicated: r, reply: { type: 'done', number, output } };`,
+    ),
+  },
+  'accepts-a-late-reply': {
+    story: `The client ignores the number of a reply. The second copy of a reply becomes the output of the next
+      operation.`,
+    source: 'dissertation §6.3',
+    edits: inService.client(' && reply.number === s.number', ''),
+  },
+  'retries-only-once': {
+    story: `The client does not arm its timer again after a retry. If the retry is lost too, it waits forever.`,
+    source: '§8',
+    edits: inService.client(
+      retries,
+      `const { state, effects } = attempt(s, env);
+      return { state, effects: effects.filter(({ type }) => type !== 'setTimer') };`,
+    ),
+  },
+  'store-is-a-plain-object': {
+    story: `The store inherits from Object. The key "constructor" has a value that nobody wrote.`,
+    source: 'the contract, `Operation`',
+    edits: inService.store('lookup(store, key) ?? null', 'lookup(store, key) ?? {}[key] ?? null'),
+  },
+  'empty-value-is-no-value': {
+    story: `The store takes the empty string for a missing value.`,
+    source: 'the contract, `Operation`',
+    edits: inService.store('lookup(store, key) ?? null', 'lookup(store, key) || null'),
+  },
+});

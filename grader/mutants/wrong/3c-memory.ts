@@ -1,0 +1,126 @@
+/** Wrong services of lab 3C: snapshots, and the eviction of sessions. */
+import { mutantsOf } from '../mutant.ts';
+import { inService, serverImports } from '../service-edits.ts';
+
+const saves = 'saveSnapshot(index, state.replicated)';
+
+export const mutants3C = mutantsOf('3C', {
+  'snapshot-without-sessions': {
+    story: `A snapshot has only the store. A server that restores it does not know its clients.`,
+    source: 'dissertation §6.3',
+    edits: inService.server(saves, 'saveSnapshot(index, { ...state.replicated, sessions: [] })'),
+  },
+  'snapshot-without-outputs': {
+    story: `A snapshot has the number of each session, but not its output. After a restore, a retry gets null.`,
+    source: 'dissertation §6.3',
+    edits: [
+      serverImports,
+      inService.server(
+        saves,
+        `saveSnapshot(index, { ...state.replicated, sessions: pairsOf(state.replicated.sessions).reduce(
+          (all, [client, session]) => withKey(all, client, { ...session, output: null }), []) })`,
+      ),
+    ],
+  },
+  'snapshot-lacks-its-last-entry': {
+    story: `A snapshot has the state before the entry at its index. A restore loses that entry.`,
+    source: '§7',
+    edits: inService.server(saves, 'saveSnapshot(index, s.replicated)'),
+  },
+  'snapshot-has-one-entry-more': {
+    story: `The index of a snapshot is one less than that of its data. After a restore, the server is ahead of its log.`,
+    source: '§7',
+    edits: inService.server(saves, 'saveSnapshot(Math.max(index - 1, 1), state.replicated)'),
+  },
+  'restore-merges': {
+    story: `A restore adds the keys of the snapshot to the store. Keys that were deleted in the meantime return.`,
+    source: 'Figure 13, receiver 8',
+    edits: [
+      serverImports,
+      inService.server(
+        'replicated: data as Replicated',
+        `replicated: { ...data, store: pairsOf(data.store).reduce(
+          (all, [key, value]) => withKey(all, key, value), s.replicated.store) }`,
+      ),
+    ],
+  },
+  'evicts-by-a-timer': {
+    story: `Each server has a timer, and evicts the sessions that were not used since it fired last. The servers disagree
+      on which writes to refuse.`,
+    source: 'dissertation §6.3',
+    edits: [
+      serverImports,
+      inService.server(
+        '...noWork }, effects: [] };',
+        `...noWork }, effects: [{ type: 'setTimer', ms: 500 }] };
+        }
+        export function expire(s) {
+          const idle = pairsOf(s.replicated.sessions).filter(([, { usedAt }]) => usedAt <= (s.sweptAt ?? 0));
+          const sessions = idle.reduce((all, [client]) => withoutKey(all, client), s.replicated.sessions);
+          const state = { ...s, replicated: { ...s.replicated, sessions }, sweptAt: s.replicated.clock };
+          return { state, effects: [{ type: 'setTimer', ms: 500 }] };`,
+      ),
+      inService.kv('  apply,\n', '  apply,\n  expire,\n'),
+      inService.kv('restore, statusChanged };', 'restore, statusChanged, timeout: expire };'),
+    ],
+  },
+  'evicts-by-arrival': {
+    story: `A server evicts the client from which it has not heard for the longest time. Each server hears other packets,
+      so they evict different sessions.`,
+    source: 'dissertation §6.3',
+    edits: [
+      inService.server(
+        'const body = packet.body as ToServer;',
+        `const body = packet.body as ToServer;
+        s = { ...s, heard: [...(s.heard ?? []).filter((one) => one !== packet.from), packet.from].slice(-50) };`,
+      ),
+      inService.batches('env.limits.sessions)', 'env.limits.sessions, s.heard ?? [])'),
+      inService.sessions('request: Request, sessionsMax: number)', 'request, sessionsMax, heard)'),
+      inService.sessions(
+        'register(r, request, sessionsMax)',
+        'register(r, request, sessionsMax, heard)',
+      ),
+      inService.sessions('Register, sessionsMax: number)', 'Register, sessionsMax, heard)'),
+      inService.sessions('evictOldest(r.sessions)', 'evictOldest(r.sessions, heard)'),
+      inService.sessions('(sessions: JsonMap<Session>)', '(sessions, heard)'),
+      inService.sessions(
+        'pair[1].usedAt < oldest[1].usedAt',
+        'heard.indexOf(pair[0]) < heard.indexOf(oldest[0])',
+      ),
+    ],
+  },
+  'evicted-client-is-new': {
+    story: `The service opens a session for a write whose session is unknown. It executes the retry of an evicted client
+      again.`,
+    source: 'Ratis 915',
+    edits: [
+      inService.sessions(
+        'return write(r, request);',
+        `const { replicated } = register(r, request, sessionsMax);
+        return write(replicated, { ...request, sessionId: lookup(replicated.sessions, request.client).id });`,
+      ),
+    ],
+  },
+  'retries-in-a-new-session': {
+    story: `A client whose session has expired registers again, and retries its write. The old session may have executed
+      it.`,
+    source: 'dissertation §6.3',
+    edits: inService.client(
+      'return { state: { ...answered, operation: null, sessionId: null }, effects: [giveUp()] };',
+      'return attempt({ ...answered, sessionId: null }, env);',
+    ),
+  },
+  'never-takes-a-snapshot': {
+    story: `The service takes no snapshots, so the log grows without a bound.`,
+    source: '§7',
+    edits: inService.server('index % env.limits.logEntries === 0', 'false'),
+  },
+  'keeps-all-outputs': {
+    story: `A session keeps the output of every write, so the state grows without a bound.`,
+    source: 'dissertation §6.3',
+    edits: inService.sessions(
+      'usedAt: clock, number, output });',
+      'usedAt: clock, number, output, all: [...(session.all ?? []), { number, output }] });',
+    ),
+  },
+});

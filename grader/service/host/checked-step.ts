@@ -1,0 +1,82 @@
+/** Checks the result of a handler against the contract, and freezes it. */
+import type {
+  ClientEffect,
+  ServiceEffect,
+  ServiceState,
+} from '../../../skeleton/contract/service.ts';
+import { given, integer, json, WrongShape, wrong } from '../../sim/field.ts';
+import { isRecord } from '../../trace/json.ts';
+import { freezeChanges } from './freeze.ts';
+
+export type NodeEffect = ServiceEffect | ClientEffect;
+export type NodeKind = 'service' | 'client';
+
+const EFFECT_TYPES: Readonly<Record<NodeKind, readonly string[]>> = {
+  service: ['send', 'setTimer', 'note', 'propose', 'snapshot'],
+  client: ['send', 'setTimer', 'note', 'return', 'giveUp'],
+};
+
+/** @throws `WrongShape` */
+export function checkNodeState(kind: NodeKind, state: unknown, before: unknown): void {
+  if (kind === 'service') {
+    if (!isRecord(state)) wrong('state', state, 'an object with replicated and lastApplied');
+    given('state.replicated', state['replicated']);
+    integer('state.lastApplied', state['lastApplied']);
+  }
+  freezeChanges('state', state, before);
+}
+
+/** The node that returned an effect, and its checked state. */
+interface EffectSource {
+  readonly kind: NodeKind;
+  readonly id: string;
+  readonly state: unknown;
+}
+
+/** @throws `WrongShape`, with a path inside the effect. */
+export function checkNodeEffect(effect: NodeEffect, { kind, id, state }: EffectSource): void {
+  if (Array.isArray(effect)) wrong('', effect, 'one effect. To insert a list, write `...list`');
+  if (typeof effect !== 'object' || effect === null) wrong('', effect, 'an effect');
+  const types = EFFECT_TYPES[kind];
+  if (!types.includes(effect.type)) wrong('type', effect.type, `one of ${types.join(', ')}`);
+  switch (effect.type) {
+    case 'send':
+      checkPacket(effect.packet, id);
+      break;
+    case 'setTimer':
+      if (!Number.isFinite(effect.ms) || effect.ms < 1) wrong('ms', effect.ms, 'a number ≥ 1');
+      break;
+    case 'note':
+      if (typeof effect.text !== 'string') wrong('text', effect.text, 'a string');
+      break;
+    case 'propose':
+      given('command', effect.command);
+      break;
+    case 'return':
+      given('output', effect.output);
+      break;
+    case 'snapshot':
+      integer('index', effect.index);
+      given('data', effect.data);
+      freezeChanges('', effect, { data: (state as ServiceState).replicated });
+      return;
+    case 'giveUp':
+      break;
+  }
+  json('', effect);
+}
+
+function checkPacket(packet: unknown, sender: string): void {
+  if (!isRecord(packet)) wrong('packet', packet, 'an object with from, to and body');
+  const { from, to, body } = packet;
+  if (from !== sender) wrong('packet.from', from, `${JSON.stringify(sender)}, the sender`);
+  if (typeof to !== 'string') wrong('packet.to', to, 'the id of a server or a client');
+  given('packet.body', body);
+}
+
+/** Completes the sentence "service.apply on s1 …". `effectAt` is -1 for the state. */
+export function problemOf(error: unknown, effectAt: number): string {
+  if (!(error instanceof WrongShape)) throw error;
+  if (effectAt < 0) return `returned an invalid state: ${error.message}`;
+  return `returned an invalid effect: ${error.within(`effects[${effectAt}]`).message}`;
+}

@@ -1,0 +1,133 @@
+/** Runs one service from its start to its crash: on the ideal log, on a simulated Raft, or on a real server. */
+import type {
+  RaftStatus,
+  ServiceEffect,
+  ServiceEnvironment,
+  ServiceState,
+  ServiceStep,
+} from '../../../skeleton/contract/service.ts';
+import type { LogOutput, ServiceInput } from '../event.ts';
+import type { BootedService } from '../subject.ts';
+import type { ReplicatedLog } from './log.ts';
+import { NodeHost, type NodeOutlet } from './node-host.ts';
+
+export type ServiceOutlet = NodeOutlet<ServiceInput, ServiceEffect>;
+
+/** The part of `env` that never changes. Its fields must be frozen. */
+type SteadyEnvironment = Omit<ServiceEnvironment, 'raft'>;
+
+interface ServiceHostParts {
+  readonly booted: BootedService;
+  readonly env: SteadyEnvironment;
+  readonly log: ReplicatedLog;
+  readonly outlet: ServiceOutlet;
+}
+
+/** Give it `start` first. After each `take` and each step of the log, call `drain`, now or later. */
+export class ServiceHost extends NodeHost<ServiceState, ServiceInput, ServiceEffect> {
+  readonly #log: ReplicatedLog;
+  readonly #outlet: ServiceOutlet;
+  readonly #queue: LogOutput[] = [];
+  /** The place of the first input that still waits. */
+  #next = 0;
+  #isBusy = false;
+  #env: ServiceEnvironment;
+
+  constructor({ booted, env, log, outlet }: ServiceHostParts) {
+    super('service', env.id, booted);
+    this.#log = log;
+    this.#outlet = outlet;
+    this.#env = withStatus(env, log.status());
+  }
+
+  /** The `env.raft` of the latest handler call. */
+  get raft(): RaftStatus {
+    return this.#env.raft;
+  }
+
+  get queued(): number {
+    return this.#queue.length - this.#next;
+  }
+
+  /** Adds an output of the log to the queue. The log may call this at any time. */
+  enqueue(output: LogOutput): void {
+    if (this.#handles(output)) this.#queue.push(output);
+  }
+
+  /** Handles the first input of the queue. Returns false if there is none, or if a step is under way. */
+  process(): boolean {
+    const output = this.#queue[this.#next];
+    if (output === undefined || this.#isBusy) return false;
+    if (++this.#next === this.#queue.length) {
+      this.#queue.length = 0;
+      this.#next = 0;
+    }
+    this.take(output);
+    return true;
+  }
+
+  /** Handles inputs until the queue is empty. */
+  drain(): void {
+    while (this.process());
+  }
+
+  /** Handles an input ahead of the queue, and carries out its effects. The data in the input must be frozen. */
+  take(input: ServiceInput): void {
+    if (this.#isBusy) throw new Error(`${this.id} got an input in the middle of a step`);
+    if (!this.#handles(input)) return;
+    const raft = this.#log.status();
+    if (raft !== this.#env.raft) this.#env = withStatus(this.#env, raft);
+    this.#isBusy = true;
+    try {
+      this.#outlet.calling?.(input);
+      const effects = this.call(input);
+      this.#outlet.stepped?.(input, effects);
+      for (const effect of effects) this.#carryOut(effect);
+    } finally {
+      this.#isBusy = false;
+    }
+  }
+
+  protected dispatch(input: ServiceInput): ServiceStep<ServiceState> {
+    const { service } = this.booted;
+    const { state } = this;
+    const env = this.#env;
+    switch (input.type) {
+      case 'start':
+        return service.start(env);
+      case 'receive':
+        return service.receive(state, input.packet, env);
+      case 'proposed':
+        return service.proposed(state, input.command, input.result, env);
+      case 'apply':
+        return service.apply(state, input.index, input.entry, env);
+      case 'restore':
+        return service.restore(state, input.index, input.data, env);
+      case 'statusChanged':
+        return service.statusChanged?.(state, env) as ServiceStep<ServiceState>;
+      case 'timeout':
+        return service.timeout?.(state, env) as ServiceStep<ServiceState>;
+    }
+  }
+
+  /** False for an optional handler that the service does not have. */
+  #handles({ type }: ServiceInput): boolean {
+    return (
+      (type !== 'statusChanged' && type !== 'timeout') || this.booted.service[type] !== undefined
+    );
+  }
+
+  #carryOut(effect: ServiceEffect): void {
+    if (effect.type === 'send') this.#outlet.send(effect.packet);
+    else if (effect.type === 'setTimer') this.#outlet.setTimer(effect.ms);
+    else if (effect.type === 'propose') this.#log.propose(effect.command);
+    else if (effect.type === 'snapshot') this.#log.snapshot(effect.index, effect.data);
+  }
+}
+
+function withStatus(
+  { id, servers, random, limits }: SteadyEnvironment,
+  raft: RaftStatus,
+): ServiceEnvironment {
+  return Object.freeze({ id, servers, random, limits, raft });
+}

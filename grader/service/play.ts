@@ -1,0 +1,142 @@
+/**
+ * Plays a scenario or a schedule of lab 3 on one submission.
+ *
+ * The same submission, scenario and seed give the same result on every machine. A submission cannot make these
+ * functions throw an error.
+ */
+import { TRIES } from '../run/play.ts';
+import { endingOf, NotReached, RunEnded, resultOf } from '../run/verdict.ts';
+import { verdictOfError } from '../run/verdict-of-error.ts';
+import { Stream, seedOf } from '../sim/random.ts';
+import { RaftFailed } from './log/raft-layer.ts';
+import type {
+  ServiceOptions,
+  ServiceResult,
+  ServiceScenario,
+  ServiceSearchOptions,
+  ServiceSetup,
+  ServiceWorld,
+} from './scenario.ts';
+import type { ServiceRun, ServiceSchedule } from './schedule.ts';
+import { SimulatedWorld } from './world/world.ts';
+
+export interface ServicePlayOptions extends ServiceSearchOptions {
+  readonly scenario: ServiceScenario;
+}
+
+const PASSED = new RunEnded('passed', '');
+const WIDE_LIMITS = { sessions: 10_000, logEntries: 10_000 };
+
+/** Plays a scenario with one seed. */
+export function playService(options: ServicePlayOptions): ServiceResult {
+  const { scenario, seed, raft } = options;
+  const { search, setup, play } = scenario.script;
+  const found = raft === undefined ? search?.find(options, search.steps) : null;
+  if (found !== undefined && found !== null) return found;
+  for (let attempt = 1; ; attempt++) {
+    const name = { scenario: scenario.id, seed, attempt };
+    const random = new Stream(seedOf(name), 'scenario');
+    const chosen = setup(random, seed);
+    const world = new SimulatedWorld(serviceRunOf(name, chosen), options, random);
+    const { result, wasReached } = playIn(world, () => {
+      world.weather(chosen.weather ?? {});
+      play(world);
+    });
+    if (wasReached || attempt === TRIES) return result;
+  }
+}
+
+/** Plays one run, in which `drive` chooses the actions. */
+export function playWith(
+  options: ServiceOptions,
+  run: ServiceRun,
+  drive: (world: ServiceWorld) => void,
+): ServiceResult {
+  const world = worldOf(run, options);
+  return playIn(world, () => drive(world)).result;
+}
+
+/** Plays the steps of a schedule. The result's schedule has only those that were possible. */
+export function playSchedule(
+  options: ServiceOptions,
+  { run, steps }: ServiceSchedule,
+): ServiceResult {
+  const world = worldOf(run, options);
+  return playIn(world, () => {
+    for (const step of steps) world.follow(step);
+  }).result;
+}
+
+/** The parameters of a run, with the defaults of a setup. */
+export function serviceRunOf(
+  { scenario, seed, attempt }: Pick<ServiceRun, 'scenario' | 'seed' | 'attempt'>,
+  { servers, hasNoops = false, limits }: ServiceSetup,
+): ServiceRun {
+  const frozen = Object.freeze({ ...WIDE_LIMITS, ...limits });
+  return {
+    scenario,
+    seed,
+    attempt,
+    servers: Object.freeze([...servers]),
+    hasNoops,
+    limits: frozen,
+  };
+}
+
+function worldOf(run: ServiceRun, options: ServiceOptions): SimulatedWorld {
+  return new SimulatedWorld(serviceRunOf(run, run), options, new Stream(seedOf(run), 'scenario'));
+}
+
+function playIn(
+  world: SimulatedWorld,
+  drive: () => void,
+): { result: ServiceResult; wasReached: boolean } {
+  const { chronicle, nodes, options, run } = world.system;
+  let ended = PASSED;
+  let wasReached = true;
+  try {
+    world.start();
+    drive();
+  } catch (error) {
+    for (const node of nodes.values()) node.recordFault(error);
+    if (error instanceof NotReached) {
+      const tries = run.attempt === 1 ? 'the run' : `${run.attempt} tries`;
+      ended = new RunEnded(
+        'no progress',
+        `${tries} never reached "${error.message}", which this scenario needs`,
+      );
+      wasReached = false;
+    } else {
+      ended = verdictOfError(error, (thrown) => options.subject.explain(thrown));
+    }
+  }
+  // An impossible reply comes before any other end of the run. But after a fault of the Raft, it may be a consequence.
+  const late = ended instanceof RaftFailed ? null : chronicle.judge.end();
+  if (late?.ended.verdict === 'wrong') {
+    chronicle.cutAfter(late.event);
+    return { result: resultIn(world, late.ended), wasReached: true };
+  }
+  return { result: resultIn(world, ended === PASSED ? (late?.ended ?? ended) : ended), wasReached };
+}
+
+function resultIn({ system }: SimulatedWorld, ended: RunEnded): ServiceResult {
+  const { run, chronicle, log } = system;
+  const { events, isRecording } = chronicle;
+  const steps = log.isIdeal ? chronicle.steps : null;
+  const ofRaft = ended instanceof RaftFailed ? ended.recording : null;
+  // The numbers of a Raft's events mean nothing in the trace of the service.
+  const ending = ofRaft === null ? endingOf(ended) : { ...endingOf(ended), since: null };
+  return {
+    ...resultOf(run, ended),
+    tries: run.attempt,
+    virtualMs: chronicle.at,
+    events: chronicle.count,
+    messages: system.post.parcels.findLastIndex(({ sentAt }) => sentAt <= chronicle.count) + 1,
+    elections: system.elections,
+    recording: isRecording ? ofRaft : null,
+    layer: ofRaft === null ? 'service' : 'raft',
+    schedule: steps === null ? null : { run, steps },
+    trace: isRecording ? { run, events, steps, ended: ending } : null,
+    handlerCalls: chronicle.handlerCalls,
+  };
+}

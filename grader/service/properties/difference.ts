@@ -1,0 +1,56 @@
+/** The first place in which two JSON values differ. The order of an object's fields does not matter. */
+
+const VALUE_LENGTH_MAX = 80;
+
+export interface StateDifference {
+  /** Such as `.sessions.c1` or `[2]`; empty if the values differ as a whole. */
+  readonly path: string;
+  /** The two parts, in short. */
+  readonly one: string;
+  readonly other: string;
+}
+
+type JsonFields = Readonly<Record<string, unknown>>;
+
+/**
+ * Returns `null` if the values are equal.
+ *
+ * @param equal - Two values that are known to be equal. Parts that `one` and `other` share with them are skipped.
+ */
+export function differenceOf(
+  one: unknown,
+  other: unknown,
+  equal: readonly [unknown, unknown] = [undefined, undefined],
+): StateDifference | null {
+  if (one === other || (one === equal[0] && other === equal[1])) return null;
+  if (!hasParts(one) || !hasParts(other) || Array.isArray(one) !== Array.isArray(other)) {
+    return { path: '', one: inShort(one), other: inShort(other) };
+  }
+  const [keys, otherKeys] = [Object.keys(one), Object.keys(other)];
+  const all = otherKeys.length > keys.length ? otherKeys : keys;
+  for (const key of all) {
+    const [part, otherPart] = [partOf(one, key), partOf(other, key)];
+    if (part === otherPart) continue;
+    const found = differenceOf(part, otherPart, [partOf(equal[0], key), partOf(equal[1], key)]);
+    if (found !== null) return { ...found, path: stepTo(key, Array.isArray(one)) + found.path };
+  }
+  return null;
+}
+
+function hasParts(value: unknown): value is JsonFields {
+  return typeof value === 'object' && value !== null;
+}
+
+function partOf(value: unknown, key: string): unknown {
+  return hasParts(value) && Object.hasOwn(value, key) ? value[key] : undefined;
+}
+
+function stepTo(key: string, isIndex: boolean): string {
+  if (isIndex) return `[${key}]`;
+  return /^[a-z_]\w*$/i.test(key) ? `.${key}` : `[${inShort(key)}]`;
+}
+
+function inShort(value: unknown): string {
+  const text = JSON.stringify(value) ?? 'missing';
+  return text.length > VALUE_LENGTH_MAX ? `${text.slice(0, VALUE_LENGTH_MAX)}…` : text;
+}

@@ -1,0 +1,112 @@
+/** The rules of lab 3, and the judge that applies them to the events of a run. */
+import type { Fault } from '../../checkers/property.ts';
+import { RunEnded } from '../../run/verdict.ts';
+import type { Rule } from '../../trace/event.ts';
+import type {
+  ClientStepEvent,
+  ServiceEvent,
+  ServiceRecording,
+  ServiceStepEvent,
+} from '../event.ts';
+import { handlerName } from '../host/node-host.ts';
+import type { ServiceRun } from '../schedule.ts';
+import { givesUpOnlyIfEvicted, oneReturn } from './calls.ts';
+import { linearizability } from './linearizability.ts';
+import type { ServiceProperty, ServiceWatch } from './property.ts';
+import { lastApplied, onlyTheLogWrites, replicasAgree } from './replicas.ts';
+
+/** Every run of every lab must keep these. If one step breaks several, the first in this list counts. */
+export const serviceProperties: readonly ServiceProperty[] = [
+  lastApplied,
+  onlyTheLogWrites,
+  replicasAgree,
+  oneReturn,
+  givesUpOnlyIfEvicted,
+  linearizability,
+];
+
+// These three rules hold only under conditions that a scenario sets up. So scenarios measure them.
+
+export const BOUNDED: Rule = {
+  id: 'bounded',
+  sentence: 'The log and the state do not grow with the number of operations or clients.',
+  paper: '§7; dissertation §6.3',
+};
+
+export const READS_SKIP_THE_LOG: Rule = {
+  id: 'reads-skip-the-log',
+  sentence: 'A read adds no entry to the log, once the leader has committed one in its term.',
+  paper: '§8; dissertation §6.4',
+};
+
+export const MESSAGE_BUDGET: Rule = {
+  id: 'message-budget',
+  sentence:
+    'Retries have a pause, and under a stable leader an operation costs only a few packets.',
+  paper: 'dissertation §6.2',
+};
+
+/** A verdict, and the last event that counts. */
+export interface JudgedEnd {
+  readonly ended: RunEnded;
+  readonly event: ServiceEvent;
+}
+
+/** All properties in one run. */
+export class ServiceJudge {
+  readonly #watches: readonly { readonly rule: Rule; readonly watch: ServiceWatch }[];
+
+  constructor(run: ServiceRun) {
+    this.#watches = serviceProperties.map((rule) => ({ rule, watch: rule.watch(run) }));
+  }
+
+  /** Returns the verdict if the event breaks a rule. Give it no further events then. */
+  see(event: ServiceEvent): RunEnded | null {
+    if (event.kind !== 'service' && event.kind !== 'client') return null;
+    for (const { rule, watch } of this.#watches) {
+      const fault = event.kind === 'service' ? watch.service?.(event) : watch.client?.(event);
+      if (fault !== undefined && fault !== null) return broken(rule, event, fault);
+    }
+    return null;
+  }
+
+  /** Call this however the run has ended: it may find a fault before that end. */
+  end(): JudgedEnd | null {
+    for (const { rule, watch } of this.#watches) {
+      const fault = watch.end?.() ?? null;
+      if (fault === null) continue;
+      const { verdict, event, text } = fault;
+      return {
+        event,
+        ended: verdict === 'wrong' ? broken(rule, event, text) : new RunEnded(verdict, text),
+      };
+    }
+    return null;
+  }
+}
+
+/** Judges a recorded run without its submission. Returns `null` if it breaks no property. */
+export function judgeRecording({
+  run,
+  events,
+}: Pick<ServiceRecording, 'run' | 'events'>): RunEnded | null {
+  const judge = new ServiceJudge(run);
+  let ended: RunEnded | null = null;
+  for (const event of events) ended ??= judge.see(event);
+  const late = judge.end()?.ended ?? null;
+  return late?.verdict === 'wrong' ? late : (ended ?? late);
+}
+
+function broken(
+  { id, sentence, paper }: Rule,
+  event: ServiceStepEvent | ClientStepEvent,
+  fault: Fault,
+): RunEnded {
+  const { text, since } = typeof fault === 'string' ? { text: fault, since: event.n } : fault;
+  return new RunEnded('wrong', text, {
+    rule: { id, sentence, paper },
+    server: event.node,
+    handler: handlerName(event.kind, event.input),
+    ...(since === event.n ? {} : { since }),
+  });
+}

@@ -1,0 +1,88 @@
+/** The rules for the replicated part of a service's state. */
+import type { Json } from '../../../skeleton/contract/index.ts';
+import type { ServiceState } from '../../../skeleton/contract/service.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import type { ServiceStepEvent } from '../event.ts';
+import { differenceOf } from './difference.ts';
+import type { ServiceProperty } from './property.ts';
+
+export const lastApplied: ServiceProperty = {
+  id: 'last-applied',
+  sentence: 'lastApplied is the index of the last apply or restore, and no snapshot is beyond it.',
+  paper: 'Figure 2, §7',
+  watch() {
+    const indexes = new Map<string, number>();
+    return {
+      service({ node, input, state, effects }) {
+        if (input.type === 'start') indexes.set(node, 0);
+        else if ('index' in input) indexes.set(node, input.index);
+        const index = indexes.get(node) ?? 0;
+        if (state.lastApplied !== index) {
+          const isNoop = input.type === 'apply' && input.entry.payload.kind === 'noop';
+          const step = isNoop ? 'the apply of a no-op' : input.type;
+          return `after ${step}, ${nameOf(node)} has lastApplied ${state.lastApplied}; it must be ${index}`;
+        }
+        for (const effect of effects) {
+          if (effect.type !== 'snapshot' || effect.index <= index) continue;
+          return `${nameOf(node)} takes a snapshot at index ${effect.index}, but has applied only up to ${index}`;
+        }
+        return null;
+      },
+    };
+  },
+};
+
+export const onlyTheLogWrites: ServiceProperty = {
+  id: 'only-the-log-writes',
+  sentence: 'Only apply and restore change the replicated state.',
+  paper: '§2, Figure 1',
+  watch() {
+    const known = new Map<string, Json>();
+    return {
+      service({ node, input, state: { replicated } }) {
+        const before = known.get(node);
+        if (replicated === before) return null;
+        known.set(node, replicated);
+        if (input.type === 'start' || 'index' in input) return null;
+        const difference = differenceOf(before, replicated);
+        if (difference === null) return null;
+        const { path, one, other } = difference;
+        return `${input.type} on ${nameOf(node)} changes replicated${path} from ${one} to ${other}`;
+      },
+    };
+  },
+};
+
+export const replicasAgree: ServiceProperty = {
+  id: 'replicas-agree',
+  sentence: 'The replicated state is the same wherever lastApplied is the same.',
+  paper: '§2, §5.4.3',
+  watch() {
+    /** The first step that reached each index. */
+    const firsts = new Map<number, ServiceStepEvent>();
+    const states = new Map<string, ServiceState>();
+    return {
+      service(event) {
+        const { n, node, input, state } = event;
+        if (input.type !== 'start' && !('index' in input)) return null;
+        const before = states.get(node);
+        states.set(node, state);
+        const first = firsts.get(state.lastApplied);
+        if (first === undefined) {
+          firsts.set(state.lastApplied, event);
+          return null;
+        }
+        // This server's last state has been compared already, so the parts that neither has changed are equal.
+        const firstBefore = firsts.get(before?.lastApplied ?? -1)?.state;
+        const equal = [firstBefore?.replicated, before?.replicated] as const;
+        const difference = differenceOf(first.state.replicated, state.replicated, equal);
+        if (difference === null) return null;
+        const { path, one, other } = difference;
+        const here = `${nameOf(node)}${input.type === 'restore' ? ' after a restore' : ''}`;
+        const there = `${nameOf(first.node)}${first.node === node && first.n < n ? ' earlier' : ''}`;
+        const text = `at index ${state.lastApplied}, replicated${path} is ${other} on ${here}, but was ${one} on ${there}`;
+        return { text, since: first.n };
+      },
+    };
+  },
+};

@@ -1,0 +1,67 @@
+/** The calls of a run, and those that its failure is about. */
+import type { RunEnding } from '../../trace/event.ts';
+import type { ServiceEvent } from '../event.ts';
+import { storeModel } from '../model.ts';
+import type { ClientCall } from './call-words.ts';
+import { explainReply, type ReplyExplanation } from './impossible-reply.ts';
+
+export interface RecordedCall extends ClientCall {
+  /** The number of the event in which the client gave up or crashed. */
+  readonly abandonedAt?: number;
+}
+
+/** A call that returned an impossible reply, or never returned. */
+export interface FailedCall {
+  readonly call: RecordedCall;
+  /** `null` if it never returned. */
+  readonly explanation: ReplyExplanation | null;
+}
+
+/** All calls, in the order in which they began. */
+export function callsIn(events: readonly ServiceEvent[]): readonly RecordedCall[] {
+  const calls: RecordedCall[] = [];
+  const open = new Map<string, number>();
+  const end = (client: string, how: Partial<RecordedCall>): void => {
+    const place = open.get(client) ?? -1;
+    const call = calls[place];
+    if (call !== undefined) calls[place] = { ...call, ...how };
+    open.delete(client);
+  };
+  for (const event of events) {
+    if (event.kind === 'crash') end(event.node, { abandonedAt: event.n });
+    if (event.kind !== 'client' && event.kind !== 'fault') continue;
+    const { node: client, input, n } = event;
+    if (input.type === 'call') {
+      open.set(client, calls.length);
+      calls.push({ client, input: input.operation, calledAt: n, answer: null });
+    }
+    for (const effect of event.kind === 'client' ? event.effects : []) {
+      if (effect.type === 'return') end(client, { answer: { at: n, output: effect.output } });
+      if (effect.type === 'giveUp') end(client, { abandonedAt: n });
+    }
+  }
+  return calls;
+}
+
+/** `null` if the failure is not about one call. A run ends with its impossible reply. */
+export function failedCallOf(calls: readonly RecordedCall[], ended: RunEnding): FailedCall | null {
+  if (ended.verdict === 'no progress') {
+    // A run can also stall for another reason while a call is open.
+    const named = ended.text.split(/\W+/);
+    const open = calls.filter(({ answer, abandonedAt }) => !answer && abandonedAt === undefined);
+    const call = open.find(({ client }) => named.includes(client));
+    return call === undefined ? null : { call, explanation: null };
+  }
+  if (ended.rule?.id !== 'linearizability') return null;
+  const last = Math.max(...calls.map(({ answer }) => answer?.at ?? 0));
+  const call = calls.find(({ answer }) => answer?.at === last);
+  return call === undefined ? null : { call, explanation: explainReply(storeModel, calls, call) };
+}
+
+/** The calls on the key of the failed call, since no others decide its reply, and the call whose reply it got. */
+export function relatedCalls(
+  calls: readonly RecordedCall[],
+  { call, explanation }: FailedCall,
+): readonly RecordedCall[] {
+  return calls.filter((one) => one.input.key === call.input.key || one === explanation?.confused);
+}

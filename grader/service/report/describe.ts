@@ -1,0 +1,138 @@
+/** A failed run of lab 3 as the lines of a report: its steps, the calls as lanes, and the servers at its end. */
+import { type ConsoleLines, linesUnder } from '../../report/console-lines.ts';
+import { aligned, SERVERS_HEADING } from '../../report/server-table.ts';
+import { joinShort, wrap } from '../../report/story.ts';
+import { wrapText } from '../../report/terminal.ts';
+import { counted } from '../../report/words.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import type { ServiceRecording } from '../event.ts';
+import {
+  callsIn,
+  type FailedCall,
+  failedCallOf,
+  type RecordedCall,
+  relatedCalls,
+} from './calls.ts';
+import { rangeText } from './log-words.ts';
+import { wordsOf } from './moment-words.ts';
+import { lastIndexOf, momentsIn, type ServiceMoment } from './moments.ts';
+import { type ServiceThen, serversAt } from './servers.ts';
+import { stallIn } from './stall.ts';
+import { textLanes } from './text-lanes.ts';
+
+/** The maximum number of steps of a shortest run and of any other run, and of the changes of one step. */
+const SHOWN = { shortest: 40, last: 12, changes: 4 } as const;
+
+export interface ServiceReportOptions {
+  /** `The shortest run`, or another name for a run that is told from its start. Without it, only the end is told. */
+  readonly name?: string;
+  /** The submission's console output in this run. */
+  readonly output?: ConsoleLines;
+}
+
+/** The `steps` of `FailureDetails`. Each part has a heading. */
+export function describeServiceRun(
+  { events, ended }: Pick<ServiceRecording, 'events' | 'ended'>,
+  { name, output = new Map() }: ServiceReportOptions = {},
+): string[] {
+  if (events.length === 0) return [];
+  const [all, calls] = [momentsIn(events), callsIn(events)];
+  const failed = failedCallOf(calls, ended);
+  const stall = failed?.explanation === null ? stallIn(all, failed.call) : null;
+  const steps = all.filter(({ isQuiet, event }) => !isQuiet || output.has(event.n));
+  const news = steps.filter((moment) => !stall?.repetitions.has(moment));
+  const latest = news.slice(-SHOWN[name === undefined ? 'last' : 'shortest']);
+  const isKept = (moment: ServiceMoment): boolean =>
+    latest.includes(moment) || moment === stall?.moment || moment.event.n === ended.since;
+  const hasTimers = ended.verdict === 'no progress' || ended.rule?.id === 'message-budget';
+  const describe = (moment: ServiceMoment): readonly string[] => [
+    ...stepLines(
+      moment,
+      hasTimers,
+      // A small screen may leave out every step before the last one.
+      moment !== all.at(-1) && latest.some(({ event }) => event.n === moment.origin),
+    ),
+    ...linesUnder(moment.event, output),
+  ];
+  const what =
+    ended.verdict === 'no progress'
+      ? 'stalls'
+      : ended.rule
+        ? 'breaks this rule'
+        : 'fails like this';
+  const verdict = name === undefined ? [] : [`${ended.verdict}: ${ended.text}`];
+  const lines = [
+    ...withGaps(steps, isKept, stall?.repetitions).flatMap((part) =>
+      typeof part === 'string' ? [part] : describe(part),
+    ),
+    ...[...verdict, ...(stall === null ? [] : [stall.text])].flatMap(hanging),
+  ];
+  return [
+    name === undefined ? 'Last steps:' : `${name} that ${what}: ${counted(news.length, 'step')}`,
+    ...lines.map((line) => `  ${line}`),
+    ...(failed === null ? [] : lanesOf(calls, failed)),
+    ...serverTable(serversAt(all, all.length)),
+  ];
+}
+
+/** Breaks a sentence as `wrap` breaks a step, but at any space. */
+function hanging(sentence: string): readonly string[] {
+  return wrapText(sentence, 88).map((line, at) => (at === 0 ? line : `        ${line}`));
+}
+
+/** The steps that are kept. A line replaces each stretch of the others. */
+function withGaps(
+  steps: readonly ServiceMoment[],
+  isKept: (moment: ServiceMoment) => boolean,
+  repetitions: ReadonlySet<ServiceMoment> = new Set(),
+): readonly (ServiceMoment | string)[] {
+  const parts: (ServiceMoment | string)[] = [];
+  let gap: ServiceMoment[] = [];
+  const close = (): void => {
+    const kind = gap.every((moment) => repetitions.has(moment)) ? ' like those above' : '';
+    if (gap.length > 0) parts.push(`… ${counted(gap.length, 'step')}${kind}`);
+    gap = [];
+  };
+  for (const step of steps) {
+    if (isKept(step)) close();
+    (isKept(step) ? parts : gap).push(step);
+  }
+  close();
+  return parts;
+}
+
+/** @param isKnown - True if an earlier step shows the packet or the command that this one gets. */
+function stepLines(moment: ServiceMoment, hasTimers: boolean, isKnown: boolean): readonly string[] {
+  const { head, received, changes, effects, timer } = wordsOf(moment);
+  const more = changes.length > SHOWN.changes ? ['…'] : [];
+  const timers = hasTimers && timer !== null ? [timer] : [];
+  return wrap([
+    `#${moment.event.n}: ${head}`,
+    ...(isKnown || received === null ? [] : [received]),
+    ...joinShort([...changes.slice(0, SHOWN.changes), ...more]),
+    ...joinShort([...effects, ...timers]),
+  ]);
+}
+
+function lanesOf(calls: readonly RecordedCall[], failed: FailedCall): string[] {
+  const { missed, repeated, confused } = failed.explanation ?? {};
+  const marks = { failed: failed.call, needed: [missed, repeated, confused] };
+  return textLanes(relatedCalls(calls, failed), marks);
+}
+
+function serverTable(servers: readonly ServiceThen[]): string[] {
+  if (servers.length === 0) return [];
+  const rows = servers.map(({ id, log, state }) => [
+    nameOf(id),
+    state === null ? 'crashed' : log.role,
+    `${log.currentTerm}`,
+    `${state === null ? '–' : log.commitIndex}`,
+    `${state?.lastApplied ?? '–'}`,
+    [
+      ...(log.snapshotIndex === 0 ? [] : [`snapshot up to ${log.snapshotIndex}`]),
+      ...(log.entries.length === 0 ? [] : [rangeText(log.snapshotIndex + 1, lastIndexOf(log))]),
+    ].join(', ') || 'empty',
+  ]);
+  const headings = ['server', 'role', 'term', 'commitIndex', 'lastApplied', 'log'];
+  return [SERVERS_HEADING, ...aligned([headings, ...rows]).map((line) => `  ${line}`)];
+}

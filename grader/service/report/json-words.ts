@@ -1,0 +1,95 @@
+/** The data of a submission as short texts. Its packets, commands and states can have any shape. */
+import type { Operation } from '../../../skeleton/contract/service.ts';
+import { shortened } from '../../run/shortened.ts';
+import { isRecord, sameJson } from '../../trace/json.ts';
+import { operationText, valueText } from './call-words.ts';
+
+type DataFields = Readonly<Record<string, unknown>>;
+
+/** The maximum length of a value, and of each side of a change. */
+const DATA_MAX = 110;
+const SIDE_MAX = 44;
+const NAME = /^[A-Za-z_$][\w$]*$/;
+
+/** A value as code would have it, with operations as calls: `{number: 1, operation: get("x")}`. */
+export function dataText(value: unknown, most = DATA_MAX): string {
+  return shortened(startOf(value, most), most);
+}
+
+/** The text of a value. It may end anywhere after `room` characters, because a state can be large. */
+function startOf(value: unknown, room: number): string {
+  if (typeof value === 'string') return valueText(value);
+  if (isOperation(value)) return operationText(value);
+  if (typeof value !== 'object' || value === null) return `${value ?? null}`;
+  const isList = Array.isArray(value);
+  let text = '';
+  for (const [name, item] of Object.entries(value)) {
+    if (text.length >= room) break;
+    const label = isList ? '' : `${NAME.test(name) ? name : valueText(name)}: `;
+    text += `${text === '' ? '' : ', '}${label}${startOf(item, room - text.length - 1)}`;
+  }
+  return isList ? `[${text}]` : `{${text}}`;
+}
+
+/** True only for the fields of the contract, so that no field of the submission is hidden. */
+function isOperation(value: unknown): value is Operation {
+  if (!isRecord(value)) return false;
+  const { type, key, value: written, expected, ...others } = value;
+  const writes = type === 'put' || type === 'append' || type === 'cas';
+  return (
+    (writes ? typeof written === 'string' : written === undefined) &&
+    (writes || type === 'get' || type === 'delete') &&
+    (type === 'cas' ? expected === null || typeof expected === 'string' : expected === undefined) &&
+    typeof key === 'string' &&
+    Object.keys(others).length === 0
+  );
+}
+
+/** The operations inside a command or a packet. Only a picture uses them, as labels. */
+export function operationsIn(value: unknown): readonly Operation[] {
+  if (isOperation(value)) return [value];
+  return typeof value === 'object' && value !== null
+    ? Object.values(value).flatMap(operationsIn)
+    : [];
+}
+
+/** A text for each innermost difference between two states: `replicated.data.x: none → "a"`. */
+export function stateChanges(before: unknown, after: unknown, path = ''): readonly string[] {
+  if (sameJson(before, after)) return [];
+  const [old, now] = [fieldsOf(before), fieldsOf(after)];
+  if (old === null || now === null) {
+    return [`${path || 'state'}: ${sideText(before)} → ${sideText(after)}`];
+  }
+  const changes = [...new Set([...old.keys(), ...now.keys()])].flatMap((name) => {
+    const inner = NAME.test(name) ? `${path && '.'}${name}` : `[${valueText(name)}]`;
+    return stateChanges(old.get(name), now.get(name), path + inner);
+  });
+  return changes.length > 0 ? changes : [`${path || 'state'}: the same pairs, in another order`];
+}
+
+function sideText(value: unknown): string {
+  return value === undefined ? 'none' : dataText(value, SIDE_MAX);
+}
+
+/** The fields of an object, or the pairs of the skeleton's `JsonMap`; `null` for other values. */
+function fieldsOf(value: unknown): ReadonlyMap<string, unknown> | null {
+  const pairs = pairsIn(value);
+  if (pairs === null) return isRecord(value) ? new Map(Object.entries(value)) : null;
+  const map = new Map(pairs);
+  return map.size === pairs.length ? map : null;
+}
+
+function pairsIn(value: unknown): readonly (readonly [string, unknown])[] | null {
+  if (Array.isArray(value)) return value.every(isPair) ? value : null;
+  if (!isRecord(value) || !isBranch(value)) return null;
+  const parts = value.parts.map(pairsIn);
+  return parts.includes(null) ? null : parts.flatMap((part) => part ?? []);
+}
+
+function isPair(value: unknown): value is readonly [string, unknown] {
+  return Array.isArray(value) && value.length === 2 && typeof value[0] === 'string';
+}
+
+function isBranch(value: DataFields): value is { readonly parts: readonly unknown[] } {
+  return Array.isArray(value['parts']) && Object.keys(value).sort().join() === 'parts,size';
+}

@@ -1,0 +1,103 @@
+/**
+ * The calls of clients as a picture in text, with a lane for each client:
+ *
+ * ```text
+ * c1    ├─ put("a") → null ─┤
+ * c2                            ├─ get() → null ─┤ ✗
+ * step  #4                  #9  #10              #14
+ * ```
+ */
+import { widthOf } from '../../report/columns.ts';
+import { counted } from '../../report/words.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { type ClientCall, operationText, valueText } from './call-words.ts';
+
+/** A picture must not be wrapped, so it fits an indented report in a terminal of 80 columns. */
+const WIDTH_MAX = 76;
+const CALLS_MAX = 12;
+const RULER = 'step';
+
+export interface LaneMarks {
+  /** The call that fails. */
+  readonly failed?: ClientCall | undefined;
+  /** The calls that explain the failure. They are the last ones to be left out. */
+  readonly needed?: readonly (ClientCall | undefined)[];
+}
+
+/** A heading and the lanes. If they are too wide, the earliest calls are left out. */
+export function textLanes(calls: readonly ClientCall[], marks: LaneMarks = {}): string[] {
+  const { failed, needed = [] } = marks;
+  const spare = [
+    ...calls.filter((call) => call !== failed && !needed.includes(call)),
+    ...calls.filter((call) => call !== failed && needed.includes(call)),
+  ];
+  const [key = '', ...otherKeys] = new Set(calls.map(({ input }) => input.key));
+  const hasKeys = otherKeys.length > 0;
+  for (let count = Math.max(0, calls.length - CALLS_MAX); count < calls.length; count += 1) {
+    const missing = new Set(spare.slice(0, count));
+    const shown = calls.filter((call) => !missing.has(call));
+    const lines = drawn(shown, failed, hasKeys);
+    if (lines.some((line) => widthOf(line) > WIDTH_MAX)) continue;
+    const which =
+      count === 0 ? 'The calls' : `${shown.length} of the ${counted(calls.length, 'call')}`;
+    const on = hasKeys ? '' : ` on the key ${valueText(key)}`;
+    return [`${which}${on}:`, ...lines.map((line) => `  ${line}`)];
+  }
+  return [];
+}
+
+function drawn(
+  calls: readonly ClientCall[],
+  failed: ClientCall | undefined,
+  hasKeys: boolean,
+): string[] {
+  const labelOf = ({ input, answer }: ClientCall): string =>
+    `├─ ${operationText(input, hasKeys)}${answer === null ? '' : ` → ${valueText(answer.output)}`} ─`;
+  const columns = columnsOf(calls, (call) => widthOf(labelOf(call)));
+  const columnOf = (step: number): number => columns.get(step) ?? 0;
+  const edge = Math.max(...columns.values());
+  const lanes = new Map<string, string>();
+  for (const call of calls) {
+    const name = nameOf(call.client);
+    const start = filled(lanes.get(name) ?? '', columnOf(call.calledAt)) + labelOf(call);
+    // A client that has given up makes further calls.
+    const next = calls.find((one) => one.client === call.client && one.calledAt > call.calledAt);
+    const bar =
+      call.answer === null
+        ? `${filled(start, next === undefined ? edge : 0, '─')} no return`
+        : `${filled(start, columnOf(call.answer.at), '─')}┤`;
+    lanes.set(name, call === failed ? `${bar} ✗` : bar);
+  }
+  const ruler = [...columns].reduce((line, [step, at]) => `${filled(line, at)}#${step}`, '');
+  const rows = [...[...lanes].sort(), [RULER, ruler] as const];
+  const margin = Math.max(...rows.map(([name]) => widthOf(name))) + 2;
+  return rows.map(([name, line]) => filled(name, margin) + line);
+}
+
+/** The column of each step that begins or ends a call, as far left as the labels allow. */
+function columnsOf(
+  calls: readonly ClientCall[],
+  widthOfLabel: (call: ClientCall) => number,
+): ReadonlyMap<number, number> {
+  const steps = new Set(
+    calls.flatMap(({ calledAt, answer }) => [calledAt, answer?.at ?? calledAt]),
+  );
+  const columns = new Map<number, number>();
+  let free = 0;
+  for (const step of [...steps].sort((one, other) => one - other)) {
+    const client = calls.find(({ calledAt }) => calledAt === step)?.client;
+    const ends = calls.map((call) => {
+      const end = (columns.get(call.calledAt) ?? Number.NEGATIVE_INFINITY) + widthOfLabel(call);
+      if (call.answer?.at === step) return end;
+      return call.client === client ? end + (call.answer === null ? ' no return  '.length : 2) : 0;
+    });
+    const column = Math.max(free, ...ends);
+    columns.set(step, column);
+    free = column + `#${step} `.length;
+  }
+  return columns;
+}
+
+function filled(line: string, width: number, character = ' '): string {
+  return line + character.repeat(Math.max(0, width - widthOf(line)));
+}

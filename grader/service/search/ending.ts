@@ -1,0 +1,25 @@
+/** The end of every run: a write that was lost or executed twice shows only if somebody reads its key. */
+import type { ServiceWorld } from '../scenario.ts';
+
+/** Late registrations of other clients can evict the reader's session, but not again and again. */
+const TRIES = 5;
+
+/** Ends all faults, and lets a new client read these keys: by default, all that the run has used. */
+export function readEveryKey(
+  world: ServiceWorld,
+  keys: readonly string[] = world.calls.map(({ operation }) => operation.key),
+): void {
+  world.take({ does: 'heal' });
+  const client = `c${1 + Math.max(0, ...world.clients.map(({ id }) => Number(id.slice(1)) || 0))}`;
+  const reads = (key: string): boolean => {
+    world.take({ does: 'call', client, operation: { type: 'get', key } });
+    world.take({ does: 'heal' });
+    return world.calls.at(-1)?.outcome === 'returned';
+  };
+  for (const key of new Set(keys)) {
+    for (let tries = 1; !reads(key); tries++) {
+      if (tries === TRIES)
+        world.stalled(`${client} gave up ${TRIES} reads in a row on a calm network`);
+    }
+  }
+}

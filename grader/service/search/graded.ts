@@ -1,0 +1,28 @@
+/** The search as a part of a scenario: random walks, until one fails or the budget is spent. */
+import { Stream, seedOf } from '../../sim/random.ts';
+import { playWith, serviceRunOf } from '../play.ts';
+import type { ServiceScript } from '../scenario.ts';
+import { drawProfile, type ServiceFeature } from './profile.ts';
+import { playWalk } from './walk.ts';
+
+/** @param budget - In handler calls. Unlike a time limit, it is the same on every machine. */
+export function serviceSearchOf(
+  features: readonly ServiceFeature[],
+  budget: number,
+): NonNullable<ServiceScript['search']> {
+  return {
+    steps: budget,
+    find({ scenario, seed, ...options }, steps) {
+      for (let attempt = 1, spent = 0; spent < steps; attempt++) {
+        const walk = { scenario: scenario.id, seed, attempt };
+        const profile = drawProfile(new Stream(seedOf(walk), 'profile'), features);
+        const run = serviceRunOf(walk, profile.setup);
+        const result = playWith(options, run, (world) => playWalk(world, profile));
+        // A history that is too hard to check is a weakness of the walk, and says nothing about the service.
+        if (result.verdict !== 'passed' && result.verdict !== 'inconclusive') return result;
+        spent += result.handlerCalls;
+      }
+      return null;
+    },
+  };
+}

@@ -1,0 +1,101 @@
+/** Random operations for the clients of one run. */
+import type { Operation } from '../../../skeleton/contract/service.ts';
+import type { Random } from '../../run/scenario.ts';
+import { storeModel } from '../model.ts';
+
+/** Pairs of keys that a careless store confuses with each other, with its own data, or with inherited properties. */
+export const AWKWARD_KEYS: readonly (readonly [string, string])[] = [
+  ['constructor', 'toString'],
+  ['__proto__', 'hasOwnProperty'],
+  ['', ' '],
+  ['k', 'K'],
+  ['1', '01'],
+  ['a', 'a.b'],
+  ['c1', 'sessions'],
+  ['a:b', 'a,b=c/d|e'],
+  ['null', 'undefined'],
+  ['\u00e9', 'e\u0301'],
+];
+
+/** Values that a careless store takes for a missing value, a number, JSON or a separator. */
+export const AWKWARD_VALUES: readonly string[] = [
+  '',
+  '0',
+  '00',
+  'null',
+  'undefined',
+  'false',
+  ' a ',
+  'A',
+  '{"a":1}',
+  'a:b,c=d|e\n',
+  '$&\\',
+  '\u00e9\u{1f6f6}',
+];
+
+type WriteType = Exclude<Operation['type'], 'get'>;
+
+/** An append is twice as likely as the others, because its second execution always shows. */
+export const WRITES: readonly WriteType[] = ['put', 'append', 'append', 'cas', 'delete'];
+
+export interface OperationMix {
+  readonly keys: readonly string[];
+  /** The probability of a `get`. */
+  readonly reads: number;
+  /** The other operations; all of them by default. */
+  readonly writes?: readonly WriteType[];
+  /** The values to write. By default each is unique, so that a read names its write. */
+  readonly values?: readonly string[] | undefined;
+}
+
+export class Operations {
+  readonly #random: Random;
+  readonly #mix: OperationMix;
+  /** The values of each key if all operations so far ran in the order of their calls, oldest first. */
+  readonly #values = new Map<string, readonly (string | null)[]>();
+  #written = 0;
+
+  constructor(random: Random, mix: OperationMix) {
+    this.#random = random;
+    this.#mix = mix;
+  }
+
+  next(): Operation {
+    return this.#random.chance(this.#mix.reads) ? this.read() : this.write();
+  }
+
+  read(): Operation {
+    return { type: 'get', key: this.#random.pick(this.#mix.keys) };
+  }
+
+  write(): Operation {
+    const key = this.#random.pick(this.#mix.keys);
+    const values = this.#values.get(key) ?? [null];
+    const operation = this.#writeTo(key, values);
+    const { state } = storeModel.step(values.at(-1) ?? null, operation);
+    this.#values.set(key, [...values.slice(-2), typeof state === 'string' ? state : null]);
+    return operation;
+  }
+
+  #writeTo(key: string, values: readonly (string | null)[]): Operation {
+    const type = this.#random.pick(this.#mix.writes ?? WRITES);
+    if (type === 'delete') return { type, key };
+    const value = this.#value();
+    if (type !== 'cas') return { type, key, value };
+    // A cas that expects a later value fails now, and may succeed if it runs again.
+    const later = this.#mix.values ?? [uniqueValue(this.#written)];
+    const guesses = [...values, values.at(-1) ?? null, null, ...later];
+    return { type, key, expected: this.#random.pick(guesses), value };
+  }
+
+  #value(): string {
+    const { values } = this.#mix;
+    return values === undefined ? uniqueValue(this.#written++) : this.#random.pick(values);
+  }
+}
+
+/** `a` to `z`, then `a1` to `z1`, and so on. */
+function uniqueValue(number: number): string {
+  const round = Math.floor(number / 26);
+  return `${String.fromCharCode(97 + (number % 26))}${round === 0 ? '' : round}`;
+}

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { lab } from '../../../labs/3A/lab.ts';
+import { codeOf } from '../../mutants/mutation-test.ts';
+import { wrongServices } from '../../mutants/services.ts';
+import { loadService } from '../../sandbox/load-service.ts';
+import { playService } from '../play.ts';
+import { isServiceScenario } from '../scenario.ts';
+import { shortestServiceRun } from './shrink.ts';
+
+it('finds a write that runs twice, finds the same run again, and shortens it', async () => {
+  const scenario = lab.scenarios.filter(isServiceScenario).find(({ search }) => search);
+  const wrong = wrongServices.find(({ id }) => id === 'no-sessions');
+  if (scenario === undefined || wrong === undefined) expect.fail('lab 3A has both');
+  const options = { scenario, seed: 1, subject: loadService(await codeOf(wrong)) };
+
+  const found = playService(options);
+  expect(found.rule?.id).toBe('linearizability');
+  expect(playService(options)).toEqual(found);
+
+  const shortest = shortestServiceRun(found, options);
+  expect(shortest?.rule?.id).toBe('linearizability');
+  expect(shortest?.trace?.steps?.length).toBeLessThanOrEqual(25);
+});

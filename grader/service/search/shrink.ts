@@ -1,0 +1,131 @@
+/**
+ * Finds the shortest run that fails like a given one.
+ *
+ * This is delta debugging, as in `explore/shrink.ts`: leave out half of the steps, then a quarter, down to single ones.
+ * Steps keep their ids, so a later step still finds the packet that it delivers.
+ */
+import { playSchedule } from '../play.ts';
+import type { ServiceOptions, ServiceResult } from '../scenario.ts';
+import type { ServiceAction, ServiceSchedule, TakenAction } from '../schedule.ts';
+
+/** The budget in handler calls. A time limit would give different reports on different machines. */
+const CALLS_MAX = 150_000;
+
+/**
+ * Returns the recorded run, or `null` if no schedule reproduces the failure: it happened on a real Raft, or it broke a
+ * limit that its scenario measures.
+ *
+ * @param alive - Called before each attempt, for a watchdog.
+ */
+export function shortestServiceRun(
+  result: ServiceResult,
+  options: ServiceOptions,
+  alive?: () => void,
+): ServiceResult | null {
+  const hasFailed = result.verdict !== 'passed' && result.verdict !== 'inconclusive';
+  if (result.schedule === null || !hasFailed) return null;
+  const judged = { ...options, raft: undefined, record: false };
+  // A stall needs its healing. Any other failure gets the healing's single steps, so that they can be left out too.
+  const unfolds = result.verdict !== 'no progress';
+  const first = playSchedule({ ...judged, unfolds }, result.schedule);
+  if (first.schedule === null || !isSameFailure(first, result)) return null;
+  const shrinker = new ServiceShrinker(first.schedule, (schedule) => {
+    alive?.();
+    const played = playSchedule(judged, schedule);
+    return {
+      cost: played.handlerCalls,
+      taken: isSameFailure(played, result) ? played.schedule : null,
+    };
+  });
+  const shortest = playSchedule({ ...judged, record: true }, shrinker.shrink());
+  return isSameFailure(shortest, result) ? shortest : null;
+}
+
+function isSameFailure(one: ServiceResult, other: ServiceResult): boolean {
+  if (one.verdict !== other.verdict || one.rule?.id !== other.rule?.id) return false;
+  return one.rule !== null || one.handler === other.handler;
+}
+
+/** Plays a schedule. `taken` has its possible steps up to the failure, or is `null` if it does not fail in that way. */
+type ScheduleTrial = (schedule: ServiceSchedule) => {
+  readonly cost: number;
+  readonly taken: ServiceSchedule | null;
+};
+
+class ServiceShrinker {
+  #best: ServiceSchedule;
+  #spent = 0;
+  readonly #play: ScheduleTrial;
+
+  constructor(failed: ServiceSchedule, play: ScheduleTrial) {
+    this.#best = failed;
+    this.#play = play;
+  }
+
+  shrink(): ServiceSchedule {
+    for (let length = Number.POSITIVE_INFINITY; this.#best.steps.length < length; ) {
+      length = this.#best.steps.length;
+      this.#leaveOutNodes();
+      this.#leaveOutSteps();
+      this.#skipDetours();
+    }
+    return this.#best;
+  }
+
+  #try(steps: readonly TakenAction[]): boolean {
+    if (this.#spent >= CALLS_MAX || steps.length >= this.#best.steps.length) return false;
+    const { cost, taken } = this.#play({ ...this.#best, steps });
+    this.#spent += cost;
+    if (taken !== null) this.#best = taken;
+    return taken !== null;
+  }
+
+  /** Leaves out all calls of one client at a time. The steps that follow from them are then impossible. */
+  #leaveOutNodes(): void {
+    for (const client of new Set(this.#best.steps.map(({ action }) => callerIn(action)))) {
+      if (client === null) continue;
+      this.#try(this.#best.steps.filter(({ action }) => callerIn(action) !== client));
+    }
+  }
+
+  #leaveOutSteps(): void {
+    for (let size = this.#best.steps.length >> 1; size >= 1; size >>= 1) {
+      for (let end = this.#best.steps.length; end > 0; ) {
+        this.#try(this.#best.steps.filter((_, place) => place < end - size || place >= end));
+        end = Math.min(end - size, this.#best.steps.length);
+      }
+    }
+  }
+
+  /**
+   * Leaves out a timeout, and delivers the packets of the node's previous step in place of those of the retry. Without
+   * this, a run would keep each retry whose packet is the one that arrives.
+   */
+  #skipDetours(): void {
+    for (const retry of this.#best.steps.toReversed()) {
+      if (retry.action.does !== 'timeout') continue;
+      const { node } = retry.action;
+      const { steps } = this.#best;
+      const before = steps.findLast(({ id, action }) => id < retry.id && actorIn(action) === node);
+      if (before === undefined) continue;
+      const others = steps.filter(({ id }) => id !== retry.id);
+      this.#try(others.map((step) => withOrigin(step, retry.id, before.id)));
+    }
+  }
+}
+
+function callerIn(action: ServiceAction): string | null {
+  return action.does === 'call' ? action.client : null;
+}
+
+/** The node whose handler the action calls directly. */
+function actorIn(action: ServiceAction): string | null {
+  if (action.does === 'deliver') return action.packet.to;
+  return action.does === 'timeout' ? action.node : callerIn(action);
+}
+
+function withOrigin(step: TakenAction, old: number, sentIn: number): TakenAction {
+  const { action } = step;
+  if (action.does !== 'deliver' || action.packet.sentIn !== old) return step;
+  return { ...step, action: { ...action, packet: { ...action.packet, sentIn } } };
+}

@@ -1,0 +1,111 @@
+/**
+ * The trace of a run of lab 3 as JSON Lines: a header, the events and an end. `file.ts` adds validation.
+ *
+ * An event with a `state` has only the `changes` since the last event of the same kind and node.
+ */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { Json } from '../../../skeleton/contract/index.ts';
+import type { RunEnding } from '../../trace/event.ts';
+import type { ServiceEvent, ServiceRecording } from '../event.ts';
+import type { ServiceRun } from '../schedule.ts';
+import { type JsonPatch, patched, patchesBetween } from './patch.ts';
+
+export interface ServiceHeader extends ServiceRun {
+  readonly kind: 'header';
+  readonly format: 'service';
+  readonly version: 1;
+}
+
+type WithChanges<Event> = Event extends { readonly state: unknown }
+  ? Omit<Event, 'state'> & { readonly changes: readonly JsonPatch[] }
+  : Event;
+
+export type ServiceEventLine = WithChanges<ServiceEvent>;
+
+export interface ServiceEndLine extends RunEnding, Pick<ServiceRecording, 'steps'> {
+  readonly kind: 'end';
+  /** The number of events. */
+  readonly events: number;
+  readonly hash: string;
+}
+
+export type ServiceTraceLine = ServiceHeader | ServiceEventLine | ServiceEndLine;
+
+/** Returns the text of a trace file, without a trailing newline. */
+export function serviceTraceText({ run, events, steps, ended }: ServiceRecording): string {
+  const header: ServiceHeader = { kind: 'header', format: 'service', version: 1, ...run };
+  const lines = eventLinesOf(events);
+  const end: ServiceEndLine = {
+    kind: 'end',
+    events: lines.length,
+    hash: hashOfLines(lines),
+    ...ended,
+    steps,
+  };
+  return [JSON.stringify(header), ...lines, JSON.stringify(end)].join('\n');
+}
+
+/** The SHA-256 of the lines of events. Two runs with the same hash had the same events. */
+export function serviceRunHash(events: readonly ServiceEvent[]): string {
+  return hashOfLines(eventLinesOf(events));
+}
+
+export function hashOfLines(lines: readonly string[]): string {
+  return bytesToHex(sha256(utf8ToBytes(lines.join('\n'))));
+}
+
+/** Tells a trace of lab 3 from a trace of a Raft, by its first line. */
+export function isServiceTrace(text: string): boolean {
+  return /^[^\n]*"format"\s*:\s*"service"/.test(text);
+}
+
+/** Reads a trace without validating it, for pages that get their data from the kit itself. */
+export function readServiceRecording(text: string): ServiceRecording {
+  const reader = new ServiceLineReader();
+  for (const line of text.trimEnd().split('\n')) reader.add(JSON.parse(line));
+  return reader.recording();
+}
+
+/** Collects the lines of a trace, in order. */
+export class ServiceLineReader {
+  #header: ServiceHeader | null = null;
+  #end: ServiceEndLine | null = null;
+  readonly #events: ServiceEvent[] = [];
+  readonly #states = new Map<string, Json>();
+
+  /** @throws Error if the line does not fit the earlier ones. */
+  add(line: ServiceTraceLine): void {
+    if (line.kind === 'header') this.#header = line;
+    else if (line.kind === 'end') this.#end = line;
+    else if ('changes' in line) {
+      const { changes, ...rest } = line;
+      const state = patched(this.#states.get(ownerOf(line)), changes);
+      this.#states.set(ownerOf(line), state);
+      this.#events.push({ ...rest, state } as ServiceEvent);
+    } else this.#events.push(line);
+  }
+
+  recording(): ServiceRecording {
+    if (this.#header === null || this.#end === null) throw new Error('the trace is incomplete');
+    const { scenario, seed, attempt, servers, hasNoops, limits } = this.#header;
+    const { verdict, rule, text, since, steps } = this.#end;
+    const run = { scenario, seed, attempt, servers, hasNoops, limits };
+    return { run, events: this.#events, steps, ended: { verdict, rule, text, since } };
+  }
+}
+
+function eventLinesOf(events: readonly ServiceEvent[]): string[] {
+  const states = new Map<string, Json>();
+  return events.map((event) => {
+    if (!('state' in event)) return JSON.stringify(event);
+    const { state, ...rest } = event;
+    const changes = patchesBetween(states.get(ownerOf(event)), state as Json);
+    states.set(ownerOf(event), state as Json);
+    return JSON.stringify({ ...rest, changes });
+  });
+}
+
+function ownerOf({ kind, node }: { readonly kind: string; readonly node: string }): string {
+  return `${kind} ${node}`;
+}

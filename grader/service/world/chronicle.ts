@@ -1,0 +1,70 @@
+/** The clock of a run, its steps and its events. Each event is judged as it happens. */
+import { OutOfBudget } from '../../sim/fault.ts';
+import type { ServiceEvent } from '../event.ts';
+import { ServiceJudge } from '../properties/index.ts';
+import type { ServiceAction, ServiceRun, TakenAction } from '../schedule.ts';
+
+/** A run with more events is assumed to be endless. */
+const EVENTS_MAX = 1_000_000;
+
+export class Chronicle {
+  /** Virtual time in microseconds. */
+  now = 0;
+  /** The number of events so far. */
+  count = 0;
+  handlerCalls = 0;
+  /** The id of the step under way, or of the last one. */
+  stepId = 0;
+  readonly judge: ServiceJudge;
+  readonly isRecording: boolean;
+  /** Empty unless the run is recorded. */
+  readonly events: ServiceEvent[] = [];
+  readonly steps: TakenAction[] = [];
+  /** For each step, the number of events before it. */
+  readonly #starts: number[] = [];
+
+  constructor(run: ServiceRun, isRecording: boolean) {
+    this.judge = new ServiceJudge(run);
+    this.isRecording = isRecording;
+  }
+
+  /** Virtual time in milliseconds. */
+  get at(): number {
+    return this.now / 1000;
+  }
+
+  /** Returns the number of a new event. An event that no property needs may stay at that, unless it is recorded. */
+  nextNumber(): number {
+    if (this.count >= EVENTS_MAX) {
+      throw new OutOfBudget(`the run has more than ${EVENTS_MAX.toLocaleString('en-US')} events`);
+    }
+    return ++this.count;
+  }
+
+  /** @throws `RunEnded` if the event breaks a property. */
+  add(event: ServiceEvent): void {
+    if (this.isRecording) this.events.push(event);
+    const ended = this.judge.see(event);
+    if (ended !== null) throw ended;
+  }
+
+  /** Adds the step under way to the schedule. */
+  addStep(action: ServiceAction): void {
+    this.steps.push({ id: this.stepId, at: this.at, action });
+    this.#starts.push(this.count);
+  }
+
+  /** Removes the last step, which turned out to be impossible. */
+  removeStep(): void {
+    this.steps.pop();
+    this.#starts.pop();
+  }
+
+  /** Forgets everything after an event. */
+  cutAfter({ n, at }: ServiceEvent): void {
+    while ((this.#starts.at(-1) ?? 0) >= n) this.removeStep();
+    this.events.splice(n);
+    this.count = n;
+    this.now = Math.round(at * 1000);
+  }
+}

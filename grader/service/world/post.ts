@@ -1,0 +1,92 @@
+/** All packets of a run, and their fates. `transit.ts` chooses these fates while time passes. */
+import type { Packet } from '../../../skeleton/contract/service.ts';
+import { OutOfBudget } from '../../sim/fault.ts';
+import type { PacketLostEvent } from '../event.ts';
+import type { SentPacket } from '../scenario.ts';
+import type { PacketOrigin } from '../schedule.ts';
+import type { Chronicle } from './chronicle.ts';
+import type { NodeLinks } from './links.ts';
+
+/** The limit for all nodes together. No service needs this many. */
+const PACKETS_PER_SECOND = 50_000;
+const SECOND = 1_000_000;
+
+export interface Parcel extends SentPacket {
+  readonly packet: Packet;
+  /** The number of the event that sent it. */
+  readonly sentAt: number;
+  fate: SentPacket['fate'];
+}
+
+export class Post {
+  readonly parcels: Parcel[] = [];
+  readonly #chronicle: Chronicle;
+  readonly #links: NodeLinks;
+  /** For each step that has sent packets, the place of its first one. */
+  readonly #firstOfStep = new Map<number, number>();
+  /** The start of the present second, and the number of packets before it. */
+  #second = 0;
+  #beforeSecond = 0;
+
+  constructor(chronicle: Chronicle, links: NodeLinks) {
+    this.#chronicle = chronicle;
+    this.#links = links;
+  }
+
+  send(packet: Packet, sentAt: number): void {
+    this.#requireBudget();
+    const { from, to } = packet;
+    const sentIn = this.#chronicle.stepId;
+    if (this.parcels.at(-1)?.origin.sentIn !== sentIn)
+      this.#firstOfStep.set(sentIn, this.parcels.length);
+    const origin = { sentIn, from, to, nth: this.#sentInStep(from, to) + 1 };
+    const parcel: Parcel = { origin, packet, sentAt, fate: 'flying' };
+    this.parcels.push(parcel);
+    if (this.#links.stateOf(from, to) === 'cut') this.lose(parcel, 'partition');
+  }
+
+  find({ sentIn, from, to, nth }: PacketOrigin): Parcel | undefined {
+    for (let at = this.#firstOfStep.get(sentIn) ?? this.parcels.length; ; at++) {
+      const parcel = this.parcels[at];
+      if (parcel?.origin.sentIn !== sentIn) return undefined;
+      const { origin } = parcel;
+      if (origin.to === to && origin.from === from && origin.nth === nth) return parcel;
+    }
+  }
+
+  lose(parcel: Parcel, why: PacketLostEvent['why']): void {
+    const { packet, sentAt } = parcel;
+    const chronicle = this.#chronicle;
+    parcel.fate = 'lost';
+    chronicle.add({
+      kind: 'lost',
+      n: chronicle.nextNumber(),
+      at: chronicle.at,
+      packet,
+      sentAt,
+      why,
+    });
+  }
+
+  /** The number of packets from one node to another in the step under way. */
+  #sentInStep(from: string, to: string): number {
+    for (let at = this.parcels.length - 1; at >= 0; at--) {
+      const { origin } = this.parcels[at] as Parcel;
+      if (origin.sentIn !== this.#chronicle.stepId) break;
+      if (origin.to === to && origin.from === from) return origin.nth;
+    }
+    return 0;
+  }
+
+  #requireBudget(): void {
+    if (this.#chronicle.now >= this.#second + SECOND) {
+      this.#second = this.#chronicle.now;
+      this.#beforeSecond = this.parcels.length;
+    }
+    if (this.parcels.length - this.#beforeSecond < PACKETS_PER_SECOND) return;
+    const most = PACKETS_PER_SECOND.toLocaleString('en-US');
+    throw new OutOfBudget(
+      `services and clients sent more than ${most} packets in one virtual second`,
+    );
+  }
+}

@@ -1,0 +1,117 @@
+/** The simulated machine of a service. */
+
+import type {
+  RaftStatus,
+  ServiceEffect,
+  ServiceState,
+} from '../../../skeleton/contract/service.ts';
+import { OutOfBudget } from '../../sim/fault.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import type { ServiceInput } from '../event.ts';
+import type { ReplicatedLog } from '../host/log.ts';
+import { ServiceHost } from '../host/service-host.ts';
+import type { ServiceView } from '../scenario.ts';
+import { type NodeParts, SimulatedNode } from './node.ts';
+
+/** The limit on the inputs that a service causes itself without a pause, as by proposing again when it is rejected. */
+const CHAIN_MAX = 10_000;
+
+export class ServerNode extends SimulatedNode implements ServiceView {
+  isPaused = false;
+  #host: ServiceHost | null = null;
+  readonly #log: ReplicatedLog;
+
+  constructor(id: string, parts: NodeParts) {
+    super('service', id, parts);
+    this.#log = parts.log.logOf(id);
+  }
+
+  /** The host since the last start. */
+  get host(): ServiceHost {
+    if (this.#host === null) throw new Error(`${this.id} has never started`);
+    return this.#host;
+  }
+
+  get state(): ServiceState {
+    return this.host.state;
+  }
+
+  get queued(): number {
+    return this.isUp ? this.host.queued : 0;
+  }
+
+  get status(): RaftStatus {
+    return this.#log.status();
+  }
+
+  get log(): ServiceView['log'] {
+    const { role, currentTerm, leaderId, commitIndex, snapshotIndex, entries } =
+      this.parts.log.stateOf(this.id);
+    return {
+      role,
+      currentTerm,
+      leaderId,
+      commitIndex,
+      snapshotIndex,
+      lastIndex: snapshotIndex + entries.length,
+    };
+  }
+
+  start(): void {
+    const { options, run, log } = this.parts;
+    const { id, servers, random } = this.newEnvironment();
+    const env = { id, servers, random, limits: run.limits };
+    this.#host = new ServiceHost({
+      booted: options.subject.boot(id),
+      env,
+      log: this.#log,
+      outlet: this,
+    });
+    this.isUp = true;
+    log.restart(id);
+    this.take({ type: 'start' });
+  }
+
+  override crash(): void {
+    this.isPaused = false;
+    this.parts.log.crash(this.id);
+    super.crash();
+  }
+
+  /** Handles all inputs that wait, unless the queue is paused. */
+  drain(): void {
+    if (this.isPaused || this.queued === 0) return;
+    for (let left = this.queued + CHAIN_MAX; this.host.process(); left--) {
+      if (left > 0) continue;
+      throw new OutOfBudget(
+        `${nameOf(this.id)} proposes endlessly: each answer of its Raft leads to another proposal`,
+      );
+    }
+  }
+
+  stepped(input: ServiceInput, effects: readonly ServiceEffect[]): void {
+    const { chronicle } = this.parts;
+    const { raft, state, turns } = this.host;
+    const n = this.numberStep(turns);
+    const sentAt = this.sentAtOf(input);
+    chronicle.add({
+      kind: 'service',
+      n,
+      at: chronicle.at,
+      node: this.id,
+      input,
+      sentAt,
+      raft,
+      state,
+      effects,
+    });
+  }
+
+  protected take(input: ServiceInput): void {
+    this.host.take(input);
+  }
+
+  protected get raft(): RaftStatus {
+    return this.host.raft;
+  }
+}

@@ -1,0 +1,253 @@
+/** The world of a scenario: it turns actions into the steps of a schedule, and chooses them while time passes. */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { NotReached, RunEnded } from '../../run/verdict.ts';
+import { CALM } from '../../sim/network.ts';
+import { Stream, seedOf } from '../../sim/random.ts';
+import type { Rule, Weather } from '../../trace/event.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
+import { operationText } from '../report/call-words.ts';
+import type {
+  CallRecord,
+  ClientView,
+  SentPacket,
+  ServiceOptions,
+  ServiceView,
+  ServiceWorld,
+} from '../scenario.ts';
+import type { LinkState, ServiceAction, ServiceRun, TakenAction } from '../schedule.ts';
+import { NEVER, type SimulatedNode } from './node.ts';
+import type { ServerNode } from './server-node.ts';
+import { ServiceSystem } from './system.ts';
+import { PacketTransit } from './transit.ts';
+
+/** With a connected majority, every call must end within this time. */
+const PROGRESS_MS = 10_000;
+
+export class SimulatedWorld implements ServiceWorld {
+  readonly system: ServiceSystem;
+  readonly servers: readonly ServerId[];
+  readonly seed: number;
+  readonly random: Stream;
+  /** The random numbers of the network and of the autopilot. */
+  #chance: Stream;
+  #transit: PacketTransit;
+  /** True inside a healing, whose steps the schedule leaves out. */
+  #isFolded = false;
+
+  constructor(run: ServiceRun, options: ServiceOptions, random: Stream) {
+    this.system = new ServiceSystem(run, options, (action) => this.take(action));
+    this.servers = run.servers;
+    this.seed = run.seed;
+    this.random = random;
+    this.#chance = new Stream(seedOf(run), 'packets and log');
+    this.#transit = this.#newTransit();
+  }
+
+  get now(): number {
+    return this.system.chronicle.at;
+  }
+
+  get isIdeal(): boolean {
+    return this.system.log.isIdeal;
+  }
+
+  get clients(): readonly ClientView[] {
+    return this.system.clients;
+  }
+
+  get committed(): number {
+    return this.system.committed;
+  }
+
+  get packets(): readonly SentPacket[] {
+    return this.system.post.parcels;
+  }
+
+  get calls(): readonly CallRecord[] {
+    return this.system.calls;
+  }
+
+  get steps(): readonly TakenAction[] {
+    return this.system.chronicle.steps;
+  }
+
+  get handlerCalls(): number {
+    return this.system.chronicle.handlerCalls;
+  }
+
+  start(): void {
+    this.autopilot(true);
+    for (const server of this.system.servers) server.start();
+    this.system.drain();
+  }
+
+  take(action: ServiceAction): boolean {
+    const { chronicle } = this.system;
+    const isListed =
+      !this.#isFolded && (action.does !== 'heal' || this.system.options.unfolds !== true);
+    chronicle.stepId++;
+    // The step is listed first, because it may end the run.
+    if (isListed) chronicle.addStep(action);
+    if (this.#perform(action)) {
+      this.system.drain();
+      return true;
+    }
+    if (isListed) chronicle.removeStep();
+    chronicle.stepId--;
+    return false;
+  }
+
+  /** Takes a step of a schedule, with its own id and time. */
+  follow({ id, at, action }: TakenAction): void {
+    const { chronicle } = this.system;
+    chronicle.now = Math.max(chronicle.now, Math.round(at * 1000));
+    chronicle.stepId = id - 1;
+    this.take(action);
+  }
+
+  run(ms: number): void {
+    this.until(() => false, ms);
+  }
+
+  until(condition: () => boolean, withinMs: number): boolean {
+    const end = this.system.chronicle.now + Math.round(withinMs * 1000);
+    while (!condition()) if (!this.#advance(end)) return condition();
+    return true;
+  }
+
+  weather(change: Partial<Weather>): void {
+    this.#transit.weather = { ...this.#transit.weather, ...change };
+    this.system.log.setWeather(this.#transit.weather);
+  }
+
+  autopilot(isOn: boolean): void {
+    this.system.log.setAutopilot(isOn ? this.#chance : null);
+  }
+
+  server(id: ServerId): ServiceView {
+    return this.system.server(id);
+  }
+
+  client(id: string): ClientView | undefined {
+    return this.clients.find((client) => client.id === id);
+  }
+
+  leader(): ServerId | undefined {
+    let best: ServerNode | undefined;
+    for (const server of this.system.servers) {
+      const { role, currentTerm } = server.status;
+      if (!server.isUp || role !== 'leader' || currentTerm < (best?.status.currentTerm ?? 0))
+        continue;
+      if (this.#reachesMajority(server.id)) best = server;
+    }
+    return best?.id;
+  }
+
+  link(from: string, to: string): LinkState {
+    return this.system.links.stateOf(from, to);
+  }
+
+  wrong(rule: Rule, seen: string): never {
+    throw new RunEnded('wrong', seen, { rule });
+  }
+
+  stalled(text: string): never {
+    const { log } = this.system;
+    if (this.servers.some((id) => this.#reachesMajority(id)))
+      log.requireProgress(this.leader() !== undefined);
+    throw new RunEnded('no progress', text);
+  }
+
+  notReached(what: string): never {
+    throw new NotReached(what);
+  }
+
+  #reachesMajority(from: ServerId): boolean {
+    const { system } = this;
+    const reached = system.servers.filter(
+      ({ id, isUp }) => isUp && !system.isCut(from, id) && !system.isCut(id, from),
+    );
+    return system.server(from).isUp && 2 * reached.length > this.servers.length;
+  }
+
+  #perform(action: ServiceAction): boolean {
+    switch (action.does) {
+      case 'heal':
+        return this.#heal(action.servers ?? this.servers);
+      case 'remark':
+        this.system.announce(action);
+        return true;
+      case 'link':
+      case 'partition':
+      case 'mend':
+        this.#transit.linksChanged();
+        return this.system.perform(action);
+      default:
+        return this.system.perform(action);
+    }
+  }
+
+  /** Runs the next event if it is due by `end`. Otherwise moves the clock there and returns false. */
+  #advance(end: number): boolean {
+    const { system } = this;
+    const { chronicle } = system;
+    const arrival = this.#transit.dueAt(chronicle.now);
+    let timer: SimulatedNode | undefined;
+    for (const node of system.servers) if (node.dueAt < (timer?.dueAt ?? NEVER)) timer = node;
+    for (const node of system.clients) if (node.dueAt < (timer?.dueAt ?? NEVER)) timer = node;
+    const due = Math.min(arrival, timer?.dueAt ?? NEVER);
+    const limit = Math.max(chronicle.now, Math.min(due, end));
+    if (system.log.advance(limit)) {
+      system.drain();
+      return true;
+    }
+    chronicle.now = limit;
+    if (due > end) return false;
+    if (timer === undefined || due === arrival) this.#transit.arrive();
+    else this.take({ does: 'timeout', node: timer.id });
+    return true;
+  }
+
+  /** It begins with new random numbers and an empty network queue, so that it goes the same way in a replay. */
+  #heal(servers: readonly ServerId[]): boolean {
+    const { system } = this;
+    if (2 * new Set(servers).size <= this.servers.length) return false;
+    system.announce({ does: 'heal', servers });
+    this.#isFolded = system.options.unfolds !== true;
+    this.#chance = new Stream(seedOf(system.run), `healing ${system.chronicle.stepId}`);
+    this.#transit = this.#newTransit();
+    system.log.setWeather(CALM);
+    this.autopilot(true);
+    this.take({ does: 'mend' });
+    if (servers.length < this.servers.length) {
+      const others = this.servers.filter((id) => !servers.includes(id));
+      this.take({
+        does: 'partition',
+        groups: [[...servers, ...this.clients.map(({ id }) => id)], others],
+      });
+    }
+    for (const server of servers) {
+      if (!system.server(server).isUp) this.take({ does: 'restart', server });
+      this.take({ does: 'resume', server });
+    }
+    const waiting = (): ClientView | undefined => system.clients.find(({ open }) => open !== null);
+    this.until(() => waiting() === undefined, PROGRESS_MS);
+    const call = waiting()?.open ?? null;
+    if (call !== null) this.stalled(stallText(call, servers));
+    this.#isFolded = false;
+    return true;
+  }
+
+  #newTransit(): PacketTransit {
+    const { post, links } = this.system;
+    return new PacketTransit(
+      { post, links, random: this.#chance, take: (action) => this.take(action) },
+      CALM,
+    );
+  }
+}
+
+function stallText({ client, operation }: CallRecord, servers: readonly ServerId[]): string {
+  const reach = `it can reach ${namesOf(servers)} and no packet is lost`;
+  return `${nameOf(client)}'s ${operationText(operation)} does not return within ${PROGRESS_MS / 1000} s, although ${reach}`;
+}

@@ -1,0 +1,35 @@
+/** Chooses the flight recorder by the format of the traces: that of a Raft, or that of lab 3. */
+import { useMemo } from 'preact/hooks';
+import type { ServiceRecording } from '../../service/event.ts';
+import { ServiceLineReader, type ServiceTraceLine } from '../../service/trace/lines.ts';
+import { ServiceRecorder } from '../service/service-recorder.tsx';
+import type { FlightData } from './flight.ts';
+import { Recorder } from './recorder-view.tsx';
+
+type ServiceFlightData = FlightData<ServiceTraceLine>;
+export type AnyFlightData = FlightData | ServiceFlightData;
+
+/** Shows one flight. For another flight, give it another `key`. */
+export function AnyRecorder({ data }: { readonly data: AnyFlightData }) {
+  return isOfService(data) ? <ServiceFlight data={data} /> : <Recorder data={data} />;
+}
+
+function isOfService(data: AnyFlightData): data is ServiceFlightData {
+  const [header] = data.shortest ?? data.whole ?? [];
+  return header !== undefined && 'format' in header && header.format === 'service';
+}
+
+function ServiceFlight({ data }: { readonly data: ServiceFlightData }) {
+  const runs = useMemo(
+    () => ({ shortest: recordingIn(data.shortest), whole: recordingIn(data.whole) }),
+    [data],
+  );
+  return <ServiceRecorder about={data.about} {...runs} />;
+}
+
+function recordingIn(lines: readonly ServiceTraceLine[] | null): ServiceRecording | null {
+  if (lines === null) return null;
+  const reader = new ServiceLineReader();
+  for (const line of lines) reader.add(line);
+  return reader.recording();
+}

@@ -1,0 +1,96 @@
+/** The few words that the picture has at an event and in the bar of a call. */
+
+import { shortened } from '../../run/shortened.ts';
+import { operationText, valueText } from '../../service/report/call-words.ts';
+import type { RecordedCall } from '../../service/report/calls.ts';
+import { possibleText } from '../../service/report/impossible-reply.ts';
+import { wordsOf } from '../../service/report/moment-words.ts';
+import { lastIndexOf, packetOf, type ServiceMoment } from '../../service/report/moments.ts';
+import { isRecord } from '../../trace/json.ts';
+import type { ServiceFilm } from './service-film.ts';
+
+const NETWORK_TEXT_MAX = 44;
+const PACKET_LABEL_MAX = 12;
+
+/** The lines under the mark of an event: its input, and then its effects other than packets. */
+export function markTexts(moment: ServiceMoment): readonly string[] {
+  const { event, log, parts } = moment;
+  switch (event.kind) {
+    case 'crash':
+      return ['crashes'];
+    case 'lost':
+      return [];
+    case 'world':
+      return [networkText(moment)];
+    case 'log': {
+      const { state, cause } = event;
+      if (cause.does === 'restart') return ['restarts'];
+      if (state.role === 'leader' && log.role !== 'leader') return ['elected'];
+      const [last, hadLast] = [lastIndexOf(state), lastIndexOf(log)];
+      if (state.snapshotIndex > log.snapshotIndex) return [`snapshot ${state.snapshotIndex}`];
+      if (last !== hadLast || state.entries.at(-1)?.term !== log.entries.at(-1)?.term) {
+        return [`${cause.does === 'noop' ? 'no-op' : 'entry'} ${last}`];
+      }
+      if (state.commitIndex > log.commitIndex) return [`commits ${state.commitIndex}`];
+      return [`term ${state.currentTerm}`];
+    }
+    default: {
+      const { input } = event;
+      const types = event.kind === 'fault' ? [] : event.effects.map(({ type }) => type);
+      const proposal = parts.findLast(({ cause }) => cause.does === 'propose');
+      return [
+        ...(input.type === 'timeout' ? ['timeout'] : []),
+        ...(input.type === 'apply' ? [`applies ${input.index}`] : []),
+        ...(input.type === 'restore' ? [`restores ${input.index}`] : []),
+        ...(input.type === 'proposed' && !input.result.accepted ? ['rejected'] : []),
+        ...(proposal === undefined ? [] : [`proposes ${lastIndexOf(proposal.state)}`]),
+        ...(types.includes('snapshot') ? ['snapshot'] : []),
+      ].slice(0, 2);
+    }
+  }
+}
+
+function networkText(moment: ServiceMoment): string {
+  const { event } = moment;
+  const action = event.kind === 'world' ? event.action : null;
+  if (action?.does === 'heal') return 'time passes';
+  if (action?.does === 'pause') return `${action.server} lags`;
+  if (action?.does === 'resume') return `${action.server} catches up`;
+  if (action?.does === 'partition')
+    return `partition: ${action.groups.map((group) => group.join(' ')).join(' | ')}`;
+  return shortened(wordsOf(moment).head, NETWORK_TEXT_MAX);
+}
+
+/** The label of an arrow: the `type` or `kind` of the packet's body, if it has one. */
+export function packetLabel({ event, isDuplicate }: ServiceMoment): string {
+  const body = packetOf(event)?.body;
+  const name = isRecord(body) ? (body['type'] ?? body['kind']) : undefined;
+  const label = typeof name === 'string' ? shortened(name, PACKET_LABEL_MAX) : '';
+  return isDuplicate ? `${label} again`.trim() : label;
+}
+
+/** `get("x") → "a"` */
+export function barText({ input, answer, abandonedAt }: RecordedCall): string {
+  const end = abandonedAt === undefined ? '' : ' → unknown';
+  return operationText(input) + (answer === null ? end : ` → ${valueText(answer.output)}`);
+}
+
+export interface BarRemark {
+  readonly kind: 'failed' | 'suspect';
+  readonly text: string;
+}
+
+/** The remark above the failed call, and above the calls that would explain its reply. */
+export function remarkOn(call: RecordedCall, { failed }: ServiceFilm): BarRemark | null {
+  if (failed === null) return null;
+  const { explanation } = failed;
+  if (call === failed.call) {
+    const text = explanation
+      ? `impossible: ${possibleText(explanation.possible)}`
+      : 'never returns';
+    return { kind: 'failed', text };
+  }
+  if (call === explanation?.missed) return { kind: 'suspect', text: 'missed?' };
+  if (call === explanation?.repeated) return { kind: 'suspect', text: 'ran twice?' };
+  return call === explanation?.confused ? { kind: 'suspect', text: 'its reply?' } : null;
+}

@@ -1,0 +1,4 @@
+import { serviceSuite } from '../suite.test-helper.ts';
+import { lab } from './lab.ts';
+
+serviceSuite(lab);

@@ -1,0 +1,159 @@
+/** Lab 3C: a limit on sessions keeps the state small (dissertation §6.3). */
+import { Operations } from '../../grader/service/index.ts';
+import { take } from '../clusters.ts';
+import { LIMITS, serviceCluster, serviceScenarios } from '../service-scenarios.ts';
+import { append, get, MOMENT_MS, put, remove } from '../service-stage.ts';
+import {
+  defaults,
+  evictAll,
+  fillLog,
+  mustNotGiveUp,
+  STATE_MAX,
+  statesMustBeSmall,
+  writeAgain,
+} from './stage.ts';
+
+export const eviction = serviceScenarios(defaults, {
+  '3C.7': {
+    name: 'many-operations',
+    title: 'The state does not grow with the number of operations',
+    story: `One client puts, reads and deletes 150 keys, one after the other. The store ends empty, so the state must
+      stay below ${STATE_MAX} characters of JSON. Old outputs, answered requests and deleted keys must not pile up.`,
+    kind: 'efficiency',
+    points: 5,
+    play(stage, world) {
+      const client = stage.client();
+      for (let count = 1; count <= 150; count++) {
+        const key = `a-key-that-is-soon-deleted-${count}`;
+        client.does(put(key, 'a'), get(key), remove(key));
+      }
+      statesMustBeSmall(world, '450 operations');
+    },
+  },
+  '3C.8': {
+    name: 'many-clients',
+    title: 'The state does not grow with the number of clients',
+    story: `150 clients write once and never come back. A service keeps at most env.limits.sessions sessions, which is
+      ${LIMITS.sessions} here. A list of the evicted clients would grow just as the sessions did.`,
+    kind: 'efficiency',
+    play(stage, world) {
+      for (let count = 1; count <= 150; count++) {
+        stage.client(`visitor-who-writes-once-${count}`).does(put('x', `${count}`));
+      }
+      statesMustBeSmall(world, '150 clients');
+    },
+  },
+  '3C.9': {
+    name: 'evicted-retry',
+    title: 'The retry of an evicted client is not executed again',
+    story: `A write is committed, its reply is lost, and new clients push its session out. The service can no longer
+      tell whether the retry is a duplicate. It must refuse it, and the client must give up.`,
+    play(stage) {
+      stage.regular().missesReplyTo(append('x', 'a'));
+      evictAll(stage);
+    },
+  },
+  '3C.10': {
+    name: 'evicted-first-write',
+    title: 'An old packet does not bring an evicted session back',
+    story: `A client writes and is evicted. Then copies of all its packets arrive again, from the first one on. Its
+      first write looks just like that of a new client. So a client must register, and a repeated registration must
+      open a session in which the old writes are not valid.`,
+    play(stage, world) {
+      // The client is cut off after no reply, after one, or after two. So its write may still be open.
+      for (const replies of [0, 1, 2]) {
+        evictAll(stage);
+        const client = stage.client();
+        client.asks(stage.leader(), append('x', 'a'));
+        client.replies('held');
+        for (let left = replies; left >= 0; left--) {
+          world.run(MOMENT_MS / 3);
+          if (left > 0) stage.echoTo([client.id]);
+        }
+        client.reaches([]);
+        const packets = stage.sentBy(client);
+        evictAll(stage);
+        client.reaches(world.servers);
+        for (const packet of packets) {
+          stage.echoTo(world.servers, [packet]);
+          world.run(MOMENT_MS / 3);
+        }
+        stage.heal();
+      }
+    },
+  },
+  '3C.11': {
+    name: 'new-session',
+    title: 'An evicted client can work again',
+    story: `A client is evicted while it is idle. It may have to give up its next write. After that it must open a new
+      session, and its writes must return again, also when copies of its old packets arrive.`,
+    kind: 'liveness',
+    points: 5,
+    play(stage, world) {
+      const client = stage.regular();
+      const old = [...world.packets];
+      evictAll(stage);
+      writeAgain(world, client);
+      client.missesReplyTo(append('x', 'a'));
+      client.reaches(world.servers);
+      stage.echoTo([...world.servers, client.id], old);
+    },
+  },
+  '3C.12': {
+    name: 'least-recently-used',
+    title: 'The session that has not written for longest is evicted',
+    story: `Seven clients keep writing, while ten others come and go. There is room for the seven and one more, so
+      none of the seven may ever have to give up. Their long silence at the end evicts nobody.`,
+    kind: 'liveness',
+    points: 5,
+    play(stage, world) {
+      const regulars = stage.regulars(LIMITS.sessions - 1);
+      for (let round = 1; round <= 10; round++) {
+        stage.regular();
+        if (round === 10) world.run(60_000);
+        for (const client of world.random.shuffle(regulars)) client.does(put('x', client.id));
+      }
+      mustNotGiveUp(
+        world,
+        0,
+        `fewer than ${LIMITS.sessions} others had written since its last write`,
+      );
+    },
+  },
+  '3C.13': {
+    name: 'same-eviction',
+    title: 'All servers evict the same session',
+    story: `One follower restarts from a snapshot, and only the leader hears a client's retries and reads. Then new
+      clients arrive. Only the log may decide who is evicted, and a snapshot must have all that the choice depends on.`,
+    play(stage, world) {
+      const regulars = world.random.shuffle(stage.regulars(LIMITS.sessions));
+      for (const client of regulars) client.does(put('x', client.id));
+      const [oldest, , , , , , , newest] = take(8, regulars);
+      fillLog(newest);
+      const [, follower] = take(2, stage.byRank());
+      stage.restart([follower]);
+      oldest.does(get('x'));
+      stage.echoTo(world.servers, stage.sentBy(oldest));
+      stage.regulars(3);
+      for (const client of regulars) client.does(append('y', client.id));
+    },
+  },
+  '3C.14': {
+    name: 'crowd',
+    title: 'Twelve clients share eight sessions on an unreliable network',
+    story: `Sessions are evicted all the time, while packets are lost, repeated and late, and servers restart. A call
+      may be given up, but no write may take effect twice.`,
+    setup: serviceCluster([3], {
+      limits: LIMITS,
+      weather: { loss: 0.1, duplicate: 0.2, late: 0.1 },
+    }),
+    play(stage, world) {
+      const clients = Array.from({ length: 12 }, () => stage.client());
+      const operations = new Operations(world.random, { keys: [...'abcdefgh'], reads: 0.2 });
+      for (const server of world.servers) {
+        stage.bustle(clients, operations, 1_500);
+        stage.restart([server]);
+      }
+    },
+  },
+});

@@ -1,0 +1,105 @@
+/** Lab 3C: snapshots keep the log short (paper §7). */
+import { take } from '../clusters.ts';
+import { LIMITS, serviceCluster, serviceScenarios } from '../service-scenarios.ts';
+import { append, get, MOMENT_MS, put, remove } from '../service-stage.ts';
+import { defaults, ENTRIES_MAX, fillLog, logsMustBeShort } from './stage.ts';
+
+export const snapshots = serviceScenarios(defaults, {
+  '3C.1': {
+    name: 'short-log',
+    title: 'Every server keeps its log short',
+    story: `A client writes 50 times, and then reads 50 times. Each server must take a snapshot after
+      env.limits.logEntries entries, which is ${LIMITS.logEntries} here. Followers too: no log may ever have more than
+      ${ENTRIES_MAX} entries. Every tenth entry or so is the no-op of a new leader.`,
+    kind: 'efficiency',
+    setup: serviceCluster([3], { limits: LIMITS, hasNoops: true }),
+    needsIdealLog: true,
+    play(stage, world) {
+      const client = stage.client();
+      for (let count = 1; count <= 100; count++) {
+        client.does(count <= 50 ? put('x', `${count}`) : get('x'));
+        if (world.random.chance(0.1)) stage.elect(world.random.pick(stage.byRank()));
+        logsMustBeShort(world);
+      }
+    },
+  },
+  '3C.2': {
+    name: 'restart-from-snapshot',
+    title: 'A server restarts from its snapshot',
+    story: `All servers restart, three times. Each gets its snapshot in restore, and then the entries after it. So the
+      data must be the state exactly at the snapshot's index, or an append is lost or executed twice.`,
+    play(stage, world) {
+      const client = stage.client();
+      for (let round = 0; round < 3; round++) {
+        fillLog(client);
+        stage.restart();
+        client.does(get('filler'));
+        logsMustBeShort(world);
+      }
+    },
+  },
+  '3C.3': {
+    name: 'follower-gets-snapshot',
+    title: 'A snapshot replaces the whole state of a follower',
+    story: `A follower is partitioned while one key is deleted and another is overwritten. The leader has discarded
+      these entries, so the follower gets its snapshot. A snapshot does not list deleted keys: restore must not merge.`,
+    play(stage) {
+      const client = stage.client().does(put('x', 'a'), put('y', 'b'));
+      const [, follower] = take(2, stage.byRank());
+      stage.isolate(follower);
+      client.does(remove('x'), put('y', 'c'));
+      fillLog(client);
+      stage.rejoin();
+    },
+  },
+  '3C.4': {
+    name: 'snapshot-has-sessions',
+    title: 'A snapshot has the sessions and their outputs',
+    story: `A write is committed, and its reply is lost. A snapshot replaces its entry, and all servers restart. Only
+      the snapshot can now tell that the retry is a duplicate, and what its output was.`,
+    play(stage) {
+      const [client, other] = [stage.regular(), stage.regular()];
+      client.missesReplyTo(append('x', 'a'));
+      other.does(append('x', 'b'));
+      fillLog(other);
+      stage.restart();
+    },
+  },
+  '3C.5': {
+    name: 'snapshot-while-behind',
+    title: 'A snapshot ends at the last applied entry',
+    story: `Many committed entries wait for a follower's apply, so its commitIndex is far ahead of its store. It takes
+      snapshots while it catches up, and restarts. A snapshot describes the store, so its index is that of the store.`,
+    play(stage, world) {
+      const client = stage.regular();
+      const [, server] = take(2, stage.byRank());
+      world.take({ does: 'pause', server });
+      fillLog(client);
+      world.take({ does: 'resume', server });
+      stage.restart([server]);
+      world.run(2 * MOMENT_MS);
+    },
+  },
+  '3C.6': {
+    name: 'snapshot-skips-a-request',
+    title: 'A server does not wait for an entry that a snapshot has replaced',
+    story: `A partitioned leader accepts a write. When it returns, it gets a snapshot, so apply is never called for
+      that index. Then it is elected again, and must serve the retry and new requests.`,
+    kind: 'liveness',
+    points: 5,
+    needsIdealLog: true,
+    play(stage) {
+      const [client, other] = [stage.regular(), stage.regular()];
+      const old = stage.leader();
+      stage.isolate(old);
+      client.asks(old, append('x', 'a'));
+      client.waits();
+      client.reaches([]);
+      fillLog(other);
+      stage.rejoin();
+      stage.elect(old);
+      stage.heal();
+      other.does(append('x', 'b'));
+    },
+  },
+});

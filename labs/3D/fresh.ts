@@ -1,0 +1,200 @@
+/** Lab 3D: a read sees every write that returned before it was called (dissertation §6.4). */
+import type { ServiceWorld } from '../../grader/service/index.ts';
+import type { ServerId } from '../../skeleton/contract/index.ts';
+import { take } from '../clusters.ts';
+import {
+  LIMITS,
+  type ServiceDefaults,
+  serviceCluster,
+  serviceScenarios,
+} from '../service-scenarios.ts';
+import { type Caller, get, MOMENT_MS, put, type ServiceStage } from '../service-stage.ts';
+
+const cluster = (...sizes: readonly number[]) => serviceCluster(sizes, { limits: LIMITS });
+const defaults: ServiceDefaults = { kind: 'safety', points: 6, seeds: 3, setup: cluster(3) };
+
+/** Writes and reads `x`, and returns the leader and two clients. */
+function prepare(stage: ServiceStage): { old: ServerId; reader: Caller; writer: Caller } {
+  const writer = stage.client().does(put('x', 'old'));
+  const reader = stage.regular().does(get('x'));
+  return { old: take(1, stage.byRank())[0], reader, writer };
+}
+
+/** Goal: the others overwrite `x`. The old leader can still hear them, but none of its packets arrives. */
+function overwriteBehind(stage: ServiceStage, writer: Caller, old: ServerId): void {
+  const others = stage.others(old);
+  for (const to of others) stage.world.take({ does: 'link', from: old, to, state: 'cut' });
+  writer.reaches(others);
+  writer.does(put('x', 'new'));
+}
+
+/** Goal: these servers are partitioned, and the others overwrite `x`. */
+function overwriteWithout(stage: ServiceStage, writer: Caller, apart: readonly ServerId[]): void {
+  stage.isolate(...apart);
+  writer.reaches(stage.others(...apart));
+  writer.does(put('x', 'new'));
+}
+
+/** Lets the packets of the other servers to this one wait. */
+function holdPacketsTo(world: ServiceWorld, to: ServerId): void {
+  for (const from of world.servers) {
+    if (from !== to) world.take({ does: 'link', from, to, state: 'held' });
+  }
+}
+
+/** Ends the partition for the packets of the services only: the log stands still, so nobody learns a new term. */
+function reconnectServices(world: ServiceWorld): void {
+  world.run(MOMENT_MS);
+  world.autopilot(false);
+  world.take({ does: 'partition', groups: [world.servers] });
+}
+
+export const fresh = serviceScenarios(defaults, {
+  '3D.6': {
+    name: 'replaced-leader',
+    title: 'A leader asks a majority before it reads',
+    story: `The leader is partitioned, and the others overwrite a value. The old leader's Raft still says "leader",
+      and its last read was confirmed a moment ago. It must not answer the next one.`,
+    play(stage) {
+      const { old, reader, writer } = prepare(stage);
+      overwriteWithout(stage, writer, [old]);
+      reader.asks(old, get('x'));
+      reader.waits(2_000);
+    },
+  },
+  '3D.7': {
+    name: 'answer-from-newer-term',
+    title: 'An answer from a newer term confirms nothing',
+    story: `A replaced leader reaches the others again, before its Raft has learned the new term. They all answer its
+      question. Only a server that is still in the leader's term may count.`,
+    needsIdealLog: true,
+    play(stage, world) {
+      const { old, reader, writer } = prepare(stage);
+      overwriteWithout(stage, writer, [old]);
+      reconnectServices(world);
+      reader.asks(old, get('x'));
+      reader.waits(1_000);
+    },
+  },
+  '3D.8': {
+    name: 'one-follower-twice',
+    title: 'Each server counts once',
+    story: `The leader and one follower are partitioned from three others, which overwrite a value. The network repeats
+      every packet, so the follower confirms many times. These are still only two servers of five.`,
+    setup: cluster(5),
+    play(stage, world) {
+      const { old, reader, writer } = prepare(stage);
+      overwriteWithout(stage, writer, [old, world.random.pick(stage.others(old))]);
+      world.weather({ duplicate: 1 });
+      reader.asks(old, get('x'));
+      reader.waits(1_000);
+    },
+  },
+  '3D.9': {
+    name: 'old-confirmations',
+    title: 'The confirmation of an earlier read does not count',
+    story: `The followers confirm a read. Then they elect another leader, which overwrites the value. While the old
+      leader waits with the next read, copies of their old answers arrive. An answer must name its round.`,
+    play(stage, world) {
+      const { old, reader, writer } = prepare(stage);
+      const earlier = world.packets.filter(({ origin }) => world.servers.includes(origin.from));
+      overwriteBehind(stage, writer, old);
+      reader.asks(old, get('x'));
+      reader.waits();
+      stage.echoTo([old], earlier);
+      reader.waits();
+    },
+  },
+  '3D.10': {
+    name: 'late-joiner',
+    title: 'A read does not join a round that has begun',
+    story: `The followers confirm a read, but their answers are slow. They elect another leader, which overwrites the
+      value. A second read reaches the old leader, and then the answers do. They are good for the first read only.`,
+    play(stage, world) {
+      const { old, reader, writer } = prepare(stage);
+      const second = stage.regular();
+      holdPacketsTo(world, old);
+      reader.asks(old, get('x'));
+      world.run(30);
+      reader.reaches([]);
+      const answers = world.packets.filter(({ origin }) => world.servers.includes(origin.from));
+      overwriteBehind(stage, writer, old);
+      second.asks(old, get('x'));
+      stage.echoTo([old], answers);
+      second.waits();
+    },
+  },
+  '3D.11': {
+    name: 'new-leader-is-behind',
+    title: 'A new leader reads only after an entry of its term',
+    story: `A leader commits a write and replies, but crashes before its followers learn of the commit. The next leader
+      has the entry, and a majority confirms its term. Yet its commitIndex, and so its store, is still behind.`,
+    needsIdealLog: true,
+    play(stage, world) {
+      const { old: leader, reader, writer } = prepare(stage);
+      const [follower] = take(1, stage.others(leader));
+      world.autopilot(false);
+      writer.asks(leader, put('x', 'new'));
+      writer.waits();
+      world.take({ does: 'copy', leader, follower });
+      world.take({ does: 'commit', leader });
+      writer.waits();
+      world.take({ does: 'crash', node: leader });
+      stage.elect(follower);
+      reader.asks(follower, get('x'));
+      reader.waits();
+    },
+  },
+  '3D.12': {
+    name: 'apply-is-behind',
+    title: 'A read waits until the store has caught up',
+    story: `A write is committed, but the leader's apply lags. If a follower can reply to that write, it returns. A read
+      at the leader must then wait until lastApplied has reached the commitIndex that the read found.`,
+    points: 5,
+    play(stage, world) {
+      const { old: server, reader, writer } = prepare(stage);
+      world.take({ does: 'pause', server });
+      writer.calls(put('x', 'new'));
+      writer.waits(2_000);
+      reader.asks(server, get('x'));
+      reader.waits();
+    },
+  },
+  '3D.13': {
+    name: 'follower-is-behind',
+    title: 'A follower does not read from an old store',
+    story: `A follower's log has missed a write, but its service reaches the leader. It may send a read on, or refuse
+      it. It may answer from its own store only after it has applied all that the leader had committed.`,
+    points: 4,
+    needsIdealLog: true,
+    play(stage, world) {
+      const { old, reader, writer } = prepare(stage);
+      const [follower] = take(1, stage.others(old));
+      overwriteWithout(stage, writer, [follower]);
+      reconnectServices(world);
+      reader.asks(follower, get('x'));
+      reader.waits(1_000);
+    },
+  },
+  '3D.14': {
+    name: 'rounds-after-restart',
+    title: 'The confirmations of an earlier term do not count',
+    story: `A leader confirms some reads, restarts, and is elected again. Its rounds begin at the same number as
+      before. It is replaced, and copies of the answers from its first term arrive. An answer must name its term too.`,
+    points: 5,
+    needsIdealLog: true,
+    play(stage, world) {
+      const { old, reader, writer } = prepare(stage);
+      reader.does(get('x'), get('x'), get('x'));
+      const earlier = world.packets.filter(({ origin }) => world.servers.includes(origin.from));
+      stage.restart([old]);
+      stage.elect(old);
+      writer.does(put('x', 'older'));
+      overwriteBehind(stage, writer, old);
+      reader.asks(old, get('x'));
+      reader.waits();
+      stage.echoTo([old], earlier);
+      reader.waits();
+    },
+  },
+});

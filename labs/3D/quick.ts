@@ -1,0 +1,115 @@
+/** Lab 3D: reads return, and add no entries (dissertation §6.4). */
+import { READS_SKIP_THE_LOG, type ServiceWorld } from '../../grader/service/index.ts';
+import { take } from '../clusters.ts';
+import {
+  LIMITS,
+  type ServiceDefaults,
+  serviceCluster,
+  serviceScenarios,
+} from '../service-scenarios.ts';
+import { type Caller, get, put, type ServiceStage } from '../service-stage.ts';
+
+const cluster = (...sizes: readonly number[]) => serviceCluster(sizes, { limits: LIMITS });
+const defaults: ServiceDefaults = { kind: 'liveness', points: 5, seeds: 3, setup: cluster(3) };
+
+const READS = 100;
+const ENTRIES_MAX = 2;
+
+/** Rule: the clients read in rounds, all at the same time, and the leader's log hardly grows. */
+function readWithoutLog(
+  stage: ServiceStage,
+  world: ServiceWorld,
+  clients: readonly Caller[],
+): void {
+  const { log } = world.server(stage.leader());
+  const { lastIndex, currentTerm } = log;
+  for (let reads = 0; reads < READS; reads += clients.length) {
+    for (const client of clients) client.calls(get(world.random.pick(['x', 'missing'])));
+    for (const client of clients) client.finishes();
+  }
+  const after = world.server(stage.leader()).log;
+  if (after.currentTerm !== currentTerm) world.notReached('one leader stays in office');
+  const added = after.lastIndex - lastIndex;
+  if (added <= ENTRIES_MAX) return;
+  const seen = `${READS} reads added ${added} entries to the log; the limit is ${ENTRIES_MAX}`;
+  world.wrong(READS_SKIP_THE_LOG, seen);
+}
+
+export const quick = serviceScenarios(defaults, {
+  '3D.1': {
+    name: 'reads-skip-the-log',
+    title: 'Reads add no entries to the log',
+    story: `A client writes once, and then reads ${READS} times. The reads may add at most ${ENTRIES_MAX} entries. A read
+      changes nothing, so no disk has to remember it.`,
+    kind: 'efficiency',
+    points: 10,
+    play(stage, world) {
+      readWithoutLog(stage, world, [stage.client().does(put('x', 'a'))]);
+    },
+  },
+  '3D.2': {
+    name: 'many-readers',
+    title: 'Reads of several clients overlap',
+    story: `Four clients read at the same time, under a leader that is not the first one. A read that arrives while
+      the leader confirms another one must get its own reply, also without the log.`,
+    kind: 'efficiency',
+    setup: cluster(5),
+    play(stage, world) {
+      const clients = stage.regulars(4);
+      stage.restart([stage.leader()]);
+      stage.client().does(put('x', 'a'));
+      readWithoutLog(stage, world, clients);
+    },
+  },
+  '3D.3': {
+    name: 'bare-majority',
+    title: 'A majority is enough for a read',
+    story: `As many followers crash as the cluster can bear. The leader counts itself, so a single server needs no
+      answer at all, and the leader of four servers needs two.`,
+    seeds: 5,
+    setup: (random, seed) => cluster(((seed - 1) % 5) + 1)(random),
+    play(stage, world) {
+      const client = stage.client().does(put('x', 'a'));
+      const spare = stage.byRank().slice(Math.floor(world.servers.length / 2) + 1);
+      for (const node of spare) world.take({ does: 'crash', node });
+      client.does(get('x'), put('x', 'b'), get('x'));
+    },
+  },
+  '3D.4': {
+    name: 'idle-leader',
+    title: 'A new leader answers a read although nobody writes',
+    story: `A leader may read only after it has applied an entry of its own term. This Raft appends no no-op, and no
+      client writes. So the service must propose an entry itself, and do so again in each later term.`,
+    needsIdealLog: true,
+    play(stage) {
+      const client = stage.client().does(get('x'), put('x', 'a'));
+      const [first, second] = take(2, stage.byRank());
+      for (const leader of [second, first, second]) {
+        stage.byRank();
+        stage.elect(leader);
+        client.does(get('x'));
+      }
+    },
+  },
+  '3D.5': {
+    name: 'lost-confirmations',
+    title: 'A read returns although packets between the servers were lost',
+    story: `The leader's questions to its followers are lost, and later their answers. Raft repeats only its own
+      messages. The service must ask again, or one lost packet blocks all reads.`,
+    needsIdealLog: true,
+    play(stage, world) {
+      const client = stage.client().does(put('x', 'a'), get('x'));
+      const leader = stage.leader();
+      for (const isInbound of [false, true]) {
+        world.autopilot(false);
+        for (const other of stage.others(leader)) {
+          const [from, to] = isInbound ? [other, leader] : [leader, other];
+          world.take({ does: 'link', from, to, state: 'cut' });
+        }
+        client.asks(leader, get('x'));
+        client.waits();
+        stage.heal();
+      }
+    },
+  },
+});

@@ -1,0 +1,195 @@
+/** Hints for labs 3A to 3D. */
+import type { Hint } from './hint.ts';
+
+const oneServer: readonly Hint[] = [
+  {
+    about: ['3A.1', 'last-applied'],
+    read: '"The log" in the handout of lab 3A',
+    lookAt: ['call', 'receive', 'apply', 'receiveReply'],
+    mistakes: [
+      'The command does not name its client, so apply cannot address the reply.',
+      'lastApplied is not set on every path through apply: also for a duplicate, and for a no-op.',
+      'The reply is sent with the output, but the new store is not put into the state.',
+    ],
+  },
+  {
+    about: ['3A.2', '3A.3'],
+    read: '`Operation` in skeleton/contract/service.ts',
+    lookAt: ['perform'],
+    mistakes: [
+      'An output differs from the contract: append returns the new length, and delete whether there was a value.',
+      'The empty string is taken for a missing value, by `||` or by an `if` without a comparison.',
+      'The store is a plain object, which already has a "constructor". Use the map of map.ts.',
+    ],
+  },
+  {
+    about: ['3A.5', '3A.6', '3A.7', '3B.4', 'message-budget'],
+    read: '"What is required" in the handout of lab 3A',
+    lookAt: ['call', 'timeout', 'receiveReply'],
+    mistakes: [
+      'Only the first attempt arms the timer, so nothing follows a lost retry.',
+      'The timer fires after the call has returned, and the client sends the old request again.',
+      'The client sends at once after "not the leader", instead of arming the timer.',
+      'A pause doubles without a maximum.',
+    ],
+  },
+  {
+    about: ['3A.4', '3A.8', '3A.9', '3A.10', '3A.13'],
+    read: '§8 on serial numbers; dissertation §6.3',
+    lookAt: ['execute', 'call', 'timeout'],
+    mistakes: [
+      'A retry gets a new number, or a new call keeps the old one.',
+      'The service has one last number for all clients, instead of one for each.',
+      'A duplicate gets no reply, or one that is computed from the current value.',
+      'The session is updated only if the store has changed, so a failed cas can run again.',
+      'A saved output of false, 0 or null is taken for a missing one.',
+    ],
+  },
+  {
+    about: ['3A.11', '3A.12', 'one-return'],
+    read: 'step 5 in the handout of lab 3A',
+    lookAt: ['execute', 'receiveReply'],
+    mistakes: [
+      'The service detects only an equal number, so an older request runs again.',
+      'The client accepts any reply, without comparing its number with that of the open call.',
+      'The client still counts the call as open after it has returned, so a second copy of the reply returns again.',
+    ],
+  },
+  {
+    about: ['3A.14', '3A.15', '3B.15', '3C.14', '3C.15', '3D.15', 'linearizability'],
+    read: '"How to read a failure" in the handout of lab 3A',
+    lookAt: ['apply', 'execute', 'receiveReply'],
+    mistakes: [
+      'A write is executed twice: the check for duplicates is in receive, and both copies were in the log before it.',
+      'A late packet is taken for a current one. For each type of packet, ask what a copy from long ago would do.',
+      'A server replies before the entry is applied, or from a store that may be out of date.',
+      'The code relies on a timer or on a fixed limit. In the search, timers fire at any moment, and limits vary.',
+    ],
+  },
+];
+
+const replication: readonly Hint[] = [
+  {
+    about: ['3B.1', '3B.2', '3B.3', '3B.5'],
+    read: '§8; dissertation §6.2',
+    lookAt: ['timeout', 'receiveReply', 'proposed', 'apply'],
+    mistakes: [
+      'After a timeout, the client asks the same server again.',
+      'Hints lead the client in a circle between an old leader and its follower, so it never asks the others.',
+      'apply takes a no-op for a command, or does not count its index.',
+      'Each call begins at the first server, instead of the one that answered last.',
+    ],
+  },
+  {
+    about: ['3B.6', '3B.7', '3B.8', '3B.13', '3C.6'],
+    read: '"The idea" in the handout of lab 3B',
+    lookAt: ['receive', 'proposed', 'apply', 'statusChanged'],
+    mistakes: [
+      'The server replies when its proposal is accepted, or answers a get from its store.',
+      'apply replies to the client that waits at the index, although the entry is another request.',
+      'The server ignores a retry because it has proposed the request before, but that entry is lost or in a snapshot.',
+    ],
+  },
+  {
+    about: ['3B.9', '3B.10', '3B.11', '3B.12', '3B.14'],
+    read: 'dissertation §6.3',
+    lookAt: ['apply', 'execute', 'receiveReply'],
+    mistakes: [
+      'Duplicates are detected only when a request arrives, and not in apply.',
+      'The sessions are outside replicated, or only the leader updates them, or a new term clears them.',
+      'The client takes "not the leader" or a lost entry for proof of a failure, and uses a new number.',
+    ],
+  },
+  {
+    about: ['only-the-log-writes', 'replicas-agree'],
+    read: '§2 with Figure 1, and `ServiceState` in skeleton/contract/service.ts',
+    lookAt: ['receive', 'apply', 'restore'],
+    mistakes: [
+      'replicated has a field that belongs to one server, such as the waiting requests.',
+      'A session is opened or updated when a request arrives, instead of in apply.',
+      'apply changes replicated in a way that depends on the role or the current term.',
+      'The snapshot lacks a part of replicated, or restore keeps a part of the old value.',
+    ],
+  },
+];
+
+const memory: readonly Hint[] = [
+  {
+    about: ['3C.1', '3C.7', '3C.8', 'bounded'],
+    read: '"What is required" in the handout of lab 3C',
+    lookAt: ['apply', 'execute'],
+    mistakes: [
+      'Only the leader takes snapshots, or the path for a no-op or a duplicate skips the check.',
+      'A session keeps all outputs, or a table keeps requests that are answered.',
+      'A deleted key or an evicted client stays in its map with an empty value.',
+    ],
+  },
+  {
+    about: ['3C.2', '3C.3', '3C.4', '3C.5'],
+    read: '§7 with Figure 12',
+    lookAt: ['apply', 'restore'],
+    mistakes: [
+      'The snapshot has the store, but not the sessions with their outputs.',
+      'The data is from before the entry, or the index is commitIndex instead of the applied one.',
+      'restore merges the snapshot into the old store, or does not set lastApplied.',
+    ],
+  },
+  {
+    about: ['3C.9', '3C.10', '3C.11', 'gives-up-only-if-evicted'],
+    read: 'step 4 in the handout of lab 3C; dissertation Figure 6.1',
+    lookAt: ['execute', 'receiveReply'],
+    mistakes: [
+      'A write without a session opens one, always or if its number is 1.',
+      'A session is known only by its client, so a late registration makes old writes valid again.',
+      'After "expired", the client repeats the write in a new session, or keeps the old session for its next write.',
+      'A repeated registration replaces the session that the client uses, or takes a second place.',
+    ],
+  },
+  {
+    about: ['3C.12', '3C.13'],
+    read: 'dissertation §6.3 on the expiry of sessions',
+    lookAt: ['execute', 'restore'],
+    mistakes: [
+      'The service evicts the session that was opened first, instead of the one that has not written for longest.',
+      'The order of use is outside replicated, so a restart or a snapshot loses it.',
+      'The service evicts one session too early.',
+    ],
+  },
+];
+
+const reads: readonly Hint[] = [
+  {
+    about: ['3D.1', '3D.2', '3D.3', '3D.4', '3D.5', 'reads-skip-the-log'],
+    read: 'steps 1 and 2 in the handout of lab 3D',
+    lookAt: ['receiveRead', 'receive', 'apply'],
+    mistakes: [
+      'The leader does not count itself, or checks for a majority only when an answer arrives.',
+      'A read waits for an entry of the current term, but nobody proposes one.',
+      'A lost question is never repeated, and its round blocks all later reads.',
+      'A read that arrives during a round replaces the waiting one, or goes through the log.',
+    ],
+  },
+  {
+    about: ['3D.6', '3D.7', '3D.8', '3D.9', '3D.10', '3D.14'],
+    read: 'dissertation §6.4, step 3',
+    lookAt: ['receiveRead', 'receive', 'statusChanged'],
+    mistakes: [
+      'An answer does not name its round and its term, so a copy of an old one counts.',
+      'A read joins a round whose questions were sent before it arrived.',
+      'The leader counts answers instead of servers.',
+      'A server confirms although it knows a later term.',
+    ],
+  },
+  {
+    about: ['3D.11', '3D.12', '3D.13'],
+    read: 'dissertation §6.4, steps 1, 2 and 4',
+    lookAt: ['receiveRead', 'apply'],
+    mistakes: [
+      'A new leader notes its commitIndex before it has applied an entry of its own term.',
+      'The read is answered as soon as it is confirmed, although lastApplied is below the noted index.',
+      'A follower answers from its own store.',
+    ],
+  },
+];
+
+export const serviceHints: readonly Hint[] = [...oneServer, ...replication, ...memory, ...reads];

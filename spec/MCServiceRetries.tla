@@ -1,0 +1,4 @@
+----- MODULE MCServiceRetries -----
+\* Lab 3A: one leader, and copies of requests in any order.
+EXTENDS MCService
+=====
