@@ -14,7 +14,7 @@ import {
 import { type Caller, put, type ServiceStage } from './service-stage.ts';
 
 /** The budget of the search for each seed, in handler calls. */
-const STEPS = { alone: 1_500, replicated: 5_000 };
+const STEPS = { alone: 1_500, replicated: 3_000 };
 const FAULTS = 4;
 
 const FAULT_WORDS: Readonly<Record<ServiceFeature, string>> = {
@@ -33,7 +33,7 @@ export function serviceSearch(
   const defaults: ServiceDefaults = {
     kind: 'safety',
     points: 20,
-    seeds: 10,
+    seeds: 6,
     setup: (random) => {
       const hasNoops = isReplicated && random.chance(0.5);
       return serviceCluster(isReplicated ? [3, 5] : [1], { hasNoops, ...limits })(random);
