@@ -13,6 +13,7 @@ import type { LogOutput } from '../event.ts';
 import type { LogAction } from '../schedule.ts';
 import { playOnThree, referenceWith, storm } from '../storm.test-helper.ts';
 import { IdealLog } from './ideal-log.ts';
+import type { Replica } from './replica.ts';
 
 const servers = ['s1', 's2', 's3'];
 
@@ -93,11 +94,23 @@ const turmoil: Scenario = {
   },
 };
 
+/** A leader may lose entries that it has neither stored nor sent. To all others, they were never proposed. */
+function forgetLost(log: IdealLog, replica: Replica, kept: number): void {
+  const lost = replica.entries.splice(kept);
+  if (lost.length === 0) return;
+  expect(replica.reigns.at(-1)?.entries.splice(kept)).toEqual(lost);
+  expect(replica.commitIndex).toBeLessThanOrEqual(kept);
+  expect(log.replicas.flatMap(({ entries }) => entries)).not.toContain(lost[0]);
+}
+
 /** Takes the actions that explain a step of a Raft. */
 function explain(log: IdealLog, { server, input, state }: StepEvent): void {
   const replica = log.replica(server);
   const { role, currentTerm: term, votedFor, commitIndex } = state;
-  if (input.type === 'restart') log.restart(replica);
+  if (input.type === 'restart') {
+    forgetLost(log, replica, state.log.length);
+    log.restart(replica);
+  }
   while (term > replica.currentTerm && votedFor === server) log.take({ does: 'campaign', server });
   if (role === 'follower') log.take({ does: 'learnTerm', server, term });
   if (votedFor !== null && log.replica(votedFor).currentTerm === term)
@@ -124,49 +137,39 @@ function visible(
   return { role, currentTerm, commitIndex, log };
 }
 
-/** The right Rafts that do something for which the ideal log has no action. */
-const BEYOND_THE_IDEAL_LOG = [
-  'pre-vote-as-a-candidate', // a candidate keeps its term
-  'stores-later', // a leader's crash loses an entry that it has not sent
-];
-
 const rafts = variants
   .filter(({ lacks }) => lacks !== 'replication' && lacks !== 'crashes')
   .slice(0, TEST_ALL ? undefined : 1);
 
-describe.each(rafts)('the Raft $id', ({ id, lacks }) => {
-  let loaded: Promise<Subject> | undefined;
-  const load = (): Promise<Subject> => {
-    loaded ??= subjectWith(id);
-    return loaded;
+it.each(rafts)('the Raft $id does only what the ideal log allows', async ({ id }) => {
+  const options = {
+    scenario: turmoil,
+    seed: 1,
+    subject: await subjectWith(id),
+    properties: [],
+    record: true,
   };
-
-  it.skipIf(BEYOND_THE_IDEAL_LOG.includes(id))('does only what the ideal log allows', async () => {
-    const options = {
-      scenario: turmoil,
-      seed: 1,
-      subject: await load(),
-      properties: [],
-      record: true,
-    };
-    const log = idealLog();
-    for (const event of play(options).recording?.events ?? []) {
-      if (event.kind !== 'step') continue;
-      explain(log, event);
-      const replica = log.replica(event.server);
-      const [ideal, real] = [
-        visible(replica, replica.entries),
-        visible(event.state, event.state.log),
-      ];
-      if (!sameJson(ideal, real)) expect(ideal, `event ${event.n}`).toEqual(real);
-    }
-    expect(log.replicas.some(({ commitIndex }) => commitIndex > 0)).toBe(true);
-  });
-
-  it.skipIf(lacks === 'snapshots')('carries the reference service', async () => {
-    expect(playOnThree({ subject: referenceWith(), raft: await load() }, 1, storm).text).toBe('');
-  });
+  const log = idealLog();
+  for (const event of play(options).recording?.events ?? []) {
+    if (event.kind !== 'step') continue;
+    explain(log, event);
+    const replica = log.replica(event.server);
+    // In a pre-vote, a follower may call itself a candidate before it begins a term.
+    const isAsking = event.state.role === 'candidate' && replica.role === 'follower';
+    const state = isAsking ? { ...event.state, role: replica.role } : event.state;
+    const [ideal, real] = [visible(replica, replica.entries), visible(state, state.log)];
+    if (!sameJson(ideal, real)) expect(ideal, `event ${event.n}`).toEqual(real);
+  }
+  expect(log.replicas.some(({ commitIndex }) => commitIndex > 0)).toBe(true);
 });
+
+it.each(rafts.filter(({ lacks }) => lacks !== 'snapshots'))(
+  'the Raft $id carries the reference service',
+  async ({ id }) => {
+    const raft = await subjectWith(id);
+    expect(playOnThree({ subject: referenceWith(), raft }, 1, storm).text).toBe('');
+  },
+);
 
 describe('a run on a Raft', () => {
   it('names the Raft if it breaks a rule or commits nothing', async () => {
