@@ -31,10 +31,10 @@ function contentOf(path: string): readonly unknown[] {
   return names.map((name) => [name, name === 's1' || fs.readFileSync(join(path, name), 'hex')]);
 }
 
-/** Changes a file. It is read and written byte for byte. */
+/** Changes a file, without the zeros at its end. It is read and written byte for byte. */
 const edit = (name: string, change: (text: string) => string) => (path: string) => {
   const file = join(path, name);
-  fs.writeFileSync(file, change(fs.readFileSync(file, 'latin1')), 'latin1');
+  fs.writeFileSync(file, change(fs.readFileSync(file, 'latin1').replace(/\0+$/, '')), 'latin1');
 };
 const remove = (name: string) => (path: string) => fs.rmSync(join(path, name));
 const manifest = (from: string, to: string) =>

@@ -40,7 +40,11 @@ function newFolder(journal?: Buffer): string {
   return folder;
 }
 
-const contentOf = (folder: string): Buffer => fs.readFileSync(join(folder, 'journal'));
+/** The records in the file, without the zeros after them. */
+function contentOf(folder: string): Buffer {
+  const content = fs.readFileSync(join(folder, 'journal'));
+  return content.subarray(0, content.lastIndexOf('}') + 1);
+}
 
 /** The content of the file after each state. */
 function written(all: readonly PersistentState[]): readonly Buffer[] {
@@ -97,23 +101,38 @@ describe('a journal', () => {
     }
   });
 
+  it('grows in steps, and keeps records of any size', () => {
+    const folder = newFolder();
+    const journal = new Journal(folder);
+    const log: LogEntry[] = [];
+    const sizes = [1, 1, 100_000, 1, 40_000, 40_000].map((length) => {
+      log.push(entry(1, 'x'.repeat(length)));
+      journal.write({ ...emptyDisk, log: [...log] });
+      return fs.statSync(join(folder, 'journal')).size;
+    });
+    expect(new Set(sizes).size).toBe(3);
+    expect(new Journal(folder).state?.log).toEqual(log);
+  });
+
   it('has each state on the disk before `sync` returns', () => {
     const folder = newFolder();
     const journal = new Journal(folder);
     vi.clearAllMocks();
-    /** The number of bytes that survive a power failure, by file. */
-    const safe = new Map<number, number>();
+    /** The bytes that survive a power failure, by file. */
+    const safe = new Map<number, string>();
     const syncFile = vi.spyOn(fs, 'fdatasyncSync').mockImplementation((file) => {
-      const { ino, size } = fs.fstatSync(file);
-      safe.set(ino, size);
+      const { ino } = fs.fstatSync(file);
+      for (const path of fs.readdirSync(folder).map((name) => join(folder, name))) {
+        if (fs.statSync(path).ino === ino) safe.set(ino, fs.readFileSync(path, 'latin1'));
+      }
     });
     const rename = vi.spyOn(fs, 'renameSync');
     const syncFolder = vi.spyOn(fs, 'fsyncSync');
     for (const state of [...states, ...later]) {
       journal.write(state);
       journal.sync();
-      const { ino, size } = fs.statSync(join(folder, 'journal'));
-      expect(safe.get(ino)).toBe(size);
+      const path = join(folder, 'journal');
+      expect(safe.get(fs.statSync(path).ino)).toBe(fs.readFileSync(path, 'latin1'));
     }
     const [renamed = 0] = rename.mock.invocationCallOrder;
     expect(rename).toHaveBeenCalledOnce();

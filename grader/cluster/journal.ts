@@ -13,6 +13,9 @@ import { RecordFile } from './record-file.ts';
 /** The name of the file in a server's folder. */
 export const JOURNAL = 'journal';
 
+/** The file grows in steps of this size, see `RecordFile.append`. */
+const SPARE_BYTES = 65_536;
+
 interface JournalRecord extends StateText<PersistentState> {
   /** The sequence number of the `persist`, starting at 1. */
   readonly n: number;
@@ -43,8 +46,9 @@ export class Journal {
   write(state: PersistentState): void {
     const isNewFile = snapshotIndex(state) !== snapshotIndex(this.state ?? emptyDisk);
     const record = { n: this.persists + 1, ...textOfState(isNewFile ? null : this.state, state) };
+    this.sync();
     if (isNewFile) this.#snapshotSurplus = this.#file.replace([record]);
-    else this.#snapshotSurplus -= this.#file.append(record);
+    else this.#snapshotSurplus -= this.#file.append(record, SPARE_BYTES);
     this.state = state;
     this.persists += 1;
   }

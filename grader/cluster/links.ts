@@ -43,13 +43,18 @@ export class Links {
     const port = this.ports.get(to);
     if (port === undefined || this.cut.includes(to)) return;
     const socket = this.#sockets.get(to) ?? this.#connect(to, port);
-    if (socket.writableLength < WAITING_MAX) socket.write(frameOf(this.#token, parcel));
+    const write = (): void => {
+      if (socket.writableLength < WAITING_MAX) socket.write(frameOf(this.#token, parcel));
+    };
+    // A leader may send a whole snapshot with each entry to a server that is down. That must cost nothing.
+    if (socket.connecting) socket.once('connect', write);
+    else write();
   }
 
   /** Opens a connection. If it breaks, the next `send` reconnects. */
   #connect(to: ServerId, port: number): Socket {
     const socket = connect({ port, host: '127.0.0.1', noDelay: true });
-    this.#sockets.set(to, socket);
+    this.#sockets.set(to, socket.setMaxListeners(0));
     socket.on('error', () => {});
     socket.on('close', () => this.#sockets.delete(to));
     return socket;

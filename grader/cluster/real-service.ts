@@ -27,6 +27,10 @@ export interface RealServiceOptions {
 
 /** The log of a large store may grow to this multiple of `limits.logEntries`. */
 const LOG_GROWTH_MAX = 10;
+/** The time that slow followers get before a leader takes its snapshot, in milliseconds. */
+const SNAPSHOT_DELAY_MS = 50;
+/** A follower's service gets the entries of this many milliseconds at once, and leaves the processor to the leader. */
+const FOLLOWER_LAG_MS = 10;
 
 export class RealService {
   readonly #options: RealServiceOptions;
@@ -35,6 +39,7 @@ export class RealService {
   /** The packets that wait for the next turn. */
   readonly #packets: Packet[] = [];
   #isPlanned = false;
+  #isLagging = false;
 
   constructor(options: RealServiceOptions) {
     const { id, servers, subject, limits, raft, send } = options;
@@ -47,15 +52,15 @@ export class RealService {
       log: {
         status: () => this.status(),
         propose: (command) => afterPromises(() => raft.step({ type: 'clientRequest', command })),
-        snapshot: (index, data) => {
-          if (this.#isSnapshotDue(index)) raft.step({ type: 'takeSnapshot', index, data });
-        },
+        snapshot: (index, data) => this.#planSnapshot(index, data),
       },
       outlet: { send, setTimer: (ms) => timer.set(ms) },
     });
   }
 
-  get replicated(): Json {
+  /** The replicated state after all entries that the Raft has applied. */
+  caughtUp(): Json {
+    this.#host.drain();
     return this.#host.state.replicated;
   }
 
@@ -76,7 +81,18 @@ export class RealService {
   /** Must be called after each step of the Raft. */
   follow(step: StepEvent): void {
     for (const output of outputsOf(step)) this.#host.enqueue(output);
-    if (this.#host.queued > 0) this.#plan();
+    if (this.#host.queued === 0) return;
+    if (step.state.role === 'follower') this.#planLater();
+    else this.#plan();
+  }
+
+  #planLater(): void {
+    if (this.#isLagging) return;
+    this.#isLagging = true;
+    setTimeout(() => {
+      this.#isLagging = false;
+      this.#plan();
+    }, FOLLOWER_LAG_MS);
   }
 
   /** Plans a turn after all pending I/O. Packets come first, so that the requests in them can join the next batch. */
@@ -95,14 +111,25 @@ export class RealService {
     this.#host.take(input);
   }
 
+  /** A leader that discarded an entry before a follower has acknowledged it would have to send the whole store. */
+  #planSnapshot(index: number, data: Json): void {
+    const { id, servers, raft } = this.#options;
+    const { role, matchIndex } = raft.state;
+    const isNeeded =
+      role === 'leader' && servers.some((one) => one !== id && (matchIndex[one] ?? 0) < index);
+    if (isNeeded) setTimeout(() => this.#snapshot(index, data), SNAPSHOT_DELAY_MS);
+    else this.#snapshot(index, data);
+  }
+
   /**
    * A snapshot writes the whole store. So it waits until the log is as large as the previous snapshot, and its cost per
    * write does not grow with the store (dissertation §5.1.2).
    */
-  #isSnapshotDue(index: number): boolean {
+  #snapshot(index: number, data: Json): void {
     const { raft, journal, limits, hasSnapshots } = this.#options;
-    const isLong = index - snapshotIndex(raft.state) >= LOG_GROWTH_MAX * limits.logEntries;
-    return hasSnapshots && (journal.hasOutgrownSnapshot || isLong);
+    const entries = index - snapshotIndex(raft.state);
+    const isDue = journal.hasOutgrownSnapshot || entries >= LOG_GROWTH_MAX * limits.logEntries;
+    if (hasSnapshots && entries > 0 && isDue) raft.step({ type: 'takeSnapshot', index, data });
   }
 }
 

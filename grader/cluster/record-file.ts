@@ -2,7 +2,7 @@
  * A file of JSON records with checksums, which grows at its end.
  *
  * A crash can truncate the last record. Opening the file removes that record, which is safe because it was never
- * synced. A bad record before a good one is damage, and such a file is left as it is.
+ * synced. It also removes the zeros that `append` may have left. A bad record before a good one is damage, and such a file is left as it is.
  */
 import fs from 'node:fs';
 import { dirname } from 'node:path';
@@ -18,22 +18,37 @@ export class RecordFile<T extends object> {
   readonly #path: string;
   #file: number;
   #isSynced = true;
+  /** The end of the last record, and the size of the file. Between them lie zeros. */
+  #end: number;
+  #size: number;
 
   /** Opens or creates the file, and gives each of its records to `read`. */
   constructor(path: string, read: (record: T) => void) {
-    const end = readRecords(path, read);
+    this.#end = readRecords(path, read);
+    this.#size = this.#end;
     this.#path = path;
-    this.#file = fs.openSync(path, 'a', 0o600);
-    fs.truncateSync(path, end);
+    this.#file = fs.openSync(path, fs.constants.O_WRONLY | fs.constants.O_CREAT, 0o600);
+    fs.ftruncateSync(this.#file, this.#end);
     // A killed process may have left records that are not on the disk yet.
     fs.fdatasyncSync(this.#file);
     syncFolder(dirname(path));
   }
 
-  /** Returns the record's size in bytes. It now survives `kill -9`, and after {@link sync} also a power failure. */
-  append(record: T): number {
+  /**
+   * Returns the record's size in bytes. It now survives `kill -9`, and after {@link sync} also a power failure.
+   *
+   * @param spare - The number of zeros to add if the file must grow. The next records overwrite them, so their `sync`
+   *   need not write a new file size. Then sync each record before the next: a disk overwrites in any order.
+   */
+  append(record: T, spare = 0): number {
     const bytes = bytesOf(record);
-    fs.writeFileSync(this.#file, bytes);
+    const grows = this.#end + bytes.length > this.#size;
+    const padded = grows ? Buffer.concat([bytes], bytes.length + spare) : bytes;
+    for (let done = 0; done < padded.length; ) {
+      done += fs.writeSync(this.#file, padded, done, padded.length - done, this.#end + done);
+    }
+    if (grows) this.#size = this.#end + padded.length;
+    this.#end += bytes.length;
     this.#isSynced = false;
     return bytes.length;
   }
@@ -50,7 +65,9 @@ export class RecordFile<T extends object> {
     // Windows does not replace a file that is open.
     this.close();
     replaceFile(this.#path, bytes);
-    this.#file = fs.openSync(this.#path, 'a');
+    this.#file = fs.openSync(this.#path, 'r+');
+    this.#end = bytes.length;
+    this.#size = bytes.length;
     this.#isSynced = true;
     return bytes.length;
   }
@@ -88,11 +105,11 @@ export function replaceFile(path: string, content: Buffer | string): void {
 }
 
 function bytesOf(record: object): Buffer {
-  const text = Buffer.from(JSON.stringify(record));
-  const head = Buffer.alloc(HEAD_BYTES);
-  head.writeUInt32LE(text.length, 0);
-  head.writeUInt32LE(crc32(text), 4);
-  return Buffer.concat([head, text]);
+  const text = JSON.stringify(record);
+  const bytes = Buffer.allocUnsafe(HEAD_BYTES + Buffer.byteLength(text));
+  bytes.writeUInt32LE(bytes.write(text, HEAD_BYTES), 0);
+  bytes.writeUInt32LE(crc32(bytes.subarray(HEAD_BYTES)), 4);
+  return bytes;
 }
 
 /** The text of the record at this offset, or `null` if the record is incomplete or corrupt. */

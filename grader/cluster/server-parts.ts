@@ -135,11 +135,11 @@ export class ServerParts {
   }
 
   #status(): Json {
+    const keys = this.#process.service.keyCount(this.#service.caughtUp());
     const { state } = this.#raft;
     const { role, currentTerm, votedFor, leaderId, commitIndex, lastApplied } = state;
     const raft = { role, currentTerm, votedFor, leaderId, commitIndex, lastApplied };
     const log = { firstIndex: firstIndex(state), lastIndex: lastIndex(state) };
-    const keys = this.#process.service.keyCount(this.#service.replicated);
     return { id: this.#id, ...raft, ...log, keys };
   }
 }

@@ -31,11 +31,12 @@ export function newToken(): string {
 }
 
 export function frameOf(token: string, value: unknown): Buffer {
-  const body = Buffer.from(JSON.stringify(value), 'utf8');
-  const head = Buffer.alloc(TOKEN_BYTES + LENGTH_BYTES);
-  head.write(token, 'hex');
-  head.writeUInt32BE(body.length, TOKEN_BYTES);
-  return Buffer.concat([head, body]);
+  const body = JSON.stringify(value);
+  const head = TOKEN_BYTES + LENGTH_BYTES;
+  const frame = Buffer.allocUnsafe(head + Buffer.byteLength(body));
+  frame.fill(0, frame.write(token, 0, TOKEN_BYTES, 'hex'), TOKEN_BYTES);
+  frame.writeUInt32BE(frame.write(body, head), TOKEN_BYTES);
+  return frame;
 }
 
 /** Writes a frame and returns when all of it is in the pipe. */
@@ -91,7 +92,7 @@ export class FrameReader {
   }
 
   #keep(rest: Buffer, wanted: number): void {
-    this.#pieces = [rest];
+    this.#pieces = rest.length === 0 ? [] : [rest];
     this.#size = rest.length;
     this.#wanted = wanted;
   }
