@@ -63,7 +63,7 @@ describe('the HTTP interface', () => {
     ];
     expect(answers.map(({ body }) => body)).toEqual([
       null,
-      'OK',
+      null,
       2,
       'é!',
       false,

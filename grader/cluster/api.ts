@@ -71,12 +71,9 @@ async function respond(
     send(response, 200, target.status());
     return;
   }
-  const asked = await readRequest(request);
-  const reply = await target.ask(asked);
+  const reply = await target.ask(await readRequest(request));
   if (reply.status !== 307) {
-    // A plain write has no result, but `null` would look like a failure.
-    const isWritten = reply.status === 200 && asked.operation.type === 'put';
-    send(response, reply.status, isWritten ? 'OK' : reply.body);
+    send(response, reply.status, reply.body);
     return;
   }
   const address = target.addressOf(reply.leader);

@@ -9,7 +9,7 @@ afterEach(() => vi.useRealTimers());
 const put: Operation = { type: 'put', key: 'x', value: '1' };
 const get: Operation = { type: 'get', key: 'x' };
 
-function start(first: Partial<RaftStatus> = {}) {
+function start(first: Partial<RaftStatus> = {}, readsSkipLog = false) {
   let status: RaftStatus = {
     role: 'leader',
     currentTerm: 1,
@@ -19,6 +19,7 @@ function start(first: Partial<RaftStatus> = {}) {
   };
   const clients: ManualClient[] = [];
   const gateway = new Gateway({
+    readsSkipLog,
     status: () => status,
     open() {
       const client = new ManualClient();
@@ -53,13 +54,19 @@ describe('a gateway', () => {
     expect(clients).toEqual([]);
   });
 
-  it('says 504 for a write without an answer, 503 for a read, and closes their clients', async () => {
-    const { ask, clients } = start();
-    const replies = Promise.all([ask(put), ask(get)]);
-    vi.runAllTimers();
-    expect(await replies).toMatchObject([{ status: 504 }, { status: 503 }]);
-    expect(clients).toMatchObject([{ isClosed: true }, { isClosed: true }]);
-  });
+  it.each([
+    [504, false],
+    [503, true],
+  ])(
+    'says 504 for a write without an answer, %i for a read, and closes their clients',
+    async (status, readsSkipLog) => {
+      const { ask, clients } = start({}, readsSkipLog);
+      const replies = Promise.all([ask(put), ask(get)]);
+      vi.runAllTimers();
+      expect(await replies).toMatchObject([{ status: 504 }, { status }]);
+      expect(clients).toMatchObject([{ isClosed: true }, { isClosed: true }]);
+    },
+  );
 
   it('passes a named write on', async () => {
     const name = { client: 'me', request: 1 };

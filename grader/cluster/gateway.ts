@@ -5,6 +5,8 @@ import type { RealClient } from './real-clients.ts';
 
 /** The parts of a server that a gateway needs. */
 export interface GatewayServer {
+  /** True if a read is known to get no entry, so that nothing remains of it after a timeout. */
+  readonly readsSkipLog: boolean;
   status(): RaftStatus;
   /** Starts a client in this process. */
   open(): RealClient;
@@ -72,9 +74,9 @@ export class Gateway {
 
   /** Returns a function that stops waiting for the answer. */
   #execute({ operation, name }: KeyRequest, answer: (reply: Reply) => void): () => Reply {
-    // A read changes nothing, so it needs no name, and its outcome is never in doubt.
+    // A read changes nothing, so it needs no name.
     const isRead = operation.type === 'get';
-    const failure = isRead ? NOT_DONE : UNKNOWN;
+    const failure = isRead && this.#server.readsSkipLog ? NOT_DONE : UNKNOWN;
     if (name !== null && !isRead) {
       void this.#server.askNamed(name, operation).then(answer);
       return () => failure;

@@ -57,7 +57,7 @@ export class ServerParts {
     const { run, place, token, limits, hasSnapshots, reports } = options;
     const { servers } = run;
     const id = servers[place] ?? '';
-    const { subject } = process.service;
+    const { subject, choice } = process.service;
     const send = (packet: Packet): void => this.#send(packet);
     this.#id = id;
     this.#process = process;
@@ -83,6 +83,7 @@ export class ServerParts {
     this.#service = new RealService({ ...parts, id, limits, raft, journal, hasSnapshots });
     this.#clients = new RealClients({ ...parts, home: id, fail: throwLater });
     this.#gateway = new Gateway({
+      readsSkipLog: choice.kind === 'kit' && choice.reads !== 'log',
       status: () => this.#service.status(),
       open: () => this.#clients.open(id),
       askNamed: (name, operation) => this.#askNamed(name, operation),
