@@ -30,7 +30,7 @@ export interface Lab {
    * The file that the lab judges; `raft.ts` by default. `kv.ts` has a service and a client. The scenarios of a TLA+
    * module are exercises: they are judged once, and not played.
    */
-  readonly file?: MainFile | `${string}.tla`;
+  readonly file?: 'raft.ts' | 'kv.ts' | `${string}.tla`;
   /** The features that a Raft of this lab must have; none by default. Searches take only the steps of these. */
   readonly features?: readonly Feature[];
   /** The steps of the handout. Each names its scenarios; one that no step names belongs to the last step. */
