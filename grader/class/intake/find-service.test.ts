@@ -74,6 +74,21 @@ describe('the service is found', () => {
   });
 });
 
+it('a file of the Raft is no other version of a file of the service, nor the reverse', async () => {
+  const files = {
+    ...fileOf('raft.ts', "export { raft } from './server.ts';"),
+    ...fileOf('server.ts', OLD),
+    ...fileOf('kv.ts', `${MAIN} import './contract/raft.ts';`),
+    ...fileOf('service/server.ts', MINE),
+    ...fileOf('contract/raft.ts', STUB),
+  };
+  for (const wanted of [undefined, ALONE, BOTH]) {
+    const { notes, hasUnusedFiles } = await opened(files, wanted);
+    expect(notes.filter((note) => note.includes('version'))).toEqual([]);
+    expect(hasUnusedFiles).toBe(false);
+  }
+});
+
 it('a missing service costs the Raft nothing', async () => {
   expect(await opened(raft, BOTH)).toMatchObject({
     code: textsOf(raft),

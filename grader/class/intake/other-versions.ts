@@ -1,13 +1,18 @@
 /** Finds files that a student may have wanted graded, such as `log (1).ts` beside `log.ts`. */
 import { posix } from 'node:path';
+import { MAIN_CODE } from '../../run/lab.ts';
 import { checksumOf } from '../../sandbox/contract.ts';
 import { originalName } from '../../sandbox/saved-files.ts';
 import { FILE_MAX } from '../../sandbox/source-limits.ts';
 import { asUtf8 } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
+import { importedFiles } from './imported-files.ts';
+import { UnreadableError } from './unreadable.ts';
 
-/** The maximum number of files that are compared, and that are returned. */
-const MOST = { compared: 200, returned: 5 } as const;
+/** The maximum number of other main files that are read, of files that are compared, and of those that are returned. */
+const MOST = { mains: 5, compared: 200, returned: 5 } as const;
+
+const CONTRACT = /(^|\/)contract\//;
 
 /**
  * Returns the paths of the files that have the name of a graded file, but other content.
@@ -20,11 +25,11 @@ export async function otherVersions(
   files: readonly HandedInFile[],
   skeleton: ReadonlySet<string>,
 ): Promise<readonly string[]> {
-  const names = new Set([...code.keys()].map(nameOf));
-  const known = new Set([...skeleton, ...[...code.values()].map((text) => checksumOf(`${text}`))]);
+  const names = new Set([...code.keys()].filter((path) => !CONTRACT.test(path)).map(nameOf));
+  const used = [...code.values(), ...(await otherPart(code, files))];
+  const known = new Set([...skeleton, ...used.map((text) => checksumOf(`${text}`))]);
   const namesakes = files.filter(
-    ({ path, size }) =>
-      names.has(nameOf(path)) && size <= FILE_MAX && !/(^|\/)contract\//.test(path),
+    ({ path, size }) => names.has(nameOf(path)) && size <= FILE_MAX && !CONTRACT.test(path),
   );
   const paths: string[] = [];
   for (const file of namesakes.slice(0, MOST.compared)) {
@@ -34,6 +39,26 @@ export async function otherVersions(
     }
   }
   return paths.slice(0, MOST.returned);
+}
+
+/** The files of the service beside a Raft, or the reverse. Each can have its own `effects.ts`, for example. */
+async function otherPart(
+  code: ReadonlyMap<string, Buffer>,
+  files: readonly HandedInFile[],
+): Promise<readonly Buffer[]> {
+  const mains = files.filter(
+    ({ path }) =>
+      !CONTRACT.test(path) && MAIN_CODE.some((name) => name === nameOf(path) && !code.has(name)),
+  );
+  const contents: Buffer[] = [];
+  for (const main of mains.slice(0, MOST.mains)) {
+    try {
+      contents.push(...(await importedFiles(main, nameOf(main.path), files)).values());
+    } catch (error) {
+      if (!(error instanceof UnreadableError)) throw error;
+    }
+  }
+  return contents;
 }
 
 function nameOf(path: string): string {
