@@ -27,14 +27,20 @@ interface ZipEntry {
 /**
  * A browser does not tell the folder of a picked file. So it replaces the only file of the work with that name.
  *
+ * @param shown - The files of the open lab. They win if the Raft and the service each have a file of that name.
  * @throws WorkError
  */
-export async function looseFiles(picked: readonly File[], work: SourceFiles): Promise<SourceFiles> {
+export async function looseFiles(
+  picked: readonly File[],
+  work: SourceFiles,
+  shown: SourceFiles,
+): Promise<SourceFiles> {
   const files = new Map<string, string>();
   for (const file of picked) {
     const name = moduleIn(file.name) ?? originalName(file.name);
     const namesakes = Object.keys(work).filter((one) => one.split('/').at(-1) === name);
-    const [path = name] = namesakes.length === 1 ? namesakes : [];
+    const fitting = namesakes.length > 1 ? namesakes.filter((one) => one in shown) : namesakes;
+    const [path = name] = fitting.length === 1 ? fitting : [];
     if (!isSource(path) && moduleIn(path) === undefined)
       refuse(
         `${file.name} is not a .ts file. Pick one zip file, or only .ts files and Specify.tla.`,
@@ -47,8 +53,8 @@ export async function looseFiles(picked: readonly File[], work: SourceFiles): Pr
 }
 
 /**
- * Finds the folder with `raft.ts` or else `kv.ts`, and the module. One of them is enough. An untouched skeleton beside a Raft does not
- * count.
+ * Finds the folder with `raft.ts` or else `kv.ts`, and the module. One of them is enough. An untouched skeleton beside a
+ * Raft does not count.
  *
  * @throws WorkError
  */
@@ -59,8 +65,12 @@ export async function raftInZip(zip: File, skeleton: SourceFiles): Promise<Picke
     );
   }
   const archive = new ZipArchive(zip.name, await bytesOf(zip));
+  // `contract/raft.ts` belongs to the kit.
   const named = (name: string): readonly ZipEntry[] =>
-    archive.entries.filter(({ path }) => path.toLowerCase().split('/').at(-1) === name);
+    archive.entries.filter(({ path }) => {
+      const [file, folder] = path.toLowerCase().split('/').reverse();
+      return file === name && folder !== 'contract';
+    });
   const hasRaft = named(RAFT_FILE).length > 0;
   const mains = named(hasRaft ? RAFT_FILE : SERVICE_FILE);
   const several = (some: readonly ZipEntry[]): never =>

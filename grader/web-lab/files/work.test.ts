@@ -5,7 +5,7 @@ import { Work, type WorkWindow } from './work.ts';
 import { WorkError } from './work-error.ts';
 
 const SKELETON = { 'raft.ts': 'raft\n', 'log.ts': 'log\n', 'term.ts': 'term\n' };
-const CONTRACT = { 'contract/index.ts': 'types\n' };
+const CONTRACT = { 'contract/index.ts': 'types\n', 'contract/raft.ts': 'handlers\n' };
 
 /** One browser with one storage. Events reach its tabs only when a test sends them. */
 class FakeBrowser {
@@ -343,6 +343,13 @@ describe('the service of lab 3', () => {
     await work.load([begun().download()]);
     work.addService(SERVICE);
     expect([work.files.value, work.notice.value]).toEqual([MINE, null]);
+  });
+
+  it.each(['log.ts', 'service/log.ts'])('takes a single file as %s in its lab', async (path) => {
+    const work = begun();
+    work.write('service/log.ts', 'mine');
+    await work.load([new File(['other'], 'log.ts')], { [path]: 'mine' });
+    expect(work.files.value).toEqual({ ...MINE, 'service/log.ts': 'mine', [path]: 'other' });
   });
 
   it('takes a single file into its folder', async () => {

@@ -136,15 +136,16 @@ export class Work {
    * Replaces the whole Raft with the one in a zip file, or some files with single ones. The Raft, the service and the
    * TLA+ module each stay, unless there is a new one. Returns sentences for the user.
    *
+   * @param shown - The files of the open lab.
    * @throws WorkError
    */
-  async load(picked: readonly File[]): Promise<string> {
+  async load(picked: readonly File[], shown: SourceFiles = {}): Promise<string> {
     const [first] = picked;
     if (first === undefined) throw new WorkError('Nothing was loaded: no file was picked.');
     const isZip = picked.length === 1 && /\.zip$/i.test(first.name);
     const { files, leftOut } = isZip
       ? await raftInZip(first, this.#skeleton)
-      : { files: await looseFiles(picked, this.#files.peek()), leftOut: [] };
+      : { files: await looseFiles(picked, this.#files.peek(), shown), leftOut: [] };
     const others = isZip ? this.#beside(files) : this.#files.peek();
     const name = picked.length === 1 ? first.name : counted(picked.length, 'file');
     const isKept = this.#replace({ ...others, ...files }, `Before loading ${name}`);

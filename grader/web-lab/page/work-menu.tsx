@@ -30,7 +30,7 @@ export function WorkMenu({ bench }: BenchProps) {
     const picked = [...(input.files ?? [])];
     // Otherwise the same file cannot be chosen twice.
     input.value = '';
-    if (picked.length > 0) void replace(() => work.load(picked));
+    if (picked.length > 0) void replace(() => work.load(picked, bench.files.value));
   };
   const reset = (): string => {
     work.reset();
