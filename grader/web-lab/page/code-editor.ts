@@ -4,8 +4,7 @@ import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirr
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { diagnosticCount, lintKeymap, nextDiagnostic } from '@codemirror/lint';
-import { search, searchKeymap } from '@codemirror/search';
-import { EditorState, type Extension, type StateEffect } from '@codemirror/state';
+import { EditorState, type Extension, StateEffect } from '@codemirror/state';
 import {
   EditorView,
   highlightActiveLine,
@@ -41,7 +40,6 @@ const SHARED: Extension = [
   indentOnInput(),
   bracketMatching(),
   closeBrackets(),
-  search({ top: true }),
   syntaxHighlighting(classHighlighter),
   EditorView.lineWrapping,
   keymap.of([
@@ -49,7 +47,6 @@ const SHARED: Extension = [
     ...closeBracketsKeymap,
     ...defaultKeymap,
     ...historyKeymap,
-    ...searchKeymap,
     ...lintKeymap,
   ]),
 ];
@@ -63,11 +60,17 @@ export class CodeEditor {
   /** The files that were open earlier. */
   readonly #left = new Map<string, { state: EditorState; scroll: StateEffect<unknown> }>();
   #path: string | null = null;
+  /** Empty until it is loaded. */
+  #search: Extension = [];
 
   constructor(edited: EditedFiles, types: TypesClient) {
     this.#edited = edited;
     this.#types = types;
     types.status.subscribe(() => this.view.dispatch({ effects: checkAgain.of(null) }));
+    // If the download fails, the browser's own search remains.
+    this.view.dom.addEventListener('focusin', () => void this.#loadSearch().catch(() => {}), {
+      once: true,
+    });
   }
 
   /** Shows a file. If something else has changed its text, such as a reset, the user can undo that change. */
@@ -81,7 +84,11 @@ export class CodeEditor {
       const earlier = this.#left.get(path);
       view.setState(earlier?.state ?? this.#newState(path, text));
       view.dispatch({
-        effects: [checkAgain.of(null), earlier?.scroll ?? EditorView.scrollIntoView(0)],
+        effects: [
+          checkAgain.of(null),
+          StateEffect.appendConfig.of(this.#search),
+          earlier?.scroll ?? EditorView.scrollIntoView(0),
+        ],
       });
     }
     const { doc } = view.state;
@@ -108,6 +115,11 @@ export class CodeEditor {
   showNextError(): void {
     this.view.focus();
     nextDiagnostic(this.view);
+  }
+
+  async #loadSearch(): Promise<void> {
+    this.#search = (await import('./editor-search.ts')).editorSearch;
+    this.view.dispatch({ effects: StateEffect.appendConfig.of(this.#search) });
   }
 
   #newState(path: string, doc: string): EditorState {

@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { TEST_ALL } from '../../all-cases.test-helper.ts';
+import { LONG_MS, TEST_ALL } from '../../all-cases.test-helper.ts';
 import { brokenRules, brokenRulesInLightAndDark, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { webHandouts } from '../../site/lab-handouts.ts';
@@ -84,6 +84,20 @@ withBrowser('the editor and the reports of the lab page', () => {
       await page.getByRole('link', { name: 'Leader election' }).click();
       await framed().getByRole('heading', { name: 'Leader election' }).waitFor();
       await closeFrame();
+    });
+
+    it('loads the search panel for the editor, and offers it in every file', async () => {
+      const field = page.locator('.cm-search').getByRole('textbox', { name: 'Find' });
+      for (const name of ['log.ts', 'quorum.ts']) {
+        await tab(name).click();
+        await page.locator('.cm-content').click();
+        const isOpen = async (): Promise<boolean> => {
+          await page.keyboard.press('Control+f');
+          return field.isVisible();
+        };
+        await expect.poll(isOpen, { timeout: LONG_MS }).toBe(true);
+        await page.keyboard.press('Escape');
+      }
     });
 
     it('completes and imports a name, describes it, and lists type errors', async () => {
