@@ -49,3 +49,9 @@ it('the last step, notes, and a step that the end refers to stay whole', () => {
     expect(form).toEqual(expect.arrayContaining([...lines.slice(4, 6), ...lines.slice(10)]));
   }
 });
+
+it('the ruler under a picture of calls keeps no step whole', () => {
+  const picture = ['The calls:', '  c1    ├─ get() → null ─┤', '  step  #5               #6'];
+  const last = [...shorterAndShorter([...lines, ...picture])].at(-1);
+  expect(last).toEqual([...(forms.at(-1) ?? []), ...picture]);
+});

@@ -38,7 +38,13 @@ function isIdle([line = '']: StepsPart): boolean {
 /** True if another part refers to a step, such as `no election timer since #62`. */
 function isNamed([head = '']: StepsPart, parts: readonly StepsPart[]): boolean {
   const [, number] = /^ {2}(#\d+)/.exec(head) ?? [];
-  return parts.some((part) => !isStep(part) && new RegExp(`${number}\\b`).test(part.join()));
+  const name = new RegExp(`${number}\\b`);
+  return parts.some((part) => !isStep(part) && !isRuler(part) && name.test(part.join()));
+}
+
+/** True for the numbers under a picture of calls. The picture already shows these steps. */
+function isRuler([line = '']: StepsPart): boolean {
+  return /^ {2}step( +#\d+)+$/.test(line);
 }
 
 /** Leaves out the missing steps. A line such as `… 3 steps` replaces each group of them. */
