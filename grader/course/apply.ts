@@ -101,7 +101,7 @@ function checkScenarios({ places, drop }: CourseLab, lab: Lab): void {
       refuse(`lab ${lab.id} has no scenario "${typed}".${adviceFor(typed, lab)}`);
     if (drop.includes(typed) && lab.basis.includes(id)) {
       refuse(
-        `${id} cannot be dropped: it keeps a Raft that does nothing from earning points. Give it the weight 0 instead.`,
+        `${id} cannot be dropped: it keeps code that does nothing from earning points. Give it the weight 0 instead.`,
       );
     }
   }

@@ -25,6 +25,7 @@ export const STUDENT_PAGES: readonly string[] = [
   'docs/changes.md',
   'docs/glossary.md',
   'docs/real-cluster.md',
+  'docs/service-trace-format.md',
   'docs/trace-format.md',
   'grader/report/results.schema.json',
   'grader/trace/trace.schema.json',

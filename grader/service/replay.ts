@@ -14,7 +14,6 @@ import { firstDifference, type JsonDifference } from '../run/difference.ts';
 import type { RunEnded } from '../run/verdict.ts';
 import { verdictOfError } from '../run/verdict-of-error.ts';
 import { freezeJson } from '../sim/json.ts';
-import { Stream, seedOf } from '../sim/random.ts';
 import type {
   ClientInput,
   ClientStepEvent,
@@ -30,6 +29,7 @@ import { handlerName } from './host/node-host.ts';
 import { ServiceHost } from './host/service-host.ts';
 import type { ServiceRun } from './schedule.ts';
 import type { ServiceSubject } from './subject.ts';
+import { nodeEnvironment } from './world/node.ts';
 
 /** An event in which a handler was called. */
 export type NodeCallEvent = ServiceStepEvent | ClientStepEvent | NodeFaultEvent;
@@ -87,11 +87,7 @@ export class ReplayedNodes {
   #start(node: string, subject: ServiceSubject): ServiceHost | ClientHost {
     const starts = (this.#starts.get(node) ?? 0) + 1;
     this.#starts.set(node, starts);
-    // The same stream as in `world/node.ts`.
-    const purpose = `${this.#raft === null ? 'client' : 'service'} ${node} boot ${starts}`;
-    const stream = new Stream(seedOf(this.#run), purpose);
-    const random = Object.freeze(() => stream.next());
-    const env = Object.freeze({ id: node, servers: this.#run.servers, random });
+    const env = nodeEnvironment(this.#run, node, starts);
     const booted = subject.boot(node);
     const stepped = (_: unknown, effects: ReplayedStep['effects']): void => {
       this.#effects = effects;

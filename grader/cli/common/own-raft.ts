@@ -1,7 +1,6 @@
 /** `--raft own`: the service of lab 3 on the student's Raft. */
 import { type Lab, serviceLabs } from '../../run/lab.ts';
-import type { Scenario } from '../../run/scenario.ts';
-import { isServiceScenario } from '../../service/scenario.ts';
+import { isServiceScenario, runsOnRaft } from '../../service/scenario.ts';
 import { UsageError } from '../command-line.ts';
 
 /**
@@ -20,13 +19,12 @@ export function onOwnRaft(labs: readonly Lab[], words: readonly string[]): reado
     throw new UsageError(`--raft ${words.join(' ')}: lab 3 knows only --raft own.`);
   }
   const playable = services
-    .map((lab) => ({ ...lab, scenarios: lab.scenarios.filter(runsOnRaft) }))
+    .map((lab) => ({
+      ...lab,
+      scenarios: lab.scenarios.filter(isServiceScenario).filter(runsOnRaft),
+    }))
     .filter(({ scenarios }) => scenarios.length > 0);
   if (playable.length > 0) return playable;
   const ids = services.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)).join(', ');
   throw new UsageError(`Only the ideal log can play ${ids}. Leave out --raft own.`);
-}
-
-function runsOnRaft(scenario: Scenario): boolean {
-  return isServiceScenario(scenario) && !('needsIdealLog' in scenario.script);
 }

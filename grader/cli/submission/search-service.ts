@@ -116,9 +116,10 @@ async function show(
     replay: replayHint(folder, failure),
   };
   const pictured = await withPicture(details, { shortest: shortTrace, whole: trace });
-  print(failureReport(pictured, paint).slice(1));
   const text = shortTrace ?? trace;
-  if (out === undefined || text === null) return;
-  await writeFile(out, `${text}\n`);
-  print(['', `The run is in ${out}.`]);
+  // The file comes first, because a reader such as `head` can end the command at any line.
+  if (out !== undefined && text !== null) await writeFile(out, `${text}\n`);
+  print(failureReport(pictured, paint).slice(1));
+  if (out === undefined) return;
+  print(['', text === null ? `The run is too long for ${out}.` : `The run is in ${out}.`]);
 }
