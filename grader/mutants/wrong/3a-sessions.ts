@@ -86,4 +86,52 @@ export const mutants3A = mutantsOf('3A', {
     source: 'the contract, `Operation`',
     edits: inService.store('lookup(store, key) ?? null', 'lookup(store, key) || null'),
   },
+  'duplicate-gets-no-reply': {
+    story: `The service drops a duplicate without a reply. If the first reply is lost, the call never returns.`,
+    source: '§8',
+    edits: inService.sessions('if (number < session.number)', 'if (number <= session.number)'),
+  },
+  'saved-null-is-no-output': {
+    story: `The service takes a saved output of null for "not executed yet". A put is executed, another client
+      overwrites the key, and a copy of the put brings the old value back.`,
+    source: '§8',
+    edits: inService.sessions(
+      LINES.repeatsEqual,
+      'if (number === session.number && session.output !== null) {',
+    ),
+  },
+  'numbers-compare-as-text': {
+    story: `The service compares the numbers of requests as strings. "10" is less than "9", so a client's tenth call
+      counts as an old duplicate, and never returns.`,
+    source: '§8',
+    edits: inService.sessions(
+      'if (number < session.number)',
+      'if (String(number) < String(session.number))',
+    ),
+  },
+  'equal-write-is-a-duplicate': {
+    story: `The service also takes a write for a duplicate if it equals the client's previous operation. A client
+      appends the same text twice, both calls return, and the value has the text once.`,
+    source: '§8',
+    edits: [
+      inService.sessions(
+        LINES.repeatsEqual,
+        `const text = JSON.stringify(operation);
+        if (number === session.number || (operation.type !== 'get' && text === session.text)) {`,
+      ),
+      inService.sessions(
+        'usedAt: clock, number, output });',
+        'usedAt: clock, number, output, text });',
+      ),
+    ],
+  },
+  'cas-takes-missing-for-empty': {
+    story: `A cas compares a missing value as the empty string, as an append does. After a put of "", a cas that expects
+      null succeeds.`,
+    source: 'the contract, `Operation`',
+    edits: inService.store(
+      'old !== operation.expected',
+      "(old ?? '') !== (operation.expected ?? '')",
+    ),
+  },
 });

@@ -170,4 +170,81 @@ export const mutants3B = mutantsOf('3B', {
       ${applies}`,
     ),
   },
+  'backoff-without-a-limit': {
+    story: `The client doubles its timeout after each attempt without a reply, and has no upper limit. After an outage of
+      half a minute, it sleeps for more than 10 s although the cluster is back.`,
+    source: 'dissertation §6.2',
+    edits: [
+      inService.client(
+        'operation, number: s.number + 1 }',
+        'operation, number: s.number + 1, silences: 0 }',
+      ),
+      inService.client(
+        '{ ...s, leaderId: reply.leaderId }',
+        '{ ...s, leaderId: reply.leaderId, silences: 0 }',
+      ),
+      inService.client(
+        'leaderId: null, guesses }',
+        'leaderId: null, guesses, silences: s.silences + 1 }',
+      ),
+      inService.client('armTimer(RETRY_MS)', 'armTimer(RETRY_MS * 2 ** s.silences)'),
+    ],
+  },
+  'waits-for-a-lost-entry': {
+    story: `A leader proposes the next entry when its previous one is applied, and keeps waiting after a change of term.
+      The entry is replaced, the server is elected again, and no call returns while it leads.`,
+    source: 'dissertation §10.2.2',
+    edits: [
+      inService.batches('if (!isWanted)', 'if (s.isProposing || !isWanted)'),
+      inService.batches('s.isProposing && !isOwn', 's.isProposing && term !== s.proposedIn'),
+      inService.batches(
+        'isProposing: true,',
+        'isProposing: true, proposedIn: env.raft.currentTerm,',
+      ),
+      inService.server(
+        'return dropWork(s, env);',
+        `const { state, effects } = dropWork(s, env);
+        return { state: { ...state, isProposing: s.isProposing }, effects };`,
+      ),
+    ],
+  },
+  'hints-lead-in-a-circle': {
+    story: `After a timeout, the client asks the server after the last one. An old leader and the next server are cut
+      off from the other three. That server names the old leader, and the client never reaches the majority.`,
+    source: 'dissertation §6.2',
+    edits: inService.client(
+      's.leaderId === null ? s.guesses + 1 : s.guesses',
+      'env.servers.indexOf(server) + 1',
+    ),
+  },
+  'waiter-is-known-by-its-number': {
+    story: `A server checks that the request at an index has the number that it waits for, but not the client. The next
+      leader commits another client's request with the same number there, and a lost write is confirmed.`,
+    source: GUIDE,
+    edits: [
+      ...waitsByIndex,
+      inService.batches(
+        LINES.repliesIfOwn,
+        'if (waiter?.number === request.number && outcome.reply !== null) {',
+      ),
+      inService.batches('sendPacket(request.client,', 'sendPacket(waiter.client,'),
+    ],
+  },
+  'failing-cas-skips-the-log': {
+    story: `A leader refuses a new cas at once if its own store has another value. A replaced leader refuses a cas that
+      expects the newest value, and no order of the operations explains that.`,
+    source: '§8',
+    edits: [
+      serverImports,
+      inService.server(
+        LINES.takesRequest,
+        `const { client, number, operation } = request;
+        const isNew = number > (lookup(s.replicated.sessions, client)?.number ?? 0);
+        if (isNew && operation.type === 'cas' && (lookup(s.replicated.store, operation.key) ?? null) !== operation.expected) {
+          return { state: s, effects: [sendPacket(client, { type: 'done', number, output: false }, env)] };
+        }
+        ${LINES.takesRequest}`,
+      ),
+    ],
+  },
 });

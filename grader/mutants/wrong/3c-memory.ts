@@ -1,6 +1,6 @@
 /** Wrong services of lab 3C: snapshots, and the eviction of sessions. */
 import { mutantsOf } from '../mutant.ts';
-import { inService, serverImports } from '../service-edits.ts';
+import { inService, LINES, serverImports } from '../service-edits.ts';
 
 const saves = 'saveSnapshot(index, state.replicated)';
 
@@ -122,5 +122,47 @@ export const mutants3C = mutantsOf('3C', {
       'usedAt: clock, number, output });',
       'usedAt: clock, number, output, all: [...(session.all ?? []), { number, output }] });',
     ),
+  },
+  'session-is-known-by-its-client': {
+    story: `The service does not compare the id of a session. A write is executed and its session is evicted. A late copy
+      of the registration opens a new session, in which a retry is executed again.`,
+    source: 'dissertation §6.3',
+    edits: inService.sessions('session?.id !== sessionId', 'session === undefined'),
+  },
+  'registration-resets-the-session': {
+    story: `A second copy of a registration keeps the id of the session, but resets its number. If it comes between a
+      write and its retry, the write is executed twice.`,
+    source: 'dissertation §6.3',
+    edits: inService.sessions(
+      'if (known !== undefined) {',
+      `if (known !== undefined) {
+        r = { ...r, sessions: withKey(r.sessions, client, { ...known, number: 0, output: null }) };`,
+    ),
+  },
+  'snapshot-at-the-commit-index': {
+    story: `A snapshot gets Raft's commitIndex as its index. If committed entries are still on their way to apply, it
+      claims entries that its data lacks.`,
+    source: '§7',
+    edits: inService.server(saves, 'saveSnapshot(env.raft.commitIndex, state.replicated)'),
+  },
+  'only-the-leader-takes-snapshots': {
+    story: `Only a leader takes snapshots. A follower that keeps up never gets one, and its log grows without a bound.`,
+    source: '§7, "each server takes snapshots independently"',
+    edits: inService.server('const isDue =', "const isDue = env.raft.role === 'leader' &&"),
+  },
+  'expires-on-arrival': {
+    story: `A leader answers "expired" as soon as a write with an unknown session arrives. A new leader has not applied
+      the registration yet, so the client gives up although no session was evicted.`,
+    source: 'dissertation §6.3',
+    edits: [
+      serverImports,
+      inService.server(
+        LINES.takesRequest,
+        `if (request.type === 'write' && lookup(s.replicated.sessions, request.client) === undefined) {
+          return { state: s, effects: [sendPacket(request.client, { type: 'expired', number: request.number }, env)] };
+        }
+        ${LINES.takesRequest}`,
+      ),
+    ],
   },
 });

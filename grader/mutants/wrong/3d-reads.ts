@@ -94,4 +94,72 @@ export const mutants3D = mutantsOf('3D', {
     source: 'dissertation §6.4, step 3',
     edits: inService.reads('confirm.term === round?.term', 'round !== null'),
   },
+  'trusts-a-lease': {
+    story: `For 100 ms after a majority has confirmed it, a leader reads without asking. The confirmations may have been
+      delayed, so another leader can commit a write in that time, and a read misses it.`,
+    source: 'dissertation §6.4.1',
+    edits: [
+      inService.reads(
+        'confirmedBy: [env.id],',
+        'confirmedBy: isLeased ? env.servers : [env.id], isLeased,',
+      ),
+      inService.reads(
+        'const round: Round = {',
+        'const isLeased = s.leaseTerm === env.raft.currentTerm;\nconst round = {',
+      ),
+      inService.reads(
+        'return { state: { ...s, round: null }, effects };',
+        `if (round.isLeased) return { state: { ...s, round: null }, effects };
+        return { state: { ...s, round: null, leaseTerm: round.term }, effects: [...effects, { type: 'setTimer', ms: 100 }] };`,
+      ),
+      inService.kv(
+        'restore, statusChanged };',
+        'restore, statusChanged, timeout: (s) => ({ state: { ...s, leaseTerm: null }, effects: [] }) };',
+      ),
+    ],
+  },
+  'one-follower-confirms-a-read': {
+    story: `A leader reads as soon as one follower has confirmed it, which is a majority only of three servers. Of five, an
+      old leader and one follower are cut off, and return a value that the others have overwritten.`,
+    source: 'dissertation §6.4, step 3',
+    edits: inService.reads('> env.servers.length / 2', '>= Math.min(2, env.servers.length)'),
+  },
+  'ready-since-an-earlier-term': {
+    story: `A leader notes that it has applied an entry of its own term, and never clears the note. When it is elected
+      again, it reads at once, and misses a write that the leader in between has confirmed.`,
+    source: 'dissertation §6.4, step 1',
+    edits: [
+      inService.batches(
+        '{ ...s, replicated, isProposing:',
+        '{ ...s, replicated, isReady: s.isReady === true || isOwn, isProposing:',
+      ),
+      inService.reads(
+        's.appliedTerm !== env.raft.currentTerm',
+        's.appliedTerm !== env.raft.currentTerm && !s.isReady',
+      ),
+    ],
+  },
+  'confirms-with-a-remembered-term': {
+    story: `A server compares a probe with the term that it has noted in statusChanged. That call can lag: the server has
+      voted for a new leader, which commits a write, and still confirms the old one, which reads the old value.`,
+    source: 'the contract, `Service`',
+    edits: [
+      inService.server('start(): ServerStep', 'start(env)'),
+      inService.server('rounds: 0 }', 'rounds: 0, term: env.raft.currentTerm }'),
+      inService.server(
+        'return dropWork(s, env);',
+        'return dropWork({ ...s, term: env.raft.currentTerm }, env);',
+      ),
+      inService.server(
+        'confirmation(body, env)',
+        'confirmation(body, { raft: { currentTerm: s.term } })',
+      ),
+    ],
+  },
+  'waits-for-the-exact-index': {
+    story: `A read waits until lastApplied equals the noted index. If a write is applied before the confirmations arrive,
+      that moment has passed, and no read returns while this server leads.`,
+    source: 'dissertation §6.4, step 4',
+    edits: inService.reads('s.lastApplied >= round.readIndex', 's.lastApplied === round.readIndex'),
+  },
 });
