@@ -49,13 +49,14 @@ export const finding = serviceScenarios(defaults, {
     story: `The leader and one follower are partitioned from the other three servers. The client reaches all five. The
       old leader still accepts its request, and the follower still names that leader. The client must try the others.`,
     setup: serviceCluster([5]),
-    seeds: 4,
-    play(stage, world) {
+    play(stage, { servers }) {
       const client = stage.regular();
-      for (const value of 'abc') {
+      // In one of the rounds, the follower is the server that the client tries after the leader.
+      for (let distance = 1; distance < servers.length; distance++) {
         const leader = stage.leader();
-        stage.isolate(leader, world.random.pick(stage.others(leader)));
-        client.does(append('x', value), get('x'));
+        const place = (servers.indexOf(leader) + distance) % servers.length;
+        stage.isolate(leader, ...take(1, servers.slice(place)));
+        client.does(append('x', `${distance}`), get('x'));
         stage.rejoin();
       }
     },

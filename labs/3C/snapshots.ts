@@ -26,10 +26,12 @@ export const snapshots = serviceScenarios(defaults, {
   '3C.2': {
     name: 'restart-from-snapshot',
     title: 'A server restarts from its snapshot',
-    story: `All servers restart, three times. Each gets its snapshot in restore, and then the entries after it. So the
-      data must be the state exactly at the snapshot's index, or an append is lost or executed twice.`,
+    story: `All servers restart, once before their first snapshot and three times after it. Each gets its snapshot in
+      restore, and then the entries after it. So the data must be the state exactly at the snapshot's index, or an
+      append is lost or executed twice. A session that is not applied again yet has not expired.`,
     play(stage, world) {
-      const client = stage.client();
+      const client = stage.regular();
+      stage.restart();
       for (let round = 0; round < 3; round++) {
         fillLog(client);
         stage.restart();

@@ -66,11 +66,17 @@ export const fresh = serviceScenarios(defaults, {
     name: 'answer-from-newer-term',
     title: 'An answer from a newer term confirms nothing',
     story: `A replaced leader reaches the others again, before its Raft has learned the new term. They all answer its
-      question. Only a server that is still in the leader's term may count.`,
+      question. Only a server that is still in the leader's term may count. One of them has voted, but its statusChanged
+      still waits in the queue: only env.raft has its new term.`,
     needsIdealLog: true,
     play(stage, world) {
       const { old, reader, writer } = prepare(stage);
-      overwriteWithout(stage, writer, [old]);
+      const [next, voter] = take(2, stage.others(old));
+      world.take({ does: 'pause', server: voter });
+      stage.isolate(old);
+      stage.elect(next);
+      writer.asks(next, put('x', 'new'));
+      writer.waits(2_000);
       reconnectServices(world);
       reader.asks(old, get('x'));
       reader.waits(1_000);
@@ -127,22 +133,28 @@ export const fresh = serviceScenarios(defaults, {
   '3D.11': {
     name: 'new-leader-is-behind',
     title: 'A new leader reads only after an entry of its term',
-    story: `A leader commits a write and replies, but crashes before its followers learn of the commit. The next leader
-      has the entry, and a majority confirms its term. Yet its commitIndex, and so its store, is still behind.`,
+    story: `A leader commits a write and replies, but is replaced before its followers learn of the commit. The next
+      leader has the entry, and a majority confirms its term. Yet its commitIndex, and so its store, is still behind.
+      Then the first leader returns in the same way. The entries of its earlier term do not count.`,
     needsIdealLog: true,
     play(stage, world) {
-      const { old: leader, reader, writer } = prepare(stage);
-      const [follower] = take(1, stage.others(leader));
-      world.autopilot(false);
-      writer.asks(leader, put('x', 'new'));
-      writer.waits();
-      world.take({ does: 'copy', leader, follower });
-      world.take({ does: 'commit', leader });
-      writer.waits();
-      world.take({ does: 'crash', node: leader });
-      stage.elect(follower);
-      reader.asks(follower, get('x'));
-      reader.waits();
+      const { old, reader, writer } = prepare(stage);
+      const [next] = take(1, stage.others(old));
+      const handOver = (leader: ServerId, follower: ServerId, value: string): void => {
+        world.autopilot(false);
+        writer.asks(leader, put('x', value));
+        writer.waits();
+        world.take({ does: 'copy', leader, follower });
+        world.take({ does: 'commit', leader });
+        writer.waits();
+        stage.elect(follower);
+        reader.asks(follower, get('x'));
+        reader.waits();
+      };
+      handOver(old, next, 'new');
+      stage.heal();
+      world.run(MOMENT_MS);
+      handOver(next, old, 'newer');
     },
   },
   '3D.12': {

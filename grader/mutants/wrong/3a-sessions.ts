@@ -134,4 +134,24 @@ export const mutants3A = mutantsOf('3A', {
       "(old ?? '') !== (operation.expected ?? '')",
     ),
   },
+  'backoff-without-a-limit': {
+    story: `The client doubles its timeout after each attempt without a reply, and has no upper limit. After an outage of
+      half a minute, it sleeps for more than 10 s although the cluster is back.`,
+    source: 'dissertation §6.2',
+    edits: [
+      inService.client(
+        'operation, number: s.number + 1 }',
+        'operation, number: s.number + 1, silences: 0 }',
+      ),
+      inService.client(
+        '{ ...s, leaderId: reply.leaderId }',
+        '{ ...s, leaderId: reply.leaderId, silences: 0 }',
+      ),
+      inService.client(
+        'leaderId: null, guesses }',
+        'leaderId: null, guesses, silences: s.silences + 1 }',
+      ),
+      inService.client('armTimer(RETRY_MS)', 'armTimer(RETRY_MS * 2 ** s.silences)'),
+    ],
+  },
 });

@@ -170,26 +170,6 @@ export const mutants3B = mutantsOf('3B', {
       ${applies}`,
     ),
   },
-  'backoff-without-a-limit': {
-    story: `The client doubles its timeout after each attempt without a reply, and has no upper limit. After an outage of
-      half a minute, it sleeps for more than 10 s although the cluster is back.`,
-    source: 'dissertation §6.2',
-    edits: [
-      inService.client(
-        'operation, number: s.number + 1 }',
-        'operation, number: s.number + 1, silences: 0 }',
-      ),
-      inService.client(
-        '{ ...s, leaderId: reply.leaderId }',
-        '{ ...s, leaderId: reply.leaderId, silences: 0 }',
-      ),
-      inService.client(
-        'leaderId: null, guesses }',
-        'leaderId: null, guesses, silences: s.silences + 1 }',
-      ),
-      inService.client('armTimer(RETRY_MS)', 'armTimer(RETRY_MS * 2 ** s.silences)'),
-    ],
-  },
   'waits-for-a-lost-entry': {
     story: `A leader proposes the next entry when its previous one is applied, and keeps waiting after a change of term.
       The entry is replaced, the server is elected again, and no call returns while it leads.`,

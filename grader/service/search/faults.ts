@@ -84,6 +84,9 @@ export function partition(flow: Flow, server: ServerId): void {
     holdsLog: ({ leader, follower }) => isAcross(leader, follower),
     holdsPacket: ({ from, to }) => holdsPackets && isAcross(from, to),
   }));
+  // A voter's service may hear of the new term much later than its Raft.
+  const [, voter] = majority;
+  if (voter !== undefined && random.chance(0.25)) pause(flow, voter);
   if (flow.leaders().includes(server) || random.chance(0.3)) flow.elect(majority);
 }
 

@@ -99,26 +99,36 @@ function strandRequest(flow: Flow): void {
   if (random.chance(0.5) && flow.elect([old])) flow.serve(client);
 }
 
+/** A server leads again after another one, or after a restart. Its notes and packets of the earlier term remain. */
+function returnToOffice(flow: Flow, server: ServerId): void {
+  if (flow.random.chance(0.5)) restart(flow, server);
+  else changeLeader(flow);
+  flow.settle();
+  flow.elect([server]);
+}
+
 /** A server falls behind, a write returns, and a read goes to that server. It may get old answers to its questions. */
 function readBehind(flow: Flow): void {
   const { random, world } = flow;
-  let server = aServer(flow);
+  const server = aServer(flow);
   if (random.chance(0.5)) {
-    const old = server;
-    askAt(flow, old, flow.operations.read());
+    askAt(flow, server, flow.operations.read());
     if (random.chance(0.5))
-      hold(flow, 'peers', ({ from, to }) => to === old && world.servers.includes(from));
+      hold(flow, 'peers', ({ from, to }) => to === server && world.servers.includes(from));
     flow.settle();
+    if (random.chance(0.3)) {
+      returnToOffice(flow, server);
+      write(flow);
+    }
   }
   const way = random.pick(['replaced', 'replaced', 'replaced', 'paused', 'promoted']);
   if (way === 'replaced') partition(flow, server);
   else if (way === 'paused') pause(flow, server);
-  else slowLog(flow, 'learnCommit');
+  else demote(flow, server);
   write(flow);
   if (way === 'promoted') {
-    changeLeader(flow);
+    flow.elect([server]);
     if (random.chance(0.5)) slowLog(flow, 'commit');
-    server = flow.leaders().at(-1) ?? server;
   }
   const reader = askAt(flow, server, flow.operations.read());
   for (let echoes = random.int(0, 2); echoes > 0; echoes--) {
@@ -126,6 +136,13 @@ function readBehind(flow: Flow): void {
     echo(flow, server);
   }
   flow.settle(() => !flow.isWaiting(reader));
+}
+
+/** A server follows another one, and is slow to learn of its commits. */
+function demote(flow: Flow, server: ServerId): void {
+  const others = flow.world.servers.filter((id) => id !== server);
+  if (flow.leaders().includes(server)) flow.elect(flow.random.shuffle(others));
+  slowLog(flow, 'learnCommit');
 }
 
 function deafen(flow: Flow, node: string): void {
