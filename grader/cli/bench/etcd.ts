@@ -12,6 +12,7 @@ import { request } from 'undici';
 import { RealCluster } from '../../cluster/real-cluster.ts';
 import type { RealSubmission } from '../cluster/prepare-submission.ts';
 import { UsageError } from '../command-line.ts';
+import { ProgressLine } from '../common/progress-line.ts';
 import { counted } from '../common/terminal.ts';
 import { median } from './median.ts';
 
@@ -24,7 +25,13 @@ const MEMBERS = [0, 1, 2];
 const KEYS = 1000;
 /** The numbers of keys in a large and in a small store, and the number of clients that write to them. */
 const [MANY_KEYS, FEW_KEYS, GROWTH_CLIENTS] = [100_000, 10_000, 64];
+/** The least number of writes that a store gets before it is measured. Node.js compiles its code meanwhile. */
+const WARM_UP_WRITES = 10_000;
+/** The clients that warm up a store with many entries, and those that fill one with large batches. */
+const [WARM_UP_CLIENTS, FILL_CLIENTS] = [4, 256];
 const VALUE = 'v'.repeat(256);
+
+const progress = new ProgressLine();
 
 interface Store {
   /** The address of the leader, `undefined` if there is none now. */
@@ -55,6 +62,7 @@ export async function* compareWithEtcd(
   }
   const [own, etcd] = [await startOwn(submission, folder), await startEtcd(folder)];
   try {
+    for (const store of [own, etcd]) await prepare({ store, clients: WARM_UP_CLIENTS, keys: KEYS });
     for (const clients of CLIENTS) {
       const load = { clients, keys: KEYS };
       const about = `of the writes of etcd, with ${counted(clients, 'client')}`;
@@ -71,8 +79,10 @@ async function compareSizes(submission: RealSubmission, folder: string): Promise
   try {
     const large = { store: stores[0], clients: GROWTH_CLIENTS, keys: MANY_KEYS };
     const small = { store: stores[1], clients: GROWTH_CLIENTS, keys: FEW_KEYS };
-    // The same number of writes warms up both stores.
-    for (const load of [large, small]) await write(load, (n) => n < MANY_KEYS);
+    for (const load of [large, small]) {
+      await prepare({ ...load, clients: FILL_CLIENTS });
+      await prepare({ ...load, keys: FEW_KEYS });
+    }
     const [many, few] = [large, small].map(({ keys }) => keys.toLocaleString('en-US'));
     const about = `of its own writes with ${few} keys, with ${many} keys`;
     return await compare(large, small, about);
@@ -81,11 +91,23 @@ async function compareSizes(submission: RealSubmission, folder: string): Promise
   }
 }
 
+/** Writes each key at least once, without measuring. */
+async function prepare(load: WriteLoad): Promise<void> {
+  const all = Math.max(load.keys, WARM_UP_WRITES);
+  await write(load, (writes) => {
+    if (writes % 100 === 0) progress.show(`Preparing a store: ${writes} of ${all} writes`);
+    return writes < all;
+  });
+}
+
 /** Describes the round with the median ratio. The stores take turns, so that other load on the machine hits both. */
 async function compare(one: WriteLoad, other: WriteLoad, about: string): Promise<string> {
   const rounds: (readonly [number, number])[] = [];
-  for (let round = 0; round < ROUNDS; round++)
+  for (let round = 0; round < ROUNDS; round++) {
+    progress.show(`Round ${round + 1} of ${ROUNDS}, with ${counted(one.clients, 'client')}`);
     rounds.push([await rateOf(one), await rateOf(other)]);
+  }
+  progress.clear();
   const [rate, base] = median(rounds, ([first, second]) => first / second);
   const ratio = (rate / base).toFixed(2).padStart(8);
   return `${ratio}  ${about} (${Math.round(rate)} / ${Math.round(base)} per second)`;
@@ -109,7 +131,9 @@ async function write(
   const writing = Array.from({ length: clients }, async () => {
     while (goesOn(writes)) {
       const key = `k${writes++ % keys}`;
-      while ((await store.write(leader, key)) !== 200) leader = await leaderOf(store);
+      // A server may close an idle connection just as a request is sent.
+      const attempt = (): Promise<number | null> => store.write(leader, key).catch(() => null);
+      while ((await attempt()) !== 200) leader = await leaderOf(store);
     }
   });
   await Promise.all(writing);
@@ -126,7 +150,14 @@ async function leaderOf(store: Store): Promise<string> {
 
 async function startOwn(submission: RealSubmission, parent: string): Promise<RunningStore> {
   const folder = await mkdtemp(join(parent, 'own-'));
-  const cluster = await RealCluster.open({ ...submission, size: MEMBERS.length, folder });
+  const cluster = await RealCluster.open({
+    ...submission,
+    size: MEMBERS.length,
+    folder,
+    onEnd(server, problem) {
+      throw new Error(`${server} ended during the benchmark: ${problem}`);
+    },
+  });
   return {
     async stop() {
       await cluster.stop();
