@@ -31,6 +31,14 @@ const PROGRAMS = [
   'grader/cli/entries/worker.ts',
   'grader/cli/entries/reader.ts',
   'grader/cli/entries/lab-worker.ts',
+  'grader/cli/entries/module-worker.ts',
+];
+/** Files that no bundle imports. The lock file changes with any package, and the hash of the kit covers the contract. */
+const WATCHED = [
+  'package-lock.json',
+  'grader/cli/from-sources.mjs',
+  'skeleton/contract/index.ts',
+  'skeleton/contract/raft.ts',
 ];
 
 process.setSourceMapsEnabled(true);
@@ -77,10 +85,7 @@ function current() {
 /** Builds, and returns the name of the build; `null` if the folder cannot be written. */
 async function build() {
   const { build: bundle } = await import('esbuild');
-  // The lock file changes when any package changes.
-  const states = new Map(
-    ['package-lock.json', 'grader/cli/from-sources.mjs'].map((path) => [path, stateOf(path)]),
-  );
+  const states = new Map(WATCHED.map((path) => [path, stateOf(path)]));
   /** @type {import('esbuild').BuildOptions & { write: false }} */
   const options = {
     absWorkingDir: ROOT,

@@ -15,6 +15,7 @@ import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
+import { gradingCode } from '../grade/kit-hash.ts';
 import { keepingParse } from '../tla/kept.ts';
 import { tlaParser } from '../tla/load.ts';
 
@@ -29,7 +30,7 @@ describe('the start of raft-lab', () => {
   /** A copy of the kit, so that a source can be changed. */
   beforeAll(async () => {
     await mkdir(join(kit, 'node_modules'), { recursive: true });
-    for (const name of ['grader', 'labs', 'skeleton', 'spec', ...FILES]) {
+    for (const name of ['grader', 'labs', 'reference', 'skeleton', 'spec', ...FILES]) {
       await cp(name, join(kit, name), { recursive: true });
     }
     for (const name of await readdir('node_modules')) {
@@ -55,6 +56,13 @@ describe('the start of raft-lab', () => {
     expect(await raftLab('spec', 'ForgetsItsVote')).toBe(text);
     expect(await builds()).toEqual([build]);
     expect(await readdir(join(cache, 'raft-lab-kit', build))).toContain('Raft.tla.json');
+  });
+
+  it.runIf(TEST_ALL)('watches every file that the hash of the kit covers', async () => {
+    const { paths } = JSON.parse(await readFile(join(cache, 'raft-lab-kit/stamp.json'), 'utf8'));
+    const { files } = await gradingCode('.');
+    const sources = files.map((file) => join(file)).filter((file) => file !== '<stdin>');
+    expect(paths).toEqual(expect.arrayContaining(sources));
   });
 
   it.runIf(TEST_ALL)(

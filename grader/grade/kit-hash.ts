@@ -6,6 +6,7 @@
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import { build, type Plugin } from 'esbuild';
@@ -93,9 +94,30 @@ export function kitHash(
   return createHash('sha256').update(text).digest('hex');
 }
 
-/** @param folder - The root of the kit's sources. */
-export async function gradingCode(folder: string): Promise<GradingCode> {
+/**
+ * @param folder - The root of the kit's sources.
+ * @param kept - The folder of a build of these sources. The bundle is kept there, because making it takes a second.
+ */
+export async function gradingCode(folder: string, kept?: string): Promise<GradingCode> {
   const root = realpathSync.native(folder);
+  const code = kept === undefined ? await bundled(root) : await bundledOnce(root, kept);
+  return { ...code, skeleton: skeletonChecksums(join(root, 'skeleton')) };
+}
+
+type BundledCode = Omit<GradingCode, 'skeleton'>;
+
+async function bundledOnce(root: string, kept: string): Promise<BundledCode> {
+  const file = join(kept, 'grading-code.json');
+  try {
+    return JSON.parse(await readFile(file, 'utf8'));
+  } catch {
+    const code = await bundled(root);
+    await writeFile(file, JSON.stringify(code)).catch(() => {}); // The folder may be read-only.
+    return code;
+  }
+}
+
+async function bundled(root: string): Promise<BundledCode> {
   const contents = ENTRY_POINTS.map((file, at) => `export * as entry${at} from './${file}';`);
   const { outputFiles, metafile } = await build({
     stdin: { contents: contents.join('\n'), resolveDir: root },
@@ -116,7 +138,6 @@ export async function gradingCode(folder: string): Promise<GradingCode> {
   const names = imports.flatMap(({ path }) => (isBuiltin(path) ? [] : (PACKAGE.exec(path) ?? [])));
   return {
     script: outputFiles.map(({ text }) => text.replace(PROSE, '')).join(''),
-    skeleton: skeletonChecksums(join(root, 'skeleton')),
     files: Object.keys(inputs),
     packages: [...installed(names, root)].sort(),
   };

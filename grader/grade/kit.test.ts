@@ -62,7 +62,7 @@ it('the hash covers the rules of the specification, but not its comments or line
 describe.runIf(TEST_ALL)('in a copy of the kit', () => {
   const copy = mkdtempSync(join(tmpdir(), 'raft-kit-'));
   beforeAll(() => {
-    for (const part of ['grader', 'labs', 'skeleton', 'package.json']) {
+    for (const part of ['grader', 'labs', 'reference', 'skeleton', 'package.json']) {
       cpSync(join(ROOT, part), join(copy, part), { recursive: true });
     }
     symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'), 'junction');

@@ -35,7 +35,7 @@ async function ofSources(): Promise<Omit<Kit, 'node'>> {
   await checkCompiler();
   const [{ version }, code, ...specification] = await Promise.all([
     jsonOf(new URL('package.json', ROOT)),
-    gradingCode(fileURLToPath(ROOT)),
+    gradingCode(fileURLToPath(ROOT), process.env['RAFT_LAB_BUILT']),
     readableSpec(),
     readableJudgeSource(),
   ]);

@@ -112,9 +112,10 @@ export class Session {
     const { folder, programs, sandbox = DEFAULT_LEVEL, unreadable, edits = [], labs } = options;
     const reader = options.reader ?? readerOf(folder, { programs, sandbox });
     try {
-      if (programs.specification !== null) checkSpecification(programs.specification);
       const code = new Map<string, PlayedCode>();
       for (const main of labs.length === 0 ? ([RAFT_FILE] as const) : mainFilesOf(labs)) {
+        const { specification } = programs;
+        if (main === RAFT_FILE && specification !== null) checkSpecification(specification);
         const source = { folder, main, edits, unreadable };
         const played = await PlayedCode.open(reader, source, (one) => poolOf(options, main, one));
         code.set(main, played);
