@@ -46,7 +46,7 @@ export interface Variant extends EditedRaft {
   readonly lacks?: Feature;
   /** Only for a service: the last lab for which it is correct. */
   readonly lastLab?: LabId;
-  /** The folder of a Raft that is written from scratch, next to this file. Default: the reference. */
+  /** The folder of a Raft or a service that is written from scratch, next to this file. Default: the reference. */
   readonly folder?: string;
 }
 

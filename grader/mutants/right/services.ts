@@ -112,4 +112,12 @@ export const services = variantsOf({
     lastLab: '3B',
     edits: asInLab3B,
   },
+  'any-server': {
+    story: `A model wrote this service from the handouts alone. The server that gets a request forwards it to the leader,
+      and answers it from its own state, also a read. No server says "not the leader", and the pause of a client doubles
+      up to 1 s.`,
+    lastLab: '3D',
+    folder: 'any-server',
+    edits: [],
+  },
 });
