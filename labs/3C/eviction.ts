@@ -108,16 +108,15 @@ export const eviction = serviceScenarios(defaults, {
     points: 5,
     play(stage, world) {
       const regulars = stage.regulars(LIMITS.sessions - 1);
+      const reason = `fewer than ${LIMITS.sessions} others had written since its last write`;
       for (let round = 1; round <= 10; round++) {
         stage.regular();
         if (round === 10) world.run(60_000);
-        for (const client of world.random.shuffle(regulars)) client.does(put('x', client.id));
+        for (const client of world.random.shuffle(regulars)) {
+          client.does(put('x', client.id));
+          mustNotGiveUp(world, 0, reason);
+        }
       }
-      mustNotGiveUp(
-        world,
-        0,
-        `fewer than ${LIMITS.sessions} others had written since its last write`,
-      );
     },
   },
   '3C.13': {

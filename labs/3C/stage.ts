@@ -55,9 +55,25 @@ export function logsMustBeShort(world: ServiceWorld): void {
 /** Rule: no state is larger than its limit. */
 export function statesMustBeSmall(world: ServiceWorld, after: string): void {
   for (const server of world.servers) {
-    const size = JSON.stringify(world.server(server).state).length;
+    const { state } = world.server(server);
+    const size = sizeOf(state);
     if (size <= STATE_MAX) continue;
     const seen = `the state of ${server} has ${size} characters of JSON after ${after}`;
-    world.wrong(BOUNDED, `${seen}; the limit is ${STATE_MAX}`);
+    const bulk = bulkOf(state, size).join('.');
+    const where = bulk === '' ? '' : `. Most of them are in ${bulk}`;
+    world.wrong(BOUNDED, `${seen}; the limit is ${STATE_MAX}${where}`);
   }
+}
+
+/** The path of the innermost field that has more than half of the characters. */
+function bulkOf(value: unknown, total: number): readonly string[] {
+  // A large map of the skeleton has the field `parts`, which the student has not named.
+  if (typeof value !== 'object' || value === null || Array.isArray(value) || 'parts' in value)
+    return [];
+  const [name, field] = Object.entries(value).find(([, one]) => 2 * sizeOf(one) > total) ?? [];
+  return name === undefined ? [] : [name, ...bulkOf(field, total)];
+}
+
+function sizeOf(value: unknown): number {
+  return JSON.stringify(value).length;
 }

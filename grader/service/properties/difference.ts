@@ -1,4 +1,5 @@
 /** The first place in which two JSON values differ. The order of an object's fields does not matter. */
+import { pairsIn } from '../report/json-words.ts';
 
 const VALUE_LENGTH_MAX = 80;
 
@@ -24,7 +25,7 @@ export function differenceOf(
 ): StateDifference | null {
   if (one === other || (one === equal[0] && other === equal[1])) return null;
   if (!hasParts(one) || !hasParts(other) || Array.isArray(one) !== Array.isArray(other)) {
-    return { path: '', one: inShort(one), other: inShort(other) };
+    return byKey(one, other) ?? { path: '', one: inShort(one), other: inShort(other) };
   }
   const [keys, otherKeys] = [Object.keys(one), Object.keys(other)];
   const all = otherKeys.length > keys.length ? otherKeys : keys;
@@ -32,9 +33,17 @@ export function differenceOf(
     const [part, otherPart] = [partOf(one, key), partOf(other, key)];
     if (part === otherPart) continue;
     const found = differenceOf(part, otherPart, [partOf(equal[0], key), partOf(equal[1], key)]);
-    if (found !== null) return { ...found, path: stepTo(key, Array.isArray(one)) + found.path };
+    if (found === null) continue;
+    return byKey(one, other) ?? { ...found, path: stepTo(key, Array.isArray(one)) + found.path };
   }
   return null;
+}
+
+/** The difference of two maps of the skeleton, with a key in its path instead of the place of a pair. */
+function byKey(one: unknown, other: unknown): StateDifference | null {
+  const [pairs, otherPairs] = [pairsIn(one), pairsIn(other)];
+  if (pairs === null || otherPairs === null) return null;
+  return differenceOf(Object.fromEntries(pairs), Object.fromEntries(otherPairs));
 }
 
 function hasParts(value: unknown): value is JsonFields {

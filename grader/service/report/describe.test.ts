@@ -63,6 +63,18 @@ it('shows a packet where it arrives if its sender is left out, and the console u
   );
 });
 
+it('names the two steps that execute an operation, also if they are not among the last', () => {
+  const run = appendedTwice();
+  const [first, second] = run.events.filter(
+    (e) => e.kind === 'service' && e.input.type === 'apply',
+  );
+  const text = describeServiceRun(run).join('\n');
+  expect(text).toContain(
+    `Steps #${first?.n} and #${second?.n} both apply an entry with append("x", "a").`,
+  );
+  expect(text).toContain(`  #${first?.n}: `);
+});
+
 it('shows the retries of a stalled call only twice, and counts them', () => {
   const lines = describeServiceRun(neverAnswered(true), { name });
   expect(lines.filter((line) => line.endsWith('c2 has a timeout'))).toHaveLength(2);

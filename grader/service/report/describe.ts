@@ -13,6 +13,7 @@ import {
   type RecordedCall,
   relatedCalls,
 } from './calls.ts';
+import { twoExecutionsOf } from './executions.ts';
 import { rangeText } from './log-words.ts';
 import { wordsOf } from './moment-words.ts';
 import { lastIndexOf, momentsIn, type ServiceMoment } from './moments.ts';
@@ -39,11 +40,14 @@ export function describeServiceRun(
   const [all, calls] = [momentsIn(events), callsIn(events)];
   const failed = failedCallOf(calls, ended);
   const stall = failed?.explanation === null ? stallIn(all, failed.call) : null;
+  const repeated = failed?.explanation?.repeated;
+  const twice = repeated ? twoExecutionsOf(repeated, all) : null;
+  const named = [stall?.moment, ...(twice?.moments ?? [])];
   const steps = all.filter(({ isQuiet, event }) => !isQuiet || output.has(event.n));
   const news = steps.filter((moment) => !stall?.repetitions.has(moment));
   const latest = news.slice(-SHOWN[name === undefined ? 'last' : 'shortest']);
   const isKept = (moment: ServiceMoment): boolean =>
-    latest.includes(moment) || moment === stall?.moment || moment.event.n === ended.since;
+    latest.includes(moment) || named.includes(moment) || moment.event.n === ended.since;
   const hasTimers = ended.verdict === 'no progress' || ended.rule?.id === 'message-budget';
   const describe = (moment: ServiceMoment): readonly string[] => [
     ...stepLines(
@@ -65,7 +69,7 @@ export function describeServiceRun(
     ...withGaps(steps, isKept, stall?.repetitions).flatMap((part) =>
       typeof part === 'string' ? [part] : describe(part),
     ),
-    ...[...verdict, ...(stall === null ? [] : [stall.text])].flatMap(hanging),
+    ...[...verdict, ...[stall, twice].flatMap((note) => note?.text ?? [])].flatMap(hanging),
   ];
   return [
     name === undefined ? 'Last steps:' : `${name} that ${what}: ${counted(news.length, 'step')}`,

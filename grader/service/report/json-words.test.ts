@@ -27,6 +27,19 @@ it("names the changed key of the skeleton's map, at any size", () => {
   }
 });
 
+it('shows the changed items of a list that is too long to show', () => {
+  const [a, b, c] = ['ada', 'bob', 'cy'].map((client) => ({ client, number: 1, output: null }));
+  const changes = (before: unknown, after: unknown) =>
+    stateChanges({ all: before }, { all: after });
+  expect(changes([a, b], [a, { ...b, number: 2 }])).toEqual(['all[1].number: 1 → 2']);
+  expect(changes([a, b], [b, c])).toEqual([
+    'all loses {client: "ada", number: 1, output: null}',
+    'all gains {client: "cy", number: 1, output: null}',
+  ]);
+  expect(changes([a], [a, a])).toEqual(['all gains {client: "ada", number: 1, output: null}']);
+  expect(changes([a, b], [b, a])).toEqual(['all: the same items, in another order']);
+});
+
 it('shows every kind of change', () => {
   expect(stateChanges({ a: { b: 1 }, list: [1] }, { a: { constructor: 2 }, list: [] })).toEqual([
     'a.b: 1 → none',

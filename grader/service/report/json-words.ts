@@ -6,9 +6,10 @@ import { operationText, valueText } from './call-words.ts';
 
 type DataFields = Readonly<Record<string, unknown>>;
 
-/** The maximum length of a value, and of each side of a change. */
+/** The maximum length of a value, of each side of a change, and of an item that a list gains or loses. */
 const DATA_MAX = 110;
 const SIDE_MAX = 44;
+const ITEM_MAX = 64;
 const NAME = /^[A-Za-z_$][\w$]*$/;
 
 /** A value as code would have it, with operations as calls: `{number: 1, operation: get("x")}`. */
@@ -45,7 +46,7 @@ function isOperation(value: unknown): value is Operation {
   );
 }
 
-/** The operations inside a command or a packet. Only a picture uses them, as labels. */
+/** The operations inside a command or a packet. Only pictures and reports use them. */
 export function operationsIn(value: unknown): readonly Operation[] {
   if (isOperation(value)) return [value];
   return typeof value === 'object' && value !== null
@@ -58,6 +59,10 @@ export function stateChanges(before: unknown, after: unknown, path = ''): readon
   if (sameJson(before, after)) return [];
   const [old, now] = [fieldsOf(before), fieldsOf(after)];
   if (old === null || now === null) {
+    const isCut = [before, after].some((side) => sideText(side).endsWith('…'));
+    if (isCut && Array.isArray(before) && Array.isArray(after)) {
+      return listChanges(before, after, path || 'state');
+    }
     return [`${path || 'state'}: ${sideText(before)} → ${sideText(after)}`];
   }
   const changes = [...new Set([...old.keys(), ...now.keys()])].flatMap((name) => {
@@ -65,6 +70,34 @@ export function stateChanges(before: unknown, after: unknown, path = ''): readon
     return stateChanges(old.get(name), now.get(name), path + inner);
   });
   return changes.length > 0 ? changes : [`${path || 'state'}: the same pairs, in another order`];
+}
+
+/** The changes of a list that is too long to show: inside its only changed item, or the items that come and go. */
+function listChanges(
+  before: readonly unknown[],
+  after: readonly unknown[],
+  path: string,
+): readonly string[] {
+  const [lost, gained] = [missingFrom(after, before), missingFrom(before, after)];
+  const place = before.indexOf(lost[0]);
+  if (lost.length === 1 && gained.length === 1 && after[place] === gained[0]) {
+    return stateChanges(lost[0], gained[0], `${path}[${place}]`);
+  }
+  const changes = [
+    ...lost.map((item) => `${path} loses ${dataText(item, ITEM_MAX)}`),
+    ...gained.map((item) => `${path} gains ${dataText(item, ITEM_MAX)}`),
+  ];
+  return changes.length > 0 ? changes : [`${path}: the same items, in another order`];
+}
+
+/** The items that a list lacks. An item that occurs twice must be in the list twice. */
+function missingFrom(list: readonly unknown[], items: readonly unknown[]): readonly unknown[] {
+  const unmatched = [...list];
+  return items.filter((item) => {
+    const place = unmatched.findIndex((other) => sameJson(other, item));
+    if (place >= 0) unmatched.splice(place, 1);
+    return place < 0;
+  });
 }
 
 function sideText(value: unknown): string {
@@ -79,7 +112,8 @@ function fieldsOf(value: unknown): ReadonlyMap<string, unknown> | null {
   return map.size === pairs.length ? map : null;
 }
 
-function pairsIn(value: unknown): readonly (readonly [string, unknown])[] | null {
+/** The pairs of the skeleton's `JsonMap`; `null` for other values. */
+export function pairsIn(value: unknown): readonly (readonly [string, unknown])[] | null {
   if (Array.isArray(value)) return value.every(isPair) ? value : null;
   if (!isRecord(value) || !isBranch(value)) return null;
   const parts = value.parts.map(pairsIn);
