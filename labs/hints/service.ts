@@ -43,6 +43,7 @@ const oneServer: readonly Hint[] = [
       'A duplicate gets no reply, or one that is computed from the current value.',
       'The session is updated only if the store has changed, so a failed cas can run again.',
       'A saved output of false, 0 or null is taken for a missing one.',
+      'A reply has no number, so the client takes the second reply to one call for the reply to the next.',
     ],
   },
   {
@@ -122,6 +123,7 @@ const memory: readonly Hint[] = [
       'Only the leader takes snapshots, or the path for a no-op or a duplicate skips the check.',
       'A session keeps all outputs, or a table keeps requests that are answered.',
       'A deleted key or an evicted client stays in its map with an empty value.',
+      'The service never evicts a session, or does not take the limit from env.limits.sessions.',
     ],
   },
   {
