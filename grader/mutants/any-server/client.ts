@@ -5,13 +5,13 @@
  */
 import type { Environment, ServerId } from '../../../skeleton/contract/index.ts';
 import type { Client, ClientStep, Operation } from '../../../skeleton/contract/service.ts';
-import { type Errand, type Receipt, send } from './packets.ts';
+import { type AnyRequest, type OutcomePacket, send } from './packets.ts';
 
 /** The pause before a retry doubles from the first value to the second. */
 const FIRST_PAUSE_MS = 100;
 const LONGEST_PAUSE_MS = 1000;
 
-type Caller = {
+type ClientState = {
   readonly operation: Operation | null;
   readonly number: number;
   readonly session: number | null;
@@ -20,7 +20,7 @@ type Caller = {
   readonly pauseMs: number;
 };
 
-export const client: Client<Caller> = {
+export const client: Client<ClientState> = {
   start(env) {
     const position = Math.floor(env.random() * env.servers.length);
     const state = { operation: null, number: 0, session: null, position, pauseMs: FIRST_PAUSE_MS };
@@ -36,40 +36,40 @@ export const client: Client<Caller> = {
   },
 
   receive(before, packet, env) {
-    const { number, resolution, leaderId } = packet.body as Receipt;
+    const { number, outcome, leaderId } = packet.body as OutcomePacket;
     if (before.operation === null || number !== before.number)
       return { state: before, effects: [] };
     const s = { ...before, position: env.servers.indexOf(leaderId ?? packet.from) };
-    switch (resolution.type) {
+    switch (outcome.type) {
       case 'registered':
-        return begin({ ...s, session: resolution.session }, env);
+        return begin({ ...s, session: outcome.session }, env);
       case 'expired':
         return { state: { ...s, operation: null, session: null }, effects: [{ type: 'giveUp' }] };
       case 'done':
         return {
           state: { ...s, operation: null },
-          effects: [{ type: 'return', output: resolution.output }],
+          effects: [{ type: 'return', output: outcome.output }],
         };
     }
   },
 };
 
 /** Sends a request with a new number. */
-function begin(s: Caller, env: Environment): ClientStep<Caller> {
+function begin(s: ClientState, env: Environment): ClientStep<ClientState> {
   return ask({ ...s, number: s.number + 1, pauseMs: FIRST_PAUSE_MS }, env);
 }
 
-function ask(s: Caller, env: Environment): ClientStep<Caller> {
+function ask(s: ClientState, env: Environment): ClientStep<ClientState> {
   const server = env.servers[s.position] as ServerId;
   return {
     state: s,
-    effects: [send(server, errandOf(s, env), env), { type: 'setTimer', ms: s.pauseMs }],
+    effects: [send(server, requestOf(s, env), env), { type: 'setTimer', ms: s.pauseMs }],
   };
 }
 
-function errandOf({ operation, number, session }: Caller, env: Environment): Errand {
-  const ticket = { client: env.id, number };
-  if (operation?.type === 'get') return { type: 'read', ...ticket, key: operation.key };
-  if (operation === null || session === null) return { type: 'register', ...ticket };
-  return { type: 'write', ...ticket, session, operation };
+function requestOf({ operation, number, session }: ClientState, env: Environment): AnyRequest {
+  const name = { client: env.id, number };
+  if (operation?.type === 'get') return { type: 'read', ...name, key: operation.key };
+  if (operation === null || session === null) return { type: 'register', ...name };
+  return { type: 'write', ...name, session, operation };
 }

@@ -1,5 +1,5 @@
 /**
- * The bodies of all packets. A command in the log is a list of orders, which may be empty.
+ * The bodies of all packets. A command in the log is a list of logged requests, which may be empty.
  *
  * @module
  */
@@ -7,28 +7,30 @@ import type { Environment, Json, ServerId } from '../../../skeleton/contract/ind
 import type { CommonEffect, Operation } from '../../../skeleton/contract/service.ts';
 
 /** The name of one request. A retry keeps it, and a registration has its own. */
-export type Ticket = { readonly client: string; readonly number: number };
+export type NumberedRequest = { readonly client: string; readonly number: number };
 
 /** A request that goes through the log. */
-export type Order = Ticket &
+export type LoggedRequest = NumberedRequest &
   (
     | { readonly type: 'register' }
     | { readonly type: 'write'; readonly session: number; readonly operation: Operation }
   );
 
 /** Any request of a client. */
-export type Errand = Order | (Ticket & { readonly type: 'read'; readonly key: string });
+export type AnyRequest =
+  | LoggedRequest
+  | (NumberedRequest & { readonly type: 'read'; readonly key: string });
 
 /** The end of a request. */
-export type Resolution =
+export type RequestOutcome =
   | { readonly type: 'done'; readonly output: Json }
   | { readonly type: 'registered'; readonly session: number }
   | { readonly type: 'expired' };
 
 /** The only packet that a client gets. */
-export type Receipt = {
+export type OutcomePacket = {
   readonly number: number;
-  readonly resolution: Resolution;
+  readonly outcome: RequestOutcome;
   readonly leaderId: ServerId | null;
 };
 
@@ -37,22 +39,22 @@ export type RoundName = { readonly term: number; readonly round: number };
 
 /** A packet to a server. */
 export type Inbound =
-  | Errand
-  | { readonly type: 'forward'; readonly errand: Errand }
-  | (Ticket & { readonly type: 'read-index'; readonly index: number })
+  | AnyRequest
+  | { readonly type: 'forward'; readonly request: AnyRequest }
+  | (NumberedRequest & { readonly type: 'read-index'; readonly index: number })
   | (RoundName & { readonly type: 'question' | 'confirmation' });
 
-export function send(to: string, body: Inbound | Receipt, env: Environment): CommonEffect {
+export function send(to: string, body: Inbound | OutcomePacket, env: Environment): CommonEffect {
   return { type: 'send', packet: { from: env.id, to, body } };
 }
 
 /** Adds an item to a list that has only the newest request of each client. */
-export function withNewest<T extends Ticket>(list: readonly T[], item: T): readonly T[] {
+export function withNewest<T extends NumberedRequest>(list: readonly T[], item: T): readonly T[] {
   if (list.some(({ client, number }) => client === item.client && number >= item.number))
     return list;
   return [...list.filter(({ client }) => client !== item.client), item];
 }
 
-export function sameTicket(one: Ticket, other: Ticket): boolean {
+export function sameRequest(one: NumberedRequest, other: NumberedRequest): boolean {
   return one.client === other.client && one.number === other.number;
 }

@@ -6,14 +6,17 @@
 import type { Json } from '../../../skeleton/contract/index.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';
 
-export type Shelf = Readonly<Record<string, string>>;
+export type PrefixedStore = Readonly<Record<string, string>>;
 
-export function valueIn(store: Shelf, key: string): string | null {
+export function valueIn(store: PrefixedStore, key: string): string | null {
   return store[`$${key}`] ?? null;
 }
 
 /** Executes one operation, and returns the new store and the output. */
-export function perform(store: Shelf, operation: Operation): { store: Shelf; output: Json } {
+export function perform(
+  store: PrefixedStore,
+  operation: Operation,
+): { store: PrefixedStore; output: Json } {
   const field = `$${operation.key}`;
   const { [field]: old = null, ...others } = store;
   switch (operation.type) {
