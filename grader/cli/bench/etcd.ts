@@ -126,15 +126,20 @@ async function write(
   { store, clients, keys }: WriteLoad,
   goesOn: (writes: number) => boolean,
 ): Promise<number> {
-  let leader = await leaderOf(store);
+  let leader = leaderOf(store);
   let writes = 0;
-  const writing = Array.from({ length: clients }, async () => {
-    while (goesOn(writes)) {
-      const key = `k${writes++ % keys}`;
+  const put = async (key: string): Promise<void> => {
+    for (;;) {
+      const asked = leader;
       // A server may close an idle connection just as a request is sent.
-      const attempt = (): Promise<number | null> => store.write(leader, key).catch(() => null);
-      while ((await attempt()) !== 200) leader = await leaderOf(store);
+      const status = await store.write(await asked, key).catch(() => null);
+      if (status === 200) return;
+      // One search serves all clients. A search for each would overload the servers, and never end.
+      if (leader === asked) leader = leaderOf(store);
     }
+  };
+  const writing = Array.from({ length: clients }, async () => {
+    while (goesOn(writes)) await put(`k${writes++ % keys}`);
   });
   await Promise.all(writing);
   return writes;
