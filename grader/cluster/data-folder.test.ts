@@ -70,6 +70,7 @@ describe('a data folder', () => {
     ['has s1, but no cluster.json.', remove('cluster.json')],
     ['cluster.json is not JSON', edit('cluster.json', (text) => text.slice(0, 30))],
     ['cluster.json does not describe a cluster', edit('cluster.json', () => 'null')],
+    ['"servers" must be a number from 1 to 9', manifest('"servers": 1', '"servers": "1"')],
     ['has version 2, but this kit reads only version 1', manifest('"version": 1', '"version": 2')],
     ['Use --servers 5,', manifest('"servers": 1', '"servers": 5')],
     ['has the data of your own service', manifest('"kit"', '"own"')],

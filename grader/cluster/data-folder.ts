@@ -112,13 +112,18 @@ function parsedManifest(file: string): ClusterManifest {
       `${file} has version ${version}, but this kit reads only version ${VERSION}. Update the kit.`,
     );
   }
-  const hasShape = Number.isInteger(servers) && servers >= 1 && servers <= 9;
-  const hasRecords = isPlain(records) && Object.values(records).every(Number.isInteger);
-  const isKnown = format === FORMAT && version === VERSION;
-  if (isKnown && hasShape && hasRecords && (service === 'kit' || service === 'own')) {
-    return { format, version, servers, service, records };
+  const wrong = (field: string, wanted: string): DamagedFile =>
+    new DamagedFile(`${file} does not describe a cluster: "${field}" must be ${wanted}`);
+  if (format !== FORMAT) throw wrong('format', `"${FORMAT}"`);
+  if (version !== VERSION) throw wrong('version', `the number ${VERSION}`);
+  if (!Number.isInteger(servers) || servers < 1 || servers > 9) {
+    throw wrong('servers', 'a number from 1 to 9');
   }
-  throw new DamagedFile(`${file} does not describe a cluster`);
+  if (service !== 'kit' && service !== 'own') throw wrong('service', '"kit" or "own"');
+  if (!isPlain(records) || !Object.values(records).every(Number.isInteger)) {
+    throw wrong('records', 'an object with a number for each file');
+  }
+  return { format, version, servers, service, records };
 }
 
 function requireShape(path: string, kept: ClusterShape, wanted: ClusterShape): void {
