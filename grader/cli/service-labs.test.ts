@@ -1,11 +1,13 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { allLabs } from '../../labs/optional.ts';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
 import { ResultsDirectory } from '../class/directory.ts';
 import { newFolder } from '../class/samples.test-helper.ts';
 import { writeFiles } from '../handout/files.ts';
 import { solutionFiles } from '../handout/solutions/solution.ts';
+import { serviceTest } from './lab/vitest-scenarios.ts';
 import { raftLab } from './run.test-helper.ts';
 
 it.each([
@@ -37,6 +39,20 @@ async function writeService(folder: string, isWrong: boolean): Promise<string> {
 }
 
 describe.runIf(TEST_ALL)('a service', () => {
+  it.each([
+    ['3A', '3B'],
+    ['3B', '3C'],
+    ['3C', '3D'],
+  ] as const)('that solves lab %s has not started lab %s for npm test', async (solved, next) => {
+    const folder = newFolder();
+    await writeFiles(folder, await solutionFiles(solved));
+    const notes: string[] = [];
+    for (const lab of allLabs.filter(({ id }) => id === solved || id === next)) {
+      await serviceTest(lab, folder, false)(`${lab.id}.1`, (note) => notes.push(note));
+    }
+    expect(notes).toEqual([expect.stringContaining(`You have not started lab ${next}.`)]);
+  });
+
   it("fails with the student's line and a trace that can be replayed", async () => {
     const wrong = await writeService(newFolder(), true);
     const trace = join(newFolder(), 'trace.jsonl');

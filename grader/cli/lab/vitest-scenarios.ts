@@ -107,10 +107,11 @@ export function exerciseTest(lab: Lab, file: string, isAsked: boolean): Scenario
  * The body of the tests of a lab that plays a service.
  *
  * @param isAsked - False skips a lab that the student has not started. The labs share their handlers, so a later lab
- *   counts as started when its first scenario passes.
+ *   counts as started when its first scenario passes with all seeds.
  */
 export function serviceTest(lab: Lab, folder: string, isAsked: boolean): ScenarioTest {
   let loading: Promise<LabCode> | undefined;
+  let first: Promise<ScenarioGrade> | undefined;
   return async (id, skip) => {
     const notStarted = `You have not started lab ${lab.id}. To play it: npx raft-lab lab ${lab.id}`;
     if (!isAsked && !existsSync(join(folder, SERVICE_FILE))) return skip(notStarted);
@@ -119,15 +120,16 @@ export function serviceTest(lab: Lab, folder: string, isAsked: boolean): Scenari
     // Lets vitest report the previous test.
     await setImmediate();
     const job = { lab: lab.id, past: [] };
-    const play = (scenario: string, isBrief: boolean): Promise<ScenarioGrade> =>
-      doJob({ ...job, kind: 'play', input: { scenario, isBrief } }, code);
+    const play = (scenario: string): Promise<ScenarioGrade> =>
+      doJob({ ...job, kind: 'play', input: { scenario, isBrief: false } }, code);
     if (!isAsked) {
-      const { verdict } = await play(lab.scenarios[0]?.id ?? id, true);
+      first ??= play(lab.scenarios[0]?.id ?? id);
+      const { verdict } = await first;
       const isFirstLab = lab === serviceLabs(allLabs)[0];
       if (isFirstLab ? verdict === 'not written yet' : verdict !== 'passed')
         return skip(notStarted);
     }
-    const grade = await play(id, false);
+    const grade = await play(id);
     if (grade.failure === null) return;
     const [input] = failuresOf([grade]);
     if (input === undefined) throw failure(briefly(grade));

@@ -31,12 +31,12 @@ export interface Arrow {
   readonly textAt: Point;
 }
 
-interface Point {
+export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-interface Box extends Point {
+export interface Box extends Point {
   readonly width: number;
   readonly height: number;
 }
@@ -137,11 +137,11 @@ function stateBefore({ event, previous }: RunMoment): ServerState | null {
   return event.kind === 'fault' && previous?.event.kind === 'step' ? previous.event.state : null;
 }
 
-function between(from: Point, to: Point, place: number): Point {
+export function between(from: Point, to: Point, place: number): Point {
   return { x: from.x + (to.x - from.x) * place, y: from.y + (to.y - from.y) * place };
 }
 
-function boxAround({ x, y }: Point, text: string): Box {
+export function boxAround({ x, y }: Point, text: string): Box {
   const width = widthOf(text) + SPACE;
   return { x: x - width / 2, y: y - 11, width, height: 13 };
 }
@@ -159,7 +159,7 @@ function wordsOf({ moment, label, x, fold }: Column, layout: Layout): readonly B
 }
 
 /** The area of a box that others cover, rounded so that equal areas compare as equal. */
-function covered(box: Box, others: readonly Box[]): number {
+export function covered(box: Box, others: readonly Box[]): number {
   let area = 0;
   for (const { x, y, width, height } of others) {
     const across = Math.min(box.x + box.width, x + width) - Math.max(box.x, x);

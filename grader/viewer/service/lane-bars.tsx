@@ -4,7 +4,7 @@ import { BAND_HEIGHT } from '../drawing/bands.tsx';
 import { termColour } from '../drawing/terms.ts';
 import { barText, remarkOn } from './marks.ts';
 import { endOf, type ServiceCut, type ServiceFilm } from './service-film.ts';
-import { positionOf, type ServiceLayout, textWidth } from './service-layout.ts';
+import { BAR_HEIGHT, positionOf, type ServiceLayout, textWidth } from './service-layout.ts';
 
 export interface LanePartProps {
   readonly cut: ServiceCut;
@@ -13,9 +13,6 @@ export interface LanePartProps {
   readonly from: number;
   readonly to: number;
 }
-
-/** The height of a call's bar. Its steps are marked on its lower edge. */
-export const BAR_HEIGHT = 24;
 
 /** A stretch in which a server has one role and one term. `start` and `end` are numbers of events. */
 export interface RoleSpan {

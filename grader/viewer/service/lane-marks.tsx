@@ -1,26 +1,12 @@
 /** The things that happen at one moment: steps, and the packets and entries that they receive. */
-import { packetOf, type ServiceMoment, senderOf } from '../../service/report/moments.ts';
-import { BAR_HEIGHT, type LanePartProps } from './lane-bars.tsx';
-import { packetLabel } from './marks.ts';
+import { type ServiceMoment, senderOf } from '../../service/report/moments.ts';
+import type { LanePartProps } from './lane-bars.tsx';
+import { packetArrows } from './packet-arrows.ts';
 import type { ServiceCursor } from './service-cursor.ts';
-import { positionOf, type ServiceLayout } from './service-layout.ts';
+import { heightOf } from './service-layout.ts';
 
 /** Steps up to this many pixels off screen are drawn, because their words may be partly visible. */
 const MARGIN = 160;
-/** The distance in pixels between a lane and the labels of the packets that leave it. */
-const LABEL_AT = 36;
-
-/** The height of the marks in a lane; `undefined` if the node has none. */
-function heightOf({ lanes, divide }: ServiceLayout, node: string | null): number | undefined {
-  const y = lanes.get(node ?? '');
-  return y !== undefined && y < divide ? y + BAR_HEIGHT / 2 : y;
-}
-
-/** The node from which a step gets a packet, or entries of the log. */
-function sourceOf({ event }: ServiceMoment): string | undefined {
-  if (event.kind !== 'log') return packetOf(event)?.from;
-  return 'follower' in event.cause ? event.cause.leader : undefined;
-}
 
 export function PacketArrows({
   layout,
@@ -30,29 +16,23 @@ export function PacketArrows({
 }: LanePartProps & { readonly current: ServiceMoment | undefined }) {
   return (
     <>
-      {layout.columns.map(({ moment, x }) => {
-        const { event, node, isDuplicate } = moment;
-        if (x < from) return null;
-        const sentAt = senderOf(event);
-        const x1 = sentAt === undefined ? x - 14 : positionOf(layout, sentAt);
-        const y1 = heightOf(layout, sourceOf(moment) ?? null);
-        const y = heightOf(layout, packetOf(event)?.to ?? node);
-        if (x1 > to || y1 === undefined || y === undefined) return null;
+      {packetArrows(layout, from, to).map(({ moment, start, end, text, textAt }) => {
+        const { event, isDuplicate } = moment;
         const isLost = event.kind === 'lost';
-        // An arrow ends beside the mark of its step, or on the way if its packet is lost.
-        const share = 1 - 7 / Math.hypot(x - x1, y - y1);
-        const x2 = isLost ? x : x1 + share * (x - x1);
-        const y2 = y1 + (isLost ? 0.6 : share) * (y - y1);
-        // The label lies in the free strip next to the sender's lane.
-        const along = Math.min(0.7, LABEL_AT / Math.abs(y2 - y1));
-        const isCurrent = moment === current || sentAt === current?.event.n;
+        const isCurrent = moment === current || senderOf(event) === current?.event.n;
         const kind = event.kind === 'log' ? 'copy' : isDuplicate ? 'again' : '';
         return (
           <g key={event.n} class={`arrow packet ${kind} ${isCurrent ? 'current' : ''}`}>
-            <line x1={x1} y1={y1} x2={x2} y2={y2} marker-end={isLost ? undefined : 'url(#head)'} />
-            {isLost && <path class="lost" d={`M${x2 - 5} ${y2 - 5}l10 10m0 -10l-10 10`} />}
-            <text x={x1 + along * (x2 - x1)} y={y1 + along * (y2 - y1) + 4} text-anchor="middle">
-              {packetLabel(moment)}
+            <line
+              x1={start.x}
+              y1={start.y}
+              x2={end.x}
+              y2={end.y}
+              marker-end={isLost ? undefined : 'url(#head)'}
+            />
+            {isLost && <path class="lost" d={`M${end.x - 5} ${end.y - 5}l10 10m0 -10l-10 10`} />}
+            <text x={textAt.x} y={textAt.y} text-anchor="middle">
+              {text}
             </text>
           </g>
         );

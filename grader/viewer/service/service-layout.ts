@@ -6,6 +6,8 @@ import { endOf, type ServiceCut } from './service-film.ts';
 
 /** Distances in pixels. */
 const SPACE = { edge: 44, column: 30, letter: 7, top: 22, client: 64, server: 80 } as const;
+/** The height of a call's bar. Its steps are marked on its lower edge. */
+export const BAR_HEIGHT = 24;
 /** A short run is stretched by at most this factor. */
 const STRETCH_MAX = 2.2;
 
@@ -87,4 +89,13 @@ export function positionOf({ columns, width }: ServiceLayout, n: number): number
   const next = columns[countWhile(columns, ({ moment }) => moment.event.n < n)];
   if (next === undefined) return width - 8;
   return next.moment.event.n === n ? next.x : next.x - SPACE.column / 2;
+}
+
+/** The height of the marks in a lane; `undefined` if the node has none. */
+export function heightOf(
+  { lanes, divide }: ServiceLayout,
+  node: string | null,
+): number | undefined {
+  const y = lanes.get(node ?? '');
+  return y !== undefined && y < divide ? y + BAR_HEIGHT / 2 : y;
 }

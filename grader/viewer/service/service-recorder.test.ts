@@ -14,8 +14,11 @@ import {
   neverAnswered,
   staleRead,
 } from '../../service/report/failures.test-helper.ts';
+import { packetOf } from '../../service/report/moments.ts';
 import { serviceTraceText } from '../../service/trace/lines.ts';
+import { boxAround, covered } from '../drawing/arrows.ts';
 import { barText } from './marks.ts';
+import { packetArrows } from './packet-arrows.ts';
 import { callsCut, endOf, eventsCut, serviceFilmOf } from './service-film.ts';
 import { positionOf, serviceLayoutOf, textWidth } from './service-layout.ts';
 
@@ -32,6 +35,18 @@ it('gives each call room for its words, and keeps the order of all events', () =
       }
     }
   }
+});
+
+it('moves the label of a packet off the label of another one', () => {
+  const layout = serviceLayoutOf(eventsCut(serviceFilmOf(staleRead()), ''));
+  // The same packet arrives twice in one column.
+  const twin = layout.columns
+    .filter(({ moment }) => packetOf(moment.event) !== undefined && moment.event.kind === 'service')
+    .slice(0, 1)
+    .map((column) => ({ ...column, moment: { ...column.moment, isDuplicate: true } }));
+  const arrows = packetArrows({ ...layout, columns: [...twin, ...twin] }, 0, layout.width);
+  const boxes = arrows.map(({ textAt, text }) => boxAround(textAt, text));
+  expect(boxes.map((box, at) => covered(box, boxes.slice(0, at)))).toEqual([0, 0]);
 });
 
 withBrowser('the flight recorder of lab 3', () => {

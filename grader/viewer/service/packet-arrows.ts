@@ -1,0 +1,68 @@
+/** Positions the arrows of packets and of copied entries, and their labels. */
+import { packetOf, type ServiceMoment, senderOf } from '../../service/report/moments.ts';
+import { type Box, between, boxAround, covered, type Point } from '../drawing/arrows.ts';
+import { packetLabel } from './marks.ts';
+import { heightOf, positionOf, type ServiceLayout } from './service-layout.ts';
+
+/** The distance in pixels between a lane and the labels of the packets that leave it. */
+const LABEL_AT = 36;
+/** The candidate positions of a label, as multiples of its usual distance from the sender. The best is first. */
+const LABEL_PLACES = [1, 0.6, 1.3, 0.35] as const;
+
+export interface PacketArrow {
+  /** The step at its end. */
+  readonly moment: ServiceMoment;
+  readonly start: Point;
+  readonly end: Point;
+  readonly text: string;
+  /** The middle of the text's baseline. */
+  readonly textAt: Point;
+}
+
+/** The arrows that cross the part of a picture between two x coordinates. A label avoids the earlier ones. */
+export function packetArrows(
+  layout: ServiceLayout,
+  from: number,
+  to: number,
+): readonly PacketArrow[] {
+  const taken: Box[] = [];
+  return layout.columns.flatMap(({ moment, x }) => {
+    const line = x < from ? null : lineOf(moment, x, layout);
+    if (line === null || line.start.x > to) return [];
+    const { start, end } = line;
+    const text = packetLabel(moment);
+    // The label lies in the free strip next to the sender's lane.
+    const usual = Math.min(0.7, LABEL_AT / Math.abs(end.y - start.y));
+    const placeAt = (factor: number): Point => {
+      const { x, y } = between(start, end, factor * usual);
+      return { x, y: y + 4 };
+    };
+    const isFree = (place: Point): boolean => covered(boxAround(place, text), taken) === 0;
+    const textAt = LABEL_PLACES.map(placeAt).find(isFree) ?? placeAt(1);
+    if (text !== '') taken.push(boxAround(textAt, text));
+    return [{ moment, start, end, text, textAt }];
+  });
+}
+
+/** An arrow ends beside the mark of its step, or on the way if its packet is lost. */
+function lineOf(
+  moment: ServiceMoment,
+  x: number,
+  layout: ServiceLayout,
+): Pick<PacketArrow, 'start' | 'end'> | null {
+  const { event, node } = moment;
+  const startY = heightOf(layout, sourceOf(moment) ?? null);
+  const y = heightOf(layout, packetOf(event)?.to ?? node);
+  if (startY === undefined || y === undefined) return null;
+  const sentAt = senderOf(event);
+  const start = { x: sentAt === undefined ? x - 14 : positionOf(layout, sentAt), y: startY };
+  if (event.kind === 'lost') return { start, end: { x, y: start.y + 0.6 * (y - start.y) } };
+  const share = 1 - 7 / Math.hypot(x - start.x, y - start.y);
+  return { start, end: between(start, { x, y }, share) };
+}
+
+/** The node from which a step gets a packet, or entries of the log. */
+function sourceOf({ event }: ServiceMoment): string | undefined {
+  if (event.kind !== 'log') return packetOf(event)?.from;
+  return 'follower' in event.cause ? event.cause.leader : undefined;
+}
