@@ -20,4 +20,9 @@ it('finds a write that runs twice, finds the same run again, and shortens it', a
   const shortest = shortestServiceRun(found, options);
   expect(shortest?.rule?.id).toBe('linearizability');
   expect(shortest?.trace?.steps?.length).toBeLessThanOrEqual(25);
+
+  // A flood of packets is not shortened.
+  const steps = Array.from({ length: 10_000 }, () => shortest?.schedule?.steps ?? []).flat();
+  const flood = { ...found, schedule: found.schedule && { ...found.schedule, steps } };
+  expect(shortestServiceRun(flood, options)).toBeNull();
 });

@@ -10,10 +10,12 @@ import type { ServiceAction, ServiceSchedule, TakenAction } from '../schedule.ts
 
 /** The budget in handler calls. A time limit would give different reports on different machines. */
 const CALLS_MAX = 150_000;
+/** The budget would allow only a few tries of a longer run, such as a flood of packets. */
+const STEPS_MAX = 30_000;
 
 /**
- * Returns the recorded run, or `null` if no schedule reproduces the failure: it happened on a real Raft, or it broke a
- * limit that its scenario measures.
+ * Returns the recorded run, or `null` if the run is too long, or if no schedule reproduces the failure: it happened on a
+ * real Raft, or it broke a limit that its scenario measures.
  *
  * @param alive - Called before each attempt, for a watchdog.
  */
@@ -24,6 +26,7 @@ export function shortestServiceRun(
 ): ServiceResult | null {
   const hasFailed = result.verdict !== 'passed' && result.verdict !== 'inconclusive';
   if (result.schedule === null || !hasFailed) return null;
+  if (result.schedule.steps.length > STEPS_MAX) return null;
   const judged = { ...options, raft: undefined, record: false };
   // A stall needs its healing. Any other failure gets the healing's single steps, so that they can be left out too.
   const unfolds = result.verdict !== 'no progress';
@@ -72,8 +75,12 @@ class ServiceShrinker {
     return this.#best;
   }
 
+  get #hasBudget(): boolean {
+    return this.#spent < CALLS_MAX;
+  }
+
   #try(steps: readonly TakenAction[]): boolean {
-    if (this.#spent >= CALLS_MAX || steps.length >= this.#best.steps.length) return false;
+    if (!this.#hasBudget || steps.length >= this.#best.steps.length) return false;
     const { cost, taken } = this.#play({ ...this.#best, steps });
     this.#spent += cost;
     if (taken !== null) this.#best = taken;
@@ -90,7 +97,7 @@ class ServiceShrinker {
 
   #leaveOutSteps(): void {
     for (let size = this.#best.steps.length >> 1; size >= 1; size >>= 1) {
-      for (let end = this.#best.steps.length; end > 0; ) {
+      for (let end = this.#best.steps.length; end > 0 && this.#hasBudget; ) {
         this.#try(this.#best.steps.filter((_, place) => place < end - size || place >= end));
         end = Math.min(end - size, this.#best.steps.length);
       }
@@ -103,7 +110,7 @@ class ServiceShrinker {
    */
   #skipDetours(): void {
     for (const retry of this.#best.steps.toReversed()) {
-      if (retry.action.does !== 'timeout') continue;
+      if (retry.action.does !== 'timeout' || !this.#hasBudget) continue;
       const { node } = retry.action;
       const { steps } = this.#best;
       const before = steps.findLast(({ id, action }) => id < retry.id && actorIn(action) === node);
