@@ -5,7 +5,7 @@ import { judgeRecording } from './properties/index.ts';
 import type { ServiceSchedule } from './schedule.ts';
 import { playOnThree, referenceWith, right, storm } from './storm.test-helper.ts';
 import { readServiceTrace } from './trace/file.ts';
-import { isServiceTrace, serviceTraceText } from './trace/lines.ts';
+import { isServiceTrace, readServiceRecording, serviceTraceText } from './trace/lines.ts';
 
 const { service, client } = right;
 const options = { subject: referenceWith(), record: true };
@@ -153,10 +153,11 @@ describe('a trace', () => {
   const { trace } = playOnThree(options, 1, storm);
   const text = trace === null ? '' : serviceTraceText(trace);
 
-  it('is read back whole, also with a BOM and CRLF', () => {
+  it.each(['\r\n', '\r'])('is read back whole, also with a BOM and the line end %j', (end) => {
     expect(isServiceTrace(text)).toBe(true);
-    const { hash: _, ...read } = readServiceTrace(`\uFEFF${text.replaceAll('\n', '\r\n')}\r\n`);
-    expect(read).toEqual(trace);
+    const saved = `\uFEFF${text.replaceAll('\n', end)}${end}`;
+    const { hash: _, ...read } = readServiceTrace(saved);
+    expect([read, readServiceRecording(saved)]).toEqual([trace, trace]);
   });
 
   it.each([

@@ -4,7 +4,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { complaint, TraceError } from '../../trace/file.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import type { ServiceRecording } from '../event.ts';
-import { hashOfLines, ServiceLineReader, type ServiceTraceLine } from './lines.ts';
+import { hashOfLines, linesIn, ServiceLineReader, type ServiceTraceLine } from './lines.ts';
 import { serviceLineSchema } from './schema.ts';
 
 /** Compiled on first use, because most commands read no trace. */
@@ -16,10 +16,7 @@ let validate: ValidateFunction<ServiceTraceLine> | null = null;
  * @throws {@link TraceError}
  */
 export function readServiceTrace(text: string): ServiceRecording & { readonly hash: string } {
-  const texts = text
-    .replace(/^\uFEFF/, '')
-    .trimEnd()
-    .split(/\r\n?|\n/);
+  const texts = linesIn(text);
   if (texts.length === 1 && texts[0] === '') throw new TraceError(1, 'the file is empty');
   const reader = new ServiceLineReader();
   const eventTexts: string[] = [];

@@ -60,10 +60,18 @@ export function isServiceTrace(text: string): boolean {
   return /^[^\n]*"format"\s*:\s*"service"/.test(text);
 }
 
+/** The lines of a trace, with any line ends and with or without a byte order mark. */
+export function linesIn(text: string): readonly string[] {
+  return text
+    .replace(/^\uFEFF/, '')
+    .trimEnd()
+    .split(/\r\n?|\n/);
+}
+
 /** Reads a trace without validating it, for pages that get their data from the kit itself. */
 export function readServiceRecording(text: string): ServiceRecording {
   const reader = new ServiceLineReader();
-  for (const line of text.trimEnd().split('\n')) reader.add(JSON.parse(line));
+  for (const line of linesIn(text)) reader.add(JSON.parse(line));
   return reader.recording();
 }
 
