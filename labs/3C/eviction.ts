@@ -20,7 +20,7 @@ export const eviction = serviceScenarios(defaults, {
     story: `One client puts, reads and deletes 150 keys, one after the other. The store ends empty, so the state must
       stay below ${STATE_MAX} characters of JSON. Old outputs, answered requests and deleted keys must not pile up.`,
     kind: 'efficiency',
-    points: 5,
+    points: 4,
     play(stage, world) {
       const client = stage.client();
       for (let count = 1; count <= 150; count++) {
@@ -36,6 +36,7 @@ export const eviction = serviceScenarios(defaults, {
     story: `150 clients write once and never come back. A service keeps at most env.limits.sessions sessions, which is
       ${LIMITS.sessions} here. A list of the evicted clients would grow just as the sessions did.`,
     kind: 'efficiency',
+    points: 20, // A service that never evicts passes all other scenarios.
     play(stage, world) {
       for (let count = 1; count <= 150; count++) {
         stage.client(`visitor-who-writes-once-${count}`).does(put('x', `${count}`));
@@ -88,7 +89,7 @@ export const eviction = serviceScenarios(defaults, {
     story: `A client is evicted while it is idle. It may have to give up its next write. After that it must open a new
       session, and its writes must return again, also when copies of its old packets arrive.`,
     kind: 'liveness',
-    points: 5,
+    points: 4,
     play(stage, world) {
       const client = stage.regular();
       const old = [...world.packets];
@@ -105,7 +106,7 @@ export const eviction = serviceScenarios(defaults, {
     story: `Seven clients keep writing, while ten others come and go. There is room for the seven and one more, so
       none of the seven may ever have to give up. Their long silence at the end evicts nobody.`,
     kind: 'liveness',
-    points: 5,
+    points: 4,
     play(stage, world) {
       const regulars = stage.regulars(LIMITS.sessions - 1);
       const reason = `fewer than ${LIMITS.sessions} others had written since its last write`;

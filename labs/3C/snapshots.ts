@@ -12,6 +12,7 @@ export const snapshots = serviceScenarios(defaults, {
       env.limits.logEntries entries, which is ${LIMITS.logEntries} here. Followers too: no log may ever have more than
       ${ENTRIES_MAX} entries. Every tenth entry or so is the no-op of a new leader.`,
     kind: 'efficiency',
+    points: 4,
     setup: serviceCluster([3], { limits: LIMITS, hasNoops: true }),
     needsIdealLog: true,
     play(stage, world) {
@@ -88,7 +89,7 @@ export const snapshots = serviceScenarios(defaults, {
     story: `A partitioned leader accepts a write. When it returns, it gets a snapshot, so apply is never called for
       that index. Then it is elected again, and must serve the retry and new requests.`,
     kind: 'liveness',
-    points: 5,
+    points: 4,
     needsIdealLog: true,
     play(stage) {
       const [client, other] = [stage.regular(), stage.regular()];

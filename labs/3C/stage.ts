@@ -5,7 +5,7 @@ import { append, type Caller, put, type ServiceStage } from '../service-stage.ts
 
 export const defaults: ServiceDefaults = {
   kind: 'safety',
-  points: 6,
+  points: 5,
   seeds: 3,
   setup: serviceCluster([3], { limits: LIMITS }),
 };
