@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { lab as lab3A } from '../../labs/3A/lab.ts';
 import type { Property } from '../checkers/property.ts';
 import { specSource } from '../conformance/spec-source.ts';
 import type { Lab } from '../run/lab.ts';
@@ -11,6 +12,9 @@ import {
   subjectOf,
 } from '../run/scenarios.test-helper.ts';
 import type { RunResult } from '../run/verdict.ts';
+import type { ServiceRecording } from '../service/event.ts';
+import { staleRead } from '../service/report/failures.test-helper.ts';
+import { serviceTraceText } from '../service/trace/lines.ts';
 import { toLines } from '../trace/file.ts';
 import { traceChecking } from './reader/trace-judge.ts';
 import { CHECK_TRACE } from './trace-check.ts';
@@ -93,6 +97,31 @@ describe('a passed run', () => {
     expect(await rechecked({}, { sometimes: [milestone] })).toMatchObject({
       verdict: 'nondeterministic',
       text: 'it passed without reaching the required milestones',
+    });
+  });
+});
+
+describe('a passed run of a service', () => {
+  /** Verifies the claim that a run has passed. */
+  async function claimed(run: ServiceRecording, text = serviceTraceText(run)): Promise<RunResult> {
+    const check = traceChecking([lab3A]);
+    const refuse = () => Promise.reject(new Error('it needs no file'));
+    await check.do({ scenario: '3A.1', piece: text }, refuse);
+    const answer = await check.do({ scenario: '3A.1', piece: '' }, refuse);
+    const { facts } = CHECK_TRACE.check(answer) ?? { facts: null };
+    const { scenario, seed } = run.run;
+    const passed = { ...result, scenario, seed, events: run.events.length };
+    return compared(passed, { again: passed, facts, properties: lab3A.properties });
+  }
+
+  it('stays passed only if its trace is whole, and has no impossible reply', async () => {
+    const stale = staleRead();
+    const beforeReply = { ...stale, events: stale.events.slice(0, -1) };
+    expect((await claimed(beforeReply)).verdict).toBe('passed');
+    expect((await claimed(beforeReply, 'passed\n')).verdict).toBe('nondeterministic');
+    expect(await claimed(stale)).toMatchObject({
+      verdict: 'wrong',
+      rule: { id: 'linearizability' },
     });
   });
 });
