@@ -31,16 +31,15 @@ await import('./commands.mjs').then(({ main }) => main()).catch((error) => {
 `;
 
 const READER = 'grader/cli/entries/reader.ts';
-const LAB_WORKER = 'grader/cli/entries/lab-worker.ts';
 /** The programs that every grading starts. */
 export const GRADING_PROGRAMS = ['grader/cli/entries/worker.ts', READER, MODULE_WORKER] as const;
-/** The same, and the programs of `lab`, of real servers and of lab 2T. */
-export const ALL_PROGRAMS = [
-  ...GRADING_PROGRAMS,
-  LAB_WORKER,
+/** The programs of `lab`, of real servers and of lab 2T. They ship compressed, and `buildProgram` unpacks them. */
+const OTHER_PROGRAMS: readonly string[] = [
+  'grader/cli/entries/lab-worker.ts',
   'grader/cli/entries/server.ts',
   'grader/student-tests/worker.ts',
-] as const;
+];
+export const ALL_PROGRAMS: readonly string[] = [...GRADING_PROGRAMS, ...OTHER_PROGRAMS];
 
 /** Built files, and the source files in them. */
 export interface Bundles {
@@ -86,13 +85,12 @@ export async function engineFiles({ command, programs, more }: EngineParts): Pro
   return new Map([...bundles.flatMap(({ files }) => [...files]), ...below(ENGINE, data)]);
 }
 
-/** The worker of `lab` repeats a megabyte of the commands, so it is compressed. `buildProgram` unpacks it. */
 async function builtProgram(entry: string): Promise<Bundles> {
   const built = await minified(entry, {
     entryPoints: [entry],
     outfile: `${ENGINE}/${builtName(entry)}`,
   });
-  if (entry !== LAB_WORKER) return built;
+  if (!OTHER_PROGRAMS.includes(entry)) return built;
   const packed = [...built.files].map(([path, text]) => [`${path}.gz`, gzipSync(text)] as const);
   return { ...built, files: new Map(packed) };
 }

@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { lab as lab2A } from '../../labs/2A/lab.ts';
@@ -97,9 +98,9 @@ describe("the students' folder", () => {
   });
 
   it('has workers that need no other file', () => {
-    for (const name of ['grader-cli-entries-worker.mjs', 'grader-student-tests-worker.mjs']) {
-      expect(text(`grader/engine/${name}`)).not.toContain('"esbuild"');
-    }
+    const packed = readFileSync(join(out, 'grader/engine/grader-student-tests-worker.mjs.gz'));
+    expect(gunzipSync(packed).toString()).not.toContain('"esbuild"');
+    expect(text('grader/engine/grader-cli-entries-worker.mjs')).not.toContain('"esbuild"');
   });
 
   it('has a known set of files, and is small', () => {
