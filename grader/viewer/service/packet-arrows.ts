@@ -9,7 +9,7 @@ const LABEL_AT = 36;
 /** The candidate positions of a label, as multiples of its usual distance from the sender. The best is first. */
 const LABEL_PLACES = [1, 0.6, 1.3, 0.35] as const;
 
-export interface PacketArrow {
+interface PacketArrow {
   /** The step at its end. */
   readonly moment: ServiceMoment;
   readonly start: Point;
