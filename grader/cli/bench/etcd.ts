@@ -25,8 +25,8 @@ const MEMBERS = [0, 1, 2];
 const KEYS = 1000;
 /** The numbers of keys in a large and in a small store, and the number of clients that write to them. */
 const [MANY_KEYS, FEW_KEYS, GROWTH_CLIENTS] = [100_000, 10_000, 64];
-/** The least number of writes that a store gets before it is measured. Node.js compiles its code meanwhile. */
-const WARM_UP_WRITES = 10_000;
+/** Each store gets writes for this time before it is measured. Node.js compiles its code meanwhile. */
+const WARM_UP_SECONDS = 10;
 /** The clients that warm up a store with many entries, and those that fill one with large batches. */
 const [WARM_UP_CLIENTS, FILL_CLIENTS] = [4, 256];
 const VALUE = 'v'.repeat(256);
@@ -62,7 +62,7 @@ export async function* compareWithEtcd(
   }
   const [own, etcd] = [await startOwn(submission, folder), await startEtcd(folder)];
   try {
-    for (const store of [own, etcd]) await prepare({ store, clients: WARM_UP_CLIENTS, keys: KEYS });
+    for (const store of [own, etcd]) await warmUp({ store, clients: WARM_UP_CLIENTS, keys: KEYS });
     for (const clients of CLIENTS) {
       const load = { clients, keys: KEYS };
       const about = `of the writes of etcd, with ${counted(clients, 'client')}`;
@@ -80,8 +80,8 @@ async function compareSizes(submission: RealSubmission, folder: string): Promise
     const large = { store: stores[0], clients: GROWTH_CLIENTS, keys: MANY_KEYS };
     const small = { store: stores[1], clients: GROWTH_CLIENTS, keys: FEW_KEYS };
     for (const load of [large, small]) {
-      await prepare({ ...load, clients: FILL_CLIENTS });
-      await prepare({ ...load, keys: FEW_KEYS });
+      await warmUp(load);
+      await fill(load);
     }
     const [many, few] = [large, small].map(({ keys }) => keys.toLocaleString('en-US'));
     const about = `of its own writes with ${few} keys, with ${many} keys`;
@@ -91,12 +91,16 @@ async function compareSizes(submission: RealSubmission, folder: string): Promise
   }
 }
 
-/** Writes each key at least once, without measuring. */
-async function prepare(load: WriteLoad): Promise<void> {
-  const all = Math.max(load.keys, WARM_UP_WRITES);
-  await write(load, (writes) => {
-    if (writes % 100 === 0) progress.show(`Preparing a store: ${writes} of ${all} writes`);
-    return writes < all;
+async function warmUp(load: WriteLoad): Promise<void> {
+  progress.show('Warming up a store');
+  await rateOf(load, WARM_UP_SECONDS);
+}
+
+/** Writes each key once. */
+async function fill({ store, keys }: WriteLoad): Promise<void> {
+  await write({ store, keys, clients: FILL_CLIENTS }, (writes) => {
+    if (writes % 100 === 0) progress.show(`Filling a store: ${writes} of ${keys} keys`);
+    return writes < keys;
   });
 }
 
@@ -114,11 +118,11 @@ async function compare(one: WriteLoad, other: WriteLoad, about: string): Promise
 }
 
 /** Measures the writes per second. */
-async function rateOf(load: WriteLoad): Promise<number> {
+async function rateOf(load: WriteLoad, duration = SECONDS): Promise<number> {
   await leaderOf(load.store);
   const began = performance.now();
   const seconds = (): number => (performance.now() - began) / 1000;
-  return (await write(load, () => seconds() < SECONDS)) / seconds();
+  return (await write(load, () => seconds() < duration)) / seconds();
 }
 
 /** Writes one key after the other as long as `goesOn` allows the next write. Returns the number of writes. */
