@@ -43,6 +43,10 @@ const twice: Client['receive'] = (...inputs) => {
   const { state, effects } = client.receive(...inputs);
   return { state, effects: [...effects, ...effects] };
 };
+const flooding: Client['call'] = (state, _, { id }) => ({
+  state,
+  effects: Array(10_001).fill({ type: 'send', packet: { from: id, to: 's1', body: 1 } }),
+});
 const lying: Client['receive'] = (...inputs) => {
   const { state, effects } = client.receive(...inputs);
   return {
@@ -127,6 +131,7 @@ describe('a mistake gets its verdict', () => {
       {},
       /proposes endlessly/,
     ],
+    ['out of budget', {}, { call: flooding }, /c\d sent more than 10,000 packets/],
   ])('%s (%#)', (expected, ofService, ofClient, text) => {
     const wrong = { subject: referenceWith(ofService, ofClient), record: true };
     const result = playOnThree(wrong, 1, storm);

@@ -179,7 +179,7 @@ const reads: readonly Hint[] = [
       'An answer does not name its round and its term, so a copy of an old one counts.',
       'A read joins a round whose questions were sent before it arrived.',
       'The leader counts answers instead of servers.',
-      'A server confirms although it knows a later term.',
+      'A server confirms although its Raft has a later term. Read env.raft: statusChanged may come late.',
     ],
   },
   {
@@ -187,7 +187,7 @@ const reads: readonly Hint[] = [
     read: 'dissertation §6.4, steps 1, 2 and 4',
     lookAt: ['receiveRead', 'apply'],
     mistakes: [
-      'A new leader notes its commitIndex before it has applied an entry of its own term.',
+      'A new leader notes its commitIndex before it has applied an entry of its present term.',
       'The read is answered as soon as it is confirmed, although lastApplied is below the noted index.',
       'A follower answers from its own store.',
     ],

@@ -11,7 +11,7 @@ import type { ServiceAction, ServiceSchedule, TakenAction } from '../schedule.ts
 /** The budget in handler calls. A time limit would give different reports on different machines. */
 const CALLS_MAX = 150_000;
 /** The budget would allow only a few tries of a longer run, such as a flood of packets. */
-const STEPS_MAX = 30_000;
+const STEPS_MAX = 10_000;
 
 /**
  * Returns the recorded run, or `null` if the run is too long, or if no schedule reproduces the failure: it happened on a

@@ -1,14 +1,15 @@
 /** All packets of a run, and their fates. `transit.ts` chooses these fates while time passes. */
 import type { Packet } from '../../../skeleton/contract/service.ts';
 import { OutOfBudget } from '../../sim/fault.ts';
+import { nameOf } from '../../trace/server-name.ts';
 import type { PacketLostEvent } from '../event.ts';
 import type { SentPacket } from '../scenario.ts';
 import type { PacketOrigin } from '../schedule.ts';
 import type { Chronicle } from './chronicle.ts';
 import type { NodeLinks } from './links.ts';
 
-/** The limit for all nodes together. No service needs this many. */
-const PACKETS_PER_SECOND = 50_000;
+/** The limit for each node. No service needs this many. */
+const PACKETS_PER_SECOND = 10_000;
 const SECOND = 1_000_000;
 
 export interface Parcel extends SentPacket {
@@ -24,9 +25,9 @@ export class Post {
   readonly #links: NodeLinks;
   /** For each step that has sent packets, the place of its first one. */
   readonly #firstOfStep = new Map<number, number>();
-  /** The start of the present second, and the number of packets before it. */
+  /** The start of the present second, and the number of packets that each node has sent in it. */
   #second = 0;
-  #beforeSecond = 0;
+  readonly #sentInSecond = new Map<string, number>();
 
   constructor(chronicle: Chronicle, links: NodeLinks) {
     this.#chronicle = chronicle;
@@ -34,8 +35,8 @@ export class Post {
   }
 
   send(packet: Packet, sentAt: number): void {
-    this.#requireBudget();
     const { from, to } = packet;
+    this.#requireBudget(from);
     const sentIn = this.#chronicle.stepId;
     if (this.parcels.at(-1)?.origin.sentIn !== sentIn)
       this.#firstOfStep.set(sentIn, this.parcels.length);
@@ -78,15 +79,15 @@ export class Post {
     return 0;
   }
 
-  #requireBudget(): void {
+  #requireBudget(sender: string): void {
     if (this.#chronicle.now >= this.#second + SECOND) {
       this.#second = this.#chronicle.now;
-      this.#beforeSecond = this.parcels.length;
+      this.#sentInSecond.clear();
     }
-    if (this.parcels.length - this.#beforeSecond < PACKETS_PER_SECOND) return;
+    const sent = (this.#sentInSecond.get(sender) ?? 0) + 1;
+    this.#sentInSecond.set(sender, sent);
+    if (sent <= PACKETS_PER_SECOND) return;
     const most = PACKETS_PER_SECOND.toLocaleString('en-US');
-    throw new OutOfBudget(
-      `services and clients sent more than ${most} packets in one virtual second`,
-    );
+    throw new OutOfBudget(`${nameOf(sender)} sent more than ${most} packets in one virtual second`);
   }
 }
