@@ -63,7 +63,7 @@ describe('the HTTP interface', () => {
     ];
     expect(answers.map(({ body }) => body)).toEqual([
       null,
-      null,
+      'OK',
       2,
       'é!',
       false,

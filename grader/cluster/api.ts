@@ -71,9 +71,12 @@ async function respond(
     send(response, 200, target.status());
     return;
   }
-  const reply = await target.ask(await readRequest(request));
+  const asked = await readRequest(request);
+  const reply = await target.ask(asked);
   if (reply.status !== 307) {
-    send(response, reply.status, reply.body);
+    // A plain write has no result, but `null` would look like a failure.
+    const isWritten = reply.status === 200 && asked.operation.type === 'put';
+    send(response, reply.status, isWritten ? 'OK' : reply.body);
     return;
   }
   const address = target.addressOf(reply.leader);

@@ -2,7 +2,8 @@
  * A file of JSON records with checksums, which grows at its end.
  *
  * A crash can truncate the last record. Opening the file removes that record, which is safe because it was never
- * synced. It also removes the zeros that `append` may have left. A bad record before a good one is damage, and such a file is left as it is.
+ * synced. It also removes the zeros that `append` may have left. A bad record before a good one is damage, and such a
+ * file is left as it is.
  */
 import fs from 'node:fs';
 import { dirname } from 'node:path';
