@@ -173,7 +173,7 @@ it.runIf(TEST_ALL)(
 it.runIf(TEST_ALL)('the last or the best of several attempts counts', async () => {
   const attempts = newFolder();
   cpSync(join(folder, 'ada/raft.ts'), join(attempts, 'ada_1_10_raft.ts'));
-  for (const name of readdirSync(join(folder, 'ada'))) {
+  for (const name of readdirSync(join(folder, 'ada')).filter((one) => one.endsWith('.ts'))) {
     if (name !== 'raft.ts') cpSync(join(folder, 'ada', name), join(attempts, `ada_1_11_${name}`));
   }
   writeFileSync(join(attempts, 'ada_1_12_raft-1.ts'), 'export const raft = {');

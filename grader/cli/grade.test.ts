@@ -248,8 +248,8 @@ describe('grade refuses, before it plays anything,', () => {
   it.each([
     [
       'an unknown lab',
-      ['reference', '--lab', '3A'],
-      'There is no lab 3A. Labs: 2A, 2B, 2C, 2D, 2E.',
+      ['reference', '--lab', '4A'],
+      'There is no lab 4A. Labs: 2A, 2B, 2C, 2D, 2E.',
     ],
     [
       'an unknown scenario',

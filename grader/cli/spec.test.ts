@@ -224,7 +224,7 @@ describe('spec conformance', () => {
     const folder = newFolder();
     const reference = join(ROOT, 'reference');
     cpSync(reference, folder, { recursive: true, filter: (file) => !file.endsWith('.test.ts') });
-    for (const name of readdirSync(folder)) {
+    for (const name of readdirSync(folder).filter((one) => one.endsWith('.ts'))) {
       const text = readFileSync(join(folder, name), 'utf8');
       const contract = join(ROOT, 'skeleton/contract');
       writeFileSync(join(folder, name), text.replaceAll('../skeleton/contract', contract));

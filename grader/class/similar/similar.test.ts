@@ -73,7 +73,7 @@ describe('fingerprints', () => {
   ])('are found in spite of new syntax in each file: %s', async (added) => {
     const folder = newFolder();
     cpSync(REFERENCE, folder, { recursive: true });
-    for (const name of readdirSync(folder)) {
+    for (const name of readdirSync(folder).filter((one) => one.endsWith('.ts'))) {
       const path = join(folder, name);
       writeFileSync(path, `${readFileSync(path, 'utf8')}\n${added}\n`);
     }
@@ -90,7 +90,7 @@ describe('fingerprints', () => {
       const filter = (path: string): boolean => !path.includes('.test');
       const original = newFolder();
       for (const to of [original, folder]) cpSync(REFERENCE, to, { recursive: true, filter });
-      for (const name of readdirSync(folder).filter((one) => one !== 'raft.ts')) {
+      for (const name of readdirSync(folder).filter((one) => /^(?!raft\.|kv\.).*\.ts$/.test(one))) {
         const path = join(folder, name);
         writeFileSync(path, `${readFileSync(path, 'utf8')}\n${added}\n`);
       }
