@@ -83,8 +83,8 @@ describe('search', () => {
   );
 
   it('refuses an unknown lab', async () => {
-    const { code, text } = await raftLab('search', 'reference', '--lab', '3A');
-    expect(text).toContain('There is no lab 3A.');
+    const { code, text } = await raftLab('search', 'reference', '--lab', '4A');
+    expect(text).toContain('There is no lab 4A.');
     expect(code).toBe(2);
   });
 
