@@ -53,7 +53,7 @@ it('every folder in solutions/ is a model solution', () => {
 });
 
 describe.each(stages)('the model solution of $lab', (stage) => {
-  const { lab, files, folder, ids, solved, next } = stage;
+  const { files, ids, solved } = stage;
   const later = ids.filter((id) => !solved.includes(id));
   const chapter = ids === raftIds ? /^(?!raft\.|kv\.)[a-z]+\.ts$/ : /^service\/(?!map\.)/;
   const chapters = [...files].filter(([name]) => chapter.test(name));
@@ -100,21 +100,22 @@ describe.each(stages)('the model solution of $lab', (stage) => {
     const has = (id: string): boolean => written.some((code) => NAMES_OF[id]?.test(code));
     expect(ids.filter(has)).toEqual(solved.slice(1));
   });
+});
 
+const raftStages = stages.filter(({ ids }) => ids === raftIds);
+
+describe.runIf(TEST_ALL).each(raftStages)('the Raft of $lab', ({ lab, folder, solved, next }) => {
   // With all seeds, the four gradings would take two minutes.
   const grade = (...what: readonly string[]) =>
     raftLab('grade', folder, '--seeds', '1', '--sandbox', 'none', ...what);
 
-  it.runIf(TEST_ALL && ids === raftIds)(
-    'has full points in its lab, and in those before it',
-    async () => {
-      const { text } = await grade('--lab', ...solved);
-      const full = [...text.matchAll(/^Lab (\w+) .*: 100 of 100 points$/gm)].map(([, id]) => id);
-      expect(full, text).toEqual(solved);
-    },
-  );
+  it('has full points in its lab, and in those before it', async () => {
+    const { text } = await grade('--lab', ...solved);
+    const full = [...text.matchAll(/^Lab (\w+) .*: 100 of 100 points$/gm)].map(([, id]) => id);
+    expect(full, text).toEqual(solved);
+  });
 
-  it.runIf(TEST_ALL && ids === raftIds)('fails the first scenario of the next lab', async () => {
+  it('fails the first scenario of the next lab', async () => {
     const { text } = await grade('--scenario', `${next}.1`);
     // Lab 2C has no stub of its own.
     expect(text).toMatch(lab === '2B' ? /^FAIL 2C\.1 .*durability/m : /^FAIL .*not written yet/m);
