@@ -35,7 +35,7 @@ export class CheckerProcess {
   ask<Answer>(order: Serializable): Promise<Answer | null> {
     this.#child ??= start(
       { command: process.execPath, args: [RAFT_LAB, ...this.#args], env: process.env },
-      { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] },
+      { stdio: ['ignore', 'inherit', 'pipe', 'ipc'] }, // A module can call `Print`.
     );
     const child = this.#child;
     return new Promise((resolve, reject) => {
