@@ -5,7 +5,8 @@
  */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { nameOf } from '../../trace/server-name.ts';
-import { type Arrow, arrowsOf } from './arrows.ts';
+import { ArrowLine } from './arrow-line.tsx';
+import { arrowsOf } from './arrows.ts';
 import { Bands, BandTexts } from './bands.tsx';
 import { EventMark } from './event-mark.tsx';
 import { FoldMark } from './fold-mark.tsx';
@@ -121,7 +122,10 @@ interface PartProps {
 
 function Arrows({ layout, part }: PartProps) {
   return useMemo(
-    () => arrowsOf(part, layout).map((arrow) => <ArrowLine key={arrow.id} arrow={arrow} />),
+    () =>
+      arrowsOf(part, layout).map((arrow) => (
+        <ArrowLine key={arrow.id} arrow={arrow} kind={arrowClass(arrow.message)} />
+      )),
     [layout, part],
   );
 }
@@ -218,29 +222,6 @@ function Ring({ runView, failure }: LanesProps) {
       cy={row.y}
       r={current === failure?.moment ? 13 : 9}
     />
-  );
-}
-
-/** A message that arrives, or is lost. */
-function ArrowLine({
-  arrow: { message, from, to, isLost, text, textAt },
-}: {
-  readonly arrow: Arrow;
-}) {
-  return (
-    <g class={`arrow ${arrowClass(message)}`}>
-      <line
-        x1={from.x}
-        y1={from.y}
-        x2={to.x}
-        y2={to.y}
-        marker-end={isLost ? undefined : 'url(#head)'}
-      />
-      {isLost && <path class="lost" d={`M${to.x - 5} ${to.y - 5}l10 10m0 -10l-10 10`} />}
-      <text x={textAt.x} y={textAt.y} text-anchor="middle">
-        {text}
-      </text>
-    </g>
   );
 }
 

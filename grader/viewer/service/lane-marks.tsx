@@ -1,5 +1,6 @@
 /** The things that happen at one moment: steps, and the packets and entries that they receive. */
 import { type ServiceMoment, senderOf } from '../../service/report/moments.ts';
+import { ArrowLine } from '../drawing/arrow-line.tsx';
 import type { LanePartProps } from './lane-bars.tsx';
 import { packetArrows } from './packet-arrows.ts';
 import type { ServiceCursor } from './service-cursor.ts';
@@ -22,19 +23,11 @@ export function PacketArrows({
         const isCurrent = moment === current || senderOf(event) === current?.event.n;
         const kind = event.kind === 'log' ? 'copy' : isDuplicate ? 'again' : '';
         return (
-          <g key={event.n} class={`arrow packet ${kind} ${isCurrent ? 'current' : ''}`}>
-            <line
-              x1={start.x}
-              y1={start.y}
-              x2={end.x}
-              y2={end.y}
-              marker-end={isLost ? undefined : 'url(#head)'}
-            />
-            {isLost && <path class="lost" d={`M${end.x - 5} ${end.y - 5}l10 10m0 -10l-10 10`} />}
-            <text x={textAt.x} y={textAt.y} text-anchor="middle">
-              {text}
-            </text>
-          </g>
+          <ArrowLine
+            key={event.n}
+            arrow={{ from: start, to: end, isLost, text, textAt }}
+            kind={`packet ${kind} ${isCurrent ? 'current' : ''}`}
+          />
         );
       })}
     </>
