@@ -93,7 +93,7 @@ class ReasonSearch implements Reason {
     const { program } = this.#compiler;
     const { loops, inner } = loopsOf(this.#compiler, bounds, env);
     const { text } = this.#compiler.test(body, inner);
-    const visit = each(this.#compiler, loops, true, () => `if (${text} === ${value}) return true;`);
+    const visit = each(this.#compiler, loops, () => `if (${text} === ${value}) return true;`);
     program.run(program.define(`${visit} return false;`))();
     this.#note(
       bounds.flatMap(({ names }) => names),

@@ -85,7 +85,7 @@ function anyOf(steps: readonly CompiledAction[]): CompiledAction {
 
 /** Runs a step for each choice. */
 function someStep(compiler: Compiler, { loops }: Loops, step: CompiledAction): CompiledAction {
-  const visit = each(compiler, loops, true, () => `if (${step}) return true;`);
+  const visit = each(compiler, loops, () => `if (${step}) return true;`);
   return compiler.program.define(`${visit} return false;`);
 }
 

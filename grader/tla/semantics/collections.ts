@@ -13,9 +13,7 @@ export function quantifier(
   const test = compiler.test(body, loops.inner);
   const exists = type === 'exists';
   const stops = exists ? test.text : `!${test.text}`;
-  // The loop may stop early, so the number of evaluations depends on its order.
-  const isCounted = compiler.reach !== null;
-  const visit = each(compiler, loops.loops, isCounted, () => `if (${stops}) return ${exists};`);
+  const visit = each(compiler, loops.loops, () => `if (${stops}) return ${exists};`);
   const text = compiler.program.define(`${visit} return ${!exists};`);
   return combine(compiler, [...loops.sets, closed(test, loops.first)], text, { sort: 'truth' });
 }
@@ -33,7 +31,7 @@ export function choice(
   const [place, found] = [program.constant(at), `if (${test.text}) return`];
   const [loop] = loops.loops;
   const only = loop === undefined ? [] : [{ ...loop, set, isSet: true }];
-  const visit = each(compiler, only, true, ([element]) => `${found} ${element};`);
+  const visit = each(compiler, only, ([element]) => `${found} ${element};`);
   const text = program.define(
     `const ${set} = finiteSet(${loop?.set}, ${place}); ${visit} return noChoice(${set}, ${place});`,
   );
@@ -63,13 +61,12 @@ export function filter(
   const visit = each(
     compiler,
     only,
-    false,
     ([element]) => `if (${test.text}) ${passed}.push(${element});`,
   );
   const text = program.define(
     `${infinite}const ${set} = finiteSet(${loop?.set}, ${program.constant(at)}); ` +
       `const ${passed} = []; ${visit} ` +
-      `return ${passed}.length === ${set}.size ? ${set} : setOfSorted(${passed});`,
+      `return ${passed}.length === ${set}.size ? ${set} : setOf(${passed}, ${program.constant(at)});`,
   );
   return combine(compiler, parts, text, { lazy: infinite !== '' });
 }
@@ -85,7 +82,7 @@ export function image(
   const element = compiler.code(body, loops.inner);
   const { lazy } = element;
   const values = program.name();
-  const visit = each(compiler, loops.loops, false, () => `${values}.push(${element.text});`);
+  const visit = each(compiler, loops.loops, () => `${values}.push(${element.text});`);
   const text = program.define(
     `const ${values} = []; ${visit} return ${makerOf(lazy)}(${values}, ${program.constant(at)});`,
   );

@@ -2,6 +2,7 @@
 import type { Place } from '../error.ts';
 import type { Expr, ExprOf, Update } from '../syntax/ast.ts';
 import { recordSet } from '../values/lazy-sets.ts';
+import { inOrder } from '../values/order.ts';
 import { NOWHERE, setOf } from '../values/sets.ts';
 import { textOf } from '../values/table.ts';
 import type { Result } from '../values/value.ts';
@@ -36,18 +37,16 @@ export function tabulate(
     const visit = each(
       compiler,
       [{ ...only, set: domain, isSet: true }],
-      false,
       () => `${result}.push(${value});`,
     );
     return program.define(
       `const ${domain} = finiteSet(${only.set}, ${place}); const ${result} = []; ${visit} ` +
-        `return funcOf(${domain}, ${result});`,
+        `return funcInOrder(${domain}, ${result});`,
     );
   }
   const visit = each(
     compiler,
     loops,
-    false,
     (elements) => `${result}.set(tupleOf([${elements.join(', ')}]), ${value});`,
   );
   return program.define(
@@ -97,15 +96,14 @@ export function record(
   );
   if (domain.size !== fields.length)
     return compiler.refuse({ at, message: 'a record cannot have two fields with the same name' });
-  // The values are evaluated in domain order, the order in which the record stores them.
-  const codes = domain.elements.map((key) => {
+  const codes = inOrder(domain).map((key) => {
     const field = fields.find(({ name }) => textOf(name) === key);
     return field === undefined
       ? compiler.refuse({ at, message: 'a field has no value' })
       : compiler.value(field.value, env);
   });
   const values = codes.map(({ text }) => text).join(', ');
-  return combine(compiler, codes, `funcOf(${compiler.program.constant(domain)}, [${values}])`);
+  return combine(compiler, codes, `funcInOrder(${compiler.program.constant(domain)}, [${values}])`);
 }
 
 /** `[a : S]` */

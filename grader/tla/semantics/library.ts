@@ -1,6 +1,6 @@
 /** The functions that compiled expressions call. */
 import { type Place, ValueError } from '../error.ts';
-import { functionOf } from '../values/functions.ts';
+import { funcInOrder, functionOf } from '../values/functions.ts';
 import { func, integer, truth } from '../values/kinds.ts';
 import { filtered, functionSet, isInfinite, product } from '../values/lazy-sets.ts';
 import { inOrder } from '../values/order.ts';
@@ -15,7 +15,7 @@ import {
   setOfSets,
   tupleOf,
 } from '../values/sets.ts';
-import { funcOf, funcWith, idOf, setOfSorted } from '../values/table.ts';
+import { funcWith, idOf } from '../values/table.ts';
 import { type FiniteSet, Func, type Result, type Text, type Value } from '../values/value.ts';
 
 /** `f[x]` */
@@ -131,9 +131,8 @@ export const library = {
   inOrder,
   setOf,
   setOfSets,
-  setOfSorted,
   tupleOf,
-  funcOf,
+  funcInOrder,
   idOf,
   funcWith,
   functionOf,

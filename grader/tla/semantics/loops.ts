@@ -69,24 +69,22 @@ function patternOf(
 }
 
 /**
- * Returns nested loops as JavaScript.
+ * Returns nested loops as JavaScript. They visit each set in the order of `values/order.ts`, because the order decides
+ * which element gets which random number, and whether a quantifier has its answer before an element fails.
  *
- * @param ordered - Visits the elements of each set in the order of `values/order.ts`, which takes longer.
  * @param body - Returns the statements of the innermost loop. Gets JavaScript for the current element of each loop.
  */
 export function each(
   { program }: Compiler,
   given: readonly Loop[],
-  ordered: boolean,
   body: (elements: readonly string[]) => string,
 ): string {
   const loops = given.map((loop) => ({ ...loop, list: program.name(), index: program.name() }));
   const inner = body(loops.map(({ list, index }) => `${list}[${index}]`));
   return loops.reduceRight((statements, { set, isSet = false, at, bind, list, index }) => {
     const finite = isSet ? set : `finiteSet(${set}, ${program.constant(at)})`;
-    const elements = ordered ? `inOrder(${finite})` : `${finite}.elements`;
     return (
-      `const ${list} = ${elements}; for (let ${index} = 0; ${index} < ${list}.length; ${index} += 1) ` +
+      `const ${list} = inOrder(${finite}); for (let ${index} = 0; ${index} < ${list}.length; ${index} += 1) ` +
       `{ ${bind(`${list}[${index}]`)} ${statements} }`
     );
   }, inner);

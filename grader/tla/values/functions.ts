@@ -1,8 +1,9 @@
-/** Creates functions from pairs. */
+/** Creates functions from values that are not in the order in which a function stores them. */
 import type { Place } from '../error.ts';
+import { orderOf } from './order.ts';
 import { setOf } from './sets.ts';
 import { funcOf } from './table.ts';
-import type { Func, Value } from './value.ts';
+import type { FiniteSet, Func, Value } from './value.ts';
 
 /** Returns the function with these keys and values. */
 export function functionOf(pairs: ReadonlyMap<Value, Value>, at: Place): Func {
@@ -11,4 +12,14 @@ export function functionOf(pairs: ReadonlyMap<Value, Value>, at: Place): Func {
     domain,
     domain.elements.map((key) => pairs.get(key) as Value),
   );
+}
+
+/** Returns the function that has these values for the keys `inOrder(domain)`. */
+export function funcInOrder(domain: FiniteSet, values: readonly Value[]): Func {
+  const order = orderOf(domain);
+  const stored = values.slice();
+  for (let index = 0; index < order.length; index += 1) {
+    stored[order[index] as number] = values[index] as Value;
+  }
+  return funcOf(domain, stored);
 }

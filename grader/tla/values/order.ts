@@ -1,6 +1,6 @@
 /**
- * A total order of all values. CHOOSE and the search visit elements in this order, so that every run gives the same
- * result.
+ * A total order of all values. Every loop of a formula visits elements in this order, so that every run gives the
+ * same result. The order of `FiniteSet.elements` would not do: it depends on which values the process made before.
  *
  * Sets are compared by size, then by elements. Functions are compared by domain, then by values.
  */
@@ -56,7 +56,7 @@ function compareFunctions(one: Func, other: Func): number {
 }
 
 /** Returns the indexes of a set's elements in order. */
-function orderOf(set: FiniteSet): readonly number[] {
+export function orderOf(set: FiniteSet): readonly number[] {
   if (set.order === null) {
     const { elements } = set;
     set.order = elements

@@ -1,6 +1,6 @@
 /** Operations on sets, both listed and lazy. */
 import { type Place, ValueError } from '../error.ts';
-import { kindOf } from './order.ts';
+import { inOrder, kindOf, orderOf } from './order.ts';
 import { brief } from './print.ts';
 import { funcOf, idOf, placeFor, setOfSorted, setWith, setWithout } from './table.ts';
 import { FiniteSet, Func, LazySet, type Result, type Value } from './value.ts';
@@ -28,6 +28,11 @@ function clash(one: Value, other: Value): boolean {
   return first !== second && first !== 0 && second !== 0;
 }
 
+/** Returns the element that stands for a non-empty set when kinds are compared. */
+function least(set: FiniteSet): Value {
+  return inOrder(set)[0] as Value;
+}
+
 /** `one = other` */
 export function equal(one: Value, other: Value, at: Place): boolean {
   if (one === other) return true;
@@ -35,13 +40,13 @@ export function equal(one: Value, other: Value, at: Place): boolean {
     throw new ValueError(at, `cannot compare ${brief(one)} with ${brief(other)}`);
   }
   if (one instanceof Func && other instanceof Func && one.domain === other.domain) {
-    for (let index = 0; index < one.values.length; index += 1) {
+    for (const index of orderOf(one.domain)) {
       const [first, second] = [one.values[index] as Value, other.values[index] as Value];
       if (first !== second) return equal(first, second, at);
     }
   }
   if (one instanceof FiniteSet && other instanceof FiniteSet && one.size > 0 && other.size > 0) {
-    equal(one.elements[0] as Value, other.elements[0] as Value, at);
+    equal(least(one), least(other), at);
   }
   return false;
 }
@@ -69,9 +74,8 @@ export function isElement(element: Value, set: Result, at: Place): boolean {
   if (set instanceof LazySet) return set.has(element, at);
   if (!(set instanceof FiniteSet)) throw new ValueError(at, `${brief(set)} is not a set`);
   if (set.has(element)) return true;
-  const first = set.elements[0];
-  if (first !== undefined && clash(element, first)) {
-    throw new ValueError(at, `cannot compare ${brief(element)} with ${brief(first)}`);
+  if (set.size > 0 && clash(element, least(set))) {
+    throw new ValueError(at, `cannot compare ${brief(element)} with ${brief(least(set))}`);
   }
   return false;
 }
@@ -146,7 +150,7 @@ export function union(one: Result, other: Result, at: Place): Result {
 function unionOf(one: FiniteSet, other: FiniteSet, at: Place): FiniteSet {
   if (one === other || other.size === 0) return one;
   if (one.size === 0) return other;
-  if (clash(one.elements[0] as Value, other.elements[0] as Value)) {
+  if (clash(least(one), least(other))) {
     throw new ValueError(at, `${brief(one)} and ${brief(other)} have elements of different kinds`);
   }
   if (one.size === 1) return added(other, one.elements[0] as Value);
@@ -202,7 +206,7 @@ function subset(set: FiniteSet, test: (value: Value) => boolean): FiniteSet {
 
 /** `one \subseteq other` */
 export function isSubset(one: Result, other: Result, at: Place): boolean {
-  return finiteSet(one, at).elements.every((value) => isElement(value, other, at));
+  return inOrder(finiteSet(one, at)).every((value) => isElement(value, other, at));
 }
 
 /** Returns the set of these sets. Lazy ones are not listed until the elements are needed. */

@@ -52,7 +52,7 @@ export class FiniteSet {
   readonly hash: number;
   /** The next object in the same hash table slot. */
   chain: Obj | null = null;
-  /** Sorted by id, which makes it fast to search and merge. */
+  /** Sorted by id, which makes it fast to search and merge. No result may depend on this order; see `order.ts`. */
   readonly elements: readonly Value[];
   /** The kind of functions with this domain. */
   readonly form: Form;
