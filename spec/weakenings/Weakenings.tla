@@ -142,7 +142,8 @@ SwallowedEntriesAreNew(s, index, term) ==
     \/ index = 0
     \/ BaseIndex(s) <= index /\ index <= LastIndex(s) /\ TermAt(s, index) = term
 
-InstallsOldSnapshots(s, m) == TRUE
+\* Below the server's own snapshot, InstalledSnapshot has no value.
+InstallsOldSnapshots(s, m) == m.snapshot.lastIncludedIndex >= BaseIndex(s)
 
 CountsItsWholeLogAsInstalled(s, m) == LastIndex(s)
 
