@@ -56,6 +56,10 @@ describe.runIf(TEST_ALL)('a served draft of the site', () => {
     expect((await get(path)).status).toBe(404);
   });
 
+  it('refuses an invalid escape sequence', async () => {
+    expect((await get('%zz.html')).status).toBe(400);
+  });
+
   withBrowser('a served draft', () => {
     it(
       'shows that a run is being recorded, and then its link',

@@ -5,7 +5,14 @@ import type { RealClient } from '../../cluster/real-clients.ts';
 import type { RealCluster } from '../../cluster/real-cluster.ts';
 import { withShortCommands } from '../../cluster/short-commands.ts';
 import { viewerFile } from '../../pages/viewer-files.ts';
-import { answer, bodyOf, openStream, PageError, startPageServer } from '../servers/page-server.ts';
+import {
+  answer,
+  bodyOf,
+  openStream,
+  PageError,
+  startPageServer,
+  unescaped,
+} from '../servers/page-server.ts';
 
 /** The timeout for a request to the key-value store, in milliseconds. An election takes far less time. */
 const ANSWER_MAX_MS = 10_000;
@@ -75,7 +82,7 @@ async function askStore(
 async function operationOf(request: IncomingMessage): Promise<Operation> {
   const [, name] = /^\/kv\/([^/?]+)$/.exec(request.url ?? '') ?? [];
   if (name === undefined) throw new PageError(404, 'There is no such page.');
-  const key = decodeURIComponent(name);
+  const key = unescaped(name);
   if (request.method === 'GET') return { type: 'get', key };
   if (request.method === 'PUT') return { type: 'put', key, value: await bodyOf(request) };
   throw new PageError(405, 'Use GET or PUT.');

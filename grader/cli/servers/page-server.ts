@@ -68,6 +68,15 @@ export function openStream(response: ServerResponse): void {
   response.write('retry: 500\n\n');
 }
 
+/** The text that a part of an address stands for. */
+export function unescaped(part: string): string {
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    throw new PageError(400, 'The address has an invalid escape sequence. Write % as %25.');
+  }
+}
+
 /** The text that a page sends. */
 export async function bodyOf(request: IncomingMessage): Promise<string> {
   let text = '';

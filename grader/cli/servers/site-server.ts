@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, Server } from 'node:http';
 import { extname, join } from 'node:path';
 import type { SiteMaker } from '../../site/make.ts';
-import { answer, PageError, startPageServer } from './page-server.ts';
+import { answer, PageError, startPageServer, unescaped } from './page-server.ts';
 
 const TYPES: ReadonlyMap<string, string> = new Map([
   ['.bin', 'application/octet-stream'],
@@ -48,7 +48,7 @@ export function startSiteServer(
 /** The requested file, relative to the folder. */
 function pathOf({ url = '/' }: IncomingMessage): string {
   const { pathname } = new URL(url, 'http://localhost');
-  const path = decodeURIComponent(pathname).replace(/\/$/, '/index.html');
+  const path = unescaped(pathname).replace(/\/$/, '/index.html');
   // Refuse paths that could leave the folder.
   if (path.includes('..')) throw new PageError(404, MISSING);
   return path.slice(1);

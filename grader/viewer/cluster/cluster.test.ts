@@ -133,6 +133,11 @@ withBrowser('the page of a running cluster', () => {
       expect(cluster.pidOf('s1')).toBeDefined();
     });
 
+    it('refuses a key with an invalid escape sequence', async () => {
+      const answer = await fetch(`${addressOf(server)}kv/%zz`);
+      expect([answer.status, await answer.text()]).toEqual([400, expect.stringContaining('%25')]);
+    });
+
     it('says that the cluster has stopped', async () => {
       server.close();
       server.closeAllConnections();
