@@ -54,3 +54,8 @@ export class ValueError extends Error {
     this.reason = reason;
   }
 }
+
+/** True if JavaScript has thrown an error because its stack is full. */
+export function isStackOverflow(error: unknown): boolean {
+  return error instanceof RangeError && /call stack/.test(error.message);
+}

@@ -1,5 +1,5 @@
 /** The result of checking a model. */
-import { type Place, ValueError } from '../error.ts';
+import { isStackOverflow, type Place, ValueError } from '../error.ts';
 import type { Func, Value } from '../values/value.ts';
 import type { Unreached } from './unreached.ts';
 
@@ -57,7 +57,7 @@ export interface CheckSummary {
 /** Returns a `ValueError` for an evaluation error or a stack overflow. Rethrows any other error. */
 export function evaluationError(error: unknown): ValueError {
   if (error instanceof ValueError) return error;
-  if (error instanceof RangeError && /call stack/.test(error.message)) {
+  if (isStackOverflow(error)) {
     return new ValueError(
       { file: '', line: 0, column: 0 },
       'the recursion of an operator is too deep or endless',

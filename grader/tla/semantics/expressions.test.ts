@@ -152,3 +152,11 @@ describe('an expression without a value says why and where', () => {
     });
   }
 });
+
+// With many quantifiers in each call, the stack is full long before the limit of calls.
+it.each([0, 30])('an endless recursion below %i quantifiers is named', async (count) => {
+  const quantifiers = Array.from({ length: count }, (_, at) => `\\E x${at} \\in {n} : `).join('');
+  await expect(evaluate('F(1)', `RECURSIVE F(_)\nF(n) == ${quantifiers}F(n + 1)`)).rejects.toThrow(
+    /^M\.tla, line 4, column 1: the recursion of F is endless, or too deep$/,
+  );
+});

@@ -2,7 +2,7 @@
  * Recursive operators and functions. They cannot be inlined, so each becomes a routine. A recursive call saves the
  * registers of the routine and restores them afterwards.
  */
-import { type Place, ValueError } from '../error.ts';
+import { isStackOverflow, type Place, ValueError } from '../error.ts';
 import type { Expr } from '../syntax/ast.ts';
 import { brief } from '../values/print.ts';
 import { isElement } from '../values/sets.ts';
@@ -123,16 +123,14 @@ function routineOf(compiler: Compiler, operator: Operator, env: Env): Routine {
     const saved = frame.depth === 0 ? [] : registers.slice(frame.first, frame.end);
     frame.depth += 1;
     try {
-      if (frame.depth > DEPTH_MAX) {
-        throw new ValueError(
-          operator.at,
-          `the recursion of ${operator.name} is endless, or deeper than ${DEPTH_MAX} calls`,
-        );
-      }
+      if (frame.depth > DEPTH_MAX) throw endless(operator);
       frame.params.forEach((register, index) => {
         registers[register] = args[index];
       });
       return run();
+    } catch (error) {
+      // Only the outermost call has room on the stack to make an error.
+      throw frame.depth === 1 && isStackOverflow(error) ? endless(operator) : error;
     } finally {
       frame.depth -= 1;
       saved.forEach((value, index) => {
@@ -141,6 +139,11 @@ function routineOf(compiler: Compiler, operator: Operator, env: Env): Routine {
     }
   };
   return fresh;
+}
+
+/** The stack can be full before the limit, depending on what V8 has optimized so far. Both give this error. */
+function endless({ name, at }: Operator): ValueError {
+  return new ValueError(at, `the recursion of ${name} is endless, or too deep`);
 }
 
 /** Returns the names of the parameters, and the body. */

@@ -31,7 +31,7 @@ describe('an example of the handout', () => {
     ['ASSUME 1 != 2', /^Calculator\.tla, line 3, column 10: .*#/],
     ['ASSUME (1', /^Calculator\.tla, line 3, /],
     ['ASSUME <<1>>[2]', /^Calculator\.tla, line 3, .*2 is not in the domain/],
-    ['RECURSIVE F(_)\nF(n) == F(n + 1)\nASSUME F(1)', /^A recursion does not end/],
+    ['RECURSIVE F(_)\nF(n) == F(n + 1)\nASSUME F(1)', /^Calculator\.tla, line 4, .*F is endless/],
   ])('names the mistake in %j', (body, headline) => {
     expect(calculated(body)).toMatchObject({
       holds: false,
