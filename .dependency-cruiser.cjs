@@ -23,9 +23,10 @@ const LAYERS = {
   service: ['trace', 'sim', 'checkers', 'run', 'report'],
   course: ['trace', 'run', 'report'],
   explore: ['trace', 'sim', 'checkers', 'run', 'report'],
+  formal: [],
   tla: [],
-  conformance: ['trace', 'sim', 'checkers', 'run', 'explore', 'tla'],
-  'spec-lab': ['trace', 'sim', 'checkers', 'run', 'tla', 'conformance'],
+  conformance: ['trace', 'sim', 'checkers', 'run', 'explore', 'formal', 'tla'],
+  'spec-lab': ['trace', 'sim', 'checkers', 'run', 'formal', 'tla', 'conformance'],
   sandbox: ['run'],
   debug: ['trace', 'run', 'report', 'service', 'sandbox'],
   process: ['run', 'report', 'sandbox'],
@@ -85,7 +86,7 @@ const LAYERS = {
     'grade',
     'round',
   ],
-  pages: ['checkers', 'run', 'tla', 'conformance', 'sandbox', 'viewer', 'grade'],
+  pages: ['checkers', 'run', 'formal', 'tla', 'conformance', 'sandbox', 'viewer', 'grade'],
   cluster: [
     'trace',
     'sim',
@@ -136,6 +137,7 @@ const LAYERS = {
     'mutants',
   ],
   site: [
+    'formal',
     'course',
     'sim',
     'trace',
@@ -196,6 +198,7 @@ const layers = Object.entries(LAYERS).map(([folder, below]) => ({
       `^grader/(${[folder, ...below].join('|')})/`,
       contract,
       ...(PROGRAMS.includes(folder) ? ['^labs/'] : []),
+      ...(folder === 'sandbox' ? ['^grader/grade/root[.]ts$'] : []),
     ],
   },
 }));

@@ -1,7 +1,8 @@
 /** `raft-lab dist`: builds `dist/`, the content of the package. npm runs it, see `prepare.mjs`. */
 import { rm } from 'node:fs/promises';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { inKit, ROOT } from './places.ts';
+import { ROOT } from '../grade/root.ts';
+import { inKit } from './places.ts';
 
 export function addDist(program: CommandUnknownOpts): void {
   program

@@ -1,5 +1,6 @@
 /** `raft-lab init` and `raft-lab kit students`: write the students' folder. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { ROOT } from '../grade/root.ts';
 import { IS_PACKAGE } from '../handout/prebuilt.ts';
 import { TESTING_LAB } from '../student-tests/scenarios.ts';
 import { needsClone } from './common/clone-only.ts';
@@ -84,9 +85,8 @@ async function makeStudentsFolder(
 
 /** Prints the leaks in a folder. Its own repository is none: instructors update the folder in place. */
 export async function hasLeaks(folder: string): Promise<boolean> {
-  const { KIT } = await import('../handout/kit-files.ts');
   const { leaksIn } = await import('../handout/leaks.ts');
-  const leaks = await leaksIn(folder, KIT, (path) => !path.startsWith('.git/'));
+  const leaks = await leaksIn(folder, ROOT, (path) => !path.startsWith('.git/'));
   print(leaks.map(({ file, what }) => `${file}: ${what}`));
   return leaks.length > 0;
 }

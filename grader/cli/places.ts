@@ -6,11 +6,10 @@
  */
 import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { ROOT } from '../grade/root.ts';
 import { IS_PACKAGE } from '../handout/prebuilt.ts';
 
-/** The kit's root. */
-export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+export { ROOT };
 
 /** Makes a path in the kit relative to the current folder, so that commands work from any folder. */
 export function inKit(path: string): string {

@@ -3,9 +3,10 @@
  * parser.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
+import { SPEC } from '../formal/spec-folder.ts';
 import { damaged } from '../run/installation-error.ts';
 import { withParser } from '../tla/load.ts';
 import { parseConfig } from '../tla/syntax/config.ts';
@@ -28,11 +29,11 @@ async function read(): Promise<SpecSource> {
   if (existsSync(built)) return JSON.parse(gunzipSync(readFileSync(built)).toString());
   if (!existsSync(pathOf('./Trace.tla'))) throw new Error(`there is no ${SPEC_FILE} or Trace.tla`);
   const modules = await withParser(process.env['RAFT_LAB_BUILT'], (parse) =>
-    ['./Trace.tla', '../../spec/Raft.tla'].map((file) => {
+    [pathOf('./Trace.tla'), join(SPEC, 'Raft.tla')].map((file) => {
       return { ...parse(textOf(file), basename(file)), text: '' };
     }),
   );
-  return { modules, config: parseConfig(textOf('./Trace.cfg'), 'Trace.cfg') };
+  return { modules, config: parseConfig(textOf(pathOf('./Trace.cfg')), 'Trace.cfg') };
 }
 
 let readable: Promise<SpecSource> | null = null;
@@ -61,7 +62,7 @@ export async function loadSpecification(): Promise<Specification> {
 }
 
 function textOf(file: string): string {
-  return readFileSync(pathOf(file), 'utf8');
+  return readFileSync(file, 'utf8');
 }
 
 function pathOf(file: string): string {

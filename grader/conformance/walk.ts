@@ -1,6 +1,7 @@
 /** Walks through the states of a model and compares Rafts with the specification in each state. */
 import { fileURLToPath } from 'node:url';
 import type { Raft } from '../../skeleton/contract/index.ts';
+import { SPEC } from '../formal/spec-folder.ts';
 import type { Booted } from '../sim/machine.ts';
 import { search } from '../tla/check/search.ts';
 import { loadModel } from '../tla/load.ts';
@@ -26,7 +27,7 @@ export async function walk(
   const loaded = await loadModel({
     module: path('./Conformance.tla'),
     config: path(`./${model}.cfg`),
-    folders: [path('../../spec')],
+    folders: [SPEC],
   });
   const { variables } = loaded.machine;
   const all = Object.entries(rafts).map(([id, raft]) => {

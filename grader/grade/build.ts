@@ -14,6 +14,7 @@ import { readableSpec } from '../conformance/spec-source.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { damaged, InstallationError, REINSTALL } from '../run/installation-error.ts';
 import { checkCompiler } from '../sandbox/compiler.ts';
+import { ROOT } from './root.ts';
 
 /** The paths of the built programs that process submissions, and the specification that they need. */
 export interface Programs {
@@ -31,8 +32,6 @@ export interface Built {
   /** The source files in it, relative to the kit's root. */
   readonly inputs: readonly string[];
 }
-
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
 export async function buildPrograms(): Promise<Programs> {
   const [worker = '', reader = ''] = await Promise.all(

@@ -1,12 +1,13 @@
 /** The version of this kit, and a hash of the code on which grades depend. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { readableSpec } from '../conformance/spec-source.ts';
 import { damaged } from '../run/installation-error.ts';
 import { checkCompiler } from '../sandbox/compiler.ts';
 import { readableJudgeSource } from './judge-source.ts';
 import { gradingCode, kitHash } from './kit-hash.ts';
+import { ROOT } from './root.ts';
 
 /** The kit that graded a submission. */
 export interface Kit {
@@ -20,7 +21,6 @@ export interface Kit {
 
 /** The file that stores the version and hash where the kit ships as built code. It lies beside that code. */
 export const KIT_FILE = 'kit.json';
-const ROOT = new URL('../../', import.meta.url);
 
 /** @throws InstallationError if a part of the kit is missing or damaged. */
 export async function thisKit(): Promise<Kit> {
@@ -34,8 +34,8 @@ export async function thisKit(): Promise<Kit> {
 async function ofSources(): Promise<Omit<Kit, 'node'>> {
   await checkCompiler();
   const [{ version }, code, ...specification] = await Promise.all([
-    jsonOf(new URL('package.json', ROOT)),
-    gradingCode(fileURLToPath(ROOT), process.env['RAFT_LAB_BUILT']),
+    jsonOf(join(ROOT, 'package.json')),
+    gradingCode(ROOT, process.env['RAFT_LAB_BUILT']),
     readableSpec(),
     readableJudgeSource(),
   ]);
@@ -47,6 +47,6 @@ export function kitLine({ version, hash }: Kit): string {
   return `Version of the kit: ${version} (${hash.slice(0, 8)})`;
 }
 
-async function jsonOf(file: URL): Promise<Omit<Kit, 'node'>> {
+async function jsonOf(file: URL | string): Promise<Omit<Kit, 'node'>> {
   return JSON.parse(await readFile(file, 'utf8'));
 }

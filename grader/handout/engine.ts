@@ -8,11 +8,11 @@ import { builtName, OPTIONS } from '../grade/build.ts';
 import { JUDGE_FILE, readableJudgeSource } from '../grade/judge-source.ts';
 import { KIT_FILE, thisKit } from '../grade/kit.ts';
 import { MODULE_WORKER } from '../grade/module-judge.ts';
+import { ROOT } from '../grade/root.ts';
 import { recordedStories, STORIES_FILE } from '../pages/recorded-stories.ts';
 import { buildViewerFile, VIEWER_FILES, viewerFileName } from '../pages/viewer-files.ts';
 import { PARSER_FILES, packedName } from '../tla/parser-files.ts';
 import { below, type FileMap } from './files.ts';
-import { KIT } from './kit-files.ts';
 import { licensesOf } from './licenses.ts';
 import { secretsAmong } from './secrets.ts';
 
@@ -100,7 +100,7 @@ function parser(): Bundles {
   const inputs = Object.values(PARSER_FILES).map((file) => `node_modules/${file}`);
   const params = { [constants.BROTLI_PARAM_QUALITY]: 5 };
   const files = inputs.map((file) => {
-    const packed = brotliCompressSync(readFileSync(join(KIT, file)), { params });
+    const packed = brotliCompressSync(readFileSync(join(ROOT, file)), { params });
     return [`${ENGINE}/${packedName(file)}`, packed] as const;
   });
   return { files: new Map(files), inputs };
@@ -124,7 +124,7 @@ export async function minified(name: string, options: BuildOptions): Promise<Bun
   });
   const inputs = Object.keys(metafile.inputs);
   refuseSecrets(name, inputs);
-  const pathOf = (path: string): string => relative(KIT, path).replaceAll(sep, '/');
+  const pathOf = (path: string): string => relative(ROOT, path).replaceAll(sep, '/');
   return { files: new Map(outputFiles.map(({ path, text }) => [pathOf(path), text])), inputs };
 }
 

@@ -1,28 +1,27 @@
 /** Reads the files of the kit that go into a handout. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { ROOT } from '../grade/root.ts';
 import { type FileMap, filesOf } from './files.ts';
 
-/** The root of the kit. */
-export const KIT = fileURLToPath(new URL('../../', import.meta.url)).replace(/[\\/]$/, '');
+export { ROOT as KIT };
 
 /** Reads a text with LF line ends, even if the kit was copied with CRLF. Scripts cannot start with CRLF. */
 export async function kitText(path: string): Promise<string> {
-  return (await readFile(join(KIT, path), 'utf8')).replaceAll('\r\n', '\n');
+  return (await readFile(join(ROOT, path), 'utf8')).replaceAll('\r\n', '\n');
 }
 
 export async function kitFiles(paths: readonly string[]): Promise<FileMap> {
   const files = new Map<string, string | Uint8Array>();
   for (const path of paths) {
-    files.set(path, await (path.endsWith('.png') ? readFile(join(KIT, path)) : kitText(path)));
+    files.set(path, await (path.endsWith('.png') ? readFile(join(ROOT, path)) : kitText(path)));
   }
   return files;
 }
 
 /** The skeleton with the contract, the module of lab 2S, and the service of lab 3. */
 export async function kitSkeleton(): Promise<FileMap> {
-  const names = await filesOf(join(KIT, 'skeleton'));
+  const names = await filesOf(join(ROOT, 'skeleton'));
   const sources = names.filter((name) => /\.(ts|tla)$/.test(name) && !name.includes('.test'));
   return kitFiles(sources.map((name) => `skeleton/${name}`));
 }

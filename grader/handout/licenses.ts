@@ -1,7 +1,8 @@
 /** The licenses of bundled packages, which must ship with their code. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { KIT, kitText } from './kit-files.ts';
+import { ROOT } from '../grade/root.ts';
+import { kitText } from './kit-files.ts';
 
 /** The folder of the innermost package in a path, and the name of that package. */
 const PACKAGE = /^(?<folder>(?:.*\/)?node_modules\/(?<name>(?:@[^/]+\/)?[^/]+))\//;
@@ -23,9 +24,9 @@ export async function licensesOf(inputs: readonly string[]): Promise<string> {
 }
 
 async function legalText(folder: string): Promise<string> {
-  const files = (await readdir(join(KIT, folder))).filter((file) => LEGAL_FILE.test(file));
+  const files = (await readdir(join(ROOT, folder))).filter((file) => LEGAL_FILE.test(file));
   if (files.length === 0) return declaredLicense(folder);
-  const texts = files.sort().map((file) => readFile(join(KIT, folder, file), 'utf8'));
+  const texts = files.sort().map((file) => readFile(join(ROOT, folder, file), 'utf8'));
   return (await Promise.all(texts)).join('\n').replaceAll('\r\n', '\n');
 }
 

@@ -4,6 +4,8 @@
  */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { ROOT } from '../grade/root.ts';
 
 /** The paths in the package's `dist/`. */
 export const PREBUILT = {
@@ -13,11 +15,9 @@ export const PREBUILT = {
   fingerprints: 'prebuilt/fingerprints.json',
 } as const;
 
-const ROOT = new URL('../../', import.meta.url);
-
 /** True in the installed package; false in a clone, a students' folder and an autograder. */
-export const IS_PACKAGE: boolean = existsSync(new URL(PREBUILT.students, ROOT));
+export const IS_PACKAGE: boolean = existsSync(join(ROOT, PREBUILT.students));
 
 export function readPrebuilt(name: keyof typeof PREBUILT): Promise<Buffer> {
-  return readFile(new URL(PREBUILT[name], ROOT));
+  return readFile(join(ROOT, PREBUILT[name]));
 }

@@ -1,5 +1,4 @@
 /** The students' folder: the skeleton, the handouts of the labs, and the built grader. */
-
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -7,13 +6,14 @@ import { allLabs } from '../../labs/optional.ts';
 import type { AppliedCourse } from '../course/applied-course.ts';
 import { COURSE_FILES, CourseError } from '../course/course.ts';
 import { COPY_HEADING, publicCourseText } from '../course/public-part.ts';
+import { ROOT } from '../grade/root.ts';
 import { modulesOf, SERVICE_FILE } from '../run/lab.ts';
 import { isInside } from '../sandbox/paths.ts';
 import { subjectsText } from '../student-tests/test-subjects.ts';
 import { BUILT_INS } from '../types/submission-types.ts';
 import { ALL_PROGRAMS, COMMAND, ENGINE, engineFiles } from './engine.ts';
 import { type FileMap, jsonText, unzipped, writeFiles } from './files.ts';
-import { KIT, kitFiles, kitSkeleton, kitText } from './kit-files.ts';
+import { kitFiles, kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
 import { OWN_TOOL_FILES, TOOL_PACKAGES, TOOL_SCRIPTS, toolFiles } from './tools.ts';
@@ -32,7 +32,7 @@ export const STUDENT_PAGES: readonly string[] = [
   ...allLabs.map(({ id }) => `labs/${id}/README.md`),
   ...allLabs
     .flatMap(({ id }) => [`docs/images/${id}.png`, `docs/images/${id}.svg`])
-    .filter((path) => existsSync(join(KIT, path))),
+    .filter((path) => existsSync(join(ROOT, path))),
 ];
 /** The modules with which the handout of lab 2S teaches TLA+. Students edit them. */
 const TOYS = ['labs/2S/Toy.tla', 'labs/2S/Toy.cfg', 'labs/2S/Calculator.tla'];

@@ -3,9 +3,9 @@
  * documentation.
  */
 import { posix } from 'node:path';
+import { ROOT } from '../grade/root.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { type FileMap, readFiles } from './files.ts';
-import { KIT } from './kit-files.ts';
 
 /** The declarations for `grader/index.ts` in the students' folder. */
 const SCENARIO_TYPES = `/**
@@ -34,7 +34,7 @@ export async function scenarioTypes(): Promise<FileMap> {
 export async function declarations(modules: readonly string[]): Promise<FileMap> {
   const { execa } = await import('execa');
   const outDir = temporaryFolder();
-  await execa({ cwd: KIT, preferLocal: true })`tsc --ignoreConfig --declaration
+  await execa({ cwd: ROOT, preferLocal: true })`tsc --ignoreConfig --declaration
     --emitDeclarationOnly --noCheck --skipLibCheck --allowImportingTsExtensions --newLine lf
     --module nodenext --target es2023 --types node --rootDir . --outDir ${outDir} ${modules}`;
   const all = await readFiles(outDir);

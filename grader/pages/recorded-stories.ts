@@ -3,9 +3,11 @@
  * needs the reference.
  */
 import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { durability, safetyProperties } from '../checkers/index.ts';
+import { ROOT } from '../grade/root.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import { load } from '../sandbox/load.ts';
 import { recordPrimer } from '../viewer/primer/narrator.ts';
@@ -15,8 +17,6 @@ import { recordStory } from '../viewer/stories/record.ts';
 
 /** The file with the recorded stories. In the students' folder, it is next to the built grader. */
 export const STORIES_FILE = 'stories.json.gz';
-
-const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 
 let text: Promise<string> | null = null;
 
@@ -30,7 +30,7 @@ export function recordedStories(): Promise<string> {
 }
 
 async function recordAll(): Promise<string> {
-  const subject = load(await bundle(REFERENCE));
+  const subject = load(await bundle(join(ROOT, 'reference')));
   const raft = { subject, properties: [...safetyProperties, durability] };
   const told = stories.map((story) => recordStory(story, raft));
   return JSON.stringify([recordPrimer(tenMinutes, raft), ...told]);

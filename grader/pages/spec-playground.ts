@@ -2,16 +2,15 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
+import { SPEC } from '../formal/spec-folder.ts';
 import { OPTIONS } from '../grade/build.ts';
 import { tlaParser } from '../tla/load.ts';
 import { type ModelChange, modelJob, readWeakenings, weaken } from '../tla/tlc/models.ts';
 import { definitionsIn, replacements } from '../viewer/spec/definitions.ts';
 import type { PreparedChange, SmallModel, SpecExamples } from '../viewer/spec/protocol.ts';
 
-const SPEC = fileURLToPath(new URL('../../spec', import.meta.url));
 const { resolve } = createRequire(import.meta.url);
 
 /** A model that a browser checks in seconds, with the weakenings that it exposes. */

@@ -6,7 +6,7 @@
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { ROOT } from '../grade/root.ts';
 import { InstallationError, REINSTALL } from '../run/installation-error.ts';
 import { CONTRACT_FILES } from './contract.ts';
 import {
@@ -27,7 +27,7 @@ import { isInside } from './paths.ts';
  * @throws {@link InstallationError} if one of its files is missing.
  */
 export function contractFolder(): string {
-  const folder = fileURLToPath(new URL('../../skeleton/contract/', import.meta.url));
+  const folder = join(ROOT, 'skeleton/contract');
   const missing = CONTRACT_FILES.map((file) => join(folder, file)).find(
     (path) => !existsSync(path),
   );

@@ -3,15 +3,13 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { traceOf } from '../conformance/counterexample.ts';
 import type { SpecState } from '../conformance/spec-state.ts';
-import { KIT } from '../handout/kit-files.ts';
+import { SPEC } from '../formal/spec-folder.ts';
 import { describeEvent } from '../report/story.ts';
 import { readWeakenings } from '../tla/tlc/models.ts';
 import { readTrace, traceText } from '../trace/file.ts';
 import type { Flight } from '../viewer/recorder/flight.ts';
 import { changedText, definitionsIn, replacements } from '../viewer/spec/definitions.ts';
 import { rulesOf, type TextsOfRaft } from '../viewer/spec/rules.ts';
-
-export const SPEC = join(KIT, 'spec');
 
 /** A counterexample of a model of Raft. */
 export interface SpecCounterexample {

@@ -6,7 +6,8 @@ import {
   normalizePath,
   type ProjectReflection,
 } from 'typedoc';
-import { KIT, kitText } from '../handout/kit-files.ts';
+import { ROOT } from '../grade/root.ts';
+import { kitText } from '../handout/kit-files.ts';
 import type { SitePage } from './page.ts';
 
 /** A link or a picture with a relative path. */
@@ -22,7 +23,7 @@ export async function addDocuments(
   const documents = new Map<DocumentReflection, SitePage>();
   for (const page of pages) {
     const document = new DocumentReflection(page.title, project, [], {});
-    const path = 'source' in page ? normalizePath(join(KIT, page.source)) : undefined;
+    const path = 'source' in page ? normalizePath(join(ROOT, page.source)) : undefined;
     document.relevanceBoost = PAGE_BOOST;
     project.registerReflection(document, undefined, path);
     project.addChild(document);
@@ -64,7 +65,7 @@ function partsOf(text: string, { page, sources, project }: LinkTargets): Comment
       parts.push({ kind: 'text', text: label });
       continue;
     }
-    const { target } = project.files.registerAbsolute(normalizePath(join(KIT, path)));
+    const { target } = project.files.registerAbsolute(normalizePath(join(ROOT, path)));
     parts.push(
       { kind: 'text', text: `${mark}[${label}](` },
       { kind: 'relative-link', text: to, target, targetAnchor: anchor },

@@ -1,7 +1,7 @@
 /** The runs on the home page. Their recordings contain no code, so students get them, too. */
 import { join } from 'node:path';
 import { durability, safetyProperties } from '../checkers/index.ts';
-import { KIT } from '../handout/kit-files.ts';
+import { ROOT } from '../grade/root.ts';
 import { mutants } from '../mutants/mutants.ts';
 import { codeOf } from '../mutants/mutation-test.ts';
 import type { Schedule } from '../run/schedule.ts';
@@ -127,7 +127,7 @@ export function homeRuns(): Promise<HomeRuns> {
 async function recordHomeRuns(): Promise<HomeRuns> {
   const mutant = mutants.find(({ id }) => id === MUTANT);
   if (mutant === undefined) throw new Error(`the home page needs the mutant ${MUTANT}`);
-  const subject = load(await bundle(join(KIT, 'reference')));
+  const subject = load(await bundle(join(ROOT, 'reference')));
   const raft = { subject, properties: [...safetyProperties, durability] };
   // A property would end the run at the wrong vote, before the command is lost.
   const wrong = { subject: load(await codeOf(mutant)), properties: [] };

@@ -1,10 +1,10 @@
 /** Caches expensive results until the files that they depend on change. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { KIT } from '../handout/kit-files.ts';
+import { ROOT } from '../grade/root.ts';
 import { writeWhole } from './whole-files.ts';
 
-const FOLDER = join(KIT, 'node_modules/.cache/raft-lab-site');
+const FOLDER = join(ROOT, 'node_modules/.cache/raft-lab-site');
 
 interface Kept<Result> {
   readonly hash: string;

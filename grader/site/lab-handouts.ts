@@ -3,8 +3,9 @@ import { readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { allLabs } from '../../labs/optional.ts';
+import { ROOT } from '../grade/root.ts';
 import type { FileMap } from '../handout/files.ts';
-import { KIT, kitText } from '../handout/kit-files.ts';
+import { kitText } from '../handout/kit-files.ts';
 import type { HandoutRest, HandoutSection, WebHandout } from '../web-lab/lab-site.ts';
 import { guidesFor } from './guides.ts';
 
@@ -40,7 +41,7 @@ export async function webHandouts(): Promise<{
     sections[id] = rest;
   }
   const pictures = new Map<string, Uint8Array>();
-  for (const [address, file] of sources) pictures.set(address, await readFile(join(KIT, file)));
+  for (const [address, file] of sources) pictures.set(address, await readFile(join(ROOT, file)));
   return { handouts, sections, pictures };
 }
 

@@ -1,8 +1,8 @@
 /** Bundles the scripts and styles of the lab page. */
 import { basename } from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
+import { ROOT } from '../grade/root.ts';
 import { type Bundles, refuseSecrets } from '../handout/engine.ts';
-import { KIT } from '../handout/kit-files.ts';
 import { LAB_FILES } from '../web-lab/lab-site.ts';
 
 /** The modules of Node.js for which `web-lab/engine/node-parts.ts` stands in. */
@@ -74,7 +74,7 @@ export async function serviceWorker(
 
 async function forBrowser(options: BuildOptions): Promise<Bundles> {
   const { outputFiles, metafile } = await build({
-    absWorkingDir: KIT,
+    absWorkingDir: ROOT,
     outdir: 'lab',
     bundle: true,
     minify: true,

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { allLabs } from '../../labs/optional.ts';
 import { readableJudgeSource } from '../grade/judge-source.ts';
+import { ROOT } from '../grade/root.ts';
 import type { FileMap } from '../handout/files.ts';
-import { KIT, kitText } from '../handout/kit-files.ts';
+import { kitText } from '../handout/kit-files.ts';
 import { modulesOf } from '../run/lab.ts';
 import { findParser, PARSER_FILES } from '../tla/parser-files.ts';
 import { isTla } from '../web-lab/files/file-names.ts';
@@ -29,7 +30,7 @@ export async function judgeFiles(): Promise<FileMap> {
 export async function tlaFilesOf(lab: string): Promise<SourceFiles> {
   const [module] = modulesOf(allLabs.filter(({ id }) => id === lab));
   if (module === undefined) return {};
-  const examples = (await readdir(join(KIT, 'labs', lab))).filter(isTla).sort().reverse();
+  const examples = (await readdir(join(ROOT, 'labs', lab))).filter(isTla).sort().reverse();
   const files = { [module]: await kitText(`skeleton/${module}`) };
   for (const name of examples) files[name] = await kitText(`labs/${lab}/${name}`);
   return files;

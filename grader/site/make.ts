@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { ROOT } from '../grade/root.ts';
 import { filesOf } from '../handout/files.ts';
-import { KIT } from '../handout/kit-files.ts';
 import { type Leak, leaksIn } from '../handout/leaks.ts';
 import { defaultJobs } from '../process/capacity.ts';
 import { WorkQueue } from '../process/work-queue.ts';
@@ -100,7 +100,7 @@ export class SiteMaker {
       })
       .finally(() => this.close());
     await addFindings(this.#out, Object.assign({}, ...all));
-    return this.#plan.audience === 'students' ? leaksIn(this.#out, KIT) : [];
+    return this.#plan.audience === 'students' ? leaksIn(this.#out, ROOT) : [];
   }
 
   close(): Promise<void> {

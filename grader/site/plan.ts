@@ -1,9 +1,9 @@
 /** The contents of a site, as plain data that a worker thread can get. */
 import type { Course } from '../course/course.ts';
+import { SPEC } from '../formal/spec-folder.ts';
 import type { Mutant } from '../mutants/mutant.ts';
 import { mutants } from '../mutants/mutants.ts';
 import { readWeakenings, type Weakening } from '../tla/tlc/models.ts';
-import { SPEC } from './counterexample.ts';
 import type { SiteAudience } from './guides.ts';
 
 export interface SitePlan {

@@ -10,7 +10,7 @@ import {
   TSConfigReader,
   TypeDocReader,
 } from 'typedoc';
-import { KIT } from '../handout/kit-files.ts';
+import { ROOT } from '../grade/root.ts';
 import { buildViewerScript } from '../pages/viewer-files.ts';
 import { addDocuments } from './documents.ts';
 import { PREVIEW, SITE_NAME } from './frame.tsx';
@@ -60,8 +60,8 @@ async function renderPages(out: string, content: SiteContent): Promise<void> {
   const hasApi = content.hasApi && extent === 'all';
   const app = await Application.bootstrap(
     {
-      ...(hasApi ? { options: join(KIT, 'typedoc.json') } : { entryPoints: [] }),
-      tsconfig: join(KIT, 'tsconfig.json'),
+      ...(hasApi ? { options: join(ROOT, 'typedoc.json') } : { entryPoints: [] }),
+      tsconfig: join(ROOT, 'tsconfig.json'),
       name: SITE_NAME,
       logLevel: LogLevel.Warn,
       highlightLanguages: LANGUAGES,
@@ -113,7 +113,7 @@ async function withStoppedClock(work: () => Promise<void>): Promise<void> {
 /** Adds our styles, scripts and picture to the files of TypeDoc. */
 async function addAssets(out: string): Promise<void> {
   await build({
-    absWorkingDir: KIT,
+    absWorkingDir: ROOT,
     entryPoints: { site: 'grader/site/style/site.css', viewer: 'grader/viewer/style.css' },
     outdir: resolve(out, 'assets'),
     bundle: true,
@@ -121,7 +121,7 @@ async function addAssets(out: string): Promise<void> {
     target: 'es2022',
     logLevel: 'error',
   });
-  await copyFile(join(KIT, 'docs/images/preview.png'), join(out, PREVIEW));
+  await copyFile(join(ROOT, 'docs/images/preview.png'), join(out, PREVIEW));
   for (const [name, source] of Object.entries(SCRIPTS)) {
     const { script } = await buildViewerScript(`grader/viewer/${source}`);
     await writeFile(join(out, `assets/${name}.js`), script);

@@ -1,9 +1,9 @@
 /** The pages of the specification: its guide, its modules, and what goes wrong without each rule. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { SPEC } from '../formal/spec-folder.ts';
 import type { Weakening } from '../tla/tlc/models.ts';
 import { type Definitions, definitionsIn } from '../viewer/spec/definitions.ts';
-import { SPEC } from './counterexample.ts';
 import { markdownPage } from './guides.ts';
 import type { MadePage, SitePart } from './page.ts';
 import { awaitedFinding } from './slow/awaited.tsx';

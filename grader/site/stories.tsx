@@ -1,7 +1,7 @@
 /** The pages of the stories, and the playground that plays them. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { KIT } from '../handout/kit-files.ts';
+import { ROOT } from '../grade/root.ts';
 import { recordedStories } from '../pages/recorded-stories.ts';
 import { bundle } from '../sandbox/bundle.ts';
 import type { SitePlay } from '../viewer/playground/site-player.tsx';
@@ -17,7 +17,7 @@ export async function storiesFor(audience: SiteAudience, out: string): Promise<S
   const recorded = await recordedStories();
   const stories: readonly AnyStory[] = JSON.parse(recorded);
   const { opening, recordedCluster, withoutRule } = await homeRuns();
-  const code = audience === 'students' ? null : await bundle(join(KIT, 'reference'));
+  const code = audience === 'students' ? null : await bundle(join(ROOT, 'reference'));
   const play: SitePlay = { code, opening, primers: [recordedCluster, withoutRule] };
   await mkdir(join(out, 'assets'), { recursive: true });
   await writeFile(join(out, 'assets/stories.json'), recorded);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { TEST_ALL } from '../all-cases.test-helper.ts';
+import { SPEC } from '../formal/spec-folder.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { readWeakenings } from '../tla/tlc/models.ts';
-import { SPEC } from './counterexample.ts';
 import { counterexampleFor } from './weakenings.ts';
 
 const weakenings = await readWeakenings(SPEC);

@@ -5,12 +5,13 @@
 import { allCounterexamples } from '../../labs/counterexamples.ts';
 import { messageOf } from '../conformance/messages.ts';
 import { lastStepOf, type ModelStep, specStates } from '../conformance/spec-state.ts';
+import { SPEC } from '../formal/spec-folder.ts';
 import type { ScheduleStep } from '../run/schedule.ts';
 import { search } from '../tla/check/search.ts';
 import { outcomeLine } from '../tla/report.ts';
 import { loadJob } from '../tla/tlc/embedded.ts';
 import { type Weakening, weakeningJob } from '../tla/tlc/models.ts';
-import { type RecordedCounterexample, recordCounterexample, SPEC } from './counterexample.ts';
+import { type RecordedCounterexample, recordCounterexample } from './counterexample.ts';
 
 /** More states than any weakening needs. */
 const STATES_MAX = 1_000_000;

@@ -1,6 +1,8 @@
 /** Reads the parts of the specification that the judge needs from a clone of the kit. */
 import { readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { SPEC } from '../formal/spec-folder.ts';
 import { withParser } from '../tla/load.ts';
 import type { Module } from '../tla/syntax/ast.ts';
 import type { Parse } from '../tla/syntax/parse.ts';
@@ -15,20 +17,23 @@ export function judgeSource(): Promise<JudgeSource> {
 function sourceBy(parse: Parse): JudgeSource {
   const moduleOf = (file: string): Module => ({ ...parse(textOf(file), basename(file)), text: '' });
   const used = Object.values(invariants).flatMap(({ stories }) => Object.keys(stories));
-  const rows: WeakeningRow[] = JSON.parse(textOf('../../spec/weakenings/weakenings.json'));
+  const rows: WeakeningRow[] = JSON.parse(textOf(join(SPEC, 'weakenings/weakenings.json')));
   const weakenings = rows
     .filter(({ name }) => used.includes(name))
     .map(({ name, breaks, story }) => ({ name, breaks, story }));
   const wrong = weakenings.flatMap(({ breaks }) => Object.values(breaks));
   return {
-    modules: [moduleOf('../../spec/Raft.tla'), moduleOf('./Scripted.tla')],
+    modules: [
+      moduleOf(join(SPEC, 'Raft.tla')),
+      moduleOf(fileURLToPath(new URL('Scripted.tla', import.meta.url))),
+    ],
     weakenings,
-    wrongOperators: moduleOf('../../spec/weakenings/Weakenings.tla')
+    wrongOperators: moduleOf(join(SPEC, 'weakenings/Weakenings.tla'))
       .units.filter((unit) => unit.type === 'definition')
       .filter(({ name }) => wrong.includes(name)),
   };
 }
 
 function textOf(file: string): string {
-  return readFileSync(new URL(file, import.meta.url), 'utf8');
+  return readFileSync(file, 'utf8');
 }

@@ -5,9 +5,10 @@ import { allLabs } from '../../../labs/optional.ts';
 import { AppliedCourse } from '../../course/applied-course.ts';
 import { isSameId } from '../../course/apply.ts';
 import { COURSE_FILES, type Course, CourseError } from '../../course/course.ts';
+import { ROOT } from '../../grade/root.ts';
 import { plainly } from '../../report/terminal.ts';
 import type { Lab } from '../../run/lab.ts';
-import { inProject, ROOT } from '../places.ts';
+import { inProject } from '../places.ts';
 import { isNamed, type Selection, usualLabs } from './selection.ts';
 
 /**

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { buildFile, buildProgram } from '../../grade/build.ts';
+import { ROOT } from '../../grade/root.ts';
 import { InstallationError } from '../../run/installation-error.ts';
 import { runStudentTests } from '../../student-tests/run-tests.ts';
 import { UnusableFile } from '../../student-tests/scenarios.ts';
@@ -10,7 +11,7 @@ import { readSubjects, type TestSubjects } from '../../student-tests/test-subjec
 import { refuseOn, UsageError } from '../command-line.ts';
 import { read } from '../common/files.ts';
 import { paint, print } from '../common/terminal.ts';
-import { inProject, ROOT } from '../places.ts';
+import { inProject } from '../places.ts';
 
 export interface OwnScenariosOptions {
   /** A file with other Rafts. */

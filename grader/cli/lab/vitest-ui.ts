@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
+import { ROOT } from '../../grade/root.ts';
 import { InstallationError } from '../../run/installation-error.ts';
 import type { Lab } from '../../run/lab.ts';
-import { ROOT } from '../places.ts';
 
 /** Plays the labs in a browser until the user stops it. Returns whether all scenarios passed. */
 export async function openLabs(labs: readonly Lab[], folder: string): Promise<boolean> {

@@ -1,8 +1,9 @@
 /** The model solutions: the skeleton with the changes in `solutions/`, lab by lab. */
 import { join, posix } from 'node:path';
 import type { LabId } from '../../../skeleton/contract/index.ts';
+import { ROOT } from '../../grade/root.ts';
 import { filesOf } from '../files.ts';
-import { KIT, kitText } from '../kit-files.ts';
+import { kitText } from '../kit-files.ts';
 import { bodyOf, parseChapter, type SkeletonChapter, withChanges } from './chapter.ts';
 import { importsFor } from './imports.ts';
 
@@ -23,7 +24,7 @@ export async function solutionFiles(lab: LabId): Promise<ReadonlyMap<string, str
   const track = trackOf(lab);
   const solved = track.slice(0, track.indexOf(lab) + 1);
   const files = new Map<string, string>();
-  for (const name of await filesOf(join(KIT, 'skeleton'))) {
+  for (const name of await filesOf(join(ROOT, 'skeleton'))) {
     if (/\.(ts|tla)$/.test(name)) files.set(name, await kitText(`skeleton/${name}`));
   }
   const chapters = await solvedChapters(solved);
@@ -42,7 +43,7 @@ async function solvedChapters(
 ): Promise<ReadonlyMap<string, SkeletonChapter>> {
   const chapters = new Map<string, SkeletonChapter>();
   for (const lab of solved) {
-    for (const name of await filesOf(join(KIT, 'solutions', lab))) {
+    for (const name of await filesOf(join(ROOT, 'solutions', lab))) {
       if (!name.endsWith('.ts')) continue;
       const before = chapters.get(name) ?? parseChapter(await kitText(`skeleton/${name}`));
       chapters.set(name, withChanges(before, await kitText(`solutions/${lab}/${name}`)));

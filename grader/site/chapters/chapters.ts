@@ -1,7 +1,8 @@
 /** The chapters of the reference: its code, the specification, and what goes wrong without each rule. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { KIT, kitText } from '../../handout/kit-files.ts';
+import { ROOT } from '../../grade/root.ts';
+import { kitText } from '../../handout/kit-files.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
 import { markdownPage } from '../guides.ts';
@@ -13,7 +14,7 @@ import { changesOf } from './without.ts';
 
 /** The source code of the reference Raft, by file name. */
 export async function readReference(): Promise<ReadonlyMap<string, string>> {
-  const folder = join(KIT, 'reference');
+  const folder = join(ROOT, 'reference');
   const files = (await readdir(folder)).filter((name) => isSource(name) && name !== 'kv.ts');
   const texts = files.map(async (file) => [file, await readFile(join(folder, file), 'utf8')]);
   return new Map((await Promise.all(texts)) as [string, string][]);

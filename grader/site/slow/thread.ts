@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { build, type Plugin } from 'esbuild';
 import { OPTIONS } from '../../grade/build.ts';
-import { KIT } from '../../handout/kit-files.ts';
+import { ROOT } from '../../grade/root.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
 import type { SitePlan } from '../plan.ts';
 import type { Findings } from './awaited.tsx';
@@ -54,7 +54,7 @@ let program: Promise<string> | null = null;
 /** Unlike the programs of `grade/build.ts`, this one reads files of the kit and uses its packages. */
 async function buildWorker(): Promise<string> {
   const outdir = temporaryFolder();
-  await symlink(join(KIT, 'node_modules'), join(outdir, 'node_modules'), 'junction');
+  await symlink(join(ROOT, 'node_modules'), join(outdir, 'node_modules'), 'junction');
   await build({
     ...OPTIONS,
     entryPoints: ['grader/site/slow/worker.ts'],
