@@ -1,7 +1,6 @@
 /** `raft-lab mutants`: tests the labs with wrong and right Rafts and services. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { GeneratedResult } from '../mutants/generated/fates.ts';
 import type { TestedRaft } from '../mutants/mutant.ts';
@@ -11,17 +10,14 @@ import { UsageError } from './command-line.ts';
 import { jobsOption, labOption, scenarioOption, seedsOption, upTo } from './common/options.ts';
 import { ProgressLine } from './common/progress-line.ts';
 import { print } from './common/terminal.ts';
+import { RAFT_LAB } from './places.ts';
 
 /** The distance between the first seeds of two gradings. No scenario has more seeds. */
 const BASE_STEP = 1_000;
 /** The options that neither `--generated` nor `--search-alone` can follow. */
 const OF_GRADINGS = ['services', 'scenario', 'bases', 'seeds', 'explained', 'out'];
 /** The program of the processes that play trials. */
-const TRIAL_PROGRAM = [
-  fileURLToPath(new URL('raft-lab.mjs', import.meta.url)),
-  'mutants',
-  '--part',
-];
+const TRIAL_PROGRAM = [RAFT_LAB, 'mutants', '--part'];
 
 export function addMutants(program: CommandUnknownOpts): void {
   program

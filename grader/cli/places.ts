@@ -11,6 +11,9 @@ import { IS_PACKAGE } from '../handout/prebuilt.ts';
 
 export { ROOT };
 
+/** The program of the command in a clone. */
+export const RAFT_LAB: string = join(ROOT, 'grader/cli/raft-lab.mjs');
+
 /** Makes a path in the kit relative to the current folder, so that commands work from any folder. */
 export function inKit(path: string): string {
   return fromHere(join(ROOT, path));

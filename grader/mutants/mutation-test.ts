@@ -1,24 +1,27 @@
 /**
  * Tests the labs with mutants and variants: with any seeds, they must kill every mutant and blame no variant.
  *
- * One worker thread plays all runs of a Raft. These Rafts belong to the kit, and the loop guard ends any endless loop
+ * One process plays all runs of a Raft. These Rafts belong to the kit, and the loop guard ends any endless loop
  * in them, so there is no watchdog.
  */
-
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Worker } from 'node:worker_threads';
 import type { LabId } from '../../skeleton/contract/index.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
 import { buildProgram } from '../grade/build.ts';
+import { ROOT } from '../grade/root.ts';
 import { defaultJobs } from '../process/capacity.ts';
+import { TaskProcess } from '../process/task-process.ts';
 import { WorkQueue } from '../process/work-queue.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../run/lab.ts';
 import { type Bundle, type BundleOptions, bundle, type Edit } from '../sandbox/bundle.ts';
+import { FOR_SHORT_LIVED_DATA } from '../sandbox/launch.ts';
 import { type GradingPlan, type GradingResult, isFirmlyFound } from './gradings.ts';
 import { labsOf } from './labs.ts';
 import { type TestedRaft, withoutAssertions } from './mutant.ts';
 import { combined } from './right/combined.ts';
 import { hostOf, isService } from './services.ts';
+import type { GradingTask } from './worker.ts';
 
 export interface MutationTestOptions {
   readonly rafts: readonly TestedRaft[];
@@ -34,7 +37,7 @@ export interface MutationTestOptions {
   readonly brief?: boolean;
   /** The scenarios that are known to kill a mutant quickly. They are played first when one is enough. */
   firstFor?(raft: TestedRaft): readonly string[];
-  /** The number of worker threads. Default: {@link defaultJobs}. */
+  /** The number of processes. Default: {@link defaultJobs}. */
   readonly jobs?: number;
   /** Called with each result as soon as it is known. */
   onResult?(result: MutationResult): void;
@@ -46,7 +49,7 @@ export interface MutationResult {
   readonly gradings: readonly GradingResult[];
 }
 
-const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
+const REFERENCE = join(ROOT, 'reference');
 
 /** Plays the labs with each Raft. Returns the results in the order of the Rafts. */
 export async function mutationTest(
@@ -57,16 +60,21 @@ export async function mutationTest(
   const specification = await readableSpec();
   const queue = new WorkQueue({
     size: jobs,
-    open: () => new Worker(program, { workerData: specification }),
-    close: (worker) => worker.terminate(),
+    open: () =>
+      new TaskProcess<GradingTask, readonly GradingResult[]>({
+        args: [...FOR_SHORT_LIVED_DATA, program],
+      }),
+    close: (worker) => worker.close(),
   });
-  const testOne = async (raft: TestedRaft, worker: Worker): Promise<MutationResult> => {
-    const result = { raft, gradings: await ask(worker, await planFor(raft, options)) };
-    options.onResult?.(result);
-    return result;
-  };
   try {
-    return await Promise.all(queue.map(rafts, testOne));
+    return await Promise.all(
+      queue.map(rafts, async (raft, worker) => {
+        const plan = await planFor(raft, options);
+        const result = { raft, gradings: await worker.ask({ plan, specification }) };
+        options.onResult?.(result);
+        return result;
+      }),
+    );
   } finally {
     await queue.close();
   }
@@ -124,15 +132,4 @@ function labsFor(raft: TestedRaft, labs: readonly LabId[]): readonly LabId[] {
   return labsOf(raft)
     .map(({ id }) => id)
     .filter((id) => labs.includes(id));
-}
-
-function ask(worker: Worker, plan: GradingPlan): Promise<readonly GradingResult[]> {
-  return new Promise((done, failed) => {
-    worker.once('message', (answer: readonly GradingResult[]) => {
-      worker.off('error', failed);
-      done(answer);
-    });
-    worker.once('error', failed);
-    worker.postMessage(plan);
-  });
 }

@@ -1,11 +1,22 @@
-/** A worker thread that grades one mutant or variant after the other. */
-import { parentPort, workerData } from 'node:worker_threads';
+/** The program of a process that grades one mutant or variant after the other. */
 import { allLabs } from '../../labs/optional.ts';
-import { compiledOnce } from '../conformance/spec-query.ts';
+import {
+  compiledOnce,
+  type OpenSpecification,
+  type SpecSource,
+} from '../conformance/spec-query.ts';
+import { serveTasks } from '../process/task-process.ts';
 import { type GradingPlan, playGradings } from './gradings.ts';
 
-const specification = compiledOnce(workerData);
+export interface GradingTask {
+  readonly plan: GradingPlan;
+  /** The same in every task. */
+  readonly specification: SpecSource;
+}
 
-parentPort?.on('message', (plan: GradingPlan) => {
-  parentPort?.postMessage(playGradings(plan, allLabs, specification));
+let compiled: OpenSpecification | undefined;
+
+serveTasks(({ plan, specification }: GradingTask) => {
+  compiled ??= compiledOnce(specification);
+  return playGradings(plan, allLabs, compiled);
 });

@@ -77,7 +77,7 @@ function orInstallationError<T>(action: () => T, message: (code: unknown) => str
  */
 export function start(
   { command, args, env }: Launch,
-  options: Pick<SpawnOptions, 'stdio'>,
+  options: Pick<SpawnOptions, 'stdio' | 'serialization'>,
 ): ChildProcess {
   const { shell } = ours();
   // The process gets its own process group, so that its children can be killed with it.

@@ -6,16 +6,17 @@ import { ROOT } from '../grade/root.ts';
 import { filesOf } from '../handout/files.ts';
 import { type Leak, leaksIn } from '../handout/leaks.ts';
 import { defaultJobs } from '../process/capacity.ts';
+import { TaskProcess } from '../process/task-process.ts';
 import { WorkQueue } from '../process/work-queue.ts';
 import type { SiteAudience } from './guides.ts';
 import type { SitePlan } from './plan.ts';
 import { type Findings, findingAddress, withFindings } from './slow/awaited.tsx';
+import { type SiteProcess, siteProgram } from './slow/site-process.ts';
 import { DRAFT, HOME, makesPath, type SiteTask, tasksOf } from './slow/tasks.ts';
-import { SiteThread, type SiteThreadData } from './slow/thread.ts';
 import { writeWhole } from './whole-files.ts';
 
 export interface SiteOptions extends Partial<Omit<SitePlan, 'audience'>> {
-  /** The number of worker threads. Default: {@link defaultJobs}. */
+  /** The number of processes. Default: {@link defaultJobs}. */
   readonly jobs?: number | undefined;
 }
 
@@ -42,7 +43,7 @@ export class SiteMaker {
   readonly #out: string;
   readonly #plan: SitePlan;
   readonly #tasks: readonly SiteTask[];
-  readonly #queue: WorkQueue<SiteThread>;
+  readonly #queue: WorkQueue<SiteProcess>;
   readonly #started = new Map<SiteTask, Promise<Findings>>();
   readonly #ended = new Set<SiteTask>();
 
@@ -52,22 +53,29 @@ export class SiteMaker {
     { jobs = defaultJobs(), hasApi = true, ...options }: SiteOptions = {},
   ): Promise<SiteMaker> {
     const plan = { ...options, audience, hasApi: hasApi && audience !== 'students' };
-    return new SiteMaker({ out: resolve(out), plan }, await tasksOf(plan), jobs);
+    const [tasks, program] = await Promise.all([tasksOf(plan), siteProgram()]);
+    const queue = new WorkQueue<SiteProcess>({
+      size: jobs,
+      open: () => new TaskProcess({ args: [program] }),
+      close: (worker) => worker.close(),
+    });
+    return new SiteMaker(resolve(out), plan, tasks, queue);
   }
 
-  private constructor(data: SiteThreadData, tasks: readonly SiteTask[], jobs: number) {
-    this.#out = data.out;
-    this.#plan = data.plan;
+  private constructor(
+    out: string,
+    plan: SitePlan,
+    tasks: readonly SiteTask[],
+    queue: WorkQueue<SiteProcess>,
+  ) {
+    this.#out = out;
+    this.#plan = plan;
     this.#tasks = tasks;
-    this.#queue = new WorkQueue({
-      size: jobs,
-      open: () => new SiteThread(data),
-      close: (thread) => thread.close(),
-    });
+    this.#queue = queue;
   }
 
   /**
-   * Writes the home page, and starts on the other pages of a draft. The threads run until {@link finish} or
+   * Writes the home page, and starts on the other pages of a draft. The processes run until {@link finish} or
    * {@link close}.
    */
   async draft(): Promise<void> {
@@ -87,14 +95,14 @@ export class SiteMaker {
   }
 
   /**
-   * Does all remaining tasks, and ends the threads. For a student site, returns any places that leak the solution. The
+   * Does all remaining tasks, and ends the processes. For a student site, returns any places that leak the solution. The
    * full site may contain the solution, so its list is always empty.
    */
   async finish(onProgress?: (done: number, all: number) => void): Promise<readonly Leak[]> {
     let done = 0;
     const all = await this.#queue
-      .all(this.#tasks, async (task, thread) => {
-        const findings = await this.#perform(task, thread);
+      .all(this.#tasks, async (task, worker) => {
+        const findings = await this.#perform(task, worker);
         onProgress?.(++done, this.#tasks.length);
         return findings;
       })
@@ -111,20 +119,24 @@ export class SiteMaker {
   #start(task: SiteTask): Promise<Findings> {
     const done =
       this.#started.get(task) ??
-      this.#queue.run((thread) => this.#perform(task, thread), { urgent: true });
+      this.#queue.run((worker) => this.#perform(task, worker), { urgent: true });
     // An error is reported to those who wait for the task.
     done.catch(() => {});
     return done;
   }
 
   /** Does each task only once. */
-  #perform(task: SiteTask, thread: SiteThread): Promise<Findings> {
+  #perform(task: SiteTask, worker: SiteProcess): Promise<Findings> {
     // The final pages replace those of a draft, so they must come second.
     const before = task.work.makes === 'pages' ? this.#started.get(DRAFT) : null;
     const started =
       this.#started.get(task) ??
       Promise.resolve(before)
-        .then(() => thread.perform(task.work))
+        .then(() => {
+          // The counterexamples depend on everything that the checker has seen in its process, see `record.ts`.
+          if (task.work.makes === 'weakenings') worker.close();
+          return worker.ask({ out: this.#out, plan: this.#plan, work: task.work });
+        })
         .finally(() => this.#ended.add(task));
     this.#started.set(task, started);
     return started;

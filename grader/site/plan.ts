@@ -1,4 +1,4 @@
-/** The contents of a site, as plain data that a worker thread can get. */
+/** The contents of a site, as plain data that another process can get. */
 import type { Course } from '../course/course.ts';
 import { SPEC } from '../formal/spec-folder.ts';
 import type { Mutant } from '../mutants/mutant.ts';

@@ -1,11 +1,12 @@
 /** The default check, on all cores. Each core has a process of its own, which checks one model after the other. */
 import { defaultJobs as usableCores } from '../../process/capacity.ts';
+import { serveTasks } from '../../process/task-process.ts';
 import { WorkQueue } from '../../process/work-queue.ts';
 import { type DefaultJob, defaultJobs } from '../../tla/tlc/default-check.ts';
 import { counted, paint, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
 import { type Checked, checkNamed, type SpecOptions } from './check-models.ts';
-import { CheckerProcess, serveOrders } from './checker-process.ts';
+import { checkerProcess, nullIfOutOfMemory } from './checker-process.ts';
 import { findByName } from './model-names.ts';
 
 /** A job for a process. */
@@ -27,10 +28,12 @@ export async function checkAll(options: SpecOptions): Promise<0 | 1> {
   const jobs = await defaultJobs(options.folder);
   const queue = new WorkQueue({
     size: usableCores(),
-    open: () => new CheckerProcess(['spec', '--serve']),
+    open: () => checkerProcess<ModelOrder, Checked>(['spec', '--serve']),
     close: (checker) => checker.close(),
   });
-  const results = queue.map(jobs, (planned, checker) => checker.ask<Checked>({ planned, options }));
+  const results = queue.map(jobs, (planned, checker) =>
+    checker.ask({ planned, options }).catch(nullIfOutOfMemory),
+  );
   const forTlc: string[] = [];
   try {
     for (const [done, planned] of jobs.entries()) {
@@ -57,7 +60,7 @@ export async function checkAll(options: SpecOptions): Promise<0 | 1> {
 
 /** Runs in a checker's process: answers each order of the parent. */
 export function serveChecks(): void {
-  serveOrders(({ planned: { job, walks }, options }: ModelOrder) => {
+  serveTasks(({ planned: { job, walks }, options }: ModelOrder) => {
     const model = { name: job.name, folder: options.folder, job, weakening: null, violates: null };
     const manner = walks === null ? {} : ({ ...walks, simulate: true } as const);
     return checkNamed(model, { ...options, ...manner });

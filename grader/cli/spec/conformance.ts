@@ -2,10 +2,10 @@
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { ConformanceResult } from '../../conformance/compare.ts';
 import type { ConformanceModel } from '../../conformance/walk.ts';
-import { refuseOn } from '../command-line.ts';
+import { refuseOn, UsageError } from '../command-line.ts';
 import { upTo } from '../common/options.ts';
 import { print } from '../common/terminal.ts';
-import { inKit } from '../places.ts';
+import { inKit, RAFT_LAB } from '../places.ts';
 
 const MODELS: readonly ConformanceModel[] = ['Conflicts', 'Compacting', 'Joining'];
 
@@ -18,22 +18,22 @@ export function addConformance(program: CommandUnknownOpts): void {
     .argument('[folder]', 'folder that contains raft.ts', inKit('reference'))
     .addOption(new Option('--model <name...>', 'only these models').choices(MODELS).default(MODELS))
     .option('--states <count>', 'states per model', upTo(10_000_000), 48_000)
-    .addOption(new Option('--part', 'send the result to the parent process').hideHelp())
+    .addOption(new Option('--part', 'compare for the parent process').hideHelp())
     .addHelpText('after', '\nExample:\n  npx raft-lab spec conformance skeleton --model Conflicts')
     .action(async (folder, { model: models, states, part }) => {
-      const { resultOf, sendResult } = await import('../subcommand.ts');
-      if (part) {
-        return await sendResult(() =>
-          Promise.all(models.map((model) => compareOn(folder, model, states))),
-        );
-      }
-      const parts = await Promise.all(
-        models.map((model) => {
-          const options = ['--part', '--model', model, '--states', `${states}`];
-          return resultOf<Compared[]>(['spec', 'conformance', folder, ...options]);
+      const { serveTasks, TaskProcess } = await import('../../process/task-process.ts');
+      if (part) return serveTasks((task: ModelTask) => compareOn(task).catch(refusalOf));
+      // Each model has its own core and memory.
+      const all = await Promise.all(
+        models.map(async (model) => {
+          const args = [RAFT_LAB, 'spec', 'conformance', '--part'];
+          const own = new TaskProcess<ModelTask, Compared | string>({ args });
+          const answer = await own.ask({ folder, model, stateLimit: states });
+          own.close();
+          if (typeof answer === 'string') throw new UsageError(answer);
+          return answer;
         }),
       );
-      const all = parts.flat();
       const steps = all.reduce((sum, { transitions }) => sum + transitions, 0);
       print([
         ...all.flatMap(({ lines }) => lines),
@@ -44,18 +44,26 @@ export function addConformance(program: CommandUnknownOpts): void {
 }
 
 /** The result of the comparison for one model. */
-export interface Compared {
+interface Compared {
   readonly lines: readonly string[];
   readonly transitions: number;
   /** True if the specification allows every step. */
   readonly same: boolean;
 }
 
-async function compareOn(
-  folder: string,
-  model: ConformanceModel,
-  stateLimit: number,
-): Promise<Compared> {
+interface ModelTask {
+  readonly folder: string;
+  readonly model: ConformanceModel;
+  readonly stateLimit: number;
+}
+
+/** Returns the message of a {@link UsageError}, because its class does not reach the parent process. */
+function refusalOf(error: unknown): string {
+  if (error instanceof UsageError) return error.message;
+  throw error;
+}
+
+async function compareOn({ folder, model, stateLimit }: ModelTask): Promise<Compared> {
   const { handlersOf, walk } = await import('../../conformance/walk.ts');
   const { SubmissionError } = await import('../../run/submission-error.ts');
   const { bundle } = await import('../../sandbox/bundle.ts');

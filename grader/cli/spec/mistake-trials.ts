@@ -1,5 +1,6 @@
 /** Checks and probes models for machine-made mistakes, in one process per core. */
 import { setFlagsFromString } from 'node:v8';
+import { serveTasks, type TaskProcess } from '../../process/task-process.ts';
 import { WorkQueue } from '../../process/work-queue.ts';
 import { tlaParser } from '../../tla/load.ts';
 import type { MistakeTrials } from '../../tla/mistakes/fates.ts';
@@ -10,7 +11,7 @@ import {
   type ModelVerdict,
   type ProbeResult,
 } from '../../tla/mistakes/trial.ts';
-import { CheckerProcess, serveOrders } from './checker-process.ts';
+import { checkerProcess, nullIfOutOfMemory } from './checker-process.ts';
 
 interface TrialOrder {
   readonly group: MistakeGroup;
@@ -26,7 +27,7 @@ const OUT_OF_MEMORY: ModelVerdict = { kind: 'crashed', reason: 'The check ran ou
 export async function serveTrials(): Promise<void> {
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   const opened = tlaParser().then((parse) => new MistakeChecker(parse));
-  serveOrders(async ({ group, mistake }: TrialOrder) => {
+  serveTasks(async ({ group, mistake }: TrialOrder) => {
     const checker = await opened;
     if (mistake === null) return checker.probe(group);
     const isLarge = group.mistakes.length > SWITCHES_MAX;
@@ -35,12 +36,12 @@ export async function serveTrials(): Promise<void> {
 }
 
 export class TrialsInProcesses implements MistakeTrials {
-  readonly #queue: WorkQueue<CheckerProcess>;
+  readonly #queue: WorkQueue<TaskProcess<TrialOrder, unknown>>;
 
   constructor(size: number) {
     this.#queue = new WorkQueue({
       size,
-      open: () => new CheckerProcess(['spec', 'mistakes', '--serve']),
+      open: () => checkerProcess(['spec', 'mistakes', '--serve']),
       close: (checker) => checker.close(),
     });
   }
@@ -63,6 +64,8 @@ export class TrialsInProcesses implements MistakeTrials {
   }
 
   #ask<Answer>(order: TrialOrder): Promise<Answer | null> {
-    return this.#queue.run((checker) => checker.ask<Answer>(order));
+    return this.#queue
+      .run((checker) => checker.ask(order) as Promise<Answer>)
+      .catch(nullIfOutOfMemory);
   }
 }

@@ -5,6 +5,7 @@ import { judged, judgedById } from '../../conformance/judged-scenario.ts';
 import type { Specification } from '../../conformance/spec-query.ts';
 import { loadSpecification } from '../../conformance/spec-source.ts';
 import { handlersOf, walk } from '../../conformance/walk.ts';
+import { serveTasks } from '../../process/task-process.ts';
 import { play } from '../../run/play.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { RunResult } from '../../run/verdict.ts';
@@ -23,7 +24,7 @@ interface RaftOnTrial {
 export async function serveTrials(): Promise<void> {
   const specification = await loadSpecification();
   let subject: LoadedRaft | undefined;
-  const answer = async ({ trial, bundle }: TrialRequest): Promise<TrialResult> => {
+  serveTasks(async ({ trial, bundle }: TrialRequest): Promise<TrialResult> => {
     try {
       if (bundle !== undefined) subject = load(bundle);
       if (subject === undefined) throw new Error('the first request has no Raft');
@@ -33,8 +34,7 @@ export async function serveTrials(): Promise<void> {
       if (error instanceof SubmissionError) return { kind: 'failed', text: error.message };
       return { kind: 'fault', text: String(error) };
     }
-  };
-  process.on('message', async (request: TrialRequest) => process.send?.(await answer(request)));
+  });
 }
 
 /** The first failure in one line; `null` if the Raft passes. */

@@ -1,11 +1,6 @@
-/**
- * A process that plays one trial after the other. If a mutant ends or blocks it, a new one takes over.
- *
- * A worker thread would not do, because V8 ends the whole process after some failed allocations.
- */
-import type { ChildProcess } from 'node:child_process';
+/** A process that plays one trial after the other. If a mutant ends or blocks it, a new one takes over. */
 import { defaultJobs } from '../../process/capacity.ts';
-import { kill, start } from '../../process/cleanup.ts';
+import { ProcessEnd, TaskProcess } from '../../process/task-process.ts';
 import { WorkQueue } from '../../process/work-queue.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import { FOR_SHORT_LIVED_DATA } from '../../sandbox/launch.ts';
@@ -33,8 +28,6 @@ export interface TrialProcessOptions {
 
 /** Far more than a right Raft needs. The loop guard ends endless loops long before the time is up. */
 const LIMITS = { heapMb: 1_024, ms: 900_000 } as const;
-/** The last words of V8 when its heap is full, or an array is too long. */
-const OUT_OF_MEMORY = /out of memory|invalid size error/;
 
 /** Runs a task for each item on several processes. Returns the results in the order of the items. */
 export async function mapInProcesses<Item, Result>(
@@ -54,73 +47,28 @@ export async function mapInProcesses<Item, Result>(
   }
 }
 
-export class TrialProcess {
-  readonly #program: readonly string[];
+export class TrialProcess extends TaskProcess<TrialRequest, TrialResult> {
   readonly #limits: NonNullable<TrialProcessOptions['limits']>;
-  #child: ChildProcess | null = null;
   #loaded: Bundle | null = null;
 
   constructor({ program, limits = LIMITS }: TrialProcessOptions) {
-    this.#program = program;
+    const args = [`--max-old-space-size=${limits.heapMb}`, ...FOR_SHORT_LIVED_DATA, ...program];
+    super({ args, stdout: 'ignore', stderr: 'pipe', ms: limits.ms });
     this.#limits = limits;
   }
 
   /** A Raft that exceeds a limit fails, as it does in a grade. */
   async play(bundle: Bundle, trial: MutantTrial): Promise<TrialResult> {
-    const child = this.#child ?? this.#start();
-    const result = await this.#ask(child, bundle === this.#loaded ? { trial } : { trial, bundle });
+    const request = this.isRunning && bundle === this.#loaded ? { trial } : { trial, bundle };
+    const result = await this.ask(request).catch((error: unknown): TrialResult => {
+      if (!(error instanceof ProcessEnd)) throw error;
+      if (error.limit === null) return { kind: 'fault', text: error.message };
+      const { heapMb, ms } = this.#limits;
+      const place = 'scenario' in trial ? trial.scenario : trial.kind;
+      const limit = error.limit === 'memory' ? `${heapMb} MB` : `${ms / 1_000} s`;
+      return { kind: 'failed', text: `${place}: needs more than ${limit}` };
+    });
     this.#loaded = result.kind === 'passed' ? bundle : null;
     return result;
-  }
-
-  close(): void {
-    if (this.#child !== null) kill(this.#child);
-    this.#child = null;
-  }
-
-  #start(): ChildProcess {
-    const args = [
-      `--max-old-space-size=${this.#limits.heapMb}`,
-      ...FOR_SHORT_LIVED_DATA,
-      ...this.#program,
-    ];
-    const launch = { command: process.execPath, args, env: process.env };
-    const child = start(launch, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
-    // `close` follows an error, and a process that ends between two trials is replaced.
-    child.on('error', () => {});
-    child.once('close', () => {
-      if (this.#child === child) this.#child = null;
-    });
-    this.#child = child;
-    this.#loaded = null;
-    return child;
-  }
-
-  #ask(child: ChildProcess, request: TrialRequest): Promise<TrialResult> {
-    const { heapMb, ms } = this.#limits;
-    const place = 'scenario' in request.trial ? request.trial.scenario : request.trial.kind;
-    return new Promise((resolve) => {
-      let errors = '';
-      const collect = (chunk: Buffer): void => {
-        errors += chunk;
-      };
-      const settle = (result: TrialResult): void => {
-        clearTimeout(timer);
-        child.off('message', settle).off('close', ended).stderr?.off('data', collect);
-        resolve(result);
-      };
-      const ended = (code: number | null, signal: string | null): void =>
-        settle(
-          OUT_OF_MEMORY.test(errors)
-            ? { kind: 'failed', text: `${place}: needs more than ${heapMb} MB` }
-            : { kind: 'fault', text: `the process ended with ${signal ?? code}. ${errors}`.trim() },
-        );
-      const timer = setTimeout(() => {
-        this.close();
-        settle({ kind: 'failed', text: `${place}: needs more than ${ms / 1_000} s` });
-      }, ms);
-      child.on('message', settle).on('close', ended).stderr?.on('data', collect);
-      child.send(request);
-    });
   }
 }

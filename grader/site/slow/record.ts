@@ -52,7 +52,7 @@ export async function recordMutant(out: string, mutant: Mutant): Promise<Finding
 
 /**
  * Records all weakenings in one go. The checker orders the elements of a set by the time when it first saw them, so a
- * counterexample depends on all earlier ones of its thread.
+ * counterexample depends on all earlier ones of its process.
  */
 export async function recordWeakenings(out: string, all: readonly Weakening[]): Promise<Findings> {
   const runs = await kept(`without/${all.length}`, await sourceHash(CHECKER), async () => {

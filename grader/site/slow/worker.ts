@@ -1,18 +1,14 @@
-/** A worker thread that does one task of a site after the other. It loads only the code that its tasks need. */
-import { parentPort, workerData } from 'node:worker_threads';
+/** The program of a process that does one task of a site after the other. It loads only the code that its tasks need. */
+import { serveTasks } from '../../process/task-process.ts';
 import { mutantsIn, weakeningsIn } from '../plan.ts';
 import { addWhole } from '../whole-files.ts';
 import type { Findings } from './awaited.tsx';
 import { BUNDLES } from './bundles.ts';
-import type { SiteWork } from './tasks.ts';
-import type { SiteThreadData } from './thread.ts';
+import type { SiteOrder } from './site-process.ts';
 
-const { out, plan }: SiteThreadData = workerData;
+serveTasks(perform);
 
-// An error ends the thread, and `thread.ts` passes it on.
-parentPort?.on('message', async (work: SiteWork) => parentPort?.postMessage(await perform(work)));
-
-async function perform(work: SiteWork): Promise<Findings> {
+async function perform({ out, plan, work }: SiteOrder): Promise<Findings> {
   switch (work.makes) {
     case 'pages': {
       const { writePages } = await import('../pages.ts');

@@ -1,55 +1,32 @@
-/** Builds and starts the program `worker.ts`. */
-import { once } from 'node:events';
+/** Builds `worker.ts`, the program of the processes that make a site. */
 import { readFile, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { Worker } from 'node:worker_threads';
 import { build, type Plugin } from 'esbuild';
 import { OPTIONS } from '../../grade/build.ts';
 import { ROOT } from '../../grade/root.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
+import type { TaskProcess } from '../../process/task-process.ts';
 import type { SitePlan } from '../plan.ts';
 import type { Findings } from './awaited.tsx';
 import type { SiteWork } from './tasks.ts';
 
-export interface SiteThreadData {
+export interface SiteOrder {
   /** The folder of the site. */
   readonly out: string;
   readonly plan: SitePlan;
+  readonly work: SiteWork;
 }
 
-/** A worker thread. It starts when it gets work, also after an error has ended it. */
-export class SiteThread {
-  readonly #data: SiteThreadData;
-  #worker: Worker | null = null;
-
-  constructor(data: SiteThreadData) {
-    this.#data = data;
-  }
-
-  async perform(work: SiteWork): Promise<Findings> {
-    // The counterexamples depend on everything that the checker has seen in its thread, see `record.ts`.
-    if (work.makes === 'weakenings') await this.close();
-    program ??= buildWorker();
-    const file = await program;
-    this.#worker ??= new Worker(file, { workerData: this.#data });
-    this.#worker.postMessage(work);
-    try {
-      const [findings] = await once(this.#worker, 'message');
-      return findings;
-    } catch (error) {
-      await this.close();
-      throw error;
-    }
-  }
-
-  async close(): Promise<void> {
-    await this.#worker?.terminate();
-    this.#worker = null;
-  }
-}
+export type SiteProcess = TaskProcess<SiteOrder, Findings>;
 
 let program: Promise<string> | null = null;
+
+/** Returns the path of the program for a {@link SiteProcess}. Builds it once. */
+export function siteProgram(): Promise<string> {
+  program ??= buildWorker();
+  return program;
+}
 
 /** Unlike the programs of `grade/build.ts`, this one reads files of the kit and uses its packages. */
 async function buildWorker(): Promise<string> {
