@@ -1,15 +1,15 @@
 /** Builds the playground of the specification: a folder of static files, which needs no server of its own. */
 import { readdir, readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { build } from 'esbuild';
 import { SPEC } from '../formal/spec-folder.ts';
-import { OPTIONS } from '../grade/build.ts';
 import { tlaParser } from '../tla/load.ts';
 import { type ModelChange, modelJob, readWeakenings, weaken } from '../tla/tlc/models.ts';
 import { definitionsIn, replacements } from '../viewer/spec/definitions.ts';
 import type { PreparedChange, SmallModel, SpecExamples } from '../viewer/spec/protocol.ts';
+import { type BrowserBundle, browserBundle } from './browser-bundle.ts';
+import { htmlPage } from './html-page.ts';
 
 const { resolve } = createRequire(import.meta.url);
 
@@ -81,7 +81,7 @@ export async function buildSpecPlayground(): Promise<ReadonlyMap<string, string 
   const grammar = await readFile(resolve('@tlaplus/tree-sitter-tlaplus/tree-sitter-tlaplus.wasm'));
   return new Map<string, string | Uint8Array>([
     ['index.html', PAGE],
-    ...(await scripts()),
+    ...(await scripts()).files,
     ['examples.json', JSON.stringify(await examples())],
     ['modules.json', JSON.stringify(await parsedModules())],
     ['web-tree-sitter.wasm', await readFile(resolve('web-tree-sitter/web-tree-sitter.wasm'))],
@@ -91,50 +91,28 @@ export async function buildSpecPlayground(): Promise<ReadonlyMap<string, string 
 }
 
 /** The policy allows inline styles, because the editor adds its own. */
-const PAGE = `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'self'; style-src 'self' 'unsafe-inline'">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>Break a rule of Raft</title>
-<link rel="stylesheet" href="style.css">
-<script src="colours.js"></script>
-</head>
-<body>
-<div id="app"></div>
-<script type="module" src="spec-playground.js"></script>
-</body>
-</html>
-`;
+const PAGE = htmlPage({
+  title: 'Break a rule of Raft',
+  policy: "default-src 'self'; style-src 'self' 'unsafe-inline'",
+  head: ['<link rel="stylesheet" href="style.css">', '<script src="colours.js"></script>'],
+  body: ['<script type="module" src="spec-playground.js"></script>'],
+});
 
 /**
  * Bundles the page, its worker and its style. The parser is a file of its own, which the worker loads if it is needed.
  */
-async function scripts(): Promise<readonly (readonly [name: string, text: string])[]> {
-  const { outputFiles } = await build({
-    absWorkingDir: OPTIONS.absWorkingDir,
+function scripts(): Promise<BrowserBundle> {
+  return browserBundle({
     entryPoints: {
       'spec-playground': 'grader/viewer/spec/spec-playground.tsx',
       'check-worker': 'grader/viewer/spec/check-worker.ts',
       style: 'grader/viewer/spec/style.css',
       colours: 'grader/viewer/colours.ts',
     },
-    outdir: 'out',
-    bundle: true,
     splitting: true,
-    minify: true,
-    write: false,
-    format: 'esm',
-    platform: 'browser',
     // web-tree-sitter imports these modules only under Node.
     external: ['fs/promises', 'module'],
-    target: 'es2022',
-    jsx: 'automatic',
-    jsxImportSource: 'preact',
-    logLevel: 'error',
   });
-  return outputFiles.map(({ path, text }) => [basename(path), text]);
 }
 
 /** All modules that a model can extend, by name. */

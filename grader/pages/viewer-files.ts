@@ -1,11 +1,10 @@
 /** Builds the pages of the viewer: one HTML file each, which needs no other file and no network. */
-import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { build } from 'esbuild';
-import { OPTIONS } from '../grade/build.ts';
 import type { Flight } from '../viewer/recorder/flight.ts';
+import { browserBundle } from './browser-bundle.ts';
+import { htmlPage, integrityOf } from './html-page.ts';
 
 /** The scripts of the viewer: pages, and the worker of the playground. */
 export const VIEWER_FILES = [
@@ -74,53 +73,23 @@ interface ViewerScript {
 
 /** Bundles a script and the style. */
 export async function buildViewerScript(source: string): Promise<ViewerScript> {
-  const { outputFiles, metafile } = await build({
-    absWorkingDir: OPTIONS.absWorkingDir,
+  const { files, inputs } = await browserBundle({
     entryPoints: [source, 'grader/viewer/style.css'],
-    outdir: 'out',
-    bundle: true,
-    minify: true,
-    write: false,
-    metafile: true,
-    format: 'esm',
-    platform: 'browser',
-    target: 'es2022',
-    jsx: 'automatic',
-    jsxImportSource: 'preact',
-    logLevel: 'error',
   });
   const textOf = (end: string): string =>
-    outputFiles.find(({ path }) => path.endsWith(end))?.text.trim() ?? '';
-  return { script: textOf('.js'), style: textOf('.css'), inputs: Object.keys(metafile.inputs) };
+    [...files].find(([name]) => name.endsWith(end))?.[1].trim() ?? '';
+  return { script: textOf('.js'), style: textOf('.css'), inputs };
 }
 
 /** The page's content security policy allows only this script and this style, and requests to the page's own server. */
 function htmlOf(script: string, style: string): string {
   const policy = [
     "default-src 'none'",
-    `script-src ${hashOf(script)}`,
-    `style-src ${hashOf(style)}`,
+    `script-src '${integrityOf(script)}'`,
+    `style-src '${integrityOf(style)}'`,
     "connect-src 'self'",
     "worker-src 'self'",
   ].join('; ');
-  return `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${policy}">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>Raft</title>
-<style>${style}</style>
-</head>
-<body>
-<div id="app"></div>
-${DATA}</script>
-<script type="module">${script}</script>
-</body>
-</html>
-`;
-}
-
-function hashOf(text: string): string {
-  return `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
+  const body = [`${DATA}</script>`, `<script type="module">${script}</script>`];
+  return htmlPage({ title: 'Raft', policy, head: [`<style>${style}</style>`], body });
 }

@@ -1,8 +1,8 @@
 /** Bundles the scripts and styles of the lab page. */
 import { basename } from 'node:path';
-import { type BuildOptions, build } from 'esbuild';
-import { ROOT } from '../grade/root.ts';
+import type { BuildOptions } from 'esbuild';
 import { type Bundles, refuseSecrets } from '../handout/engine.ts';
+import { browserBundle } from '../pages/browser-bundle.ts';
 import { LAB_FILES } from '../web-lab/lab-site.ts';
 
 /** The modules of Node.js for which `web-lab/engine/node-parts.ts` stands in. */
@@ -73,26 +73,9 @@ export async function serviceWorker(
 }
 
 async function forBrowser(options: BuildOptions): Promise<Bundles> {
-  const { outputFiles, metafile } = await build({
-    absWorkingDir: ROOT,
-    outdir: 'lab',
-    bundle: true,
-    minify: true,
-    format: 'esm',
-    platform: 'browser',
-    target: 'es2022',
-    jsx: 'automatic',
-    jsxImportSource: 'preact',
-    legalComments: 'none',
-    logLevel: 'error',
-    ...options,
-    write: false,
-    metafile: true,
-  });
-  const inputs = Object.keys(metafile.inputs);
+  const { files, inputs } = await browserBundle({ legalComments: 'none', ...options });
   refuseSecrets('the lab page', inputs);
-  const files = new Map(outputFiles.map(({ path, text }) => [`lab/${basename(path)}`, text]));
-  return { files, inputs };
+  return { files: new Map([...files].map(([name, text]) => [`lab/${name}`, text])), inputs };
 }
 
 function nameOf(address: string): string {

@@ -1,5 +1,4 @@
 /** Builds the page on which a visitor does the labs, see `web-lab/`. It is the same in both sites. */
-import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -12,6 +11,7 @@ import { type FileMap, writeFiles } from '../handout/files.ts';
 import { kitSkeleton } from '../handout/kit-files.ts';
 import { licensesOf } from '../handout/licenses.ts';
 import { studentTsconfig } from '../handout/students.ts';
+import { htmlPage, integrityOf } from '../pages/html-page.ts';
 import { recordedStories } from '../pages/recorded-stories.ts';
 import { BUILT_INS, GLOBALS } from '../types/submission-types.ts';
 import { FRAME_SCRIPT } from '../web-lab/engine/frame-script.ts';
@@ -30,7 +30,7 @@ import { judgeFiles, TLA_PACKAGES, tlaFilesOf } from './lab-tla.ts';
 /** The frames of the workers inherit this policy, and compile the student's code. CodeMirror adds styles. */
 const POLICY = [
   "default-src 'self'",
-  `script-src 'self' 'unsafe-eval' blob: '${hashOf(FRAME_SCRIPT)}'`,
+  `script-src 'self' 'unsafe-eval' blob: '${integrityOf(FRAME_SCRIPT)}'`,
   "worker-src 'self' blob:",
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data:",
@@ -86,8 +86,8 @@ const LICENSES = 'lab/LICENSES.txt';
 /** Adds the worker that keeps these files in the browser. It changes with them, which is how a browser finds an update. */
 export async function withServiceWorker(files: FileMap): Promise<FileMap> {
   const kept = [...files].filter(([path]) => path !== LICENSES);
-  const hashes = Object.fromEntries(kept.map(([path, content]) => [path, hashOf(content)]));
-  const worker = await serviceWorker(hashOf(JSON.stringify(hashes)), hashes);
+  const hashes = Object.fromEntries(kept.map(([path, content]) => [path, integrityOf(content)]));
+  const worker = await serviceWorker(integrityOf(JSON.stringify(hashes)), hashes);
   return new Map([...files, [LAB_FILES.serviceWorker, worker]]);
 }
 
@@ -119,23 +119,14 @@ async function libraries(): Promise<SourceFiles> {
 
 /** @param name - The name of the page's script and style in `lab/`. */
 function htmlOf(title: string, name: string): string {
-  return `<!doctype html>
-<html lang="en">
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${POLICY}">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${title}</title>
-<link rel="icon" href="data:,">
-<link rel="stylesheet" href="lab/${name}.css">
-<script type="module" src="lab/colours.js"></script>
-<script type="module" src="lab/${name}.js"></script>
-<div id="app"></div>
-<noscript>This page runs your Raft in the browser, so it needs JavaScript.</noscript>
-</html>
-`;
-}
-
-/** The hash of a file, as a security policy and `integrity` want it. */
-function hashOf(content: string | Uint8Array): string {
-  return `sha256-${createHash('sha256').update(content).digest('base64')}`;
+  const head = [
+    '<link rel="icon" href="data:,">',
+    `<link rel="stylesheet" href="lab/${name}.css">`,
+    '<script type="module" src="lab/colours.js"></script>',
+    `<script type="module" src="lab/${name}.js"></script>`,
+  ];
+  const body = [
+    '<noscript>This page runs your Raft in the browser, so it needs JavaScript.</noscript>',
+  ];
+  return htmlPage({ title, policy: POLICY, head, body, isTerse: true });
 }

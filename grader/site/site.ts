@@ -1,7 +1,6 @@
 /** Builds the site. TypeDoc is the generator, see docs/decisions/0018-site.md. */
 import { copyFile, rm, writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
-import { build } from 'esbuild';
+import { join } from 'node:path';
 import {
   Application,
   FileRegistry,
@@ -11,6 +10,8 @@ import {
   TypeDocReader,
 } from 'typedoc';
 import { ROOT } from '../grade/root.ts';
+import { writeFiles } from '../handout/files.ts';
+import { browserBundle } from '../pages/browser-bundle.ts';
 import { buildViewerScript } from '../pages/viewer-files.ts';
 import { addDocuments } from './documents.ts';
 import { PREVIEW, SITE_NAME } from './frame.tsx';
@@ -112,15 +113,8 @@ async function withStoppedClock(work: () => Promise<void>): Promise<void> {
 
 /** Adds our styles, scripts and picture to the files of TypeDoc. */
 async function addAssets(out: string): Promise<void> {
-  await build({
-    absWorkingDir: ROOT,
-    entryPoints: { site: 'grader/site/style/site.css', viewer: 'grader/viewer/style.css' },
-    outdir: resolve(out, 'assets'),
-    bundle: true,
-    minify: true,
-    target: 'es2022',
-    logLevel: 'error',
-  });
+  const entryPoints = { site: 'grader/site/style/site.css', viewer: 'grader/viewer/style.css' };
+  await writeFiles(join(out, 'assets'), (await browserBundle({ entryPoints })).files);
   await copyFile(join(ROOT, 'docs/images/preview.png'), join(out, PREVIEW));
   for (const [name, source] of Object.entries(SCRIPTS)) {
     const { script } = await buildViewerScript(`grader/viewer/${source}`);

@@ -1,4 +1,5 @@
 /** The pages of the viewer. Other pages embed them in an iframe, because the viewer has its own styles. */
+import { htmlPage } from '../pages/html-page.ts';
 
 export interface ViewerPage {
   readonly title: string;
@@ -14,17 +15,11 @@ const POLICY =
   "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; worker-src 'self'";
 
 export function viewerPage({ title, script, toRoot, data = '' }: ViewerPage): string {
-  return `<!doctype html>
-<html lang="en">
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${POLICY}">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${title.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</title>
-<link rel="stylesheet" href="${toRoot}assets/viewer.css">
-<script src="${toRoot}assets/colours.js"></script>
-<script type="module" src="${toRoot}assets/${script}.js"></script>
-<div id="app"></div>
-<script type="text/plain" id="flight">${data}</script>
-</html>
-`;
+  const head = [
+    `<link rel="stylesheet" href="${toRoot}assets/viewer.css">`,
+    `<script src="${toRoot}assets/colours.js"></script>`,
+    `<script type="module" src="${toRoot}assets/${script}.js"></script>`,
+  ];
+  const body = [`<script type="text/plain" id="flight">${data}</script>`];
+  return htmlPage({ title, policy: POLICY, head, body, isTerse: true });
 }
