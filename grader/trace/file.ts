@@ -5,8 +5,6 @@
  *
  * @module
  */
-import type { ValidateFunction } from 'ajv';
-import { Ajv2020 } from 'ajv/dist/2020.js';
 import type { RunEnding, RunInfo, TraceEvent } from './event.ts';
 import { RunHash } from './hash.ts';
 import {
@@ -17,27 +15,16 @@ import {
   type Recorded,
   type TraceLine,
 } from './lines.ts';
-import { OWN_SCHEMA } from './schemas.ts';
 import schema from './trace.schema.json' with { type: 'json' };
+import { LineValidator, TraceError, WRONG_HASH } from './validation.ts';
 
-export type { Recorded };
+export { complaint, type SchemaError } from './validation.ts';
+export { type Recorded, TraceError };
 
 /** A run from a file. */
 export interface Trace extends Recorded {
   /** The hash in the end line. */
   readonly hash: string;
-}
-
-/** Thrown for a file that is not a valid trace. The message names the line and the field. */
-export class TraceError extends Error {
-  override readonly name = 'TraceError';
-  /** The number of the line, from 1. */
-  readonly line: number;
-
-  constructor(line: number, text: string) {
-    super(`trace line ${line}: ${text}`);
-    this.line = line;
-  }
 }
 
 /**
@@ -88,7 +75,7 @@ export function readTrace(text: string): Trace {
   const hash = new RunHash();
   for (const event of events) hash.add(event);
   if (hash.digest() === trace.hash) return trace;
-  throw new TraceError(lines.length, '`hash` does not match the events: the file was changed');
+  throw new TraceError(lines.length, WRONG_HASH);
 }
 
 /**
@@ -97,7 +84,7 @@ export function readTrace(text: string): Trace {
  */
 export class TraceParser {
   readonly #reader = new LineReader();
-  #lines = 0;
+  readonly #validator = new LineValidator<TraceLine>(schema, this.#reader);
 
   /** Available after the first line. */
   get run(): RunInfo {
@@ -106,95 +93,13 @@ export class TraceParser {
 
   /** Returns the event in the next line, or `null` for the header and the end. */
   add(text: string): TraceEvent | null {
-    const number = ++this.#lines;
-    const line = parseLine(text, number);
-    if ((line.kind === 'header') !== (number === 1)) {
-      throw new TraceError(number, 'line 1 must be the header, and there must be only one header');
-    }
-    if (this.#reader.end !== null) throw new TraceError(number, 'there are lines after the end');
-    try {
-      this.#reader.add(line);
-    } catch (error) {
-      throw new TraceError(number, error instanceof Error ? error.message : '');
-    }
+    this.#validator.add(text);
     return this.#reader.events.pop() ?? null;
   }
 
   /** Checks that the trace is complete. */
   finish(): Omit<Trace, 'events'> {
-    const [{ end }, lines] = [this.#reader, this.#lines];
-    if (lines === 0) throw new TraceError(1, 'the file is empty');
-    if (end === null)
-      throw new TraceError(lines, 'the file is incomplete; its last line is missing');
-    const events = lines - 2;
-    if (end.events !== events) {
-      throw new TraceError(lines, `\`events\` is ${end.events}, but the file has ${events} events`);
-    }
-    return { ...this.#reader.recorded(), hash: end.hash };
+    const hash = this.#validator.finish();
+    return { ...this.#reader.recorded(), hash };
   }
-}
-
-function parseLine(text: string, number: number): TraceLine {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    // The text of this error depends on the version of Node.js.
-    throw new TraceError(number, 'not valid JSON: the file was changed or cut off');
-  }
-  const validate = lineValidator();
-  if (validate(value)) return value;
-  throw new TraceError(number, complaint(validate.errors ?? []));
-}
-
-let compiled: ValidateFunction<TraceLine> | null = null;
-
-/** Compiles the schema on first use, because most commands read no trace. */
-function lineValidator(): ValidateFunction<TraceLine> {
-  compiled ??= new Ajv2020({ ...OWN_SCHEMA, discriminator: true }).compile<TraceLine>(schema);
-  return compiled;
-}
-
-/** The fields of Ajv's errors that messages use. The package has no types of Ajv. */
-export interface SchemaError {
-  readonly keyword: string;
-  readonly instancePath: string;
-  readonly params: Readonly<Record<string, unknown>>;
-  readonly message?: string;
-}
-
-/**
- * Returns the first error in words.
- *
- * @param whole - The name of the checked value in the message, for example `the schedule`.
- */
-export function complaint(errors: readonly SchemaError[], whole = 'the line'): string {
-  const [error] = errors;
-  if (error === undefined) return `${whole} does not match the schema`;
-  const field = error.instancePath === '' ? whole : fieldName(error.instancePath);
-  const param = (name: string): unknown => error.params[name];
-  switch (error.keyword) {
-    case 'required':
-      return `${field} has no field \`${String(param('missingProperty'))}\``;
-    case 'additionalProperties':
-      return `${field} has an unknown field \`${String(param('additionalProperty'))}\``;
-    case 'discriminator':
-      return `${field} has an unknown \`${String(param('tag'))}\`: ${JSON.stringify(param('tagValue'))}`;
-    case 'enum':
-      return `${field} must be one of ${JSON.stringify(param('allowedValues'))}`;
-    case 'const':
-      return `${field} must be ${JSON.stringify(param('allowedValue'))}`;
-    default:
-      return `${field} ${error.message ?? 'does not match the schema'}`;
-  }
-}
-
-/** Returns `effects[0].message.term` for `/effects/0/message/term`. */
-function fieldName(pointer: string): string {
-  const path = pointer
-    .slice(1)
-    .split('/')
-    .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'))
-    .reduce((name, part) => (/^\d+$/.test(part) ? `${name}[${part}]` : `${name}.${part}`));
-  return `\`${path}\``;
 }
