@@ -20,6 +20,7 @@
 import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { writeWhole } from '../process/whole-file.ts';
 import type { Person } from '../report/formats/person.ts';
 import { type Results, ResultsError, readResults } from '../report/formats/results.ts';
 import { ClassError } from './class-error.ts';
@@ -122,7 +123,7 @@ export class ResultsDirectory {
     } else {
       await mkdir(path, { recursive: true }).catch(refuse(path));
       // The manifest comes first, so that an interrupted grading can be resumed.
-      await writeWhole(join(path, MANIFEST), manifestText(manifest));
+      writeDurably(path, MANIFEST, manifestText(manifest));
     }
     const directory = new ResultsDirectory(path, manifest);
     await directory.#removeUnfinished();
@@ -222,7 +223,7 @@ export class ResultsDirectory {
   }
 
   async writeSummary(name: string, content: string): Promise<void> {
-    await writeWhole(join(this.path, name), content);
+    writeDurably(this.path, name, content);
   }
 
   /** Replaces a folder of summaries. Generates the pages one at a time. */
@@ -286,9 +287,9 @@ function refuse(path: string): (error: NodeJS.ErrnoException) => never {
   };
 }
 
-/** Writes a file completely or not at all. */
-async function writeWhole(path: string, content: string): Promise<void> {
-  const unfinished = join(dirname(path), `${UNFINISHED}file`);
-  await writeFile(unfinished, content, { flush: true });
-  await rename(unfinished, path);
+function writeDurably(folder: string, name: string, content: string): void {
+  writeWhole(join(folder, name), content, {
+    draft: join(folder, `${UNFINISHED}file`),
+    flush: true,
+  });
 }

@@ -3,6 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import type { Operation } from '../../skeleton/contract/service.ts';
 import { isFromHere } from './from-here.ts';
+import { HttpError } from './http-error.ts';
 
 /** The headers `x-client` and `x-request`. */
 export interface RequestName {
@@ -41,20 +42,10 @@ const VALUE_MAX = 1_000_000;
 
 const USAGE = 'Use GET, PUT, POST or DELETE /kv/<key>, or GET /status.';
 
-/** An invalid request. The message says what is wrong. */
-class BadRequest extends Error {
-  readonly status: number;
-
-  constructor(status: number, message: string) {
-    super(message);
-    this.status = status;
-  }
-}
-
 export function createApi(target: ApiTarget): Server {
   return createServer((request, response) => {
     respond(target, request, response).catch((error: unknown) => {
-      if (error instanceof BadRequest) send(response, error.status, error.message);
+      if (error instanceof HttpError) send(response, error.status, error.message);
       else if (request.errored === null) throw error; // Otherwise the client has hung up.
     });
   });
@@ -65,7 +56,7 @@ async function respond(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  if (!isFromHere(request)) throw new BadRequest(403, 'This server is only for this machine.');
+  if (!isFromHere(request)) throw new HttpError(403, 'This server is only for this machine.');
   const path = request.url ?? '';
   if (path === '/status') {
     send(response, 200, target.status());
@@ -97,7 +88,7 @@ function send(response: ServerResponse, status: number, body: Json): void {
 
 async function readRequest(request: IncomingMessage): Promise<KeyRequest> {
   const [, name, query = ''] = /^\/kv\/([^/?]+)(?:\?(.*))?$/.exec(request.url ?? '') ?? [];
-  if (name === undefined) throw new BadRequest(404, USAGE);
+  if (name === undefined) throw new HttpError(404, USAGE);
   const key = decoded(name);
   const value = await readValue(request);
   return { operation: operationOf(request.method, key, value, query), name: nameOf(request) };
@@ -123,7 +114,7 @@ function operationOf(
       return { type: 'cas', key, expected: was, value };
     }
     default:
-      throw new BadRequest(405, USAGE);
+      throw new HttpError(405, USAGE);
   }
 }
 
@@ -133,7 +124,7 @@ function nameOf({ headers }: IncomingMessage): RequestName | null {
   if (client === undefined && number === undefined) return null;
   const request = Number(number);
   if (typeof client !== 'string' || !Number.isSafeInteger(request) || request < 1) {
-    throw new BadRequest(400, 'x-client must be a name, and x-request a positive integer.');
+    throw new HttpError(400, 'x-client must be a name, and x-request a positive integer.');
   }
   return { client, request };
 }
@@ -145,7 +136,7 @@ function readValue(request: IncomingMessage): Promise<string> {
     request.on('data', (part: Buffer) => {
       size += part.length;
       if (size <= VALUE_MAX) parts.push(part);
-      else reject(new BadRequest(413, `The value exceeds ${VALUE_MAX} bytes.`));
+      else reject(new HttpError(413, `The value exceeds ${VALUE_MAX} bytes.`));
     });
     request.on('end', () => resolve(Buffer.concat(parts).toString('utf8')));
     request.on('error', reject);
@@ -156,6 +147,6 @@ function decoded(name: string): string {
   try {
     return decodeURIComponent(name);
   } catch {
-    throw new BadRequest(400, 'The key has an invalid escape sequence.');
+    throw new HttpError(400, 'The key has an invalid escape sequence.');
   }
 }

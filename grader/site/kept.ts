@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ROOT } from '../grade/root.ts';
-import { writeWhole } from './whole-files.ts';
+import { writeWhole } from '../process/whole-file.ts';
 
 const FOLDER = join(ROOT, 'node_modules/.cache/raft-lab-site');
 
@@ -23,6 +23,6 @@ export async function kept<Result>(
     .catch(() => null);
   if (before?.hash === hash) return before.result;
   const after: Kept<Result> = { hash, result: await make() };
-  await writeWhole(file, JSON.stringify(after));
+  writeWhole(file, JSON.stringify(after));
   return after.result;
 }

@@ -7,13 +7,13 @@ import { filesOf } from '../handout/files.ts';
 import { type Leak, leaksIn } from '../handout/leaks.ts';
 import { defaultJobs } from '../process/capacity.ts';
 import { TaskProcess } from '../process/task-process.ts';
+import { writeWhole } from '../process/whole-file.ts';
 import { WorkQueue } from '../process/work-queue.ts';
 import type { SiteAudience } from './guides.ts';
 import type { SitePlan } from './plan.ts';
 import { type Findings, findingAddress, withFindings } from './slow/awaited.tsx';
 import { type SiteProcess, siteProgram } from './slow/site-process.ts';
 import { DRAFT, HOME, makesPath, type SiteTask, tasksOf } from './slow/tasks.ts';
-import { writeWhole } from './whole-files.ts';
 
 export interface SiteOptions extends Partial<Omit<SitePlan, 'audience'>> {
   /** The number of processes. Default: {@link defaultJobs}. */
@@ -148,6 +148,6 @@ async function addFindings(out: string, findings: Findings): Promise<void> {
     if (!path.endsWith('.html')) continue;
     const page = await readFile(join(out, path), 'utf8');
     const whole = withFindings(page, findings);
-    if (whole !== page) await writeWhole(join(out, path), whole);
+    if (whole !== page) writeWhole(join(out, path), whole);
   }
 }

@@ -1,7 +1,7 @@
 /** The pages of recorded runs. They share the script of the viewer, so each page has only its data. */
 import { join } from 'node:path';
+import { writeWhole } from '../process/whole-file.ts';
 import { viewerPage } from './viewer-page.ts';
-import { writeWhole } from './whole-files.ts';
 
 export interface PackedRecording {
   readonly title: string;
@@ -16,13 +16,13 @@ export interface PackedRecording {
  * @param name - The name of the page, such as `without/ForgetsItsVote`.
  * @returns The URL, relative to the site's root.
  */
-export async function writeRecording(
+export function writeRecording(
   out: string,
   name: string,
   { title, data }: PackedRecording,
-): Promise<string> {
+): string {
   const address = `runs/${name}.html`;
   const toRoot = '../'.repeat(address.split('/').length - 1);
-  await writeWhole(join(out, address), viewerPage({ title, script: 'recorder', toRoot, data }));
+  writeWhole(join(out, address), viewerPage({ title, script: 'recorder', toRoot, data }));
   return address;
 }

@@ -1,15 +1,7 @@
 /** Writes files that a server or another build sees whole or not at all. */
-import { randomUUID } from 'node:crypto';
-import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { filesOf } from '../handout/files.ts';
-
-export async function writeWhole(file: string, content: string | Uint8Array): Promise<void> {
-  const draft = `${file}.${randomUUID()}`;
-  await mkdir(dirname(file), { recursive: true });
-  await writeFile(draft, content);
-  await rename(draft, file);
-}
 
 /** Lets `write` fill an empty folder, and then moves each of its files into `out`. */
 export async function addWhole(

@@ -1,18 +1,12 @@
 /** The server for the page that shows a running cluster. */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Operation } from '../../../skeleton/contract/service.ts';
+import { HttpError } from '../../cluster/http-error.ts';
 import type { RealClient } from '../../cluster/real-clients.ts';
 import type { RealCluster } from '../../cluster/real-cluster.ts';
 import { withShortCommands } from '../../cluster/short-commands.ts';
 import { viewerFile } from '../../pages/viewer-files.ts';
-import {
-  answer,
-  bodyOf,
-  openStream,
-  PageError,
-  startPageServer,
-  unescaped,
-} from '../servers/page-server.ts';
+import { answer, bodyOf, openStream, startPageServer, unescaped } from '../servers/page-server.ts';
 
 /** The timeout for a request to the key-value store, in milliseconds. An election takes far less time. */
 const ANSWER_MAX_MS = 10_000;
@@ -73,7 +67,7 @@ async function askStore(
   clearTimeout(timer);
   if (found === undefined) {
     client.close();
-    throw new PageError(504, 'No answer. Is there a leader with a majority?');
+    throw new HttpError(504, 'No answer. Is there a leader with a majority?');
   }
   idle.push(client);
   return JSON.stringify(found);
@@ -81,9 +75,9 @@ async function askStore(
 
 async function operationOf(request: IncomingMessage): Promise<Operation> {
   const [, name] = /^\/kv\/([^/?]+)$/.exec(request.url ?? '') ?? [];
-  if (name === undefined) throw new PageError(404, 'There is no such page.');
+  if (name === undefined) throw new HttpError(404, 'There is no such page.');
   const key = unescaped(name);
   if (request.method === 'GET') return { type: 'get', key };
   if (request.method === 'PUT') return { type: 'put', key, value: await bodyOf(request) };
-  throw new PageError(405, 'Use GET or PUT.');
+  throw new HttpError(405, 'Use GET or PUT.');
 }

@@ -2,19 +2,10 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { isFromHere } from '../../cluster/from-here.ts';
+import { HttpError } from '../../cluster/http-error.ts';
 
 /** The longest text that a page can send, in characters. */
 const BODY_MAX = 10_000_000;
-
-/** A failed request, with its HTTP status. The message says why. */
-export class PageError extends Error {
-  readonly status: number;
-
-  constructor(status: number, message: string) {
-    super(message);
-    this.status = status;
-  }
-}
 
 /**
  * Starts a server.
@@ -31,7 +22,7 @@ export async function startPageServer(
       return;
     }
     respond(request, response).catch((error: unknown) => {
-      const status = error instanceof PageError ? error.status : 500;
+      const status = error instanceof HttpError ? error.status : 500;
       answer(response, status, 'text/plain', error instanceof Error ? error.message : `${error}`);
     });
   });
@@ -73,7 +64,7 @@ export function unescaped(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {
-    throw new PageError(400, 'The address has an invalid escape sequence. Write % as %25.');
+    throw new HttpError(400, 'The address has an invalid escape sequence. Write % as %25.');
   }
 }
 
@@ -82,7 +73,7 @@ export async function bodyOf(request: IncomingMessage): Promise<string> {
   let text = '';
   for await (const part of request.setEncoding('utf8')) {
     text += part;
-    if (text.length > BODY_MAX) throw new PageError(413, 'The text is too long.');
+    if (text.length > BODY_MAX) throw new HttpError(413, 'The text is too long.');
   }
   return text;
 }

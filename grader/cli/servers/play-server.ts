@@ -1,5 +1,6 @@
 /** The server for the playground. */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import { HttpError } from '../../cluster/http-error.ts';
 import { readSchedule, ScheduleError } from '../../explore/file.ts';
 import { saveSchedule } from '../../grade/local/saved-schedules.ts';
 import { recordedStories } from '../../pages/recorded-stories.ts';
@@ -7,7 +8,7 @@ import { viewerFile } from '../../pages/viewer-files.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { bundle } from '../../sandbox/bundle.ts';
 import { watchSaves } from '../watch/saves.ts';
-import { answer, bodyOf, openStream, PageError, startPageServer } from './page-server.ts';
+import { answer, bodyOf, openStream, startPageServer } from './page-server.ts';
 
 /** The worker runs the student's code, so this policy allows nothing but computation. */
 const WORKER_POLICY = "default-src 'none'; script-src 'self' 'unsafe-eval'";
@@ -104,7 +105,7 @@ async function save(folder: string, text: string): Promise<string> {
     const file = await saveSchedule(folder, 'played', readSchedule(text));
     return `Saved as ${file}. \`raft-lab lab\` plays it first.`;
   } catch (error) {
-    if (error instanceof ScheduleError) throw new PageError(400, error.message);
+    if (error instanceof ScheduleError) throw new HttpError(400, error.message);
     throw error;
   }
 }

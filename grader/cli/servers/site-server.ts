@@ -2,8 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, Server } from 'node:http';
 import { extname, join } from 'node:path';
+import { HttpError } from '../../cluster/http-error.ts';
 import type { SiteMaker } from '../../site/make.ts';
-import { answer, PageError, startPageServer, unescaped } from './page-server.ts';
+import { answer, startPageServer, unescaped } from './page-server.ts';
 
 const TYPES: ReadonlyMap<string, string> = new Map([
   ['.bin', 'application/octet-stream'],
@@ -31,7 +32,7 @@ export function startSiteServer(
   return startPageServer(0, async (request, response) => {
     const path = pathOf(request);
     const type = TYPES.get(extname(path));
-    if (type === undefined) throw new PageError(404, MISSING);
+    if (type === undefined) throw new HttpError(404, MISSING);
     const slow = maker?.demand(path);
     if (slow?.isReady === false && isNavigation(request)) {
       response.setHeader('refresh', '1');
@@ -40,7 +41,7 @@ export function startSiteServer(
     }
     const content =
       (await slow?.content()) ?? (await readFile(join(folder, path)).catch(() => null));
-    if (content === null) throw new PageError(404, MISSING);
+    if (content === null) throw new HttpError(404, MISSING);
     answer(response, 200, type, content);
   });
 }
@@ -50,7 +51,7 @@ function pathOf({ url = '/' }: IncomingMessage): string {
   const { pathname } = new URL(url, 'http://localhost');
   const path = unescaped(pathname).replace(/\/$/, '/index.html');
   // Refuse paths that could leave the folder.
-  if (path.includes('..')) throw new PageError(404, MISSING);
+  if (path.includes('..')) throw new HttpError(404, MISSING);
   return path.slice(1);
 }
 

@@ -1,6 +1,5 @@
 /** Grades one submission, and prints its points and failures. */
-
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { buildPrograms, type Programs } from '../../grade/build.ts';
@@ -9,6 +8,7 @@ import { asDescribed } from '../../grade/jobs.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
 import { partialGrade } from '../../grade/partial.ts';
 import { Session } from '../../grade/session.ts';
+import { writeWhole } from '../../process/whole-file.ts';
 import type { FailureDetails } from '../../report/failure-text.ts';
 import { distinct, failuresOf } from '../../report/failures.ts';
 import type { Audience } from '../../report/formats/audience.ts';
@@ -178,8 +178,7 @@ function resultsFile(
       to === undefined
         ? resultsText(grade)
         : convert([redactFor(audience, grade)], { to, audience, source, notes });
-    writeFileSync(`${json}.unfinished`, text);
-    renameSync(`${json}.unfinished`, json);
+    writeWhole(json, text, { draft: `${json}.unfinished` });
   };
 }
 

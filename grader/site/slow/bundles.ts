@@ -1,9 +1,10 @@
 /** The applications of the site. Each has its own files, and takes seconds to build. */
 import { join } from 'node:path';
+import { writeWhole } from '../../process/whole-file.ts';
 import { LAB_FILES } from '../../web-lab/lab-site.ts';
 import type { SiteAudience } from '../guides.ts';
 import type { SitePlan } from '../plan.ts';
-import { addWhole, writeWhole } from '../whole-files.ts';
+import { addWhole } from '../whole-files.ts';
 
 export interface SiteBundle {
   /** Its name in "Making …". */
@@ -24,7 +25,7 @@ export const BUNDLES: readonly SiteBundle[] = [
     async write(out) {
       const { buildSpecPlayground } = await import('../../pages/spec-playground.ts');
       for (const [name, content] of await buildSpecPlayground()) {
-        await writeWhole(join(out, SPEC_PLAYGROUND, name), content);
+        writeWhole(join(out, SPEC_PLAYGROUND, name), content);
       }
     },
   },

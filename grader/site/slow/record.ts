@@ -38,16 +38,16 @@ export async function recordMutant(out: string, mutant: Mutant): Promise<Finding
   const pack = (run: MutantRun): PackedRun => {
     return { steps: run.steps, ended: run.ended, data: packed(flightOfMutant(mutant, run)) };
   };
-  const link = async (page: string, { data, ...run }: PackedRun): Promise<LinkedRun> => {
-    return { ...run, address: await writeRecording(out, page, { title: mutant.id, data }) };
+  const link = (page: string, { data, ...run }: PackedRun): LinkedRun => {
+    return { ...run, address: writeRecording(out, page, { title: mutant.id, data }) };
   };
   engineHash ??= sourceHash(ENGINE);
   const { run, loss } = await kept(name, await engineHash, async () => {
     const runs = await runsOf(mutant);
     return { run: pack(runs.run), loss: runs.loss && pack(runs.loss) };
   });
-  const linkedLoss = loss && (await link(`${name}-loss`, loss));
-  return { [name]: htmlOf(mutantFinding(mutant, await link(name, run), linkedLoss)) };
+  const linkedLoss = loss && link(`${name}-loss`, loss);
+  return { [name]: htmlOf(mutantFinding(mutant, link(name, run), linkedLoss)) };
 }
 
 /**
@@ -65,7 +65,7 @@ export async function recordWeakenings(out: string, all: readonly Weakening[]): 
     const [title, name, run] = [weakening.name, `without/${weakening.name}`, runs[at] ?? null];
     if (run === null) return [name, htmlOf(weakeningFinding(weakening, null))];
     const data = packed(await flightOfCounterexample(title, run));
-    const address = await writeRecording(out, name, { title, data });
+    const address = writeRecording(out, name, { title, data });
     return [name, htmlOf(weakeningFinding(weakening, { ...run, address }))];
   });
   return Object.fromEntries(await Promise.all(findings));
