@@ -91,7 +91,7 @@ function playIn(
   world: SimulatedWorld,
   drive: () => void,
 ): { result: ServiceResult; wasReached: boolean } {
-  const { chronicle, nodes, options, run } = world.system;
+  const { eventLog, nodes, options, run } = world.system;
   let ended = PASSED;
   let wasReached = true;
   try {
@@ -111,32 +111,32 @@ function playIn(
     }
   }
   // An impossible reply comes before any other end of the run. But after a fault of the Raft, it may be a consequence.
-  const late = ended instanceof RaftFailed ? null : chronicle.judge.end();
+  const late = ended instanceof RaftFailed ? null : eventLog.judge.end();
   if (late?.ended.verdict === 'wrong') {
-    chronicle.cutAfter(late.event);
+    eventLog.cutAfter(late.event);
     return { result: resultIn(world, late.ended), wasReached: true };
   }
   return { result: resultIn(world, ended === PASSED ? (late?.ended ?? ended) : ended), wasReached };
 }
 
 function resultIn({ system }: SimulatedWorld, ended: RunEnded): ServiceResult {
-  const { run, chronicle, log } = system;
-  const { events, isRecording } = chronicle;
-  const steps = log.isIdeal ? chronicle.steps : null;
+  const { run, eventLog, log } = system;
+  const { events, isRecording } = eventLog;
+  const steps = log.isIdeal ? eventLog.steps : null;
   const ofRaft = ended instanceof RaftFailed ? ended.recording : null;
   // The numbers of a Raft's events mean nothing in the trace of the service.
   const ending = ofRaft === null ? endingOf(ended) : { ...endingOf(ended), since: null };
   return {
     ...resultOf(run, ended),
     tries: run.attempt,
-    virtualMs: chronicle.at,
-    events: chronicle.count,
-    messages: system.post.parcels.findLastIndex(({ sentAt }) => sentAt <= chronicle.count) + 1,
+    virtualMs: eventLog.at,
+    events: eventLog.count,
+    messages: system.packets.parcels.findLastIndex(({ sentAt }) => sentAt <= eventLog.count) + 1,
     elections: system.elections,
     recording: isRecording ? ofRaft : null,
     layer: ofRaft === null ? 'service' : 'raft',
     schedule: steps === null ? null : { run, steps },
     trace: isRecording ? { run, events, steps, ended: ending } : null,
-    handlerCalls: chronicle.handlerCalls,
+    handlerCalls: eventLog.handlerCalls,
   };
 }

@@ -6,7 +6,7 @@ import type { ExerciseAttempt } from './attempt.ts';
 import { allStories } from './invariants.ts';
 import { FORMULA_LIMITS } from './meter.ts';
 import type { MoveScript } from './moves.ts';
-import { Performance, shrunk } from './performance.ts';
+import { SpecRun, shrunk } from './spec-run.ts';
 import type { Callable } from './stage.ts';
 
 interface BrokenRun {
@@ -57,7 +57,7 @@ function brokenRun(attempt: ExerciseAttempt, script: MoveScript): BrokenRun | nu
 function deviantRun(
   { name, formula, evidence }: ExerciseAttempt,
   script: MoveScript,
-): Performance | null {
+): SpecRun | null {
   const right = evidence.stage.right(name);
   let differs = false;
   const rule: Callable = (args) => {
@@ -65,12 +65,12 @@ function deviantRun(
     differs ||= value !== right(args);
     return value;
   };
-  const run = new Performance(evidence.stage, script.initial, { [name]: rule });
+  const run = new SpecRun(evidence.stage, script.initial, { [name]: rule });
   unlessSenseless(() => listingAtMost(FORMULA_LIMITS.elements, () => run.play(script.moves)));
   return differs ? run : null;
 }
 
-function violationIn({ id }: ExerciseAttempt, script: Performance): BrokenRun | null {
+function violationIn({ id }: ExerciseAttempt, script: SpecRun): BrokenRun | null {
   return unlessSenseless(() => {
     const { run, events } = script.recording(id);
     const violation = judge(run, events, specifiedProperties);

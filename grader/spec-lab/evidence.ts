@@ -6,8 +6,8 @@ import type { Func, Value } from '../tla/values/value.ts';
 import { largeInputs, smallInputs } from './inputs.ts';
 import { allStories } from './invariants.ts';
 import type { MoveScript } from './moves.ts';
-import { Performance } from './performance.ts';
 import { rules } from './rules.ts';
+import { SpecRun } from './spec-run.ts';
 import { type Callable, type Replacements, SpecStage, scopeOf } from './stage.ts';
 import { walks } from './walks.ts';
 
@@ -33,8 +33,8 @@ interface RuleCase {
 }
 
 interface RightRuns {
-  readonly told: readonly Performance[];
-  readonly walked: readonly Performance[];
+  readonly told: readonly SpecRun[];
+  readonly walked: readonly SpecRun[];
   /** The arguments that each rule gets in these runs. */
   readonly calls: ReadonlyMap<string, ReadonlySet<Func>>;
 }
@@ -66,11 +66,11 @@ export class Evidence {
   }
 
   /** Runs of the right Raft: the stories, and random walks. */
-  get rightRuns(): readonly Performance[] {
+  get rightRuns(): readonly SpecRun[] {
     return [...this.#played().told, ...this.walks];
   }
 
-  get walks(): readonly Performance[] {
+  get walks(): readonly SpecRun[] {
     return this.#played().walked;
   }
 
@@ -104,8 +104,8 @@ export class Evidence {
     return { ...row, replaced };
   }
 
-  play({ initial, moves }: MoveScript, replaced: Replacements = {}): Performance {
-    return new Performance(this.stage, initial, replaced).play(moves);
+  play({ initial, moves }: MoveScript, replaced: Replacements = {}): SpecRun {
+    return new SpecRun(this.stage, initial, replaced).play(moves);
   }
 
   #played(): RightRuns {

@@ -4,9 +4,9 @@ import { idOf } from '../tla/values/table.ts';
 import { type ExerciseAttempt, type ExerciseFailure, refused } from './attempt.ts';
 import { type InvariantExercise, invariants, tellingsOf } from './invariants.ts';
 import type { MoveScript } from './moves.ts';
-import { type Performance, shrunk } from './performance.ts';
 import { Refusal } from './refusal.ts';
 import { stateLines } from './shown.ts';
+import { type SpecRun, shrunk } from './spec-run.ts';
 import type { StageState } from './stage.ts';
 
 export function judgeInvariant(
@@ -40,7 +40,7 @@ class InvariantWatch {
     );
   }
 
-  alarmIn({ initial, moves, states }: Performance): InvariantAlarm | null {
+  alarmIn({ initial, moves, states }: SpecRun): InvariantAlarm | null {
     for (const [steps, state] of states.entries()) {
       const key = this.#read.map((at) => idOf(state[at] ?? false)).join();
       const value = this.#holding.has(key) || this.#valueIn(state);
@@ -105,7 +105,7 @@ function tooWeak(
   { stories }: InvariantExercise,
 ): ExerciseFailure | null {
   const { name, evidence } = attempt;
-  const missed: { weakening: string; story: string; run: Performance }[] = [];
+  const missed: { weakening: string; story: string; run: SpecRun }[] = [];
   for (const [weakening, script] of Object.entries(stories)) {
     const { story, replaced } = evidence.weakening(weakening);
     for (const telling of tellingsOf(script)) {
@@ -148,7 +148,7 @@ const GUARD =
 function withRun(
   { id, name, formula, evidence, record }: ExerciseAttempt,
   failure: ExerciseFailure,
-  { run, raft }: { readonly run: Performance; readonly raft: string },
+  { run, raft }: { readonly run: SpecRun; readonly raft: string },
 ): ExerciseFailure {
   const steps = run.moves.length;
   const words = new Set([...formula.words, ...(invariants[name]?.shown ?? [])]);

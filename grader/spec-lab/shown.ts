@@ -6,7 +6,7 @@ import { inOrder } from '../tla/values/order.ts';
 import { show } from '../tla/values/print.ts';
 import { modelValueOf, textOf } from '../tla/values/table.ts';
 import { FiniteSet, Func, isTuple, type Value } from '../tla/values/value.ts';
-import type { Performance } from './performance.ts';
+import type { SpecRun } from './spec-run.ts';
 
 const LINE_MAX = 300;
 
@@ -51,7 +51,7 @@ export function table(rows: readonly (readonly [name: string, value: string])[])
 
 /** The variables of a run's last state that a formula names. */
 export function stateLines(
-  run: Performance,
+  run: SpecRun,
   variables: readonly string[],
   words: ReadonlySet<string>,
 ): string[] {

@@ -15,7 +15,7 @@ import {
   sends,
   stands,
 } from './moves.ts';
-import { Performance } from './performance.ts';
+import { SpecRun } from './spec-run.ts';
 import type { Replacements, SpecStage } from './stage.ts';
 
 const WALKS = 48;
@@ -23,22 +23,22 @@ const WALKS = 48;
 const IN_FLIGHT_MAX = 10;
 
 /** Plays the walks, the shortest first. They are the same in every grading. */
-export function walks(stage: SpecStage, replaced: Replacements): Performance[] {
+export function walks(stage: SpecStage, replaced: Replacements): SpecRun[] {
   return Array.from({ length: WALKS }, (_, number) => {
     const random = new Stream(`walk ${number}`, 'scenario');
     const initial = SERVERS.slice(0, [3, 3, 5, 3, 4, 3, 2, 5, 3, 3, 4, 1][number % 12]);
-    const walker = new Walker(new Performance(stage, initial, replaced), random);
+    const walker = new Walker(new SpecRun(stage, initial, replaced), random);
     return walker.walk(60 + 3 * number);
   });
 }
 
 class Walker {
-  readonly #run: Performance;
+  readonly #run: SpecRun;
   readonly #random: Stream;
   /** The kinds of events. Each walk favours others, by listing them more often. */
   readonly #events: readonly (() => ScriptedMove[])[];
 
-  constructor(run: Performance, random: Stream) {
+  constructor(run: SpecRun, random: Stream) {
     this.#run = run;
     this.#random = random;
     const often = (least: number, most: number, event: () => ScriptedMove[]) =>
@@ -55,7 +55,7 @@ class Walker {
     ];
   }
 
-  walk(length: number): Performance {
+  walk(length: number): SpecRun {
     const run = this.#run;
     for (let event = 0; event < length && run.moves.length < length; event += 1) {
       run.play(this.#pick(this.#events)());

@@ -1,5 +1,4 @@
 /** The simulated machine of a client. */
-
 import type { ClientEffect, Operation } from '../../../skeleton/contract/service.ts';
 import { freezeJson } from '../../sim/json.ts';
 import type { ClientInput } from '../event.ts';
@@ -27,7 +26,7 @@ export class ClientNode extends SimulatedNode implements ClientView {
   /** Adds the call to `calls`. */
   call(operation: Operation, calls: CallRecord[]): void {
     freezeJson(operation);
-    const calledAt = this.parts.chronicle.at;
+    const calledAt = this.parts.eventLog.at;
     this.open = {
       client: this.id,
       operation,
@@ -43,7 +42,7 @@ export class ClientNode extends SimulatedNode implements ClientView {
   end(ending: CallEnding): void {
     if (ending.type === 'return' && this.open !== null) {
       this.open.output = ending.output;
-      this.open.returnedAt = this.parts.chronicle.at;
+      this.open.returnedAt = this.parts.eventLog.at;
     }
     this.#close(ending.type === 'return' ? 'returned' : 'gave up');
   }
@@ -54,14 +53,14 @@ export class ClientNode extends SimulatedNode implements ClientView {
   }
 
   stepped(input: ClientInput, effects: readonly ClientEffect[]): void {
-    const { chronicle } = this.parts;
+    const { eventLog } = this.parts;
     const { state, turns } = this.#host;
     const n = this.numberStep(turns);
     const sentAt = this.sentAtOf(input);
-    chronicle.add({
+    eventLog.add({
       kind: 'client',
       n,
-      at: chronicle.at,
+      at: eventLog.at,
       node: this.id,
       input,
       sentAt,

@@ -1,5 +1,4 @@
 /** The simulated machine of a service. */
-
 import type {
   RaftStatus,
   ServiceEffect,
@@ -90,14 +89,14 @@ export class ServerNode extends SimulatedNode implements ServiceView {
   }
 
   stepped(input: ServiceInput, effects: readonly ServiceEffect[]): void {
-    const { chronicle } = this.parts;
+    const { eventLog } = this.parts;
     const { raft, state, turns } = this.host;
     const n = this.numberStep(turns);
     const sentAt = this.sentAtOf(input);
-    chronicle.add({
+    eventLog.add({
       kind: 'service',
       n,
-      at: chronicle.at,
+      at: eventLog.at,
       node: this.id,
       input,
       sentAt,

@@ -8,19 +8,19 @@ import type { LayerParts, LogLayer } from '../log/layer.ts';
 import { RaftLayer } from '../log/raft-layer.ts';
 import type { CallRecord, ServiceOptions } from '../scenario.ts';
 import type { LinkAction, LogAction, NodeAction, PacketAction, ServiceRun } from '../schedule.ts';
-import { Chronicle } from './chronicle.ts';
 import { ClientNode } from './client-node.ts';
+import { EventLog } from './event-log.ts';
 import { NodeLinks } from './links.ts';
 import type { NodeParts, SimulatedNode } from './node.ts';
-import { Post } from './post.ts';
+import { Packets } from './packets.ts';
 import { ServerNode } from './server-node.ts';
 
 export class ServiceSystem implements NodeParts {
   readonly run: ServiceRun;
   readonly options: ServiceOptions;
-  readonly chronicle: Chronicle;
+  readonly eventLog: EventLog;
   readonly links: NodeLinks;
-  readonly post: Post;
+  readonly packets: Packets;
   readonly log: LogLayer;
   readonly nodes = new Map<string, SimulatedNode>();
   readonly servers: readonly ServerNode[];
@@ -36,12 +36,12 @@ export class ServiceSystem implements NodeParts {
   constructor(run: ServiceRun, options: ServiceOptions, take: LayerParts['take']) {
     this.run = run;
     this.options = options;
-    this.chronicle = new Chronicle(run, options.record === true);
+    this.eventLog = new EventLog(run, options.record === true);
     this.links = new NodeLinks(run.servers);
-    this.post = new Post(this.chronicle, this.links);
+    this.packets = new Packets(this.eventLog, this.links);
     const parts: LayerParts = {
       run,
-      clock: this.chronicle,
+      clock: this.eventLog,
       isCut: (from, to) => this.isCut(from, to),
       output: (server, output) => this.server(server).host.enqueue(output),
       changed: (server, cause) => this.#logChanged(server, cause),
@@ -119,25 +119,25 @@ export class ServiceSystem implements NodeParts {
 
   /** Adds the event for a change of the surroundings. */
   announce(action: SurroundingsEvent['action']): void {
-    const { chronicle } = this;
-    const n = chronicle.nextNumber();
-    if (!chronicle.isRecording) return;
+    const { eventLog } = this;
+    const n = eventLog.nextNumber();
+    if (!eventLog.isRecording) return;
     const ids = [...this.nodes.keys()];
     const cut = ids.flatMap((from) =>
       ids.filter((to) => this.isCut(from, to)).map((to): Link => [from, to]),
     );
-    chronicle.add({ kind: 'world', n, at: chronicle.at, action, cut });
+    eventLog.add({ kind: 'world', n, at: eventLog.at, action, cut });
   }
 
   #carry({ does, packet: origin }: PacketAction): boolean {
-    const parcel = this.post.find(origin);
+    const parcel = this.packets.find(origin);
     const receiver = this.nodes.get(origin.to);
     if (parcel === undefined || receiver === undefined || parcel.fate === 'lost') return false;
     const isCut = this.isCut(origin.from, origin.to);
     if (does === 'drop') {
       if (parcel.fate !== 'flying') return false;
       const otherwise = receiver.isUp ? 'network' : 'down';
-      this.post.lose(parcel, isCut ? 'partition' : otherwise);
+      this.packets.lose(parcel, isCut ? 'partition' : otherwise);
       return true;
     }
     if (isCut || !receiver.isUp) return false;
@@ -168,9 +168,9 @@ export class ServiceSystem implements NodeParts {
       this.#lastLedTerm = currentTerm;
       this.elections++;
     }
-    const { chronicle } = this;
-    const n = chronicle.nextNumber();
-    if (!chronicle.isRecording) return;
-    chronicle.add({ kind: 'log', n, at: chronicle.at, node, cause, state: this.log.stateOf(node) });
+    const { eventLog } = this;
+    const n = eventLog.nextNumber();
+    if (!eventLog.isRecording) return;
+    eventLog.add({ kind: 'log', n, at: eventLog.at, node, cause, state: this.log.stateOf(node) });
   }
 }

@@ -15,10 +15,10 @@ import type {
   ServiceWorld,
 } from '../scenario.ts';
 import type { LinkState, ServiceAction, ServiceRun, TakenAction } from '../schedule.ts';
+import { PacketNetwork } from './network.ts';
 import { NEVER, type SimulatedNode } from './node.ts';
 import type { ServerNode } from './server-node.ts';
 import { ServiceSystem } from './system.ts';
-import { PacketTransit } from './transit.ts';
 
 /** With a connected majority, every call must end within this time. */
 const PROGRESS_MS = 10_000;
@@ -30,7 +30,7 @@ export class SimulatedWorld implements ServiceWorld {
   readonly random: Stream;
   /** The random numbers of the network and of the autopilot. */
   #chance: Stream;
-  #transit: PacketTransit;
+  #network: PacketNetwork;
   /** True inside a healing, whose steps the schedule leaves out. */
   #isFolded = false;
 
@@ -40,11 +40,11 @@ export class SimulatedWorld implements ServiceWorld {
     this.seed = run.seed;
     this.random = random;
     this.#chance = new Stream(seedOf(run), 'packets and log');
-    this.#transit = this.#newTransit();
+    this.#network = this.#newNetwork();
   }
 
   get now(): number {
-    return this.system.chronicle.at;
+    return this.system.eventLog.at;
   }
 
   get isIdeal(): boolean {
@@ -60,7 +60,7 @@ export class SimulatedWorld implements ServiceWorld {
   }
 
   get packets(): readonly SentPacket[] {
-    return this.system.post.parcels;
+    return this.system.packets.parcels;
   }
 
   get calls(): readonly CallRecord[] {
@@ -68,11 +68,11 @@ export class SimulatedWorld implements ServiceWorld {
   }
 
   get steps(): readonly TakenAction[] {
-    return this.system.chronicle.steps;
+    return this.system.eventLog.steps;
   }
 
   get handlerCalls(): number {
-    return this.system.chronicle.handlerCalls;
+    return this.system.eventLog.handlerCalls;
   }
 
   start(): void {
@@ -82,26 +82,26 @@ export class SimulatedWorld implements ServiceWorld {
   }
 
   take(action: ServiceAction): boolean {
-    const { chronicle } = this.system;
+    const { eventLog } = this.system;
     const isListed =
       !this.#isFolded && (action.does !== 'heal' || this.system.options.unfolds !== true);
-    chronicle.stepId++;
+    eventLog.stepId++;
     // The step is listed first, because it may end the run.
-    if (isListed) chronicle.addStep(action);
+    if (isListed) eventLog.addStep(action);
     if (this.#perform(action)) {
       this.system.drain();
       return true;
     }
-    if (isListed) chronicle.removeStep();
-    chronicle.stepId--;
+    if (isListed) eventLog.removeStep();
+    eventLog.stepId--;
     return false;
   }
 
   /** Takes a step of a schedule, with its own id and time. */
   follow({ id, at, action }: TakenAction): void {
-    const { chronicle } = this.system;
-    chronicle.now = Math.max(chronicle.now, Math.round(at * 1000));
-    chronicle.stepId = id - 1;
+    const { eventLog } = this.system;
+    eventLog.now = Math.max(eventLog.now, Math.round(at * 1000));
+    eventLog.stepId = id - 1;
     this.take(action);
   }
 
@@ -110,14 +110,14 @@ export class SimulatedWorld implements ServiceWorld {
   }
 
   until(condition: () => boolean, withinMs: number): boolean {
-    const end = this.system.chronicle.now + Math.round(withinMs * 1000);
+    const end = this.system.eventLog.now + Math.round(withinMs * 1000);
     while (!condition()) if (!this.#advance(end)) return condition();
     return true;
   }
 
   weather(change: Partial<Weather>): void {
-    this.#transit.weather = { ...this.#transit.weather, ...change };
-    this.system.log.setWeather(this.#transit.weather);
+    this.#network.weather = { ...this.#network.weather, ...change };
+    this.system.log.setWeather(this.#network.weather);
   }
 
   autopilot(isOn: boolean): void {
@@ -180,7 +180,7 @@ export class SimulatedWorld implements ServiceWorld {
       case 'link':
       case 'partition':
       case 'mend':
-        this.#transit.linksChanged();
+        this.#network.linksChanged();
         return this.system.perform(action);
       default:
         return this.system.perform(action);
@@ -190,20 +190,20 @@ export class SimulatedWorld implements ServiceWorld {
   /** Runs the next event if it is due by `end`. Otherwise moves the clock there and returns false. */
   #advance(end: number): boolean {
     const { system } = this;
-    const { chronicle } = system;
-    const arrival = this.#transit.dueAt(chronicle.now);
+    const { eventLog } = system;
+    const arrival = this.#network.dueAt(eventLog.now);
     let timer: SimulatedNode | undefined;
     for (const node of system.servers) if (node.dueAt < (timer?.dueAt ?? NEVER)) timer = node;
     for (const node of system.clients) if (node.dueAt < (timer?.dueAt ?? NEVER)) timer = node;
     const due = Math.min(arrival, timer?.dueAt ?? NEVER);
-    const limit = Math.max(chronicle.now, Math.min(due, end));
+    const limit = Math.max(eventLog.now, Math.min(due, end));
     if (system.log.advance(limit)) {
       system.drain();
       return true;
     }
-    chronicle.now = limit;
+    eventLog.now = limit;
     if (due > end) return false;
-    if (timer === undefined || due === arrival) this.#transit.arrive();
+    if (timer === undefined || due === arrival) this.#network.arrive();
     else this.take({ does: 'timeout', node: timer.id });
     return true;
   }
@@ -214,8 +214,8 @@ export class SimulatedWorld implements ServiceWorld {
     if (2 * new Set(servers).size <= this.servers.length) return false;
     system.announce({ does: 'heal', servers });
     this.#isFolded = system.options.unfolds !== true;
-    this.#chance = new Stream(seedOf(system.run), `healing ${system.chronicle.stepId}`);
-    this.#transit = this.#newTransit();
+    this.#chance = new Stream(seedOf(system.run), `healing ${system.eventLog.stepId}`);
+    this.#network = this.#newNetwork();
     system.log.setWeather(CALM);
     this.autopilot(true);
     this.take({ does: 'mend' });
@@ -238,10 +238,10 @@ export class SimulatedWorld implements ServiceWorld {
     return true;
   }
 
-  #newTransit(): PacketTransit {
-    const { post, links } = this.system;
-    return new PacketTransit(
-      { post, links, random: this.#chance, take: (action) => this.take(action) },
+  #newNetwork(): PacketNetwork {
+    const { packets, links } = this.system;
+    return new PacketNetwork(
+      { packets, links, random: this.#chance, take: (action) => this.take(action) },
       CALM,
     );
   }

@@ -1,11 +1,11 @@
-/** All packets of a run, and their fates. `transit.ts` chooses these fates while time passes. */
+/** All packets of a run, and their fates. `network.ts` chooses these fates while time passes. */
 import type { Packet } from '../../../skeleton/contract/service.ts';
 import { OutOfBudget } from '../../sim/fault.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { PacketLostEvent } from '../event.ts';
 import type { SentPacket } from '../scenario.ts';
 import type { PacketOrigin } from '../schedule.ts';
-import type { Chronicle } from './chronicle.ts';
+import type { EventLog } from './event-log.ts';
 import type { NodeLinks } from './links.ts';
 
 /** The limit for each node. No service needs this many. */
@@ -19,9 +19,9 @@ export interface Parcel extends SentPacket {
   fate: SentPacket['fate'];
 }
 
-export class Post {
+export class Packets {
   readonly parcels: Parcel[] = [];
-  readonly #chronicle: Chronicle;
+  readonly #eventLog: EventLog;
   readonly #links: NodeLinks;
   /** For each step that has sent packets, the place of its first one. */
   readonly #firstOfStep = new Map<number, number>();
@@ -29,15 +29,15 @@ export class Post {
   #second = 0;
   readonly #sentInSecond = new Map<string, number>();
 
-  constructor(chronicle: Chronicle, links: NodeLinks) {
-    this.#chronicle = chronicle;
+  constructor(eventLog: EventLog, links: NodeLinks) {
+    this.#eventLog = eventLog;
     this.#links = links;
   }
 
   send(packet: Packet, sentAt: number): void {
     const { from, to } = packet;
     this.#requireBudget(from);
-    const sentIn = this.#chronicle.stepId;
+    const sentIn = this.#eventLog.stepId;
     if (this.parcels.at(-1)?.origin.sentIn !== sentIn)
       this.#firstOfStep.set(sentIn, this.parcels.length);
     const origin = { sentIn, from, to, nth: this.#sentInStep(from, to) + 1 };
@@ -57,12 +57,12 @@ export class Post {
 
   lose(parcel: Parcel, why: PacketLostEvent['why']): void {
     const { packet, sentAt } = parcel;
-    const chronicle = this.#chronicle;
+    const eventLog = this.#eventLog;
     parcel.fate = 'lost';
-    chronicle.add({
+    eventLog.add({
       kind: 'lost',
-      n: chronicle.nextNumber(),
-      at: chronicle.at,
+      n: eventLog.nextNumber(),
+      at: eventLog.at,
       packet,
       sentAt,
       why,
@@ -73,15 +73,15 @@ export class Post {
   #sentInStep(from: string, to: string): number {
     for (let at = this.parcels.length - 1; at >= 0; at--) {
       const { origin } = this.parcels[at] as Parcel;
-      if (origin.sentIn !== this.#chronicle.stepId) break;
+      if (origin.sentIn !== this.#eventLog.stepId) break;
       if (origin.to === to && origin.from === from) return origin.nth;
     }
     return 0;
   }
 
   #requireBudget(sender: string): void {
-    if (this.#chronicle.now >= this.#second + SECOND) {
-      this.#second = this.#chronicle.now;
+    if (this.#eventLog.now >= this.#second + SECOND) {
+      this.#second = this.#eventLog.now;
       this.#sentInSecond.clear();
     }
     const sent = (this.#sentInSecond.get(sender) ?? 0) + 1;

@@ -16,7 +16,7 @@ import type { Replacements, SpecStage, StageState } from './stage.ts';
 /** More entries than any log of a script has. */
 const ALL = 1000;
 
-export class Performance implements MoveScript {
+export class SpecRun implements MoveScript {
   readonly initial: readonly ServerId[];
   /** The moves that were possible. */
   readonly moves: ScriptedMove[] = [];

@@ -8,7 +8,7 @@ import type { Stream } from '../../sim/random.ts';
 import type { Weather } from '../../trace/event.ts';
 import type { PacketAction } from '../schedule.ts';
 import type { NodeLinks } from './links.ts';
-import type { Parcel, Post } from './post.ts';
+import type { Packets, Parcel } from './packets.ts';
 
 /** One copy of a packet on its way. */
 interface PacketCopy {
@@ -17,20 +17,20 @@ interface PacketCopy {
 }
 
 interface TransitParts {
-  readonly post: Post;
+  readonly packets: Packets;
   readonly links: NodeLinks;
   readonly random: Stream;
   take(action: PacketAction): boolean;
 }
 
-export class PacketTransit {
+export class PacketNetwork {
   weather: Weather;
   readonly #parts: TransitParts;
   readonly #flights = new Queue<PacketCopy>();
   /** The packets that wait on held links. */
   readonly #held: Parcel[] = [];
   readonly #released: Parcel[] = [];
-  /** The number of the post's packets that have been looked at. */
+  /** The number of packets that have been looked at. */
   #seen = 0;
 
   constructor(parts: TransitParts, weather: Weather) {
@@ -42,7 +42,7 @@ export class PacketTransit {
   dueAt(now: number): number {
     if (this.#released.length > 0)
       for (const parcel of this.#released.splice(0)) this.#launch(parcel, now);
-    const { parcels } = this.#parts.post;
+    const { parcels } = this.#parts.packets;
     while (this.#seen < parcels.length) this.#launch(parcels[this.#seen++] as Parcel, now);
     return this.#flights.nextAt;
   }

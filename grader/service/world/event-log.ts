@@ -7,7 +7,7 @@ import type { ServiceAction, ServiceRun, TakenAction } from '../schedule.ts';
 /** A run with more events is assumed to be endless. */
 const EVENTS_MAX = 1_000_000;
 
-export class Chronicle {
+export class EventLog {
   /** Virtual time in microseconds. */
   now = 0;
   /** The number of events so far. */
