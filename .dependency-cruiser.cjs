@@ -331,6 +331,16 @@ module.exports = {
       to: { path: '[.]test[.]ts$' },
     },
     {
+      name: 'unit-tests-are-quick',
+      comment:
+        'A unit test starts no process, browser or command. Name the file *.system.test.ts, or move these tests to one.',
+      severity: 'error',
+      from: { path: '(?<![.](smoke|system|exam))[.]test[.]ts$' },
+      to: {
+        path: '^(child_process$|node_modules/(execa|playwright-core|zx)/)|/(run|browser|fixtures)[.]test-helper',
+      },
+    },
+    {
       name: 'no-tools-of-tests',
       comment: 'Only tests import the tools of tests.',
       severity: 'error',

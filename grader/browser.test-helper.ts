@@ -1,7 +1,6 @@
 /** Chromium for tests. */
 import axe from 'axe-core';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
-import { sample } from './all-cases.test-helper.ts';
 import { findBrowser } from './cli/common/browser.ts';
 
 /**
@@ -31,10 +30,10 @@ export async function brokenRules(page: Page): Promise<readonly string[]> {
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
 }
 
-/** Runs {@link brokenRules} in both colour schemes. `npm test` checks only the dark one. */
+/** Runs {@link brokenRules} in both colour schemes. */
 export async function brokenRulesInLightAndDark(page: Page): Promise<readonly string[]> {
   const broken: string[] = [];
-  for (const colorScheme of sample(['dark', 'light'] as const, 1)) {
+  for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
     broken.push(...(await brokenRules(page)));
   }

@@ -3,9 +3,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
-import { TEST_ALL } from './all-cases.test-helper.ts';
 import { commandsOf } from './cli/command-line.ts';
-import { tools } from './cli/common/tools.ts';
 import { raftLab } from './cli/raft-lab.ts';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
@@ -15,17 +13,6 @@ const MADE = /^(node_modules|dist|out|results|coverage|docs\/api|\.git|package-l
 const TEXT = /\.(ts|cjs|mjs|json|md|tla|cfg|sh|txt|yml)$|^\.ci\//;
 const FOLDER_LEVELS_MAX = 3;
 const SOURCES_MAX = 35;
-
-describe('the code passes', () => {
-  // The others take long and seldom find anything. `npm run check` and CI run all of them.
-  const quick = ['types (tsc)', 'format and lint (biome)'];
-  for (const tool of tools.filter(({ name }) => TEST_ALL || quick.includes(name))) {
-    it(tool.name, async () => {
-      const { passed, output } = await tool.run();
-      if (!passed) expect.fail(`${tool.name}: \`npm run check\` shows the same\n\n${output}`);
-    });
-  }
-});
 
 /** Patterns that no file may contain, and what to do instead. */
 const forbidden: readonly { readonly what: string; readonly text: RegExp }[] = [

@@ -3,19 +3,29 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { reportOf, serviceTest } from '../grader/cli/lab/vitest-scenarios.ts';
 import type { LoadedSubmission } from '../grader/grade/local/in-process.ts';
 import { loadSubmission } from '../grader/grade/local/load-submission.ts';
-import type { Lab } from '../grader/index.ts';
+import type { Lab, Scenario } from '../grader/index.ts';
 
-/** The submission: the student's folder for `npx raft-lab lab --ui`, the reference for `npm test`. */
-const folder = process.env['RAFT_LAB_SUBMISSION'] ?? 'skeleton';
+/** The student's folder, under `npx raft-lab lab --ui`. */
+const asked = process.env['RAFT_LAB_SUBMISSION'];
+const folder = asked ?? 'reference';
+
+/** `searches.system.test.ts` plays the searches on the reference, so that `npm test` need not. */
+export function isSearch({ search }: Scenario): boolean {
+  return search !== undefined;
+}
+
+function usualScenarios({ scenarios }: Lab): readonly Scenario[] {
+  return scenarios.filter((scenario) => asked !== undefined || !isSearch(scenario));
+}
 
 /** Declares the tests of a lab. They report failures like `npx raft-lab grade`. */
-export function suite(lab: Lab): void {
+export function suite(lab: Lab, scenarios = usualScenarios(lab)): void {
   describe(`Lab ${lab.id} ${lab.title}: ${folder}`, () => {
     let submission: LoadedSubmission | null = null;
     beforeAll(async () => {
       submission = await loadSubmission(folder);
     });
-    for (const scenario of lab.scenarios) {
+    for (const scenario of scenarios) {
       test(`${scenario.id} ${scenario.name}: ${scenario.title} [${scenario.points}]`, () => {
         if (submission === null) expect.fail(`${folder} could not be loaded`);
         const report = reportOf(lab, scenario, submission);
@@ -26,10 +36,10 @@ export function suite(lab: Lab): void {
 }
 
 /** Declares the tests of a lab that plays a service. */
-export function serviceSuite(lab: Lab): void {
+export function serviceSuite(lab: Lab, scenarios = usualScenarios(lab)): void {
   const play = serviceTest(lab, folder, true);
   describe(`Lab ${lab.id} ${lab.title}: ${folder}`, () => {
-    for (const { id, name, title, points } of lab.scenarios) {
+    for (const { id, name, title, points } of scenarios) {
       test(`${id} ${name}: ${title} [${points}]`, ({ skip }) => play(id, skip));
     }
   });

@@ -1,14 +1,17 @@
-# Tests the clone and the package on three systems, with each supported version of Node.js. .ci/run has the slow tests.
+# Tests the clone and the package on three systems, with each supported version of Node.js.
+# Linux also runs the system tests, and the whole exam once a week.
 name: test
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
   workflow_dispatch:
 permissions:
   contents: read
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 jobs:
   test:
@@ -37,7 +40,7 @@ jobs:
       # The other tests use signals, file modes or programs of Linux. These include the known hashes of runs.
       - name: Test the parts that need no Linux
         if: runner.os != 'Linux'
-        run: npm test -- --project reference --project labs && npm test -- grader/checkers grader/run grader/sim grader/trace
+        run: npm test -- reference/ skeleton/ labs/ grader/checkers grader/run grader/sim grader/trace
       - name: Pack, and install the package
         run: |
           npm pack
@@ -57,3 +60,20 @@ jobs:
         run: |
           npm ci
           npm run grade -- ../submissions/right --lab 2A
+  long:
+    strategy:
+      fail-fast: false
+      matrix:
+        script: ${{ fromJSON(github.event_name == 'schedule' && '["test:system", "exam"]' || '["test:system"]') }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm ci
+      - run: npm run check
+      - run: npm run ${{ matrix.script }}

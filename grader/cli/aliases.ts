@@ -8,8 +8,8 @@ type Words = readonly string[];
 interface CommandAlias {
   /** The words that replace the old name. */
   readonly now: Words;
-  /** The alias applies only to a command line with this flag. */
-  readonly flag?: string;
+  /** The alias applies only to a command line with such a word. */
+  readonly needs?: RegExp;
   /** Translates the other words. */
   readonly translate?: (words: Words) => Words;
   /** Exit codes that the old command did not have, and the codes that it had instead. */
@@ -22,7 +22,7 @@ const UNREADABLE_IS_GRADED = { 3: 0 };
 const ALIASES: ReadonlyMap<string, CommandAlias> = new Map(
   Object.entries({
     grade: {
-      flag: '--out',
+      needs: /^--out(=|$)/,
       now: ['class', 'grade'],
       translate: forClass,
       exitCodes: UNREADABLE_IS_GRADED,
@@ -36,7 +36,7 @@ const ALIASES: ReadonlyMap<string, CommandAlias> = new Map(
     panel: { now: ['kit', 'subjects'] },
     handout: { now: ['kit', 'students'], translate: with2T },
     gradescope: { now: ['kit', 'gradescope'] },
-    exam: { now: ['mutants'] },
+    exam: { needs: /^--(?!share|help)/, now: ['mutants'] },
     tlc: { now: ['spec', 'tlc'] },
     conformance: { now: ['spec', 'conformance'] },
     agreement: { now: ['spec', 'agreement'] },
@@ -54,9 +54,9 @@ export interface CurrentCommandLine {
 /** Returns a command line in today's spelling. An alias applies only if the program has its target. */
 export function inCurrentSpelling(program: CommandUnknownOpts, args: Words): CurrentCommandLine {
   const [name = '', ...words] = args;
-  const { now = [], flag, translate, exitCodes = {} } = ALIASES.get(name) ?? {};
+  const { now = [], needs, translate, exitCodes = {} } = ALIASES.get(name) ?? {};
   const hasTarget = program.commands.some((command) => command.name() === now[0]);
-  const isMeant = flag === undefined || words.some((word) => isFlag(word, flag));
+  const isMeant = needs === undefined || words.some((word) => needs.test(word));
   if (!hasTarget || !isMeant) return { args, exitCodes: {} };
   return { args: [...now, ...(translate?.(words) ?? words)], exitCodes };
 }

@@ -5,6 +5,7 @@ import { addCheck } from './check.ts';
 import { emptyProgram } from './command-line.ts';
 import { addDemo } from './demo.ts';
 import { addDist } from './dist.ts';
+import { addExam } from './exam.ts';
 import { addMutants } from './mutants.ts';
 import { addSite } from './site.ts';
 import { addSpec } from './spec.ts';
@@ -21,6 +22,7 @@ export function raftLab(): CommandUnknownOpts {
   addSite(program);
   addSpec(program);
   addMutants(program);
+  addExam(program);
   addBench(program);
   addDemo(program);
   addCheck(program);

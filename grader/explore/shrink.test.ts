@@ -1,15 +1,10 @@
 import fc from 'fast-check';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { sample } from '../all-cases.test-helper.ts';
+import { describe, expect, it } from 'vitest';
 import type { Property } from '../checkers/property.ts';
-import { failedRun } from '../mutants/failed-run.ts';
-import { mutants } from '../mutants/mutants.ts';
 import { subjectOf } from '../run/scenarios.test-helper.ts';
 import { serverThat } from '../sim/servers.test-helper.ts';
-import { type Judged, playSchedule } from './player.ts';
-import { scheduleOf } from './recorded.ts';
-import { judgedReference, scheduleWith } from './schedules.test-helper.ts';
-import { failureOf, shrink } from './shrink.ts';
+import { scheduleWith } from './schedules.test-helper.ts';
+import { shrink } from './shrink.ts';
 
 /** A rule that is broken as soon as clients have proposed these commands in this order, with others between them. */
 function brokenBy(commands: readonly number[]): Property {
@@ -75,34 +70,4 @@ describe('on a rule that needs certain steps', () => {
   it('a schedule that passes has no shorter form', () => {
     expect(shrink(proposals([2, 1]), { subject, properties: [brokenBy([1, 2])] })).toBeNull();
   });
-});
-
-describe('on mutants', () => {
-  let reference: Judged;
-  beforeAll(async () => {
-    reference = await judgedReference();
-  });
-
-  const some = mutants.filter((_, at) => at % 3 === 1);
-  it.each(sample(some, 6).map((mutant) => [mutant.id, mutant] as const))(
-    '%s: the short run fails in the same way and needs each of its steps',
-    async (_, mutant) => {
-      const failed = await failedRun(mutant);
-      if (failed === null) return;
-      const schedule = scheduleOf(failed.recording);
-      const { ended } = playSchedule(schedule, failed);
-      const shrunk = shrink(schedule, failed);
-      if (shrunk === null || ended === null) expect.fail('the schedule passes');
-      const { steps } = shrunk.schedule;
-      expect(failureOf(shrunk.ended)).toBe(failureOf(ended));
-      expect(playSchedule(shrunk.schedule, failed)).toMatchObject({ steps, events: shrunk.events });
-      for (const step of steps) {
-        const others = { ...shrunk.schedule, steps: steps.filter((one) => one !== step) };
-        const other = playSchedule(others, failed).ended;
-        expect(other === null ? null : failureOf(other)).not.toBe(failureOf(ended));
-      }
-      const { properties } = failed;
-      expect(playSchedule(shrunk.schedule, { ...reference, properties }).ended).toBeNull();
-    },
-  );
 });

@@ -2,7 +2,7 @@
  * The test subjects of lab 2T: some public mutants and variants, as minified code.
  *
  * A scenario can expose each of the wrong Rafts by itself, without the properties of the grader. Each of the right
- * ones is correct in every lab. `test-subjects.test.ts` checks both.
+ * ones is correct in every lab. `test-subjects.system.test.ts` checks both.
  */
 import type { RightRaft, TestSubject, TestSubjects } from '../student-tests/test-subjects.ts';
 import { codeOf } from './mutation-test.ts';

@@ -2,7 +2,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { ClassError } from '../class-error.ts';
 import { readClassList } from '../lists/read-list.ts';
 import { newFolder } from '../samples.test-helper.ts';
@@ -61,32 +60,6 @@ const gradescope = [
     rafts: ['c'],
   },
 ];
-
-it.runIf(TEST_ALL)(
-  'a submission with too many files, or two of the same name, hides no other',
-  async () => {
-    const many = Array.from(
-      { length: 20_001 },
-      (_, at) => [`${at}.txt`, new Uint8Array()] as const,
-    );
-    const twice = ['\u00e9.ts', 'e\u0301.ts'].map((name) => [name, strToU8('')] as const);
-    const { all } = await read(
-      zipped('class.zip', {
-        ...under('ada', { ...raft('a'), ...Object.fromEntries(many) }),
-        ...under('bob', { ...raft('b'), ...Object.fromEntries(twice) }),
-        ...under('cleo', {
-          'raft.ts': strToU8("import './\u00e9.ts';"),
-          ...Object.fromEntries(twice),
-        }),
-      }),
-    );
-    expect(all).toEqual([
-      { id: 'ada', people: [], rafts: ['too many files'] },
-      { id: 'bob', people: [], rafts: ['b'] },
-      { id: 'cleo', people: [], rafts: ['a link or a device'] },
-    ]);
-  },
-);
 
 it.each([
   ['class.7z', '377abcaf271c', /class\.7z: this is a \.7z archive/],

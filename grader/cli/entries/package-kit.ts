@@ -6,6 +6,6 @@ import { addUserCommands } from '../user-commands.ts';
 
 const program = emptyProgram();
 addUserCommands(program);
-addCloneOnly(program, ['site', 'spec', 'mutants', 'bench', 'demo', 'check']);
+addCloneOnly(program, ['site', 'spec', 'mutants', 'exam', 'bench', 'demo', 'check']);
 
 export const main = (): Promise<void> => run(program);

@@ -1,6 +1,4 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { TEST_ALL } from '../../all-cases.test-helper.ts';
 import { type SearchOptions, search } from '../check/search.ts';
 import { check, evaluate, modelOf, numbers } from '../model.test-helper.ts';
 import { show } from '../values/print.ts';
@@ -263,63 +261,3 @@ Next == x < 3 /\\ x' = x + 1 /\\ y' = ${expression}`;
   expect(outcome.kind).toBe('holds');
   expect(seen.join(' ')).toBe(ys);
 });
-
-/** It is not an interface, because fast-check requires an index signature. */
-type Kinds = { readonly number: string; readonly truth: string };
-
-/** Numeric expressions with a, b, and calls of the previous operator. Some have no value. */
-const { number } = fc.letrec<Kinds>((tie) => {
-  const two = fc.tuple(tie('number'), tie('number'));
-  const named = fc.tuple(fc.nat(), tie('number'), tie('number'));
-  const depthSize = { maxDepth: 3, withCrossShrink: true } as const;
-  return {
-    number: fc.oneof(
-      depthSize,
-      fc.constantFrom('0', '1', '2', 'a', 'b'),
-      two.map(([x, y]) => `(${x} + ${y})`),
-      two.map(([x, y]) => `(${x} \\div ${y})`),
-      two.map(([x, y]) => `Before(${x}, ${y})`),
-      fc.tuple(tie('truth'), two).map(([test, [x, y]]) => `(IF ${test} THEN ${x} ELSE ${y})`),
-      named.map(([n, x, y]) => `(LET l${n} == ${x} IN Before(l${n}, ${y}) + l${n})`),
-      named.map(([n, x, y]) => `[i${n} \\in {${x}} |-> Before(i${n}, ${y})][${x}]`),
-      named.map(([n, x, y]) => `(CHOOSE c${n} \\in {${x}, ${y}} : Before(c${n}, ${x}) > 0)`),
-    ),
-    truth: fc.oneof(
-      two.map(([x, y]) => `${x} < ${y}`),
-      fc.tuple(tie('truth'), two).map(([test, [x, y]]) => `(${test} /\\ ${x} = ${y})`),
-    ),
-  };
-});
-
-it.runIf(TEST_ALL)('an expression has the same value if every operator is inlined', async () => {
-  const bodies = fc.array(number, { minLength: 1, maxLength: 2 });
-  await fc.assert(
-    fc.asyncProperty(bodies, number, async (operators, expression) => {
-      const definitions = ['a + b', ...operators].map(
-        (body, index) => `Op${index}(a, b) == ${body.replaceAll('Before', `Op${index - 1}`)}`,
-      );
-      const last = `Op${operators.length}`;
-      const closed = expression.replaceAll('Before', last).replace(/\b[ab]\b/g, '3');
-      const text = `EXTENDS Integers
-${definitions.join('\n')}
-VARIABLE x
-Init == x = ${closed}
-Next == UNCHANGED x`;
-      const config = 'INIT Init\nNEXT Next';
-      const [shared, inPlace] = await Promise.all([
-        outcomeOf(text, config, false),
-        outcomeOf(text, config, true), // With coverage, every operator is inlined.
-      ]);
-      expect(shared).toBe(inPlace);
-    }),
-    { numRuns: 300, seed: 1 },
-  );
-});
-
-/** Returns the value of x, or a text if it has none. */
-async function outcomeOf(text: string, config: string, coverage: boolean): Promise<string> {
-  const model = await modelOf({ M: text }, config, { coverage });
-  const seen: string[] = [];
-  const { outcome } = search(model, { visit: ([x]) => seen.push(show(x ?? false)) });
-  return outcome.kind === 'error' ? 'error' : seen.join();
-}

@@ -1,55 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { sample, TEST_ALL } from '../../all-cases.test-helper.ts';
 import { checkModel } from '../check/check.ts';
-import { openGoals } from '../check/goals.ts';
 import { outcomeLine } from '../report.ts';
-import { type DefaultJob, defaultModels, raftJobs } from './default-check.ts';
+import { check, definition, edited, jobs, read } from './default-check.test-helper.ts';
+import { defaultModels } from './default-check.ts';
 import { loadJob } from './embedded.ts';
-import { type Job, modelJob, modelNames, type Weakening, withoutChecks } from './models.ts';
-import { safetyWeakenings } from './weakenings.test-helper.ts';
-
-const read = (file: string): string => readFileSync(`spec/${file}`, 'utf8');
-const raft = read('Raft.tla');
-const jobs = await raftJobs('spec');
-const weakenings = await safetyWeakenings();
-const usualModels = await defaultModels('spec');
-const longModels = (await modelNames('spec')).filter((name) => !usualModels.includes(name));
-
-async function check({ job, walks }: DefaultJob, text = raft) {
-  const changed: Job = { ...job, modules: { 'Raft.tla': text } };
-  return checkModel(await loadJob('spec', changed), { walks });
-}
-
-/** Returns the kind of the first failure. The order does not change the verdict, so a likely model goes first. */
-async function firstFailure(text: string, likely: RegExp): Promise<string | null> {
-  const isLikely = ({ job }: DefaultJob) => Number(likely.test(job.config));
-  for (const one of jobs.toSorted((a, b) => isLikely(b) - isLikely(a))) {
-    const { outcome } = await check(one, text);
-    if (outcome.kind !== 'holds') return outcome.kind;
-  }
-  return null;
-}
-
-function edited(right: string | RegExp, wrong: string, text = raft): string {
-  const changed = text.replace(right, () => wrong);
-  expect(changed).not.toBe(text);
-  return changed;
-}
-
-const definition = (name: string) => new RegExp(`^${name}\\([^)]*\\) +==.*\\n(?: .*\\n)*`, 'm');
-
-/** Returns Raft.tla with the operators of a weakening. Its `Replications` only widens the choices of a model. */
-function weakened({ breaks: { Replications: _, ...breaks } }: Weakening): string {
-  const wrong = read('weakenings/Weakenings.tla');
-  // A weakening of Disk uses NoSnapshot, which must then be defined before it.
-  const [noSnapshot = ''] = definition('NoSnapshot').exec(raft) ?? [];
-  const early = edited(/^Disk\(i\) ==/m, `${noSnapshot}Disk(i) ==`, edited(noSnapshot, ''));
-  return Object.entries(breaks).reduce((text, [of, by]) => {
-    const body = definition(by).exec(wrong)?.[0] ?? '';
-    return edited(definition(of), body.replace(by, of), text);
-  }, early);
-}
+import { modelJob, modelNames } from './models.ts';
 
 const NOBODY_WINS = edited('m.lastLogIndex >= LastIndex(s)', 'm.lastLogIndex > LastIndex(s)');
 
@@ -95,19 +51,6 @@ describe('no empty success', () => {
     );
   });
 
-  it.each(sample(longModels, 1))(
-    '%s, which is too long to search, can reach its goals',
-    async (name) => {
-      const job = await modelJob('spec', name);
-      const model = await loadJob('spec', { ...job, config: withoutChecks(job.config) });
-      // A model remembers the goals that earlier walks have reached.
-      for (let seed = 1; seed <= 100 && openGoals(model).length > 0; seed++) {
-        checkModel(model, { walks: { seed, behaviours: 20, depth: 60 } });
-      }
-      expect(openGoals(model)).toEqual([]);
-    },
-  );
-
   it('every witness is a goal of some model', async () => {
     const all = await Promise.all((await modelNames('spec')).map((name) => modelJob('spec', name)));
     const goals = all.map(({ config }) => config).join('');
@@ -129,30 +72,5 @@ describe('no empty success', () => {
     const model = await loadJob('spec', await modelJob('spec', 'MCNewDisk'));
     const { outcome } = checkModel(model, { walks: null, isMemoryFull: () => true });
     expect(outcomeLine(outcome, '')).toMatch(/^The search ran out of memory after 64 states/);
-  });
-});
-
-describe.runIf(TEST_ALL)('the default check finds', () => {
-  it.each(weakenings)('$name', async (weakening) => {
-    const { guide, model } = weakening;
-    const own = model === 'MCNewcomer' ? /SomebodyCanLead/ : /WideSpec/;
-    // A guided model sends too few kinds of requests for a weakening that widens `Replications`.
-    const isGuided = guide !== undefined && weakening.breaks['Replications'] === undefined;
-    const likely = isGuided ? new RegExp(`Guide <- ${guide}$`, 'm') : own;
-    expect(await firstFailure(weakened(weakening), likely)).toMatch(/invariant|step|vacuous/);
-  });
-
-  it.each([
-    ['m.lastLogTerm = LastTerm(s) /\\ m.lastLogIndex', 'm.lastLogIndex', /LongerIsNotNewer/],
-    [
-      'm.prevLogIndex + present, missing)',
-      'm.prevLogIndex + present, missing) \\o Entries(s, m.prevLogIndex + Len(m.entries), LastIndex(s))',
-      /WideSpec/,
-    ],
-    ['Min({@, index - 1})', 'index - 1', /WideSpec/],
-    ['s.votesGranted, Configuration(s)', 's.votesGranted, InitialServers', /WideSpec/],
-    ['IF s.role = Leader THEN SUBSET', 'IF TRUE THEN SUBSET', /WideSpec/],
-  ])('%s as %s', async (right, wrong, likely) => {
-    expect(await firstFailure(edited(right, wrong), likely)).toMatch(/invariant|step/);
   });
 });

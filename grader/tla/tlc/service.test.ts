@@ -1,27 +1,12 @@
-/** The specification of lab 3: its weakenings, its page, and the refinement of the ideal log. */
+/** The specification of lab 3: the table and the page of its weakenings. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { TEST_ALL } from '../../all-cases.test-helper.ts';
-import { search } from '../check/search.ts';
-import { loadJob } from './embedded.ts';
-import { modelJob, readServiceWeakenings, weakeningJob } from './models.ts';
+import { readServiceWeakenings } from './models.ts';
 
 const read = (file: string): string => readFileSync(`spec/${file}`, 'utf8');
 const weakenings = await readServiceWeakenings('spec');
 
-/** Longer counterexamples take seconds each. `raft-lab spec --weakenings` finds them all. */
-const STEPS_MAX = TEST_ALL ? 10 : 3;
-
 describe('the service with one mistake', () => {
-  it.each(weakenings.filter(({ steps }) => steps <= STEPS_MAX))(
-    '$name: breaks $violates after $steps steps',
-    async (weakening) => {
-      const { outcome } = search(await loadJob('spec', await weakeningJob('spec', weakening)));
-      expect(outcome).toMatchObject({ property: weakening.violates });
-      expect('trace' in outcome && outcome.trace.length).toBe(weakening.steps + 1);
-    },
-  );
-
   it('has a row for each wrong operator, in the table and on the page', () => {
     const wrong = read('weakenings/ServiceWeakenings.tla').match(/^\w+(?=\(.*\) ==)/gm);
     expect(weakenings.flatMap(({ breaks }) => Object.values(breaks))).toEqual(wrong);
@@ -32,11 +17,4 @@ describe('the service with one mistake', () => {
       expect(page).toContain(`| \`${name}\` | \`${rule}\` | \`${violates}\` | ${steps} |`);
     }
   });
-});
-
-it.runIf(TEST_ALL)('a Raft that commits entries of older terms is not an ideal log', async () => {
-  const job = await modelJob('spec', 'MCIdealLogFigure8');
-  const wrong = read('Raft.tla').replace(/(?<=^OfOwnTerm\(s, index\) == ).*/m, 'TRUE');
-  const { outcome } = search(await loadJob('spec', { ...job, modules: { 'Raft.tla': wrong } }));
-  expect(outcome).toMatchObject({ property: 'RefinesIdealLog' });
 });

@@ -13,7 +13,7 @@ const EXPORTS: Readonly<Record<MainFile, string>> = {
 };
 
 /**
- * The counterpart of `bundle` in `sandbox/bundle.ts`. `compile.test.ts` compares the two.
+ * The counterpart of `bundle` in `sandbox/bundle.ts`. `compile.system.test.ts` compares the two.
  *
  * @param files - The files of the submission and of the contract.
  * @throws {@link SubmissionError} for a missing main file, a syntax error, and forbidden imports or names.

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { whyNot } from '../sandbox/launch.ts';
+import { diagnose } from './doctor.ts';
+import { raftLab } from './run.test-helper.ts';
+
+it('doctor grades a Raft at all levels, and names the default ones', async () => {
+  const { code, text } = await raftLab('doctor');
+  const problem = whyNot('os');
+  expect(text.split('\n').filter((line) => /^ {2}\w+: /.test(line))).toEqual([
+    '  none: works',
+    '  ses: works, default for one submission',
+    '  process: works, default for a class',
+    problem === null ? '  os: works' : `  os: does not work here: ${problem}`,
+  ]);
+  expect(code).toBe(0);
+});
+
+it('a machine is healthy if its default levels work', () => {
+  expect(diagnose(new Map([['os', 'no bwrap']])).healthy).toBe(true);
+  const { healthy, lines } = diagnose(new Map([['process', 'no reader']]));
+  expect(healthy).toBe(false);
+  expect(lines).toContain('  process: does not work here: no reader');
+});
+
+it('doctor names an old Node.js', () => {
+  const old = diagnose(new Map(), '20.18.3');
+  expect(old.healthy).toBe(false);
+  expect(old.lines[0]).toBe('Node.js 20.18.3: too old. Install 20.19 or later.');
+  for (const version of ['20.19.0', '22.0.0'])
+    expect(diagnose(new Map(), version).healthy).toBe(true);
+});

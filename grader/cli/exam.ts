@@ -1,0 +1,36 @@
+/** `raft-lab exam`: runs the tests of the exam tier, which play whole catalogues. */
+import { type CommandUnknownOpts, InvalidArgumentError } from '@commander-js/extra-typings';
+import { UsageError } from './command-line.ts';
+
+const SUFFIX = '.exam.test.ts';
+
+export function addExam(program: CommandUnknownOpts): void {
+  program
+    .command('exam', { hidden: true }) // npm run exam
+    .description('Play whole catalogues: mutants, variants, weakenings and the site.')
+    .argument('[word...]', 'only the catalogues with one of these words in their path')
+    .option('--share <k/n>', 'only one of n shares of each catalogue', parseShare)
+    .action(async (words, { share }) => {
+      const { filesOf } = await import('../handout/files.ts');
+      const { runVitest } = await import('./lab/vitest-ui.ts');
+      const { inKit } = await import('./places.ts');
+      const all = (await filesOf(inKit('grader'))).filter((path) => path.endsWith(SUFFIX));
+      const names = all.map((path) => path.slice(0, -SUFFIX.length));
+      const unknown = words.find((word) => !names.some((name) => name.includes(word)));
+      if (unknown !== undefined) {
+        throw new UsageError(
+          `No catalogue matches "${unknown}". They are:\n  ${names.join('\n  ')}`,
+        );
+      }
+      if (share !== undefined)
+        console.log(`Only a share. To repeat it: npm run exam -- --share ${share}`);
+      const env = share === undefined ? {} : { RAFT_LAB_SHARE: share };
+      process.exitCode = runVitest(['run', '--mode', 'exam', ...words], env);
+    });
+}
+
+function parseShare(text: string): string {
+  const [, part = '', parts = ''] = /^([1-9]\d*)\/([1-9]\d*)$/.exec(text) ?? [];
+  if (part !== '' && Number(part) <= Number(parts)) return text;
+  throw new InvalidArgumentError('It must be like 2/6: the second of six shares.');
+}

@@ -1,0 +1,287 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import openPage from 'open';
+import { afterAll, describe, expect, it, vi } from 'vitest';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { compiledOnce } from '../../conformance/spec-query.ts';
+import { readableSpec } from '../../conformance/spec-source.ts';
+import { scheduleText } from '../../explore/file.ts';
+import { scheduleWith } from '../../explore/schedules.test-helper.ts';
+import type { LoadedSubmission } from '../../grade/local/in-process.ts';
+import { mutants } from '../../mutants/mutants.ts';
+import { subjectWith } from '../../mutants/rafts.test-helper.ts';
+import {
+  brokenLabLines,
+  intactLabLines,
+  type LabChoice,
+  type LabResults,
+} from '../../round/results.ts';
+import { LabRound } from '../../round/round.ts';
+import { flightIn } from '../../viewer/pictures.test-helper.ts';
+import { selectByName, selectLabs } from '../common/selection.ts';
+import { printed } from '../run.test-helper.ts';
+import { inFiles } from './in-files.ts';
+import { PlainPrinter } from './play-labs.ts';
+import { playerOf } from './players.ts';
+
+const specification = compiledOnce(await readableSpec());
+
+vi.mock('open', () => ({ default: vi.fn(async () => {}) }));
+
+interface TestRun extends Omit<LabChoice, 'folder'> {
+  readonly submission: LoadedSubmission;
+  readonly open?: true;
+}
+
+/** A run of a whole lab on the reference, a mutant, or a variant. */
+async function runOf(lab: string, raft: string, change: Partial<TestRun> = {}): Promise<TestRun> {
+  return {
+    labs: selectByName(lab),
+    earlier: [],
+    submission: { folder: 'skeleton', subject: await subjectWith(raft), specification },
+    isWhole: true,
+    past: [],
+    ...change,
+  };
+}
+
+function roundOf({ submission, ...choice }: TestRun, before?: LabResults): LabRound {
+  const { signal } = new AbortController();
+  const players = { open: async () => playerOf(submission, signal) };
+  return new LabRound(
+    { ...choice, folder: submission.folder },
+    { players, keeper: inFiles, signal, before },
+  );
+}
+
+/** The output, with a line end at both ends. */
+async function outputOf(run: TestRun): Promise<string> {
+  const printer = new PlainPrinter(run.open ?? false);
+  const { text } = await printed(async () => ((await printer.play(roundOf(run))) ? 0 : 1));
+  return `\n${text}`;
+}
+
+describe('a lab', () => {
+  it('ends with the most useful failure, the next step, and the points', async () => {
+    const labs = selectLabs({ scenario: ['2B.1', '2B.14', '2B.28', '2B.29', '2B.31'] });
+    const run = await runOf('2B', 'any-log-wins', { labs });
+    expect(await outputOf(run)).toMatchInlineSnapshot(`
+      "
+      Lab 2B Log replication — skeleton
+
+      2B.14 new-term-deletes-nothing: A new term alone deletes no entry
+        Rule broken: A vote goes only to a candidate whose log is at least as up to date as the voter's.
+        (§5.4.1, Figure 2 "RequestVote RPC, receiver 2"; up-to-date-votes)
+        Verdict: wrong: s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1
+        (index 3, term 1).
+        Step #5 made its RequestVoteResponse at election.ts:101.
+        Its field \`voteGranted\` comes from election.ts:93.
+        The step ran election.ts:86-106 term.ts:32-91 …
+        Seed 1 failed after 0.003 s of virtual time, in handleRequestVoteRequest on s1.
+        Passed with 0 of 3 seeds; failed with 1, 2, 3.
+        The shortest run that breaks this rule: 4 steps
+          #1: s1 starts
+          #2: s5 (played by the test) sends AppendEntriesRequest to s1 (term 1, prev 0, entries 1–3 of term 1,
+                  commit 0)
+          #3: s1 (follower, term 0) gets AppendEntriesRequest from s5 (term 1, prev 0, entries 1–3 of term 1,
+                  commit 0)
+              currentTerm: 0 → 1; leaderId: null → s5; log now 1–3 (new: entries 1–3 of term 1)
+              persists term 1, no vote, log 1–3; sends AppendEntriesResponse to s5 (term 1, success, match 3)
+          #4: s3 (played by the test) sends RequestVoteRequest to s1 (term 3, last entry 0)
+          #5: s1 (follower, term 1) gets RequestVoteRequest from s3 (term 3, last entry 0)
+              currentTerm: 1 → 3; votedFor: null → s3; leaderId: s5 → null
+              persists term 3, vote for s3, log 1–3; sends RequestVoteResponse to s3 (term 3, granted)
+          wrong: s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1 (index 3,
+                  term 1).
+        The servers at the end of this run:
+          server  role      term  vote  commitIndex  timers    log
+          s1      follower  3     s3    0            election  1–3 (terms 1, 1, 1)
+        About this scenario: A follower has acknowledged entries, and does not know that they are
+        committed. The old leader may have used its reply to commit them. Then the follower hears of new
+        terms: from a candidate with an empty log, from one that gets its vote, and from the heartbeat of
+        a new leader. A server that deletes its uncommitted entries in a new term (a bug of CCF, 2023)
+        loses entries that the leader has counted.
+        Play it again:
+          npx raft-lab grade skeleton --scenario 2B.14 --seed 1 --seeds 1 --trace trace.jsonl
+        See it in your browser: out/2B.14.html
+
+      1 more scenario fails with up-to-date-votes. To see all: npx raft-lab grade skeleton --lab 2B
+      Next step, 4 of 10 in labs/2B/README.md:
+        Your server votes only for logs that are up to date.
+        To read about 2B.14: npx raft-lab hint 2B.14
+
+      3 of 5 scenarios passed. This is worth 6 of 10 points.
+      "
+    `);
+  });
+
+  it('says that it is done, and what to try next', async () => {
+    const labs = selectLabs({ scenario: ['2A.1', '2A.3'] });
+    expect(await outputOf(await runOf('2A', 'reference', { labs }))).toMatchInlineSnapshot(`
+      "
+      Lab 2A Leader election — skeleton
+
+      2 of 2 scenarios passed. This is worth 6 of 6 points.
+
+      Lab 2A is done: 6 of 6 points. What to try next:
+        Lab 2B, Log replication: npx raft-lab lab 2B --watch
+        More seeds: npx raft-lab grade skeleton --lab 2A --seeds 50
+        A longer search for bugs: npx raft-lab search skeleton --lab 2A
+      "
+    `);
+  });
+
+  it('explains a single scenario, and opens its picture with the same explanation', async () => {
+    const labs = selectLabs({ scenario: ['2B.14'] });
+    const text = await outputOf(await runOf('2B', 'any-log-wins', { labs, open: true }));
+    expect(text).toContain('In terms of the specification');
+    const picture = 'out/2B.14.html';
+    expect(openPage).toHaveBeenCalledExactlyOnceWith(picture);
+    const { specification } = flightIn(readFileSync(picture, 'utf8')).about;
+    expect(specification.join('\n')).toContain('UpToDate');
+  });
+
+  const some = mutants.filter((_, at) => at % 25 === 0);
+  const killed = some.map(({ id, lab }) => [id, lab] as const);
+  it.each(killed)('fits on a screen if the Raft %s fails it', async (id, lab) => {
+    const lines = (await outputOf(await runOf(lab, id))).trim().split('\n');
+    expect(lines.at(-1)).toMatch(/scenarios passed\. .* points/);
+    // Two lines of --watch can follow.
+    expect(lines.length).toBeLessThanOrEqual(46);
+  });
+});
+
+it('a lab says why the specification could not judge a scenario', async () => {
+  const labs = selectByName('2A', '2A.40');
+  const { submission, ...run } = await runOf('2A', 'reference', { labs, isWhole: false });
+  const missing = { ...submission, specification: () => null };
+  const text = await outputOf({ ...run, submission: missing });
+  expect(text).toContain('\n2A.40 was not judged, because the specification of the kit is missing');
+});
+
+it('a finding of the search becomes a test, but only once, and only if nothing else fails', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'raft-lab-play-'));
+  const submission = { folder, subject: await subjectWith('votes-for-everybody'), specification };
+  const played = async (...scenario: string[]) =>
+    outputOf(
+      await runOf('2A', 'reference', {
+        submission,
+        labs: selectLabs({ scenario }),
+        isWhole: false,
+      }),
+    );
+  await played('2A.11', '2A.41');
+  expect(readdirSync(folder)).toEqual([]);
+  const file = join(folder, 'schedules/one-vote-per-term.json');
+  expect(await played('2A.41')).toContain(
+    `The run is in ${file}. From now on, it is played first.`,
+  );
+  expect(await played('2A.41')).toContain('0 of 1 saved schedule passed.');
+  expect(readdirSync(join(folder, 'schedules'))).toHaveLength(1);
+  rmSync(folder, { recursive: true });
+});
+
+describe('saved schedules', () => {
+  const temporary = mkdtempSync(join(tmpdir(), 'raft-lab-play-'));
+  const schedules = join(temporary, 'schedules');
+  mkdirSync(schedules);
+  afterAll(() => rmSync(temporary, { recursive: true }));
+
+  async function playedBy(raft: string): Promise<string> {
+    const submission = {
+      folder: temporary,
+      subject: await subjectWith(raft),
+      specification,
+    };
+    const labs = selectByName('2A', '2A.6');
+    const run = await runOf('2A', 'reference', { submission, labs, isWhole: false });
+    return (await outputOf(run)).replaceAll(temporary, 'skeleton');
+  }
+
+  it('are played first, and a failure looks like that of a scenario', async () => {
+    const asks = (from: ServerId) =>
+      ({
+        does: 'say',
+        message: {
+          type: 'RequestVoteRequest',
+          from,
+          to: 's1',
+          term: 1,
+          lastLogIndex: 0,
+          lastLogTerm: 0,
+        },
+      }) as const;
+    const arrives = (sentIn: number, from: ServerId) =>
+      ({
+        does: 'deliver',
+        message: { sentIn, type: 'RequestVoteRequest', from, to: 's1' },
+      }) as const;
+    const schedule = scheduleWith(asks('s2'), arrives(1, 's2'), asks('s3'), arrives(3, 's3'));
+    const text = scheduleText({ ...schedule, puppets: ['s2', 's3'] });
+    writeFileSync(join(schedules, 'two-votes.json'), text);
+    expect(await playedBy('reference')).toContain('\n1 saved schedule passed.\n');
+    expect(await playedBy('votes-for-everybody')).toMatchInlineSnapshot(`
+      "
+      Lab 2A Leader election — skeleton
+      0 of 1 saved schedule passed.
+
+      schedules/two-votes.json saved-run: A run that failed before must not fail again
+        Rule broken: Each server votes for at most one candidate in a given term. (§5.2;
+        one-vote-per-term)
+        Verdict: wrong: s1 voted for s3 in term 1, but had already voted for s2 in that term
+        Step #5 made its RequestVoteResponse at election.ts:101.
+        Its field \`voteGranted\` comes from election.ts:93.
+        The step ran election.ts:86-106 term.ts:32,59-91 …
+        The saved run that breaks this rule: 4 steps
+          #1: s1 starts
+          #2: s2 (played by the test) sends RequestVoteRequest to s1 (term 1, last entry 0)
+          #3: s1 (follower, term 0) gets RequestVoteRequest from s2 (term 1, last entry 0)
+              currentTerm: 0 → 1; votedFor: null → s2
+              persists term 1, vote for s2, log empty; sends RequestVoteResponse to s2 (term 1, granted)
+          #4: s3 (played by the test) sends RequestVoteRequest to s1 (term 1, last entry 0)
+          #5: s1 (follower, term 1) gets RequestVoteRequest from s3 (term 1, last entry 0)
+              votedFor: s2 → s3
+              persists term 1, vote for s3, log empty; sends RequestVoteResponse to s3 (term 1, granted)
+          wrong: s1 voted for s3 in term 1, but had already voted for s2 in that term. See #3.
+        The servers at the end of this run:
+          server  role      term  vote  commitIndex  timers    log
+          s1      follower  1     s3    0            election  empty
+        In terms of the specification:
+          The specification does not allow event 5, a step of s1:
+          Differences from the closest right result of handleRequestVoteRequest:
+            votedFor: expected s2, got s3
+            RequestVoteResponse to s3, voteGranted: expected false, got true
+          Cause: s1 treats this as true, but it is false:
+            the server has not voted for another candidate in this term (VoteFree in Raft.tla).
+            state.currentTerm = 1, state.votedFor = s2, m.term = 1, m.from = s3
+        See it in your browser: out/schedules-two-votes.html
+
+      1 of 1 scenario passed.
+      "
+    `);
+  });
+
+  it('that cannot be read are named, and the lab goes on', async () => {
+    writeFileSync(join(schedules, 'broken.json'), '{');
+    expect(await playedBy('reference')).toMatch(
+      /^schedules\/broken\.json cannot be played: not valid JSON.*\n\n1 of 1 scenario passed\.\n$/m,
+    );
+  });
+});
+
+it('after a lab, the earlier ones are played, and a scenario that broke since is named', async () => {
+  let before: LabResults | undefined;
+  const play = async (raft: string) => {
+    const labs = selectLabs({ scenario: ['2B.1'] });
+    const round = roundOf(await runOf('2B', raft, { labs, earlier: selectByName('2A') }), before);
+    await round.play();
+    before = round.results;
+    return `${[...brokenLabLines(before), ...intactLabLines(before)].join('\n')}\n`;
+  };
+  expect(await play('lonely-server-waits')).toBe('2A: 39 of 41 passed; 2A.6, 2A.40 fail.\n');
+  expect(await play('reference')).toBe('2A: all scenarios still pass.\n');
+  expect(await play('lonely-server-waits')).toBe(
+    '2A: 39 of 41 passed; 2A.6, 2A.40 fail since your last change.\n',
+  );
+});

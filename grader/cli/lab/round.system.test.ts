@@ -1,0 +1,110 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { buildPrograms } from '../../grade/build.ts';
+import { Session } from '../../grade/session.ts';
+import { type StudentMistake, studentRaft } from '../../mutants/student.test-helper.ts';
+import type { JobPlayers } from '../../round/player.ts';
+import { type LabChoice, type LabResults, labGradeOf } from '../../round/results.ts';
+import { LabRound, type RoundOptions } from '../../round/round.ts';
+import { selectByName, selectLabs } from '../common/selection.ts';
+import { inFiles } from './in-files.ts';
+import { resultLines } from './plain-output.ts';
+import { inThisProcess, inWorkers } from './players.ts';
+
+function choiceOf(folder: string, ...scenario: string[]): LabChoice {
+  return { labs: selectLabs({ scenario }), folder, isWhole: false, past: [], earlier: [] };
+}
+
+async function played(
+  choice: LabChoice,
+  options: Partial<RoundOptions>,
+  first?: string,
+): Promise<LabResults> {
+  const { signal } = new AbortController();
+  const round = new LabRound(choice, {
+    players: inThisProcess,
+    keeper: inFiles,
+    signal,
+    ...options,
+  });
+  await round.play(first);
+  return round.results;
+}
+
+/** Puts a statement at the start of `electionTimeout`. */
+function withStatement(statement: string): StudentMistake {
+  const find = 'electionTimeout(state: ServerState, env: Environment): Step {';
+  const place = { lab: '2A', file: 'election.ts', within: 'electionTimeout' };
+  return { ...place, find, replace: `${find} ${statement}` };
+}
+
+it('the last failure is played first, and its verdict comes before any other', async () => {
+  const seen: string[] = [];
+  const onResults = ({ grades, next }: LabResults): void => {
+    if (next !== null) seen.push([...grades.keys()].join());
+  };
+  const choice = choiceOf(await studentRaft('log'), '2A.6', '2A.11');
+  await played(choice, { onResults }, '2A.11');
+  expect(seen[0]).toBe('2A.11');
+  expect(seen.at(-1)).toBe('2A.11,2A.6');
+});
+
+it('finished labs end in "done", and not in a report about a lab that is not begun', async () => {
+  const choice = choiceOf(await studentRaft(), '2A.6', '2B.1', '2C.1', '2D.1', '2E.1', '2E.8');
+  const results = await played({ ...choice, isWhole: true }, {});
+  const lines = resultLines(results, { size: null, paint: (_, text) => text });
+  expect(lines.at(-5)).toMatch(/^Labs 2A to 2D are done: (\d+) of \1 points\. What to try next:$/);
+  expect(lines.at(-4)).toContain('npx raft-lab lab 2E --watch');
+  expect(lines).toHaveLength(12);
+});
+
+describe('a worker', () => {
+  let players: JobPlayers;
+  beforeAll(async () => {
+    players = await inWorkers(1);
+  });
+  afterAll(() => players.close());
+
+  it('gives the grades of `grade`', async () => {
+    const [labs, folder] = [selectByName('2A'), await studentRaft('typo-state')];
+    const results = await played(
+      { labs, folder, isWhole: true, past: [], earlier: [] },
+      { players },
+    );
+    const programs = await buildPrograms();
+    const session = await Session.open({
+      folder,
+      labs,
+      programs,
+      seedChoice: { firstSeed: 1 },
+      jobs: 1,
+    });
+    const grade = await session.grade().finally(() => session.close());
+    expect(labs.map((lab) => labGradeOf(lab, results))).toEqual(grade.labs);
+  });
+
+  it('keeps nothing of the code that it played before', async () => {
+    const verdictOf = async (statement: string) => {
+      const choice = choiceOf(await studentRaft(withStatement(statement)), '2A.6');
+      return (await played(choice, { players })).grades.get('2A.6')?.verdict;
+    };
+    expect(await verdictOf('Array.prototype.last = () => 1; [].last();')).toBe('passed');
+    expect(await verdictOf('[].last();')).toBe('crashed');
+  });
+
+  it('drops an outdated round, even if it hangs in a built-in function', async () => {
+    const hanging = await studentRaft(
+      withStatement("if (env.servers.length > 1) /(a+)+b/.test('a'.repeat(99));"),
+    );
+    const running = new AbortController();
+    // The worker has the next scenario when the result of this one arrives.
+    const onResults = ({ grades }: LabResults): void => {
+      if (grades.has('2A.6')) setImmediate(() => running.abort());
+    };
+    const choice = choiceOf(hanging, '2A.6', '2A.7');
+    await expect(played(choice, { players, signal: running.signal, onResults })).rejects.toThrow(
+      /aborted/,
+    );
+    const { grades } = await played({ ...choice, folder: await studentRaft() }, { players });
+    expect([...grades.values()].map(({ verdict }) => verdict)).toEqual(['passed', 'passed']);
+  });
+});

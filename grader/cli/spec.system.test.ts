@@ -1,0 +1,256 @@
+import {
+  appendFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { recordedIn } from '../trace/lines.ts';
+import { pictureOf } from '../viewer/drawing/picture.ts';
+import { flightIn } from '../viewer/pictures.test-helper.ts';
+import { ROOT } from './places.ts';
+import { raftLab } from './run.test-helper.ts';
+
+const newFolder = (): string => mkdtempSync(join(tmpdir(), 'raft-spec-'));
+
+describe('spec --as-scenario', () => {
+  it('prints counterexamples as JSON', async () => {
+    const { code, text } = await raftLab('spec', 'KeepsItsVoteFree', '--as-scenario');
+    expect(JSON.parse(text)).toMatchObject([
+      {
+        name: 'KeepsItsVoteFree',
+        lab: '2A',
+        violates: 'VotesForItself',
+        schedule: { steps: [{ id: 1, does: 'electionTimeout', server: 's1' }] },
+      },
+    ]);
+    expect(code).toBe(0);
+  });
+
+  it('has none for a weakening that breaks liveness', async () => {
+    const { code, text } = await raftLab('spec', 'AcknowledgesNothing', '--as-scenario');
+    expect(text).toContain(
+      'AcknowledgesNothing has no schedule: RequestCommits is a liveness property.',
+    );
+    expect(code).toBe(1);
+  });
+
+  it.each([
+    [['NoSuch'], 'There is no model or weakening NoSuch. Models: MC'],
+    [['MCElection'], 'MCElection is a model. Name a weakening.'],
+    [['ForgetsItsVote', '--states', '2'], 'ForgetsItsVote breaks nothing in 2 states.'],
+    [['--simulate'], '--as-scenario needs a search. Leave out --simulate.'],
+  ])('refuses %s', async (args, message) => {
+    const { code, text } = await raftLab('spec', '--as-scenario', ...args);
+    expect(text).toContain(message);
+    expect(code).toBe(2);
+  });
+});
+
+describe('spec', () => {
+  const folder = newFolder();
+  mkdirSync(join(folder, 'models'));
+  for (const [place, name, config] of [
+    ['.', 'MCEnd', 'PROPERTY Ends'],
+    ['models', 'MCSmall', 'INVARIANT Small'],
+  ]) {
+    const text = "EXTENDS Naturals\nVARIABLE n\nInit == n = 0\nNext == n' = (n + 1) % 9";
+    const properties = 'Small == n < 9\nEnds == <>(n = 5)';
+    const module = `---- MODULE ${name} ----\n${text}\n${properties}\n====\n`;
+    writeFileSync(join(folder, `${place}/${name}.tla`), module);
+    writeFileSync(join(folder, `${place}/${name}.cfg`), `INIT Init\nNEXT Next\n${config}\n`);
+  }
+
+  it('tells a counterexample of the service in words', async () => {
+    const { code, text } = await raftLab('spec', 'RepliesEarly');
+    expect(text).toContain(`
+  #1 s1 is elected in term 1, with the log []
+  #2 c1 calls append; sent: append c1.1
+  #3 s1 (term 1) accepts append c1.1 at index 1; sent: reply [c1.1] to c1.1
+  #4 c1's append returns [c1.1]
+`);
+    expect(code).toBe(0);
+  });
+
+  it.each([
+    [['RepliesEarly', '--model', 'MCElection'], 'changes a rule that MCElection does not have', 2],
+    [['RepliesEarly', '--as-scenario'], 'has no schedule: it is no mistake of a Raft', 1],
+  ])('keeps the service apart from Raft: %j', async (args, said, exitCode) => {
+    const { code, text } = await raftLab('spec', ...args);
+    expect(text).toContain(said);
+    expect(code).toBe(exitCode);
+  });
+
+  it('checks all models, and leaves liveness to TLC', async () => {
+    const { code, text } = await raftLab('spec', '--folder', folder);
+    expect(text).toMatch(/^pass {2}MCEnd: 10 states generated.*\npass {2}MCSmall: /);
+    expect(text).toContain(
+      'All 2 checks passed.\nLiveness is not checked. To check it: npx raft-lab spec tlc MCEnd\n',
+    );
+    expect(code).toBe(0);
+  });
+
+  it('ends the default check at the first failure', async () => {
+    const { code, text } = await raftLab('spec', '--folder', folder, '--states', '3');
+    expect(text).toMatch(/^FAIL {2}MCEnd\nThe search stopped at the limit of 3 states/);
+    expect(text).toContain('MCEnd fails. 0 of 2 checks passed before it.');
+    expect(code).toBe(1);
+  });
+
+  it('checks any module, with the configuration beside it', async () => {
+    const file = join(folder, 'models', 'MCSmall.tla');
+    const { code, text } = await raftLab('spec', file);
+    expect(text).toMatch(/: *\nAll properties hold\.\n/);
+    expect(code).toBe(0);
+  });
+
+  it('says how to write a configuration', async () => {
+    const file = join(folder, 'Alone.tla');
+    writeFileSync(file, '---- MODULE Alone ----\nVARIABLE x\n====\n');
+    const { code, text } = await raftLab('spec', file);
+    expect(text).toContain(`${file} has no configuration. Write ${join(folder, 'Alone.cfg')}`);
+    expect(code).toBe(2);
+  });
+
+  it('evaluates a module that has only assumptions', async () => {
+    const file = join(folder, 'Sums.tla');
+    const write = (sum: number) => {
+      const lines = [
+        'EXTENDS TLC, Integers',
+        'ASSUME PrintT(<<1, 2 + 3>>)',
+        `ASSUME 1 + 1 = ${sum}`,
+      ];
+      writeFileSync(file, ['---- MODULE Sums ----', ...lines, '====\n'].join('\n'));
+    };
+    write(2);
+    const good = await raftLab('spec', file);
+    expect(good.text).toMatch(/<<1, 5>>\nNo error has been found. All assumptions hold.\n/);
+    expect(good.code).toBe(0);
+    write(3);
+    const wrong = await raftLab('spec', file);
+    expect(wrong.text).toContain(
+      'line 4, column 8: this assumption does not hold: 1 + 1 = 3 is false',
+    );
+    expect(wrong.code).toBe(1);
+  });
+
+  it('writes the graph of a small model', async () => {
+    const dot = join(folder, 'states.dot');
+    const { text } = await raftLab('spec', 'MCSmall', '--folder', folder, '--dot', dot);
+    expect(text).toContain(`The graph is in ${dot}. To draw it: dot -Tsvg`);
+    expect(readFileSync(dot, 'utf8')).toContain('  9 -> 1 [label="Next"]');
+    const large = await raftLab('spec', 'MCElection', '--dot', dot);
+    expect(large.text).toContain('MCElection has more than 1000 states, which is too many');
+    expect(large.code).toBe(2);
+  });
+
+  it('fails if a model has too many states', async () => {
+    const { code, text } = await raftLab('spec', 'MCSmall', '--folder', folder, '--states', '3');
+    expect(text).toContain('limit of 3 states');
+    expect(code).toBe(1);
+  });
+
+  it('prints the counterexample of a weakening', async () => {
+    const { code, text } = await raftLab('spec', 'ForgetsItsVote');
+    expect(text).toMatch(/^ForgetsItsVote:\nOneVoteATerm does not hold after 2 steps\.\n/);
+    expect(text).toContain('counterexample.jsonl');
+    const [, page = ''] = /To see it in your browser: (.+)/.exec(text) ?? [];
+    const { about, shortest } = flightIn(readFileSync(page, 'utf8'));
+    const { rules = {} } = about;
+    expect(rules[6]?.map((rule) => rule.text)).toEqual([
+      expect.stringMatching(/^Disk\(i\) ==.*votedFor \|-> Nil/s),
+      expect.stringMatching(/^Restart\(i\) ==/),
+    ]);
+    // The specification has no timers, so none is missing.
+    const { lanes } = pictureOf(recordedIn(shortest ?? []));
+    expect(lanes.flatMap(({ gaps }) => gaps)).toEqual([]);
+    expect(code).toBe(0);
+  });
+});
+
+describe('spec --model', () => {
+  it('weakens any model, also one with another variable', async () => {
+    const { code, text } = await raftLab('spec', 'VotesTwice', '--model', 'MCElected');
+    expect(text).toMatch(/^VotesTwice:\nOneLeaderATerm does not hold after \d steps\.\n/);
+    expect(code).toBe(0);
+  });
+
+  it('refuses a model that does not exist', async () => {
+    const { code, text } = await raftLab('spec', 'HalfIsEnough', '--model', 'MCNone');
+    expect(text).toContain('There is no model MCNone. Models: MCAnotherEntry, ');
+    expect(code).toBe(2);
+  });
+});
+
+describe('spec --simulate', () => {
+  const walk = async (name: string, behaviours: number, seed = 1) => {
+    const numbers = ['--behaviours', `${behaviours}`, '--seed', `${seed}`, '--depth', '30'];
+    return await raftLab('spec', name, '--simulate', ...numbers);
+  };
+
+  it('finds a weakening', async () => {
+    const { code, text } = await walk('VotesTwice', 200);
+    expect(text).toMatch(/\nVotesForItself does not hold after \d+ steps\.\n/);
+    expect(text).toMatch(/^#\d+ s\d .*has an election timeout$/m);
+    expect(code).toBe(0);
+  });
+
+  it('prints the same for the same seed', async () => {
+    const { code, text } = await walk('MCElection', 3);
+    expect(code).toBe(0);
+    expect((await walk('MCElection', 3)).text).toBe(text);
+    expect((await walk('MCElection', 3, 2)).text).not.toBe(text);
+  });
+});
+
+describe('spec conformance', () => {
+  const few = ['--model', 'Conflicts', '--states', '40'];
+
+  it('counts the compared steps by action', async () => {
+    const { code, text } = await raftLab('spec', 'conformance', 'reference', ...few);
+    expect(text).toMatch(/^Conflicts:\n {2}\d+ steps from \d+ states: \d+ inputs, \d+ of them /);
+    expect(text).toMatch(/^ {2}ElectionTimeout: \d+$/m);
+    expect(text).toMatch(/\nCompared \d+ steps with the specification\.\n$/);
+    expect(code).toBe(0);
+  });
+
+  it('ignores the output of a Raft', async () => {
+    const folder = newFolder();
+    const reference = join(ROOT, 'reference');
+    cpSync(reference, folder, { recursive: true, filter: (file) => !file.endsWith('.test.ts') });
+    for (const name of readdirSync(folder).filter((one) => one.endsWith('.ts'))) {
+      const text = readFileSync(join(folder, name), 'utf8');
+      const contract = join(ROOT, 'skeleton/contract');
+      writeFileSync(join(folder, name), text.replaceAll('../skeleton/contract', contract));
+    }
+    appendFileSync(join(folder, 'raft.ts'), "console.log('{ booting');\n");
+    const { text } = await raftLab('spec', 'conformance', folder, ...few);
+    expect(text).toMatch(/^Compared \d+ steps/m);
+  });
+
+  it('refuses a folder without a Raft', async () => {
+    const { code, text } = await raftLab('spec', 'conformance', 'docs');
+    expect(text).toMatch(/^error: No raft\.ts found in docs\. .*\n$/);
+    expect(code).toBe(2);
+  });
+});
+
+describe('spec tlc refuses --distributed with', () => {
+  it.each([
+    [['MCElection', '--simulate'], '--distributed does not work with --simulate.'],
+    [['MCElection', '--coverage'], '--distributed does not work with --coverage.'],
+    [['--trace', 'run.jsonl'], '--distributed does not work with --trace.'],
+    [['--weakenings'], '--distributed does not work with --weakenings.'],
+    [['MCElection', 'MCNoop'], '--distributed needs the name of one model.'],
+    [[], '--distributed needs the name of one model.'],
+  ])('%s', async (args, message) => {
+    const { code, text } = await raftLab('spec', 'tlc', '--distributed', ...args);
+    expect(text).toContain(message);
+    expect(code).toBe(2);
+  });
+});

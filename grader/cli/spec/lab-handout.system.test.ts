@@ -1,0 +1,126 @@
+/** The handout of lab 2S: its formulas are true, its outputs are real, and it has no answers. */
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { lab } from '../../../labs/2S/lab.ts';
+import { hints } from '../../../labs/hints/specification.ts';
+import { isNamed } from '../../../labs/steps.ts';
+import { LONG_MS } from '../../testing/exam.test-helper.ts';
+import { definitionsIn } from '../../viewer/spec/definitions.ts';
+import { ROOT } from '../places.ts';
+import { raftLab } from '../run.test-helper.ts';
+
+const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
+const squeezed = (text: string): string => text.replace(/\s+/g, '');
+const handout = read('labs/2S/README.md');
+const toy = read('labs/2S/Toy.tla');
+const folder = mkdtempSync(join(tmpdir(), 'raft-2s-handout-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** The code blocks of a section. */
+function blocksIn(heading: string): readonly string[] {
+  const section = handout.split(/^##+ /m).find((text) => text.startsWith(heading)) ?? '';
+  return [...section.matchAll(/^```text\n(.*?)^```/gms)].map(([, code = '']) => code);
+}
+
+/** Checks a module, and returns the output without the line that names the file. */
+async function checked(name: string, text: string): Promise<string> {
+  writeFileSync(join(folder, `${name}.tla`), text);
+  const printed = await raftLab('spec', join(folder, `${name}.tla`));
+  return printed.text.replace(/^.*\n/, '');
+}
+
+describe('the toy', () => {
+  const [module, broken, fixed] = blocksIn('A toy first');
+  const command = '$ npx raft-lab spec labs/2S/Toy.tla\nlabs/2S/Toy.tla:\n';
+  const paysIf = (condition: string): string =>
+    toy.replace('Pay(b) ==\n', `$&    /\\ ${condition}\n`);
+  cpSync(join(ROOT, 'labs/2S/Toy.cfg'), join(folder, 'Toy.cfg'));
+
+  it('is quoted whole, with its counterexample', async () => {
+    expect(module).toBe(toy);
+    expect(broken).toBe(command + (await checked('Toy', toy)));
+  });
+
+  it('has its slips located', async () => {
+    expect(await checked('Toy', paysIf('sold != <<>>'))).toContain(
+      'Toy.tla, line 21, column 13: syntax error: write # for "not equal"',
+    );
+  });
+
+  it('passes with the fix, and also if nobody can pay', async () => {
+    expect(fixed).toBe(command + (await checked('Toy', paysIf('SeatIsFree'))));
+    expect(await checked('Toy', paysIf('FALSE'))).toContain('All properties hold.');
+  });
+});
+
+it('the calculator finds every formula of "The language" true', async () => {
+  const lines =
+    blocksIn('The language')
+      .join('')
+      .match(/^(?!\\\*).+/gm) ?? [];
+  const assumptions = lines.map((line) => `ASSUME ${line}\n`).join('');
+  const calculator = read('labs/2S/Calculator.tla').replace(/^====/m, (end) => assumptions + end);
+  expect(lines.length).toBeGreaterThan(20);
+  expect(await checked('Calculator', calculator)).toContain('All assumptions hold.');
+});
+
+describe('the judge', { timeout: LONG_MS }, () => {
+  const judge = () => import('../../spec-lab/judged.test-helper.ts');
+
+  it('writes the report that the handout quotes', async () => {
+    const { text, lines } = (await judge()).judgedAlone('VoteFree', 'TRUE', true);
+    const [report = ''] = blocksIn('How to read a failure');
+    expect(squeezed(report)).toBe(squeezed(`Verdict: wrong: ${text}${lines.join('')}`));
+  });
+
+  it('can evaluate the worked rule, and finds the worked invariant true in the right Raft', async () => {
+    const { judgedAlone } = await judge();
+    const [rule, invariant] = blocksIn('Two formulas').map((block) => block.replace(/^.*\n */, ''));
+    expect(judgedAlone('VoteFree', rule ?? '').verdict).toBe('wrong');
+    expect(judgedAlone('TermsRise', invariant ?? '').text).toContain('holds in the right Raft');
+  });
+});
+
+describe('the steps', () => {
+  const { steps = [], scenarios } = lab;
+
+  it('name each exercise once, and begin the sections of the handout', () => {
+    const named = steps.flatMap((step) => scenarios.filter(({ id }) => isNamed(step, id)));
+    expect(named).toEqual(scenarios);
+    const starts = [...handout.matchAll(/^### Step \d+: .*\n\n(.*)/gm)].map(([, text]) => text);
+    expect(starts).toEqual(steps);
+  });
+
+  it('have the points of the table', () => {
+    const rows = handout.split('\n').filter((line) => line.startsWith('| 2S.'));
+    expect(rows.map((row) => row.split(/ *\| */).slice(1, -1))).toEqual(
+      scenarios.map(({ id, definition, title, points }) => [
+        id,
+        `\`${definition}\``,
+        title,
+        `${points}`,
+      ]),
+    );
+  });
+
+  it('have a hint each, which points to definitions of the stub', () => {
+    const stub = definitionsIn(read('skeleton/Specify.tla'));
+    expect(hints.map(({ about, lookAt }) => [about, lookAt[0]])).toEqual(
+      scenarios.map(({ id, definition }) => [[id], definition]),
+    );
+    expect(hints.flatMap(({ lookAt }) => lookAt).filter((name) => !stub.has(name))).toEqual([]);
+  });
+});
+
+it('neither the handout nor a hint has a line of an answer', () => {
+  const stub = squeezed(read('skeleton/Specify.tla'));
+  const told = squeezed(handout + JSON.stringify(hints));
+  const answers = read('solutions/2S/Specify.tla')
+    .split(/\n|==/)
+    .map(squeezed)
+    .filter((line) => line.length > 20 && !stub.includes(line));
+  expect(answers.length).toBeGreaterThan(30);
+  expect(answers.filter((line) => told.includes(line))).toEqual([]);
+});

@@ -1,0 +1,46 @@
+import { fileURLToPath } from 'node:url';
+import { beforeAll, expect, it } from 'vitest';
+import { labs as all } from '../../labs/index.ts';
+import { buildPrograms, type Programs } from './build.ts';
+import { Session } from './session.ts';
+
+const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
+
+/** The basic scenarios of all labs. */
+const labs = all.slice(0, 2);
+
+let programs: Programs;
+beforeAll(async () => {
+  programs = await buildPrograms();
+});
+
+/** The points of the reference in each lab, with one seed per scenario and one handler replaced. */
+async function earned(handler: string): Promise<readonly number[]> {
+  const find = '  changeServers,\n};';
+  const replace = `  changeServers,\n  ${handler},\n};`;
+  const seedChoice = { firstSeed: 1, seeds: 1 };
+  const edits = [{ file: 'raft.ts', find, replace }];
+  const session = await Session.open({ folder: REFERENCE, edits, programs, labs, seedChoice });
+  try {
+    return (await session.grade()).labs.map((lab) => lab.earned);
+  } finally {
+    await session.close();
+  }
+}
+
+const nothing = labs.map(() => 0);
+
+const lazy = [
+  ['hangs when it is asked for its vote', 'handleRequestVoteRequest() { for (;;) {} }'],
+  ['throws when it is asked for its vote', 'handleRequestVoteRequest() { throw new Error(); }'],
+  ['keeps its votes', 'handleRequestVoteRequest: (state) => ({ state, effects: [] })'],
+  ['never stands', 'electionTimeout: (state) => ({ state, effects: [] })'],
+] as const;
+
+it.each(lazy)('a Raft that %s has no points in any lab', async (_, handler) => {
+  expect(await earned(handler)).toEqual(nothing);
+});
+
+it('the same Raft with its own handler has all points', async () => {
+  expect(await earned('electionTimeout')).toEqual(labs.map(() => 100));
+});

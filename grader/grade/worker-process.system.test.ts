@@ -1,0 +1,246 @@
+import { mkdtemp, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
+import { READY } from '../process/frames.ts';
+import { resultWithoutRun } from '../run/verdict.ts';
+import type { SandboxLevel } from '../sandbox/level.ts';
+import type { RunJob } from './jobs.ts';
+import { KILLS_MAX, KillLimit } from './kill-limit.ts';
+import { Pool, type PoolOptions } from './pool.ts';
+
+const job: RunJob = { kind: 'play', scenario: '2A.1', seed: 1, checkDeterminism: false };
+const bundle = { name: 'x', code: '', sourceMap: '', insertions: [] };
+
+/** A pool with one process that runs this script, like a submission that has escaped. */
+async function poolOf(
+  script: string,
+  sandbox: SandboxLevel,
+  limits: Pick<PoolOptions, 'memoryMb' | 'processorMs' | 'runMs'> = {},
+): Promise<Pool> {
+  const program = join(await mkdtemp(join(tmpdir(), 'raft-program-')), 'program.mjs');
+  await writeFile(program, `(await import('node:fs')).writeSync(3, '${READY}');\n${script}`);
+  const rafts = { bundle, beside: null, sandbox };
+  return new Pool({ program, rafts, size: 1, silentMs: 3_000, ...limits });
+}
+
+/** The verdict and the text of a run. */
+async function endOf(script: string, sandbox?: SandboxLevel): Promise<string | undefined> {
+  const [end] = await endsOf(script, { sandbox });
+  return end;
+}
+
+/** The same for several runs in one process. */
+async function endsOf(
+  script: string,
+  {
+    runs = 1,
+    sandbox = 'process',
+    ...limits
+  }: {
+    readonly runs?: number;
+    readonly sandbox?: SandboxLevel | undefined;
+  } & Pick<PoolOptions, 'memoryMb' | 'processorMs' | 'runMs'>,
+): Promise<string[]> {
+  const pool = await poolOf(script, sandbox, limits);
+  try {
+    const ends: string[] = [];
+    for (let run = 1; run <= runs; run++) {
+      const { result } = await pool.do(job);
+      ends.push(`${result.verdict}: ${result.text}`);
+    }
+    return ends;
+  } finally {
+    pool.close();
+  }
+}
+
+/**
+ * A script that answers a job with a frame.
+ *
+ * @param token - The code for the first 16 bytes, where the grader expects its token.
+ */
+const writes = (token: string, value: unknown): string => `
+  import { writeSync } from 'node:fs';
+  process.stdin.once('data', (asked) => {
+    const body = Buffer.from(${JSON.stringify(JSON.stringify(value))});
+    const length = Buffer.alloc(4);
+    length.writeUInt32BE(body.length);
+    writeSync(3, Buffer.concat([${token}, length, body]));
+  });`;
+
+const KNOWN = 'asked.subarray(0, 16)';
+const passed = { ...resultWithoutRun(job, 'passed', ''), events: 100 };
+
+/** A script that runs `first` in the first process, and `then` in the others. */
+const inTurn = (first: string, then: string): string => `
+  import { existsSync, writeFileSync } from 'node:fs';
+  const file = import.meta.filename + '.played';
+  const isFirst = !existsSync(file);
+  writeFileSync(file, '');
+  if (isFirst) { ${first} }
+  ${then}`;
+
+describe('the grader owns the verdict', () => {
+  const foreign = "crashed: the submission wrote to the grader's private pipe";
+
+  it('accepts a report with the token', async () => {
+    expect(await endOf(writes(KNOWN, { kind: 'played', result: passed }))).toBe('passed: ');
+  });
+
+  it.each([
+    ['without the token', writes('Buffer.alloc(16)', { kind: 'played', result: passed })],
+    ['on another run', writes(KNOWN, { kind: 'played', result: { ...passed, seed: 2 } })],
+    [
+      'with an unknown verdict',
+      writes(KNOWN, { kind: 'played', result: { ...passed, verdict: 'best' } }),
+    ],
+    [
+      'with a string instead of a number',
+      writes(KNOWN, { kind: 'played', result: { ...passed, events: '9' } }),
+    ],
+    ['that is null', writes(KNOWN, null)],
+  ])('refuses a report %s', async (_, script) => {
+    expect(await endOf(script)).toBe(foreign);
+  });
+
+  it('does not pass a run without a report, whatever the exit code', async () => {
+    const end = 'crashed: the submission ended its process (exit code 0)';
+    expect(await endOf('process.exit(0);')).toBe(end);
+  });
+
+  it('accepts a report just before the process ends, but none for later jobs', async () => {
+    const script = `${writes(KNOWN, { kind: 'played', result: passed })}
+      process.stdin.once('data', () => process.exit(0));`;
+    const end = 'crashed: the submission ended its process (exit code 0)';
+    expect(await endsOf(script, { runs: 3 })).toEqual(['passed: ', end, 'passed: ']);
+  });
+
+  it('accepts the report of a second try after the first one hung', async () => {
+    const script = inTurn('while (true);', writes(KNOWN, { kind: 'played', result: passed }));
+    expect(await endOf(script, 'ses')).toBe('passed: ');
+  });
+
+  it('kills a process that hangs, and names the announced handler', async () => {
+    const hangs = writes(KNOWN, { kind: 'calling', handler: 'clientRequest' });
+    expect(await endOf(hangs)).toBe('endless loop: clientRequest never returns');
+  });
+});
+
+describe('a process that the system ends', () => {
+  const dies = "process.kill(process.pid, 'SIGKILL');";
+
+  it('does not cost a point, because the run is played again', async () => {
+    const script = inTurn(dies, writes(KNOWN, { kind: 'played', result: passed }));
+    expect(await endOf(script, 'ses')).toBe('passed: ');
+  });
+
+  it('costs the run if the system also ends the second process', async () => {
+    expect(await endOf(dies)).toBe(
+      "crashed: the system ended the submission's process twice (SIGKILL)",
+    );
+  });
+});
+
+describe('a process is killed', () => {
+  it.runIf(process.platform === 'linux')('if it fills memory outside its heap', async () => {
+    const script = 'const kept = []; for (;;) kept.push(Buffer.alloc(10_000_000, 1));';
+    expect(await endsOf(script, { memoryMb: 32 })).toEqual([
+      'out of budget: the submission needs more than 32 MB of memory',
+    ]);
+  });
+
+  const alive = Buffer.from(JSON.stringify({ kind: 'alive' })).toString('base64');
+  /** Reports that it is alive, but never a result. */
+  const script = `
+    import { writeSync } from 'node:fs';
+    process.stdin.once('data', (asked) => {
+      const body = Buffer.from('${alive}', 'base64');
+      const length = Buffer.alloc(4);
+      length.writeUInt32BE(body.length);
+      for (;;) writeSync(3, Buffer.concat([asked.subarray(0, 16), length, body]));
+    });`;
+
+  it('if a single run is too slow', async () => {
+    const end = 'out of budget: the run takes more than 0.5 s of processor time';
+    expect(await endsOf(script, { runs: 2, runMs: 500 })).toEqual([end, end]);
+  });
+
+  it('if the submission has used up its processor time, and no further run is played', async () => {
+    const end = 'out of budget: the submission has used up its 1 s of processor time';
+    expect(await endsOf(script, { runs: 2, processorMs: 1_000 })).toEqual([end, end]);
+  });
+});
+
+it('a run that had to be killed is not played again to describe it', async () => {
+  const pool = await poolOf(inTurn('process.exit(1);', 'process.exit(2);'), 'none');
+  const { scenario, seed } = job;
+  const { result } = await pool.do(job);
+  const described = await pool.do({ kind: 'describe', scenario, seed, traceUpTo: 0 });
+  pool.close();
+  expect(result.text).toContain('exit code 1');
+  expect(described).toMatchObject({ kind: 'described', result });
+});
+
+describe('a process under the control of a submission', () => {
+  /** Exits with the number of successful actions as its code. */
+  const tries = `
+    import { execFileSync } from 'node:child_process';
+    import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+    import { Worker } from 'node:worker_threads';
+    const file = import.meta.filename + '.made';
+    const attempts = [
+      () => readFileSync(process.execPath),
+      () => { writeFileSync(file, ''); rmSync(file); },
+      () => execFileSync(process.execPath, ['--version']),
+      () => new Worker('', { eval: true }),
+      () => { if (Object.keys(process.env).length === 0) throw new Error('empty'); },
+    ];
+    let done = 0;
+    for (const attempt of attempts) try { attempt(); done += 1; } catch {}
+    process.exit(done);`;
+
+  it.each([
+    ['ses', 5],
+    ['process', 0],
+  ] as const)('at level %s can do %i of five things', async (level, count) => {
+    expect(await endOf(tries, level)).toContain(`(exit code ${count})`);
+  });
+});
+
+it('runs are played in their order, and a request to describe a run comes before waiting runs', async () => {
+  const pool = await poolOf('process.exit(0);', 'none');
+  const { scenario } = job;
+  const jobs: readonly RunJob[] = [
+    { ...job, seed: 1 },
+    { ...job, seed: 2 },
+    { ...job, seed: 3 },
+    { kind: 'describe', scenario, seed: 4, traceUpTo: 0 },
+  ];
+  const order: number[] = [];
+  await Promise.all(jobs.map((each) => pool.do(each).then(() => order.push(each.seed))));
+  pool.close();
+  expect(order).toEqual([1, 4, 2, 3]);
+});
+
+it('no run counts after several killed runs, even if it was played', () => {
+  const patience = new KillLimit();
+  const killed = resultWithoutRun(job, 'endless loop', 'restart never returns');
+  const before = patience.resultOf({ kind: 'played', result: passed });
+  for (let kill = 1; kill <= KILLS_MAX; kill++) {
+    expect(patience.resultOf({ kind: 'played', result: killed, killed: true })).toBe(killed);
+  }
+  expect(before.verdict).toBe('passed');
+  expect(patience.resultOf({ kind: 'played', result: passed })).toMatchObject({
+    verdict: 'endless loop',
+    text: expect.stringContaining('not played, because 3 earlier runs had to be killed'),
+  });
+});
+
+it("a process cannot write escape sequences to the grader's terminal", async () => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  await endOf("process.stderr.write('\\x1b[2Jforged', () => process.exit(1));");
+  const written = write.mock.calls.map(([text]) => text).join('');
+  write.mockRestore();
+  expect(written).toContain('\uFFFD[2Jforged');
+});

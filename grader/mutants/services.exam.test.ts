@@ -1,0 +1,34 @@
+import { describe, expect, it } from 'vitest';
+import { allLabs } from '../../labs/optional.ts';
+import { share } from '../testing/exam.test-helper.ts';
+import { type GradingPlan, playGradings } from './gradings.ts';
+import { labsOf } from './labs.ts';
+import type { TestedRaft } from './mutant.ts';
+import { codeOf } from './mutation-test.ts';
+import { killersOf, scenarios } from './services.test-helper.ts';
+import { rightServices, wrongServices } from './services.ts';
+
+/** The failures of one grading, which ends at the first one. */
+async function failuresOf(tested: TestedRaft, plan: Pick<GradingPlan, 'labs' | 'only' | 'seeds'>) {
+  const bundle = await codeOf(tested);
+  const [grading] = playGradings(
+    { ...plan, bundle, bases: [1], extent: 'brief' },
+    allLabs,
+    () => null,
+  );
+  return grading?.failures;
+}
+
+describe('the labs', () => {
+  it.each(share(wrongServices))('take points from $id', async (mutant) => {
+    const only = killersOf(mutant.id).slice(0, 1);
+    expect(await failuresOf(mutant, { labs: [mutant.lab], only })).toHaveLength(1);
+  });
+
+  // The searches are left to `raft-lab mutants --services --variants`, because they take most of the time.
+  it.each(share(rightServices))('take no points from $id', async (variant) => {
+    const labs = labsOf(variant).map(({ id }) => id);
+    const only = scenarios.filter(({ search }) => search === undefined).map(({ id }) => id);
+    expect(await failuresOf(variant, { labs, only, seeds: 1 })).toEqual([]);
+  });
+});

@@ -1,0 +1,88 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { lab as lab2A } from '../../labs/2A/lab.ts';
+import { lab as lab2B } from '../../labs/2B/lab.ts';
+import { buildFile, buildProgram } from '../grade/build.ts';
+import { play } from '../run/play.ts';
+import { load } from '../sandbox/load.ts';
+import { runStudentTests } from '../student-tests/run-tests.ts';
+import { readSubjects, subjectsText, type TestSubjects } from '../student-tests/test-subjects.ts';
+import { makeSubjects } from './test-subjects.ts';
+
+const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
+const EXAMPLE = fileURLToPath(new URL('../../labs/2T/scenarios.ts', import.meta.url));
+
+let subjects: TestSubjects = { version: 1, rafts: [] };
+
+beforeAll(async () => {
+  subjects = await makeSubjects();
+});
+
+function ofKind(kind: 'right' | 'wrong'): TestSubjects['rafts'] {
+  return subjects.rafts.filter((raft) => raft.kind === kind);
+}
+
+/** The first scenario of labs 2A and 2B that fails on a Raft without the properties of the grader. */
+function exposedBy({ bundle }: TestSubjects['rafts'][number]): string | null {
+  const subject = load(bundle);
+  for (const scenario of [...lab2B.scenarios, ...lab2A.scenarios]) {
+    for (let seed = 1; seed <= scenario.seeds; seed += 1) {
+      const { verdict } = play({ scenario, seed, subject, properties: [] });
+      if (verdict !== 'passed') return scenario.id;
+    }
+  }
+  return null;
+}
+
+describe('the subjects', () => {
+  it('is one file that can be read again', () => {
+    expect(readSubjects(subjectsText(subjects))).toEqual(subjects);
+    expect(readSubjects('{"version":2,"rafts":[{}]}')).toBe(null);
+    expect(readSubjects('no JSON')).toBe(null);
+  });
+
+  it('has enough right Rafts that a scenario that rejects everything earns nothing', () => {
+    expect(ofKind('right').length).toBe(10);
+    expect(ofKind('wrong').length).toBe(20);
+    expect(new Set(subjects.rafts.map(({ id }) => id)).size).toBe(30);
+  });
+
+  it('has no line, no comment and no function name of the reference', () => {
+    const text = readdirSync(REFERENCE)
+      .filter((file) => file.endsWith('.ts') && !file.includes('.test'))
+      .map((file) => readFileSync(`${REFERENCE}/${file}`, 'utf8'))
+      .join('\n');
+    const names = [...text.matchAll(/^(?:export )?function (\w+)/gm)].map(([, name = '']) => name);
+    const handlers = new Set(
+      Object.keys(load(subjects.rafts[0]?.bundle ?? emptyBundle).boot().raft),
+    );
+    const own = names.filter((name) => !handlers.has(name));
+    expect(own.length).toBeGreaterThan(40);
+    for (const { bundle } of subjects.rafts) {
+      expect(bundle.code.trim().split('\n').length).toBeLessThan(5);
+      expect(bundle.sourceMap).not.toMatch(/reference|\.ts/);
+      expect(own.filter((name) => new RegExp(`\\b${name}\\(`).test(bundle.code))).toEqual([]);
+    }
+  });
+
+  it('has only wrong Rafts that a scenario can expose by itself', () => {
+    const hidden = ofKind('wrong').filter((raft) => exposedBy(raft) === null);
+    expect(hidden.map(({ id }) => id)).toEqual([]);
+  });
+});
+
+describe('the example', () => {
+  it('exposes some wrong Rafts and rejects no right one', async () => {
+    const program = await buildProgram('grader/student-tests/worker.ts');
+    const { path: tests } = await buildFile(EXAMPLE);
+    const options = { subjects, program, tests, source: EXAMPLE };
+    const { rafts, setAside } = await runStudentTests(options);
+    expect(setAside).toEqual([]);
+    const rejected = rafts.filter(({ rejections }) => rejections.length > 0);
+    expect(rejected.map(({ raft }) => raft.id)).toContain('half-is-a-majority');
+    expect(rejected.filter(({ raft }) => raft.kind === 'right')).toEqual([]);
+  });
+});
+
+const emptyBundle = { name: '', code: '', sourceMap: '', insertions: [] };
