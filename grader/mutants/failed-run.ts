@@ -1,11 +1,11 @@
 /** Finds a run in which a mutant breaks a property, to test and measure the code that explains failures. */
-import { readFileSync } from 'node:fs';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { Subject } from '../run/subject.ts';
 import type { Recording, RunResult } from '../run/verdict.ts';
 import { load } from '../sandbox/load.ts';
+import { recordedKills } from './killers.ts';
 import { labOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
@@ -17,8 +17,6 @@ export interface FailedRun {
   readonly recording: Recording;
 }
 
-const PAGE = new URL('../../docs/mutants.md', import.meta.url);
-
 /** Returns a run in which the mutant breaks a property or one of its handlers crashes; `null` if there is none. */
 export async function failedRun(mutant: Mutant): Promise<FailedRun | null> {
   const failed = await clearestRun(mutant);
@@ -29,14 +27,14 @@ export async function failedRun(mutant: Mutant): Promise<FailedRun | null> {
 export async function clearestRun(mutant: Mutant): Promise<FailedRun | null> {
   const { properties, scenarios } = labOf(mutant);
   const subject = load(await codeOf(mutant));
-  const { causes, killers } = rowOf(mutant);
+  const { causes, killers } = recordedKills(mutant);
   const breaksProperty =
     causes.includes('crashed') || properties.some(({ id }) => causes.includes(id));
   const others: FailedRun[] = [];
   for (const scenario of killers.flatMap((id) => scenarios.filter((one) => one.id === id))) {
     // A search takes seconds, so it is the last resort.
     if (scenario.search !== undefined && killers.length > 1) continue;
-    // The row lists the broken properties of all scenarios but those that only the specification judges.
+    // The record lists the broken properties of all scenarios but those that only the specification judges.
     const mayBeBroken = breaksProperty || scenario.isSpecified === true;
     if (!mayBeBroken && others.some(hasShortLogs)) continue;
     const failed = firstFailedRun(scenario, { subject, properties });
@@ -67,13 +65,4 @@ function isBroken({ result: { rule, server, verdict } }: FailedRun): boolean {
 /** True if all logs stay short enough to read. Even a run with few events can have hundreds of entries. */
 function hasShortLogs({ recording }: FailedRun): boolean {
   return recording.events.every((event) => event.kind !== 'step' || event.state.log.length < 100);
-}
-
-/** A mutant's row in docs/mutants.md: its broken rules and verdicts, and the scenarios that kill it, cheapest first. */
-function rowOf({ id }: Mutant): Readonly<Record<'causes' | 'killers', readonly string[]>> {
-  const row = readFileSync(PAGE, 'utf8')
-    .split('\n')
-    .find((line) => line.startsWith(`| \`${id}\` |`));
-  const [causes = '', killers = ''] = row?.split('|').slice(-3) ?? [];
-  return { causes: causes.trim().split(', '), killers: killers.trim().split(' ') };
 }

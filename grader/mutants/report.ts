@@ -9,6 +9,7 @@ import {
   type ScenarioFailure,
   SEEDS_MIN,
 } from './gradings.ts';
+import { type Kills, killsText } from './killers.ts';
 import type { Mutant } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { isFoundByLuck, isMisjudged, type MutationResult } from './mutation-test.ts';
@@ -69,7 +70,7 @@ const RAFT_PAGE = {
   opening: [
     '# Mutants and variants',
     '',
-    'For maintainers of the labs. `npx raft-lab mutants --bases 20 --out docs/mutants.md` writes this page.',
+    'For maintainers of the labs. `npx raft-lab mutants --bases 20 --out docs/mutants.md` writes this page, and its killers as JSON beside it.',
     '',
     'A mutant is the reference with one bug and without assertions. At least one scenario of its lab must fail, with any seeds.',
   ],
@@ -84,7 +85,7 @@ const SERVICE_PAGE = {
   opening: [
     '# Wrong and right services',
     '',
-    'For maintainers of lab 3. `npx raft-lab mutants --services --bases 20 --out docs/wrong-services.md` writes this page.',
+    'For maintainers of lab 3. `npx raft-lab mutants --services --bases 20 --out docs/wrong-services.md` writes this page, and its killers as JSON beside it.',
     '',
     'A mutant is the reference service with one bug, and without the parts of later labs. At least one scenario of its lab must fail, with any seeds.',
   ],
@@ -97,9 +98,7 @@ const SERVICE_PAGE = {
 
 /** The page with all mutants, scenarios and variants. It is the same on every machine. */
 export function page(results: readonly MutationResult[], labs: readonly Lab[]): string {
-  const rows = results.flatMap(({ raft, gradings }) =>
-    raft.kind === 'mutant' ? [{ mutant: raft, failures: gradings[0]?.failures ?? [] }] : [],
-  );
+  const rows = rowsOf(results);
   const tested = labs.filter(({ id }) => rows.some(({ mutant }) => mutant.lab === id));
   const idle = idleScenarios(results, labs);
   const words = tested.some(isServiceLab) ? SERVICE_PAGE : RAFT_PAGE;
@@ -132,6 +131,13 @@ export function page(results: readonly MutationResult[], labs: readonly Lab[]): 
   ].join('\n');
 }
 
+/** The rules and killers of the page as JSON. */
+export function killsFile(results: readonly MutationResult[]): string {
+  return killsText(
+    rowsOf(results).map(({ mutant, failures }) => [mutant.id, killsAmong(failures)]),
+  );
+}
+
 /** How many mutants were killed, and how fast. */
 function figures(ofMutants: readonly MutationResult[]): readonly string[] {
   const killed = ofMutants.filter((result) => !isMisjudged(result)).length;
@@ -157,6 +163,20 @@ interface ReportRow {
   readonly failures: readonly ScenarioFailure[];
 }
 
+function rowsOf(results: readonly MutationResult[]): readonly ReportRow[] {
+  return results.flatMap(({ raft, gradings }) =>
+    raft.kind === 'mutant' ? [{ mutant: raft, failures: gradings[0]?.failures ?? [] }] : [],
+  );
+}
+
+function killsAmong(failures: readonly ScenarioFailure[]): Kills {
+  const cheapest = cheapestFirst(failures);
+  return {
+    causes: [...new Set(cheapest.map(causeOf))],
+    killers: cheapest.map(({ scenario }) => scenario),
+  };
+}
+
 function mutantTable(rows: readonly ReportRow[]): readonly string[] {
   return [
     `${rows.length} mutants.`,
@@ -164,10 +184,8 @@ function mutantTable(rows: readonly ReportRow[]): readonly string[] {
     '| mutant | bug | source | broken rules | killed by |',
     '|---|---|---|---|---|',
     ...rows.map(({ mutant: { id, story, source }, failures }) => {
-      const cheapest = cheapestFirst(failures);
-      const causes = [...new Set(cheapest.map(causeOf))].join(', ');
-      const scenarios = cheapest.map(({ scenario }) => scenario).join(' ');
-      return `| \`${id}\` | ${story} | ${source} | ${causes} | ${scenarios} |`;
+      const { causes, killers } = killsAmong(failures);
+      return `| \`${id}\` | ${story} | ${source} | ${causes.join(', ')} | ${killers.join(' ')} |`;
     }),
   ];
 }

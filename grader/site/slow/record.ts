@@ -15,10 +15,10 @@ import { counterexampleFor } from '../weakenings.ts';
 import type { Findings } from './awaited.tsx';
 import { type LinkedRun, mutantFinding, weakeningFinding } from './findings.tsx';
 
-/** The sources that decide how a mutant fails. docs/mutants.md names the scenarios that find it. */
+/** The sources that decide how a mutant fails. docs/mutants.json names the scenarios that find it. */
 const ENGINE = [
   ...['reference', 'labs', 'grader/mutants', 'grader/run', 'grader/sim', 'grader/checkers'],
-  ...['grader/explore', 'grader/trace', 'grader/sandbox', 'skeleton/contract', 'docs/mutants.md'],
+  ...['grader/explore', 'grader/trace', 'grader/sandbox', 'skeleton/contract', 'docs/mutants.json'],
   ...['grader/site/chapters', 'grader/site/slow/record.ts', 'grader/pages/viewer-files.ts'],
 ];
 

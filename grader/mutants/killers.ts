@@ -1,0 +1,31 @@
+/** The recorded killers of each mutant. `raft-lab mutants --out` writes them as JSON, beside its page. */
+import { readFileSync } from 'node:fs';
+import type { Mutant } from './mutant.ts';
+
+/** How a mutant fails with the default seeds. */
+export interface Kills {
+  /** The broken rules, or the verdicts of runs that break none. */
+  readonly causes: readonly string[];
+  /** The scenarios that kill it. The one that needs the fewest events comes first. */
+  readonly killers: readonly string[];
+}
+
+const FILES = ['../../docs/mutants.json', '../../docs/wrong-services.json'];
+
+let recorded: ReadonlyMap<string, Kills> | null = null;
+
+/** Returns the record of a wrong Raft or service. Its lists are empty if there is none yet. */
+export function recordedKills({ id }: Pick<Mutant, 'id'>): Kills {
+  recorded ??= new Map(
+    FILES.flatMap((file) =>
+      Object.entries<Kills>(JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'))),
+    ),
+  );
+  return recorded.get(id) ?? { causes: [], killers: [] };
+}
+
+/** The text of such a file, with one line for each mutant. */
+export function killsText(all: readonly (readonly [id: string, kills: Kills])[]): string {
+  const lines = all.map(([id, kills]) => `${JSON.stringify(id)}:${JSON.stringify(kills)}`);
+  return `{\n${lines.join(',\n')}\n}\n`;
+}
