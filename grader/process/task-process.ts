@@ -12,7 +12,7 @@ export interface TaskProgram {
   readonly args: readonly string[];
   /** Default: `inherit`. */
   readonly stdout?: IOType;
-  /** Default: `inherit`. With `pipe`, it explains a {@link ProcessEnd}, and reveals a full heap. */
+  /** Default: `inherit`. With `pipe`, it explains a {@link TaskEnd}, and reveals a full heap. */
   readonly stderr?: IOType;
   /** The time limit of a task, in milliseconds. Default: none. */
   readonly ms?: number;
@@ -21,20 +21,20 @@ export interface TaskProgram {
 }
 
 /** Thrown if a process ends during a task. */
-export class ProcessEnd extends Error {
+export class TaskEnd extends Error {
   /** The exit code or signal, and the last output. */
   readonly how: string;
   /** The limit that the task exceeded. */
   readonly limit: 'memory' | 'time' | null;
 
-  constructor(how: string, limit: ProcessEnd['limit']) {
+  constructor(how: string, limit: TaskEnd['limit']) {
     super(`the process ended with ${how}`);
     this.how = how;
     this.limit = limit;
   }
 }
 
-type Reply<Answer> =
+type TaskReply<Answer> =
   | { readonly answer: Answer; readonly heapUsed: number }
   | { readonly error: Error; readonly fields: object };
 
@@ -69,7 +69,7 @@ export class TaskProcess<Task extends object, Answer> {
     return this.#child !== null;
   }
 
-  /** Returns the answer. Throws the error of the task or a {@link ProcessEnd}, and then replaces the process. */
+  /** Returns the answer. Throws the error of the task or a {@link TaskEnd}, and then replaces the process. */
   async ask(task: Task): Promise<Answer> {
     this.#child ??= this.#start();
     try {
@@ -100,19 +100,19 @@ export class TaskProcess<Task extends object, Answer> {
     });
   }
 
-  #reply(child: ChildProcess, task: Task): Promise<Reply<Answer>> {
+  #reply(child: ChildProcess, task: Task): Promise<TaskReply<Answer>> {
     const { ms } = this.#program;
     let stopListening = (): void => {};
-    return new Promise<Reply<Answer>>((resolve, reject) => {
+    return new Promise<TaskReply<Answer>>((resolve, reject) => {
       let errors = '';
       const collect = (part: Buffer): void => {
         errors += part;
       };
       const ended = (code: number | null, signal: string | null): void => {
         const limit = OUT_OF_MEMORY.test(errors) ? 'memory' : null;
-        reject(new ProcessEnd(`${signal ?? code}. ${errors}`.trim(), limit));
+        reject(new TaskEnd(`${signal ?? code}. ${errors}`.trim(), limit));
       };
-      const late = (): void => reject(new ProcessEnd('SIGKILL.', 'time'));
+      const late = (): void => reject(new TaskEnd('SIGKILL.', 'time'));
       const timer = ms === undefined ? undefined : setTimeout(late, ms);
       stopListening = () => {
         clearTimeout(timer);

@@ -1,5 +1,5 @@
 /** The processes that check models. V8 ends one if its heap is full, and a new one then takes over. */
-import { ProcessEnd, TaskProcess } from '../../process/task-process.ts';
+import { TaskEnd, TaskProcess } from '../../process/task-process.ts';
 import { InstallationError } from '../../run/installation-error.ts';
 import { RAFT_LAB } from '../places.ts';
 
@@ -18,7 +18,7 @@ export function checkerProcess<Order extends object, Answer>(
 /** A handler for `catch`: returns `null` if a checker has run out of memory, and throws otherwise. */
 export function nullIfOutOfMemory(error: Error): null {
   if (error instanceof InstallationError) throw error;
-  if (error instanceof ProcessEnd && error.limit === 'memory') return null;
-  const how = error instanceof ProcessEnd ? error.how : error.stack;
+  if (error instanceof TaskEnd && error.limit === 'memory') return null;
+  const how = error instanceof TaskEnd ? error.how : error.stack;
   throw new InstallationError(`a checker ended with ${how}`);
 }

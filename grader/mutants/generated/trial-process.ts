@@ -1,6 +1,6 @@
 /** A process that plays one trial after the other. If a mutant ends or blocks it, a new one takes over. */
 import { defaultJobs } from '../../process/capacity.ts';
-import { ProcessEnd, TaskProcess } from '../../process/task-process.ts';
+import { TaskEnd, TaskProcess } from '../../process/task-process.ts';
 import { WorkQueue } from '../../process/work-queue.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import { FOR_SHORT_LIVED_DATA } from '../../sandbox/launch.ts';
@@ -61,7 +61,7 @@ export class TrialProcess extends TaskProcess<TrialRequest, TrialResult> {
   async play(bundle: Bundle, trial: MutantTrial): Promise<TrialResult> {
     const request = this.isRunning && bundle === this.#loaded ? { trial } : { trial, bundle };
     const result = await this.ask(request).catch((error: unknown): TrialResult => {
-      if (!(error instanceof ProcessEnd)) throw error;
+      if (!(error instanceof TaskEnd)) throw error;
       if (error.limit === null) return { kind: 'fault', text: error.message };
       const { heapMb, ms } = this.#limits;
       const place = 'scenario' in trial ? trial.scenario : trial.kind;
