@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { csv } from '../report/formats/csv.ts';
 import { PERSON_FIELDS } from '../report/formats/person.ts';
 import { unplayable } from '../report/formats/test-result.ts';
-import { MAIN_CODE } from '../run/lab.ts';
+import { MAIN_CODE } from '../run/lab-kinds.ts';
 import { type ResultsDirectory, type StoredSubmission, submissionFolder } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { readBrief } from './report/brief-results.ts';

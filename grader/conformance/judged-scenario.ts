@@ -6,7 +6,7 @@
  */
 import { keepsATimer } from '../checkers/keeps-a-timer.ts';
 import type { Property } from '../checkers/property.ts';
-import type { Lab } from '../run/lab.ts';
+import { type Lab, labWith, scenarioIn } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { SampledRule } from '../run/scenario-search.ts';
 import { RunEnded } from '../run/verdict.ts';
@@ -51,11 +51,7 @@ export function judgedById(
   id: string,
   specification: OpenSpecification,
 ): JudgedScenario {
-  for (const lab of labs) {
-    const scenario = lab.scenarios.find((one) => one.id === id);
-    if (scenario !== undefined) return judged(lab, scenario, specification);
-  }
-  throw new Error(`no scenario ${id}`);
+  return judged(labWith(labs, id), scenarioIn(labs, id), specification);
 }
 
 /** The rules of a search: those of its lab, one about timers, and the specification. */

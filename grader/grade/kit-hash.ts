@@ -51,6 +51,7 @@ export const UNHASHED = [
   'grader/explore/simplify.ts',
   'grader/explore/state-space.ts',
   'grader/explore/worlds.ts',
+  'grader/grade/worker/play-schedule.ts',
   'grader/grade/worker/replay-run.ts',
   'grader/grade/worker/searching.ts',
   'grader/grade/reader/trace-files.ts',

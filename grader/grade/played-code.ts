@@ -1,34 +1,56 @@
-/** One bundle of a submission in a grading: its Raft or its service. Each has its own workers and its own limits. */
+/** One bundle of a submission in a grading, such as its Raft or its service. Each has its own workers and its own limits. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type MainFile, SERVICE_FILE } from '../run/lab.ts';
+import { kindOfFile, type MainFile } from '../run/lab-kinds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
-import { resultWithoutRun } from '../run/verdict.ts';
+import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import type { Bundle, Edit } from '../sandbox/bundle.ts';
 import { bundleIn } from './bundle-task.ts';
-import { type JobReport, type RunJob, reportOf, withoutService } from './jobs.ts';
+import { type JobReport, notBegun, type RunJob, reportOf } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
 import type { Pool } from './pool.ts';
 import type { Reader } from './reader-process.ts';
 
-interface CodeSource {
+export interface WorkSource<File extends string = string> {
   readonly folder: string;
-  readonly main: MainFile;
+  readonly file: File;
   readonly edits: readonly Edit[];
   /** An error that already occurred while reading the files. */
   readonly unreadable: SubmissionError | undefined;
 }
 
-export class PlayedCode {
+/** One file of a submission, with everything that does jobs on it. */
+export interface GradedWork {
   /** `null` if there is no bundle. */
   readonly pool: Pool | null;
   /** The reason why there is no bundle; `null` if there is one, or if the student has not begun. */
   readonly broken: SubmissionError | null;
   /** Remarks for the student about the files. */
   readonly notes: readonly string[];
-  readonly killLimit = new KillLimit();
+  do(job: RunJob): Promise<JobReport>;
+  /** The result that counts for a played run. Call it in the order of the runs. */
+  resultOf(report: JobReport): RunResult;
+  /** See `Session.record`. */
+  record(
+    run: Pick<RunResult, 'scenario' | 'seed'>,
+    take: (piece: string) => Promise<boolean>,
+  ): Promise<void>;
+  close(): void;
+}
 
-  private constructor(made: Pool | SubmissionError | null, notes: readonly string[] = []) {
+export class PlayedCode implements GradedWork {
+  readonly pool: Pool | null;
+  readonly broken: SubmissionError | null;
+  readonly notes: readonly string[];
+  readonly #file: string;
+  readonly #killLimit = new KillLimit();
+
+  private constructor(
+    file: string,
+    made: Pool | SubmissionError | null,
+    notes: readonly string[] = [],
+  ) {
+    this.#file = file;
     this.pool = made instanceof SubmissionError ? null : made;
     this.broken = made instanceof SubmissionError ? made : null;
     this.notes = notes;
@@ -37,19 +59,18 @@ export class PlayedCode {
   /** @throws InstallationError if the reader or the compiler does not work. */
   static async open(
     reader: Reader,
-    { folder, main, edits, unreadable }: CodeSource,
+    { folder, file: main, edits, unreadable }: WorkSource<MainFile>,
     poolOf: (bundle: Bundle) => Pool,
   ): Promise<PlayedCode> {
-    // A service that was found is graded, whatever is wrong with the Raft.
-    const isService = main === SERVICE_FILE;
-    if (isService ? !existsSync(join(folder, main)) : unreadable !== undefined) {
-      return new PlayedCode(unreadable ?? null);
+    // Other code that was found is graded, whatever is wrong with the Raft.
+    if (kindOfFile(main).isRequired ? unreadable !== undefined : !existsSync(join(folder, main))) {
+      return new PlayedCode(main, unreadable ?? null);
     }
     try {
       const { bundle, notes } = await bundleIn(reader, folder, { main, edits });
-      return new PlayedCode(poolOf(bundle), notes);
+      return new PlayedCode(main, poolOf(bundle), notes);
     } catch (error) {
-      if (error instanceof SubmissionError) return new PlayedCode(error);
+      if (error instanceof SubmissionError) return new PlayedCode(main, error);
       throw error;
     }
   }
@@ -57,9 +78,19 @@ export class PlayedCode {
   async do(job: RunJob): Promise<JobReport> {
     if (this.pool !== null) return this.pool.do(job);
     const { broken } = this;
-    return reportOf(
-      job,
-      broken ? resultWithoutRun(job, broken.verdict, broken.message) : withoutService(job),
-    );
+    if (broken === null) return notBegun(job, this.#file);
+    return reportOf(job, resultWithoutRun(job, broken.verdict, broken.message));
+  }
+
+  resultOf(report: JobReport): RunResult {
+    return this.#killLimit.resultOf(report);
+  }
+
+  async record(...[run, take]: Parameters<GradedWork['record']>): Promise<void> {
+    await this.pool?.record(run, take);
+  }
+
+  close(): void {
+    this.pool?.close();
   }
 }

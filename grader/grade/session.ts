@@ -1,8 +1,7 @@
 /** Grades one submission: every scenario with its seeds, on all cores. */
 
 import { randomInt } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { judged } from '../conformance/judged-scenario.ts';
 import { compiledOnce } from '../conformance/spec-query.ts';
 import { checkSpecification } from '../conformance/spec-source.ts';
@@ -10,12 +9,13 @@ import { defaultJobs } from '../process/capacity.ts';
 import {
   fileOf,
   type Lab,
-  type MainFile,
   mainFilesOf,
-  moduleOf,
+  modulesOf,
   privateScriptsOf,
   RAFT_FILE,
+  supports,
 } from '../run/lab.ts';
+import type { MainFile } from '../run/lab-kinds.ts';
 import {
   type Grade,
   gradeAll,
@@ -33,9 +33,8 @@ import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
 import type { Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
 import type { ExplainedRun, JobReport, ReplayedRun, RunDescription, RunJob } from './jobs.ts';
-import { readModule, type StudentModule } from './module-file.ts';
-import { ModuleJudge } from './module-judge.ts';
-import { PlayedCode } from './played-code.ts';
+import { JudgedModule } from './judged-module.ts';
+import { type GradedWork, PlayedCode } from './played-code.ts';
 import { Pool } from './pool.ts';
 import { blameScenario } from './private/places.ts';
 import type { Reader } from './reader-process.ts';
@@ -85,11 +84,8 @@ export interface SeedExplanation extends ExplainedRun {
 export class Session {
   readonly #options: SessionOptions;
   readonly #reader: Reader;
-  /** The bundles that the labs play, by their main files. */
-  readonly #code: ReadonlyMap<string, PlayedCode>;
-  readonly #judge: ModuleJudge;
-  /** The modules by their file names. Each is read once, so that all exercises judge the same text. */
-  readonly #modules = new Map<string, Promise<StudentModule>>();
+  /** The work that the labs judge, by its file. */
+  readonly #work: ReadonlyMap<string, GradedWork>;
   readonly name: string;
   /** Remarks for the student about the files. */
   readonly notes: readonly string[];
@@ -97,14 +93,13 @@ export class Session {
   private constructor(
     options: SessionOptions,
     reader: Reader,
-    code: ReadonlyMap<string, PlayedCode>,
+    work: ReadonlyMap<string, GradedWork>,
   ) {
     this.#options = options;
     this.#reader = reader;
-    this.#code = code;
+    this.#work = work;
     this.name = options.name ?? basename(resolve(options.folder));
-    this.notes = [...new Set([...code.values()].flatMap(({ notes }) => notes))];
-    this.#judge = new ModuleJudge({ sandbox: options.sandbox ?? DEFAULT_LEVEL });
+    this.notes = [...new Set([...work.values()].flatMap(({ notes }) => notes))];
   }
 
   /** @throws InstallationError if the reader, the compiler or the specification does not work. */
@@ -112,15 +107,19 @@ export class Session {
     const { folder, programs, sandbox = DEFAULT_LEVEL, unreadable, edits = [], labs } = options;
     const reader = options.reader ?? readerOf(folder, { programs, sandbox });
     try {
-      const code = new Map<string, PlayedCode>();
-      for (const main of labs.length === 0 ? ([RAFT_FILE] as const) : mainFilesOf(labs)) {
+      const work = new Map<string, GradedWork>();
+      const source = { folder, edits, unreadable };
+      for (const file of labs.length === 0 ? ([RAFT_FILE] as const) : mainFilesOf(labs)) {
         const { specification } = programs;
-        if (main === RAFT_FILE && specification !== null) checkSpecification(specification);
-        const source = { folder, main, edits, unreadable };
-        const played = await PlayedCode.open(reader, source, (one) => poolOf(options, main, one));
-        code.set(main, played);
+        if (supports({ file }, 'explain') && specification !== null)
+          checkSpecification(specification);
+        const pool = (bundle: Bundle): Pool => poolOf(options, file, bundle);
+        work.set(file, await PlayedCode.open(reader, { ...source, file }, pool));
       }
-      return new Session(options, reader, code);
+      for (const file of modulesOf(labs)) {
+        work.set(file, new JudgedModule({ ...source, file }, labs, sandbox));
+      }
+      return new Session(options, reader, work);
     } catch (error) {
       reader.close();
       throw error;
@@ -171,7 +170,7 @@ export class Session {
    * @throws SubmissionError if the submission cannot be bundled.
    */
   async explain(scenario: string, seeds: readonly number[]): Promise<readonly SeedExplanation[]> {
-    const { pool, broken } = this.#codeOf(scenario);
+    const { pool, broken } = this.#workOf(scenario);
     if (pool === null) throw broken;
     const jobs = seeds.map((seed) => ({ kind: 'explain', scenario, seed }) as const);
     const reports = await pool.doApart(jobs);
@@ -186,8 +185,7 @@ export class Session {
   }
 
   async close(): Promise<void> {
-    for (const { pool } of this.#code.values()) pool?.close();
-    this.#judge.close();
+    for (const work of this.#work.values()) work.close();
     this.#reader.close();
   }
 
@@ -200,9 +198,7 @@ export class Session {
     run: Pick<RunResult, 'scenario' | 'seed'>,
     take: (piece: string) => Promise<boolean>,
   ): Promise<void> {
-    const exercise = await this.#exercise({ kind: 'record', ...run });
-    if (exercise === null) await this.#codeOf(run.scenario).pool?.record(run, take);
-    else if (exercise.trace !== null) await take(exercise.trace);
+    await this.#workOf(run.scenario).record(run, take);
   }
 
   #begin(scenario: Scenario): Promise<JobReport>[] {
@@ -223,9 +219,9 @@ export class Session {
   /** The results of a scenario's runs. At sandbox level `process` or higher, one of the passed runs may be verified. */
   async #results(lab: Lab, scenario: Scenario, runs: Promise<JobReport>[]): Promise<RunResult[]> {
     const reports = await Promise.all(runs);
-    if (moduleOf(lab) !== null) return reports.map(({ result }) => result);
-    const { pool, killLimit } = this.#codeOf(scenario.id);
-    const results = reports.map((report) => killLimit.resultOf(report));
+    const work = this.#workOf(scenario.id);
+    const { pool } = work;
+    const results = reports.map((report) => work.resultOf(report));
     const { sandbox = DEFAULT_LEVEL } = this.#options;
     const chance = atLeast(sandbox, 'process') && randomInt(VERIFY_ONE_IN) === 0;
     const at = chance ? randomInt(Math.max(results.length, 1)) : -1;
@@ -237,45 +233,21 @@ export class Session {
     return results.with(at, await verifyPass(picked, { ...run, specification, pool, reader }));
   }
 
-  /** Judges a scenario of a lab that has a module; `null` for any other scenario. */
-  #exercise(job: RunJob): Promise<RunDescription> | null {
-    const { labs, folder } = this.#options;
-    for (const lab of labs) {
-      const name = moduleOf(lab);
-      const scenario = lab.scenarios.find(({ id }) => id === job.scenario);
-      if (name === null || scenario === undefined) continue;
-      const module = this.#modules.get(name) ?? this.#readModule(folder, name);
-      this.#modules.set(name, module);
-      const options = { seed: job.seed, record: job.kind !== 'play' };
-      return module.then((text) => this.#judge.judge(text, scenario, options));
-    }
-    return null;
-  }
-
-  /** If nothing could be read, the module has the same error as the Raft. */
-  async #readModule(folder: string, name: string): Promise<StudentModule> {
-    const { unreadable } = this.#options;
-    const isLost = unreadable !== undefined && !existsSync(join(folder, name));
-    return isLost ? unreadable : readModule(folder, name);
-  }
-
   async #do(job: RunJob): Promise<JobReport> {
-    const exercise = this.#exercise(job);
-    if (exercise !== null) return exercise;
     const scenarios = this.#options.labs.flatMap((lab) => lab.scenarios);
     const scenario = scenarios.find(({ id }) => id === job.scenario);
     const blame = blameScenario(scenario, `seed ${job.seed} on ${this.name}`);
-    return this.#codeOf(job.scenario).do(job).catch(blame);
+    return this.#workOf(job.scenario).do(job).catch(blame);
   }
 
-  /** The bundle that a scenario plays. A replay has no scenario, and plays the only bundle. */
-  #codeOf(scenario: string): PlayedCode {
+  /** The work that a scenario judges. A replay has no scenario, and plays the only bundle. */
+  #workOf(scenario: string): GradedWork {
     const lab = this.#options.labs.find(({ scenarios }) =>
       scenarios.some(({ id }) => id === scenario),
     );
-    const [code] = lab === undefined ? this.#code.values() : [this.#code.get(fileOf(lab))];
-    if (code === undefined) throw new Error(`${scenario} plays no code`);
-    return code;
+    const [work] = lab === undefined ? this.#work.values() : [this.#work.get(fileOf(lab))];
+    if (work === undefined) throw new Error(`${scenario} plays no code`);
+    return work;
   }
 }
 
@@ -286,7 +258,7 @@ function poolOf(options: SessionOptions, main: MainFile, bundle: Bundle): Pool {
   const runs = scenarios.flatMap((scenario) => seedsOf(scenario, seedChoice)).length;
   return new Pool({
     program: programs.worker,
-    rafts: { main, bundle, beside, sandbox },
+    rafts: { main, bundle, beside: supports({ file: main }, '--beside') ? beside : null, sandbox },
     specification: programs.specification,
     privateScripts: privateScriptsOf(labs),
     size: options.jobs ?? defaultJobs(),

@@ -50,6 +50,8 @@ function parseReport(value: MessageFields, job: RunJob): JobReport | null {
       const isReport = kind === 'replayed' && typeof isSame === 'boolean' && isLines(lines);
       return isReport ? { kind, result, isSame, lines } : null;
     }
+    case 'diagnose':
+    case 'schedule':
     case 'describe': {
       const isDescription =
         kind === 'described' &&

@@ -1,16 +1,12 @@
 /** Grades one mutant or variant, in one thread. */
 import type { LabId } from '../../skeleton/contract/index.ts';
-import { judged } from '../conformance/judged-scenario.ts';
 import type { OpenSpecification } from '../conformance/spec-query.ts';
-import { isServiceLab, type Lab } from '../run/lab.ts';
-import { play } from '../run/play.ts';
+import type { JobWatch } from '../grade/worker/job-doer.ts';
+import { LOADERS } from '../grade/worker/loaders.ts';
+import { type Lab, mainFilesOf, RAFT_FILE } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunResult, Verdict } from '../run/verdict.ts';
 import type { Bundle } from '../sandbox/bundle.ts';
-import { load } from '../sandbox/load.ts';
-import { loadService } from '../sandbox/load-service.ts';
-import { playService } from '../service/play.ts';
-import { isServiceScenario } from '../service/scenario.ts';
 
 /** The gradings of one Raft or service. */
 export interface GradingPlan {
@@ -118,26 +114,23 @@ interface PlayableScenario {
   playSeed(seed: number): RunResult;
 }
 
+const UNWATCHED: JobWatch = { calling() {}, alive() {}, keepTrace() {} };
+
 function playableScenarios(
   bundle: Bundle,
   labs: readonly Lab[],
   specification: OpenSpecification,
 ): readonly PlayableScenario[] {
-  if (labs.some(isServiceLab)) {
-    const subject = loadService(bundle);
-    const scenarios = labs.flatMap((lab) => lab.scenarios).filter(isServiceScenario);
-    return scenarios.map((scenario) => ({
-      scenario,
-      playSeed: (seed) => playService({ scenario, seed, subject }),
-    }));
-  }
-  const subject = load(bundle);
+  const [main = RAFT_FILE] = mainFilesOf(labs);
+  const work = LOADERS[main](bundle, {});
   return labs
-    .flatMap((lab) => lab.scenarios.map((scenario) => judged(lab, scenario, specification)))
-    .map(({ scenario, properties }) => ({
-      scenario,
-      playSeed: (seed) => play({ scenario, seed, subject, properties }),
-    }));
+    .flatMap((lab) => lab.scenarios)
+    .map((scenario) => {
+      // A search must find a mutant with the plain rules.
+      const doJob = work({ labs, specification: scenario.search ? () => null : specification });
+      const job = { kind: 'play', scenario: scenario.id, checkDeterminism: false } as const;
+      return { scenario, playSeed: (seed) => doJob({ ...job, seed }, UNWATCHED).result };
+    });
 }
 
 /** The scenarios of these failures, the cheapest first. A search takes long, so it is left out if there are others. */

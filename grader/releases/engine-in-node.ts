@@ -1,9 +1,13 @@
 /** The code behind `engine.ts`. */
+import { judged } from '../conformance/judged-scenario.ts';
 import * as inProcess from '../grade/local/in-process.ts';
 import { loadSubmission } from '../grade/local/load-submission.ts';
+import { quietly } from '../grade/worker/console.ts';
 import { failureText } from '../report/failure-text.ts';
 import type { Lab } from '../run/lab.ts';
+import { play } from '../run/play.ts';
 import type { Scenario } from '../run/scenario.ts';
+import type { Recorded } from '../trace/lines.ts';
 import type { LoadedSubmission, ScenarioOutcome } from './engine.ts';
 
 export { serve } from '../grade/worker/serve.ts';
@@ -26,10 +30,23 @@ function outcomeOf(
   if (result === null) return { grade, failed: null };
   // The scenario need not be one of the lab's own.
   const own = { ...lab, scenarios: [scenario, ...lab.scenarios] };
-  const { details, whole } = inProcess.describeFailure({ scenario: grade, result }, own, loaded);
-  const recording = result.verdict === 'not written yet' ? null : whole;
+  const { details } = inProcess.describeFailure({ scenario: grade, result }, own, loaded);
+  const recording =
+    result.verdict === 'not written yet' ? null : recorded(lab, scenario, loaded, result.seed);
   const broken = result.rule === null ? null : { rule: result.rule.id, kind: scenario.kind };
   const report = (specification: readonly string[] = []): string =>
     failureText({ ...details, specification }).join('\n');
   return { grade, failed: { recording, broken, report } };
+}
+
+/** The whole run of a seed. Its trace in a description has a size limit. */
+function recorded(
+  lab: Lab,
+  scenario: Scenario,
+  { subject, specification }: inProcess.LoadedSubmission,
+  seed: number,
+): Recorded | null {
+  const run = { ...judged(lab, scenario, specification), subject, seed, record: true };
+  const ended = quietly(() => play(run));
+  return ended.recording && { ...ended.recording, ended };
 }

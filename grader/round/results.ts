@@ -1,10 +1,11 @@
 /** Everything that is known about one version of the student's code, and the sentences that both outputs say about it. */
 import { labs as allLabs } from '../../labs/index.ts';
+import type { TracedFailure } from '../grade/scenario-jobs.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import { shellWord } from '../report/replay-hint.ts';
 import { plainly } from '../report/terminal.ts';
 import { counted } from '../report/words.ts';
-import { hasFeature, isServiceLab, type Lab, moduleOf } from '../run/lab.ts';
+import { hasFeature, kindOf, type Lab, supports } from '../run/lab.ts';
 import {
   earnedBy,
   gradeLab,
@@ -12,7 +13,6 @@ import {
   type ScenarioGrade,
   skipIfBasisFailed,
 } from '../run/points.ts';
-import type { SavedResults } from './jobs.ts';
 import { type PathStep, pathOf } from './path.ts';
 
 /** The maximum number of scenarios that a line names. */
@@ -46,6 +46,13 @@ export interface NextThing extends Pick<PathStep, 'lab' | 'step'> {
   readonly grade: ScenarioGrade;
   /** `null` if there is no run to look at, as with a stub. */
   readonly failure: FailureDetails | null;
+}
+
+export interface SavedResults {
+  readonly passed: number;
+  readonly failed: readonly TracedFailure[];
+  /** A sentence for each file that cannot be played. */
+  readonly problems: readonly string[];
 }
 
 export interface LabResults extends LabChoice {
@@ -101,7 +108,7 @@ export function stubGradesOf(
   { lab, grade }: NextThing,
   results: LabResults,
 ): readonly ScenarioGrade[] {
-  const steps = moduleOf(lab) === null ? [] : pathOf(lab, results.isWhole);
+  const steps = kindOf(lab).form === 'code' ? [] : pathOf(lab, results.isWhole);
   const step = steps.find(({ scenarios }) => scenarios.some(({ id }) => id === grade.id));
   return gradesOf(step ?? lab, results);
 }
@@ -121,7 +128,7 @@ export function labGradeOf(lab: Lab, results: LabResults): LabGrade {
 
 /** The labs of the course that come before these, and play the same code. */
 export function labsBefore(labs: readonly Lab[], course = allLabs): readonly Lab[] {
-  const first = labs.find((lab) => moduleOf(lab) === null);
+  const first = labs.find((lab) => kindOf(lab).form === 'code');
   const place = course.findIndex(({ id }) => id === first?.id);
   return course.slice(0, Math.max(place, 0)).filter(({ file }) => file === first?.file);
 }
@@ -218,7 +225,7 @@ export function doneLines(results: LabResults, usualFolder: string): readonly st
   const [argument, option] =
     results.folder === usualFolder ? ['', ''] : [` ${folder}`, ` --folder ${folder}`];
   const after = labAfter(results);
-  const played = done.filter((lab) => moduleOf(lab) === null);
+  const played = done.filter((lab) => kindOf(lab).form === 'code');
   const ids = played.map(({ id }) => id).join(' ');
   const newest = played.at(-1);
   return [
@@ -230,11 +237,13 @@ export function doneLines(results: LabResults, usualFolder: string): readonly st
       ? [`  Write the file to hand in: npx raft-lab pack${argument} --lab ${last.id}`]
       : [
           `  More seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`,
-          `  A longer search for bugs: npx raft-lab search ${folder} --lab ${newest.id}`,
-          ...(isServiceLab(newest)
+          ...(supports(newest, 'search')
+            ? [`  A longer search for bugs: npx raft-lab search ${folder} --lab ${newest.id}`]
+            : []),
+          ...(supports(newest, '--raft')
             ? [`  On your own Raft: npx raft-lab lab ${newest.id} --raft own${option}`]
             : []),
-          ...(hasFeature(newest, 'crashes') || isServiceLab(newest)
+          ...(hasFeature(newest, 'crashes') || supports(newest, 'cluster')
             ? [`  Real servers: npx raft-lab cluster${argument}`]
             : []),
         ]),

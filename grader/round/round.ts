@@ -3,27 +3,31 @@
  * order, then the earlier labs. It reports each result as soon as it is known.
  */
 
+import type { JobReport, RunJob } from '../grade/jobs.ts';
+import type { SavedSchedules } from '../grade/local/saved-schedules.ts';
 import { blameScenario } from '../grade/private/places.ts';
+import {
+  briefFailure,
+  describedFailure,
+  describeJob,
+  diagnoseJobs,
+  diagnosisOf,
+  gradeOf,
+  playJobs,
+  savedFailure,
+  type TracedFailure,
+} from '../grade/scenario-jobs.ts';
 import type { FailureDetails } from '../report/failure-text.ts';
 import { type Failure, failuresOf } from '../report/failures.ts';
-import { replayHint, shellWord } from '../report/replay-hint.ts';
-import {
-  type Lab,
-  MAIN_CODE,
-  type MainFile,
-  mainFilesOf,
-  moduleOf,
-  privateScriptsOf,
-  raftLabs,
-} from '../run/lab.ts';
-import { gradeScenario, type ScenarioGrade, worth } from '../run/points.ts';
+import { shellWord } from '../report/replay-hint.ts';
+import { kindOf, type Lab, labsFor, mainFilesOf, privateScriptsOf, RAFT_FILE } from '../run/lab.ts';
+import type { MainFile } from '../run/lab-kinds.ts';
+import { gradeScenario, type ScenarioGrade } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { resultWithoutRun } from '../run/verdict.ts';
-import type { FlightTraces } from '../viewer/recorder/flight.ts';
-import type { LabJob, LabJobs, TracedFailure } from './jobs.ts';
+import { type FlightTraces, PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
 import { type PathStep, pathOf, plainestOf } from './path.ts';
-import { type JobPlayer, type JobPlayers, KilledJob } from './player.ts';
 import {
   choiceOptions,
   doneLabs,
@@ -32,17 +36,20 @@ import {
   type LabResults,
   noResults,
 } from './results.ts';
+import { type JobRunner, KilledJob, type Workers } from './runner.ts';
 
-/** Stores the failure that a round ends with. */
+/** Stores the failure that a round ends with, and has those of earlier rounds. */
 export interface FailureKeeper {
   /** Returns the failure with the path of its picture, if it has one. */
   withPicture(failure: FailureDetails, traces: FlightTraces): Promise<FailureDetails>;
   /** Saves the run that a search has found as a test. Returns a sentence about that. */
   keep(traced: TracedFailure, folder: string): Promise<string | null>;
+  /** Reads the runs that were saved as tests. A browser has none. */
+  saved?(folder: string): Promise<SavedSchedules>;
 }
 
 export interface RoundOptions {
-  readonly players: Pick<JobPlayers, 'open'>;
+  readonly players: Pick<Workers, 'open'>;
   readonly keeper?: FailureKeeper;
   /** The results of the round before, whether it ended or not. */
   readonly before?: LabResults | undefined;
@@ -56,6 +63,8 @@ export interface RoundOptions {
     signal: AbortSignal,
     mains: readonly MainFile[],
   ): Promise<readonly string[]>;
+  /** Repeats the first run of each scenario, as a grading does, see `run/determinism.ts`. */
+  readonly checksDeterminism?: boolean;
   onResults?(results: LabResults): void;
 }
 
@@ -66,7 +75,7 @@ export class LabRound {
   /** The scenarios that had to be killed. They are not played again to describe them. */
   readonly #killed = new Set<string>();
   #results: LabResults;
-  #player: JobPlayer | null = null;
+  #runner: JobRunner | null = null;
   #traced: TracedFailure | null = null;
   #typeCheck: Promise<void> | null = null;
 
@@ -88,8 +97,8 @@ export class LabRound {
     const { players, signal } = this.#options;
     this.#update({});
     try {
-      this.#player = await players.open(this.#results.folder, signal, this.#mains());
-      await this.#playWith(this.#player, first);
+      this.#runner = await players.open(this.#results.folder, signal, this.#mains());
+      await this.#playWith(this.#runner, first);
     } catch (error) {
       if (!(error instanceof SubmissionError)) throw error;
       this.#update({ problem: error.message });
@@ -106,38 +115,39 @@ export class LabRound {
 
   /** The full report of any scenario that has been played; `null` if it has no failed run. */
   async report(id: string): Promise<TracedFailure | null> {
-    const [player, { labs, earlier, grades }] = [this.#player, this.#results];
+    const [runner, { labs, earlier, grades }] = [this.#runner, this.#results];
     const lab = [...labs, ...earlier].find(({ scenarios }) =>
       scenarios.some((one) => one.id === id),
     );
     const grade = grades.get(id);
     const [failed] = grade === undefined ? [] : failuresOf([grade]);
-    if (player === null || lab === undefined || failed === undefined) return null;
-    const traced = await this.#describe(player, lab, failed);
+    if (runner === null || lab === undefined || failed === undefined) return null;
+    const traced = await this.#describe(runner, lab, failed);
     if (traced === null)
       return { details: this.#briefly(lab, failed), traces: { shortest: null, whole: null } };
-    const specification = await this.#explain(player, lab, traced);
+    const specification = await this.#explain(runner, lab, traced);
     return { ...traced, details: { ...traced.details, specification } };
   }
 
-  async #playWith(player: JobPlayer, first?: string): Promise<void> {
+  async #playWith(runner: JobRunner, first?: string): Promise<void> {
     const again = this.#path.find(({ scenarios }) => scenarios.some(({ id }) => id === first));
     const scenario = again?.scenarios.find(({ id }) => id === first);
     if (again !== undefined && scenario !== undefined) {
       // Nothing else runs yet, so this verdict comes as early as it can.
-      const grade = await this.#grade(player, again.lab, scenario);
-      if (grade.verdict !== 'passed') await this.#focus(player, again, grade);
+      const grade = await this.#grade(runner, again.lab, scenario);
+      if (grade.verdict !== 'passed') await this.#focus(runner, again, grade);
     }
     this.#checkTypes();
-    const saved = this.#playSaved(player);
-    const all = Promise.all([saved, ...this.#startAll(player)]);
-    await Promise.all([all, this.#findNext(player, saved)]);
-    await this.#finishReport(player);
+    const files = await this.#options.keeper?.saved?.(this.#results.folder);
+    const saved = this.#playSaved(runner, files);
+    const all = Promise.all([saved, ...this.#startAll(runner)]);
+    await Promise.all([all, this.#findNext(runner, saved)]);
+    await this.#finishReport(runner);
   }
 
   #mains(): readonly MainFile[] {
     const { labs, onOwnRaft } = this.#results;
-    return onOwnRaft ? MAIN_CODE : mainFilesOf(labs);
+    return onOwnRaft ? [RAFT_FILE, ...mainFilesOf(labs)] : mainFilesOf(labs);
   }
 
   #checkTypes(): void {
@@ -150,35 +160,34 @@ export class LabRound {
     this.#typeCheck.catch(() => {}); // `typesChecked` throws it.
   }
 
-  #startAll(player: JobPlayer): readonly Promise<ScenarioGrade>[] {
+  #startAll(runner: JobRunner): readonly Promise<ScenarioGrade>[] {
     const all = this.#path.flatMap(({ lab, scenarios }) => scenarios.map((one) => ({ lab, one })));
     // A search takes as long as dozens of scenarios. If it started last, the other cores would wait for it.
-    const searches = all.filter(({ one }) => one.search !== undefined).slice(1 - player.size);
+    const searches = all.filter(({ one }) => one.search !== undefined).slice(1 - runner.size);
     return [
-      ...[...(player.size > 1 ? searches : []), ...all].map(({ lab, one }) =>
-        this.#grade(player, lab, one),
+      ...[...(runner.size > 1 ? searches : []), ...all].map(({ lab, one }) =>
+        this.#grade(runner, lab, one),
       ),
       ...this.#results.earlier.flatMap((lab) =>
-        lab.scenarios.map((one) => this.#grade(player, lab, one, true)),
+        lab.scenarios.map((one) => this.#grade(runner, lab, one, true)),
       ),
     ];
   }
 
   /** Plays a scenario, at most once in a round. */
-  #grade(player: JobPlayer, lab: Lab, scenario: Scenario, isBrief = false): Promise<ScenarioGrade> {
+  #grade(runner: JobRunner, lab: Lab, scenario: Scenario, isBrief = false): Promise<ScenarioGrade> {
     const { id } = scenario;
+    const { checksDeterminism = false } = this.#options;
     const played =
       this.#plays.get(id) ??
-      player
-        .do({ kind: 'play', ...this.#about(lab), input: { scenario: id, isBrief } })
+      this.#do(runner, lab, playJobs(scenario, { isBrief, checksDeterminism }))
+        .then((reports) => gradeOf(scenario, reports))
         .catch(ifKilled((killed) => this.#killedGrade(scenario, killed)))
         .catch((error: unknown) => {
           if (this.#options.signal.aborted) throw error;
           return blameScenario(scenario, `on ${this.#results.folder}`)(error);
         })
-        .then((unweighted) => {
-          // A worker knows only the kit's points.
-          const grade = worth(scenario.points, unweighted);
+        .then((grade) => {
           this.#update({ grades: new Map(this.#results.grades).set(id, grade) });
           return grade;
         });
@@ -194,11 +203,24 @@ export class LabRound {
     return gradeScenario(scenario, runs);
   }
 
-  async #playSaved(player: JobPlayer): Promise<void> {
+  async #playSaved(runner: JobRunner, files?: SavedSchedules): Promise<void> {
     // The properties of the last lab include those of the others.
-    const lab = raftLabs(this.#results.labs).at(-1);
-    if (lab === undefined) return;
-    const saved = await this.#urgently(player, lab, 'playSaved', null).catch(
+    const lab = labsFor('schedules', this.#results.labs).at(-1);
+    if (lab === undefined || files === undefined) return;
+    const jobs = [...files.schedules].map(
+      ([scenario, schedule]): RunJob => ({
+        kind: 'schedule',
+        scenario,
+        seed: 1,
+        lab: lab.id,
+        schedule,
+      }),
+    );
+    const saved = await this.#do(runner, lab, jobs).then(
+      (reports) => {
+        const failed = reports.flatMap((report) => savedFailure(report) ?? []);
+        return { passed: jobs.length - failed.length, failed, problems: files.problems };
+      },
       ifKilled(({ message }) => ({
         ...this.#results.saved,
         problems: [`The saved schedules cannot be played: ${message}.`],
@@ -208,17 +230,17 @@ export class LabRound {
   }
 
   /** Shows the plainest failure of the first step that fails. A saved schedule is plainer than a search or a stub. */
-  async #findNext(player: JobPlayer, savedPlayed: Promise<void>): Promise<void> {
+  async #findNext(runner: JobRunner, savedPlayed: Promise<void>): Promise<void> {
     await savedPlayed;
     const [saved] = this.#results.saved.failed;
-    let lab = raftLabs(this.#results.labs).at(-1);
+    let lab = labsFor('schedules', this.#results.labs).at(-1);
     for (const step of this.#path) {
-      const grades = step.scenarios.map((scenario) => this.#grade(player, step.lab, scenario));
+      const grades = step.scenarios.map((scenario) => this.#grade(runner, step.lab, scenario));
       const grade = plainestOf(await Promise.all(grades));
       if (grade === undefined) continue;
       const isSearch = step.scenarios.some(({ id, search }) => id === grade.id && search);
       const isVague = isSearch || failuresOf([grade]).length === 0;
-      if (saved === undefined || !isVague) return await this.#focus(player, step, grade);
+      if (saved === undefined || !isVague) return await this.#focus(runner, step, grade);
       lab = step.lab;
       break;
     }
@@ -229,7 +251,7 @@ export class LabRound {
   }
 
   /** Makes a scenario the next thing. Its verdict shows at once, and its steps follow. */
-  async #focus(player: JobPlayer, { lab, step }: PathStep, grade: ScenarioGrade): Promise<void> {
+  async #focus(runner: JobRunner, { lab, step }: PathStep, grade: ScenarioGrade): Promise<void> {
     if (this.#results.next?.grade === grade) return;
     const [failed] = failuresOf([grade]);
     const show = (failure: FailureDetails | null): void =>
@@ -239,37 +261,42 @@ export class LabRound {
     this.#traced = null;
     if (failed === undefined) return show(null);
     show(this.#briefly(lab, failed));
-    this.#traced = await this.#describe(player, lab, failed);
+    this.#traced = await this.#describe(runner, lab, failed);
     if (this.#traced !== null) show(this.#traced.details);
   }
 
-  #briefly(lab: Lab, { scenario, result: run }: Failure): FailureDetails {
-    const replay = moduleOf(lab) === null ? replayHint(this.#results.folder, run) : null;
-    return { scenario, run, replay };
+  #briefly(lab: Lab, failed: Failure): FailureDetails {
+    return briefFailure(failed, lab, this.#results.folder);
   }
 
-  async #describe(player: JobPlayer, lab: Lab, failed: Failure): Promise<TracedFailure | null> {
+  async #describe(runner: JobRunner, lab: Lab, failed: Failure): Promise<TracedFailure | null> {
     if (this.#killed.has(failed.scenario.id)) return null;
-    return await this.#urgently(player, lab, 'describe', failed).catch(ifKilled(() => null));
+    return await this.#do(runner, lab, [describeJob(failed, PICTURED_EVENTS)]).then(
+      ([report]) => describedFailure(this.#briefly(lab, failed), lab, report),
+      ifKilled(() => null),
+    );
   }
 
-  #explain(player: JobPlayer, lab: Lab, traced: TracedFailure): Promise<readonly string[]> {
-    return this.#urgently(player, lab, 'explain', traced).catch(ifKilled(() => []));
+  #explain(runner: JobRunner, lab: Lab, traced: TracedFailure): Promise<readonly string[]> {
+    return this.#do(runner, lab, diagnoseJobs(traced, lab)).then(
+      diagnosisOf,
+      ifKilled(() => []),
+    );
   }
 
   /** With `--past` or `--raft own`, only `lab` can play the run again. */
   #replayable(lab: Lab, failure: FailureDetails): FailureDetails {
     const options = choiceOptions(this.#results);
-    if (options === '' || moduleOf(lab) !== null) return failure;
+    if (options === '' || kindOf(lab).form === 'module') return failure;
     const command = `npx raft-lab lab ${lab.id} --test ${failure.scenario.id}${options}`;
     return { ...failure, replay: `${command} --folder ${shellWord(this.#results.folder)}` };
   }
 
   /** Adds the explanation and the picture, and saves a finding of the search as a test. */
-  async #finishReport(player: JobPlayer): Promise<void> {
+  async #finishReport(runner: JobRunner): Promise<void> {
     const [{ next, saved, folder }, traced] = [this.#results, this.#traced];
     if (next?.failure == null || traced === null || doneLabs(this.#results).length > 0) return;
-    const specification = await this.#explain(player, next.lab, traced);
+    const specification = await this.#explain(runner, next.lab, traced);
     const { keeper, signal } = this.#options;
     const explained = { ...next.failure, specification };
     signal.throwIfAborted();
@@ -281,18 +308,13 @@ export class LabRound {
     if (isNews && keeper !== undefined) this.#update({ kept: await keeper.keep(traced, folder) });
   }
 
-  #urgently<Kind extends keyof LabJobs>(
-    player: JobPlayer,
-    lab: Lab,
-    kind: Kind,
-    input: LabJobs[Kind][0],
-  ): Promise<LabJobs[Kind][1]> {
-    return player.do({ kind, ...this.#about(lab), input }, true);
-  }
-
-  #about(lab: Lab): Omit<LabJob, 'kind' | 'input'> {
+  /** Sends jobs in one message. The student waits for all but the plays, so those go last. */
+  async #do(runner: JobRunner, lab: Lab, jobs: readonly RunJob[]): Promise<readonly JobReport[]> {
+    const [first] = jobs;
+    if (first === undefined) return [];
     const { past, onOwnRaft = false } = this.#results;
-    return { lab: lab.id, past, onOwnRaft, privateScripts: privateScriptsOf([lab]) };
+    const batch = { lab: lab.id, jobs, past, onOwnRaft, privateScripts: privateScriptsOf([lab]) };
+    return await runner.do(batch, first.kind !== 'play');
   }
 
   #update(change: Partial<LabResults>): void {

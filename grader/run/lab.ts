@@ -2,6 +2,13 @@
 
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { Property, Rule } from '../checkers/property.ts';
+import {
+  kindOfFile,
+  type LabCommand,
+  type LabKind,
+  MAIN_CODE,
+  type MainFile,
+} from './lab-kinds.ts';
 import type { PrivateScript } from './private-script.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -14,11 +21,6 @@ export const FEATURES: readonly Feature[] = ['replication', 'crashes', 'snapshot
 export const RAFT_FILE = 'raft.ts';
 export const SERVICE_FILE = 'kv.ts';
 
-/** A file that is bundled with everything that it imports. A mistake in one bundle does not affect the other. */
-export type MainFile = typeof RAFT_FILE | typeof SERVICE_FILE;
-
-export const MAIN_CODE: readonly MainFile[] = [RAFT_FILE, SERVICE_FILE];
-
 export interface Lab {
   /** Digits and capital letters, such as `2A`. The ids of its scenarios are `2A.1`, `2A.2` and so on. */
   readonly id: LabId;
@@ -30,7 +32,7 @@ export interface Lab {
    * The file that the lab judges; `raft.ts` by default. `kv.ts` has a service and a client. The scenarios of a TLA+
    * module are exercises: they are judged once, and not played.
    */
-  readonly file?: 'raft.ts' | 'kv.ts' | `${string}.tla`;
+  readonly file?: `${string}.ts` | `${string}.tla`;
   /** The features that a Raft of this lab must have; none by default. Searches take only the steps of these. */
   readonly features?: readonly Feature[];
   /** The steps of the handout. Each names its scenarios; one that no step names belongs to the last step. */
@@ -55,6 +57,20 @@ export function fileOf({ file = RAFT_FILE }: Pick<Lab, 'file'>): string {
   return file;
 }
 
+/** The lab's row in the table of kinds. */
+export function kindOf(lab: Pick<Lab, 'file'>): LabKind {
+  return kindOfFile(fileOf(lab));
+}
+
+export function supports(lab: Pick<Lab, 'file'>, command: LabCommand): boolean {
+  return kindOf(lab).commands.includes(command);
+}
+
+/** The labs that support a command. */
+export function labsFor(command: LabCommand, labs: readonly Lab[]): readonly Lab[] {
+  return labs.filter((lab) => supports(lab, command));
+}
+
 export function isRaftLab(lab: Pick<Lab, 'file'>): boolean {
   return fileOf(lab) === RAFT_FILE;
 }
@@ -65,7 +81,7 @@ export function isServiceLab(lab: Pick<Lab, 'file'>): boolean {
 
 /** The file name of the TLA+ module that a lab judges; `null` if it plays code. */
 export function moduleOf(lab: Pick<Lab, 'file'>): string | null {
-  return isRaftLab(lab) || isServiceLab(lab) ? null : fileOf(lab);
+  return kindOf(lab).form === 'module' ? fileOf(lab) : null;
 }
 
 /** The labs that play a Raft. */
@@ -91,6 +107,19 @@ export function otherFilesOf(labs: readonly Lab[]): readonly string[] {
 /** The files that are bundled for these labs. */
 export function mainFilesOf(labs: readonly Lab[]): readonly MainFile[] {
   return MAIN_CODE.filter((main) => labs.some((lab) => fileOf(lab) === main));
+}
+
+/** The lab that has the scenario with an id. */
+export function labWith(labs: readonly Lab[], id: string): Lab {
+  const lab = labs.find(({ scenarios }) => scenarios.some((one) => one.id === id));
+  if (lab === undefined) throw new Error(`no scenario ${id}`);
+  return lab;
+}
+
+export function scenarioIn(labs: readonly Lab[], id: string): Scenario {
+  const scenario = labs.flatMap(({ scenarios }) => scenarios).find((one) => one.id === id);
+  if (scenario === undefined) throw new Error(`no scenario ${id}`);
+  return scenario;
 }
 
 /** The first lab that has all these features. */

@@ -8,17 +8,20 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { labs } from '../../labs/index.ts';
 import { brokenRules, withBrowser } from '../browser.test-helper.ts';
 import { openBrowser } from '../cli/common/browser.ts';
-import { playerOf } from '../cli/lab/players.ts';
+import { doerOn, runnerOn } from '../cli/lab/runner.test-helper.ts';
+import type { JobReport } from '../grade/jobs.ts';
 import { loadSubmission } from '../grade/local/load-submission.ts';
+import { describeJob } from '../grade/scenario-jobs.ts';
 import { KIT, kitText } from '../handout/kit-files.ts';
 import { MISTAKES, studentRaft } from '../mutants/student.test-helper.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
-import { doLabJob, type LabJob } from '../round/jobs.ts';
+import type { JobBatch } from '../round/batch.ts';
 import { labGradeOf } from '../round/results.ts';
 import { LabRound } from '../round/round.ts';
 import type { Grade } from '../run/points.ts';
 import { withServiceWorker } from '../site/labs.ts';
 import { LONG_MS } from '../testing/exam.test-helper.ts';
+import { PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
 import type { WebAnswer, WebRequest } from './engine/protocol.ts';
 import { filesWhere, isOfService } from './files/file-names.ts';
 import {
@@ -77,7 +80,7 @@ async function gradeOfDownload(page: Page, options: readonly string[]): Promise<
 function outputsOfWorker(
   page: Page,
   files: SourceFiles,
-  jobs: readonly LabJob[],
+  jobs: readonly JobBatch[],
 ): Promise<unknown[]> {
   const input = {
     files: { ...files, ...SITE.contract },
@@ -100,10 +103,19 @@ function outputsOfWorker(
     });
     const bundle = await ask({ kind: 'compile', files });
     const outputs: unknown[] = [];
-    for (const job of jobs as LabJob[])
-      outputs.push(await ask({ kind: 'job', job, ...(outputs.length === 0 ? { bundle } : {}) }));
+    for (const batch of jobs as JobBatch[])
+      outputs.push(await ask({ kind: 'jobs', batch, ...(outputs.length === 0 ? { bundle } : {}) }));
     return outputs;
   }, input);
+}
+
+/** A description of the first run, which has its hash. */
+function hashBatch(lab: string, scenario: string): JobBatch {
+  return { lab, jobs: [{ kind: 'describe', scenario, seed: 1, traceUpTo: 0 }] };
+}
+
+function hashIn([report]: readonly JobReport[]): string {
+  return report?.kind === 'described' ? report.hash : expect.fail();
 }
 
 withBrowser('the labs in a browser', () => {
@@ -302,21 +314,13 @@ withBrowser('the labs in a browser', () => {
       const jobs = labs.flatMap((lab) =>
         lab.scenarios
           .filter(({ search }) => search === undefined)
-          .map(
-            ({ id }): LabJob<'hash'> => ({
-              kind: 'hash',
-              lab: lab.id,
-              past: [],
-              input: { scenario: id, seed: 1 },
-            }),
-          ),
+          .map(({ id }) => hashBatch(lab.id, id)),
       );
       const inBrowser = outputsOfWorker(page, files, jobs);
-      const submission = await loadSubmission(folder);
-      const inNode: string[] = [];
-      for (const job of jobs) inNode.push(await doLabJob(job, submission));
+      const doBatch = doerOn(await loadSubmission(folder));
+      const inNode = jobs.map((batch) => doBatch(batch));
       expect(await inBrowser).toEqual(inNode);
-      expect(new Set(inNode).size).toBe(jobs.length);
+      expect(new Set(inNode.map(hashIn)).size).toBe(jobs.length);
     });
 
     it('gives a wrong Raft the points and the report of lab', async () => {
@@ -328,7 +332,7 @@ withBrowser('the labs in a browser', () => {
       await loadRaft(page, files);
       const { signal } = new AbortController();
       const submission = { ...(await loadSubmission(folder)), folder: 'skeleton' };
-      const players = { open: async () => playerOf(submission, signal) };
+      const players = { open: async () => runnerOn(submission, signal) };
       const round = new LabRound(
         { labs: [lab], earlier: [], folder, isWhole: true, past: [] },
         { players, signal },
@@ -338,21 +342,19 @@ withBrowser('the labs in a browser', () => {
       const { scenario, run, code = [] } = round.results.next?.failure ?? expect.fail();
       expect(await page.getByRole('region', { name: 'Result' }).textContent()).toContain(run.text);
       const input = { scenario, result: scenario.failure ?? expect.fail() };
-      const job: LabJob<'describe'> = { kind: 'describe', lab: lab.id, past: [], input };
-      const inNode = await doLabJob(job, submission);
+      const job = { lab: lab.id, jobs: [describeJob(input, PICTURED_EVENTS)] };
+      const inNode = doerOn(submission)(job);
       const search = lab.scenarios.find((one) => one.search !== undefined)?.id ?? expect.fail();
-      const finding: LabJob<'hash'> = {
-        ...job,
-        kind: 'hash',
-        input: { scenario: search, seed: 1 },
-      };
+      const finding = hashBatch(lab.id, search);
       expect(round.results.grades.get(search)?.verdict).not.toBe('passed');
       expect(await outputsOfWorker(page, files, [job, finding])).toEqual([
         inNode,
-        await doLabJob(finding, submission),
+        doerOn(submission)(finding),
       ]);
       expect(code[0]).toContain('State outside the state: `seen` (election.ts:');
-      expect(inNode.details.steps?.join()).toContain('of: Map(1) { 1 => 2 }');
+      expect(inNode[0]?.kind === 'described' && inNode[0].steps.join()).toContain(
+        'of: Map(1) { 1 => 2 }',
+      );
     });
   });
 });

@@ -1,6 +1,6 @@
 /** Finds files that a student may have wanted graded, such as `log (1).ts` beside `log.ts`. */
 import { posix } from 'node:path';
-import { MAIN_CODE } from '../../run/lab.ts';
+import { MAIN_CODE } from '../../run/lab-kinds.ts';
 import { checksumOf } from '../../sandbox/contract.ts';
 import { originalName } from '../../sandbox/saved-files.ts';
 import { FILE_MAX } from '../../sandbox/source-limits.ts';

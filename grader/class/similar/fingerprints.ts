@@ -6,7 +6,7 @@
  * submissions that share 35 nodes in a row always share a fingerprint.
  */
 
-import { MAIN_CODE, type MainFile } from '../../run/lab.ts';
+import { MAIN_CODE, type MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { type BundleOptions, bundle, scriptOf } from '../../sandbox/bundle.ts';
 import { type SyntaxRun, syntaxRuns } from '../../sandbox/code-fingerprint.ts';

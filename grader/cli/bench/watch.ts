@@ -6,12 +6,12 @@ import { setTimeout } from 'node:timers/promises';
 import { mutants } from '../../mutants/mutants.ts';
 import { defaultJobs } from '../../process/capacity.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
-import type { JobPlayers } from '../../round/player.ts';
 import { isPassed, type LabChoice, type LabResults, labsBefore } from '../../round/results.ts';
 import { LabRound } from '../../round/round.ts';
+import type { Workers } from '../../round/runner.ts';
 import { selectByName } from '../common/selection.ts';
 import { inFiles } from '../lab/in-files.ts';
-import { inThisProcess, inWorkers } from '../lab/players.ts';
+import { inThisProcess, inWorkers } from '../lab/workers.ts';
 import { inKit, usualRaft } from '../places.ts';
 import { WatchedRounds } from '../watch/rounds.ts';
 import { screenRows } from '../watch/screen.ts';
@@ -107,7 +107,7 @@ async function* measureCores(): AsyncGenerator<string> {
 }
 
 /** The wall times of two rounds, in milliseconds. The first includes the start of the players. */
-async function timesOf(start: () => Promise<JobPlayers>): Promise<readonly [number, number]> {
+async function timesOf(start: () => Promise<Workers>): Promise<readonly [number, number]> {
   const begun = performance.now();
   const players = await start();
   const play = async (): Promise<number> => {

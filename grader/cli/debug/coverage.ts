@@ -6,13 +6,13 @@ import { ProbedCode } from '../../debug/probed-code.ts';
 import { playScenario } from '../../grade/local/in-process.ts';
 import { plainly } from '../../report/terminal.ts';
 import { counted } from '../../report/words.ts';
-import { playServiceScenario } from '../../round/service-jobs.ts';
 import { type Lab, raftLabs, serviceLabs } from '../../run/lab.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
 import { withoutRules } from '../common/selection.ts';
 import { print } from '../common/terminal.ts';
 import { raftForDebugging, serviceForDebugging } from './load-code.ts';
+import { playServiceScenario } from './service-run.ts';
 
 const WIDTH = 80;
 

@@ -5,8 +5,8 @@ import { shortestRun } from '../../explore/shortest-run.ts';
 import { recordingOf } from '../../explore/shrink.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { RAFT_RULES } from '../../grade/worker/describe-service.ts';
-import type { ServiceRunChoice } from '../../grade/worker/play-service.ts';
-import { playServiceScenario } from '../../round/service-jobs.ts';
+import { playServiceRun, type ServiceRunChoice } from '../../grade/worker/play-service.ts';
+import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
 import type { LoadedService, ServiceHandlers } from '../../sandbox/load-service.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import { playService } from '../../service/play.ts';
@@ -23,6 +23,19 @@ interface FoundServiceRun {
   readonly service: ServiceRecording;
   /** The run of the student's Raft, if that is to blame. */
   readonly ofRaft: Recorded | null;
+}
+
+/** Plays all seeds on code that may have probes, and discards its output. */
+export function playServiceScenario(
+  scenario: ServiceScenario,
+  code: Pick<ServiceRunChoice, 'subject' | 'raft'>,
+): ScenarioGrade {
+  const play = (_: unknown, at: number) =>
+    playServiceRun({ ...code, scenario, seed: at + 1 }, false);
+  return gradeScenario(
+    scenario,
+    quietly(() => Array.from({ length: scenario.seeds }, play)),
+  );
 }
 
 /** Returns the run that the report shows. */

@@ -1,11 +1,11 @@
-/** The files that a round of `raft-lab lab` writes: the picture of its failure, and the run that a search has found. */
-import { nameFor, saveSchedule } from '../../grade/local/saved-schedules.ts';
+/** The files that a round of `raft-lab lab` writes and reads: the picture of its failure, and the run that a search has found. */
+import { nameFor, readSavedSchedules, saveSchedule } from '../../grade/local/saved-schedules.ts';
+import type { TracedFailure } from '../../grade/scenario-jobs.ts';
 import { plainly } from '../../report/terminal.ts';
-import type { TracedFailure } from '../../round/jobs.ts';
 import type { FailureKeeper } from '../../round/round.ts';
 import { withPicture } from '../common/picture.ts';
 
-export const inFiles: FailureKeeper = { withPicture, keep };
+export const inFiles: FailureKeeper = { withPicture, keep, saved: readSavedSchedules };
 
 /** Saves the run that a search has found as a test, and says so. */
 async function keep({ finding, details }: TracedFailure, folder: string): Promise<string | null> {

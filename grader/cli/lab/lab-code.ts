@@ -1,42 +1,48 @@
-/** One version of a student's code in the process that plays it: the Raft, the service, or both. */
-import { labs } from '../../../labs/index.ts';
+/** One version of a student's code in the process that plays it, with a bundle for each main file. */
 import { allLabs } from '../../../labs/optional.ts';
 import * as library from '../../../labs/scenario-api.ts';
-import type { LoadedSubmission } from '../../grade/local/in-process.ts';
-import { loadSubmission } from '../../grade/local/load-submission.ts';
-import { playSavedSchedules } from '../../grade/local/saved-schedules.ts';
+import { compiledOnce, type SpecSource } from '../../conformance/spec-query.ts';
+import { readableSpec } from '../../conformance/spec-source.ts';
 import { withScripts } from '../../grade/private/load.ts';
-import { doLabJob, type JobHost, type LabJob, type LabJobs } from '../../round/jobs.ts';
-import { doServiceJob, loadLabService } from '../../round/service-jobs.ts';
-import { type MainFile, RAFT_FILE, SERVICE_FILE, serviceLabs } from '../../run/lab.ts';
-import { bundle } from '../../sandbox/bundle.ts';
-import type { LoadedService } from '../../sandbox/load-service.ts';
+import { quietly } from '../../grade/worker/console.ts';
+import { LOADERS } from '../../grade/worker/loaders.ts';
+import { type BatchDoer, batchDoer, labOf } from '../../round/batch.ts';
+import { fileOf, RAFT_FILE } from '../../run/lab.ts';
+import type { MainFile } from '../../run/lab-kinds.ts';
+import { type Bundle, bundle } from '../../sandbox/bundle.ts';
+import { load } from '../../sandbox/load.ts';
 
-export interface LabCode {
-  readonly folder: string;
-  readonly raft?: LoadedSubmission | undefined;
-  readonly service?: LoadedService | undefined;
+/** The code behaves as in a grading, but without a sandbox. */
+const LOCAL = { copied: true } as const;
+
+export type LabBundles = readonly (readonly [MainFile, Bundle])[];
+
+/** @throws SubmissionError if the code does not compile. */
+export async function bundlesOf(folder: string, mains: readonly MainFile[]): Promise<LabBundles> {
+  const bundles: [MainFile, Bundle][] = [];
+  for (const main of mains) bundles.push([main, await bundle(folder, { main })]);
+  return bundles;
 }
 
 /** @throws SubmissionError with a message for the student. */
-export async function loadCode(folder: string, mains: readonly MainFile[]): Promise<LabCode> {
-  const raft = mains.includes(RAFT_FILE) ? await loadSubmission(folder) : undefined;
-  if (!mains.includes(SERVICE_FILE)) return { folder, raft };
-  return { folder, raft, service: loadLabService(await bundle(folder, { main: SERVICE_FILE })) };
+export async function loadCode(folder: string, mains: readonly MainFile[]): Promise<BatchDoer> {
+  return loadBundles(await bundlesOf(folder, mains), await readableSpec());
 }
 
-/** @param alive - See {@link JobHost}. */
-export async function doJob<Kind extends keyof LabJobs>(
-  job: LabJob<Kind>,
-  { folder, raft, service }: LabCode,
-  alive = (): void => {},
-): Promise<LabJobs[Kind][1]> {
-  const isService = serviceLabs(allLabs).some(({ id }) => id === job.lab);
-  if (isService && service !== undefined) {
-    const code = { folder, subject: service, raft: job.onOwnRaft ? raft?.subject : undefined };
-    return doServiceJob(job, code, { alive });
-  }
-  if (raft === undefined) throw new Error(`the code of lab ${job.lab} is not loaded`);
-  const labsWith: JobHost['labsWith'] = (scripts) => withScripts(labs, scripts, library);
-  return doLabJob(job, raft, { labsWith, playSaved: playSavedSchedules, alive });
+/** @throws SubmissionError if the code cannot be loaded. */
+export function loadBundles(bundles: LabBundles, source: SpecSource): BatchDoer {
+  // A specification keeps every value that it has computed, so each version gets a new one.
+  const specification = compiledOnce(source);
+  const loaded = bundles.map(([main, code]) => ({
+    main,
+    work: quietly(() => LOADERS[main](code, LOCAL)),
+  }));
+  return (batch, alive) => {
+    const labs = withScripts(allLabs, batch.privateScripts ?? [], library);
+    const { work } = loaded.find(({ main }) => main === fileOf(labOf(batch, labs))) ?? {};
+    if (work === undefined) throw new Error(`the code of lab ${batch.lab} is not loaded`);
+    const own = batch.onOwnRaft ? new Map(bundles).get(RAFT_FILE) : undefined;
+    const raft = own && quietly(() => load(own, LOCAL));
+    return batchDoer(work, { labs, specification, raft })(batch, alive);
+  };
 }

@@ -1,5 +1,7 @@
 /** One worker of `raft-lab lab`, as the command sees it. `serve-jobs.ts` is its program. */
+
 import type { SpecSource } from '../../conformance/spec-query.ts';
+import type { JobReport } from '../../grade/jobs.ts';
 import { cannotStart } from '../../process/startup.ts';
 import {
   ABORTED,
@@ -7,7 +9,7 @@ import {
   ProcessorTime,
   WatchedProcess,
 } from '../../process/watched-process.ts';
-import { KilledJob } from '../../round/player.ts';
+import { KilledJob } from '../../round/runner.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { launch } from '../../sandbox/launch.ts';
 import type { LabAnswer, LabRequest } from './serve-jobs.ts';
@@ -30,8 +32,8 @@ export class LabWorker {
     this.#child = this.#start();
   }
 
-  /** Returns the output of a job. See `JobPlayer` for the errors. */
-  async do(request: LabRequest, signal: AbortSignal): Promise<unknown> {
+  /** Returns the reports on a batch. See `JobRunner` for the errors. */
+  async do(request: LabRequest, signal: AbortSignal): Promise<readonly JobReport[]> {
     let answer = await this.#ask(request, signal);
     // Earlier jobs may have filled the heap, or the system may have ended the process.
     const isDoubtful = answer.kind === 'ended' && !['silent', 'time'].includes(answer.why);
@@ -39,7 +41,7 @@ export class LabWorker {
     signal.throwIfAborted();
     switch (answer.kind) {
       case 'done':
-        return answer.output;
+        return answer.reports;
       case 'unloadable':
         throw new SubmissionError(answer.text);
       case 'fault':

@@ -23,7 +23,7 @@ import { selectByName, selectLabs } from '../common/selection.ts';
 import { printed } from '../run.test-helper.ts';
 import { inFiles } from './in-files.ts';
 import { PlainPrinter } from './play-labs.ts';
-import { playerOf } from './players.ts';
+import { runnerOn } from './runner.test-helper.ts';
 
 const specification = compiledOnce(await readableSpec());
 
@@ -48,7 +48,7 @@ async function runOf(lab: string, raft: string, change: Partial<TestRun> = {}): 
 
 function roundOf({ submission, ...choice }: TestRun, before?: LabResults): LabRound {
   const { signal } = new AbortController();
-  const players = { open: async () => playerOf(submission, signal) };
+  const players = { open: async () => runnerOn(submission, signal) };
   return new LabRound(
     { ...choice, folder: submission.folder },
     { players, keeper: inFiles, signal, before },

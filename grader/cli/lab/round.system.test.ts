@@ -2,13 +2,13 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { buildPrograms } from '../../grade/build.ts';
 import { Session } from '../../grade/session.ts';
 import { type StudentMistake, studentRaft } from '../../mutants/student.test-helper.ts';
-import type { JobPlayers } from '../../round/player.ts';
 import { type LabChoice, type LabResults, labGradeOf } from '../../round/results.ts';
 import { LabRound, type RoundOptions } from '../../round/round.ts';
+import type { Workers } from '../../round/runner.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { inFiles } from './in-files.ts';
 import { resultLines } from './plain-output.ts';
-import { inThisProcess, inWorkers } from './players.ts';
+import { inThisProcess, inWorkers } from './workers.ts';
 
 function choiceOf(folder: string, ...scenario: string[]): LabChoice {
   return { labs: selectLabs({ scenario }), folder, isWhole: false, past: [], earlier: [] };
@@ -58,7 +58,7 @@ it('finished labs end in "done", and not in a report about a lab that is not beg
 });
 
 describe('a worker', () => {
-  let players: JobPlayers;
+  let players: Workers;
   beforeAll(async () => {
     players = await inWorkers(1);
   });

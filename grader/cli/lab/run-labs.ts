@@ -3,18 +3,18 @@
 import { url } from 'node:inspector';
 import { readableSpec } from '../../conformance/spec-source.ts';
 import { defaultJobs } from '../../process/capacity.ts';
-import type { JobPlayers } from '../../round/player.ts';
 import { labsBefore } from '../../round/results.ts';
 import { LabRound } from '../../round/round.ts';
+import type { Workers } from '../../round/runner.ts';
 import type { Lab } from '../../run/lab.ts';
 import { checkCompiler } from '../../sandbox/compiler.ts';
 import { typeErrors } from '../../types/type-errors.ts';
 import { withoutRules } from '../common/selection.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
-import { coursePlayers } from './course-players.ts';
+import { courseWorkers } from './course-workers.ts';
 import { inFiles } from './in-files.ts';
 import { PlainPrinter } from './play-labs.ts';
-import { inThisProcess, inWorkers } from './players.ts';
+import { inThisProcess, inWorkers } from './workers.ts';
 
 export interface LabOptions {
   /** The folder that contains `raft.ts`. */
@@ -44,7 +44,7 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
   const choice = { labs, earlier, course, folder, past, isWhole, onOwnRaft };
   const { length } = [...earlier, ...labs].flatMap(({ scenarios }) => scenarios);
   // The screen of `--watch` can go on to any later lab of the course.
-  const players = coursePlayers(course ?? labs, () => codePlayers(Math.min(jobs, length)));
+  const players = courseWorkers(course ?? labs, () => codeWorkers(Math.min(jobs, length)));
   const running = new AbortController();
   try {
     if (watch) {
@@ -68,7 +68,7 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
   }
 }
 
-async function codePlayers(workers: number): Promise<JobPlayers> {
+async function codeWorkers(workers: number): Promise<Workers> {
   // No change to the submission would help if one of these is broken.
   await Promise.all([checkCompiler(), readableSpec()]);
   const isDebugged = url() !== undefined;

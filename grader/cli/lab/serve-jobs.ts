@@ -7,14 +7,12 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import type { SpecSource } from '../../conformance/spec-query.ts';
+import type { JobReport } from '../../grade/jobs.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts';
-import { BundleLoader } from '../../round/bundle-loader.ts';
-import type { LabJob } from '../../round/jobs.ts';
-import { loadLabService } from '../../round/service-jobs.ts';
-import { type MainFile, RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
+import type { BatchDoer, JobBatch } from '../../round/batch.ts';
+import { rememberBuiltIns } from '../../round/built-ins.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import type { Bundle } from '../../sandbox/bundle.ts';
-import { doJob, type LabCode } from './lab-code.ts';
+import { type LabBundles, loadBundles } from './lab-code.ts';
 
 /** The file descriptor of the pipe for answers. */
 const ANSWERS = 3;
@@ -27,18 +25,14 @@ interface LabWorkerStart {
   readonly specification: SpecSource;
 }
 
-/** One version of the student's code. */
-export type LabBundles = Readonly<Partial<Record<MainFile, Bundle>>>;
-
 export interface LabRequest {
-  readonly folder: string;
   /** The file with the {@link LabBundles}, as JSON. */
   readonly file: string;
-  readonly job: LabJob;
+  readonly batch: JobBatch;
 }
 
 export type LabAnswer =
-  | { readonly kind: 'done'; readonly output: unknown }
+  | { readonly kind: 'done'; readonly reports: readonly JobReport[] }
   | { readonly kind: 'alive' }
   | { readonly kind: 'outdated' }
   /** The submission cannot be loaded, or the kit has a bug. */
@@ -52,32 +46,30 @@ export function serveLabJobs(): void {
   process.stdin.on('data', (piece: Buffer) => {
     for (const frame of reader.read(piece)) {
       if (server === null) server = new JobServer(frame as LabWorkerStart);
-      else void server.answer(frame as LabRequest);
+      else server.answer(frame as LabRequest);
     }
   });
 }
 
 class JobServer {
   readonly #start: LabWorkerStart;
-  readonly #loader: BundleLoader;
+  readonly #restoreBuiltIns = rememberBuiltIns();
   #file = '';
-  #code: LabCode | null = null;
+  #code: BatchDoer | null = null;
   #looked = 0;
   #signed = 0;
 
   constructor(start: LabWorkerStart) {
     this.#start = start;
-    this.#loader = new BundleLoader(start.specification, () => this.#tick());
     writeFrame(ANSWERS, READY);
   }
 
-  async answer({ folder, file, job }: LabRequest): Promise<void> {
+  answer({ file, batch }: LabRequest): void {
     try {
       if (file !== this.#file) this.#code = null;
       this.#file = file;
-      this.#code ??= this.#load(folder);
-      const output = await doJob(job, this.#code, () => this.#tick());
-      this.#send({ kind: 'done', output });
+      this.#code ??= this.#load();
+      this.#send({ kind: 'done', reports: this.#code(batch, () => this.#tick()) });
     } catch (error) {
       if (!existsSync(file)) this.#send({ kind: 'outdated' });
       else if (error instanceof SubmissionError)
@@ -87,16 +79,10 @@ class JobServer {
     }
   }
 
-  #load(folder: string): LabCode {
+  #load(): BatchDoer {
     const bundles: LabBundles = JSON.parse(readFileSync(this.#file, 'utf8'));
-    const { [RAFT_FILE]: raft, [SERVICE_FILE]: service } = bundles;
-    const loader = this.#loader;
-    loader.restoreBuiltIns();
-    return {
-      folder,
-      raft: raft && loader.load(folder, raft),
-      service: service && loader.ticking(loadLabService(service)),
-    };
+    this.#restoreBuiltIns();
+    return loadBundles(bundles, this.#start.specification);
   }
 
   /** @throws Error if the bundle is outdated. */

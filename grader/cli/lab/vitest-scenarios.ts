@@ -4,51 +4,68 @@ import { basename, dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { labs } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
-import { explained } from '../../conformance/explained.ts';
-import { brokenRule } from '../../conformance/unspecified.ts';
 import { newestLab } from '../../explore/newest-lab.ts';
-import {
-  describeFailure,
-  type LoadedSubmission,
-  playScenario,
-} from '../../grade/local/in-process.ts';
+import type { JobReport, RunJob } from '../../grade/jobs.ts';
+import { doJobs, type LoadedSubmission } from '../../grade/local/in-process.ts';
 import { loadSubmission } from '../../grade/local/load-submission.ts';
 import { readModule } from '../../grade/module-file.ts';
 import { ModuleJudge } from '../../grade/module-judge.ts';
+import {
+  briefFailure,
+  describedFailure,
+  describeJob,
+  diagnoseJobs,
+  diagnosisOf,
+  gradeOf,
+  playJobs,
+} from '../../grade/scenario-jobs.ts';
 import { quietly } from '../../grade/worker/console.ts';
+import { raftRuns } from '../../grade/worker/raft-runs.ts';
 import { failuresOf } from '../../report/failures.ts';
 import { briefly, failureReport } from '../../report/terminal.ts';
+import type { BatchDoer } from '../../round/batch.ts';
 import {
   fileOf,
   isServiceLab,
   type Lab,
   moduleOf,
   SERVICE_FILE,
+  scenarioIn,
   serviceLabs,
 } from '../../run/lab.ts';
 import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import { usualRaft } from '../places.ts';
-import { doJob, type LabCode, loadCode } from './lab-code.ts';
+import { loadCode } from './lab-code.ts';
 
-/** Plays a scenario. Returns the report of its failure, or `null` if it passes. */
+/** Plays a scenario on a Raft. Returns the report of its failure, or `null` if it passes. */
 export function reportOf(
   lab: Lab,
   scenario: Scenario,
-  submission: LoadedSubmission,
+  { folder, subject, specification }: LoadedSubmission,
 ): string | null {
-  const grade = playScenario(lab, scenario, submission);
+  const doJob = raftRuns(subject, {
+    labs: [{ ...lab, scenarios: [scenario, ...lab.scenarios] }],
+    specification,
+  });
+  return reportWith((jobs) => doJobs(doJob, jobs), scenario, { lab, folder });
+}
+
+function reportWith(
+  run: (jobs: readonly RunJob[]) => readonly JobReport[],
+  scenario: Scenario,
+  { lab, folder }: { readonly lab: Lab; readonly folder: string },
+): string | null {
+  const grade = gradeOf(scenario, run(playJobs(scenario)));
   if (grade.failure === null) return null;
   const [failure] = failuresOf([grade]);
   if (failure === undefined) return briefly(grade);
-  const { shorter, whole, details } = describeFailure(failure, lab, submission);
-  const broken = brokenRule(scenario, failure.result);
-  const specification = explained(submission.specification(), shorter ?? whole, {
-    broken,
-    labs: [lab],
-  });
-  return failureReport({ ...details, specification }, (_, text) => text).join('\n');
+  const [report] = run([describeJob(failure, PICTURED_EVENTS)]);
+  const traced = describedFailure(briefFailure(failure, lab, folder), lab, report);
+  const specification = diagnosisOf(run(diagnoseJobs(traced, lab)));
+  return failureReport({ ...traced.details, specification }, (_, text) => text).join('\n');
 }
 
 /** The body of a test. It gets the id of a scenario, and vitest's function `skip`. */
@@ -110,8 +127,8 @@ export function exerciseTest(lab: Lab, file: string, isAsked: boolean): Scenario
  *   counts as started when its first scenario passes with all seeds.
  */
 export function serviceTest(lab: Lab, folder: string, isAsked: boolean): ScenarioTest {
-  let loading: Promise<LabCode> | undefined;
-  let first: Promise<ScenarioGrade> | undefined;
+  let loading: Promise<BatchDoer> | undefined;
+  let first: ScenarioGrade | undefined;
   return async (id, skip) => {
     const notStarted = `You have not started lab ${lab.id}. To play it: npx raft-lab lab ${lab.id}`;
     if (!isAsked && !existsSync(join(folder, SERVICE_FILE))) return skip(notStarted);
@@ -119,22 +136,18 @@ export function serviceTest(lab: Lab, folder: string, isAsked: boolean): Scenari
     const code = await loading;
     // Lets vitest report the previous test.
     await setImmediate();
-    const job = { lab: lab.id, past: [] };
-    const play = (scenario: string): Promise<ScenarioGrade> =>
-      doJob({ ...job, kind: 'play', input: { scenario, isBrief: false } }, code);
+    const run = (jobs: readonly RunJob[]): readonly JobReport[] => code({ lab: lab.id, jobs });
+    const scenario = scenarioIn([lab], id);
     if (!isAsked) {
-      first ??= play(lab.scenarios[0]?.id ?? id);
-      const { verdict } = await first;
+      const [basic = scenario] = lab.scenarios;
+      first ??= gradeOf(basic, run(playJobs(basic)));
+      const { verdict } = first;
       const isFirstLab = lab === serviceLabs(allLabs)[0];
       if (isFirstLab ? verdict === 'not written yet' : verdict !== 'passed')
         return skip(notStarted);
     }
-    const grade = await play(id);
-    if (grade.failure === null) return;
-    const [input] = failuresOf([grade]);
-    if (input === undefined) throw failure(briefly(grade));
-    const { details } = await doJob({ ...job, kind: 'describe', input }, code);
-    throw failure(failureReport(details, (_, text) => text).join('\n'));
+    const report = reportWith(run, scenario, { lab, folder });
+    if (report !== null) throw failure(report);
   };
 }
 

@@ -8,8 +8,6 @@ import { failuresOf } from '../../report/failures.ts';
 import { resultsText } from '../../report/results.ts';
 import { failureReport, totals, wrapText } from '../../report/terminal.ts';
 import { load } from '../../sandbox/load.ts';
-import { traceText } from '../../trace/file.ts';
-import type { Recorded } from '../../trace/lines.ts';
 import { withPicture } from '../common/picture.ts';
 import { selectLabs } from '../common/selection.ts';
 import { paint, print } from '../common/terminal.ts';
@@ -65,10 +63,10 @@ export async function wrongRaftLines(): Promise<readonly string[] | null> {
   const submission = { folder: mutant.id, subject, specification: () => null };
   const [failure] = failuresOf([playScenario(lab, scenario, submission, 1)]);
   if (failure === undefined) return null;
-  const { details, shorter, whole } = describeFailure(failure, lab, submission);
+  const { details, traces } = describeFailure(failure, lab, submission);
   // The wrong Raft has no folder, so no command can play it again.
   const { about: _story, ...told } = { ...details, replay: null };
-  const report = await withPicture(told, { shortest: textOf(shorter), whole: textOf(whole) });
+  const report = await withPicture(told, traces);
   return [
     ...wrapText(`Now the same Raft with one bug. ${mutant.story}`),
     '',
@@ -80,8 +78,4 @@ export async function wrongRaftLines(): Promise<readonly string[] | null> {
 function fitted(line: string): readonly string[] {
   const indent = /^ */.exec(line)?.[0] ?? '';
   return line.length <= COLUMNS ? [line] : line.replace('; ', `\n${indent}`).split('\n');
-}
-
-function textOf(run: Recorded | null): string | null {
-  return run === null ? null : traceText(run);
 }

@@ -1,14 +1,14 @@
 /** Plays a round now and after each save. A new round ends the one before it, and plays the last failure first. */
 
-import type { JobPlayers } from '../../round/player.ts';
 import { type LabChoice, type LabResults, labsBefore } from '../../round/results.ts';
 import { LabRound } from '../../round/round.ts';
+import type { Workers } from '../../round/runner.ts';
 import { typeErrors } from '../../types/type-errors.ts';
 import { inFiles } from '../lab/in-files.ts';
 import { watchSaves } from './saves.ts';
 
 export interface RoundsOptions {
-  readonly players: JobPlayers;
+  readonly players: Workers;
   /** Plays a round, and shows it. `first` is the argument of {@link LabRound.play}. */
   play(round: LabRound, first: string | undefined): Promise<unknown>;
   onResults(results: LabResults): void;

@@ -8,13 +8,13 @@ import {
 import { type TerminalSize, widthOf } from '../../report/columns.ts';
 import type { Painter } from '../../report/terminal.ts';
 import { hintsFor } from '../../round/hints.ts';
-import type { JobPlayers } from '../../round/player.ts';
 import type { LabChoice, LabResults } from '../../round/results.ts';
 import { LabRound } from '../../round/round.ts';
+import type { Workers } from '../../round/runner.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { inFiles } from '../lab/in-files.ts';
 import { resultLines } from '../lab/plain-output.ts';
-import { inThisProcess, inWorkers } from '../lab/players.ts';
+import { inThisProcess, inWorkers } from '../lab/workers.ts';
 import { afterKey } from './keys.ts';
 import { screenRows } from './screen.ts';
 import type { ScreenState } from './views.ts';
@@ -23,7 +23,7 @@ const USUAL = { columns: 80, rows: 24 };
 const paint: Painter = (_, text) => text;
 
 /** Plays until the next thing has its steps. */
-async function firstReport(choice: LabChoice, players: JobPlayers): Promise<LabResults> {
+async function firstReport(choice: LabChoice, players: Workers): Promise<LabResults> {
   const running = new AbortController();
   const onResults = ({ next }: LabResults): void => {
     if (next?.failure?.steps !== undefined) running.abort();
@@ -136,7 +136,7 @@ describe('the screen', () => {
 });
 
 describe('in 80 columns and 24 rows', () => {
-  let players: JobPlayers;
+  let players: Workers;
   beforeAll(async () => {
     players = await inWorkers(1);
   });

@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import type { JobPlayers } from '../../round/player.ts';
 import { type LabChoice, type LabResults, labAfter, noResults } from '../../round/results.ts';
+import type { Workers } from '../../round/runner.ts';
 import { moduleOf } from '../../run/lab.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { paint, print } from '../common/terminal.ts';
@@ -19,7 +19,7 @@ import type { ScreenState } from './views.ts';
 const FRAME_MS = 100;
 
 export interface WatchLabsOptions {
-  readonly players: JobPlayers;
+  readonly players: Workers;
   /** Opens the picture of each failure. */
   readonly open: boolean;
 }

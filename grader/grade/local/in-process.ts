@@ -1,21 +1,27 @@
-/** Plays scenarios in this process, one after another, so that a student can attach a debugger. */
-import { judged } from '../../conformance/judged-scenario.ts';
+/** Does the grader's jobs in this process, one after another, so that a student can attach a debugger. */
 import type { OpenSpecification } from '../../conformance/spec-query.ts';
-import type { FailureDetails } from '../../report/failure-text.ts';
 import type { Failure } from '../../report/failures.ts';
-import { replayHint } from '../../report/replay-hint.ts';
-import { checkDeterminism } from '../../run/determinism.ts';
 import type { Lab } from '../../run/lab.ts';
-import { play } from '../../run/play.ts';
-import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
+import type { ScenarioGrade } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
-import type { Schedule } from '../../run/schedule.ts';
 import type { Subject } from '../../run/subject.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import { load } from '../../sandbox/load.ts';
-import type { Recorded } from '../../trace/lines.ts';
-import { overheard, quietly } from '../worker/console.ts';
-import { describeFailedRun } from '../worker/describe-run.ts';
+import type { JobReport, RunJob } from '../jobs.ts';
+import {
+  briefFailure,
+  describedFailure,
+  describeJob,
+  gradeOf,
+  playJobs,
+  type TracedFailure,
+} from '../scenario-jobs.ts';
+import { quietly } from '../worker/console.ts';
+import type { JobDoer } from '../worker/job-doer.ts';
+import { raftRuns } from '../worker/raft-runs.ts';
+
+/** The number of handler calls between two signs of life. */
+const CALLS_PER_SIGN = 16;
 
 export interface LoadedSubmission {
   readonly folder: string;
@@ -37,71 +43,42 @@ export function loadBundle(
   };
 }
 
-interface ScenarioPlayer extends Omit<LoadedSubmission, 'folder'> {
-  /** Repeats the steps of the first run, as a grading does. */
-  readonly checksDeterminism?: boolean;
+/**
+ * Does jobs, and discards the submission's output.
+ *
+ * @param alive - Called often, for a watchdog.
+ */
+export function doJobs(
+  doJob: JobDoer,
+  jobs: readonly RunJob[],
+  alive = (): void => {},
+): readonly JobReport[] {
+  let calls = 0;
+  const calling = (): void => {
+    if (++calls % CALLS_PER_SIGN === 0) alive();
+  };
+  return quietly(() => jobs.map((job) => doJob(job, { calling, alive, keepTrace() {} })));
 }
 
-/** Plays a scenario and discards the submission's output. By default, it plays all seeds of the scenario. */
+/** Plays a scenario on a Raft, by default with all its seeds. The scenario need not be one of the lab's own. */
 export function playScenario(
   lab: Lab,
   scenario: Scenario,
-  { subject, specification, checksDeterminism = false }: ScenarioPlayer,
+  { subject, specification }: Omit<LoadedSubmission, 'folder'>,
   seeds = scenario.seeds,
 ): ScenarioGrade {
-  const run = { ...judged(lab, scenario, specification), subject };
-  const results = quietly(() =>
-    Array.from({ length: seeds }, (_, at) =>
-      checkDeterminism(
-        play({ ...run, seed: at + 1, record: checksDeterminism && at === 0 }),
-        subject,
-      ),
-    ),
-  );
-  return gradeScenario(scenario, results);
+  const labs = [{ ...lab, scenarios: [scenario, ...lab.scenarios] }];
+  const doJob = raftRuns(subject, { labs, specification });
+  return gradeOf(scenario, doJobs(doJob, playJobs(scenario, { seeds })));
 }
 
-/** A failure with everything that its report shows. */
-export interface DescribedFailure {
-  readonly details: FailureDetails;
-  /** The shortest run that fails in the same way, if there is one. */
-  readonly shorter: Recorded | null;
-  /** The original run; `null` for a saved schedule. */
-  readonly whole: Recorded | null;
-  /** The schedule of the shortest run, if a search found the failure. */
-  readonly finding?: Schedule | undefined;
-}
-
-/** Plays the failed run of a scenario again, and describes it. */
+/** Plays the failed run of a Raft again, and describes it. */
 export function describeFailure(
-  { scenario: grade, result: run }: Failure,
+  failure: Failure,
   lab: Lab,
   { folder, subject, specification }: LoadedSubmission,
-): DescribedFailure {
-  const found = lab.scenarios.find(({ id }) => id === grade.id);
-  if (found === undefined) throw new Error(`lab ${lab.id} has no scenario ${grade.id}`);
-  const { seed } = run;
-  const { scenario, ...rules } = judged(lab, found, specification);
-  const [result, output] = overheard((listener) =>
-    play({
-      ...rules,
-      scenario,
-      seed,
-      subject,
-      properties: [listener, ...rules.properties],
-      record: true,
-    }),
-  );
-  const { steps, code, shorter, schedule } = describeFailedRun(
-    result,
-    { ...rules, subject },
-    { output },
-  );
-  const replay = replayHint(folder, run);
-  // The report shows one run, so the verdict text must come from that run.
-  const shown = { ...run, text: shorter?.ended?.text ?? run.text };
-  const details = { scenario: grade, run: shown, code, steps, about: scenario.story, replay };
-  const { recording } = result;
-  const whole = recording === null ? null : { ...recording, ended: result };
-  return { details, shorter, whole, finding: recording?.schedule && schedule };
+): TracedFailure {
+  const doJob = raftRuns(subject, { labs: [lab], specification });
+  const [report] = doJobs(doJob, [describeJob(failure, Number.POSITIVE_INFINITY)]);
+  return describedFailure(briefFailure(failure, lab, folder), lab, report);
 }

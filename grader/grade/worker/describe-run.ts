@@ -61,11 +61,11 @@ export function describeFailedRun(
  */
 export function describeSchedule(
   schedule: Schedule,
-  { subject, properties }: Judged,
+  judged: Judged,
   name?: string,
 ): Pick<PlayedSchedule, 'events' | 'ended'> & Pick<DescribedRun, 'steps'> {
   const [{ events, untimed, ended }, output] = overheard((listener) =>
-    playSchedule(schedule, { subject, properties: [listener, ...properties] }),
+    playSchedule(schedule, { ...judged, properties: [listener, ...judged.properties] }),
   );
   if (ended === null) return { steps: [], events, ended };
   const run = { steps: schedule.steps.length, events, untimed, ended };

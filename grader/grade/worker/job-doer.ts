@@ -1,4 +1,9 @@
-/** The interface between a worker's protocol (`serve.ts`) and the code that plays a Raft or a service. */
+/** The interface between the protocols of workers and the code that plays one kind of lab. */
+import type { OpenSpecification } from '../../conformance/spec-query.ts';
+import type { Lab } from '../../run/lab.ts';
+import type { Subject } from '../../run/subject.ts';
+import type { Bundle } from '../../sandbox/bundle.ts';
+import type { LoadOptions } from '../../sandbox/load.ts';
 import type { JobReport, RunJob } from '../jobs.ts';
 
 /** Callbacks that report a worker's activity during a job. */
@@ -15,3 +20,27 @@ export interface JobWatch extends JobSignals {
 }
 
 export type JobDoer = (job: RunJob, watch: JobWatch) => JobReport;
+
+/** Everything that jobs need beside the submission's code. */
+export interface JobSetting {
+  readonly labs: readonly Lab[];
+  readonly specification: OpenSpecification;
+  /** Another Raft. It runs on every second server beside a Raft, and in place of the ideal log under a service. */
+  readonly raft?: Subject | undefined;
+}
+
+/** A submission's code in memory. */
+export type LoadedWork = (setting: JobSetting) => JobDoer;
+
+/** @throws SubmissionError if the code cannot be loaded. */
+export type Loader = (bundle: Bundle, options: LoadOptions) => LoadedWork;
+
+export function loaderOf<Code>(
+  load: (bundle: Bundle, options: LoadOptions) => Code,
+  jobs: (code: Code, setting: JobSetting) => JobDoer,
+): Loader {
+  return (bundle, options) => {
+    const code = load(bundle, options);
+    return (setting) => jobs(code, setting);
+  };
+}

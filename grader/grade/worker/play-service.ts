@@ -1,6 +1,6 @@
-/** Plays one run of lab 3, for a grading or for `raft-lab lab`. */
+/** Plays one run of lab 3. */
 import { nondeterministic } from '../../run/determinism.ts';
-import type { Lab } from '../../run/lab.ts';
+import { type Lab, scenarioIn } from '../../run/lab.ts';
 import type { RunResult } from '../../run/verdict.ts';
 import { playService } from '../../service/play.ts';
 import { firstNodeDivergence, handlerOfCall } from '../../service/replay.ts';
@@ -43,9 +43,7 @@ export function plainResult(played: ServiceResult): RunResult {
 }
 
 export function serviceScenarioIn(labs: readonly Lab[], id: string): ServiceScenario {
-  const scenario = labs.flatMap(({ scenarios }) => scenarios).find((one) => one.id === id);
-  if (scenario === undefined || !isServiceScenario(scenario)) {
-    throw new Error(`lab 3 has no scenario ${id}`);
-  }
+  const scenario = scenarioIn(labs, id);
+  if (!isServiceScenario(scenario)) throw new Error(`lab 3 has no scenario ${id}`);
   return scenario;
 }

@@ -8,12 +8,11 @@
 
 import { compiledOnce } from '../../conformance/spec-query.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts';
-import { type Lab, raftLabs, SERVICE_FILE, serviceLabs } from '../../run/lab.ts';
+import { fileOf, type Lab, RAFT_FILE } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import { completeStack, lockDown } from '../../sandbox/compartment.ts';
 import { load } from '../../sandbox/load.ts';
-import { loadService } from '../../sandbox/load-service.ts';
 import { RunHash } from '../../trace/hash.ts';
 import {
   type JobRequest,
@@ -26,8 +25,7 @@ import {
 } from '../jobs.ts';
 import { type ScenarioLibrary, withScripts } from '../private/load.ts';
 import type { JobDoer, JobWatch } from './job-doer.ts';
-import { raftJobs } from './raft-jobs.ts';
-import { serviceJobs } from './service-jobs.ts';
+import { LOADERS } from './loaders.ts';
 
 /** The file descriptor of the pipe for reports. */
 const REPORTS = 3;
@@ -67,22 +65,19 @@ async function openContext(
   { rafts, specification, privateScripts = [], token }: WorkerStart,
 ): Promise<WorkerContext> {
   const send: SendToGrader = (message) => writeFrame(REPORTS, frameOf(token, message));
-  const { main, bundle, beside, sandbox } = rafts;
+  const { main = RAFT_FILE, bundle, beside, sandbox } = rafts;
   const confined = sandbox !== 'none';
   // Warms up hashing, which is ten times slower in V8 if it first runs after the lockdown.
   new RunHash().digest();
   if (confined) await lockDown();
   writeFrame(REPORTS, READY);
   try {
-    const doJob =
-      main === SERVICE_FILE
-        ? serviceJobs(serviceLabs(labs), loadService(bundle, { confined }))
-        : raftJobs({
-            labs: withScripts(raftLabs(labs), privateScripts, library),
-            subject: load(bundle, { confined }),
-            beside: beside && load(beside, { confined }),
-            specification: compiledOnce(specification),
-          });
+    const own = labs.filter((lab) => fileOf(lab) === main);
+    const doJob = LOADERS[main](bundle, { confined })({
+      labs: withScripts(own, privateScripts, library),
+      specification: compiledOnce(specification),
+      raft: beside === null ? undefined : load(beside, { confined }),
+    });
     return { doJob, send, pieces: piecesOf([]) };
   } catch (error) {
     if (error instanceof SubmissionError) {

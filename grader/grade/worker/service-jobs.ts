@@ -1,5 +1,4 @@
 /** The jobs of a worker that plays a service and its clients. */
-import type { Lab } from '../../run/lab.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import type { LoadedService } from '../../sandbox/load-service.ts';
 import { playService } from '../../service/play.ts';
@@ -12,25 +11,24 @@ import {
 } from '../../service/trace/lines.ts';
 import { type ReplayedRun, shortLines } from '../jobs.ts';
 import { describeService } from './describe-service.ts';
-import type { JobDoer, JobSignals } from './job-doer.ts';
+import type { JobDoer, JobSetting, JobSignals } from './job-doer.ts';
 import { plainResult, playServiceRun, serviceScenarioIn } from './play-service.ts';
 import { nowText } from './replay-run.ts';
 
-export function serviceJobs(labs: readonly Lab[], subject: LoadedService): JobDoer {
+export function serviceJobs(subject: LoadedService, { labs, raft }: JobSetting): JobDoer {
   return (job, { calling, alive, keepTrace }) => {
     if (job.kind === 'replay') {
       const result = resultWithoutRun(job, 'passed', '');
       return { kind: 'replayed', result, ...replayed(job.trace, subject, calling) };
     }
-    const choice = {
-      scenario: serviceScenarioIn(labs, job.scenario),
-      seed: job.seed,
-      subject,
-      calling,
-    };
+    const scenario = serviceScenarioIn(labs, job.scenario);
+    const choice = { scenario, seed: job.seed, subject, raft, calling };
     switch (job.kind) {
-      case 'play':
-        return { kind: 'played', result: playServiceRun(choice, job.checkDeterminism) };
+      case 'play': {
+        const { search: _, ...script } = scenario.script;
+        const run = job.skipsSearch ? { ...choice, scenario: { ...scenario, script } } : choice;
+        return { kind: 'played', result: playServiceRun(run, job.checkDeterminism) };
+      }
       case 'describe':
         return describeService(choice, { traceUpTo: job.traceUpTo, alive });
       case 'record': {

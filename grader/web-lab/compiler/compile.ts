@@ -1,16 +1,12 @@
 /** Bundles a submission in a browser, where esbuild would be a download of megabytes. */
-import { type MainFile, RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
+import { RAFT_FILE } from '../../run/lab.ts';
+import { kindOfFile, type MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import { checked } from '../../sandbox/checked.ts';
 import type { SourceFiles } from '../lab-site.ts';
 import { link } from './link.ts';
 import { modulesFrom } from './module-graph.ts';
-
-const EXPORTS: Readonly<Record<MainFile, string>> = {
-  [RAFT_FILE]: '`export const raft: Raft = { ... }`',
-  [SERVICE_FILE]: 'the exports `service` and `client`',
-};
 
 /**
  * The counterpart of `bundle` in `sandbox/bundle.ts`. `compile.system.test.ts` compares the two.
@@ -20,7 +16,7 @@ const EXPORTS: Readonly<Record<MainFile, string>> = {
  */
 export function compile(files: SourceFiles, main: MainFile = RAFT_FILE): Bundle {
   if (!Object.hasOwn(files, main)) {
-    throw new SubmissionError(`there is no ${main}. Add it, with ${EXPORTS[main]}.`);
+    throw new SubmissionError(`there is no ${main}. Add it, with ${kindOfFile(main).exports}.`);
   }
   const { script, sourceMap } = link(modulesFrom(main, files));
   return { name: 'skeleton', ...checked(script, sourceMap), sourceMap };

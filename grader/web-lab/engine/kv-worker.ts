@@ -1,10 +1,8 @@
 /** The program of a worker of the lab page that plays a service. It loads when lab 3 is opened. */
-import { doServiceJob, loadLabService } from '../../round/service-jobs.ts';
-import { SERVICE_FILE } from '../../run/lab.ts';
+import { allLabs } from '../../../labs/optional.ts';
+import { loaderOf } from '../../grade/worker/job-doer.ts';
+import { serviceJobs } from '../../grade/worker/service-jobs.ts';
+import { loadService } from '../../sandbox/load-service.ts';
 import { serveJobs } from './serve-jobs.ts';
 
-serveJobs(SERVICE_FILE, (bundle, loader) => {
-  loader.restoreBuiltIns();
-  const submission = { folder: bundle.name, subject: loader.ticking(loadLabService(bundle)) };
-  return (job, host) => doServiceJob(job, submission, host);
-});
+serveJobs('kv.ts', loaderOf(loadService, serviceJobs), allLabs);

@@ -1,6 +1,6 @@
 /** The messages between the lab page and its workers. */
 import type { SpecSource } from '../../conformance/spec-query.ts';
-import type { LabJob } from '../../round/jobs.ts';
+import type { JobBatch } from '../../round/batch.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import type { SourceFiles } from '../lab-site.ts';
 
@@ -8,8 +8,8 @@ export type WebRequest =
   /** The first message. */
   | { readonly kind: 'start'; readonly specification: SpecSource }
   | { readonly kind: 'compile'; readonly files: SourceFiles }
-  /** Without a bundle, the job is for the one before. */
-  | { readonly kind: 'job'; readonly job: LabJob; readonly bundle?: Bundle };
+  /** Without a bundle, the batch is for the one before. */
+  | { readonly kind: 'jobs'; readonly batch: JobBatch; readonly bundle?: Bundle };
 
 export type WebAnswer =
   | { readonly kind: 'done'; readonly output: unknown }

@@ -1,47 +1,50 @@
 /** The part that the workers for a Raft and for a service share. They compile the student's code, and do jobs on it. */
-import { BundleLoader } from '../../round/bundle-loader.ts';
-import type { JobHost, LabJob } from '../../round/jobs.ts';
-import type { MainFile } from '../../run/lab.ts';
+import { compiledOnce, type SpecSource } from '../../conformance/spec-query.ts';
+import { quietly } from '../../grade/worker/console.ts';
+import type { Loader } from '../../grade/worker/job-doer.ts';
+import { type BatchDoer, batchDoer } from '../../round/batch.ts';
+import { rememberBuiltIns } from '../../round/built-ins.ts';
+import type { Lab } from '../../run/lab.ts';
+import type { MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import type { Bundle } from '../../sandbox/bundle.ts';
 import { compile } from '../compiler/compile.ts';
 import type { WebAnswer, WebRequest } from './protocol.ts';
 
 /** The time between two signs of life, in milliseconds. */
 const SIGN_MS = 500;
 
-/** Does a job on loaded code. */
-type LoadedJobs = (job: LabJob, host: JobHost) => unknown;
-
 let signed = 0;
 
 /** Answers the page's requests for the code that begins at `main`. */
-export function serveJobs(
-  main: MainFile,
-  load: (bundle: Bundle, loader: BundleLoader) => LoadedJobs,
-): void {
-  let loader: BundleLoader | null = null;
-  let doJob: LoadedJobs | null = null;
+export function serveJobs(main: MainFile, load: Loader, labs: readonly Lab[]): void {
+  const restoreBuiltIns = rememberBuiltIns();
+  let source: SpecSource | null = null;
+  let doBatch: BatchDoer | null = null;
   function outputOf(request: WebRequest): unknown {
     switch (request.kind) {
       case 'start':
-        loader = new BundleLoader(request.specification, alive);
+        source = request.specification;
         return null;
       case 'compile':
-        loader?.restoreBuiltIns();
-        doJob = null;
+        restoreBuiltIns();
+        doBatch = null;
         return compile(request.files, main);
-      case 'job': {
-        const { job, bundle } = request;
-        if (bundle !== undefined) doJob = loader && load(bundle, loader);
-        if (doJob === null) throw new Error('there is no code yet');
-        return doJob(job, { alive, checksDeterminism: true });
+      case 'jobs': {
+        const { batch, bundle } = request;
+        if (bundle !== undefined) {
+          restoreBuiltIns();
+          const work = quietly(() => load(bundle, { copied: true }));
+          // A specification keeps every value that it has computed, so each bundle gets a new one.
+          doBatch = batchDoer(work, { labs, specification: compiledOnce(source) });
+        }
+        if (doBatch === null) throw new Error('there is no code yet');
+        return doBatch(batch, alive);
       }
     }
   }
-  addEventListener('message', async ({ data }: MessageEvent<WebRequest>) => {
+  addEventListener('message', ({ data }: MessageEvent<WebRequest>) => {
     try {
-      send({ kind: 'done', output: await outputOf(data) });
+      send({ kind: 'done', output: outputOf(data) });
     } catch (error) {
       if (error instanceof SubmissionError) send({ kind: 'unloadable', text: error.message });
       else send({ kind: 'fault', text: `${error}` });

@@ -1,6 +1,7 @@
 /** One worker of the lab page, as the page sees it. It is replaced if it hangs, dies, or works on outdated code. */
-import type { LabJob } from '../../round/jobs.ts';
-import { KilledJob } from '../../round/player.ts';
+import type { JobReport } from '../../grade/jobs.ts';
+import type { JobBatch } from '../../round/batch.ts';
+import { KilledJob } from '../../round/runner.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
 import { LAB_FILES, type SourceFiles } from '../lab-site.ts';
@@ -67,16 +68,16 @@ export class WatchedWorker {
     }
   }
 
-  /** Returns the output of a job. See `JobPlayer` for the errors. */
-  async do(job: LabJob, bundle: Bundle, signal: AbortSignal): Promise<unknown> {
+  /** Returns the reports on a batch. See `JobRunner` for the errors. */
+  async do(batch: JobBatch, bundle: Bundle, signal: AbortSignal): Promise<readonly JobReport[]> {
     const request = (): WebRequest => {
       const isLoaded = bundle === this.#bundle;
       this.#bundle = null;
-      return isLoaded ? { kind: 'job', job } : { kind: 'job', job, bundle };
+      return isLoaded ? { kind: 'jobs', batch } : { kind: 'jobs', batch, bundle };
     };
     const output = await this.request(request, signal);
     this.#bundle = bundle;
-    return output;
+    return output as readonly JobReport[];
   }
 
   close(): void {

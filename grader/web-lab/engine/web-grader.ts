@@ -2,9 +2,9 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { WorkQueue } from '../../process/work-queue.ts';
 import type { FailureDetails } from '../../report/failure-text.ts';
-import { type JobPlayer, pooledPlayer } from '../../round/player.ts';
 import { type LabResults, labsBefore } from '../../round/results.ts';
 import { type FailureKeeper, LabRound } from '../../round/round.ts';
+import { type JobRunner, pooledRunner } from '../../round/runner.ts';
 import { isRaftLab, isServiceLab, type Lab } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { Bundle } from '../../sandbox/bundle.ts';
@@ -86,10 +86,11 @@ export class WebGrader {
       players: {
         open: async () => {
           this.#refuseAfterCrash();
-          return tla?.player(lab, files, running.signal) ?? this.#open(lab, files, running.signal);
+          return tla?.runner(lab, files, running.signal) ?? this.#open(lab, files, running.signal);
         },
       },
       keeper: this.#keeper,
+      checksDeterminism: true,
       before,
       signal: running.signal,
       onResults: (results) => {
@@ -143,7 +144,7 @@ export class WebGrader {
     throw new SubmissionError(CRASHED);
   }
 
-  async #open(lab: Lab, files: SourceFiles, dropped: AbortSignal): Promise<JobPlayer> {
+  async #open(lab: Lab, files: SourceFiles, dropped: AbortSignal): Promise<JobRunner> {
     const all = { ...files, ...this.#contract };
     const queue = isServiceLab(lab) ? this.#kvQueue : this.#queue;
     const bundle = await queue.run((worker) => worker.compile(all, dropped), {
@@ -151,8 +152,8 @@ export class WebGrader {
     });
     dropped.throwIfAborted();
     if (isRaftLab(lab)) this.#bundle.value = bundle;
-    return pooledPlayer({ queue, size: this.#size }, dropped, (job, worker) =>
-      worker.do(job, bundle, dropped),
+    return pooledRunner({ queue, size: this.#size }, dropped, (batch, worker) =>
+      worker.do(batch, bundle, dropped),
     );
   }
 

@@ -1,9 +1,8 @@
 /** The parts of the page that only a lab with a TLA+ module needs. They load when such a lab is opened. */
 import type { Extension } from '@codemirror/state';
 import { WorkQueue } from '../../process/work-queue.ts';
-import { modulePlayer } from '../../round/module-player.ts';
-import { type JobPlayer, KilledJob } from '../../round/player.ts';
-import type { Lab } from '../../run/lab.ts';
+import { type JobRunner, KilledJob, runnerOf } from '../../round/runner.ts';
+import { type Lab, scenarioIn } from '../../run/lab.ts';
 import { textAt } from '../engine/isolated-worker.ts';
 import { WatchedWorker, type WorkerProgram } from '../engine/watched-worker.ts';
 import { LAB_FILES, type SourceFiles } from '../lab-site.ts';
@@ -33,9 +32,11 @@ export class TlaLab {
   readonly #checker = new WorkQueue({ size: 1, open: () => new WatchedWorker(PROGRAM) });
 
   /** Judges the exercises on the student's module. */
-  player(lab: Lab, files: SourceFiles, dropped: AbortSignal): JobPlayer {
+  runner(lab: Lab, files: SourceFiles, dropped: AbortSignal): JobRunner {
     const text = files[lab.file ?? ''] ?? '';
-    return modulePlayer(lab, ({ id, title, definition = '' }, record) => {
+    return runnerOf(({ kind, scenario }) => {
+      const { id, title, definition = '' } = scenarioIn([lab], scenario);
+      const record = kind !== 'play';
       const input = { text, scenario: { id, title, definition }, seed: 1, record };
       const judge = (worker: WatchedWorker) => {
         dropped.throwIfAborted();

@@ -1,23 +1,25 @@
 /** The places where the jobs of a round run: processes for `raft-lab lab`, and Web Workers for the lab page. */
+
+import type { JobReport, RunJob } from '../grade/jobs.ts';
 import { KILLS_MAX } from '../grade/kill-limit.ts';
 import type { WorkQueue } from '../process/work-queue.ts';
-import type { MainFile } from '../run/lab.ts';
+import type { MainFile } from '../run/lab-kinds.ts';
 import type { Verdict } from '../run/verdict.ts';
-import type { LabJob, LabJobs } from './jobs.ts';
+import type { JobBatch } from './batch.ts';
 
 /** Runs jobs on one version of the student's code. */
-export interface JobPlayer {
-  /** The number of jobs that run at the same time. */
+export interface JobRunner {
+  /** The number of batches that run at the same time. */
   readonly size: number;
   /**
-   * Jobs start in the order of the calls, urgent ones first.
+   * Batches start in the order of the calls, urgent ones first.
    *
    * @throws KilledJob, or SubmissionError if the code cannot be loaded.
    */
-  do<Kind extends keyof LabJobs>(job: LabJob<Kind>, urgent?: boolean): Promise<LabJobs[Kind][1]>;
+  do(batch: JobBatch, urgent?: boolean): Promise<readonly JobReport[]>;
 }
 
-export interface JobPlayers {
+export interface Workers {
   /**
    * Compiles the code in a folder as it is now.
    *
@@ -25,7 +27,7 @@ export interface JobPlayers {
    * @param mains - The files to bundle; `raft.ts` by default.
    * @throws SubmissionError if the code does not compile.
    */
-  open(folder: string, signal: AbortSignal, mains?: readonly MainFile[]): Promise<JobPlayer>;
+  open(folder: string, signal: AbortSignal, mains?: readonly MainFile[]): Promise<JobRunner>;
   close(): void;
 }
 
@@ -44,24 +46,28 @@ export class KilledJob extends Error {
   }
 }
 
+/** Gives each job of a batch to a function that has its own queue, such as the judge of a module. */
+export function runnerOf(doJob: (job: RunJob) => Promise<JobReport>): JobRunner {
+  return { size: 1, do: ({ jobs }) => Promise.all(jobs.map(doJob)) };
+}
+
 /** Gives jobs to the workers of a queue. After a few killed jobs, all others fail at once: each would take seconds. */
-export function pooledPlayer<Worker>(
+export function pooledRunner<Worker>(
   { queue, size }: { readonly queue: WorkQueue<Worker>; readonly size: number },
   signal: AbortSignal,
-  doJob: (job: LabJob, worker: Worker) => Promise<unknown>,
-): JobPlayer {
+  doBatch: (batch: JobBatch, worker: Worker) => Promise<readonly JobReport[]>,
+): JobRunner {
   const kills: KilledJob[] = [];
-  async function run(job: LabJob, worker: Worker): Promise<unknown> {
+  async function run(batch: JobBatch, worker: Worker): Promise<readonly JobReport[]> {
     signal.throwIfAborted();
     if (kills.length >= KILLS_MAX) throw kills[0];
-    return await doJob(job, worker).catch((error: unknown) => {
+    return await doBatch(batch, worker).catch((error: unknown) => {
       if (error instanceof KilledJob) kills.push(error);
       throw error;
     });
   }
   return {
     size,
-    do: <Kind extends keyof LabJobs>(job: LabJob<Kind>, urgent = false) =>
-      queue.run((worker) => run(job, worker), { urgent }) as Promise<LabJobs[Kind][1]>,
+    do: (batch, urgent = false) => queue.run((worker) => run(batch, worker), { urgent }),
   };
 }

@@ -5,35 +5,31 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { readableSpec } from '../../conformance/spec-source.ts';
 import { buildProgram } from '../../grade/build.ts';
-import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { temporaryFolder } from '../../process/cleanup.ts';
 import { WorkQueue } from '../../process/work-queue.ts';
-import { type JobPlayer, type JobPlayers, pooledPlayer } from '../../round/player.ts';
-import { type MainFile, RAFT_FILE } from '../../run/lab.ts';
-import { type Bundle, bundle } from '../../sandbox/bundle.ts';
-import { doJob, type LabCode, loadCode } from './lab-code.ts';
+import type { BatchDoer } from '../../round/batch.ts';
+import { type JobRunner, pooledRunner, type Workers } from '../../round/runner.ts';
+import { RAFT_FILE } from '../../run/lab.ts';
+import type { MainFile } from '../../run/lab-kinds.ts';
+import { bundlesOf, loadCode } from './lab-code.ts';
 import { LabWorker } from './lab-worker.ts';
 
 /** Plays in this process, where a debugger sees the code. */
-export const inThisProcess: JobPlayers = {
+export const inThisProcess: Workers = {
   open: async (folder, signal, mains = [RAFT_FILE]) =>
-    codePlayer(await loadCode(folder, mains), signal),
+    localRunner(await loadCode(folder, mains), signal),
   close() {},
 };
 
-export function playerOf(submission: LoadedSubmission, signal: AbortSignal): JobPlayer {
-  return codePlayer({ folder: submission.folder, raft: submission }, signal);
-}
-
-function codePlayer(code: LabCode, signal: AbortSignal): JobPlayer {
+export function localRunner(doBatch: BatchDoer, signal: AbortSignal): JobRunner {
   const queue = new WorkQueue({ size: 1, open: () => null });
   return {
     size: 1,
-    do: (job, urgent = false) =>
+    do: (batch, urgent = false) =>
       queue.run(
         async () => {
           await setImmediate(undefined, { signal });
-          return await doJob(job, code);
+          return doBatch(batch);
         },
         { urgent },
       ),
@@ -41,7 +37,7 @@ function codePlayer(code: LabCode, signal: AbortSignal): JobPlayer {
 }
 
 /** Starts `size` workers. They live until `close`. */
-export async function inWorkers(size: number): Promise<JobPlayers> {
+export async function inWorkers(size: number): Promise<Workers> {
   const [program, specification] = await Promise.all([
     buildProgram('grader/cli/entries/lab-worker.ts'),
     readableSpec(),
@@ -56,15 +52,16 @@ export async function inWorkers(size: number): Promise<JobPlayers> {
     folder: string,
     signal: AbortSignal,
     mains: readonly MainFile[] = [RAFT_FILE],
-  ): Promise<JobPlayer> {
-    const bundled: Partial<Record<MainFile, Bundle>> = {};
-    for (const main of mains) bundled[main] = await bundle(folder, { main });
+  ): Promise<JobRunner> {
+    const bundled = await bundlesOf(folder, mains);
     signal.throwIfAborted();
     const file = join(bundles, `${++versions}.json`);
     writeFileSync(file, JSON.stringify(bundled));
     signal.addEventListener('abort', () => rmSync(file, { force: true }));
-    return pooledPlayer({ queue, size }, signal, async (job, worker) =>
-      worker?.do({ folder, file, job }, signal),
+    return pooledRunner(
+      { queue, size },
+      signal,
+      async (batch, worker) => (await worker?.do({ file, batch }, signal)) ?? [],
     );
   }
 

@@ -1,0 +1,58 @@
+/** The workers of `raft-lab lab` for all labs of a course, whatever file they judge. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { notBegun } from '../../grade/jobs.ts';
+import { readModule } from '../../grade/module-file.ts';
+import { ModuleJudge } from '../../grade/module-judge.ts';
+import { type JobRunner, runnerOf, type Workers } from '../../round/runner.ts';
+import { fileOf, kindOf, type Lab, scenarioIn } from '../../run/lab.ts';
+import { kindOfFile } from '../../run/lab-kinds.ts';
+
+/**
+ * Gives the jobs of each lab with a module to a judge, and all other jobs to the workers for code.
+ *
+ * @param start - Starts the workers for code. It is called when the first round needs them.
+ */
+export function courseWorkers(labs: readonly Lab[], start: () => Promise<Workers>): Workers {
+  const judge = new ModuleJudge();
+  let starting: Promise<Workers> | null = null;
+  let started: Workers | null = null;
+  return {
+    async open(folder, signal, wanted = []) {
+      const isBegun = (file: string): boolean =>
+        kindOfFile(file).isRequired ?? existsSync(join(folder, file));
+      const mains = wanted.filter(isBegun);
+      if (mains.length > 0) {
+        starting ??= start();
+        started = await starting;
+      }
+      const code = mains.length > 0 ? await started?.open(folder, signal, mains) : undefined;
+      const runners = new Map<string, JobRunner>();
+      for (const lab of labs) {
+        const file = fileOf(lab);
+        if (kindOf(lab).form === 'module') {
+          const module = await readModule(folder, file);
+          const runner = runnerOf(({ kind, scenario }) =>
+            judge.judge(module, scenarioIn([lab], scenario), { record: kind !== 'play', signal }),
+          );
+          runners.set(lab.id, runner);
+        } else if (!isBegun(file)) {
+          const runner = runnerOf(async (job) => notBegun(job, file));
+          runners.set(lab.id, runner);
+        }
+      }
+      return {
+        size: code?.size ?? 1,
+        do(batch, urgent) {
+          const runner = runners.get(batch.lab) ?? code;
+          if (runner === undefined) throw new Error(`lab ${batch.lab} has no workers`);
+          return runner.do(batch, urgent);
+        },
+      };
+    },
+    close() {
+      judge.close();
+      started?.close();
+    },
+  };
+}

@@ -1,0 +1,15 @@
+/** Does the jobs of a round on a Raft that is already in this process. */
+import { labs } from '../../../labs/index.ts';
+import type { LoadedSubmission } from '../../grade/local/in-process.ts';
+import { raftJobs } from '../../grade/worker/raft-jobs.ts';
+import { type BatchDoer, batchDoer } from '../../round/batch.ts';
+import type { JobRunner } from '../../round/runner.ts';
+import { localRunner } from './workers.ts';
+
+export function doerOn({ subject, specification }: LoadedSubmission): BatchDoer {
+  return batchDoer((setting) => raftJobs(subject, setting), { labs, specification });
+}
+
+export function runnerOn(submission: LoadedSubmission, signal: AbortSignal): JobRunner {
+  return localRunner(doerOn(submission), signal);
+}

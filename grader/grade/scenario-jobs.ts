@@ -1,0 +1,108 @@
+/** Turns a scenario into jobs, and their reports into the grade and the failure that a student sees. */
+import { brokenRule } from '../conformance/unspecified.ts';
+import type { FailureDetails } from '../report/failure-text.ts';
+import type { Failure } from '../report/failures.ts';
+import { replayHint } from '../report/replay-hint.ts';
+import { type Lab, scenarioIn, supports } from '../run/lab.ts';
+import { gradeScenario, type ScenarioGrade, worth } from '../run/points.ts';
+import type { Scenario } from '../run/scenario.ts';
+import type { Schedule } from '../run/schedule.ts';
+import { asDescribed, type JobReport, type RunDescription, type RunJob } from './jobs.ts';
+
+/** A failure with its runs as text. */
+export interface TracedFailure {
+  readonly details: FailureDetails;
+  /** The shortest run that fails in the same way, and the original one; `null` if there is none, or it is too long. */
+  readonly traces: { readonly shortest: string | null; readonly whole: string | null };
+  /** See {@link RunDescription.finding}. */
+  readonly finding?: Schedule | undefined;
+}
+
+export interface PlayChoice {
+  /** The number of seeds; the scenario's by default. */
+  readonly seeds?: number;
+  /** Plays one seed and no search. This is for earlier labs, whose steps the later search takes too. */
+  readonly isBrief?: boolean;
+  /** Repeats the steps of the first run, as a grading does. */
+  readonly checksDeterminism?: boolean;
+}
+
+export function playJobs(scenario: Scenario, choice: PlayChoice = {}): readonly RunJob[] {
+  const { isBrief = false, seeds = isBrief ? 1 : scenario.seeds, checksDeterminism } = choice;
+  return Array.from({ length: seeds }, (_, at) => ({
+    kind: 'play',
+    scenario: scenario.id,
+    seed: at + 1,
+    checkDeterminism: checksDeterminism === true && at === 0,
+    skipsSearch: isBrief,
+  }));
+}
+
+export function gradeOf(scenario: Scenario, reports: readonly JobReport[]): ScenarioGrade {
+  const results = reports.map(({ result }) => result);
+  return worth(scenario.points, gradeScenario(scenario, results));
+}
+
+export function describeJob({ scenario, result }: Failure, traceUpTo: number): RunJob {
+  return { kind: 'describe', scenario: scenario.id, seed: result.seed, traceUpTo, isLocal: true };
+}
+
+/** A failure with the command that plays its run again, if there is one. */
+export function briefFailure(
+  { scenario, result }: Failure,
+  lab: Lab,
+  folder: string,
+): FailureDetails {
+  const replay = supports(lab, '--trace') ? replayHint(folder, result) : null;
+  return { scenario, run: result, replay };
+}
+
+/** A failure with the report on its {@link describeJob}. */
+export function describedFailure(
+  brief: FailureDetails,
+  lab: Lab,
+  report: JobReport | undefined,
+): TracedFailure {
+  const described = asDescription(report);
+  const { story: about } = scenarioIn([lab], brief.scenario.id);
+  return traced({ ...brief, run: asDescribed(brief.run, described), about }, described);
+}
+
+/** The failure of a saved schedule, as a scenario worth 0 points; `null` if the schedule passed. */
+export function savedFailure(report: JobReport): TracedFailure | null {
+  const { result: run } = report;
+  if (run.verdict === 'passed') return null;
+  const about = {
+    id: run.scenario,
+    name: 'saved-run',
+    title: 'A run that failed before must not fail again',
+    kind: 'safety',
+    points: 0,
+  } as const;
+  const details = { scenario: gradeScenario(about, [run]), run, replay: null };
+  return traced(details, asDescription(report));
+}
+
+/** The job that compares a failure with the specification; none if the lab or the failure has no such run. */
+export function diagnoseJobs({ details, traces }: TracedFailure, lab: Lab): readonly RunJob[] {
+  const { scenario, run } = details;
+  const trace = traces.shortest ?? traces.whole;
+  if (trace === null || !supports(lab, 'explain')) return [];
+  const broken = brokenRule(scenario, run);
+  return [{ kind: 'diagnose', scenario: scenario.id, seed: run.seed, trace, broken }];
+}
+
+/** The lines in the reports on {@link diagnoseJobs}. */
+export function diagnosisOf(reports: readonly JobReport[]): readonly string[] {
+  return reports.flatMap((report) => asDescription(report).explanation);
+}
+
+function traced(details: FailureDetails, described: RunDescription): TracedFailure {
+  const { steps, code, shortTrace: shortest, trace: whole, finding } = described;
+  return { details: { ...details, code, steps }, traces: { shortest, whole }, finding };
+}
+
+function asDescription(report: JobReport | undefined): RunDescription {
+  if (report?.kind !== 'described') throw new Error('a worker did not describe the run');
+  return report;
+}

@@ -1,0 +1,42 @@
+/** Plays a saved schedule on a Raft, and describes its failure. */
+import { searchRules } from '../../conformance/judged-scenario.ts';
+import { codeLines } from '../../debug/code-lines.ts';
+import type { Judged } from '../../explore/player.ts';
+import { recordingOf } from '../../explore/shrink.ts';
+import { resultWithoutRun } from '../../run/verdict.ts';
+import { descriptionOf, type RunDescription, type ScheduleJob } from '../jobs.ts';
+import { describeSchedule } from './describe-run.ts';
+import type { JobSignals } from './job-doer.ts';
+import { type RaftContext, shortTraceOf } from './raft-runs.ts';
+
+export function scheduleJob(
+  { labs, subject, specification }: RaftContext,
+  job: ScheduleJob,
+  { calling, alive }: JobSignals,
+): RunDescription {
+  const lab = labs.find(({ id }) => id === job.lab);
+  if (lab === undefined) throw new Error(`there is no lab ${job.lab}`);
+  const { properties, sampledRule } = searchRules(lab, specification);
+  // A plain rule is easier to read than the specification, which would also take too long for a healing.
+  const { healing: _, ...schedule } = job.schedule;
+  return (
+    failureOf(job, { subject, calling, properties }, alive) ??
+    failureOf({ ...job, schedule }, { subject, calling, properties: [sampledRule] }, alive) ??
+    descriptionOf(resultWithoutRun(job, 'passed', ''))
+  );
+}
+
+function failureOf(job: ScheduleJob, judged: Judged, alive: () => void): RunDescription | null {
+  const { schedule } = job;
+  const { steps, events, ended } = describeSchedule(schedule, judged, 'The saved run');
+  if (ended === null) return null;
+  const { server = null, handler = null, rule = null } = ended.blame;
+  const result = resultWithoutRun(job, ended.verdict, ended.message);
+  const run = recordingOf({ schedule, events, ended });
+  return {
+    ...descriptionOf({ ...result, server, handler, rule, events: events.length }),
+    steps,
+    code: codeLines(judged.subject, run, alive),
+    shortTrace: shortTraceOf(run, alive),
+  };
+}

@@ -1,0 +1,112 @@
+/** The jobs that play and describe the runs of a Raft. The lab page loads only these; `raft-jobs.ts` adds the others. */
+import { explained } from '../../conformance/explained.ts';
+import { type JudgedScenario, judged } from '../../conformance/judged-scenario.ts';
+import { brokenRule } from '../../conformance/unspecified.ts';
+import { checkDeterminism } from '../../run/determinism.ts';
+import { labWith, scenarioIn } from '../../run/lab.ts';
+import { play } from '../../run/play.ts';
+import type { Subject } from '../../run/subject.ts';
+import { resultWithoutRun } from '../../run/verdict.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { toLines } from '../../trace/file.ts';
+import { RunHash } from '../../trace/hash.ts';
+import { type Recorded, readRecording } from '../../trace/lines.ts';
+import { descriptionOf, type JobOf, type RunDescription, shortLines, TRACE_MAX } from '../jobs.ts';
+import { overheard } from './console.ts';
+import { describeFailedRun } from './describe-run.ts';
+import type { JobDoer, JobSetting, JobSignals } from './job-doer.ts';
+
+export interface RaftContext extends Omit<JobSetting, 'raft'> {
+  readonly subject: Subject;
+}
+
+export function raftRuns(subject: Subject, { labs, specification }: JobSetting): JobDoer {
+  const context = { subject, labs, specification };
+  return (job, { calling, alive }) => {
+    switch (job.kind) {
+      case 'play': {
+        const { seed, checkDeterminism: record } = job;
+        const result = play({ ...judgedIn(context, job), seed, subject, record, calling });
+        return { kind: 'played', result: checkDeterminism(result, subject, { calling }) };
+      }
+      case 'describe':
+        return describeJob(context, job, { calling, alive });
+      case 'diagnose': {
+        const options = { broken: job.broken, labs, alive };
+        const explanation = explained(specification(), readRecording(job.trace), options);
+        return { ...descriptionOf(resultWithoutRun(job, 'passed', '')), explanation };
+      }
+      default:
+        throw new Error(`this worker has no job of the kind ${job.kind}`);
+    }
+  };
+}
+
+/** The scenario of a job, with its judges. */
+export function judgedIn(
+  { labs, specification }: RaftContext,
+  job: { readonly scenario: string; readonly skipsSearch?: boolean },
+): JudgedScenario {
+  const scenario = scenarioIn(labs, job.scenario);
+  const { search: _, ...brief } = scenario;
+  return judged(labWith(labs, job.scenario), job.skipsSearch ? brief : scenario, specification);
+}
+
+function describeJob(
+  context: RaftContext,
+  job: JobOf<'describe'>,
+  { calling, alive }: JobSignals,
+): RunDescription {
+  const { subject, specification, labs } = context;
+  const { seed, traceUpTo, isLocal = false } = job;
+  const { scenario, ...rules } = judgedIn(context, job);
+  const run = { ...rules, scenario, seed, subject, record: true, calling };
+  const [result, output] = isLocal
+    ? overheard((listener) => play({ ...run, properties: [listener, ...run.properties] }))
+    : [play(run), new Map()];
+  const whole = result.recording && { ...result.recording, ended: result };
+  const { steps, code, shorter, schedule } = describeFailedRun(
+    result,
+    { ...rules, subject, calling: alive },
+    { output, alive },
+  );
+  const broken = brokenRule(scenario, result);
+  const explanation =
+    isLocal || traceUpTo === 0
+      ? []
+      : explained(specification(), shorter ?? whole, { broken, labs, alive });
+  return {
+    kind: 'described',
+    // The report shows one run, so the verdict text must come from that run.
+    result: { ...result, text: shorter?.ended?.text ?? result.text, recording: null },
+    steps,
+    code,
+    explanation: shortLines(explanation),
+    shortTrace: shorter && shortTraceOf(shorter, alive),
+    trace: whole !== null && whole.events.length <= traceUpTo ? shortTraceOf(whole, alive) : null,
+    hash: isLocal ? '' : hashOf(whole?.events ?? [], alive),
+    ...(isLocal && whole?.schedule && schedule && { finding: schedule }),
+  };
+}
+
+function hashOf(events: readonly TraceEvent[], alive: () => void): string {
+  const hash = new RunHash();
+  for (const event of events) {
+    hash.add(event);
+    alive();
+  }
+  return hash.digest();
+}
+
+/** Returns the trace of a run, or `null` if it has more than `TRACE_MAX` characters. */
+export function shortTraceOf({ run, events, ended }: Recorded, alive: () => void): string | null {
+  const lines: string[] = [];
+  let length = -1;
+  for (const line of toLines(run, events, ended)) {
+    alive();
+    length += line.length + 1;
+    if (length > TRACE_MAX) return null;
+    lines.push(line);
+  }
+  return lines.join('\n');
+}

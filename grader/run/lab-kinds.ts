@@ -1,0 +1,85 @@
+/**
+ * The kinds of lab. A row says which file a lab judges, how the kit finds and reads it, and what the kit offers for it.
+ *
+ * Trusted code imports this table, so it runs no submission. A row of the form `code` therefore has a second half in
+ * `grade/worker/loaders.ts`, which loads the file and does jobs on it. The compiler insists on that half.
+ */
+
+/** A command or an option that not every kind of lab has. `schedules` and `private` are saved and private scenarios. */
+export type LabCommand =
+  | '--beside'
+  | '--coverage'
+  | '--past'
+  | '--raft'
+  | '--trace'
+  | 'cluster'
+  | 'debug'
+  | 'explain'
+  | 'mutants'
+  | 'private'
+  | 'schedules'
+  | 'search';
+
+export interface LabKind {
+  /** The file that a student hands in, and that `Lab.file` names. */
+  readonly file: string;
+  /** The name of the work in messages. */
+  readonly noun: string;
+  /**
+   * `code` is found and bundled with everything that it imports, and workers play it with seeds. A `module` of TLA+ is
+   * found alone, and a judge checks each of its exercises once.
+   */
+  readonly form: 'code' | 'module';
+  /** True if a missing file is an error. Otherwise the work is "not written yet". */
+  readonly isRequired?: true;
+  /** The folder of the skeleton that belongs to the file. */
+  readonly folder?: string;
+  /** The exports that the file must have, in words. */
+  readonly exports?: string;
+  /** A sentence for a student whose folder lacks the file. */
+  readonly advice?: string;
+  readonly commands: readonly LabCommand[];
+}
+
+const ON_RUNS = ['--coverage', '--trace', 'debug', 'mutants', 'search'] as const;
+
+const ROWS = [
+  {
+    file: 'raft.ts',
+    noun: 'Raft',
+    form: 'code',
+    isRequired: true,
+    exports: '`export const raft: Raft = { ... }`',
+    advice:
+      'A submission is a folder with a file raft.ts that has `export const raft: Raft = { ... }`.',
+    commands: [...ON_RUNS, '--beside', '--past', 'explain', 'private', 'schedules'],
+  },
+  { file: 'Specify.tla', noun: 'module', form: 'module', isRequired: true, commands: [] },
+  {
+    file: 'kv.ts',
+    noun: 'service',
+    form: 'code',
+    folder: 'service/',
+    exports: 'the exports `service` and `client`',
+    advice: 'Lab 3 needs a file kv.ts beside raft.ts that exports `service` and `client`.',
+    commands: [...ON_RUNS, '--raft', 'cluster'],
+  },
+] as const satisfies readonly LabKind[];
+
+export const LAB_KINDS: readonly LabKind[] = ROWS;
+
+/** A file that is bundled with everything that it imports. A mistake in one bundle does not affect another. */
+export type MainFile = Extract<(typeof ROWS)[number], { form: 'code' }>['file'];
+
+export const MAIN_CODE: readonly MainFile[] = ROWS.flatMap((row) =>
+  row.form === 'code' ? [row.file] : [],
+);
+
+/** The row for a file. A module of any name has the row of modules. */
+export function kindOfFile(file: string): LabKind {
+  const kind = LAB_KINDS.find((row) =>
+    file.endsWith('.tla') ? row.form === 'module' : row.file === file,
+  );
+  if (kind === undefined) throw new Error(`no kind of lab judges ${file}`);
+  return kind;
+}
