@@ -6,7 +6,7 @@ import type { Reader } from '../grade/reader-process.ts';
 import { WorkQueue } from '../process/work-queue.ts';
 import { plainly } from '../report/terminal.ts';
 import { type Lab, otherFilesOf, RAFT_FILE } from '../run/lab.ts';
-import { MAIN_CODE, type MainFile } from '../run/lab-kinds.ts';
+import { kindOfFile, MAIN_CODE, type MainFile } from '../run/lab-kinds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { CLASS_LEVEL } from '../sandbox/level.ts';
 import { type ClassSource, findCohort } from './intake/cohort.ts';
@@ -83,11 +83,11 @@ function isReady({ unreadable, broken }: CheckedSubmission): boolean {
   return unreadable === null && broken.length === 0;
 }
 
-/** A line for the Rafts that cannot be built, and one for the services. */
+/** A line for each kind of code that cannot be built. */
 function brokenLines(all: readonly CheckedSubmission[], labs: readonly Lab[]): readonly string[] {
   return MAIN_CODE.flatMap((main) => {
     const ids = all.filter(({ broken }) => broken.includes(main)).map(({ id }) => id);
-    const part = main === RAFT_FILE ? ' for the Raft' : ' for the service';
+    const part = ` for the ${kindOfFile(main).noun}`;
     const points = `0 points${otherFilesOf(labs).length === 0 ? '' : part}`;
     return ids.length === 0 ? [] : [`Cannot run, and will get ${points}: ${ids.join(', ')}.`];
   });

@@ -197,7 +197,7 @@ async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
   const { labsOf } = await import('../mutants/labs.ts');
   const { testedServices } = await import('../mutants/services.ts');
   const { testedRafts } = await import('../mutants/tested-rafts.ts');
-  const { refuseModules, selectLabs } = await import('./common/selection.ts');
+  const { requireSupport, selectLabs } = await import('./common/selection.ts');
   const { mutant = [], variant = [], variants = false } = options;
   const all = [...testedRafts, ...testedServices];
   const names = [...mutant, ...variant];
@@ -209,7 +209,7 @@ async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
     throw new UsageError(`There is no Raft ${unknown}. ${advice}`);
   }
   const selected = options.services ? serviceLabs(allLabs) : selectLabs(options);
-  refuseModules(selected, 'mutants');
+  requireSupport(selected, 'mutants');
   const plays = (one: TestedRaft, { id }: Lab): boolean =>
     one.kind === 'mutant' ? one.lab === id : labsOf(one).some((lab) => lab.id === id);
   const rafts = all.filter((one) => {

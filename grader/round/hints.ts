@@ -5,7 +5,7 @@ import { labs } from '../../labs/index.ts';
 import { firstStepFor } from '../../labs/steps.ts';
 import type { Rule } from '../checkers/property.ts';
 import { SIMILARITY_MIN, similarity } from '../report/similar-words.ts';
-import { isRaftLab, type Lab, moduleOf, serviceLabs } from '../run/lab.ts';
+import { isRaftLab, kindOf, type Lab, serviceLabs } from '../run/lab.ts';
 import { milestoneClauses } from '../run/milestones.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { Stream } from '../sim/random.ts';
@@ -136,7 +136,7 @@ function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly
     step === null
       ? `${id} belongs to the last step in ${handout}.`
       : `${id} belongs to step ${step.number} of ${step.of} in ${handout}. ${step.text}`,
-    `${id} ${moduleOf(lab) === null ? `tests ${kind}` : `judges ${lab.file}`}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
+    `${id} ${kindOf(lab).form === 'code' ? `tests ${kind}` : `judges ${lab.file}`}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
     `To run it: npx raft-lab lab ${lab.id} --test ${id}`,
   ];
 }

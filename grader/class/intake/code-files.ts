@@ -1,12 +1,14 @@
 /** Recognizes the files of a submission that are code, and errors that no submission can cause. */
+
 import { isUtf8 } from 'node:buffer';
 import { extname } from 'node:path';
+import { LAB_KINDS } from '../../run/lab-kinds.ts';
 import { decodedText } from '../../sandbox/saved-files.ts';
 
 const TEXTS = new Set(['.ts', '.mts', '.js', '.mjs']);
 
-/** The files that mark a folder as a student's work: a Raft, the module of lab 2S, and the service of lab 3. */
-export const MAIN_FILES: readonly string[] = ['raft.ts', 'Specify.tla', 'kv.ts'];
+/** The files that mark a folder as a student's work. */
+export const MAIN_FILES: readonly string[] = LAB_KINDS.map(({ file }) => file);
 
 /** True for a TLA+ module, also for `Specify.tla.txt`. */
 export function isModule(name: string): boolean {

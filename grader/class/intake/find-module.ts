@@ -3,8 +3,8 @@ import { posix } from 'node:path';
 import { checksumOf } from '../../sandbox/contract.ts';
 import { FILE_MAX, tooLarge } from '../../sandbox/source-limits.ts';
 import { asUtf8, isModule } from './code-files.ts';
+import type { FoundPart, KnownWork } from './find-code.ts';
 import { folderOf, missing } from './find-raft.ts';
-import type { FoundPart, KnownWork } from './find-service.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { printable, UnreadableError } from './unreadable.ts';
 

@@ -1,11 +1,13 @@
 /** Finds everything that the selected labs grade: a Raft, a service, TLA+ modules. Each part is graded without the others. */
 import { posix } from 'node:path';
-import { SERVICE_FILE } from '../../run/lab.ts';
+import { kindOfFile } from '../../run/lab-kinds.ts';
+import { type FoundPart, findCode } from './find-code.ts';
 import { findModule } from './find-module.ts';
 import { type FoundRaft, findRaft, folderOf, UNTOUCHED, unpackedFiles } from './find-raft.ts';
-import { type FoundPart, findService } from './find-service.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { printable, UnreadableError } from './unreadable.ts';
+
+const FINDERS = { code: findCode, module: findModule } as const;
 
 /** The parts of a submission that the selected labs grade. */
 export interface WantedWork {
@@ -46,11 +48,9 @@ export async function findWork(
   const folder = work.code.size === 0 ? null : work.folder;
   const lost = new Map<string, UnreadableError>();
   for (const name of others) {
-    const known = { folder, skeleton };
+    const find = FINDERS[kindOfFile(name).form];
     const found = await unpackedFiles(handedIn)
-      .then((files) =>
-        name === SERVICE_FILE ? findService(files, known) : findModule(files, name, known),
-      )
+      .then((files) => find(files, name, { folder, skeleton }))
       .catch(asValue);
     if (found instanceof UnreadableError) lost.set(name, found);
     else work = withPart(work, name, found);
@@ -75,7 +75,7 @@ function withPart(work: FoundWork, name: string, found: FoundPart): FoundWork {
   return {
     ...work,
     folder: work.code.size === 0 ? folderOf(path) : work.folder,
-    code: joined(work.code, found.code),
+    code: joined(work.code, found.code, name),
     notes,
     hasUnusedFiles: work.hasUnusedFiles || unused.length > 0,
   };
@@ -84,13 +84,13 @@ function withPart(work: FoundWork, name: string, found: FoundPart): FoundWork {
 /** The folder for a service from another folder than the Raft's, if the two have different files of the same name. */
 const APART = 'lab-3';
 
-function joined(code: FoundWork['code'], more: FoundPart['code']): FoundWork['code'] {
+function joined(code: FoundWork['code'], more: FoundPart['code'], main: string): FoundWork['code'] {
   const clashes = [...more].some(([name, content]) => code.get(name)?.equals(content) === false);
   if (!clashes) return new Map([...code, ...more]);
   return new Map([
     ...code,
     ...[...more].map(([name, content]) => [`${APART}/${name}`, content] as const),
-    [SERVICE_FILE, Buffer.from(`export * from './${APART}/${SERVICE_FILE}';\n`)],
+    [main, Buffer.from(`export * from './${APART}/${main}';\n`)],
   ]);
 }
 

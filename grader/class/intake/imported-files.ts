@@ -1,6 +1,6 @@
 /** Reads the files of a Raft or a service: the main file, and all files that it imports from its folder. */
 import { posix } from 'node:path';
-import { SERVICE_FILE } from '../../run/lab.ts';
+import { kindOfFile } from '../../run/lab-kinds.ts';
 import { originalName } from '../../sandbox/saved-files.ts';
 import { asUtf8, isText } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
@@ -41,7 +41,7 @@ export async function importedFiles(
     if (code.has(path)) continue;
     bytes += file.size;
     if (bytes > CODE_MAX) {
-      const noun = name === SERVICE_FILE ? 'service' : 'Raft';
+      const { noun } = kindOfFile(name);
       const text = `the ${noun} has more than ${CODE_MAX / 1_000_000} MB of code. Hand in only your ${noun}.`;
       throw new UnreadableError('too much code', text);
     }

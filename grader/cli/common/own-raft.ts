@@ -1,5 +1,5 @@
 /** `--raft own`: the service of lab 3 on the student's Raft. */
-import { type Lab, serviceLabs } from '../../run/lab.ts';
+import { type Lab, labsFor } from '../../run/lab.ts';
 import { isServiceScenario, runsOnRaft } from '../../service/scenario.ts';
 import { UsageError } from '../command-line.ts';
 
@@ -9,7 +9,7 @@ import { UsageError } from '../command-line.ts';
  * @param words - The values of `--raft`.
  */
 export function onOwnRaft(labs: readonly Lab[], words: readonly string[]): readonly Lab[] {
-  const services = serviceLabs(labs);
+  const services = labsFor('--raft', labs);
   if (services.length === 0) {
     throw new UsageError(
       '--raft is only for lab 3 and lab 2T. Example: npx raft-lab lab 3B --raft own',

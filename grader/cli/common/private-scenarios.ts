@@ -5,7 +5,7 @@ import * as library from '../../../labs/scenario-api.ts';
 import { type Course, CourseError } from '../../course/course.ts';
 import { compilePrivate } from '../../grade/private/compile.ts';
 import { withScripts } from '../../grade/private/load.ts';
-import { isRaftLab, type Lab } from '../../run/lab.ts';
+import { type Lab, supports } from '../../run/lab.ts';
 import type { PrivateScript } from '../../run/private-script.ts';
 
 /** Returns the labs with the course's private scenarios after their own. */
@@ -16,7 +16,7 @@ export async function withPrivateScenarios(
   const scripts: PrivateScript[] = [];
   for (const { id: lab, privateFiles } of course.labs) {
     for (const { path, place } of privateFiles) {
-      if (labs.some((one) => one.id === lab && !isRaftLab(one))) {
+      if (labs.some((one) => one.id === lab && !supports(one, 'private'))) {
         throw new CourseError(
           `${place}: lab ${lab} plays no Raft, so it has no private scenarios.`,
         );

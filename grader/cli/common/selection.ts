@@ -1,6 +1,7 @@
 /** The labs and scenarios that a command line selects. */
 import { allLabs } from '../../../labs/optional.ts';
-import { isRaftLab, type Lab, moduleOf } from '../../run/lab.ts';
+import { type Lab, labsFor, supports } from '../../run/lab.ts';
+import type { LabCommand } from '../../run/lab-kinds.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { UsageError } from '../command-line.ts';
 
@@ -64,17 +65,14 @@ export function selectByName(
   throw new UsageError(`No scenario has "${text}" in its name. To see all, leave out --test.`);
 }
 
-/** Refuses a lab that judges a TLA+ module, for a command or an option that plays code. */
-export function refuseModules(labs: readonly Lab[], command: string): void {
-  requireRaftLabs(
-    labs.filter((lab) => moduleOf(lab) !== null),
-    command,
-  );
+/** Refuses a command or an option unless one of the labs supports it. */
+export function requireAnySupport(labs: readonly Lab[], command: LabCommand): void {
+  if (labsFor(command, labs).length === 0) requireSupport(labs, command);
 }
 
-/** Refuses a lab that judges a module or a service, for a command or an option that is about a Raft. */
-export function requireRaftLabs(labs: readonly Lab[], command: string): void {
-  const lab = labs.find((one) => !isRaftLab(one));
+/** Refuses a command or an option unless all labs support it. */
+export function requireSupport(labs: readonly Lab[], command: LabCommand): void {
+  const lab = labs.find((one) => !supports(one, command));
   if (lab === undefined) return;
   throw new UsageError(
     `${command} needs a Raft, but lab ${lab.id} judges ${lab.file}. To check that file: npx raft-lab lab ${lab.id}`,

@@ -10,7 +10,7 @@ import { TraceError } from '../../trace/file.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { checkSubmission, checkWork } from '../common/files.ts';
 import { onOwnRaft } from '../common/own-raft.ts';
-import { refuseModules, selectLabs, usualLabs } from '../common/selection.ts';
+import { requireSupport, selectLabs, usualLabs } from '../common/selection.ts';
 import { readTraceText } from '../common/trace-file.ts';
 import { type DebugOptions, debugRun } from './debug-run.ts';
 import { debuggedRaft, findRun } from './find-run.ts';
@@ -32,7 +32,7 @@ const services = serviceLabs(allLabs);
  */
 export async function debugNamed(name: string, options: NamedOptions): Promise<0 | 1> {
   const { folder, seed, raft } = options;
-  refuseModules(usualLabs({ scenario: [name] }), 'debug');
+  requireSupport(usualLabs({ scenario: [name] }), 'debug');
   const named = serviceLabsWith(name);
   const labs = raft === undefined ? named : onOwnRaft(named, [raft]);
   if (labs.length > 0) return debugScenario(labs, options);

@@ -1,11 +1,11 @@
 /** The labs that the command line of `raft-lab lab` selects. */
 import { allLabs } from '../../../labs/optional.ts';
-import { isServiceLab, type Lab, moduleOf, raftLabs, serviceLabs } from '../../run/lab.ts';
+import { isServiceLab, type Lab, labsFor, serviceLabs } from '../../run/lab.ts';
 import { UsageError } from '../command-line.ts';
 import { labsOnOffer, openCourse } from '../common/course.ts';
 import { checkWork } from '../common/files.ts';
 import { onOwnRaft } from '../common/own-raft.ts';
-import { refuseModules, requireRaftLabs, selectByName } from '../common/selection.ts';
+import { requireAnySupport, selectByName } from '../common/selection.ts';
 
 interface LabWords {
   readonly folder: string;
@@ -30,13 +30,13 @@ export async function labsToPlay(
   const applied = await openCourse(named);
   const offered = labsOnOffer(applied, selection);
   const selected = selectByName(id, test, offered);
-  const played = selected.filter((lab) => moduleOf(lab) === null);
-  if (coverage && played.length === 0) refuseModules(selected, '--coverage');
-  if (past && raftLabs(selected).length === 0) requireRaftLabs(selected, '--past');
+  if (coverage) requireAnySupport(selected, '--coverage');
+  if (past) requireAnySupport(selected, '--past');
   if (raft !== undefined && (coverage || ui)) {
     throw new UsageError(`--raft does not work with ${ui ? '--ui' : '--coverage'}. Leave one out.`);
   }
-  const labs = raft === undefined ? (coverage ? played : selected) : onOwnRaft(selected, raft);
+  const played = coverage ? labsFor('--coverage', selected) : selected;
+  const labs = raft === undefined ? played : onOwnRaft(selected, raft);
   checkWork(folder, labs);
   if (raft !== undefined) checkWork(folder, []);
   // Without a course file, each lab of the service leads to the next one.

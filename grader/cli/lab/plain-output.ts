@@ -23,7 +23,7 @@ import {
   stubGradesOf,
   warningLines,
 } from '../../round/results.ts';
-import { isRaftLab, type Lab, moduleOf } from '../../run/lab.ts';
+import { kindOf, type Lab, supports } from '../../run/lab.ts';
 import { handoutOf, usualRaft } from '../places.ts';
 
 /** The number of lines of the whole output if it goes to a file or a pipe. */
@@ -131,10 +131,10 @@ function adviceLines(
   const option = results.folder === usualRaft() ? '' : ` --folder ${folder}`;
   const rule = failure?.run.rule?.id;
   const isHiding =
-    isRaftLab(lab) &&
+    supports(lab, '--past') &&
     sameRuleCount(results) >= HIDING_SCENARIOS &&
     lab.properties.some(({ id }) => id === rule);
-  const isScenario = failure !== null && (failure.replay !== null || moduleOf(lab) !== null);
+  const isScenario = failure !== null && (failure.replay !== null || kindOf(lab).form === 'module');
   const isCut = size !== null && isScenario && lab.scenarios.length > 1;
   const without = choiceOptions(results);
   const others = otherFailureLines(results);

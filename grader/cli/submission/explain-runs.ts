@@ -12,7 +12,7 @@ import { SubmissionError } from '../../run/submission-error.ts';
 import { refuseOn } from '../command-line.ts';
 import { checkSubmission } from '../common/files.ts';
 import { type SeedOptions, seedChoice } from '../common/options.ts';
-import { requireRaftLabs, type Selection, selectLabs } from '../common/selection.ts';
+import { requireSupport, type Selection, selectLabs } from '../common/selection.ts';
 import { counted, print } from '../common/terminal.ts';
 import { inReader, readTraceText } from '../common/trace-file.ts';
 
@@ -41,7 +41,7 @@ export async function explainFolder(folder: string, options: ExplainOptions): Pr
   checkSubmission(folder);
   const { jobs } = options;
   const labs = selectLabs(options);
-  requireRaftLabs(labs, 'explain');
+  requireSupport(labs, 'explain');
   const session = await Session.open({
     folder,
     labs,

@@ -17,7 +17,7 @@ import { replayHint, shellWord } from '../../report/replay-hint.ts';
 import { resultsText } from '../../report/results.ts';
 import { failureReport, labHeading, plainly, scenarioLine, totals } from '../../report/terminal.ts';
 import { InstallationError } from '../../run/installation-error.ts';
-import { type Lab, raftLabs } from '../../run/lab.ts';
+import type { Lab } from '../../run/lab.ts';
 import type { Grade, ScenarioGrade } from '../../run/points.ts';
 import { PrivateScenarioError } from '../../run/private-script.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
@@ -30,8 +30,8 @@ import { convert } from '../common/formats.ts';
 import { type SeedOptions, seedChoice } from '../common/options.ts';
 import { openInBrowser, withPicture } from '../common/picture.ts';
 import {
-  refuseModules,
-  requireRaftLabs,
+  requireAnySupport,
+  requireSupport,
   type Selection,
   scenarioOf,
   selectLabs,
@@ -95,7 +95,7 @@ async function gradeAndPrint(
   const { beside, sandbox, jobs, trace } = options;
   const labs = selectLabs(options);
   const seeds = seedChoice(options);
-  if (beside !== undefined && raftLabs(labs).length === 0) requireRaftLabs(labs, '--beside');
+  if (beside !== undefined) requireAnySupport(labs, '--beside');
   if (found === undefined) checkWork(folder, labs);
   const { path = folder, problem = null, notes = [] } = found ?? {};
   checkLevel(sandbox);
@@ -240,7 +240,7 @@ function checkTrace(trace: string, { seeds, salt }: GradeOptions, labs: readonly
   if (scenarios.length !== 1 || seeds !== 1 || salt !== undefined) {
     throw new UsageError('--trace records one run. Add --scenario <id> --seed <number> --seeds 1');
   }
-  refuseModules(labs, '--trace');
+  requireSupport(labs, '--trace');
   checkOutput(trace);
 }
 

@@ -15,7 +15,7 @@ import {
   otherFailureLines,
   progressText,
 } from '../../round/results.ts';
-import { type Lab, moduleOf } from '../../run/lab.ts';
+import { type Lab, supports } from '../../run/lab.ts';
 import { gradeAll } from '../../run/points.ts';
 import { markOf, pageOf, type ScreenState, type Span, verdictRows } from './views.ts';
 
@@ -158,7 +158,7 @@ function keysOf({ results, view, hint }: ScreenState, columns: number): readonly
     ['f', view === 'report' ? 'back' : 'full report', hasRun || results.typeErrors.length > 0],
     ['o', 'picture', hasRun],
     ['l', view === 'list' ? 'back' : 'list', true],
-    ['d', 'debug', hasRun && moduleOf(next.lab) === null],
+    ['d', 'debug', hasRun && supports(next.lab, 'debug')],
     ['n', 'next lab', labAfter(results) !== undefined],
     ['esc', 'back', view === 'hint'],
     ['q', 'quit', true],

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { type LabChoice, type LabResults, labAfter, noResults } from '../../round/results.ts';
 import type { Workers } from '../../round/runner.ts';
-import { moduleOf } from '../../run/lab.ts';
+import { supports } from '../../run/lab.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { paint, print } from '../common/terminal.ts';
 import { PlainPrinter } from '../lab/play-labs.ts';
@@ -148,7 +148,7 @@ class WatchScreen {
 
   async #debug(): Promise<void> {
     const { next, folder, past, onOwnRaft } = this.#state.results;
-    if (next?.failure == null || moduleOf(next.lab) !== null) return;
+    if (next?.failure == null || !supports(next.lab, 'debug')) return;
     const { scenario, run, replay } = next.failure;
     if (past.length > 0) {
       const notice = 'The debugger stops at the first broken rule. To use it, leave out --past.';

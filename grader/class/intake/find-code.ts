@@ -1,6 +1,5 @@
-/** Finds the service of lab 3 in the files that somebody handed in. */
+/** Finds code beside the Raft, such as the service of lab 3, in the files that somebody handed in. */
 import { posix } from 'node:path';
-import { SERVICE_FILE } from '../../run/lab.ts';
 import { originalName } from '../../sandbox/saved-files.ts';
 import { folderOf, includes, isUntouched, missing } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
@@ -26,28 +25,30 @@ export interface KnownWork {
   readonly skeleton: ReadonlySet<string>;
 }
 
-/** The maximum number of services that are read, and of other versions that are named. */
+/** The maximum number of main files that are read, and of other versions that are named. */
 const MOST = { read: 10, named: 5 } as const;
 
 /**
- * Finds `kv.ts`, with the files that it imports. A service that the student has changed wins over the skeleton's. Then
+ * Finds a main file, with the files that it imports. Code that the student has changed wins over the skeleton's. Then
  * the one beside the Raft wins, then the exact name, and then the shortest path.
  *
+ * @param name - Such as `kv.ts`.
  * @throws UnreadableError if there is none, or if it cannot be read.
  */
-export async function findService(
+export async function findCode(
   files: readonly HandedInFile[],
+  name: string,
   { folder, skeleton }: KnownWork,
 ): Promise<FoundPart> {
   const distance = ({ path }: HandedInFile): number =>
-    2 * Number(folderOf(path) !== folder) + Number(posix.basename(path) !== SERVICE_FILE);
+    2 * Number(folderOf(path) !== folder) + Number(posix.basename(path) !== name);
   const candidates = files
-    .filter(({ path }) => plainName(path) === SERVICE_FILE)
+    .filter(({ path }) => plainName(path) === name.toLowerCase())
     .sort((a, b) => distance(a) - distance(b) || a.path.length - b.path.length);
   const found: Omit<FoundPart, 'unused'>[] = [];
   for (const [at, file] of candidates.slice(0, MOST.read).entries()) {
-    // Only the likeliest file can make the service unreadable.
-    const code = await importedFiles(file, SERVICE_FILE, files).catch((error: unknown) => {
+    // Only the likeliest file can make the code unreadable.
+    const code = await importedFiles(file, name, files).catch((error: unknown) => {
       if (!(error instanceof UnreadableError) || at === 0) throw error;
       return null;
     });
@@ -56,7 +57,7 @@ export async function findService(
   }
   const own = found.filter((one) => !one.isUntouched);
   const [best] = [...own, ...found];
-  if (best === undefined) throw missing(SERVICE_FILE, files);
+  if (best === undefined) throw missing(name, files);
   const others = own.filter((one) => !includes(best, one)).map(({ path }) => path);
   const unused = new Set([...others, ...(await otherVersions(best.code, files, skeleton))]);
   return { ...best, unused: [...unused].slice(0, MOST.named).map(printable) };
