@@ -226,7 +226,7 @@ export class Session {
     const chance = atLeast(sandbox, 'process') && randomInt(VERIFY_ONE_IN) === 0;
     const at = chance ? randomInt(Math.max(results.length, 1)) : -1;
     const picked = results[at];
-    if (picked?.verdict !== 'passed' || pool === null) return results;
+    if (picked?.verdict !== 'passed' || pool === null || !supports(lab, '--trace')) return results;
     const reader = this.#reader;
     const { specification } = this.#options.programs;
     const run = judged(lab, scenario, compiledOnce(specification));
