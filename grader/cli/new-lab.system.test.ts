@@ -1,48 +1,13 @@
 /** Follows "Add a lab" of docs/contributing.md in a copy of the kit. */
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { execa } from 'execa';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { copyOfKit } from './kit-copy.test-helper.ts';
 
-const kit = mkdtempSync(join(tmpdir(), 'raft-new-lab-'));
-const FILES = ['package.json', 'package-lock.json', 'tsconfig.json', 'LICENSE', '.gitattributes'];
-
-async function raftLab(line: string, program = 'grader/cli/raft-lab.mjs') {
-  const env = { NO_COLOR: '1', RAFT_LAB_BUILT: undefined };
-  const options = { cwd: kit, env, reject: false, all: true } as const;
-  const { exitCode, all } = await execa(process.execPath, [program, ...line.split(' ')], options);
-  return `${all}\nexit code ${exitCode}`;
-}
+const { kit, raftLab } = copyOfKit();
 
 describe('a lab 9Z, added by one folder and one entry, works with', () => {
   beforeAll(() => {
-    for (const name of [
-      '.vscode',
-      'docs',
-      'grader',
-      'labs',
-      'reference',
-      'skeleton',
-      'solutions',
-      'spec',
-      ...FILES,
-    ]) {
-      cpSync(name, join(kit, name), { recursive: true });
-    }
-    mkdirSync(join(kit, 'node_modules'));
-    for (const name of readdirSync('node_modules').filter((one) => one !== '.cache')) {
-      symlinkSync(resolve('node_modules', name), join(kit, 'node_modules', name));
-    }
     const guide = readFileSync('docs/contributing.md', 'utf8');
     const [, code = ''] = /## Add a lab\n.*?```ts\n(.*?)```/s.exec(guide) ?? [];
     mkdirSync(join(kit, 'labs/9Z'));

@@ -49,7 +49,7 @@ export interface FailureKeeper {
 }
 
 export interface RoundOptions {
-  readonly players: Pick<Workers, 'open'>;
+  readonly workers: Pick<Workers, 'open'>;
   readonly keeper?: FailureKeeper;
   /** The results of the round before, whether it ended or not. */
   readonly before?: LabResults | undefined;
@@ -94,10 +94,10 @@ export class LabRound {
 
   /** @param first - The id of the scenario to play first. */
   async play(first?: string): Promise<void> {
-    const { players, signal } = this.#options;
+    const { workers, signal } = this.#options;
     this.#update({});
     try {
-      this.#runner = await players.open(this.#results.folder, signal, this.#mains());
+      this.#runner = await workers.open(this.#results.folder, signal, this.#mains());
       await this.#playWith(this.#runner, first);
     } catch (error) {
       if (!(error instanceof SubmissionError)) throw error;

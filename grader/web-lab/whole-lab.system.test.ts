@@ -332,10 +332,10 @@ withBrowser('the labs in a browser', () => {
       await loadRaft(page, files);
       const { signal } = new AbortController();
       const submission = { ...(await loadSubmission(folder)), folder: 'skeleton' };
-      const players = { open: async () => runnerOn(submission, signal) };
+      const workers = { open: async () => runnerOn(submission, signal) };
       const round = new LabRound(
         { labs: [lab], earlier: [], folder, isWhole: true, past: [] },
-        { players, signal },
+        { workers, signal },
       );
       await round.play();
       expect(await pointsOn(page)).toBe(labGradeOf(lab, round.results).earned);

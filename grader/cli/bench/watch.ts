@@ -34,7 +34,7 @@ function choiceOf(lab: string, folder: string): LabChoice {
 
 async function* measureSaves(): AsyncGenerator<string> {
   const { folder, lab } = wrongRaft();
-  const players = await inWorkers(defaultJobs());
+  const workers = await inWorkers(defaultJobs());
   let listen = (_results: LabResults): void => {};
   let fail = (_error: unknown): void => {};
   /** Returns the time at which the screen for the first such results is ready. */
@@ -50,7 +50,7 @@ async function* measureSaves(): AsyncGenerator<string> {
       };
     });
   const rounds = new WatchedRounds(choiceOf(lab, folder), {
-    players,
+    workers,
     play: (round, first) => round.play(first),
     onResults: (results) => listen(results),
     onError: (error) => fail(error),
@@ -75,7 +75,7 @@ async function* measureSaves(): AsyncGenerator<string> {
     yield `  from a save to its shortest run: ${text('steps')}`;
   } finally {
     rounds.stop();
-    players.close();
+    workers.close();
   }
 }
 
@@ -106,14 +106,14 @@ async function* measureCores(): AsyncGenerator<string> {
   yield `  after a save: ${line(later, aloneLater)}`;
 }
 
-/** The wall times of two rounds, in milliseconds. The first includes the start of the players. */
+/** The wall times of two rounds, in milliseconds. The first includes the start of the workers. */
 async function timesOf(start: () => Promise<Workers>): Promise<readonly [number, number]> {
   const begun = performance.now();
-  const players = await start();
+  const workers = await start();
   const play = async (): Promise<number> => {
     const choice = choiceOf('2D', inKit('reference'));
     const round = new LabRound(choice, {
-      players,
+      workers,
       keeper: inFiles,
       signal: new AbortController().signal,
     });
@@ -127,7 +127,7 @@ async function timesOf(start: () => Promise<Workers>): Promise<readonly [number,
     const first = await play();
     return [first - begun, (await play()) - first];
   } finally {
-    players.close();
+    workers.close();
   }
 }
 

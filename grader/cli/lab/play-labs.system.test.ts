@@ -48,10 +48,10 @@ async function runOf(lab: string, raft: string, change: Partial<TestRun> = {}): 
 
 function roundOf({ submission, ...choice }: TestRun, before?: LabResults): LabRound {
   const { signal } = new AbortController();
-  const players = { open: async () => runnerOn(submission, signal) };
+  const workers = { open: async () => runnerOn(submission, signal) };
   return new LabRound(
     { ...choice, folder: submission.folder },
-    { players, keeper: inFiles, signal, before },
+    { workers, keeper: inFiles, signal, before },
   );
 }
 

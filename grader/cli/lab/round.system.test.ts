@@ -21,7 +21,7 @@ async function played(
 ): Promise<LabResults> {
   const { signal } = new AbortController();
   const round = new LabRound(choice, {
-    players: inThisProcess,
+    workers: inThisProcess,
     keeper: inFiles,
     signal,
     ...options,
@@ -58,17 +58,17 @@ it('finished labs end in "done", and not in a report about a lab that is not beg
 });
 
 describe('a worker', () => {
-  let players: Workers;
+  let workers: Workers;
   beforeAll(async () => {
-    players = await inWorkers(1);
+    workers = await inWorkers(1);
   });
-  afterAll(() => players.close());
+  afterAll(() => workers.close());
 
   it('gives the grades of `grade`', async () => {
     const [labs, folder] = [selectByName('2A'), await studentRaft('typo-state')];
     const results = await played(
       { labs, folder, isWhole: true, past: [], earlier: [] },
-      { players },
+      { workers },
     );
     const programs = await buildPrograms();
     const session = await Session.open({
@@ -85,7 +85,7 @@ describe('a worker', () => {
   it('keeps nothing of the code that it played before', async () => {
     const verdictOf = async (statement: string) => {
       const choice = choiceOf(await studentRaft(withStatement(statement)), '2A.6');
-      return (await played(choice, { players })).grades.get('2A.6')?.verdict;
+      return (await played(choice, { workers })).grades.get('2A.6')?.verdict;
     };
     expect(await verdictOf('Array.prototype.last = () => 1; [].last();')).toBe('passed');
     expect(await verdictOf('[].last();')).toBe('crashed');
@@ -101,10 +101,10 @@ describe('a worker', () => {
       if (grades.has('2A.6')) setImmediate(() => running.abort());
     };
     const choice = choiceOf(hanging, '2A.6', '2A.7');
-    await expect(played(choice, { players, signal: running.signal, onResults })).rejects.toThrow(
+    await expect(played(choice, { workers, signal: running.signal, onResults })).rejects.toThrow(
       /aborted/,
     );
-    const { grades } = await played({ ...choice, folder: await studentRaft() }, { players });
+    const { grades } = await played({ ...choice, folder: await studentRaft() }, { workers });
     expect([...grades.values()].map(({ verdict }) => verdict)).toEqual(['passed', 'passed']);
   });
 });

@@ -44,18 +44,18 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
   const choice = { labs, earlier, course, folder, past, isWhole, onOwnRaft };
   const { length } = [...earlier, ...labs].flatMap(({ scenarios }) => scenarios);
   // The screen of `--watch` can go on to any later lab of the course.
-  const players = courseWorkers(course ?? labs, () => codeWorkers(Math.min(jobs, length)));
+  const workers = courseWorkers(course ?? labs, () => codeWorkers(Math.min(jobs, length)));
   const running = new AbortController();
   try {
     if (watch) {
-      await watchLabs(choice, { players, open });
+      await watchLabs(choice, { workers, open });
       return true;
     }
     const printer = new PlainPrinter(open);
     const { onResults } = printer;
     return await printer.play(
       new LabRound(choice, {
-        players,
+        workers,
         keeper: inFiles,
         typeErrors,
         signal: running.signal,
@@ -64,7 +64,7 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
     );
   } finally {
     running.abort();
-    players.close();
+    workers.close();
   }
 }
 

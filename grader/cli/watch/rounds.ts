@@ -8,7 +8,7 @@ import { inFiles } from '../lab/in-files.ts';
 import { watchSaves } from './saves.ts';
 
 export interface RoundsOptions {
-  readonly players: Workers;
+  readonly workers: Workers;
   /** Plays a round, and shows it. `first` is the argument of {@link LabRound.play}. */
   play(round: LabRound, first: string | undefined): Promise<unknown>;
   onResults(results: LabResults): void;
@@ -32,14 +32,14 @@ export class WatchedRounds {
   }
 
   start(changed?: string): void {
-    const { players, play, onResults, onError } = this.#options;
+    const { workers, play, onResults, onError } = this.#options;
     this.#running.abort();
     this.#running = new AbortController();
     const { signal } = this.#running;
     const before = this.#round?.results;
     this.#lastFailure = before?.next?.grade.id ?? this.#lastFailure;
     this.#round = new LabRound(this.#choice, {
-      players,
+      workers,
       keeper: inFiles,
       typeErrors,
       before,

@@ -23,13 +23,13 @@ const USUAL = { columns: 80, rows: 24 };
 const paint: Painter = (_, text) => text;
 
 /** Plays until the next thing has its steps. */
-async function firstReport(choice: LabChoice, players: Workers): Promise<LabResults> {
+async function firstReport(choice: LabChoice, workers: Workers): Promise<LabResults> {
   const running = new AbortController();
   const onResults = ({ next }: LabResults): void => {
     if (next?.failure?.steps !== undefined) running.abort();
   };
   const round = new LabRound(choice, {
-    players,
+    workers,
     keeper: inFiles,
     signal: running.signal,
     onResults,
@@ -136,15 +136,15 @@ describe('the screen', () => {
 });
 
 describe('in 80 columns and 24 rows', () => {
-  let players: Workers;
+  let workers: Workers;
   beforeAll(async () => {
-    players = await inWorkers(1);
+    workers = await inWorkers(1);
   });
-  afterAll(() => players.close());
+  afterAll(() => workers.close());
 
   async function resultsOf(name: MistakeName): Promise<LabResults> {
     const [labs, folder] = [selectByName(MISTAKES[name].lab), await studentRaft(name)];
-    return await firstReport({ labs, folder, isWhole: true, past: [], earlier: [] }, players);
+    return await firstReport({ labs, folder, isWhole: true, past: [], earlier: [] }, workers);
   }
 
   it.each(MISTAKE_NAMES)(

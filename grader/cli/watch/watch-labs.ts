@@ -19,7 +19,7 @@ import type { ScreenState } from './views.ts';
 const FRAME_MS = 100;
 
 export interface WatchLabsOptions {
-  readonly players: Workers;
+  readonly workers: Workers;
   /** Opens the picture of each failure. */
   readonly open: boolean;
 }
@@ -34,12 +34,12 @@ export function watchLabs(choice: LabChoice, options: WatchLabsOptions): Promise
 
 function watchPlainly(
   choice: LabChoice,
-  { players, open }: WatchLabsOptions,
+  { workers, open }: WatchLabsOptions,
   fail: (error: unknown) => void,
 ): void {
   const printer = new PlainPrinter(open);
   const rounds = new WatchedRounds(choice, {
-    players,
+    workers,
     onResults: printer.onResults,
     async play(round, first) {
       console.clear(); // It does nothing unless the output is a terminal.
@@ -80,7 +80,7 @@ class WatchScreen {
       usualFolder: usualRaft(),
     };
     this.#rounds = new WatchedRounds(choice, {
-      players: options.players,
+      workers: options.workers,
       onResults: (next) => this.#show(next),
       onError: (error) => this.#fail(error),
       play: async (round, first) => {

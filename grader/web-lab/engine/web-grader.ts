@@ -83,7 +83,7 @@ export class WebGrader {
       past: [],
     };
     this.#round = new LabRound(choice, {
-      players: {
+      workers: {
         open: async () => {
           this.#refuseAfterCrash();
           return tla?.runner(lab, files, running.signal) ?? this.#open(lab, files, running.signal);
