@@ -157,7 +157,7 @@ const LAYERS = {
     'types',
     'web-lab',
   ],
-  releases: ['run', 'report', 'grade'],
+  releases: ['trace', 'run', 'report', 'conformance', 'grade'],
   cli: ['[^/]+'],
 };
 
