@@ -22,7 +22,8 @@ import { appendFile, mkdir, readdir, readFile, rename, rm, writeFile } from 'nod
 import { dirname, join } from 'node:path';
 import { writeWhole } from '../process/whole-file.ts';
 import type { Person } from '../report/formats/person.ts';
-import { type Results, ResultsError, readResults } from '../report/formats/results.ts';
+import { readResults } from '../report/formats/read-results.ts';
+import { type Results, ResultsError } from '../report/formats/results.ts';
 import { ClassError } from './class-error.ts';
 import type { DoubtfulMatch } from './intake/submissions.ts';
 import { differences, type Manifest, manifestText, readManifest } from './manifest.ts';

@@ -1,10 +1,10 @@
-/** `raft-lab demo`: grades the reference, and shows how a wrong Raft fails. */
+/** `raft-lab demo`: shows how a wrong Raft fails, and grades the reference. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 
 export function addDemo(program: CommandUnknownOpts): void {
   program
     .command('demo', { hidden: true }) // npm run demo
-    .description('Grade the reference, and show how a wrong Raft fails.')
+    .description('Show how a wrong Raft fails, and grade the reference.')
     .action(async () => {
       const { runDemo } = await import('./submission/demo-run.ts');
       process.exitCode = (await runDemo()) ? 0 : 1;

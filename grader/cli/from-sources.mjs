@@ -3,7 +3,7 @@
  *
  * Node.js 20 does not run TypeScript, and a loader for it takes longer than most commands. So this file bundles the
  * sources into a folder that can be deleted at any time, and again after a change. If it cannot write there, it runs
- * the sources.
+ * the sources. For stacks that name the sources, set `NODE_OPTIONS=--enable-source-maps`.
  *
  * @module
  */
@@ -26,23 +26,32 @@ const CACHE = join(ROOT, 'node_modules', '.cache', 'raft-lab-kit');
 const STAMP = join(CACHE, 'stamp.json');
 /** The number of builds to keep. A command that runs for hours may still load code from an old build. */
 const BUILDS_KEPT = 5;
+/** The programs that are also built as scripts for {@link STARTER}. */
+const OF_EVERY_GRADING = ['grader/cli/entries/worker.ts', 'grader/cli/entries/reader.ts'];
+const STARTER = 'grader/cli/start-compiled.cjs';
 /** The programs for submissions. Each is one file, because a sandboxed process can read only its own. */
 const PROGRAMS = [
-  'grader/cli/entries/worker.ts',
-  'grader/cli/entries/reader.ts',
+  ...OF_EVERY_GRADING,
   'grader/cli/entries/lab-worker.ts',
   'grader/cli/entries/module-worker.ts',
 ];
+const COMMANDS = 'grader/cli/raft-lab.ts';
+/** The command `grade` alone. In the build of all commands, its code is spread over a hundred files, which load slowly. */
+const GRADE = 'grader/cli/entries/grade-command.ts';
 /** Files that no bundle imports. The lock file changes with any package, and the hash of the kit covers the contract. */
 const WATCHED = [
   'package-lock.json',
   'grader/cli/from-sources.mjs',
+  STARTER,
   'skeleton/contract/index.ts',
   'skeleton/contract/raft.ts',
 ];
 
-process.setSourceMapsEnabled(true);
 const built = current() ?? (await build().catch(cannotBuild));
+// `grade --out` is an old name of `class grade`.
+const isGrade =
+  process.argv[2] === 'grade' && !process.argv.some((word) => word.startsWith('--out'));
+const commands = isGrade ? 'grade-command.mjs' : 'raft-lab.mjs';
 /** @type {typeof import('./raft-lab.ts')} */
 const { raftLab, run } =
   built === null
@@ -52,7 +61,7 @@ const { raftLab, run } =
           tsconfig: join(ROOT, 'tsconfig.json'),
         }),
       )
-    : await import(pathToFileURL(join(CACHE, built, 'raft-lab.mjs')).href);
+    : await import(pathToFileURL(join(CACHE, built, commands)).href);
 if (built !== null) process.env['RAFT_LAB_BUILT'] = join(CACHE, built);
 await run(raftLab());
 
@@ -92,6 +101,10 @@ async function build() {
     bundle: true,
     write: false,
     sourcesContent: false,
+    // Node reads a file faster without spaces and comments. Stacks still have the names of the functions.
+    minifyWhitespace: true,
+    lineLimit: 200,
+    legalComments: 'none',
     platform: 'node',
     format: 'esm',
     target: 'node20',
@@ -123,25 +136,40 @@ async function build() {
       },
     ],
   };
-  const commands = bundle({
-    ...options,
-    entryPoints: ['grader/cli/raft-lab.ts'],
-    splitting: true,
-    outdir: '.',
-    outExtension: { '.js': '.mjs' },
-    sourcemap: 'linked',
-    external: ['esbuild', 'playwright-core', 'typedoc', 'typescript', 'web-tree-sitter'], // They look for other files beside themselves.
-    define: { 'import.meta.url': '$url' },
-  });
-  const programs = PROGRAMS.map((entry) => {
-    const outfile = entry.replaceAll('/', '-').replace(/\.ts$/, '.mjs');
-    return bundle({ ...options, entryPoints: [entry], outfile });
-  });
-  const built = await Promise.all([commands, ...programs]);
+  const commands = [COMMANDS, GRADE].map((entry) =>
+    bundle({
+      ...options,
+      entryPoints: [entry],
+      splitting: true,
+      outdir: '.',
+      outExtension: { '.js': '.mjs' },
+      sourcemap: 'linked',
+      external: ['esbuild', 'open', 'playwright-core', 'typedoc', 'typescript', 'web-tree-sitter'], // They look for other files beside themselves.
+      define: { 'import.meta.url': '$url' },
+    }),
+  );
+  const programs = PROGRAMS.map((entry) =>
+    bundle({ ...options, entryPoints: [entry], outfile: builtName(entry) }),
+  );
+  const scripts = OF_EVERY_GRADING.map((entry) =>
+    bundle({
+      ...options,
+      entryPoints: [entry],
+      outfile: `${builtName(entry)}.compiled/script.js`,
+      format: 'cjs',
+      banner: { js: "(function (require, $programUrl) { 'use strict';" },
+      footer: { js: '})' },
+      define: { 'import.meta.url': '$programUrl' },
+    }),
+  );
+  const built = await Promise.all([...commands, ...programs, ...scripts]);
   const name = nameOf([...states.values()]);
   try {
     for (const { path, contents } of built.flatMap(({ outputFiles }) => outputFiles)) {
       appear(join(CACHE, name, relative(ROOT, path)), contents);
+    }
+    for (const entry of OF_EVERY_GRADING) {
+      appear(join(CACHE, name, `${builtName(entry)}.compiled/start.cjs`), readFileSync(ROOT + STARTER));
     }
     appear(STAMP, JSON.stringify({ name, paths: [...states.keys()] }));
     removeOldBuilds();
@@ -151,16 +179,25 @@ async function build() {
   }
 }
 
+/** @param {string} entry */
+function builtName(entry) {
+  return entry.replaceAll('/', '-').replace(/\.ts$/, '.mjs');
+}
+
 /** @param {string} path */
 function stateOf(path) {
-  const { size, mtimeMs, ctimeMs } = statSync(join(ROOT, path));
+  const { size, mtimeMs, ctimeMs } = statSync(ROOT + path);
   return `${path} ${size} ${mtimeMs} ${ctimeMs}`;
 }
 
-/** A build also depends on its place, because it contains paths. @param {readonly string[]} states */
+/**
+ * A build also depends on its place and on Node, because it contains paths and bytecode.
+ *
+ * @param {readonly string[]} states
+ */
 function nameOf(states) {
   return createHash('sha256')
-    .update([ROOT, ...states].join('\n'))
+    .update([ROOT, process.version, ...states].join('\n'))
     .digest('hex');
 }
 

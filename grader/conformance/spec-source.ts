@@ -2,7 +2,8 @@
  * Reads the specification. The students' folder contains it as one pre-parsed file without comments, and needs no
  * parser.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, writeFile } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
@@ -26,7 +27,12 @@ export function specSource(): Promise<SpecSource> {
 
 async function read(): Promise<SpecSource> {
   const built = pathOf(SPEC_FILE);
-  if (existsSync(built)) return JSON.parse(gunzipSync(readFileSync(built)).toString());
+  if (existsSync(built)) {
+    const source: SpecSource = JSON.parse(gunzipSync(readFileSync(built)).toString());
+    // The build has compiled it, and the checksum of gzip shows that it is unchanged.
+    compiled.add(source);
+    return source;
+  }
   if (!existsSync(pathOf('./Trace.tla'))) throw new Error(`there is no ${SPEC_FILE} or Trace.tla`);
   const modules = await withParser(process.env['RAFT_LAB_BUILT'], (parse) =>
     [pathOf('./Trace.tla'), join(SPEC, 'Raft.tla')].map((file) => {
@@ -46,15 +52,23 @@ export function readableSpec(): Promise<SpecSource> {
 
 const compiled = new WeakSet<SpecSource>();
 
-/** @throws InstallationError if a specification does not compile. A scenario that it judges would earn no points. */
+/**
+ * Compiling takes longer than a run, so the folder of a build remembers each specification that compiles.
+ *
+ * @throws InstallationError if a specification does not compile. A scenario that it judges would earn no points.
+ */
 export function checkSpecification(source: SpecSource): void {
   if (compiled.has(source)) return;
+  const kept = process.env['RAFT_LAB_BUILT'];
+  const hash = createHash('sha256').update(JSON.stringify(source)).digest('hex');
+  const mark = kept === undefined ? null : join(kept, `${hash}.compiles`);
   try {
-    new Specification(source);
-    compiled.add(source);
+    if (mark === null || !existsSync(mark)) new Specification(source);
   } catch (error) {
     damaged('the specification')(error);
   }
+  compiled.add(source);
+  if (mark !== null) writeFile(mark, '', () => {}); // The folder may be read-only.
 }
 
 export async function loadSpecification(): Promise<Specification> {

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { filesOfRelease } from '../releases/releases.test-helper.ts';
-import { readResults } from '../report/formats/results.ts';
+import { readResults } from '../report/formats/read-results.ts';
 import { resultsText } from '../report/results.ts';
 import type { Lab } from '../run/lab.ts';
 import { cappedAt, type Grade, gradeAll, gradeLab, gradeScenario } from '../run/points.ts';

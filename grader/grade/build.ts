@@ -8,7 +8,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
-import { type BuildOptions, build } from 'esbuild';
+import type { BuildOptions } from 'esbuild';
 import type { SpecSource } from '../conformance/spec-query.ts';
 import { readableSpec } from '../conformance/spec-source.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
@@ -74,6 +74,7 @@ export function builtName(entry: string): string {
 /** Builds a file with everything that it imports. On a build error, it prints the error and throws. */
 export async function buildFile(entry: string): Promise<Built> {
   await checkCompiler();
+  const { build } = await import('esbuild');
   const outfile = join(temporaryFolder(), 'program.mjs');
   const { metafile } = await build({
     ...OPTIONS,

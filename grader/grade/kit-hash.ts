@@ -9,7 +9,8 @@ import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
-import { build, type Plugin } from 'esbuild';
+import type { Plugin } from 'esbuild';
+import { checkCompiler } from '../sandbox/compiler.ts';
 import { checksumOf } from '../sandbox/contract.ts';
 
 /** The code that finds, compiles, plays and scores a submission. */
@@ -69,7 +70,7 @@ export const UNHASHED = [
 ];
 
 export interface GradingCode {
-  /** All code of the kit that decides a grade, as one script. */
+  /** The SHA-256 of all code of the kit that decides a grade. */
   readonly script: string;
   /** The checksums of the skeleton's stubs. An untouched skeleton beside a Raft does not count as a second Raft. */
   readonly skeleton: readonly string[];
@@ -89,9 +90,11 @@ export function kitHash(
   specification: object,
 ): string {
   // The fields `at` are positions in the specification's files. A new comment would move them.
-  const text = JSON.stringify([script, skeleton, packages, specification], (key, value: unknown) =>
-    key === 'at' ? undefined : value,
-  );
+  const text = JSON.stringify([script, skeleton, packages, specification]);
+  return sha256(text.replaceAll(/"at":\{[^{}]*\}/g, ''));
+}
+
+function sha256(text: string): string {
   return createHash('sha256').update(text).digest('hex');
 }
 
@@ -119,6 +122,8 @@ async function bundledOnce(root: string, kept: string): Promise<BundledCode> {
 }
 
 async function bundled(root: string): Promise<BundledCode> {
+  await checkCompiler();
+  const { build } = await import('esbuild');
   const contents = ENTRY_POINTS.map((file, at) => `export * as entry${at} from './${file}';`);
   const { outputFiles, metafile } = await build({
     stdin: { contents: contents.join('\n'), resolveDir: root },
@@ -138,7 +143,7 @@ async function bundled(root: string): Promise<BundledCode> {
   const [{ imports = [], inputs = {} } = {}] = Object.values(metafile.outputs);
   const names = imports.flatMap(({ path }) => (isBuiltin(path) ? [] : (PACKAGE.exec(path) ?? [])));
   return {
-    script: outputFiles.map(({ text }) => text.replace(PROSE, '')).join(''),
+    script: sha256(outputFiles.map(({ text }) => text.replace(PROSE, '')).join('')),
     files: Object.keys(inputs),
     packages: [...installed(names, root)].sort(),
   };

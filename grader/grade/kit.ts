@@ -4,7 +4,6 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readableSpec } from '../conformance/spec-source.ts';
 import { damaged } from '../run/installation-error.ts';
-import { checkCompiler } from '../sandbox/compiler.ts';
 import { readableJudgeSource } from './judge-source.ts';
 import { gradingCode, kitHash } from './kit-hash.ts';
 import { ROOT } from './root.ts';
@@ -32,7 +31,6 @@ export async function thisKit(): Promise<Kit> {
 }
 
 async function ofSources(): Promise<Omit<Kit, 'node'>> {
-  await checkCompiler();
   const [{ version }, code, ...specification] = await Promise.all([
     jsonOf(join(ROOT, 'package.json')),
     gradingCode(ROOT, process.env['RAFT_LAB_BUILT']),

@@ -10,7 +10,7 @@ import {
   WatchedProcess,
 } from '../process/watched-process.ts';
 import { SubmissionError } from '../run/submission-error.ts';
-import { COMPILER_VARIABLE, checkCompiler, compilerPath } from '../sandbox/compiler.ts';
+import { COMPILER_VARIABLE, checkCompiler, installedPath } from '../sandbox/compiler.ts';
 import { launch } from '../sandbox/launch.ts';
 import { atLeast, type SandboxLevel } from '../sandbox/level.ts';
 import {
@@ -128,7 +128,7 @@ export class Reader {
         program: program,
         memoryMb: HEAP_MB,
         reads,
-        starts: { program: compilerPath(), variable: COMPILER_VARIABLE },
+        starts: { program: installedPath(), variable: COMPILER_VARIABLE },
       }),
       first: {},
       stdout: 'ignore',

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
-import { SPEC_FILE, specSource } from '../conformance/spec-source.ts';
+import { checkSpecification, SPEC_FILE, specSource } from '../conformance/spec-source.ts';
 import { builtName, OPTIONS } from '../grade/build.ts';
 import { JUDGE_FILE, readableJudgeSource } from '../grade/judge-source.ts';
 import { KIT_FILE, thisKit } from '../grade/kit.ts';
@@ -74,10 +74,12 @@ export async function engineFiles({ command, programs, more }: EngineParts): Pro
     ...(more === undefined ? [] : [more]),
   ]);
   const { version, hash } = await thisKit();
+  const specification = await specSource();
+  checkSpecification(specification);
   const data = new Map<string, string | Uint8Array>([
     [basename(COMMAND), STARTER],
     [STORIES_FILE, gzipSync(await recordedStories())],
-    [SPEC_FILE, gzipSync(JSON.stringify(await specSource()))],
+    [SPEC_FILE, gzipSync(JSON.stringify(specification))],
     [JUDGE_FILE, gzipSync(JSON.stringify(await readableJudgeSource()))],
     [KIT_FILE, JSON.stringify({ version, hash })],
     ['LICENSES.txt', await licensesOf(bundles.flatMap(({ inputs }) => inputs))],

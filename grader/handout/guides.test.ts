@@ -49,7 +49,7 @@ describe('docs/limits.md', () => {
     ['killed runs', 'grade/kill-limit', 'KILLS_MAX', 1],
     ['one source file', 'sandbox/source-limits', 'FILE_MAX', 1024],
     ['levels of nested brackets', 'sandbox/source-limits', 'NESTING_MAX', 1],
-    ['the bundled code', 'sandbox/checked', 'OUTPUT_MAX', 1e6],
+    ['the bundled code', 'sandbox/source-limits', 'OUTPUT_MAX', 1e6],
     ['processor time for reading', 'grade/reader-process', 'PROCESSOR_MS', 1e3],
     ['memory for reading', 'grade/reader-process', 'MEMORY_MB', 1],
     ['one archive', 'class/intake/archives', 'BYTES_MAX', 1e6],

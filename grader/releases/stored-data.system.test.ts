@@ -6,7 +6,7 @@ import { ROOT } from '../cli/places.ts';
 import { raftLab } from '../cli/run.test-helper.ts';
 import { readSchedule, scheduleText } from '../explore/file.ts';
 import { formatsOfMany, formatsOfOne } from '../report/formats/index.ts';
-import { readResults } from '../report/formats/results.ts';
+import { readResults } from '../report/formats/read-results.ts';
 import { context } from '../report/formats/samples.test-helper.ts';
 import { resultsText } from '../report/results.ts';
 import { readTrace } from '../trace/file.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { filesOfRelease } from '../releases/releases.test-helper.ts';
-import { readResults } from '../report/formats/results.ts';
+import { readResults } from '../report/formats/read-results.ts';
 import { gradeLab } from './grade.ts';
 
 it('the forfeit of a lab is what its cap cost', () => {

@@ -17,8 +17,8 @@ export const LANGUAGE = { target: 'es2023', tsconfigRaw: '{}', logLevel: 'silent
 const SUSPECTS: readonly RegExp[] = [
   // `import` as a function, except with a plain path
   /\bi(?=mport\s*[^\s\w{*'"])(?!mport\(['"][\w./-]*['"]\))/,
-  // `require(...)` and `module['require'](...)`
-  /\br(?=equire\b)|\bm(?=odule\b)/,
+  // `require(...)` and `module['require'](...)`, but not the tag `@module` at the end of a comment
+  /\br(?=equire\b)|\bm(?=odule\b(?!\s*\*\/))/,
   // An escape such as `\u0065`, which can spell these words
   /(?<=\\)u/,
 ];

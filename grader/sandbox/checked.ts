@@ -1,13 +1,12 @@
 /** The checks and the errors that both compilers share: esbuild in `bundle.ts`, and that of the lab page. */
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import { SubmissionError } from '../run/submission-error.ts';
-import { type ForbiddenUse, forbiddenUses } from './forbidden.ts';
+import { type ForbiddenUse, forbiddenUses, syntaxOf } from './forbidden.ts';
 import { EXPORTS_NAME, type Instrumented, instrument } from './instrument.ts';
+import { OUTPUT_MAX } from './source-limits.ts';
 
 /** The maximum number of errors in a message. */
 const ERRORS_MAX = 5;
-/** The maximum size of the bundled code, and of its source map, in bytes. The reference needs 30,000. */
-export const OUTPUT_MAX = 2_000_000;
 /** The maximum number of characters that are quoted from a line. */
 const LINE_MAX = 200;
 
@@ -20,8 +19,9 @@ export function checked(script: string, sourceMap: string): Instrumented {
   let forbidden: readonly ForbiddenUse[];
   let instrumented: Instrumented;
   try {
-    forbidden = forbiddenUses(script);
-    instrumented = instrument(script, EXPORTS_NAME);
+    const program = syntaxOf(script);
+    forbidden = forbiddenUses(script, program);
+    instrumented = instrument(script, EXPORTS_NAME, program);
   } catch (error) {
     // A compiler's output is valid, so parsing fails only if the code is nested too deeply.
     if (!(error instanceof SyntaxError || error instanceof RangeError)) throw error;

@@ -1,9 +1,12 @@
-/** Finds the compiler, esbuild, and checks that it works. A broken compiler must not look like broken code. */
+/**
+ * Finds the compiler, esbuild, and checks that it works. A broken compiler must not look like broken code.
+ *
+ * Its library loads on demand, because the main process of a grading does not need it.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
-import { transform, version } from 'esbuild';
 import { failureOf, InstallationError } from '../run/installation-error.ts';
 
 /** The environment variable in which esbuild's library looks for its program. */
@@ -18,8 +21,9 @@ let checked: string | null = null;
  *
  * @throws {@link InstallationError} if the program is missing, cannot run, or does not match the library.
  */
-export function compilerPath(): string {
+export async function compilerPath(): Promise<string> {
   if (checked !== null) return checked;
+  const { version } = await import('esbuild');
   const path = installedPath();
   const ran = spawnSync(path, ['--version'], { encoding: 'utf8', timeout: VERSION_MS });
   if (ran.status !== 0) throw broken(`${path}: ${failureOf(ran)}`);
@@ -31,7 +35,8 @@ export function compilerPath(): string {
 
 /** @throws {@link InstallationError} unless the compiler compiles an empty file. */
 export async function checkCompiler(): Promise<void> {
-  const path = compilerPath();
+  const path = await compilerPath();
+  const { transform } = await import('esbuild');
   try {
     await transform('');
   } catch {
@@ -39,7 +44,12 @@ export async function checkCompiler(): Promise<void> {
   }
 }
 
-function installedPath(): string {
+/**
+ * Like {@link compilerPath}, but does not try the program. A reader does that itself.
+ *
+ * @throws {@link InstallationError} if the program is missing.
+ */
+export function installedPath(): string {
   const named = process.env[COMPILER_VARIABLE];
   if (named !== undefined && existsSync(named)) return resolve(named);
   const system = `@esbuild/${process.platform}-${process.arch}`;

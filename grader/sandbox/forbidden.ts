@@ -14,6 +14,7 @@ import {
   type MetaProperty,
   type Node,
   type Pattern,
+  type Program,
   parse,
 } from 'acorn';
 import { full } from 'acorn-walk';
@@ -95,16 +96,24 @@ const FIELDS: Readonly<Record<string, string>> = {
   'import.meta': MACHINE,
 };
 
+export function syntaxOf(script: string): Program {
+  return parse(script, { ecmaVersion: 'latest', locations: true });
+}
+
 /**
  * Finds the uses of forbidden names, in source order. A global name is allowed if the script declares it anywhere. An
  * async function never is, because it would run code after the handler has returned.
  *
  * @param script - Plain JavaScript in which everything has been bundled.
+ * @param program - Its syntax tree.
  */
-export function forbiddenUses(script: string): readonly ForbiddenUse[] {
+export function forbiddenUses(
+  script: string,
+  program: Program = syntaxOf(script),
+): readonly ForbiddenUse[] {
   const found: { readonly name: string; readonly node: Node }[] = [];
   const own = new Set<string>();
-  full(parse(script, { ecmaVersion: 'latest', locations: true }), (node) => {
+  full(program, (node) => {
     for (const name of declaredBy(node)) own.add(name);
     const name = nameUsedBy(node);
     if (name !== null) found.push({ name, node });

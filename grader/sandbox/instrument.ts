@@ -62,8 +62,13 @@ interface Patch {
  *
  * @param script - A script that assigns all its exports to one `var`.
  * @param exportsName - The name of that variable.
+ * @param program - The syntax tree of the script.
  */
-export function instrument(script: string, exportsName: string): Instrumented {
+export function instrument(
+  script: string,
+  exportsName: string,
+  program: Program = parse(script, { ecmaVersion: 'latest' }),
+): Instrumented {
   const own = unusedStart(script);
   const [ticks, stop, thrown] = [`${own}ticks`, `${own}stop`, `${own}thrown`];
   /** The stack-overflow error, and a function that recognizes it. */
@@ -80,7 +85,6 @@ export function instrument(script: string, exportsName: string): Instrumented {
       `error.message===${JSON.stringify(FULL_STACK_TEXT)};` +
       `return function(){"use strict";let ${ticks}=0,${full}=null;`,
   };
-  const program = parse(script, { ecmaVersion: 'latest' });
   const patches = [
     head,
     ...tickPatches(program, tick),
@@ -98,7 +102,8 @@ export function instrument(script: string, exportsName: string): Instrumented {
 }
 
 function endlessLoopText(): string {
-  const ticks = TICKS_PER_CALL_MAX.toLocaleString('en-US');
+  // Not `toLocaleString`, whose first call takes longer than instrumenting a Raft.
+  const ticks = `${TICKS_PER_CALL_MAX}`.replace(/\B(?=(\d{3})+$)/g, ',');
   return `a handler took more than ${ticks} loop turns and function calls`;
 }
 

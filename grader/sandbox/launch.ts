@@ -1,7 +1,7 @@
 /** The commands that start the grader's processes at each sandbox level. */
 import { spawnSync } from 'node:child_process';
-import { realpathSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, realpathSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { failureOf } from '../run/installation-error.ts';
 import { atLeast, type SandboxLevel } from './level.ts';
 import { isInside, realFolder } from './paths.ts';
@@ -40,20 +40,22 @@ export const FOR_SHORT_LIVED_DATA = [
  */
 const FOR_VARIED_RUNS = '--max-inlined-bytecode-size-cumulative=0';
 
+/** A submission must not know the salt. Extra certificates triple the time in which Node starts, and are not needed. */
+const WITHHELD = { RAFT_LAB_SALT: undefined, NODE_EXTRA_CA_CERTS: undefined };
+
 export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   const { memoryMb, reads = [], starts } = options;
-  const program = realFolder(options.program);
+  const ofV8 = [...FOR_SHORT_LIVED_DATA, FOR_VARIED_RUNS, `--max-old-space-size=${memoryMb}`];
+  const { program, place } = quickestForm(realFolder(options.program), ofV8);
   const env = starts === undefined ? {} : { [starts.variable]: starts.program };
-  const files = [program, ...reads, ...Object.values(env)];
+  const files = [place, ...reads, ...Object.values(env)];
   const permissions = [
     ...[permissionFlag(), '--no-warnings', ...readPermissions(files)],
     ...(starts === undefined ? [] : ['--allow-child-process']),
   ];
   const flags = [
     '--enable-source-maps',
-    ...FOR_SHORT_LIVED_DATA,
-    FOR_VARIED_RUNS,
-    `--max-old-space-size=${memoryMb}`,
+    ...ofV8,
     ...(atLeast(level, 'process') ? permissions : []),
     // Otherwise WebAssembly reserves 10 GB of address space, which is more than this level allows.
     ...(level === 'os' ? ['--disable-wasm-trap-handler'] : []),
@@ -61,9 +63,22 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   const node: Launch = {
     command: process.execPath,
     args: [...flags, program],
-    env: atLeast(level, 'process') ? env : { ...process.env, RAFT_LAB_SALT: undefined, ...env },
+    env: atLeast(level, 'process') ? env : { ...process.env, ...WITHHELD, ...env },
   };
   return level === 'os' ? confined(node, { files, memoryMb }) : node;
+}
+
+/**
+ * Returns the file to start, and the file or folder that it must be able to read. A clone can start some programs from
+ * bytecode, see `cli/start-compiled.cjs`. The bytecode is made at the first start, because it depends on the flags.
+ */
+function quickestForm(built: string, flags: readonly string[]): { readonly program: string; readonly place: string } {
+  const place = `${built}.compiled`;
+  const program = join(place, 'start.cjs');
+  if (!existsSync(program)) return { program: built, place: built };
+  // If this fails, the program only starts more slowly.
+  if (!existsSync(join(place, 'bytecode'))) spawnSync(process.execPath, [...flags, program, 'compile'], { env: {} });
+  return { program, place };
 }
 
 /**

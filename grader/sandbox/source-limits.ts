@@ -1,7 +1,9 @@
-/** The limits on a source file of a submission. */
+/** The limits on the code of a submission. */
 
 /** The maximum size of a source file, in bytes. The whole reference is smaller. */
 export const FILE_MAX = 128 * 1024;
+/** The maximum size of the bundled code, and of its source map, in bytes. The reference needs 30,000. */
+export const OUTPUT_MAX = 2_000_000;
 /** The maximum depth of nested brackets. Nobody writes deeper ones by hand. */
 const NESTING_MAX = 200;
 

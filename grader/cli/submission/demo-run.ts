@@ -29,15 +29,18 @@ const NEXT = [
 
 /** Returns true if the reference has all points and the wrong Raft fails. */
 export async function runDemo(): Promise<boolean> {
-  const isRight = await showReference();
   const failure = await wrongRaftLines();
-  print(['', ...(failure ?? ['The wrong Raft passed. This is a bug in the kit.']), '', ...NEXT]);
+  print([...(failure ?? ['The wrong Raft passed. This is a bug in the kit.']), '']);
+  const isRight = await showReference();
+  print(['', ...NEXT]);
   return isRight && failure !== null;
 }
 
 async function showReference(): Promise<boolean> {
   const { length } = labs.flatMap(({ scenarios }) => scenarios);
-  print([`Grading the reference Raft: ${length} scenarios on a simulated unreliable network.`]);
+  print([
+    `Grading the reference without the bug: ${length} scenarios on a simulated unreliable network.`,
+  ]);
   process.stdout.write('  ');
   let done = 0;
   const grade = await gradeFolder(inKit('reference'), {
@@ -68,7 +71,7 @@ export async function wrongRaftLines(): Promise<readonly string[] | null> {
   const { about: _story, ...told } = { ...details, replay: null };
   const report = await withPicture(told, traces);
   return [
-    ...wrapText(`Now the same Raft with one bug. ${mutant.story}`),
+    ...wrapText(`The reference Raft with one bug. ${mutant.story}`),
     '',
     ...failureReport(report, paint).flatMap(fitted),
   ];

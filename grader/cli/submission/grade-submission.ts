@@ -26,7 +26,6 @@ import type { SandboxLevel } from '../../sandbox/level.ts';
 import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { checkOutput, checkSubmission, checkWork } from '../common/files.ts';
-import { convert } from '../common/formats.ts';
 import { type SeedOptions, seedChoice } from '../common/options.ts';
 import { openInBrowser, withPicture } from '../common/picture.ts';
 import {
@@ -104,7 +103,7 @@ async function gradeAndPrint(
   const other =
     beside === undefined ? {} : { beside: await bundleBeside(beside, { programs, sandbox }) };
   const name = basename(resolve(folder));
-  const write = resultsFile(options, folder, new Map([[name, notes.join(' ')]]));
+  const write = await resultsFile(options, folder, new Map([[name, notes.join(' ')]]));
   const done = new Map<string, ScenarioGrade>();
   const writePartial = (): void => {
     write(partialGrade({ submission: name, labs, seedChoice: seeds, done }));
@@ -167,12 +166,13 @@ async function bundleBeside(
  * Returns a function that writes the results to the `--json` file. It is called after each scenario. If a platform
  * stops the grading, the file still has the points of all finished scenarios.
  */
-function resultsFile(
+async function resultsFile(
   { json, to, audience }: GradeOptions,
   source: string,
   notes: ReadonlyMap<string, string>,
-): (grade: Grade) => void {
+): Promise<(grade: Grade) => void> {
   if (json === undefined) return () => {};
+  const { convert } = await import('../common/formats.ts');
   return (grade) => {
     const text =
       to === undefined

@@ -30,8 +30,15 @@ export function handlerOf<Input, Output>(
   return { name, do: (input, requestFile) => work(input as Input, requestFile) };
 }
 
-/** Checks that the compiler works in this sandbox, and then serves tasks until standard input ends. */
-export async function serveReader(handlers: readonly TaskHandler[]): Promise<void> {
+/**
+ * Checks that the compiler works in this sandbox, and then serves tasks until standard input ends.
+ *
+ * @param loadOthers - Loads the handlers that most gradings do not need.
+ */
+export async function serveReader(
+  handlers: readonly TaskHandler[],
+  loadOthers: () => Promise<readonly TaskHandler[]> = async () => [],
+): Promise<void> {
   await checkCompiler();
   writeFrame(MESSAGES, READY);
   const frames = new FrameReader(null);
@@ -57,7 +64,8 @@ export async function serveReader(handlers: readonly TaskHandler[]): Promise<voi
       return problem;
     };
     try {
-      const found = handlers.find(({ name }) => name === task);
+      const isWanted = ({ name }: TaskHandler): boolean => name === task;
+      const found = handlers.find(isWanted) ?? (await loadOthers()).find(isWanted);
       if (found === undefined) throw new Error(`no reader can do ${task}`);
       send({ kind: 'done', output: await found.do(input, requestFile) });
     } catch (error) {

@@ -29,8 +29,8 @@ import { LOADERS } from './loaders.ts';
 
 /** The file descriptor of the pipe for reports. */
 const REPORTS = 3;
-/** The time between keep-alive messages, in milliseconds. */
-const SIGN_MS = 1_000;
+/** The time between keep-alive messages. */
+const SIGN_SECONDS = 1;
 
 type SendToGrader = (message: WorkerMessage | TracePiece) => void;
 
@@ -123,10 +123,10 @@ function announced(send: SendToGrader): JobWatch['calling'] {
  * handler calls.
  */
 function signsOfLife(send: SendToGrader): () => void {
-  let last = performance.now();
+  let last = process.uptime();
   return () => {
-    const now = performance.now();
-    if (now - last < SIGN_MS) return;
+    const now = process.uptime();
+    if (now - last < SIGN_SECONDS) return;
     last = now;
     send({ kind: 'alive' });
   };

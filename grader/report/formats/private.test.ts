@@ -3,8 +3,9 @@ import { gradeAll, gradeLab, gradeScenario } from '../../run/points.ts';
 import { NOT_PLAYED, type RunResult, resultWithoutRun } from '../../run/verdict.ts';
 import { resultsText } from '../results.ts';
 import { formatsOfMany, formatsOfOne } from './index.ts';
+import { readResults } from './read-results.ts';
 import { redactFor } from './redact.ts';
-import { type Results, readResults } from './results.ts';
+import type { Results } from './results.ts';
 import { context } from './samples.test-helper.ts';
 import { interruptionText } from './test-result.ts';
 

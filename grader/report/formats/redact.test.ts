@@ -3,8 +3,9 @@ import type { RunVerdict } from '../../run/verdict.ts';
 import { AUDIENCES, type Audience } from './audience.ts';
 import { gradescope } from './gradescope.ts';
 import { formatsOfMany, formatsOfOne } from './index.ts';
+import { readResults } from './read-results.ts';
 import { redactFor } from './redact.ts';
-import { type Results, readResults } from './results.ts';
+import type { Results } from './results.ts';
 import { context, sample, unloaded } from './samples.test-helper.ts';
 import { unplayable } from './test-result.ts';
 

@@ -14,7 +14,8 @@ import type { Scenario } from '../../run/scenario.ts';
 import { scenarioOf } from '../../run/scenarios.test-helper.ts';
 import { NOT_PLAYED, type RunResult, resultWithoutRun, type Verdict } from '../../run/verdict.ts';
 import { resultsText } from '../results.ts';
-import { type Results, readResults } from './results.ts';
+import { readResults } from './read-results.ts';
+import type { Results } from './results.ts';
 import type { FormatContext } from './test-result.ts';
 
 export const context: FormatContext = {
