@@ -20,7 +20,7 @@ export function addBench(program: CommandUnknownOpts): void {
     )
     .option(
       '--grading <folder>',
-      'instead, compare the processor time of a grading with that in another installed clone of the kit; needs Linux',
+      'instead, compare the processor time of one run, a whole grading and kit students with that in another installed clone of the kit; needs Linux',
     )
     .option(
       '--site <folder>',
@@ -109,7 +109,7 @@ async function measureGrading(other: string): Promise<void> {
   const { compareGradings, requireClone } = await import('./bench/grading.ts');
   if (!canMeasure) throw new UsageError('bench --grading needs Linux.');
   requireClone(other);
-  print(['Measuring. The two clones take turns, and each grades its reference in all labs.', '']);
+  print(['Measuring, which takes minutes. The two clones take turns.', '']);
   for await (const line of compareGradings(inKit('.'), other)) print([line]);
 }
 

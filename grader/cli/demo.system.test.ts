@@ -12,10 +12,14 @@ it('the README quotes the failure report of the demo', async () => {
   expect(readFileSync('README.md', 'utf8')).toContain(`\`\`\`text\n${report}\n\`\`\``);
 });
 
-it('the demo fits on one screen', async () => {
+it('the demo shows the failure before it grades the reference, and fits on one screen', async () => {
   const demo = execa({ env: { NO_COLOR: '1' } })`npm run demo`;
   const lines = (await demo).stdout.split('\n');
   expect(lines).toContain('  Total: 500 of 500 points');
+  const reportAt = lines.findIndex((line) => line.includes('The shortest run that breaks'));
+  const gradingAt = lines.findIndex((line) => line.startsWith('Grading the reference'));
+  expect(reportAt).toBeGreaterThan(0);
+  expect(gradingAt).toBeGreaterThan(reportAt);
   expect(lines.length).toBeLessThanOrEqual(45);
   expect(lines.filter((line) => line.length > 100)).toEqual([]);
 });

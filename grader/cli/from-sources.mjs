@@ -115,26 +115,7 @@ async function build() {
     banner: {
       js: "import { createRequire as $createRequire } from 'node:module'; const require = $createRequire(import.meta.url);",
     },
-    plugins: [
-      {
-        name: 'sources',
-        setup: ({ onLoad }) =>
-          onLoad({ filter: /\.(tsx?|json|cjs)$/ }, ({ path }) => {
-            const name = relative(ROOT, path);
-            if (name.startsWith('node_modules')) return null;
-            // The state comes first: a file that changes now looks old the next time.
-            states.set(name, stateOf(name));
-            if (!/\.tsx?$/.test(path)) return null;
-            const text = readFileSync(path, 'utf8');
-            // Sources look for other files beside themselves, too.
-            const url = JSON.stringify(pathToFileURL(path).href);
-            return {
-              contents: `const $url = ${url}; ${text}`,
-              loader: path.endsWith('x') ? 'tsx' : 'ts',
-            };
-          }),
-      },
-    ],
+    plugins: [sourcesPlugin(states)],
   };
   const commands = [COMMANDS, GRADE].map((entry) =>
     bundle({
@@ -169,7 +150,10 @@ async function build() {
       appear(join(CACHE, name, relative(ROOT, path)), contents);
     }
     for (const entry of OF_EVERY_GRADING) {
-      appear(join(CACHE, name, `${builtName(entry)}.compiled/start.cjs`), readFileSync(ROOT + STARTER));
+      appear(
+        join(CACHE, name, `${builtName(entry)}.compiled/start.cjs`),
+        readFileSync(ROOT + STARTER),
+      );
     }
     appear(STAMP, JSON.stringify({ name, paths: [...states.keys()] }));
     removeOldBuilds();
@@ -177,6 +161,31 @@ async function build() {
   } catch {
     return null;
   }
+}
+
+/**
+ * @param {Map<string, string>} states - Gets the state of each source that is loaded.
+ * @returns {import('esbuild').Plugin}
+ */
+function sourcesPlugin(states) {
+  return {
+    name: 'sources',
+    setup: ({ onLoad }) =>
+      onLoad({ filter: /\.(tsx?|json|cjs)$/ }, ({ path }) => {
+        const name = relative(ROOT, path);
+        if (name.startsWith('node_modules')) return null;
+        // The state comes first: a file that changes now looks old the next time.
+        states.set(name, stateOf(name));
+        if (!/\.tsx?$/.test(path)) return null;
+        const text = readFileSync(path, 'utf8');
+        // Sources look for other files beside themselves, too.
+        const url = JSON.stringify(pathToFileURL(path).href);
+        return {
+          contents: `const $url = ${url}; ${text}`,
+          loader: path.endsWith('x') ? 'tsx' : 'ts',
+        };
+      }),
+  };
 }
 
 /** @param {string} entry */

@@ -57,6 +57,21 @@ describe('the start of raft-lab', () => {
     expect(await readdir(join(cache, 'raft-lab-kit', build))).toContain('Raft.tla.json');
   });
 
+  it('grades from bytecode, and from the scripts if V8 rejects the bytecode', async () => {
+    const run = ['grade', 'reference', '--scenario', '2A.1', '--seeds', '1', '--sandbox'];
+    const text = await raftLab(...run, 'ses');
+    expect(text).toContain('4 of 4 points');
+    expect(await raftLab(...run, 'process')).toBe(text);
+    const [build = ''] = await builds();
+    for (const program of ['worker', 'reader']) {
+      const name = `grader-cli-entries-${program}.mjs.compiled/bytecode`;
+      const bytecode = join(cache, 'raft-lab-kit', build, name);
+      expect((await readFile(bytecode)).length).toBeGreaterThan(0);
+      await writeFile(bytecode, 'of another version of Node.js');
+    }
+    expect(await raftLab(...run, 'process')).toBe(text);
+  });
+
   it('watches every file that the hash of the kit covers', async () => {
     const { paths } = JSON.parse(await readFile(join(cache, 'raft-lab-kit/stamp.json'), 'utf8'));
     const { files } = await gradingCode('.');

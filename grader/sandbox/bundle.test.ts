@@ -232,6 +232,7 @@ describe('a submission that cannot be bundled', () => {
     'module["requ" + "ire"](`FOLDER/$NAME.ts`)',
     'module["\\x72equire"](`FOLDER/$NAME.ts`)',
     'module[`require`](`FOLDER/$NAME.ts`)',
+    'module /* @module */["requ" + "ire"](`FOLDER/$NAME.ts`)',
     '0 && import(`FOLDER/$NAME.ts`)',
     '0 && require(`FOLDER/$NAME.ts`)',
     'null?.[import(`FOLDER/$NAME.ts`)]',

@@ -72,12 +72,16 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
  * Returns the file to start, and the file or folder that it must be able to read. A clone can start some programs from
  * bytecode, see `cli/start-compiled.cjs`. The bytecode is made at the first start, because it depends on the flags.
  */
-function quickestForm(built: string, flags: readonly string[]): { readonly program: string; readonly place: string } {
+function quickestForm(
+  built: string,
+  flags: readonly string[],
+): { readonly program: string; readonly place: string } {
   const place = `${built}.compiled`;
   const program = join(place, 'start.cjs');
   if (!existsSync(program)) return { program: built, place: built };
   // If this fails, the program only starts more slowly.
-  if (!existsSync(join(place, 'bytecode'))) spawnSync(process.execPath, [...flags, program, 'compile'], { env: {} });
+  if (!existsSync(join(place, 'bytecode')))
+    spawnSync(process.execPath, [...flags, program, 'compile'], { env: {} });
   return { program, place };
 }
 

@@ -1,6 +1,7 @@
-/** Compares the cost of a grading with that in another clone of the kit. The two take turns. */
+/** Compares the costs of gradings and of `kit students` with those in another clone of the kit. The two take turns. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '../../process/cleanup.ts';
 import { UsageError } from '../command-line.ts';
 import { type Cost, costOf } from './cost.ts';
 import { median } from './median.ts';
@@ -18,32 +19,45 @@ export function requireClone(folder: string): void {
   }
 }
 
-/** Each clone grades its own reference in all labs. Yields a line for each round, and then the median ratio. */
+/** The commands that users wait for. `kit students` needs a new folder each time. */
+const COMPARED: Readonly<Record<string, () => readonly string[]>> = {
+  'one run': () => ['grade', 'reference', '--scenario', '2A.1', '--seeds', '1'],
+  'a whole grading': () => ['grade', 'reference'],
+  'kit students': () => ['kit', 'students', '--out', temporaryFolder()],
+};
+
+/** Yields a line for each round of a command, and then its median ratio. */
 export async function* compareGradings(own: string, other: string): AsyncGenerator<string> {
   // A clone builds its commands at their first use.
-  for (const clone of [other, own]) await gradeReference(clone, ['--lab', '2A']);
-  const ratios: number[] = [];
-  for (let round = 1; round <= ROUNDS; round++) {
-    const theirs = (await gradeReference(other)).processor;
-    const ours = (await gradeReference(own)).processor;
-    ratios.push(ours / theirs);
-    yield line(ours / theirs, `round ${round} (${ours.toFixed(1)} s / ${theirs.toFixed(1)} s)`);
+  for (const clone of [other, own]) await gradeReference(clone, ['--scenario', '2A.1']);
+  for (const [name, args] of Object.entries(COMPARED)) {
+    const ratios: number[] = [];
+    for (let round = 1; round <= ROUNDS; round++) {
+      const theirs = (await costIn(other, args())).processor;
+      const ours = (await costIn(own, args())).processor;
+      ratios.push(ours / theirs);
+      yield line(ours / theirs, `round ${round} (${ours.toFixed(2)} s / ${theirs.toFixed(2)} s)`);
+    }
+    const ratio = median(ratios, (value) => value);
+    yield line(
+      ratio,
+      `${name}: processor time of all processes, this clone / ${other}, the median`,
+    );
   }
-  const ratio = median(ratios, (value) => value);
-  yield line(ratio, `processor time of all processes, this clone / ${other}: the median`);
 }
 
 export function line(figure: number, what: string): string {
   return `${figure.toFixed(2).padStart(8)}  ${what}`;
 }
 
-/** A grading that failed may have ended early, so its time would mean nothing. */
-export async function gradeReference(
-  clone: string,
-  options: readonly string[] = [],
-): Promise<Cost> {
-  const cost = await costOf(process.execPath, [COMMAND, 'grade', 'reference', ...options], clone);
+export function gradeReference(clone: string, options: readonly string[]): Promise<Cost> {
+  return costIn(clone, ['grade', 'reference', ...options]);
+}
+
+/** A command that failed may have ended early, so its time would mean nothing. */
+async function costIn(clone: string, args: readonly string[]): Promise<Cost> {
+  const cost = await costOf(process.execPath, [COMMAND, ...args], clone);
   if (!cost.failed) return cost;
   const end = cost.output.trimEnd().split('\n').slice(-10).join('\n');
-  throw new UsageError(`The reference in ${clone} does not pass its labs:\n${end}`);
+  throw new UsageError(`raft-lab ${args.join(' ')} fails in ${clone}:\n${end}`);
 }
