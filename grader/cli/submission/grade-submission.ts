@@ -106,7 +106,7 @@ async function gradeAndPrint(
   const write = await resultsFile(options, folder, new Map([[name, notes.join(' ')]]));
   const done = new Map<string, ScenarioGrade>();
   const writePartial = (): void => {
-    write(partialGrade({ submission: name, labs, seedChoice: seeds, done }));
+    write?.(partialGrade({ submission: name, labs, seedChoice: seeds, done }));
   };
   writePartial();
   let current: Lab | null = null;
@@ -131,7 +131,7 @@ async function gradeAndPrint(
   try {
     print([...notes, ...session.notes].map((note) => paint('yellow', plainly(`Note: ${note}`))));
     const grade = await session.grade();
-    write(grade);
+    write?.(grade);
     const graded = { folder, options, session, labs };
     const shown = isForStudents(options) ? withPrivateSums(grade) : grade;
     await explainFailures(graded, shown);
@@ -163,15 +163,15 @@ async function bundleBeside(
 }
 
 /**
- * Returns a function that writes the results to the `--json` file. It is called after each scenario. If a platform
- * stops the grading, the file still has the points of all finished scenarios.
+ * Returns a function that writes the results to the `--json` file, if there is one. It is called after each scenario.
+ * If a platform stops the grading, the file still has the points of all finished scenarios.
  */
 async function resultsFile(
   { json, to, audience }: GradeOptions,
   source: string,
   notes: ReadonlyMap<string, string>,
-): Promise<(grade: Grade) => void> {
-  if (json === undefined) return () => {};
+): Promise<((grade: Grade) => void) | null> {
+  if (json === undefined) return null;
   const { convert } = await import('../common/formats.ts');
   return (grade) => {
     const text =
