@@ -55,6 +55,8 @@ async function makeStudentsFolder(
   out: string,
   options: { readonly with?: string; readonly update?: true; readonly course?: string },
 ): Promise<void> {
+  // esbuild is a Go program. With Go's default of 100, it spends much of its time collecting garbage.
+  process.env['GOGC'] ??= '400';
   const { hasLab2T, writePublicCourse, writeStudentsFolder } = await import(
     '../handout/students.ts'
   );

@@ -62,9 +62,11 @@ export interface EngineParts {
  * @throws Error if a file would contain a part of the kit that no student may get.
  */
 export async function engineFiles({ command, programs, more }: EngineParts): Promise<FileMap> {
+  const named = programs.map((entry) => [entry, builtName(entry)] as const);
   const bundles = await Promise.all([
-    minified(command, { entryPoints: [command], outfile: `${ENGINE}/commands.mjs` }),
-    ...programs.map(builtProgram),
+    builtPrograms(new Map([[command, 'commands.mjs'], ...named.filter(([one]) => one !== READER)])),
+    // Only the reader contains esbuild.
+    ...named.filter(([one]) => one === READER).map((one) => builtPrograms(new Map([one]))),
     ...VIEWER_FILES.map(async (source) => {
       const { text, inputs } = await buildViewerFile(source);
       refuseSecrets(source, inputs);
@@ -87,14 +89,18 @@ export async function engineFiles({ command, programs, more }: EngineParts): Pro
   return new Map([...bundles.flatMap(({ files }) => [...files]), ...below(ENGINE, data)]);
 }
 
-async function builtProgram(entry: string): Promise<Bundles> {
-  const built = await minified(entry, {
-    entryPoints: [entry],
-    outfile: `${ENGINE}/${builtName(entry)}`,
+/** Builds several programs in one go, so that their common sources are parsed once. */
+async function builtPrograms(entries: ReadonlyMap<string, string>): Promise<Bundles> {
+  const { files, inputs } = await minified([...entries.keys()].join(' or '), {
+    entryPoints: [...entries].map(([entry, name]) => ({ in: entry, out: basename(name, '.mjs') })),
+    outdir: ENGINE,
+    outExtension: { '.js': '.mjs' },
   });
-  if (!OTHER_PROGRAMS.includes(entry)) return built;
-  const packed = [...built.files].map(([path, text]) => [`${path}.gz`, gzipSync(text)] as const);
-  return { ...built, files: new Map(packed) };
+  const packed = OTHER_PROGRAMS.map((entry) => `${ENGINE}/${builtName(entry)}`);
+  const shipped = [...files].map(([path, text]): [string, string | Uint8Array] =>
+    packed.includes(path) ? [`${path}.gz`, gzipSync(text)] : [path, text],
+  );
+  return { files: new Map(shipped), inputs };
 }
 
 /** The WebAssembly of the TLA+ parser. It shrinks from 5 MB to 0.2 MB; the best compression would take seconds. */

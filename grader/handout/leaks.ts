@@ -1,11 +1,12 @@
 /** Searches a handout for the reference and the mutation tests. */
-import { readFile } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { RUN_LENGTH, syntaxNodes } from '../sandbox/code-fingerprint.ts';
+import { RUN_LENGTH } from '../sandbox/code-fingerprint.ts';
 import { below, type FileMap, filesOf, unzipped } from './files.ts';
 import { RunIndex } from './run-index.ts';
 import { isBuiltIn, SECRET_FOLDERS } from './secrets.ts';
+import { syntaxNodes } from './syntax/nodes.ts';
 
 export interface Leak {
   /** The path, relative to the handout. */
@@ -46,7 +47,7 @@ export async function leaksIn(
 ): Promise<readonly Leak[]> {
   const files = new Map<string, Uint8Array>();
   for (const path of (await filesOf(folder)).filter(isHandedOut)) {
-    files.set(path, await readFile(join(folder, path)));
+    files.set(path, readFileSync(join(folder, path)));
   }
   return leaksAmong(files, kit);
 }
@@ -102,27 +103,39 @@ async function secretsOf(kit: string): Promise<Secrets> {
   const nodes = new RunIndex(RUN_LENGTH);
   const builtIn: (readonly string[])[] = [];
   for (const folder of SECRET_FOLDERS) {
-    for (const name of await filesOf(join(kit, folder))) {
-      const text = await readFile(join(kit, folder, name), 'utf8');
-      files.set(text, `${folder}/${name}`);
+    for (const { path, text, parts } of await codeIn(kit, folder)) {
+      files.set(text, path);
       // Tests set up states and clusters as the engine does. So only a whole copy of one is a leak.
-      if (name.includes('.test')) continue;
-      lines.add(`${folder}/${name}`, codeLines(text));
-      const parts = await syntaxNodes(text);
-      nodes.add(`${folder}/${name}`, parts);
-      if (isBuiltIn(`${folder}/${name}`) || LIKE_BUILT_IN.test(`${folder}/${name}`))
-        builtIn.push(parts);
+      if (parts === null) continue;
+      lines.add(path, codeLines(text));
+      nodes.add(path, parts);
+      if (isBuiltIn(path) || LIKE_BUILT_IN.test(path)) builtIn.push(parts);
     }
   }
-  for (const name of await filesOf(join(kit, 'skeleton'))) {
+  for (const { text, parts } of await codeIn(kit, 'skeleton')) {
     // The example test must give nothing away.
-    if (name.includes('.test')) continue;
-    const text = await readFile(join(kit, 'skeleton', name), 'utf8');
+    if (parts === null) continue;
     files.delete(text);
     lines.remove(codeLines(text));
-    nodes.remove(await syntaxNodes(text));
+    nodes.remove(parts);
   }
   return { files, lines, nodes, builtNodes: nodes.without(builtIn) };
+}
+
+interface KitCode {
+  readonly path: string;
+  readonly text: string;
+  /** The syntax nodes; `null` for a test. */
+  readonly parts: readonly string[] | null;
+}
+
+async function codeIn(kit: string, folder: string): Promise<readonly KitCode[]> {
+  const all = (await filesOf(join(kit, folder))).map(async (name) => {
+    const text = readFileSync(join(kit, folder, name), 'utf8');
+    const parts = name.includes('.test') ? null : await syntaxNodes(text);
+    return { path: `${folder}/${name}`, text, parts };
+  });
+  return Promise.all(all);
 }
 
 /** Names each secret file that shares code with a file. */

@@ -15,6 +15,8 @@ import { type TransformResult, transform } from 'esbuild';
 export const RUN_LENGTH = 26;
 
 const MODULE = { ecmaVersion: 'latest', sourceType: 'module' } as const;
+/** An import or export after the first comments. Such a text is no expression. */
+const MODULE_START = /^(?:\s|\/\*[^*]*\*+(?:[^*/][^*]*\*+)*\/)*(?:import|export)(?:\s+\w|\s*[{*])/;
 
 /** A run of 26 consecutive syntax nodes. */
 export interface SyntaxRun {
@@ -47,14 +49,6 @@ export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[]> {
   }));
 }
 
-/** Returns the list of syntax nodes without their lines, which is much faster than {@link syntaxRuns}. */
-export async function syntaxNodes(text: string): Promise<readonly string[]> {
-  const result = await minified(text, false);
-  const nodes: string[] = [];
-  if (result !== null) full(parse(result.code, MODULE), (node) => nodes.push(labelOf(node)));
-  return nodes;
-}
-
 /** Returns the hash of each run of `length` consecutive parts, in their order. */
 function hashedRuns(parts: readonly string[], length: number): readonly string[] {
   // Maps each part to a number, so that there is less to hash. Most parts are in many runs, and occur many times.
@@ -67,7 +61,8 @@ function hashedRuns(parts: readonly string[], length: number): readonly string[]
   return parts.slice(length - 1).map((_, at) => hash('sha256', numbers.subarray(at, at + length)));
 }
 
-async function minified(
+/** Returns `null` if the text is not JavaScript or TypeScript. */
+export async function minified(
   text: string,
   sourcemap: 'external' | false,
 ): Promise<TransformResult | null> {
@@ -76,6 +71,7 @@ async function minified(
   // The minifier would delete a call with a `@__PURE__` comment, although the call runs.
   const attempt = (code: string): Promise<TransformResult | null> =>
     transform(code, { ...options, sourcemap, ignoreAnnotations: true }).catch(() => null);
+  if (MODULE_START.test(text)) return attempt(text);
   // A minifier drops a lone expression, because it has no effect.
   return (await attempt(`export default (${text})`)) ?? (await attempt(text));
 }
