@@ -43,6 +43,9 @@ import type { Scenario } from '../grader/index.ts';
 /** The values that most scenarios of a file have. */
 export type ScenarioDefaults = Pick<Scenario, 'kind' | 'points' | 'seeds' | 'sometimes' | 'setup'>;
 
+/** The name of {@link ScenarioDefaults} in version 0.3.2. */
+export type Usual = ScenarioDefaults;
+
 /** A scenario without its id. Line breaks in its story count as spaces. */
 type ScenarioRow = Omit<Scenario, 'id' | keyof ScenarioDefaults> & Partial<ScenarioDefaults>;
 

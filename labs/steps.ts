@@ -1,6 +1,8 @@
 /** Finds scenarios in the steps that the handouts suggest. A test compares the steps with the handouts. */
 import type { Lab } from '../grader/index.ts';
 
+export { steps } from './old-steps.ts';
+
 export interface HandoutStep {
   /** Starts at 1. */
   readonly number: number;

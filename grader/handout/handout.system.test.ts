@@ -113,6 +113,7 @@ describe("the students' folder", () => {
       'grader/engine',
       'grader/report',
       'grader/run',
+      'grader/service',
       'grader/sim',
       'grader/trace',
       'labs',
@@ -142,6 +143,7 @@ describe("the students' folder", () => {
     expect(sources).toEqual([
       'labs/2T/scenarios.ts',
       'labs/clusters.ts',
+      'labs/kv.ts',
       'labs/old-names.ts',
       'labs/puppet.ts',
       'labs/puppets.ts',

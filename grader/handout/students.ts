@@ -38,6 +38,7 @@ export const STUDENT_PAGES: readonly string[] = [
 const TOYS = ['labs/2S/Toy.tla', 'labs/2S/Toy.cfg', 'labs/2S/Calculator.tla'];
 /** Files for the scenarios of lab 2T. */
 const COPIED_FOR_2T = [
+  'grader/service/model.ts',
   'labs/2T/README.md',
   'labs/clusters.ts',
   'labs/old-names.ts',
@@ -45,6 +46,11 @@ const COPIED_FOR_2T = [
   'labs/puppets.ts',
   'labs/stage.ts',
 ];
+
+/** The part of `labs/kv.ts` that students may read. The rest is the reference service. */
+const STORE_MODEL = `export { storeModel, storeModel as kvModel } from '../grader/service/model.ts';
+export type { Operation as KvOperation } from '../skeleton/contract/service.ts';
+`;
 
 /** The scenarios that students write for lab 2T. */
 const OWN_SCENARIOS = 'labs/2T/scenarios.ts';
@@ -139,6 +145,7 @@ async function filesOfLab2T(): Promise<FileMap> {
   return new Map([
     ...(await kitFiles([...COPIED_FOR_2T, OWN_SCENARIOS])),
     ...(await scenarioTypes()),
+    ['labs/kv.ts', STORE_MODEL],
     [SUBJECTS, subjectsText(await makeSubjects())],
   ]);
 }

@@ -9,9 +9,10 @@ import { ROOT } from '../cli/places.ts';
 import { raftLab as program } from '../cli/raft-lab.ts';
 import { inventoryOf, RELEASES } from './releases.test-helper.ts';
 
-const { scripts }: { scripts: Record<string, string> } = JSON.parse(
+const kit: { scripts: Record<string, string> } = JSON.parse(
   readFileSync(join(ROOT, 'package.json'), 'utf8'),
 );
+const { scripts } = kit;
 
 /** Parses a command line without running it. Returns the words that the command does not accept. */
 function refusedIn(line: string): readonly string[] {
@@ -45,6 +46,13 @@ describe.each(RELEASES)('release %s', (version) => {
     const lines = [start, ...flags.map((flag) => `${start} ${flag}`)];
     expect(lines.filter((line) => refusedIn(line).length > 0)).toEqual([]);
   });
+});
+
+it('the package keeps the command, the exports and the library of 0.4.0', () => {
+  const { bin, exports, library } = inventoryOf('0.4.0').package ?? expect.fail('no package');
+  const { entryPoints } = JSON.parse(readFileSync(join(ROOT, 'typedoc.json'), 'utf8'));
+  expect(kit).toMatchObject({ bin, exports });
+  expect(entryPoints).toEqual(expect.arrayContaining([...library]));
 });
 
 it('a command, an argument or a flag that does not exist is noticed', () => {

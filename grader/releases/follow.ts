@@ -1,6 +1,7 @@
 /** Plays a schedule in the form that it had in version 0.1.0. New scenarios use `World.follow`. */
 import type { Json, Message, ServerId } from '../../skeleton/contract/index.ts';
 import type { HeldMessages, World } from '../run/scenario.ts';
+import type { ScheduleStep } from '../run/schedule.ts';
 
 /** A step of version 0.1.0. It names a message by its content. */
 export type OldStep =
@@ -21,12 +22,23 @@ export type OldStep =
 export interface OldSchedule {
   readonly name: string;
   readonly story: string;
-  readonly steps: readonly OldStep[];
+  /** The kit's own `schedules` have the steps of today. */
+  readonly steps: readonly OldStep[] | readonly ScheduleStep[];
 }
 
 /** Plays the steps, and returns how many took place. The run must have just started, and have no delays. */
 export function follow(world: World, { name, story, steps }: OldSchedule): number {
   world.record(`${name}: ${story}`);
+  const took = areCurrent(steps) ? world.follow(steps) : followOld(world, steps);
+  world.record(`${took} of ${steps.length} steps took place`);
+  return took;
+}
+
+function areCurrent(steps: OldSchedule['steps']): steps is readonly ScheduleStep[] {
+  return steps.some((step) => 'id' in step);
+}
+
+function followOld(world: World, steps: readonly OldStep[]): number {
   const held = world.network.hold(({ type }) => type !== 'Custom');
   let took = 0;
   for (const step of steps) {
@@ -34,7 +46,6 @@ export function follow(world: World, { name, story, steps }: OldSchedule): numbe
     world.run(0);
   }
   held.drop();
-  world.record(`${took} of ${steps.length} steps took place`);
   return took;
 }
 

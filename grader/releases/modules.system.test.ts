@@ -3,12 +3,13 @@ import { join } from 'node:path';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
 import { oneAmongPuppets } from '../../labs/clusters.ts';
+import { schedules } from '../../labs/counterexamples.ts';
 import { labs } from '../../labs/index.ts';
 import * as old from '../../labs/stage.ts';
 import { ROOT } from '../cli/places.ts';
 import { raftLab } from '../cli/run.test-helper.ts';
 import { follow, loadSubmission, playScenario, type Scenario } from '../index.ts';
-import { filesOfRelease, inventoryOf, RELEASES } from './releases.test-helper.ts';
+import { filesOfRelease, importsOf, inventoryOf, RELEASES } from './releases.test-helper.ts';
 
 describe.each(RELEASES)('release %s', (version) => {
   const modules = Object.entries(inventoryOf(version).modules);
@@ -45,10 +46,26 @@ describe.each(RELEASES)('release %s', (version) => {
     expect(text).toContain('half-is-a-majority');
     expect(code).toBe(0);
   });
+
+  it('keeps all that a scenario file could import from labs/', async () => {
+    const at = filesOfRelease(version);
+    const root = join(ROOT, '/').replaceAll('\\', '/');
+    const imports = importsOf(
+      modules.filter(([path]) => path.startsWith('labs/')),
+      root,
+    );
+    const example = `export { scenarios } from './example.ts';`;
+    const source = readFileSync(at('scenarios.ts'), 'utf8');
+    writeFileSync(at('example.ts'), source.replaceAll("from '../", `from '${root}labs/2T/../`));
+    writeFileSync(at('scenarios.ts'), `${imports}${example}`);
+    const { code, text } = await raftLab('test-lab', at(''), '--panel', at('panel.json'));
+    expect(text).toContain('half-is-a-majority');
+    expect(code).toBe(0);
+  });
 });
 
 describe('the functions of 0.1.0', () => {
-  const outcomeOf = async (play: Scenario['play']) => {
+  const outcomeOf = async (play: Scenario['play'], setup = oneAmongPuppets(3)) => {
     const [lab] = labs;
     if (lab === undefined) throw new Error('there is no lab');
     const about = { id: 'T.1', name: 'old', title: '', story: '', points: 1, seeds: 1 };
@@ -56,7 +73,7 @@ describe('the functions of 0.1.0', () => {
       ...about,
       kind: 'safety',
       sometimes: [],
-      setup: oneAmongPuppets(3),
+      setup,
       play,
     };
     return playScenario(lab, scenario, await loadSubmission(join(ROOT, 'reference')));
@@ -74,6 +91,16 @@ describe('the functions of 0.1.0', () => {
       old.allIsWell(stage, new old.Limits(world));
     });
     expect([grade.verdict, failed]).toEqual(['passed', null]);
+  });
+
+  it("follow one of the kit's schedules", async () => {
+    const schedule = schedules.find(({ name }) => name === 'VotesTwice') ?? expect.fail('none');
+    const taken: number[] = [];
+    await outcomeOf(
+      (world) => void taken.push(follow(world, schedule)),
+      () => ({ servers: schedule.servers, weather: { delay: [0, 0] } }),
+    );
+    expect(taken[0]).toBeGreaterThan(2);
   });
 
   it('follow a schedule, and describe a failure', async () => {

@@ -2,29 +2,57 @@
  * The commands and exports of each release, and files that it wrote.
  *
  * `<version>.json` lists the scripts, the commands with their arguments and flags, and the exports of the public modules.
+ * These include the files directly in `labs/`, which the handout of lab 2T lets a scenario file import. Left out are the
+ * files that import whole labs or vitest, and the flags with which the kit starts its own processes.
  *
  * `<version>.zip` has files that this version wrote for lab 2A with one seed. In `submissions/`, ada is right, bob breaks
  * a safety rule, and cy has no Raft. `results/` and its shards `part-1/` and `part-2/` have the salt `pepper`.
  * `gradebook.csv` comes from `results/`, `policy.json` and `times.csv`. `grade.json` and `trace.jsonl` are bob's.
  * `panel.json` is cut down to two Rafts, and `scenarios.ts` is the example of lab 2T.
+ *
+ * Since 0.4.0, `course/` has a course file with a private scenario, and its results and gradebook for three scenarios.
+ * `cluster/` is the folder of `cluster --data` after two writes, `service-trace.jsonl` is a run of the reference service,
+ * and `lab-page.json` has the items of the browser's storage. The results have no `pictures/`, which no command reads.
  */
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 
-export const RELEASES = ['0.1.0', '0.3.2'] as const;
+export const RELEASES = ['0.1.0', '0.3.2', '0.4.0'] as const;
 
 export interface Inventory {
   readonly scripts: readonly string[];
   /** Arguments such as `<folder>`, and flags with a valid value, such as `--to canvas`. */
   readonly commands: Readonly<Record<string, readonly string[]>>;
+  /** Two fields of package.json, and the paths of the modules that the package offers. Since 0.4.0. */
+  readonly package?: {
+    readonly bin: object;
+    readonly exports: object;
+    readonly library: readonly string[];
+  };
   /** Names such as `follow` and `type World`, by the path of their module. */
   readonly modules: Readonly<Record<string, readonly string[]>>;
 }
 
 export function inventoryOf(version: string): Inventory {
   return JSON.parse(readFileSync(new URL(`${version}.json`, import.meta.url), 'utf8'));
+}
+
+/**
+ * Returns the code that imports all values of these modules into a scenario file, and fails if one is missing.
+ *
+ * @param root - The root of the kit or of a students' folder, as the file names it.
+ */
+export function importsOf(modules: readonly [string, readonly string[]][], root: string): string {
+  const lines = modules.map(([path, names], at) => {
+    const values = JSON.stringify(names.filter((name) => !name.startsWith('type ')));
+    return `import * as module${at} from '${root}${path}';
+for (const name of ${values}) {
+  if (Reflect.get(module${at}, name) === undefined) throw new Error('${path} has no ' + name);
+}\n`;
+  });
+  return lines.join('');
 }
 
 /** Unpacks the files of a release into a new folder. Returns a function that makes paths in it. */

@@ -33,6 +33,7 @@ function contentOf(folder: string): ReadonlyMap<string, string> {
 describe.each([
   { version: '0.1.0', bob: 53, why: '85 points, minus 32: 2A.3 broke a safety rule.' },
   { version: '0.3.2', bob: 70, why: '86 points, capped at 70: 2A.3 broke a safety rule.' },
+  { version: '0.4.0', bob: 70, why: '79 points, capped at 70: 2A.3 broke a safety rule.' },
 ])('the files of release $version', ({ version, bob, why }) => {
   const at = filesOfRelease(version);
   const earned = ['100', `${bob}`, '0'];
@@ -41,7 +42,7 @@ describe.each([
   it('results keep every field, and can be written as version 2', () => {
     const stored: object = JSON.parse(text(at('grade.json')));
     const results = readResults(text(at('grade.json')));
-    expect(results).toMatchObject({ ...stored, version: 2, node: null, earned: bob });
+    expect(results).toMatchObject({ node: null, ...stored, version: 2, earned: bob });
     expect(readResults(resultsText(results))).toEqual(results);
   });
 

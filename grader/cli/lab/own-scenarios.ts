@@ -51,9 +51,10 @@ export async function runOwnScenarios(file: string, options: OwnScenariosOptions
 function fileOfAnotherLab(file: string, inputs: readonly string[]): string | undefined {
   const named = (path: string): string => relative(inProject('.'), path).replaceAll(sep, '/');
   const own = named(dirname(file));
+  // `labs/timed/` is no lab: `labs/search.ts` imports it.
   return inputs
     .map((input) => named(resolve(ROOT, input)))
-    .find((path) => /^labs\/[^/]+\//.test(path) && !path.startsWith(`${own}/`));
+    .find((path) => /^labs\/(?!timed\/)[^/]+\//.test(path) && !path.startsWith(`${own}/`));
 }
 
 /** The test subjects with only some of the Rafts. */
