@@ -1,4 +1,5 @@
 /** `raft-lab init` and `raft-lab kit students`: write the students' folder. */
+import { setFlagsFromString } from 'node:v8';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { ROOT } from '../grade/root.ts';
 import { IS_PACKAGE } from '../handout/prebuilt.ts';
@@ -55,8 +56,7 @@ async function makeStudentsFolder(
   out: string,
   options: { readonly with?: string; readonly update?: true; readonly course?: string },
 ): Promise<void> {
-  // esbuild is a Go program. With Go's default of 100, it spends much of its time collecting garbage.
-  process.env['GOGC'] ??= '400';
+  tuneForOneBuild();
   const { hasLab2T, writePublicCourse, writeStudentsFolder } = await import(
     '../handout/students.ts'
   );
@@ -83,6 +83,15 @@ async function makeStudentsFolder(
     `The students' folder is ${out}. ${contents}${lab2T || IS_PACKAGE ? '' : ` ${later}`}`,
     `In that folder, start with: npm ci && npx raft-lab lab ${course?.labs[0]?.id ?? '2A'}`,
   ]);
+}
+
+/** Saves processor time in a process that builds once and ends. Call it before esbuild starts. */
+function tuneForOneBuild(): void {
+  // esbuild is a Go program. By default, it collects garbage whenever its heap has doubled.
+  process.env['GOGC'] ??= '1000';
+  // Inlining the recursive reader of syntax, and waking threads for short collections, cost more than they gain.
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=100');
+  setFlagsFromString('--no-parallel-scavenge');
 }
 
 /** Prints the leaks in a folder. Its own repository is none: instructors update the folder in place. */
