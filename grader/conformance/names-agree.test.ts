@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { actionsOf, disagreements, headsOf, type NamingTexts } from './names-agree.ts';
+import { actionsOf, disagreements, headsOf, type NamingTexts } from './names-agree.test-helper.ts';
 
 const texts: NamingTexts = {
   spec: read('spec/Raft.tla'),

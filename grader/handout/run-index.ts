@@ -63,12 +63,19 @@ export class RunIndex {
     const bytes = Buffer.from(numbers.buffer);
     const runs: string[] = [];
     let hash = 0;
+    let first = 0;
     for (let at = 0; at < parts.length; at++) {
-      const number = this.#numbers.get(parts[at] ?? '') ?? -1;
+      const number = this.#numbers.get(parts[at] ?? '');
+      // No known run has this part, like most parts with a name in a foreign text.
+      if (number === undefined) {
+        hash = 0;
+        first = at + 1;
+        continue;
+      }
       const start = at + 1 - this.#length;
       numbers[at] = number;
       hash = Math.imul(hash + number, FACTOR);
-      if (start < 0) continue;
+      if (start < first) continue;
       const place = hash >>> (32 - MARK_BITS);
       if (marking) this.#marks[place] = 1;
       if (this.#marks[place] === 1) runs.push(bytes.toString('latin1', 4 * start, 4 * at + 4));
