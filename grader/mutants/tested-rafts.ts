@@ -6,9 +6,11 @@ import { variants } from './variants.ts';
 /** The mutants first, in the order in which they are tested and shown. */
 export const testedRafts: readonly TestedRaft[] = [...mutants, ...variants];
 
+const byId = new Map(testedRafts.map((raft) => [raft.id, raft]));
+
 /** The mutant or variant with this id. */
 export function testedRaft(id: string): TestedRaft {
-  const raft = testedRafts.find((one) => one.id === id);
+  const raft = byId.get(id);
   if (raft === undefined) throw new Error(`there is no mutant or variant ${id}`);
   return raft;
 }
