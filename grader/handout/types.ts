@@ -22,7 +22,11 @@ export type * from './run/scenario.ts';
  * work with their imports unchanged.
  */
 export async function scenarioTypes(): Promise<FileMap> {
-  const all = await declarations(['grader/run/scenario.ts', 'grader/checkers/property.ts']);
+  const all = await declarations([
+    'grader/run/scenario.ts',
+    'grader/checkers/property.ts',
+    'grader/checkers/history.ts',
+  ]);
   const files = new Map<string, string | Uint8Array>([['grader/index.ts', SCENARIO_TYPES]]);
   for (const [path, text] of all) {
     if (path.startsWith('grader/')) files.set(path.replace(/\.d\.ts$/, '.ts'), text);
