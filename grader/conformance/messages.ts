@@ -171,27 +171,27 @@ export function messageOf(value: Value): Message {
 export function messageValue(message: Message): Value {
   const type = textOf(message.type);
   const from = modelValueOf(message.from);
-  const head = { type, from, to: modelValueOf(message.to), term: message.term };
+  const head = { from, to: modelValueOf(message.to), term: message.term };
   switch (message.type) {
     case 'RequestVoteRequest': {
       const { lastLogIndex, lastLogTerm } = message;
-      return record({ ...head, lastLogIndex, lastLogTerm });
+      return record({ type, ...head, lastLogIndex, lastLogTerm });
     }
     case 'RequestVoteResponse':
-      return record({ ...head, voteGranted: message.voteGranted });
+      return record({ type, ...head, voteGranted: message.voteGranted });
     case 'AppendEntriesRequest': {
       const { prevLogIndex, prevLogTerm, leaderCommit } = message;
       const entries = entriesValue(message.entries);
-      return record({ ...head, prevLogIndex, prevLogTerm, entries, leaderCommit });
+      return record({ type, ...head, prevLogIndex, prevLogTerm, entries, leaderCommit });
     }
     case 'AppendEntriesResponse': {
       const { success, matchIndex } = message;
-      return record({ ...head, success, matchIndex });
+      return record({ type, ...head, success, matchIndex });
     }
     case 'InstallSnapshotRequest':
-      return record({ ...head, snapshot: snapshotValue(message.snapshot, []) });
+      return record({ type, ...head, snapshot: snapshotValue(message.snapshot, []) });
     case 'InstallSnapshotResponse':
-      return record({ ...head, matchIndex: message.matchIndex });
+      return record({ type, ...head, matchIndex: message.matchIndex });
     default:
       throw new Error(`the specification has no message ${message.type}`);
   }

@@ -3,11 +3,13 @@
  *
  * A value of the wrong kind is a bug in the conversion, so these functions throw.
  */
-import { functionOf } from '../tla/values/functions.ts';
 import { show } from '../tla/values/print.ts';
 import { NOWHERE, setOf, tupleOf } from '../tla/values/sets.ts';
-import { textOf } from '../tla/values/table.ts';
+import { funcOf, textOf } from '../tla/values/table.ts';
 import { FiniteSet, Func, ModelValue, Text, type Value } from '../tla/values/value.ts';
+
+/** The domains of records by the names of their fields. A run has thousands of records, with a dozen domains. */
+const domains = new Map<string, FiniteSet>();
 
 /** The value of a function for one argument. */
 export function at(func: Value, key: Value): Value {
@@ -41,8 +43,14 @@ export function nameOf(value: Value): string {
 }
 
 export function record(fields: Readonly<Record<string, Value>>): Func {
-  const pairs = Object.entries(fields).map(([name, value]) => [textOf(name), value] as const);
-  return functionOf(new Map(pairs), NOWHERE);
+  const names = Object.keys(fields);
+  const key = names.join(' ');
+  const domain = domains.get(key) ?? setOf(names.map(textOf), NOWHERE);
+  domains.set(key, domain);
+  return funcOf(
+    domain,
+    domain.elements.map((name) => fields[nameOf(name)] as Value),
+  );
 }
 
 export function sequence(values: readonly Value[]): Func {

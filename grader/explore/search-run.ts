@@ -45,8 +45,11 @@ export class SearchRun {
 
   /** Takes a step. Returns false if it was impossible. */
   take(next: NextStep): boolean {
-    if (this.#avoided.has(next.does)) return false;
-    const step = { id: this.steps.length + 1, ...next };
+    return this.#take({ id: this.steps.length + 1, ...next });
+  }
+
+  #take(step: SearchStep): boolean {
+    if (this.#avoided.has(step.does)) return false;
     const { events } = this.player;
     const before = events.length;
     if (!this.player.take(step)) return false;
@@ -57,10 +60,10 @@ export class SearchRun {
   }
 
   /** Takes the steps of an earlier run again. Their messages are no longer fresh, except those of the last step. */
-  repeat(steps: readonly NextStep[]): void {
+  repeat(steps: readonly SearchStep[]): void {
     for (const step of steps) {
       this.#seen = this.sent.length;
-      this.take(step);
+      this.#take(step);
     }
   }
 
@@ -80,7 +83,9 @@ export class SearchRun {
 
   #collect(): void {
     for (const sent of this.player.sent) {
-      if (!this.#avoided.has(handlerOfMessage(sent.origin.type))) this.sent.push(sent);
+      const isAvoided =
+        this.#avoided.size > 0 && this.#avoided.has(handlerOfMessage(sent.origin.type));
+      if (!isAvoided) this.sent.push(sent);
     }
   }
 }

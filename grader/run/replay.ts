@@ -103,7 +103,10 @@ export class ReplayedServer {
       ? outcome.effects.slice(0, event.effects.length)
       : outcome.effects;
     this.persist(effects);
-    return { ...event, ...outcome, effects };
+    const { kind, n, at, server, input, sentAt, crashed } = event;
+    const { before, state, changedFrom } = outcome;
+    // The fields are named, so that V8 gives this event the shape of a simulated one.
+    return { kind, n, at, server, input, sentAt, before, state, effects, changedFrom, crashed };
   }
 
   /** Carries out only the `persist` effects of a step. */
@@ -119,7 +122,8 @@ export class ReplayedServer {
     try {
       if (input.type === 'restart') this.#boot(subject);
       if (this.#env === null) throw new Error(`${server} has an input before its start`);
-      freezeJson(input);
+      // The simulator has frozen the whole message already, unless it comes from a file.
+      if (input.type !== 'deliver' || !Object.isFrozen(input.message)) freezeJson(input);
       return this.#machine.call(input, this.#env);
     } catch (error) {
       return verdictOfError(error, (thrown) => subject.explain(thrown));

@@ -38,6 +38,30 @@ describe('a copy', () => {
     expect(Object.isFrozen(state.x) && Object.isFrozen(state.x.list)).toBe(true);
   });
 
+  const head = { from: 'a', to: 'b', term: 1 };
+  const place = { prevLogIndex: 0, prevLogTerm: 0 };
+  it.each([
+    { type: 'AppendEntriesRequest', ...head, ...place, entries: [{ term: 1 }], leaderCommit: 0 },
+    { type: 'AppendEntriesResponse', ...head, success: true, matchIndex: 2 },
+    { type: 'AppendEntriesResponse', ...head, matchIndex: 2, success: true },
+    { type: 'AppendEntriesResponse', ...head, success: false },
+    { type: 'AppendEntriesResponse', ...head, success: false, matchIndex: 0, conflictIndex: 1 },
+  ])('of a message keeps its fields in their order, and checks each: %j', (message) => {
+    const copyOfSending = (sent: object): unknown =>
+      new Copier().copyOut(
+        { state: {}, effects: [{ type: 'send', message: sent }] },
+        { before: null, given: null },
+        () => 0,
+      );
+    const [effect] = (copyOfSending(message) as { effects: { message: object }[] }).effects;
+    expect(JSON.stringify(effect?.message)).toBe(JSON.stringify(message));
+    expect(effect?.message).not.toBe(message);
+    expect(Object.isFrozen(effect?.message)).toBe(true);
+    for (const name of Object.keys(message)) {
+      expect(() => copyOfSending({ ...message, [name]: () => 1 })).toThrow(name);
+    }
+  });
+
   it('shares unchanged parts, and copies each object once', () => {
     const copier = new Copier();
     const log = frozen([{ term: 1 }]);

@@ -25,27 +25,39 @@ export interface LaunchOptions {
 }
 
 /**
- * Almost all data of a run is short-lived. With a larger young generation and single-threaded garbage collection, a
- * grading takes a quarter less processor time.
+ * Almost all data of a run is short-lived. With a larger young generation and rare, single-threaded garbage collections,
+ * a grading takes a quarter less processor time.
  */
 export const FOR_SHORT_LIVED_DATA = [
   '--min-semi-space-size=16',
-  '--max-semi-space-size=64',
+  '--max-semi-space-size=16',
   '--single-threaded-gc',
+  '--initial-old-space-size=128',
+  '--no-incremental-marking',
+  '--no-allocation-site-pretenuring',
 ];
 
 /**
- * Each new scenario makes V8 compile the hot functions again. If it inlines only the smallest functions, it compiles
- * much less code, and a grading takes a fifth less processor time.
+ * Each new scenario makes V8 compile the hot functions again, so compiling must be cheap. V8 inlines only the smallest
+ * functions, and leaves out its most expensive passes. It compiles in the main thread, because a grading has a worker
+ * on every core.
  */
-const FOR_VARIED_RUNS = '--max-inlined-bytecode-size-cumulative=0';
+const FOR_VARIED_RUNS = [
+  '--max-inlined-bytecode-size-cumulative=0',
+  '--no-turbo-escape',
+  '--no-turbo-loop-peeling',
+  '--no-turbo-splitting',
+  '--no-concurrent-recompilation',
+  '--always-sparkplug',
+  '--no-lazy-feedback-allocation',
+];
 
 /** A submission must not know the salt. Extra certificates triple the time in which Node starts, and are not needed. */
 const WITHHELD = { RAFT_LAB_SALT: undefined, NODE_EXTRA_CA_CERTS: undefined };
 
 export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   const { memoryMb, reads = [], starts } = options;
-  const ofV8 = [...FOR_SHORT_LIVED_DATA, FOR_VARIED_RUNS, `--max-old-space-size=${memoryMb}`];
+  const ofV8 = [...FOR_SHORT_LIVED_DATA, ...FOR_VARIED_RUNS, `--max-old-space-size=${memoryMb}`];
   const { program, place } = quickestForm(realFolder(options.program), ofV8);
   const env = starts === undefined ? {} : { [starts.variable]: starts.program };
   const files = [place, ...reads, ...Object.values(env)];

@@ -12,7 +12,7 @@ import type {
   ServerState,
   Snapshot,
 } from '../../skeleton/contract/index.ts';
-import { firstIndex, type Log, snapshotIndex } from '../trace/log.ts';
+import { entryAt, firstIndex, type Log, snapshotIndex } from '../trace/log.ts';
 import { changedFrom } from './change.ts';
 import {
   flag,
@@ -169,7 +169,7 @@ export function checkEffect(
       integer('index', effect.index);
       if (effect.entry === undefined)
         wrong('entry', undefined, `the entry at index ${effect.index}`);
-      entry('entry', null, effect.entry);
+      if (effect.entry !== entryAt(state, effect.index)) entry('entry', null, effect.entry);
       break;
     case 'restore':
       snapshot('snapshot', effect.snapshot);

@@ -72,12 +72,19 @@ const REQUIRED: Readonly<Record<keyof Omit<Raft, 'handleCustom'>, true>> = {
   changeServers: true,
 };
 
+const RAFT: WantedExport = {
+  file: RAFT_FILE,
+  name: 'raft',
+  type: 'Raft',
+  required: Object.keys(REQUIRED),
+  optional: ['handleCustom'],
+};
+
 /**
  * Returns the exported Raft, without calling it.
  *
  * @throws SubmissionError if there is none, or if it lacks a handler.
  */
 export function checkedRaft(exported: unknown): Raft {
-  const wanted = { file: RAFT_FILE, name: 'raft', type: 'Raft', optional: ['handleCustom'] };
-  return exportedHandlers(exported, { ...wanted, required: Object.keys(REQUIRED) }) as Raft;
+  return exportedHandlers(exported, RAFT) as Raft;
 }
