@@ -143,8 +143,11 @@ export class Copier {
 
   #effects(effects: unknown, state: Fields): unknown {
     if (!isArray(effects)) return this.#value(effects, 1);
-    const copy = this.#elements(effects);
-    for (let at = 0; at < copy.length; at++) copy[at] = this.#effect(copy[at], state);
+    const { length } = effects;
+    this.#values += length;
+    if (this.#values > VALUES_MAX) throw STOP;
+    const copy: unknown[] = [];
+    for (let at = 0; at < length; at++) copy.push(this.#effect(effects[at], state));
     return copy;
   }
 
@@ -223,6 +226,14 @@ export class Copier {
   /** Copies a persisted state. It usually has the same log and snapshot as the state after the step. */
   #disk(disk: unknown, state: Fields): unknown {
     if (!isFields(disk)) return this.#value(disk, 3);
+    if (this.#takes(disk, DISK)) {
+      return freeze({
+        currentTerm: this.#field(disk['currentTerm'], state['currentTerm']),
+        votedFor: this.#field(disk['votedFor'], state['votedFor']),
+        log: this.#contractField(disk['log'], state['log']),
+        snapshot: this.#contractField(disk['snapshot'], state['snapshot']),
+      });
+    }
     this.#values += countOf(disk);
     if (this.#values > VALUES_MAX) throw STOP;
     return freeze(this.#otherState(disk, state));
@@ -319,6 +330,7 @@ export class Copier {
 
 /** The fields of the most frequent objects. V8 copies them faster with an object literal than with a loop. */
 const APPLY = ['type', 'index', 'entry'];
+const DISK = ['currentTerm', 'votedFor', 'log', 'snapshot'];
 const HEAD = ['type', 'from', 'to', 'term'];
 const REQUEST = [...HEAD, 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'];
 const RESPONSE = [...HEAD, 'success', 'matchIndex'];
