@@ -30,7 +30,7 @@ export interface LaunchOptions {
  */
 export const FOR_SHORT_LIVED_DATA = [
   '--min-semi-space-size=16',
-  '--max-semi-space-size=16',
+  '--max-semi-space-size=64',
   '--single-threaded-gc',
   '--initial-old-space-size=128',
   '--no-incremental-marking',
