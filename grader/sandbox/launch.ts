@@ -48,8 +48,6 @@ const FOR_VARIED_RUNS = [
   '--no-turbo-loop-peeling',
   '--no-turbo-splitting',
   '--no-concurrent-recompilation',
-  '--always-sparkplug',
-  '--no-lazy-feedback-allocation',
 ];
 
 /** A submission must not know the salt. Extra certificates triple the time in which Node starts, and are not needed. */
