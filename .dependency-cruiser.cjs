@@ -11,197 +11,63 @@ const contract = '^skeleton/contract/';
 const KIT_SERVICE = '^labs/kv[.]ts$';
 
 /**
- * The folders of grader/, from the bottom to the top, each with those that it may import. Every folder imports only
- * folders above it in this table, so no two folders import each other.
+ * The folders of grader/. A folder imports only folders to its left. Folders joined by `|` do not import each other.
  */
-const LAYERS = {
-  trace: [],
-  sim: ['trace'],
-  checkers: ['trace'],
-  run: ['trace', 'sim', 'checkers'],
-  report: ['trace', 'checkers', 'run'],
-  service: ['trace', 'sim', 'checkers', 'run', 'report'],
-  course: ['trace', 'run', 'report'],
-  explore: ['trace', 'sim', 'checkers', 'run', 'report'],
-  formal: [],
-  tla: [],
-  conformance: ['trace', 'sim', 'checkers', 'run', 'explore', 'formal', 'tla'],
-  'spec-lab': ['trace', 'sim', 'checkers', 'run', 'formal', 'tla', 'conformance'],
-  sandbox: ['run'],
-  debug: ['trace', 'run', 'report', 'service', 'sandbox'],
-  process: ['run', 'report', 'sandbox'],
-  types: ['run', 'sandbox', 'process'],
-  viewer: [
-    'trace',
-    'sim',
-    'checkers',
-    'run',
-    'report',
-    'explore',
-    'tla',
-    'conformance',
-    'service',
-    'sandbox',
-  ],
-  grade: [
-    'trace',
-    'checkers',
-    'run',
-    'report',
-    'explore',
-    'tla',
-    'conformance',
-    'spec-lab',
-    'service',
-    'sandbox',
-    'debug',
-    'process',
-  ],
-  round: [
-    'trace',
-    'sim',
-    'checkers',
-    'run',
-    'report',
-    'conformance',
-    'service',
-    'sandbox',
-    'process',
-    'viewer',
-    'grade',
-  ],
-  'web-lab': [
-    'course',
-    'trace',
-    'checkers',
-    'run',
-    'report',
-    'tla',
-    'spec-lab',
-    'conformance',
-    'sandbox',
-    'process',
-    'types',
-    'viewer',
-    'grade',
-    'round',
-  ],
-  pages: ['checkers', 'run', 'formal', 'tla', 'conformance', 'sandbox', 'viewer', 'grade'],
-  cluster: [
-    'trace',
-    'sim',
-    'checkers',
-    'run',
-    'report',
-    'explore',
-    'service',
-    'sandbox',
-    'process',
-  ],
-  class: [
-    'course',
-    'trace',
-    'run',
-    'report',
-    'conformance',
-    'sandbox',
-    'process',
-    'viewer',
-    'grade',
-    'pages',
-  ],
-  'student-tests': ['trace', 'run', 'report', 'sandbox', 'process'],
-  mutants: [
-    'service',
-    'sim',
-    'checkers',
-    'run',
-    'conformance',
-    'sandbox',
-    'process',
-    'grade',
-    'student-tests',
-  ],
-  handout: [
-    'course',
-    'run',
-    'tla',
-    'conformance',
-    'sandbox',
-    'process',
-    'types',
-    'grade',
-    'pages',
-    'class',
-    'student-tests',
-    'mutants',
-  ],
-  site: [
-    'formal',
-    'course',
-    'sim',
-    'trace',
-    'checkers',
-    'run',
-    'report',
-    'explore',
-    'tla',
-    'conformance',
-    'sandbox',
-    'process',
-    'viewer',
-    'grade',
-    'pages',
-    'mutants',
-    'handout',
-    'types',
-    'web-lab',
-  ],
-  releases: ['trace', 'run', 'report', 'conformance', 'grade'],
-  cli: ['[^/]+'],
-};
+const ORDER =
+  'trace < sim|checkers < run < service|formal < grade < viewer < student|class < mutants < publish < cli';
 
-/** Programs bring labs, engine and submissions together. All other folders are given labs as data. */
-const PROGRAMS = ['round', 'web-lab', 'mutants', 'handout', 'site', 'cli'];
+/** These folders bring labs, engine and submissions together. All others are given labs as data. */
+const WITH_LABS = ['student', 'mutants', 'publish', 'cli'];
+
+/** The rooms that import less than their folder may. Each imports only itself and these paths in grader/. */
+const ROOMS = {
+  'formal/tla/': [],
+  'run/[^/]+$': ['trace/', 'sim/', 'checkers/'],
+  'run/report/': ['trace/', 'checkers/', 'run/[^/]+$'],
+  'grade/sandbox/': ['run/[^/]+$', 'grade/root'],
+  'grade/process/': ['run/', 'grade/sandbox/'],
+};
 
 /** Code that runs in a browser as well. The viewer and the playgrounds use exactly this code. */
 const BROWSER_SAFE = [
-  '^grader/(index[.]ts|(trace|sim|checkers|run|report|service|explore|tla|spec-lab|viewer)/)',
-  '^grader/conformance/(counterexample|messages|recorded-values|server|spec-state|values)[.]ts',
-  '^grader/course/(course|apply)[.]ts',
-  '^grader/releases/(engine|follow)[.]ts',
+  '^grader/(index[.]ts|(trace|sim|checkers|run|service|class/formats|formal/(tla|exercises)|viewer(?!/bundles))/)',
+  '^grader/formal/conformance/(counterexample|messages|recorded-values|server|spec-state|values)[.]ts',
+  '^grader/grade/course/(course|apply)[.]ts',
   '^(labs|reference)/',
 ];
 /** The files of the TLA+ checker that read modules from the disk, and run TLC. */
 const TLA_WITH_FILES =
-  '^grader/(tla/(load[.]ts|kept[.]ts|parser-files[.]ts|tlc/)|spec-lab/source[.]ts)';
+  '^grader/formal/(tla/(load[.]ts|kept[.]ts|parser-files[.]ts|tlc/)|exercises/source[.]ts)';
 
 /** The code of a reader, the process that parses a submission's files. */
 const READER_SIDE = '^grader/(grade/reader/|class/intake/reader-handlers[.]ts)';
 /** The code that runs in the same process as a submission, or as the parsers of its files. */
-const UNTRUSTED = [
-  '^grader/grade/(worker|local)/',
-  '^grader/(sandbox/load[.]ts|debug/)',
-  READER_SIDE,
-];
+const UNTRUSTED = ['^grader/grade/(worker/|local/|debug/|sandbox/load[.]ts)', READER_SIDE];
 /** The code that starts those processes, checks their messages and assigns grades. */
-const TRUSTED = ['^grader/grade/[^/]+$', '^grader/(process|class)/'];
+const TRUSTED = ['^grader/grade/[^/]+$', '^grader/(grade/process|class)/'];
 
-const layers = Object.entries(LAYERS).map(([folder, below]) => ({
-  name: `layer-${folder}`,
-  comment: `grader/${folder} may import ${below.length === 0 ? 'no other folder' : below.join(', ')} of the engine, and the contract. Move the code, or pass what it needs as an argument.`,
+/** The rule that a path in grader/ imports only itself, these other paths there, and the contract. */
+const importsOnly = (path, others, outside = []) => ({
+  name: `layer-${path}`,
+  comment: `grader/${path} may import only ${[...others, 'the contract'].join(', ')}. Move the code, or pass what it needs as an argument.`,
   severity: 'error',
-  from: { path: `^grader/${folder}/`, pathNot: tests },
+  from: { path: `^grader/${path}`, pathNot: tests },
   to: {
     path: '^(grader|labs|reference|skeleton)/',
-    pathNot: [
-      `^grader/(${[folder, ...below].join('|')})/`,
-      contract,
-      ...(PROGRAMS.includes(folder) ? ['^labs/'] : []),
-      ...(folder === 'sandbox' ? ['^grader/grade/root[.]ts$'] : []),
-    ],
+    pathNot: [...[path, ...others].map((one) => `^grader/${one}`), contract, ...outside],
   },
-}));
+});
+
+const ranks = ORDER.split(' < ').map((rank) => rank.split('|'));
+const layers = [
+  ...ranks.flatMap((rank, at) => {
+    const left = ranks.slice(0, at).flatMap((folders) => folders.map((folder) => `${folder}/`));
+    return rank.map((one) =>
+      importsOnly(`${one}/`, left, WITH_LABS.includes(one) ? ['^labs/'] : []),
+    );
+  }),
+  ...Object.entries(ROOMS).map(([room, others]) => importsOnly(room, others)),
+];
 
 module.exports = {
   forbidden: [
@@ -345,7 +211,7 @@ module.exports = {
       comment: 'Only tests import the tools of tests.',
       severity: 'error',
       from: { path: '^grader/', pathNot: tests },
-      to: { path: testTools },
+      to: { path: [testTools, '^grader/testing/'] },
     },
     {
       name: 'only-what-package-json-names',
@@ -364,7 +230,7 @@ module.exports = {
   ],
   options: {
     doNotFollow: { path: 'node_modules' },
-    exclude: { path: '^(dist|out|results|coverage|docs)/' },
+    exclude: { path: '^(dist|out|results|coverage|docs|labs/solutions)/' },
     tsPreCompilationDeps: true,
     // grader/cli is a workspace, and its packages are those of the kit.
     combinedDependencies: true,

@@ -38,7 +38,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     // Vitest leaves one core free, which is half of a small machine.
     maxWorkers: '100%',
-    globalSetup: 'grader/temporary-folder.test-helper.ts',
+    globalSetup: 'grader/testing/temporary-folder.test-helper.ts',
     // A submission is bundled by the engine and not imported by the suites, so vitest must be told to watch it.
     forceRerunTriggers: [`**/${submission}/**/*.ts`, '**/vitest.config.*'],
     ...(process.env['RAFT_LAB_TIMES'] === undefined

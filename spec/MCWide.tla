@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Random walks through all of Raft: five servers that may all be elected, *)
 (* every feature, every choice of section 3 of Raft.tla, and the steps     *)
-(* that grader/conformance/Trace.tla accepts beyond Raft.tla.              *)
+(* that grader/formal/conformance/Trace.tla accepts beyond Raft.tla.              *)
 (*                                                                         *)
 (* If all steps were equally likely, timeouts and crashes would leave no   *)
 (* time for a commit. So this module throws dice (RandomElement). They     *)

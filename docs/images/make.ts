@@ -10,12 +10,12 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { openBrowser } from '../../grader/cli/common/browser.ts';
 import { wrongRaftLines } from '../../grader/cli/submission/demo-run.ts';
-import { shortestRun } from '../../grader/explore/shortest-run.ts';
-import { recordingOf } from '../../grader/explore/shrink.ts';
 import { failedRun } from '../../grader/mutants/failed-run.ts';
 import { mutants } from '../../grader/mutants/mutants.ts';
-import { recorderPage } from '../../grader/pages/viewer-files.ts';
+import { shortestRun } from '../../grader/run/search/shortest-run.ts';
+import { recordingOf } from '../../grader/run/search/shrink.ts';
 import { traceText } from '../../grader/trace/file.ts';
+import { recorderPage } from '../../grader/viewer/bundles/viewer-files.ts';
 
 /** The wrong Raft of each lab's handout. */
 const RAFTS = {

@@ -2,13 +2,13 @@
 import { posix } from 'node:path';
 import type { Programs } from '../grade/build.ts';
 import { bundleIn } from '../grade/bundle-task.ts';
+import { WorkQueue } from '../grade/process/work-queue.ts';
 import type { Reader } from '../grade/reader-process.ts';
-import { WorkQueue } from '../process/work-queue.ts';
-import { plainly } from '../report/terminal.ts';
+import { CLASS_LEVEL } from '../grade/sandbox/level.ts';
 import { type Lab, otherFilesOf, RAFT_FILE } from '../run/lab.ts';
 import { kindOfFile, MAIN_CODE, type MainFile } from '../run/lab-kinds.ts';
+import { plainly } from '../run/report/terminal.ts';
 import { SubmissionError } from '../run/submission-error.ts';
-import { CLASS_LEVEL } from '../sandbox/level.ts';
 import { type ClassSource, findCohort } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
 import { emptyDesk, type OpeningOptions, withDesk, withOpen } from './intake/open-submission.ts';

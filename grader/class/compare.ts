@@ -1,10 +1,11 @@
 /** Compares two gradings of a class, and explains every grade that differs. */
-import { capText } from '../report/failure-text.ts';
-import { labOf } from '../report/formats/results.ts';
-import { unplayable } from '../report/formats/test-result.ts';
-import { visible } from '../report/visible.ts';
+
 import type { LabGrade, ScenarioGrade } from '../run/points.ts';
+import { capText } from '../run/report/failure-text.ts';
+import { visible } from '../run/report/visible.ts';
 import type { StoredSubmission } from './directory.ts';
+import { labOf } from './formats/results.ts';
+import { unplayable } from './formats/test-result.ts';
 import { differences, type Manifest } from './manifest.ts';
 
 export interface Grading {

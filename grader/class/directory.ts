@@ -20,11 +20,11 @@
 import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { writeWhole } from '../process/whole-file.ts';
-import type { Person } from '../report/formats/person.ts';
-import { readResults } from '../report/formats/read-results.ts';
-import { type Results, ResultsError } from '../report/formats/results.ts';
+import { writeWhole } from '../grade/process/whole-file.ts';
 import { ClassError } from './class-error.ts';
+import type { Person } from './formats/person.ts';
+import { readResults } from './formats/read-results.ts';
+import { type Results, ResultsError } from './formats/results.ts';
 import type { DoubtfulMatch } from './intake/submissions.ts';
 import { differences, type Manifest, manifestText, readManifest } from './manifest.ts';
 import { readHashes } from './similar/syntax-file.ts';

@@ -3,13 +3,16 @@ import { finished } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { asDescribed, type RunDescription } from '../grade/jobs.ts';
 import type { Session } from '../grade/session.ts';
-import { recorderPage } from '../pages/viewer-files.ts';
-import type { FailureDetails } from '../report/failure-text.ts';
-import { type DistinctFailure, distinct, type Failure, failuresOf } from '../report/failures.ts';
-import { AUDIENCES, type Audience } from '../report/formats/audience.ts';
-import { redactFor } from '../report/formats/redact.ts';
-import { unplayable, unplayableLabs } from '../report/formats/test-result.ts';
-import { replayHint } from '../report/replay-hint.ts';
+import type { Lab } from '../run/lab.ts';
+import type { Grade } from '../run/points.ts';
+import type { FailureDetails } from '../run/report/failure-text.ts';
+import {
+  type DistinctFailure,
+  distinct,
+  type Failure,
+  failuresOf,
+} from '../run/report/failures.ts';
+import { replayHint } from '../run/report/replay-hint.ts';
 import {
   failureReport,
   labHeading,
@@ -17,13 +20,15 @@ import {
   plainly,
   scenarioLine,
   totals,
-} from '../report/terminal.ts';
-import type { Lab } from '../run/lab.ts';
-import type { Grade } from '../run/points.ts';
+} from '../run/report/terminal.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunVerdict } from '../run/verdict.ts';
+import { recorderPage } from '../viewer/bundles/viewer-files.ts';
 import { flightOf, PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
 import type { SubmissionFiles } from './directory.ts';
+import { AUDIENCES, type Audience } from './formats/audience.ts';
+import { redactFor } from './formats/redact.ts';
+import { unplayable, unplayableLabs } from './formats/test-result.ts';
 import { failuresPage, WHERE_TO_REPLAY } from './report/failures-page.tsx';
 import { FAILURES_PAGE } from './report/report-data.ts';
 

@@ -1,17 +1,17 @@
 /** Grades one submission of a class, and stores everything about it. */
 import type { Programs } from '../grade/build.ts';
 import type { Reader } from '../grade/reader-process.ts';
+import type { SandboxLevel } from '../grade/sandbox/level.ts';
+import { contractFolder } from '../grade/sandbox/resolve.ts';
 import { Session } from '../grade/session.ts';
-import { unplayable } from '../report/formats/test-result.ts';
-import { resultsText } from '../report/results.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Grade } from '../run/points.ts';
+import { resultsText } from '../run/report/results.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
-import type { SandboxLevel } from '../sandbox/level.ts';
-import { contractFolder } from '../sandbox/resolve.ts';
 import type { ResultsDirectory, SubmissionFiles, SubmissionRecord } from './directory.ts';
 import { feedbackFiles } from './feedback.ts';
+import { unplayable } from './formats/test-result.ts';
 import { type OpeningOptions, type OpenSubmission, withOpen } from './intake/open-submission.ts';
 import { TAKE_FINGERPRINTS } from './intake/reader-tasks.ts';
 import type { ClassSubmission } from './intake/submissions.ts';

@@ -4,7 +4,7 @@
  */
 import { readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { AppliedCourse } from '../course/applied-course.ts';
+import type { AppliedCourse } from '../grade/course/applied-course.ts';
 import { ClassError } from './class-error.ts';
 import { namesIn, ResultsDirectory } from './directory.ts';
 import { differences, type Manifest } from './manifest.ts';

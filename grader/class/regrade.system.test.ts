@@ -1,8 +1,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Person } from '../report/formats/person.ts';
 import { ResultsDirectory } from './directory.ts';
+import type { Person } from './formats/person.ts';
 import { findCohort } from './intake/cohort.ts';
 import { fileOf } from './intake/exports.test-helper.ts';
 import { type Files, onDisk } from './intake/shapes.test-helper.ts';

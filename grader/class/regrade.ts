@@ -1,11 +1,11 @@
 /** The parts of an earlier grading that a regrade reuses: its seeds, its class list and its submissions. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Person } from '../report/formats/person.ts';
 import type { Lab } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { ClassError } from './class-error.ts';
 import { type ResultsDirectory, submissionFolder } from './directory.ts';
+import type { Person } from './formats/person.ts';
 import { filesInFolder } from './intake/handed-in.ts';
 import { NOTHING } from './intake/open-submission.ts';
 import type { ClassSubmission } from './intake/submissions.ts';

@@ -1,14 +1,14 @@
 /** A results folder as a course scores it. The stored files do not change. */
 import { isDeepStrictEqual } from 'node:util';
-import type { AppliedCourse } from '../course/applied-course.ts';
-import { AUDIENCES, type Audience } from '../report/formats/audience.ts';
-import { redactFor } from '../report/formats/redact.ts';
-import { unplayable } from '../report/formats/test-result.ts';
-import { resultsText } from '../report/results.ts';
-import { labHeading, type Painter, scenarioLine, totals } from '../report/terminal.ts';
+import type { AppliedCourse } from '../grade/course/applied-course.ts';
 import type { Grade } from '../run/points.ts';
+import { resultsText } from '../run/report/results.ts';
+import { labHeading, type Painter, scenarioLine, totals } from '../run/report/terminal.ts';
 import { ClassError } from './class-error.ts';
 import { ResultsDirectory, type StoredSubmission, type SubmissionFiles } from './directory.ts';
+import { AUDIENCES, type Audience } from './formats/audience.ts';
+import { redactFor } from './formats/redact.ts';
+import { unplayable } from './formats/test-result.ts';
 import { scoringOf, versioned } from './manifest.ts';
 
 const plain: Painter = (_, text) => text;

@@ -14,9 +14,9 @@ import { fileURLToPath } from 'node:url';
 import { zipSync } from 'fflate';
 import { labs } from '../../labs/index.ts';
 import { mutants } from '../mutants/mutants.ts';
-import type { Results } from '../report/formats/results.ts';
 import type { Lab } from '../run/lab.ts';
 import type { StoredSubmission } from './directory.ts';
+import type { Results } from './formats/results.ts';
 import type { ClassGrading } from './grade-class.ts';
 
 export const folderOf = (name: string): string =>

@@ -1,12 +1,12 @@
 /** Writes the table of grades and the report of a class. Both are made from the stored results. */
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { csv } from '../report/formats/csv.ts';
-import { PERSON_FIELDS } from '../report/formats/person.ts';
-import { unplayable } from '../report/formats/test-result.ts';
 import { MAIN_CODE } from '../run/lab-kinds.ts';
 import { type ResultsDirectory, type StoredSubmission, submissionFolder } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
+import { csv } from './formats/csv.ts';
+import { PERSON_FIELDS } from './formats/person.ts';
+import { unplayable } from './formats/test-result.ts';
 import { readBrief } from './report/brief-results.ts';
 import { furtherMaps } from './report/heat-map.tsx';
 import { type Hours, hoursIn } from './report/hours.ts';

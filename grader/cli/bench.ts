@@ -92,7 +92,7 @@ Examples:
 async function measureEngine(): Promise<void> {
   const { execa } = await import('execa');
   const { buildProgram } = await import('../grade/build.ts');
-  const { bundle } = await import('../sandbox/bundle.ts');
+  const { bundle } = await import('../grade/sandbox/bundle.ts');
   const { measureLevels } = await import('./bench/levels.ts');
   const script = await buildProgram('grader/cli/bench/measure.ts');
   const submission = join(dirname(script), 'reference.json');

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { ResultsDirectory } from '../class/directory.ts';
 import type { ClassGrading } from '../class/grade-class.ts';
-import { defaultJobs } from '../process/capacity.ts';
-import { plainly } from '../report/terminal.ts';
-import { CLASS_LEVEL } from '../sandbox/level.ts';
+import { defaultJobs } from '../grade/process/capacity.ts';
+import { CLASS_LEVEL } from '../grade/sandbox/level.ts';
+import { plainly } from '../run/report/terminal.ts';
 import { addGradebook } from './class/gradebook.ts';
 import { UsageError } from './command-line.ts';
 import { columnsOption, readRoster } from './common/list-options.ts';
@@ -236,7 +236,7 @@ async function gradeAll(grading: GradeAll): Promise<void> {
   const { gradeClass } = await import('../class/grade-class.ts');
   const { kitLine, thisKit } = await import('../grade/kit.ts');
   const { buildPrograms } = await import('../grade/build.ts');
-  const { referenceFingerprints } = await import('../handout/fingerprints.ts');
+  const { referenceFingerprints } = await import('../publish/handout/fingerprints.ts');
   await checkGrading(grading.sandbox);
   const kit = await thisKit();
   const { graded, before, faults, unreadable, remarks } = await gradeClass({

@@ -1,8 +1,8 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it, vi } from 'vitest';
-import type { RealClient } from '../cluster/real-clients.ts';
-import * as real from '../cluster/real-cluster.ts';
-import { bundle } from '../sandbox/bundle.ts';
+import { bundle } from '../grade/sandbox/bundle.ts';
+import type { RealClient } from '../student/cluster/real-clients.ts';
+import * as real from '../student/cluster/real-cluster.ts';
 import { chooseService } from './cluster/choose-service.ts';
 import { runCluster } from './cluster/cluster-session.ts';
 import { loadChoice } from './cluster/load-choice.ts';

@@ -8,7 +8,7 @@ import {
 } from '@commander-js/extra-typings';
 import kit from '../../package.json' with { type: 'json' };
 import { ClassError } from '../class/class-error.ts';
-import { CourseError } from '../course/course.ts';
+import { CourseError } from '../grade/course/course.ts';
 import { InstallationError, REINSTALL } from '../run/installation-error.ts';
 import { PrivateScenarioError } from '../run/private-script.ts';
 import { inCurrentSpelling } from './aliases.ts';

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { formatsOfMany, formatsOfOne } from '../report/formats/index.ts';
-import { context, sample, unloaded } from '../report/formats/samples.test-helper.ts';
+import { formatsOfMany, formatsOfOne } from '../class/formats/index.ts';
+import { context, sample, unloaded } from '../class/formats/samples.test-helper.ts';
 import { raftLab } from './run.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-convert-'));

@@ -28,7 +28,7 @@ docs/grading-formats.md describes the formats.`,
       const { checkOutput, readResultsFile } = await import('./common/files.ts');
       const { convert, sourceOf } = await import('./common/formats.ts');
       const { cappedAt } = await import('../run/points.ts');
-      const { redactFor } = await import('../report/formats/redact.ts');
+      const { redactFor } = await import('../class/formats/redact.ts');
       if (out !== undefined) checkOutput(out);
       const { openCourse } = await import('./common/course.ts');
       const course = findsCourse || named !== undefined ? await openCourse(named) : null;

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { folderWith, privateFile } from '../grade/private/private.test-helper.ts';
-import { writePublicCourse } from '../handout/students.ts';
+import { writePublicCourse } from '../publish/handout/students.ts';
 import { openCourse } from './common/course.ts';
 import { raftLab } from './run.test-helper.ts';
 

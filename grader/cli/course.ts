@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { COURSE_FILES } from '../course/course.ts';
+import { COURSE_FILES } from '../grade/course/course.ts';
 import { UsageError } from './command-line.ts';
 import { print } from './common/terminal.ts';
 import { addCourseCheck } from './course/check-command.ts';
@@ -28,7 +28,7 @@ function addInit(group: CommandUnknownOpts): void {
     )
     .action(async (named) => {
       const { allLabs: labs } = await import('../../labs/optional.ts');
-      const { exampleCourse, SCHEMA_FILE, schemaText } = await import('../course/example.ts');
+      const { exampleCourse, SCHEMA_FILE, schemaText } = await import('../grade/course/example.ts');
       const file = /\.ya?ml$/i.test(named) ? named : join(named, COURSE_FILES[0]);
       const folder = dirname(file);
       const usual = COURSE_FILES.map((name) => join(folder, name));
@@ -50,7 +50,7 @@ function addInit(group: CommandUnknownOpts): void {
 
 /** Writes the file that the example course names, unless it exists. Returns its path. */
 async function writeExampleScenario(folder: string, lab: string): Promise<string> {
-  const { examplePrivateScenarios } = await import('../course/private-example.ts');
+  const { examplePrivateScenarios } = await import('../grade/course/private-example.ts');
   const file = join(folder, 'private', `${lab}.ts`);
   await mkdir(dirname(file), { recursive: true });
   if (!existsSync(file)) await writeFile(file, examplePrivateScenarios(lab));

@@ -9,9 +9,9 @@ export function addDist(program: CommandUnknownOpts): void {
     .command('dist', { hidden: true })
     .description('Build the content of the package, and search it for parts of the solution.')
     .action(async () => {
-      const { writeFiles } = await import('../handout/files.ts');
-      const { leaksAmong } = await import('../handout/leaks.ts');
-      const { packageContent } = await import('../handout/package.ts');
+      const { writeFiles } = await import('../publish/handout/files.ts');
+      const { leaksAmong } = await import('../publish/handout/leaks.ts');
+      const { packageContent } = await import('../publish/handout/package.ts');
       // Standard output belongs to npm, which prints the name of the tarball there.
       console.error('Building the package, and searching it for parts of the solution.');
       await rm(inKit('dist'), { recursive: true, force: true });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { whyNot } from '../sandbox/launch.ts';
+import { whyNot } from '../grade/sandbox/launch.ts';
 import { diagnose } from './doctor.ts';
 import { raftLab } from './run.test-helper.ts';
 

@@ -1,14 +1,14 @@
 /** `raft-lab doctor`: checks the version of Node.js, and grades a small Raft at each sandbox level. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { InstallationError } from '../run/installation-error.ts';
-import { whyNot } from '../sandbox/launch.ts';
+import { whyNot } from '../grade/sandbox/launch.ts';
 import {
   BUYS,
   CLASS_LEVEL,
   DEFAULT_LEVEL,
   SANDBOX_LEVELS,
   type SandboxLevel,
-} from '../sandbox/level.ts';
+} from '../grade/sandbox/level.ts';
+import { InstallationError } from '../run/installation-error.ts';
 import { print } from './common/terminal.ts';
 
 /** The oldest version of Node.js that runs the kit. */

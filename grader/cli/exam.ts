@@ -11,7 +11,7 @@ export function addExam(program: CommandUnknownOpts): void {
     .argument('[word...]', 'only the catalogues with one of these words in their path')
     .option('--share <k/n>', 'only one of n shares of each catalogue', parseShare)
     .action(async (words, { share }) => {
-      const { filesOf } = await import('../handout/files.ts');
+      const { filesOf } = await import('../publish/handout/files.ts');
       const { runVitest } = await import('./lab/vitest-ui.ts');
       const { inKit } = await import('./places.ts');
       const all = (await filesOf(inKit('grader'))).filter((path) => path.endsWith(SUFFIX));

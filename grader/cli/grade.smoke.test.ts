@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { writeMutant } from '../class/samples.test-helper.ts';
-import { whyNot } from '../sandbox/launch.ts';
-import { SANDBOX_LEVELS } from '../sandbox/level.ts';
+import { whyNot } from '../grade/sandbox/launch.ts';
+import { SANDBOX_LEVELS } from '../grade/sandbox/level.ts';
 
 function grade(folder: string, ...options: readonly string[]) {
   const args = ['grade', folder, '--scenario=2A.11', '--seeds=1', ...options];

@@ -24,9 +24,9 @@ Examples:
   npx raft-lab hint monotonic --stage 2`,
     )
     .action(async (name, { stage, course }) => {
-      const { hintsFor } = await import('../round/hints.ts');
-      const { wrapText } = await import('../report/terminal.ts');
-      const { shellWord } = await import('../report/replay-hint.ts');
+      const { hintsFor } = await import('../student/round/hints.ts');
+      const { wrapText } = await import('../run/report/terminal.ts');
+      const { shellWord } = await import('../run/report/replay-hint.ts');
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
       const { optionalHints } = await import('../../labs/hints/optional.ts');
       const labs = labsOnOffer(await openCourse(course), { scenario: [await idOf(name)] });
@@ -47,7 +47,7 @@ Examples:
 /** Returns the id of an optional scenario or lab for the name of a scenario or a rule, so that the name selects its lab. */
 async function idOf(name: string): Promise<string> {
   const { optionalLabs } = await import('../../labs/optional.ts');
-  const { hintsFor } = await import('../round/hints.ts');
+  const { hintsFor } = await import('../student/round/hints.ts');
   if (hintsFor(name).length > 0) return name;
   const scenarios = optionalLabs.flatMap((lab) => lab.scenarios);
   const key = name.replaceAll('-', '').toLowerCase();
@@ -60,7 +60,7 @@ async function idOf(name: string): Promise<string> {
 /** Throws the error for an unknown name. */
 async function refuse(name: string): Promise<never> {
   const { selectLabs } = await import('./common/selection.ts');
-  const { hintsFor, similarNames } = await import('../round/hints.ts');
+  const { hintsFor, similarNames } = await import('../student/round/hints.ts');
   if (hintsFor(name).length > 0) throw new UsageError(`${name} does not count in this course.`);
   // This error lists the ids of all scenarios.
   if (/^\d[a-z](\.\d*)?$/i.test(name)) selectLabs({ scenario: [name] });

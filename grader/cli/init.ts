@@ -2,8 +2,8 @@
 import { setFlagsFromString } from 'node:v8';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { ROOT } from '../grade/root.ts';
-import { IS_PACKAGE } from '../handout/prebuilt.ts';
-import { TESTING_LAB } from '../student-tests/scenarios.ts';
+import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
+import { TESTING_LAB } from '../student/own-scenarios/scenarios.ts';
 import { needsClone } from './common/clone-only.ts';
 import { courseOption } from './common/options.ts';
 import { print } from './common/terminal.ts';
@@ -58,7 +58,7 @@ async function makeStudentsFolder(
 ): Promise<void> {
   tuneForOneBuild();
   const { hasLab2T, writePublicCourse, writeStudentsFolder } = await import(
-    '../handout/students.ts'
+    '../publish/handout/students.ts'
   );
   const { openCourse } = await import('./common/course.ts');
   const { checkNewFolder, checkStudentsFolder } = await import('./common/files.ts');
@@ -96,7 +96,7 @@ function tuneForOneBuild(): void {
 
 /** Prints the leaks in a folder. Its own repository is none: instructors update the folder in place. */
 export async function hasLeaks(folder: string): Promise<boolean> {
-  const { leaksIn } = await import('../handout/leaks.ts');
+  const { leaksIn } = await import('../publish/handout/leaks.ts');
   const leaks = await leaksIn(folder, ROOT, (path) => !path.startsWith('.git/'));
   print(leaks.map(({ file, what }) => `${file}: ${what}`));
   return leaks.length > 0;

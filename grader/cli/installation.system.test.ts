@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from
 import { join } from 'node:path';
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { buildPrograms, builtName } from '../grade/build.ts';
-import { temporaryFolder } from '../process/cleanup.ts';
+import { temporaryFolder } from '../grade/process/cleanup.ts';
 import { raftLab } from './run.test-helper.ts';
 
 // The worker of this installation is damaged.

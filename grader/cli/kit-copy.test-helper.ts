@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 
-const FOLDERS = ['.vscode', 'docs', 'grader', 'labs', 'reference', 'skeleton', 'solutions', 'spec'];
+const FOLDERS = ['.vscode', 'docs', 'grader', 'labs', 'reference', 'skeleton', 'spec'];
 const FILES = ['package.json', 'package-lock.json', 'tsconfig.json', 'LICENSE', '.gitattributes'];
 
 export interface KitCopy {

@@ -2,7 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { IS_PACKAGE } from '../handout/prebuilt.ts';
+import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
 import { needsClone } from './common/clone-only.ts';
 import { courseOption, labOption, saltOption, seedsOption, upTo } from './common/options.ts';
 import { print } from './common/terminal.ts';
@@ -35,7 +35,7 @@ function addGradescope(group: CommandUnknownOpts): void {
       '\nExample:\n  npx raft-lab kit gradescope --out autograder.zip --lab 2A --salt <word>',
     )
     .action(async ({ out, lab = [], leaderboard = false, course: named, ...options }) => {
-      const { autograderZip } = await import('../handout/autograder.ts');
+      const { autograderZip } = await import('../publish/handout/autograder.ts');
       const { checkOutput } = await import('./common/files.ts');
       const { selectLabs } = await import('./common/selection.ts');
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
@@ -70,13 +70,13 @@ Example:
 docs/classroom50.md has all steps.`,
     )
     .action(async ({ out, lab = [], course: named, ...options }) => {
-      const { classroom50Files } = await import('../handout/classroom50/bundle.ts');
-      const { writeFiles } = await import('../handout/files.ts');
+      const { classroom50Files } = await import('../publish/handout/classroom50/bundle.ts');
+      const { writeFiles } = await import('../publish/handout/files.ts');
       const { checkNewFolder } = await import('./common/files.ts');
       const { selectLabs } = await import('./common/selection.ts');
       const { hasLeaks } = await import('./init.ts');
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
-      const { publicCourseText } = await import('../course/public-part.ts');
+      const { publicCourseText } = await import('../grade/course/public-part.ts');
       const applied = await openCourse(named);
       const selected = selectLabs({ lab, from: labsOnOffer(applied, { lab }) });
       const labs = lab.length === 0 ? [] : selected.map(({ id }) => id);
@@ -105,7 +105,7 @@ function addSubjects(group: CommandUnknownOpts): void {
     .action(async (file) => {
       if (IS_PACKAGE) throw needsClone('raft-lab kit subjects');
       const { makeSubjects } = await import('../mutants/test-subjects.ts');
-      const { subjectsText } = await import('../student-tests/test-subjects.ts');
+      const { subjectsText } = await import('../student/own-scenarios/test-subjects.ts');
       const subjects = await makeSubjects();
       await mkdir(dirname(file), { recursive: true });
       await writeFile(file, subjectsText(subjects));

@@ -230,7 +230,7 @@ function refuseServices(labs: readonly Lab[], option: string): void {
 /** Prints the verdict of the specification on each mutant. Returns whether it explains all of them. */
 async function explainAll(results: readonly MutationResult[]): Promise<boolean> {
   const { labs } = await import('../../labs/index.ts');
-  const { loadSpecification } = await import('../conformance/spec-source.ts');
+  const { loadSpecification } = await import('../formal/conformance/spec-source.ts');
   const { specVerdict, verdictLine, verdictSummary } = await import('../mutants/spec-verdict.ts');
   const spec = await loadSpecification();
   const all = [];

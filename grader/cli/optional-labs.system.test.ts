@@ -7,8 +7,8 @@ import { ResultsDirectory } from '../class/directory.ts';
 import { fileOf } from '../class/intake/exports.test-helper.ts';
 import { onDisk, under } from '../class/intake/shapes.test-helper.ts';
 import { newFolder } from '../class/samples.test-helper.ts';
-import { exampleCourse } from '../course/example.ts';
-import { parseCourse } from '../course/read.ts';
+import { exampleCourse } from '../grade/course/example.ts';
+import { parseCourse } from '../grade/course/read.ts';
 import { type Selection, selectLabs } from './common/selection.ts';
 import { raftLab } from './run.test-helper.ts';
 
@@ -68,7 +68,7 @@ it.each(['2S.1', 'is-quorum', 'IsQuorum'])('hint finds the exercise %s', async (
   expect(text).toContain('2S.1 is-quorum: where to look');
 });
 
-const right = readFileSync('solutions/2S/Specify.tla', 'utf8');
+const right = readFileSync('labs/solutions/2S/Specify.tla', 'utf8');
 const wrong = right.replace(/^(IsQuorum\(.*?\) ==).*?\n\n/ms, '$1 TRUE\n\n');
 const stub = readFileSync('skeleton/Specify.tla', 'utf8');
 const BROKEN = fileOf('raft.ts', '}');

@@ -3,8 +3,8 @@ import { cp, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { unzipped } from '../handout/files.ts';
 import { studentRaft } from '../mutants/student.test-helper.ts';
+import { unzipped } from '../publish/handout/files.ts';
 import { raftLab } from './run.test-helper.ts';
 
 describe('raft-lab pack', () => {

@@ -7,7 +7,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { ROOT } from '../grade/root.ts';
-import { IS_PACKAGE } from '../handout/prebuilt.ts';
+import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
 
 export { ROOT };
 

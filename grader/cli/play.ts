@@ -26,7 +26,7 @@ Examples:
       const { checkSubmission } = await import('./common/files.ts');
       const { addressOf } = await import('./servers/page-server.ts');
       const { startPlayServer } = await import('./servers/play-server.ts');
-      const { checkCompiler } = await import('../sandbox/compiler.ts');
+      const { checkCompiler } = await import('../grade/sandbox/compiler.ts');
       checkSubmission(folder);
       await checkCompiler();
       if (options.beside !== undefined) checkSubmission(options.beside);

@@ -14,9 +14,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { keepingParse } from '../formal/tla/kept.ts';
+import { tlaParser } from '../formal/tla/load.ts';
 import { gradingCode } from '../grade/kit-hash.ts';
-import { keepingParse } from '../tla/kept.ts';
-import { tlaParser } from '../tla/load.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'raft-lab-'));
 const kit = join(folder, 'kit');

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readSchedule } from '../explore/file.ts';
-import { raftText, writeSubmission } from '../sandbox/submissions.test-helper.ts';
+import { raftText, writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
+import { readSchedule } from '../run/search/file.ts';
 import { freshState } from '../trace/events.test-helper.ts';
 import { raftLab } from './run.test-helper.ts';
 

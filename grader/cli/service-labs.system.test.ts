@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
 import { ResultsDirectory } from '../class/directory.ts';
 import { newFolder } from '../class/samples.test-helper.ts';
-import { writeFiles } from '../handout/files.ts';
-import { solutionFiles } from '../handout/solutions/solution.ts';
+import { writeFiles } from '../publish/handout/files.ts';
+import { solutionFiles } from '../publish/handout/solutions/solution.ts';
 import { serviceTest } from './lab/vitest-scenarios.ts';
 import { raftLab } from './run.test-helper.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../skeleton/contract/index.ts';
 import type { Operation } from '../../skeleton/contract/service.ts';
-import { RealCluster } from '../cluster/real-cluster.ts';
-import type { RealCall } from '../cluster/torture.ts';
+import { RealCluster } from '../student/cluster/real-cluster.ts';
+import type { RealCall } from '../student/cluster/torture.ts';
 import { prepareSubmission, withDisks } from './cluster/prepare-submission.ts';
 import { describeHistory, runTorture } from './cluster/torture-session.ts';
 import { printed } from './run.test-helper.ts';

@@ -15,13 +15,13 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import type { Grade } from '../run/points.ts';
-import { whyNot } from '../sandbox/launch.ts';
-import type { SandboxLevel } from '../sandbox/level.ts';
 import type { Attack } from './attack.test-helper.ts';
 import { refused } from './attacks-refused.test-helper.ts';
 import { hostile } from './attacks-run.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { harmless } from './harmless.test-helper.ts';
+import { whyNot } from './sandbox/launch.ts';
+import type { SandboxLevel } from './sandbox/level.ts';
 import { Session } from './session.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));

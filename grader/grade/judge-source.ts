@@ -1,9 +1,9 @@
 /** Reads the modules with which lab 2S is judged. A built kit has them as one parsed and compressed file. */
 import { existsSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import type { JudgeSource } from '../formal/exercises/judge.ts';
+import { judgeSource } from '../formal/exercises/source.ts';
 import { damaged } from '../run/installation-error.ts';
-import type { JudgeSource } from '../spec-lab/judge.ts';
-import { judgeSource } from '../spec-lab/source.ts';
 
 /** The name of the file, beside the built commands. */
 export const JUDGE_FILE = 'exercises.json.gz';

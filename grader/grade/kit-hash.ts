@@ -10,8 +10,8 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import type { Plugin } from 'esbuild';
-import { checkCompiler } from '../sandbox/compiler.ts';
-import { checksumOf } from '../sandbox/contract.ts';
+import { checkCompiler } from './sandbox/compiler.ts';
+import { checksumOf } from './sandbox/contract.ts';
 
 /** The code that finds, compiles, plays and scores a submission. */
 const ENTRY_POINTS = [
@@ -28,30 +28,31 @@ const ENTRY_POINTS = [
 /** The folders and files that the entry points import, but that cannot change a verdict or a point. */
 export const UNHASHED = [
   // They describe runs and grades.
-  'grader/report/',
+  'grader/run/report/',
+  'grader/class/formats/',
   'grader/service/report/',
   'grader/viewer/',
   'grader/class/feedback.ts',
-  'grader/conformance/code-text.ts',
-  'grader/conformance/explained.ts',
-  'grader/conformance/explanation.ts',
-  'grader/conformance/unspecified.ts',
+  'grader/formal/conformance/code-text.ts',
+  'grader/formal/conformance/explained.ts',
+  'grader/formal/conformance/explanation.ts',
+  'grader/formal/conformance/unspecified.ts',
   'grader/grade/worker/describe-run.ts',
   'grader/grade/worker/describe-service.ts',
   'grader/grade/worker/explain-run.ts',
   // They serve other commands.
-  'grader/explore/exhaustive.ts',
-  'grader/explore/file.ts',
-  'grader/explore/newest-lab.ts',
-  'grader/explore/numbered.ts',
-  'grader/explore/path.ts',
-  'grader/explore/remembered.ts',
-  'grader/explore/search.ts',
-  'grader/explore/shortest-run.ts',
-  'grader/explore/shrink.ts',
-  'grader/explore/simplify.ts',
-  'grader/explore/state-space.ts',
-  'grader/explore/worlds.ts',
+  'grader/run/search/exhaustive.ts',
+  'grader/run/search/file.ts',
+  'grader/run/search/newest-lab.ts',
+  'grader/run/search/numbered.ts',
+  'grader/run/search/path.ts',
+  'grader/run/search/remembered.ts',
+  'grader/run/search/search.ts',
+  'grader/run/search/shortest-run.ts',
+  'grader/run/search/shrink.ts',
+  'grader/run/search/simplify.ts',
+  'grader/run/search/state-space.ts',
+  'grader/run/search/worlds.ts',
   'grader/grade/worker/play-schedule.ts',
   'grader/grade/worker/replay-run.ts',
   'grader/grade/worker/searching.ts',
@@ -61,12 +62,12 @@ export const UNHASHED = [
   'grader/class/similar/similar.ts',
   'grader/class/similar/syntax-file.ts',
   // They examine the machine and the installation.
-  'grader/conformance/spec-source.ts',
+  'grader/formal/conformance/spec-source.ts',
   'grader/grade/judge-source.ts',
-  'grader/process/capacity.ts',
-  'grader/process/startup.ts',
+  'grader/grade/process/capacity.ts',
+  'grader/grade/process/startup.ts',
   'grader/run/installation-error.ts',
-  'grader/sandbox/compiler.ts',
+  'grader/grade/sandbox/compiler.ts',
 ];
 
 export interface GradingCode {

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { SpecSource } from '../conformance/spec-query.ts';
-import { readableSpec } from '../conformance/spec-source.ts';
-import { tlaParser } from '../tla/load.ts';
+import type { SpecSource } from '../formal/conformance/spec-query.ts';
+import { readableSpec } from '../formal/conformance/spec-source.ts';
+import { tlaParser } from '../formal/tla/load.ts';
 import { kitLine, thisKit } from './kit.ts';
 import { type GradingCode, gradingCode, kitHash, UNHASHED } from './kit-hash.ts';
 
@@ -20,9 +20,9 @@ beforeAll(async () => {
 it('the hash covers the code that finds, compiles, plays, judges and scores a Raft', () => {
   const deciding =
     `class/intake/archives class/intake/attempts class/intake/find-raft class/intake/open-submission
-    sandbox/instrument
-    sandbox/forbidden sim/network checkers/election-safety conformance/trace-check run/points run/seeds
-    grade/kill-limit grade/verify-pass spec-lab/judge class/intake/find-module ../labs/index ../skeleton/contract/raft`.split(
+    grade/sandbox/instrument
+    grade/sandbox/forbidden sim/network checkers/election-safety formal/conformance/trace-check run/points run/seeds
+    grade/kill-limit grade/verify-pass formal/exercises/judge class/intake/find-module ../labs/index ../skeleton/contract/raft`.split(
       /\s+/,
     );
   const files = code.files.map((file) => join(file));
@@ -32,7 +32,7 @@ it('the hash covers the code that finds, compiles, plays, judges and scores a Ra
 it('the hash covers no pages, reports, commands or tests', () => {
   // Labs 2D and 2E play the reference service, so it decides grades.
   const other =
-    /^grader\/(site|viewer|report|handout|mutants|cluster|cli\/(?!entries\/(worker|module-worker|reader)))|\.test|page|^reference\/(?!kv|service\/|assert)/;
+    /^grader\/(publish|viewer|run\/report|class\/formats|mutants|student|cli\/(?!entries\/(worker|module-worker|reader)))|\.test|page|^reference\/(?!kv|service\/|assert)/;
   expect(code.files.filter((file) => other.test(file))).toEqual([]);
 });
 
@@ -48,7 +48,7 @@ it('the hash covers the packages that a grading runs, and none of one platform',
 
 it('the hash covers the rules of the specification, but not its comments or line ends', async () => {
   const parse = await tlaParser();
-  const text = readFileSync(join(ROOT, 'grader/conformance/Trace.tla'), 'utf8');
+  const text = readFileSync(join(ROOT, 'grader/formal/conformance/Trace.tla'), 'utf8');
   const hashWith = (changed: string): string => {
     const trace = { ...parse(changed, 'Trace.tla'), text: '' };
     return kitHash(code, { ...specification, modules: specification.modules.with(0, trace) });
@@ -99,7 +99,10 @@ describe('in a copy of the kit', () => {
   });
 
   it('every unhashed file exists, and does not change the hash', async () => {
-    const files = [...UNHASHED.filter((path) => path.endsWith('.ts')), 'grader/report/visible.ts'];
+    const files = [
+      ...UNHASHED.filter((path) => path.endsWith('.ts')),
+      'grader/run/report/visible.ts',
+    ];
     const hash = await hashAfter(files, (text) => `${text}\nconsole.log();`);
     expect(hash).toBe(kitHash(code, specification));
   });
@@ -108,7 +111,7 @@ describe('in a copy of the kit', () => {
     ['grader/class/intake/find-raft.ts', 'skeleton|final|solution', 'skeleton|final'],
     ['grader/class/grade-one.ts', 'earned >= first', 'earned > first'],
     ['grader/grade/kill-limit.ts', 'KILLS_MAX = 3', 'KILLS_MAX = 4'],
-    ['grader/sandbox/source-limits.ts', '128 * 1024', '64 * 1024'],
+    ['grader/grade/sandbox/source-limits.ts', '128 * 1024', '64 * 1024'],
   ] as const)('a changed rule in %s changes the hash', async (file, find, replace) => {
     const hash = await hashAfter([file], (text) => text.replace(find, replace));
     expect(hash).not.toBe(kitHash(code, specification));

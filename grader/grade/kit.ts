@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { readableSpec } from '../conformance/spec-source.ts';
+import { readableSpec } from '../formal/conformance/spec-source.ts';
 import { damaged } from '../run/installation-error.ts';
 import { readableJudgeSource } from './judge-source.ts';
 import { gradingCode, kitHash } from './kit-hash.ts';

@@ -4,7 +4,19 @@
  * No Raft runs in that process, so a Raft can neither forge these points nor cost them. The judge counts its steps, and
  * ends a long evaluation itself. The limits here are for the parser, and for values that fill the memory.
  */
-import { cannotStart } from '../process/startup.ts';
+
+import type { ExerciseOptions, JudgeSource } from '../formal/exercises/judge.ts';
+import { findParser, type ParserFiles } from '../formal/tla/parser-files.ts';
+import { damaged } from '../run/installation-error.ts';
+import type { Scenario } from '../run/scenario.ts';
+import { SubmissionError } from '../run/submission-error.ts';
+import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import { buildProgram } from './build.ts';
+import { descriptionOf, type RunDescription } from './jobs.ts';
+import { readableJudgeSource } from './judge-source.ts';
+import { KILLS_MAX, notPlayed } from './kill-limit.ts';
+import type { StudentModule } from './module-file.ts';
+import { cannotStart } from './process/startup.ts';
 import {
   ABORTED,
   ForeignMessage,
@@ -12,21 +24,10 @@ import {
   type ProcessEnd,
   ProcessorTime,
   WatchedProcess,
-} from '../process/watched-process.ts';
-import { WorkQueue } from '../process/work-queue.ts';
-import { damaged } from '../run/installation-error.ts';
-import type { Scenario } from '../run/scenario.ts';
-import { SubmissionError } from '../run/submission-error.ts';
-import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
-import { launch } from '../sandbox/launch.ts';
-import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
-import type { ExerciseOptions, JudgeSource } from '../spec-lab/judge.ts';
-import { findParser, type ParserFiles } from '../tla/parser-files.ts';
-import { buildProgram } from './build.ts';
-import { descriptionOf, type RunDescription } from './jobs.ts';
-import { readableJudgeSource } from './judge-source.ts';
-import { KILLS_MAX, notPlayed } from './kill-limit.ts';
-import type { StudentModule } from './module-file.ts';
+} from './process/watched-process.ts';
+import { WorkQueue } from './process/work-queue.ts';
+import { launch } from './sandbox/launch.ts';
+import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from './sandbox/level.ts';
 import { parseWorkerMessage } from './worker-message.ts';
 
 export const MODULE_WORKER = 'grader/cli/entries/module-worker.ts';

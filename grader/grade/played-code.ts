@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { kindOfFile, type MainFile } from '../run/lab-kinds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
-import type { Bundle, Edit } from '../sandbox/bundle.ts';
 import { bundleIn } from './bundle-task.ts';
 import { type JobReport, notBegun, type RunJob, reportOf } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
 import type { Pool } from './pool.ts';
 import type { Reader } from './reader-process.ts';
+import type { Bundle, Edit } from './sandbox/bundle.ts';
 
 export interface WorkSource<File extends string = string> {
   readonly folder: string;

@@ -1,8 +1,6 @@
 /** The worker processes of a grading, one for each core. */
 
-import type { SpecSource } from '../conformance/spec-query.ts';
-import { ProcessorTime } from '../process/watched-process.ts';
-import { WorkQueue } from '../process/work-queue.ts';
+import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import type { PrivateScript } from '../run/private-script.ts';
 import type { RunResult } from '../run/verdict.ts';
 import {
@@ -14,6 +12,8 @@ import {
   type StreamedRun,
 } from './jobs.ts';
 import { KILLS_MAX, notPlayed } from './kill-limit.ts';
+import { ProcessorTime } from './process/watched-process.ts';
+import { WorkQueue } from './process/work-queue.ts';
 import { WorkerProcess } from './worker-process.ts';
 
 /** The default heap limit of a process, in megabytes. No scenario needs that much. */

@@ -1,6 +1,7 @@
 /** Starts a reader and gives it tasks. See `reader-messages.ts`. */
 
-import { cannotStart } from '../process/startup.ts';
+import { SubmissionError } from '../run/submission-error.ts';
+import { cannotStart } from './process/startup.ts';
 import {
   ABORTED,
   ForeignMessage,
@@ -8,17 +9,16 @@ import {
   type ProcessEnd,
   ProcessorTime,
   WatchedProcess,
-} from '../process/watched-process.ts';
-import { SubmissionError } from '../run/submission-error.ts';
-import { COMPILER_VARIABLE, checkCompiler, installedPath } from '../sandbox/compiler.ts';
-import { launch } from '../sandbox/launch.ts';
-import { atLeast, type SandboxLevel } from '../sandbox/level.ts';
+} from './process/watched-process.ts';
 import {
   type ProvidedFile,
   parseReaderMessage,
   type ReaderMessage,
   type Task,
 } from './reader-messages.ts';
+import { COMPILER_VARIABLE, checkCompiler, installedPath } from './sandbox/compiler.ts';
+import { launch } from './sandbox/launch.ts';
+import { atLeast, type SandboxLevel } from './sandbox/level.ts';
 
 /** The heap limit of the process, in megabytes. */
 const HEAP_MB = 512;

@@ -1,10 +1,10 @@
 /** Turns a scenario into jobs, and their reports into the grade and the failure that a student sees. */
-import { brokenRule } from '../conformance/unspecified.ts';
-import type { FailureDetails } from '../report/failure-text.ts';
-import type { Failure } from '../report/failures.ts';
-import { replayHint } from '../report/replay-hint.ts';
+import { brokenRule } from '../formal/conformance/unspecified.ts';
 import { type Lab, scenarioIn, supports } from '../run/lab.ts';
 import { gradeScenario, type ScenarioGrade, worth } from '../run/points.ts';
+import type { FailureDetails } from '../run/report/failure-text.ts';
+import type { Failure } from '../run/report/failures.ts';
+import { replayHint } from '../run/report/replay-hint.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { Schedule } from '../run/schedule.ts';
 import { asDescribed, type JobReport, type RunDescription, type RunJob } from './jobs.ts';

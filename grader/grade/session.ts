@@ -2,10 +2,9 @@
 
 import { randomInt } from 'node:crypto';
 import { basename, resolve } from 'node:path';
-import { judged } from '../conformance/judged-scenario.ts';
-import { compiledOnce } from '../conformance/spec-query.ts';
-import { checkSpecification } from '../conformance/spec-source.ts';
-import { defaultJobs } from '../process/capacity.ts';
+import { judged } from '../formal/conformance/judged-scenario.ts';
+import { compiledOnce } from '../formal/conformance/spec-query.ts';
+import { checkSpecification } from '../formal/conformance/spec-source.ts';
 import {
   fileOf,
   type Lab,
@@ -28,8 +27,6 @@ import type { Scenario } from '../run/scenario.ts';
 import { type SeedChoice, seedsOf } from '../run/seeds.ts';
 import type { SubmissionError } from '../run/submission-error.ts';
 import type { RunResult } from '../run/verdict.ts';
-import type { Bundle, Edit } from '../sandbox/bundle.ts';
-import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/level.ts';
 import type { Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
 import type { ExplainedRun, JobReport, ReplayedRun, RunDescription, RunJob } from './jobs.ts';
@@ -37,7 +34,10 @@ import { JudgedModule } from './judged-module.ts';
 import { type GradedWork, PlayedCode } from './played-code.ts';
 import { Pool } from './pool.ts';
 import { blameScenario } from './private/places.ts';
+import { defaultJobs } from './process/capacity.ts';
 import type { Reader } from './reader-process.ts';
+import type { Bundle, Edit } from './sandbox/bundle.ts';
+import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from './sandbox/level.ts';
 import { verifyPass } from './verify-pass.ts';
 
 export interface SessionOptions {

@@ -1,6 +1,6 @@
 /** The reader task that checks the trace of a passed run. */
 
-import type { SpecSource } from '../conformance/spec-query.ts';
+import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import type { PrivateScript } from '../run/private-script.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { isRecord } from '../trace/json.ts';

@@ -1,11 +1,11 @@
 /** Tests an installation: compiles a small Raft and plays it, as a grading does. */
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { temporaryFolder } from '../process/cleanup.ts';
 import { InstallationError, REINSTALL } from '../run/installation-error.ts';
 import type { Lab } from '../run/lab.ts';
-import type { SandboxLevel } from '../sandbox/level.ts';
 import type { Programs } from './build.ts';
+import { temporaryFolder } from './process/cleanup.ts';
+import type { SandboxLevel } from './sandbox/level.ts';
 import { Session } from './session.ts';
 
 /** Every server declares itself leader. So this Raft gives nothing away, and the grader must find a broken rule. */

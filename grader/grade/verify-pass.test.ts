@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lab as lab3A } from '../../labs/3A/lab.ts';
 import type { Property } from '../checkers/property.ts';
-import { specSource } from '../conformance/spec-source.ts';
+import { specSource } from '../formal/conformance/spec-source.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Milestone } from '../run/scenario.ts';
 import {

@@ -5,8 +5,8 @@
  * the trace, and the grader compares the run with the first report. To forge a pass, a submission would have to forge
  * the same trace of a correct Raft twice.
  */
-import type { JudgedScenario } from '../conformance/judged-scenario.ts';
-import type { SpecSource } from '../conformance/spec-query.ts';
+import type { JudgedScenario } from '../formal/conformance/judged-scenario.ts';
+import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import type { Lab } from '../run/lab.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import type { RunResult } from '../run/verdict.ts';

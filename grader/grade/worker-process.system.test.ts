@@ -2,12 +2,12 @@ import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { READY } from '../process/frames.ts';
 import { resultWithoutRun } from '../run/verdict.ts';
-import type { SandboxLevel } from '../sandbox/level.ts';
 import type { RunJob } from './jobs.ts';
 import { KILLS_MAX, KillLimit } from './kill-limit.ts';
 import { Pool, type PoolOptions } from './pool.ts';
+import { READY } from './process/frames.ts';
+import type { SandboxLevel } from './sandbox/level.ts';
 
 const job: RunJob = { kind: 'play', scenario: '2A.1', seed: 1, checkDeterminism: false };
 const bundle = { name: 'x', code: '', sourceMap: '', insertions: [] };

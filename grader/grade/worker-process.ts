@@ -13,19 +13,8 @@
  * that hangs in a built-in function.
  */
 
-import type { SpecSource } from '../conformance/spec-query.ts';
-import { cannotStart } from '../process/startup.ts';
-import {
-  ABORTED,
-  ForeignMessage,
-  isWorthAnotherTry,
-  type ProcessEnd,
-  ProcessorTime,
-  signalOf,
-  WatchedProcess,
-} from '../process/watched-process.ts';
+import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import type { PrivateScript } from '../run/private-script.ts';
-import { launch } from '../sandbox/launch.ts';
 import {
   type JobReport,
   type JobRequest,
@@ -39,6 +28,17 @@ import {
   type WorkerMessage,
   type WorkerStart,
 } from './jobs.ts';
+import { cannotStart } from './process/startup.ts';
+import {
+  ABORTED,
+  ForeignMessage,
+  isWorthAnotherTry,
+  type ProcessEnd,
+  ProcessorTime,
+  signalOf,
+  WatchedProcess,
+} from './process/watched-process.ts';
+import { launch } from './sandbox/launch.ts';
 import { parsePiece, parseWorkerMessage } from './worker-message.ts';
 
 /** The processor time without a message after which a process is killed, in milliseconds. */

@@ -1,12 +1,12 @@
 /** Grades one mutant or variant, in one thread. */
 import type { LabId } from '../../skeleton/contract/index.ts';
-import type { OpenSpecification } from '../conformance/spec-query.ts';
+import type { OpenSpecification } from '../formal/conformance/spec-query.ts';
+import type { Bundle } from '../grade/sandbox/bundle.ts';
 import type { JobWatch } from '../grade/worker/job-doer.ts';
 import { LOADERS } from '../grade/worker/loaders.ts';
 import { type Lab, mainFilesOf, RAFT_FILE } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunResult, Verdict } from '../run/verdict.ts';
-import type { Bundle } from '../sandbox/bundle.ts';
 
 /** The gradings of one Raft or service. */
 export interface GradingPlan {

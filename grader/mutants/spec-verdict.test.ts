@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import type { Specification } from '../conformance/spec-query.ts';
-import { loadSpecification } from '../conformance/spec-source.ts';
+import type { Specification } from '../formal/conformance/spec-query.ts';
+import { loadSpecification } from '../formal/conformance/spec-source.ts';
 import type { ScenarioFailure } from './gradings.ts';
 import { type SpecVerdict, specVerdict, verdictLine, verdictSummary } from './spec-verdict.ts';
 import { testedRaft } from './tested-rafts.ts';

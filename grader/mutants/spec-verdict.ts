@@ -2,12 +2,12 @@
  * The specification's verdict on mutants. For the cheapest run of each mutant that breaks a rule, it names the step
  * that `Raft.tla` does not allow.
  */
-import type { Specification } from '../conformance/spec-query.ts';
-import { checkTrace, type TraceFindings } from '../conformance/trace-check.ts';
-import { unspecified } from '../conformance/unspecified.ts';
+import type { Specification } from '../formal/conformance/spec-query.ts';
+import { checkTrace, type TraceFindings } from '../formal/conformance/trace-check.ts';
+import { unspecified } from '../formal/conformance/unspecified.ts';
+import { load } from '../grade/sandbox/load.ts';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
-import { load } from '../sandbox/load.ts';
 import { cheapestFirst, type ScenarioFailure } from './gradings.ts';
 import { codeOf, type MutationResult } from './mutation-test.ts';
 

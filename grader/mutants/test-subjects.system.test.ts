@@ -4,10 +4,14 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { lab as lab2A } from '../../labs/2A/lab.ts';
 import { lab as lab2B } from '../../labs/2B/lab.ts';
 import { buildFile, buildProgram } from '../grade/build.ts';
+import { load } from '../grade/sandbox/load.ts';
 import { play } from '../run/play.ts';
-import { load } from '../sandbox/load.ts';
-import { runStudentTests } from '../student-tests/run-tests.ts';
-import { readSubjects, subjectsText, type TestSubjects } from '../student-tests/test-subjects.ts';
+import { runStudentTests } from '../student/own-scenarios/run-tests.ts';
+import {
+  readSubjects,
+  subjectsText,
+  type TestSubjects,
+} from '../student/own-scenarios/test-subjects.ts';
 import { makeSubjects } from './test-subjects.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
@@ -74,7 +78,7 @@ describe('the subjects', () => {
 
 describe('the example', () => {
   it('exposes some wrong Rafts and rejects no right one', async () => {
-    const program = await buildProgram('grader/student-tests/worker.ts');
+    const program = await buildProgram('grader/student/own-scenarios/worker.ts');
     const { path: tests } = await buildFile(EXAMPLE);
     const options = { subjects, program, tests, source: EXAMPLE };
     const { rafts, setAside } = await runStudentTests(options);

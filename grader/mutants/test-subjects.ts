@@ -4,7 +4,11 @@
  * A scenario can expose each of the wrong Rafts by itself, without the properties of the grader. Each of the right
  * ones is correct in every lab. `test-subjects.system.test.ts` checks both.
  */
-import type { RightRaft, TestSubject, TestSubjects } from '../student-tests/test-subjects.ts';
+import type {
+  RightRaft,
+  TestSubject,
+  TestSubjects,
+} from '../student/own-scenarios/test-subjects.ts';
 import { codeOf } from './mutation-test.ts';
 import { testedRaft } from './tested-rafts.ts';
 import { variants } from './variants.ts';

@@ -4,8 +4,8 @@ import {
   compiledOnce,
   type OpenSpecification,
   type SpecSource,
-} from '../conformance/spec-query.ts';
-import { serveTasks } from '../process/task-process.ts';
+} from '../formal/conformance/spec-query.ts';
+import { serveTasks } from '../grade/process/task-process.ts';
 import { type GradingPlan, playGradings } from './gradings.ts';
 
 export interface GradingTask {

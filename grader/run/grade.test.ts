@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { filesOfRelease } from '../releases/releases.test-helper.ts';
-import { readResults } from '../report/formats/read-results.ts';
+import { readResults } from '../class/formats/read-results.ts';
+import { filesOfRelease } from '../testing/releases/releases.test-helper.ts';
 import { gradeLab } from './grade.ts';
 
 it('the forfeit of a lab is what its cap cost', () => {

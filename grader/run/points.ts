@@ -30,7 +30,7 @@ export interface ScenarioGrade {
   /** The first run with the verdict "wrong", by seed. */
   readonly violation: RunVerdict | null;
   readonly failedSeeds: readonly number[];
-  /** Set for an instructor's private scenario, see `report/formats/redact.ts`. */
+  /** Set for an instructor's private scenario, see `class/formats/redact.ts`. */
   readonly isPrivate?: true;
 }
 

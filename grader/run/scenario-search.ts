@@ -1,4 +1,4 @@
-/** The search of a scenario, as the code that plays scenarios sees it. `explore/graded-search.ts` makes one. */
+/** The search of a scenario, as the code that plays scenarios sees it. `run/search/graded-search.ts` makes one. */
 import type { Property } from '../checkers/property.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Subject } from './subject.ts';

@@ -96,7 +96,7 @@ export interface Scenario {
   readonly sometimes: readonly Milestone[];
   /** Only the specification judges the runs, see `conformance/judged-scenario.ts`. */
   readonly isSpecified?: true;
-  /** The definition in a student's TLA+ module that `spec-lab/judge.ts` judges. Such a scenario is not played. */
+  /** The definition in a student's TLA+ module that `formal/exercises/judge.ts` judges. Such a scenario is not played. */
   readonly definition?: string;
   /** Runs before `setup` and `play`. If it finds a run that fails, that run is the result. */
   readonly search?: ScenarioSearch;

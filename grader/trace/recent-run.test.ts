@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { bundle } from '../grade/sandbox/bundle.ts';
+import { load } from '../grade/sandbox/load.ts';
 import { play } from '../run/play.ts';
-import { bundle } from '../sandbox/bundle.ts';
-import { load } from '../sandbox/load.ts';
 import { pictureOf, serverAt } from '../viewer/drawing/picture.ts';
 import type { RunInfo, TraceEvent, WorldChange } from './event.ts';
 import { LineReader, LineWriter } from './lines.ts';

@@ -1,13 +1,13 @@
 /** Pictures for tests. */
 import { gunzipSync } from 'node:zlib';
-import { judgedReference } from '../explore/schedules.test-helper.ts';
-import { type FailedSchedule, recordingOf } from '../explore/shrink.ts';
+import { load } from '../grade/sandbox/load.ts';
 import { labOf } from '../mutants/labs.ts';
 import { mutants } from '../mutants/mutants.ts';
 import { codeOf } from '../mutants/mutation-test.ts';
 import { play } from '../run/play.ts';
+import { judgedReference } from '../run/search/schedules.test-helper.ts';
+import { type FailedSchedule, recordingOf } from '../run/search/shrink.ts';
 import type { Recording, RunResult } from '../run/verdict.ts';
-import { load } from '../sandbox/load.ts';
 import { traceText } from '../trace/file.ts';
 import { readRecording } from '../trace/lines.ts';
 import { type Picture, pictureOf } from './drawing/picture.ts';

@@ -6,7 +6,7 @@ import { lab } from './lab.ts';
 
 const submission = process.env['RAFT_LAB_SUBMISSION'] ?? 'reference';
 const isReference = submission === 'reference';
-const folder = isReference ? 'solutions/2S' : submission;
+const folder = isReference ? 'labs/solutions/2S' : submission;
 const judge = exerciseTest(lab, join(folder, 'Specify.tla'), true);
 
 describe(`Lab ${lab.id} ${lab.title}: ${folder}`, () => {

@@ -1,4 +1,4 @@
-/** Lab 2S, optional: students write rules and invariants of Raft in TLA+. `grader/spec-lab` judges their module. */
+/** Lab 2S, optional: students write rules and invariants of Raft in TLA+. `grader/formal/exercises` judges their module. */
 import type { Lab, Scenario } from '../../grader/index.ts';
 
 /** A definition of `skeleton/Specify.tla`, its points, and its meaning in one sentence. */

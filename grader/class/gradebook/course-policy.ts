@@ -1,5 +1,5 @@
 /** Joins the late policy and the due dates of a course with those of the command line. */
-import type { Course } from '../../course/course.ts';
+import type { Course } from '../../grade/course/course.ts';
 import type { LatePolicy } from './late.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Person } from '../../report/formats/person.ts';
-import { sample } from '../../report/formats/samples.test-helper.ts';
+import type { Person } from '../formats/person.ts';
+import { sample } from '../formats/samples.test-helper.ts';
 import { classListOf } from '../lists/class-list.ts';
 import { readTable } from '../lists/table.ts';
 import { type FillOptions, fillExport } from './fill.ts';

@@ -1,9 +1,9 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { canvas } from '../../report/formats/csv.ts';
-import type { Person } from '../../report/formats/person.ts';
-import { sample } from '../../report/formats/samples.test-helper.ts';
 import type { ResultsDirectory } from '../directory.ts';
+import { canvas } from '../formats/csv.ts';
+import type { Person } from '../formats/person.ts';
+import { sample } from '../formats/samples.test-helper.ts';
 import { readClassList } from '../lists/read-list.ts';
 import { readTable } from '../lists/table.ts';
 import { stored } from '../samples.test-helper.ts';

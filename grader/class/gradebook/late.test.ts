@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sample } from '../../report/formats/samples.test-helper.ts';
 import { ClassError } from '../class-error.ts';
+import { sample } from '../formats/samples.test-helper.ts';
 import { stored } from '../samples.test-helper.ts';
 import {
   afterPolicy,

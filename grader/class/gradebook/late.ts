@@ -3,7 +3,7 @@
  * again.
  */
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
-import { counted } from '../../report/words.ts';
+import { counted } from '../../run/report/words.ts';
 import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import { ClassError } from '../class-error.ts';

@@ -1,6 +1,7 @@
 /** Import files with the instructor's columns for Canvas and Moodle, if there is no export to fill. */
-import { csv } from '../../report/formats/csv.ts';
+
 import { ClassError } from '../class-error.ts';
+import { csv } from '../formats/csv.ts';
 import { inQuotes } from '../lists/table.ts';
 import type { KeptStudent } from './late.ts';
 import { gradedLabs, scaledPoints } from './students.ts';

@@ -1,5 +1,5 @@
 /** Finds the row of each graded student in a platform's gradebook. A student in doubt gets no row. */
-import type { Person } from '../../report/formats/person.ts';
+import type { Person } from '../formats/person.ts';
 import { findPerson, isSamePerson, namesakesOf } from '../intake/people.ts';
 import type { ListedRow } from '../lists/class-list.ts';
 import type { KeptStudent } from './late.ts';

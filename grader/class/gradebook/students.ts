@@ -1,9 +1,10 @@
 /** The labs of each student, from one or several gradings. */
-import type { Person } from '../../report/formats/person.ts';
-import type { Results } from '../../report/formats/results.ts';
+
 import { gradeAll, type LabGrade } from '../../run/points.ts';
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
+import type { Person } from '../formats/person.ts';
+import type { Results } from '../formats/results.ts';
 import { NOTHING } from '../intake/open-submission.ts';
 import { findPerson, isSamePerson } from '../intake/people.ts';
 

@@ -2,8 +2,8 @@
 
 import { isUtf8 } from 'node:buffer';
 import { extname } from 'node:path';
+import { decodedText } from '../../grade/sandbox/saved-files.ts';
 import { LAB_KINDS } from '../../run/lab-kinds.ts';
-import { decodedText } from '../../sandbox/saved-files.ts';
 
 const TEXTS = new Set(['.ts', '.mts', '.js', '.mjs']);
 

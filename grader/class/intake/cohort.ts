@@ -1,7 +1,7 @@
 /** Everybody in a class: the submissions, and the people on the class list who handed in nothing. */
 
-import type { Person } from '../../report/formats/person.ts';
 import { ClassError } from '../class-error.ts';
+import type { Person } from '../formats/person.ts';
 import { isKnownTime } from './folder-times.ts';
 import {
   GROUP_MAX,

@@ -1,5 +1,5 @@
 /** The names of files and folders in the exports of course platforms. They say who handed something in, and when. */
-import type { Person } from '../../report/formats/person.ts';
+import type { Person } from '../formats/person.ts';
 import { folderDateOrder, folderTime } from './folder-times.ts';
 import { defined } from './people.ts';
 

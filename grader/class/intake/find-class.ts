@@ -1,6 +1,6 @@
 /** Finds the level of an export that has a file or folder for each student. It can lie several folders deep. */
 import { basename } from 'node:path';
-import { isIgnored } from '../../sandbox/import-rules.ts';
+import { isIgnored } from '../../grade/sandbox/import-rules.ts';
 import { ClassError } from '../class-error.ts';
 import { isArchive, withoutEnding } from './archives.ts';
 import { type ClassEntries, type ClassEntry, entryAt } from './class-entries.ts';

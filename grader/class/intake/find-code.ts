@@ -1,6 +1,6 @@
 /** Finds code beside the Raft, such as the service of lab 3, in the files that somebody handed in. */
 import { posix } from 'node:path';
-import { originalName } from '../../sandbox/saved-files.ts';
+import { originalName } from '../../grade/sandbox/saved-files.ts';
 import { folderOf, includes, isUntouched, missing } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { importedFiles } from './imported-files.ts';

@@ -1,7 +1,7 @@
 /** Finds the Raft in the files that somebody handed in, including nested folders and archives. */
 import { posix } from 'node:path';
-import { checksumOf, EARLIER_CHECKSUM } from '../../sandbox/contract.ts';
-import { FILE_MAX } from '../../sandbox/source-limits.ts';
+import { checksumOf, EARLIER_CHECKSUM } from '../../grade/sandbox/contract.ts';
+import { FILE_MAX } from '../../grade/sandbox/source-limits.ts';
 import { filesInArchive, isArchive } from './archives.ts';
 import { isCode, isModule } from './code-files.ts';
 import { checkedFiles, filesInFolder, type HandedInFile } from './handed-in.ts';

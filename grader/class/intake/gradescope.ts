@@ -1,6 +1,6 @@
 /** Reads the file in which Gradescope names the students of each submission. */
 import { parseAllDocuments } from 'yaml';
-import type { Person } from '../../report/formats/person.ts';
+import type { Person } from '../formats/person.ts';
 import { defined } from './people.ts';
 
 export const GRADESCOPE_METADATA = 'submission_metadata.yml';

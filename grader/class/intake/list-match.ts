@@ -1,5 +1,5 @@
 /** Matches the submissions of a class to the people on its class list. */
-import { PERSON_FIELDS, type Person } from '../../report/formats/person.ts';
+import { PERSON_FIELDS, type Person } from '../formats/person.ts';
 import {
   contains,
   defined,

@@ -3,11 +3,11 @@ import { copyFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node
 import { dirname, join } from 'node:path';
 import type { Programs } from '../../grade/build.ts';
 import { readerOf } from '../../grade/bundle-task.ts';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import type { FileProvider, Reader } from '../../grade/reader-process.ts';
-import { temporaryFolder } from '../../process/cleanup.ts';
+import type { SandboxLevel } from '../../grade/sandbox/level.ts';
 import { type Lab, otherFilesOf, raftLabs } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import type { SandboxLevel } from '../../sandbox/level.ts';
 import { skippedNote, UNTOUCHED } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { type OpenedFiles, problemOf, unopened } from './open-files.ts';

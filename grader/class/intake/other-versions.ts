@@ -1,9 +1,9 @@
 /** Finds files that a student may have wanted graded, such as `log (1).ts` beside `log.ts`. */
 import { posix } from 'node:path';
+import { checksumOf } from '../../grade/sandbox/contract.ts';
+import { originalName } from '../../grade/sandbox/saved-files.ts';
+import { FILE_MAX } from '../../grade/sandbox/source-limits.ts';
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
-import { checksumOf } from '../../sandbox/contract.ts';
-import { originalName } from '../../sandbox/saved-files.ts';
-import { FILE_MAX } from '../../sandbox/source-limits.ts';
 import { asUtf8 } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { importedFiles } from './imported-files.ts';

@@ -1,5 +1,5 @@
 /** Narrows a list of people down to those who can match, so that matching a class takes linear time. */
-import type { Person } from '../../report/formats/person.ts';
+import type { Person } from '../formats/person.ts';
 import { keysOf, wordsOf } from './people.ts';
 
 export class PeopleIndex {

@@ -1,5 +1,5 @@
 /** Recognizes people in the exports and lists of course platforms. */
-import { PERSON_FIELDS, type Person, type PersonField } from '../../report/formats/person.ts';
+import { PERSON_FIELDS, type Person, type PersonField } from '../formats/person.ts';
 
 /** Leaves out fields without a value. */
 export function defined(

@@ -1,8 +1,8 @@
 /** The submissions of a class, in the layouts that course platforms export. */
 import { createHash } from 'node:crypto';
-import type { Person } from '../../report/formats/person.ts';
-import { visible } from '../../report/visible.ts';
-import { isIgnored } from '../../sandbox/import-rules.ts';
+import { isIgnored } from '../../grade/sandbox/import-rules.ts';
+import { visible } from '../../run/report/visible.ts';
+import type { Person } from '../formats/person.ts';
 import { isArchive, withoutEnding } from './archives.ts';
 import { attemptsOf, filesOf, isLateAttempt, type Part } from './attempts.ts';
 import type { ClassEntry } from './class-entries.ts';

@@ -1,5 +1,5 @@
 /** The error for a submission in which the grader finds no Raft. */
-import { visible } from '../../report/visible.ts';
+import { visible } from '../../run/report/visible.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 
 export class UnreadableError extends SubmissionError {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Person } from '../../report/formats/person.ts';
+import type { Person } from '../formats/person.ts';
 import type { ListField } from './headings.ts';
 import { readClassList } from './read-list.ts';
 

@@ -1,6 +1,7 @@
 /** Reads lists of people as course platforms export them: class lists, gradebooks and grading worksheets. */
-import type { Person } from '../../report/formats/person.ts';
+
 import { ClassError } from '../class-error.ts';
+import type { Person } from '../formats/person.ts';
 import { defined, ID_FIELDS } from '../intake/people.ts';
 import { EMAIL, mostMatch, valueAt } from './cells.ts';
 import {

@@ -1,5 +1,5 @@
 /** Says how a list was read, so that the instructor sees a misreading before it changes a grade. */
-import { counted } from '../../report/words.ts';
+import { counted } from '../../run/report/words.ts';
 import { printable } from '../intake/unreadable.ts';
 import { allMatch, filledCells, NAME_WORDS } from './cells.ts';
 import type { ClassList } from './class-list.ts';

@@ -1,5 +1,5 @@
 /** The headings that course platforms and instructors give to the columns of a list, in the common languages. */
-import { PERSON_FIELDS } from '../../report/formats/person.ts';
+import { PERSON_FIELDS } from '../formats/person.ts';
 
 /** The fields of a list: those of a person, the parts of a name, the role, and the time of the submission. */
 export const LIST_FIELDS = [...PERSON_FIELDS, 'first', 'last', 'role', 'submitted'] as const;

@@ -5,10 +5,11 @@
  * progress" has many causes, so those failures are also split by scenario. Groups with the same submissions are merged,
  * because one bug often has several effects. Unwritten handlers do not count as failures.
  */
-import { unplayable } from '../../report/formats/test-result.ts';
+
 import type { LabGrade } from '../../run/points.ts';
 import type { Verdict } from '../../run/verdict.ts';
 import type { StoredSubmission } from '../directory.ts';
+import { unplayable } from '../formats/test-result.ts';
 
 /** One way in which a lab fails. */
 export interface FailureReason {

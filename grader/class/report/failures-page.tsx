@@ -1,6 +1,6 @@
 /** The page with all failures of a submission. The cells of a class report link to it. */
-import type { FailureDetails } from '../../report/failure-text.ts';
-import { failureReport, type Painter } from '../../report/terminal.ts';
+import type { FailureDetails } from '../../run/report/failure-text.ts';
+import { failureReport, type Painter } from '../../run/report/terminal.ts';
 import { Separated } from './elements.tsx';
 import { renderPage } from './page.tsx';
 

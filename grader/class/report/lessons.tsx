@@ -2,8 +2,9 @@
  * The parts of a class report that a teacher shows in class: the hardest scenarios, and common mistakes. They name
  * nobody.
  */
-import { counted } from '../../report/words.ts';
+
 import type { LabGrade } from '../../run/points.ts';
+import { counted } from '../../run/report/words.ts';
 import { BarCell, type ClassProps, Separated } from './elements.tsx';
 import { type FailureGroup, type FailureReason, failureGroups } from './failure-groups.ts';
 import { labsOf } from './report-data.ts';

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { visible } from '../../report/visible.ts';
+import { visible } from '../../run/report/visible.ts';
 import { SCRIPT } from './script.ts';
 import { STYLE } from './style.ts';
 

@@ -1,9 +1,10 @@
 /** Facts about submissions that several parts of a class report use. */
-import { capText } from '../../report/failure-text.ts';
-import type { Person } from '../../report/formats/person.ts';
-import { unplayable, unplayableLabs } from '../../report/formats/test-result.ts';
+
 import type { LabGrade } from '../../run/points.ts';
+import { capText } from '../../run/report/failure-text.ts';
 import type { StoredSubmission } from '../directory.ts';
+import type { Person } from '../formats/person.ts';
+import { unplayable, unplayableLabs } from '../formats/test-result.ts';
 import { findPerson, isSamePerson } from '../intake/people.ts';
 
 /** The page with all failures of a submission, in its folder. */

@@ -1,10 +1,14 @@
 import { createHash } from 'node:crypto';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
-import { NASTY, perfect, sample, unloaded } from '../../report/formats/samples.test-helper.ts';
+import {
+  brokenRulesInLightAndDark,
+  openPage,
+  withBrowser,
+} from '../../testing/browser.test-helper.ts';
 import type { StoredSubmission } from '../directory.ts';
+import { NASTY, perfect, sample, unloaded } from '../formats/samples.test-helper.ts';
 import type { Manifest } from '../manifest.ts';
 import { stored } from '../samples.test-helper.ts';
 import { failureGroups } from './failure-groups.ts';

@@ -1,7 +1,8 @@
 /** The figures of a class: points by lab, the spread of grades, and the hardest scenarios. */
-import { labOf } from '../../report/formats/results.ts';
+
 import type { ScenarioGrade } from '../../run/points.ts';
 import type { StoredSubmission } from '../directory.ts';
+import { labOf } from '../formats/results.ts';
 import { labsOf, percentOf } from './report-data.ts';
 
 /** Returns the points of each lab, and what the class earned. */

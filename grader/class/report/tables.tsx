@@ -1,8 +1,9 @@
 /** The tables of a class report with grades, points and hours. */
-import { AUDIENCES } from '../../report/formats/audience.ts';
-import { labOf } from '../../report/formats/results.ts';
+
 import type { LabGrade } from '../../run/points.ts';
 import type { StoredSubmission } from '../directory.ts';
+import { AUDIENCES } from '../formats/audience.ts';
+import { labOf } from '../formats/results.ts';
 import {
   BarCell,
   type ClassProps,

@@ -6,10 +6,10 @@
  * submissions that share 35 nodes in a row always share a fingerprint.
  */
 
+import { type BundleOptions, bundle, scriptOf } from '../../grade/sandbox/bundle.ts';
+import { type SyntaxRun, syntaxRuns } from '../../grade/sandbox/code-fingerprint.ts';
 import { MAIN_CODE, type MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { type BundleOptions, bundle, scriptOf } from '../../sandbox/bundle.ts';
-import { type SyntaxRun, syntaxRuns } from '../../sandbox/code-fingerprint.ts';
 import type { CodeFingerprint } from './syntax-file.ts';
 import { type CodeText, textsIn } from './texts.ts';
 

@@ -1,5 +1,5 @@
 /** Finds submissions with nearly the same code. It does not judge: only a person can tell whether somebody copied. */
-import type { Person } from '../../report/formats/person.ts';
+import type { Person } from '../formats/person.ts';
 import { isSamePerson } from '../intake/people.ts';
 import { overlaps } from './overlaps.ts';
 

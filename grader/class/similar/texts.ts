@@ -1,7 +1,7 @@
 /** Reads the code of a submission as texts. */
 import { readdir } from 'node:fs/promises';
 import { join, relative } from 'node:path';
-import { readSource } from '../../sandbox/source.ts';
+import { readSource } from '../../grade/sandbox/source.ts';
 import { isText } from '../intake/code-files.ts';
 
 export interface CodeText {

@@ -1,6 +1,6 @@
 /** Measures how `class grade --check` and `class report` scale with the size of a class. */
 import { join, resolve } from 'node:path';
-import { temporaryFolder } from '../../process/cleanup.ts';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { inKit } from '../places.ts';
 import { writeExport, writeResults, writeSamples } from './class-data.ts';
 import { type Cost, costOf } from './cost.ts';

@@ -1,7 +1,7 @@
 /** Compares the costs of gradings and of `kit students` with those in another clone of the kit. The two take turns. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryFolder } from '../../process/cleanup.ts';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { UsageError } from '../command-line.ts';
 import { type Cost, costOf } from './cost.ts';
 import { median } from './median.ts';

@@ -1,8 +1,6 @@
 /** Measures `raft-lab search`: the wrong Rafts that it finds in a few seconds, its false alarms, and its speed. */
 import { labs } from '../../../labs/index.ts';
-import { ExhaustiveSearch, type SmallWorld } from '../../explore/exhaustive.ts';
-import { type BugSearchOptions, harm, RandomSearch } from '../../explore/search.ts';
-import type { FailedSchedule } from '../../explore/shrink.ts';
+import { load } from '../../grade/sandbox/load.ts';
 import { failedRun } from '../../mutants/failed-run.ts';
 import { labsOf } from '../../mutants/labs.ts';
 import type { TestedRaft } from '../../mutants/mutant.ts';
@@ -11,7 +9,9 @@ import { codeOf } from '../../mutants/mutation-test.ts';
 import { testedRaft } from '../../mutants/tested-rafts.ts';
 import { variants } from '../../mutants/variants.ts';
 import { firstLabWith, type Lab } from '../../run/lab.ts';
-import { load } from '../../sandbox/load.ts';
+import { ExhaustiveSearch, type SmallWorld } from '../../run/search/exhaustive.ts';
+import { type BugSearchOptions, harm, RandomSearch } from '../../run/search/search.ts';
+import type { FailedSchedule } from '../../run/search/shrink.ts';
 import { longestLine, type Measured, SPREAD_HEADING, spreadLine, timed } from './spread.ts';
 
 /** The processor time for each wrong Raft, in seconds. */

@@ -1,7 +1,6 @@
 /** Measures the shortest runs that reports show, on all mutants that break a property. */
-import { playSchedule } from '../../explore/player.ts';
-import { shortestRun } from '../../explore/shortest-run.ts';
-import type { FailedSchedule } from '../../explore/shrink.ts';
+
+import { load } from '../../grade/sandbox/load.ts';
 import { failedRun } from '../../mutants/failed-run.ts';
 import { labOf, labsOf } from '../../mutants/labs.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
@@ -9,7 +8,9 @@ import { mutants } from '../../mutants/mutants.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
 import { variants } from '../../mutants/variants.ts';
 import type { Lab } from '../../run/lab.ts';
-import { load } from '../../sandbox/load.ts';
+import { playSchedule } from '../../run/search/player.ts';
+import { shortestRun } from '../../run/search/shortest-run.ts';
+import type { FailedSchedule } from '../../run/search/shrink.ts';
 import { longestLine, type Measured, SPREAD_HEADING, spreadLine, timed } from './spread.ts';
 
 interface ShortRunOf {

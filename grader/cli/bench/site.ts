@@ -2,8 +2,8 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { filesOf } from '../../handout/files.ts';
-import { temporaryFolder } from '../../process/cleanup.ts';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { filesOf } from '../../publish/handout/files.ts';
 import { UsageError } from '../command-line.ts';
 import { costOf } from './cost.ts';
 import { COMMAND, line } from './grading.ts';

@@ -3,12 +3,17 @@
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { defaultJobs } from '../../grade/process/capacity.ts';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { mutants } from '../../mutants/mutants.ts';
-import { defaultJobs } from '../../process/capacity.ts';
-import { temporaryFolder } from '../../process/cleanup.ts';
-import { isPassed, type LabChoice, type LabResults, labsBefore } from '../../round/results.ts';
-import { LabRound } from '../../round/round.ts';
-import type { Workers } from '../../round/runner.ts';
+import {
+  isPassed,
+  type LabChoice,
+  type LabResults,
+  labsBefore,
+} from '../../student/round/results.ts';
+import { LabRound } from '../../student/round/round.ts';
+import type { Workers } from '../../student/round/runner.ts';
 import { selectByName } from '../common/selection.ts';
 import { inFiles } from '../lab/in-files.ts';
 import { inThisProcess, inWorkers } from '../lab/workers.ts';

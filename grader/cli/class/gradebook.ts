@@ -1,7 +1,7 @@
 /** `raft-lab class gradebook`: subtracts late days, and writes the file that a course platform imports. */
 import { writeFile } from 'node:fs/promises';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { formatsOfMany } from '../../report/formats/index.ts';
+import { formatsOfMany } from '../../class/formats/index.ts';
 import { UsageError } from '../command-line.ts';
 import { columnChoice, columnsOption } from '../common/list-options.ts';
 import { audienceOption, courseOption, labOption, safetyCapOption } from '../common/options.ts';

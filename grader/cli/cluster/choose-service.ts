@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ServiceEnvironment } from '../../../skeleton/contract/service.ts';
-import type { ChosenService, ReadMode } from '../../cluster/service-choice.ts';
+import { bundle } from '../../grade/sandbox/bundle.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { SERVICE_FILE } from '../../run/lab.ts';
-import { bundle } from '../../sandbox/bundle.ts';
 import type { ServiceSubject } from '../../service/subject.ts';
+import type { ChosenService, ReadMode } from '../../student/cluster/service-choice.ts';
 import { loadChoice } from './load-choice.ts';
 
 /** A service, and a sentence that tells the user which one it is. */

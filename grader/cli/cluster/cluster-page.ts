@@ -1,11 +1,11 @@
 /** The server for the page that shows a running cluster. */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Operation } from '../../../skeleton/contract/service.ts';
-import { HttpError } from '../../cluster/http-error.ts';
-import type { RealClient } from '../../cluster/real-clients.ts';
-import type { RealCluster } from '../../cluster/real-cluster.ts';
-import { withShortCommands } from '../../cluster/short-commands.ts';
-import { viewerFile } from '../../pages/viewer-files.ts';
+import { HttpError } from '../../student/cluster/http-error.ts';
+import type { RealClient } from '../../student/cluster/real-clients.ts';
+import type { RealCluster } from '../../student/cluster/real-cluster.ts';
+import { withShortCommands } from '../../student/cluster/short-commands.ts';
+import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
 import { answer, bodyOf, openStream, startPageServer, unescaped } from '../servers/page-server.ts';
 
 /** The timeout for a request to the key-value store, in milliseconds. An election takes far less time. */

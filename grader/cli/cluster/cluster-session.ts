@@ -7,9 +7,9 @@ import {
   DataFolderError,
   openDataFolder,
   serversIn,
-} from '../../cluster/data-folder.ts';
-import { canPause, RealCluster } from '../../cluster/real-cluster.ts';
-import type { ReadMode } from '../../cluster/service-choice.ts';
+} from '../../student/cluster/data-folder.ts';
+import { canPause, RealCluster } from '../../student/cluster/real-cluster.ts';
+import type { ReadMode } from '../../student/cluster/service-choice.ts';
 import { UsageError } from '../command-line.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { counted, print } from '../common/terminal.ts';

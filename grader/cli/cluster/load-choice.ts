@@ -1,9 +1,13 @@
 /** Loads the service of a real cluster, in its parent process and in each server. */
 import { keyCount, kvClient, kvService, kvServiceWithLogReads } from '../../../labs/kv.ts';
 import type { Service, ServiceEnvironment } from '../../../skeleton/contract/service.ts';
-import type { ChosenService, ReadMode, ServiceChoice } from '../../cluster/service-choice.ts';
-import { loadService } from '../../sandbox/load-service.ts';
+import { loadService } from '../../grade/sandbox/load-service.ts';
 import type { ServiceSubject } from '../../service/subject.ts';
+import type {
+  ChosenService,
+  ReadMode,
+  ServiceChoice,
+} from '../../student/cluster/service-choice.ts';
 
 /** @throws SubmissionError if the submission's `kv.ts` cannot be loaded. */
 export function loadChoice(choice: ServiceChoice): ChosenService {

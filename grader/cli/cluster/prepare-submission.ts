@@ -1,14 +1,14 @@
 /** Prepares a submission for real servers. */
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
-import type { RealClusterOptions } from '../../cluster/real-cluster.ts';
-import type { ReadMode } from '../../cluster/service-choice.ts';
-import { persists, takesSnapshots } from '../../explore/newest-lab.ts';
 import { buildProgram } from '../../grade/build.ts';
+import { bundle } from '../../grade/sandbox/bundle.ts';
+import { load } from '../../grade/sandbox/load.ts';
 import { quietly } from '../../grade/worker/console.ts';
+import { persists, takesSnapshots } from '../../run/search/newest-lab.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { bundle } from '../../sandbox/bundle.ts';
-import { load } from '../../sandbox/load.ts';
+import type { RealClusterOptions } from '../../student/cluster/real-cluster.ts';
+import type { ReadMode } from '../../student/cluster/service-choice.ts';
 import { checkSubmission } from '../common/files.ts';
 import { print } from '../common/terminal.ts';
 import { inProject } from '../places.ts';

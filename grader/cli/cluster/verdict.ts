@@ -1,16 +1,16 @@
 /** Judges what real servers did, and prints the result. */
 import { writeFile } from 'node:fs/promises';
 import { durability, safetyProperties } from '../../checkers/index.ts';
-import type { RealCluster } from '../../cluster/real-cluster.ts';
-import { judgeRealRun, type RealRun } from '../../cluster/recorded-run.ts';
-import { withShortCommands } from '../../cluster/short-commands.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { describeFailedRun } from '../../grade/worker/describe-run.ts';
-import { shellWord } from '../../report/replay-hint.ts';
-import { failureReport } from '../../report/terminal.ts';
 import { gradeScenario } from '../../run/points.ts';
+import { shellWord } from '../../run/report/replay-hint.ts';
+import { failureReport } from '../../run/report/terminal.ts';
 import type { Subject } from '../../run/subject.ts';
 import type { RunResult } from '../../run/verdict.ts';
+import type { RealCluster } from '../../student/cluster/real-cluster.ts';
+import { judgeRealRun, type RealRun } from '../../student/cluster/recorded-run.ts';
+import { withShortCommands } from '../../student/cluster/short-commands.ts';
 import { toLines, traceText } from '../../trace/file.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import { savePicture, withPicture } from '../common/picture.ts';

@@ -2,12 +2,12 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
-import { AppliedCourse } from '../../course/applied-course.ts';
-import { isSameId } from '../../course/apply.ts';
-import { COURSE_FILES, type Course, CourseError } from '../../course/course.ts';
+import { AppliedCourse } from '../../grade/course/applied-course.ts';
+import { isSameId } from '../../grade/course/apply.ts';
+import { COURSE_FILES, type Course, CourseError } from '../../grade/course/course.ts';
 import { ROOT } from '../../grade/root.ts';
-import { plainly } from '../../report/terminal.ts';
 import type { Lab } from '../../run/lab.ts';
+import { plainly } from '../../run/report/terminal.ts';
 import { inProject } from '../places.ts';
 import { isNamed, type Selection, usualLabs } from './selection.ts';
 
@@ -20,7 +20,7 @@ import { isNamed, type Selection, usualLabs } from './selection.ts';
 async function findCourse(named: string | undefined): Promise<Course | null> {
   const file = named ?? courseFileIn('.') ?? courseFileIn(inProject('.'));
   if (file === undefined) return null;
-  const { readCourse } = await import('../../course/read.ts');
+  const { readCourse } = await import('../../grade/course/read.ts');
   const course = await readCourse(file, allLabs);
   if (named === undefined) refuseHandedInCode(course);
   const ids = course.labs.map(({ id }) => id).join(', ');

@@ -1,12 +1,12 @@
 /** Results in the format of a course platform. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import type { Audience } from '../../report/formats/audience.ts';
-import { readEarlierSubmissions } from '../../report/formats/earlier.ts';
-import { formatsOfMany, formatsOfOne } from '../../report/formats/index.ts';
-import type { Person } from '../../report/formats/person.ts';
-import { type Results, ResultsError } from '../../report/formats/results.ts';
-import type { FormatContext } from '../../report/formats/test-result.ts';
+import type { Audience } from '../../class/formats/audience.ts';
+import { readEarlierSubmissions } from '../../class/formats/earlier.ts';
+import { formatsOfMany, formatsOfOne } from '../../class/formats/index.ts';
+import type { Person } from '../../class/formats/person.ts';
+import { type Results, ResultsError } from '../../class/formats/results.ts';
+import type { FormatContext } from '../../class/formats/test-result.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 
 /** The format and its audience. */

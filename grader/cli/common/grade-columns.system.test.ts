@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { filesOfRelease } from '../../releases/releases.test-helper.ts';
+import { filesOfRelease } from '../../testing/releases/releases.test-helper.ts';
 import { raftLab } from '../run.test-helper.ts';
 
 const at = filesOfRelease('0.3.2');

@@ -7,7 +7,7 @@ import type { WantedColumn } from '../../class/gradebook/targets.ts';
 import { classListOf } from '../../class/lists/class-list.ts';
 import { describeList } from '../../class/lists/description.ts';
 import { numberIn, readTable } from '../../class/lists/table.ts';
-import type { Course } from '../../course/course.ts';
+import type { Course } from '../../grade/course/course.ts';
 import { UsageError } from '../command-line.ts';
 import { read } from './files.ts';
 import { columnChoice } from './list-options.ts';

@@ -1,8 +1,8 @@
 /** The options that say how to read a list of students. */
 import { Option } from '@commander-js/extra-typings';
+import type { Person } from '../../class/formats/person.ts';
 import type { ColumnChoice } from '../../class/lists/columns.ts';
 import { LIST_FIELDS, type ListField } from '../../class/lists/headings.ts';
-import type { Person } from '../../report/formats/person.ts';
 import { UsageError } from '../command-line.ts';
 
 export const columnsOption = () =>

@@ -1,10 +1,10 @@
 /** Options that several commands have. */
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { AUDIENCES } from '../../report/formats/audience.ts';
-import { formatsOfMany, formatsOfOne } from '../../report/formats/index.ts';
+import { AUDIENCES } from '../../class/formats/audience.ts';
+import { formatsOfMany, formatsOfOne } from '../../class/formats/index.ts';
+import { SANDBOX_LEVELS, type SandboxLevel } from '../../grade/sandbox/level.ts';
 import { SAFETY_CAP } from '../../run/points.ts';
 import type { SeedChoice } from '../../run/seeds.ts';
-import { SANDBOX_LEVELS, type SandboxLevel } from '../../sandbox/level.ts';
 
 /**
  * Returns a parser for integers from 1 to `max`. The limit catches a typo immediately, rather than an hour later when

@@ -1,7 +1,7 @@
 /** Saves failed runs as pictures. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
-import type { FailureDetails } from '../../report/failure-text.ts';
+import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { type Flight, type FlightTraces, flightOf } from '../../viewer/recorder/flight.ts';
 import { inProject } from '../places.ts';
 
@@ -25,7 +25,7 @@ export async function withPicture(
 
 /** Saves a page, and returns its path. */
 export async function savePicture(flight: Flight, file: string): Promise<string> {
-  const { recorderPage } = await import('../../pages/viewer-files.ts');
+  const { recorderPage } = await import('../../viewer/bundles/viewer-files.ts');
   await mkdir(dirname(file), { recursive: true });
   await writeFile(file, await recorderPage(flight));
   return relative('', join(file));

@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import * as library from '../../../labs/scenario-api.ts';
-import { type Course, CourseError } from '../../course/course.ts';
+import { type Course, CourseError } from '../../grade/course/course.ts';
 import { compilePrivate } from '../../grade/private/compile.ts';
 import { withScripts } from '../../grade/private/load.ts';
 import { type Lab, supports } from '../../run/lab.ts';

@@ -1,8 +1,8 @@
 /** The results folders that a command line names. */
 import { ResultsDirectory } from '../../class/directory.ts';
 import { asScoredBy } from '../../class/rescored.ts';
-import type { AppliedCourse } from '../../course/applied-course.ts';
-import { plainly } from '../../report/terminal.ts';
+import type { AppliedCourse } from '../../grade/course/applied-course.ts';
+import { plainly } from '../../run/report/terminal.ts';
 
 /** Opens a results folder with the points of a course. Says so if course and folder do not fit each other fully. */
 export async function openResults(

@@ -25,7 +25,10 @@ const $ = shell({
 export const tools: readonly Tool[] = [
   { name: 'types (tsc)', run: () => finding($`tsc --noEmit`) },
   { name: 'types of the viewer (tsc)', run: () => finding($`tsc --noEmit -p grader/viewer`) },
-  { name: 'types of the lab page (tsc)', run: () => finding($`tsc --noEmit -p grader/web-lab`) },
+  {
+    name: 'types of the lab page (tsc)',
+    run: () => finding($`tsc --noEmit -p grader/student/web`),
+  },
   {
     name: 'format and lint (biome)',
     run: () => finding($`biome ci --colors=off --error-on-warnings --max-diagnostics=100 .`),

@@ -1,5 +1,5 @@
 /** Prints what a course gives, and finds its unfair private scenarios. */
-import type { Course } from '../../course/course.ts';
+import type { Course } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { print } from '../common/terminal.ts';

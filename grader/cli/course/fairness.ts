@@ -1,13 +1,13 @@
 /** Plays private scenarios on right Rafts. A scenario is unfair if a right Raft loses points in it. */
-import { compiledOnce } from '../../conformance/spec-query.ts';
-import { readableSpec } from '../../conformance/spec-source.ts';
+import { compiledOnce } from '../../formal/conformance/spec-query.ts';
+import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { loadBundle, playScenario } from '../../grade/local/in-process.ts';
 import { blameScenario, placeOfText } from '../../grade/private/places.ts';
-import { plainly } from '../../report/terminal.ts';
 import { hasFeature, type Lab } from '../../run/lab.ts';
+import { plainly } from '../../run/report/terminal.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
-import type { RightRaft } from '../../student-tests/test-subjects.ts';
+import type { RightRaft } from '../../student/own-scenarios/test-subjects.ts';
 import { counted, paint } from '../common/terminal.ts';
 
 /** The number of failing Rafts that are described for one scenario. */

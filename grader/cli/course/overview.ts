@@ -1,8 +1,13 @@
 /** Describes the points, dates and columns that a course file gives. */
-import type { Course, CourseColumn, CourseLab, CourseLatePolicy } from '../../course/course.ts';
-import { plainly } from '../../report/terminal.ts';
+import type {
+  Course,
+  CourseColumn,
+  CourseLab,
+  CourseLatePolicy,
+} from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
 import { SAFETY_CAP } from '../../run/points.ts';
+import { plainly } from '../../run/report/terminal.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { counted } from '../common/terminal.ts';
 

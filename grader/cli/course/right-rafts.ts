@@ -1,9 +1,9 @@
 /** The right Rafts on which `raft-lab course check` plays private scenarios. */
 import { existsSync } from 'node:fs';
-import { IS_PACKAGE } from '../../handout/prebuilt.ts';
+import { bundle } from '../../grade/sandbox/bundle.ts';
+import { IS_PACKAGE } from '../../publish/handout/prebuilt.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { bundle } from '../../sandbox/bundle.ts';
-import { type RightRaft, readSubjects } from '../../student-tests/test-subjects.ts';
+import { type RightRaft, readSubjects } from '../../student/own-scenarios/test-subjects.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { checkSubmission, read } from '../common/files.ts';
 import { counted } from '../common/terminal.ts';

@@ -1,13 +1,13 @@
 /** `raft-lab lab --coverage`: lists the lines of a Raft or a service that no scenario has run. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { coverageOf, type UnrunCode } from '../../debug/coverage.ts';
-import { ProbedCode } from '../../debug/probed-code.ts';
+import { coverageOf, type UnrunCode } from '../../grade/debug/coverage.ts';
+import { ProbedCode } from '../../grade/debug/probed-code.ts';
 import { playScenario } from '../../grade/local/in-process.ts';
-import { plainly } from '../../report/terminal.ts';
-import { counted } from '../../report/words.ts';
 import { type Lab, raftLabs, serviceLabs } from '../../run/lab.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
+import { plainly } from '../../run/report/terminal.ts';
+import { counted } from '../../run/report/words.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
 import { withoutRules } from '../common/selection.ts';
 import { print } from '../common/terminal.ts';

@@ -1,8 +1,8 @@
 /** Plays one run under a debugger, and stops in the student's file. */
 import { close, open, url } from 'node:inspector';
 import { type AddressInfo, createServer } from 'node:net';
-import { debuggable } from '../../debug/debuggable.ts';
-import { plainly } from '../../report/terminal.ts';
+import { debuggable } from '../../grade/debug/debuggable.ts';
+import { plainly } from '../../run/report/terminal.ts';
 import { UsageError } from '../command-line.ts';
 import { print } from '../common/terminal.ts';
 import type { DebuggedRun } from './debugged-run.ts';

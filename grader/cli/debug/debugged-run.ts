@@ -1,7 +1,7 @@
 /** A run of a Raft or of a service, as `raft-lab debug` plays it. */
-import type { RepeatableCall } from '../../debug/repeat-step.ts';
+import type { RepeatableCall } from '../../grade/debug/repeat-step.ts';
+import type { LoadedCode } from '../../grade/sandbox/load.ts';
 import type { Divergence } from '../../run/replay.ts';
-import type { LoadedCode } from '../../sandbox/load.ts';
 import type { RunEnding } from '../../trace/event.ts';
 import type { DebuggedCode } from './load-code.ts';
 

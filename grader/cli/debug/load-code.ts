@@ -1,15 +1,15 @@
 /** Loads a Raft or a service for many runs in which no debugger should stop. */
-import { compiledOnce } from '../../conformance/spec-query.ts';
-import { readableSpec } from '../../conformance/spec-source.ts';
-import { withoutDebuggerStatements } from '../../debug/debuggable.ts';
+import { compiledOnce } from '../../formal/conformance/spec-query.ts';
+import { readableSpec } from '../../formal/conformance/spec-source.ts';
+import { withoutDebuggerStatements } from '../../grade/debug/debuggable.ts';
 import type { LoadedSubmission } from '../../grade/local/in-process.ts';
+import { type Bundle, bundle } from '../../grade/sandbox/bundle.ts';
+import { type LoadedRaft, type LoadOptions, load } from '../../grade/sandbox/load.ts';
+import { type LoadedService, loadService } from '../../grade/sandbox/load-service.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { type Bundle, bundle } from '../../sandbox/bundle.ts';
-import { type LoadedRaft, type LoadOptions, load } from '../../sandbox/load.ts';
-import { type LoadedService, loadService } from '../../sandbox/load-service.ts';
 import { print } from '../common/terminal.ts';
 
 export interface DebuggedCode<Code> {

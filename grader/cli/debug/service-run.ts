@@ -1,13 +1,13 @@
 /** Finds the run of a service that `raft-lab debug` plays. */
-import { nodeCalls } from '../../debug/service-lines.ts';
-import { suspectCallOf } from '../../debug/service-suspect.ts';
-import { shortestRun } from '../../explore/shortest-run.ts';
-import { recordingOf } from '../../explore/shrink.ts';
+import { nodeCalls } from '../../grade/debug/service-lines.ts';
+import { suspectCallOf } from '../../grade/debug/service-suspect.ts';
+import type { LoadedService, ServiceHandlers } from '../../grade/sandbox/load-service.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { RAFT_RULES } from '../../grade/worker/describe-service.ts';
 import { playServiceRun, type ServiceRunChoice } from '../../grade/worker/play-service.ts';
 import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
-import type { LoadedService, ServiceHandlers } from '../../sandbox/load-service.ts';
+import { shortestRun } from '../../run/search/shortest-run.ts';
+import { recordingOf } from '../../run/search/shrink.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import { playService } from '../../service/play.ts';
 import { firstNodeDivergence, handlerOfCall, isNodeCall } from '../../service/replay.ts';

@@ -41,5 +41,5 @@ program
   });
 
 export const main = (): Promise<void> => run(program);
-export { fixBuiltIns } from '../../sandbox/built-ins.ts';
+export { fixBuiltIns } from '../../grade/sandbox/built-ins.ts';
 export { scenarioTest } from '../lab/vitest-scenarios.ts';

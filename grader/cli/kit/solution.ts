@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { IS_PACKAGE } from '../../handout/prebuilt.ts';
+import { IS_PACKAGE } from '../../publish/handout/prebuilt.ts';
 import { modulesOf } from '../../run/lab.ts';
 import { UsageError } from '../command-line.ts';
 import { needsClone } from '../common/clone-only.ts';
@@ -37,9 +37,9 @@ export const baseOption = () =>
 
 async function writeSolution(name: string, out: string | undefined): Promise<void> {
   if (IS_PACKAGE) throw needsClone('raft-lab kit solution');
-  const { solutionFiles, solvedLabs } = await import('../../handout/solutions/solution.ts');
-  const { writeFiles } = await import('../../handout/files.ts');
-  const { kitText } = await import('../../handout/kit-files.ts');
+  const { solutionFiles, solvedLabs } = await import('../../publish/handout/solutions/solution.ts');
+  const { writeFiles } = await import('../../publish/handout/files.ts');
+  const { kitText } = await import('../../publish/handout/kit-files.ts');
   const { allLabs } = await import('../../../labs/optional.ts');
   const { checkNewFolder } = await import('../common/files.ts');
   const lab = name.toUpperCase();
@@ -48,7 +48,7 @@ async function writeSolution(name: string, out: string | undefined): Promise<voi
   const folder = out ?? inProject(`out/solution-${lab}`);
   checkNewFolder(folder);
   if (module !== undefined) {
-    await writeFiles(folder, new Map([[module, await kitText(`solutions/${lab}/${module}`)]]));
+    await writeFiles(folder, new Map([[module, await kitText(`labs/solutions/${lab}/${module}`)]]));
     print([
       `The model solution of lab ${lab} is ${join(folder, module)}. Release it after the last extension has ended.`,
       'It states rules of Raft, so it also helps with the other labs.',
@@ -65,7 +65,7 @@ async function writeSolution(name: string, out: string | undefined): Promise<voi
 
 async function noSolution(name: string, solved: readonly string[]): Promise<UsageError> {
   const { labs } = await import('../../../labs/index.ts');
-  const { TESTING_LAB } = await import('../../student-tests/scenarios.ts');
+  const { TESTING_LAB } = await import('../../student/own-scenarios/scenarios.ts');
   const lab = name.toUpperCase();
   const choices = `Name one of ${solved.join(', ')}.`;
   if (lab !== TESTING_LAB && !labs.some(({ id }) => id === lab)) {

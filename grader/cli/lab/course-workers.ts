@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { notBegun } from '../../grade/jobs.ts';
 import { readModule } from '../../grade/module-file.ts';
 import { ModuleJudge } from '../../grade/module-judge.ts';
-import { type JobRunner, runnerOf, type Workers } from '../../round/runner.ts';
 import { fileOf, kindOf, type Lab, scenarioIn } from '../../run/lab.ts';
 import { kindOfFile } from '../../run/lab-kinds.ts';
+import { type JobRunner, runnerOf, type Workers } from '../../student/round/runner.ts';
 
 /**
  * Gives the jobs of each lab with a module to a judge, and all other jobs to the workers for code.

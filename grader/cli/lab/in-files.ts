@@ -1,8 +1,8 @@
 /** The files that a round of `raft-lab lab` writes and reads: the picture of its failure, and the run that a search has found. */
 import { nameFor, readSavedSchedules, saveSchedule } from '../../grade/local/saved-schedules.ts';
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
-import { plainly } from '../../report/terminal.ts';
-import type { FailureKeeper } from '../../round/round.ts';
+import { plainly } from '../../run/report/terminal.ts';
+import type { FailureKeeper } from '../../student/round/round.ts';
 import { withPicture } from '../common/picture.ts';
 
 export const inFiles: FailureKeeper = { withPicture, keep, saved: readSavedSchedules };

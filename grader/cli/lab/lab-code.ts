@@ -1,16 +1,16 @@
 /** One version of a student's code in the process that plays it, with a bundle for each main file. */
 import { allLabs } from '../../../labs/optional.ts';
 import * as library from '../../../labs/scenario-api.ts';
-import { compiledOnce, type SpecSource } from '../../conformance/spec-query.ts';
-import { readableSpec } from '../../conformance/spec-source.ts';
+import { compiledOnce, type SpecSource } from '../../formal/conformance/spec-query.ts';
+import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { withScripts } from '../../grade/private/load.ts';
+import { type Bundle, bundle } from '../../grade/sandbox/bundle.ts';
+import { load } from '../../grade/sandbox/load.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { LOADERS } from '../../grade/worker/loaders.ts';
-import { type BatchDoer, batchDoer, labOf } from '../../round/batch.ts';
 import { fileOf, RAFT_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
-import { type Bundle, bundle } from '../../sandbox/bundle.ts';
-import { load } from '../../sandbox/load.ts';
+import { type BatchDoer, batchDoer, labOf } from '../../student/round/batch.ts';
 
 /** The code behaves as in a grading, but without a sandbox. */
 const LOCAL = { copied: true } as const;

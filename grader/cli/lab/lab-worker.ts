@@ -1,17 +1,17 @@
 /** One worker of `raft-lab lab`, as the command sees it. `serve-jobs.ts` is its program. */
 
-import type { SpecSource } from '../../conformance/spec-query.ts';
+import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import type { JobReport } from '../../grade/jobs.ts';
-import { cannotStart } from '../../process/startup.ts';
+import { cannotStart } from '../../grade/process/startup.ts';
 import {
   ABORTED,
   type ProcessEnd,
   ProcessorTime,
   WatchedProcess,
-} from '../../process/watched-process.ts';
-import { KilledJob } from '../../round/runner.ts';
+} from '../../grade/process/watched-process.ts';
+import { launch } from '../../grade/sandbox/launch.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { launch } from '../../sandbox/launch.ts';
+import { KilledJob } from '../../student/round/runner.ts';
 import type { LabAnswer, LabRequest } from './serve-jobs.ts';
 
 /** The limits of a worker. Those on memory and silence are the grader's. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { makeSubjects } from '../../mutants/test-subjects.ts';
-import { subjectsText } from '../../student-tests/test-subjects.ts';
+import { subjectsText } from '../../student/own-scenarios/test-subjects.ts';
 import { ROOT } from '../places.ts';
 import { type Printed, raftLab } from '../run.test-helper.ts';
 

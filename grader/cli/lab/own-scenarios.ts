@@ -4,10 +4,10 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { buildFile, buildProgram } from '../../grade/build.ts';
 import { ROOT } from '../../grade/root.ts';
 import { InstallationError } from '../../run/installation-error.ts';
-import { runStudentTests } from '../../student-tests/run-tests.ts';
-import { UnusableFile } from '../../student-tests/scenarios.ts';
-import { scoreLines, scoreOf, testRunLines } from '../../student-tests/score.ts';
-import { readSubjects, type TestSubjects } from '../../student-tests/test-subjects.ts';
+import { runStudentTests } from '../../student/own-scenarios/run-tests.ts';
+import { UnusableFile } from '../../student/own-scenarios/scenarios.ts';
+import { scoreLines, scoreOf, testRunLines } from '../../student/own-scenarios/score.ts';
+import { readSubjects, type TestSubjects } from '../../student/own-scenarios/test-subjects.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { read } from '../common/files.ts';
 import { paint, print } from '../common/terminal.ts';
@@ -38,7 +38,7 @@ export async function runOwnScenarios(file: string, options: OwnScenariosOptions
   if (copied !== undefined) {
     throw new UsageError(`${file} imports ${copied}. Import only files directly in labs/.`);
   }
-  const program = await buildProgram('grader/student-tests/worker.ts');
+  const program = await buildProgram('grader/student/own-scenarios/worker.ts');
   const isDetailed = raft !== undefined;
   const selected = { subjects, program, tests, source: file, isDetailed, ...others };
   const run = await runStudentTests(selected).catch(refuseOn(UnusableFile, file));

@@ -1,12 +1,14 @@
 /** The results of `lab` as lines that scroll: one failure, the next step, and the points. */
-import { folded, type TerminalSize } from '../../report/columns.ts';
-import type { FailureDetails } from '../../report/failure-text.ts';
-import { fittedReport } from '../../report/fitted-report.ts';
-import { fittingReport, passedText, pointsText, stubLines } from '../../report/lab-screen.ts';
-import { shellWord } from '../../report/replay-hint.ts';
-import { type Painter, plainly } from '../../report/terminal.ts';
-import { visible } from '../../report/visible.ts';
-import { counted } from '../../report/words.ts';
+
+import { kindOf, type Lab, supports } from '../../run/lab.ts';
+import { folded, type TerminalSize } from '../../run/report/columns.ts';
+import type { FailureDetails } from '../../run/report/failure-text.ts';
+import { fittedReport } from '../../run/report/fitted-report.ts';
+import { fittingReport, passedText, pointsText, stubLines } from '../../run/report/lab-screen.ts';
+import { shellWord } from '../../run/report/replay-hint.ts';
+import { type Painter, plainly } from '../../run/report/terminal.ts';
+import { visible } from '../../run/report/visible.ts';
+import { counted } from '../../run/report/words.ts';
 import {
   brokenLabLines,
   choiceOptions,
@@ -22,8 +24,7 @@ import {
   savedLines,
   stubGradesOf,
   warningLines,
-} from '../../round/results.ts';
-import { kindOf, type Lab, supports } from '../../run/lab.ts';
+} from '../../student/round/results.ts';
 import { handoutOf, usualRaft } from '../places.ts';
 
 /** The number of lines of the whole output if it goes to a file or a pipe. */

@@ -4,20 +4,20 @@ import { join } from 'node:path';
 import openPage from 'open';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import { compiledOnce } from '../../conformance/spec-query.ts';
-import { readableSpec } from '../../conformance/spec-source.ts';
-import { scheduleText } from '../../explore/file.ts';
-import { scheduleWith } from '../../explore/schedules.test-helper.ts';
+import { compiledOnce } from '../../formal/conformance/spec-query.ts';
+import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
+import { scheduleText } from '../../run/search/file.ts';
+import { scheduleWith } from '../../run/search/schedules.test-helper.ts';
 import {
   brokenLabLines,
   intactLabLines,
   type LabChoice,
   type LabResults,
-} from '../../round/results.ts';
-import { LabRound } from '../../round/round.ts';
+} from '../../student/round/results.ts';
+import { LabRound } from '../../student/round/round.ts';
 import { flightIn } from '../../viewer/pictures.test-helper.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { printed } from '../run.test-helper.ts';

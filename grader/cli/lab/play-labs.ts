@@ -1,7 +1,7 @@
 /** Plays labs once, and prints the results as plain lines. */
-import type { TerminalSize } from '../../report/columns.ts';
-import { isPassed, type LabResults, progressText } from '../../round/results.ts';
-import type { LabRound } from '../../round/round.ts';
+import type { TerminalSize } from '../../run/report/columns.ts';
+import { isPassed, type LabResults, progressText } from '../../student/round/results.ts';
+import type { LabRound } from '../../student/round/round.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { paint, print } from '../common/terminal.ts';

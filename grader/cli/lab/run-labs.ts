@@ -1,14 +1,14 @@
 /** Plays labs once, or again after each change to the submission. */
 
 import { url } from 'node:inspector';
-import { readableSpec } from '../../conformance/spec-source.ts';
-import { defaultJobs } from '../../process/capacity.ts';
-import { labsBefore } from '../../round/results.ts';
-import { LabRound } from '../../round/round.ts';
-import type { Workers } from '../../round/runner.ts';
+import { readableSpec } from '../../formal/conformance/spec-source.ts';
+import { defaultJobs } from '../../grade/process/capacity.ts';
+import { checkCompiler } from '../../grade/sandbox/compiler.ts';
 import type { Lab } from '../../run/lab.ts';
-import { checkCompiler } from '../../sandbox/compiler.ts';
-import { typeErrors } from '../../types/type-errors.ts';
+import { labsBefore } from '../../student/round/results.ts';
+import { LabRound } from '../../student/round/round.ts';
+import type { Workers } from '../../student/round/runner.ts';
+import { typeErrors } from '../../student/type-check/type-errors.ts';
 import { withoutRules } from '../common/selection.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
 import { courseWorkers } from './course-workers.ts';

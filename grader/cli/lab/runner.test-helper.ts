@@ -2,8 +2,8 @@
 import { labs } from '../../../labs/index.ts';
 import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { raftJobs } from '../../grade/worker/raft-jobs.ts';
-import { type BatchDoer, batchDoer } from '../../round/batch.ts';
-import type { JobRunner } from '../../round/runner.ts';
+import { type BatchDoer, batchDoer } from '../../student/round/batch.ts';
+import type { JobRunner } from '../../student/round/runner.ts';
 import { localRunner } from './workers.ts';
 
 export function doerOn({ subject, specification }: LoadedSubmission): BatchDoer {

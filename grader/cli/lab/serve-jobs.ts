@@ -6,12 +6,12 @@
  */
 
 import { existsSync, readFileSync } from 'node:fs';
-import type { SpecSource } from '../../conformance/spec-query.ts';
+import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import type { JobReport } from '../../grade/jobs.ts';
-import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts';
-import type { BatchDoer, JobBatch } from '../../round/batch.ts';
-import { rememberBuiltIns } from '../../round/built-ins.ts';
+import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import type { BatchDoer, JobBatch } from '../../student/round/batch.ts';
+import { rememberBuiltIns } from '../../student/round/built-ins.ts';
 import { type LabBundles, loadBundles } from './lab-code.ts';
 
 /** The file descriptor of the pipe for answers. */

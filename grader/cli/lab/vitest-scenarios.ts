@@ -4,7 +4,6 @@ import { basename, dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { labs } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
-import { newestLab } from '../../explore/newest-lab.ts';
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { doJobs, type LoadedSubmission } from '../../grade/local/in-process.ts';
 import { loadSubmission } from '../../grade/local/load-submission.ts';
@@ -21,9 +20,6 @@ import {
 } from '../../grade/scenario-jobs.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { raftRuns } from '../../grade/worker/raft-runs.ts';
-import { failuresOf } from '../../report/failures.ts';
-import { briefly, failureReport } from '../../report/terminal.ts';
-import type { BatchDoer } from '../../round/batch.ts';
 import {
   fileOf,
   isServiceLab,
@@ -34,8 +30,12 @@ import {
   serviceLabs,
 } from '../../run/lab.ts';
 import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
+import { failuresOf } from '../../run/report/failures.ts';
+import { briefly, failureReport } from '../../run/report/terminal.ts';
 import type { Scenario } from '../../run/scenario.ts';
+import { newestLab } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import type { BatchDoer } from '../../student/round/batch.ts';
 import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import { usualRaft } from '../places.ts';
 import { loadCode } from './lab-code.ts';

@@ -3,14 +3,14 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { readableSpec } from '../../conformance/spec-source.ts';
+import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { buildProgram } from '../../grade/build.ts';
-import { temporaryFolder } from '../../process/cleanup.ts';
-import { WorkQueue } from '../../process/work-queue.ts';
-import type { BatchDoer } from '../../round/batch.ts';
-import { type JobRunner, pooledRunner, type Workers } from '../../round/runner.ts';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { RAFT_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
+import type { BatchDoer } from '../../student/round/batch.ts';
+import { type JobRunner, pooledRunner, type Workers } from '../../student/round/runner.ts';
 import { bundlesOf, loadCode } from './lab-code.ts';
 import { LabWorker } from './lab-worker.ts';
 

@@ -1,12 +1,12 @@
 /** The server for the playground. */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import { HttpError } from '../../cluster/http-error.ts';
-import { readSchedule, ScheduleError } from '../../explore/file.ts';
 import { saveSchedule } from '../../grade/local/saved-schedules.ts';
-import { recordedStories } from '../../pages/recorded-stories.ts';
-import { viewerFile } from '../../pages/viewer-files.ts';
+import { bundle } from '../../grade/sandbox/bundle.ts';
+import { readSchedule, ScheduleError } from '../../run/search/file.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { bundle } from '../../sandbox/bundle.ts';
+import { HttpError } from '../../student/cluster/http-error.ts';
+import { recordedStories } from '../../viewer/bundles/recorded-stories.ts';
+import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
 import { watchSaves } from '../watch/saves.ts';
 import { answer, bodyOf, openStream, startPageServer } from './page-server.ts';
 

@@ -2,9 +2,9 @@
 import { rm } from 'node:fs/promises';
 import type { Server } from 'node:http';
 import { setFlagsFromString } from 'node:v8';
-import { publicCourse } from '../../course/public-part.ts';
-import type { SiteAudience } from '../../site/guides.ts';
-import { SiteMaker } from '../../site/make.ts';
+import { publicCourse } from '../../grade/course/public-part.ts';
+import type { SiteAudience } from '../../publish/site/guides.ts';
+import { SiteMaker } from '../../publish/site/make.ts';
 import { openCourse } from '../common/course.ts';
 import { checkNewFolder } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';

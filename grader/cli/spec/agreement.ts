@@ -12,14 +12,14 @@ export function addAgreement(program: CommandUnknownOpts): void {
   program
     .command('agreement')
     .description(
-      'Rerun TLC, and compare its results with those in grader/tla/tlc/agreement.json. Needs Java.',
+      'Rerun TLC, and compare its results with those in grader/formal/tla/tlc/agreement.json. Needs Java.',
     )
     .argument('[names...]', 'only these cases of the file')
     .option('--write', "write TLC's results to the file")
     .addHelpText('after', '\nExample:\n  npx raft-lab spec agreement --write')
     .action(async (names, { write }) => {
       const { agreementCases, FILE, readAgreement, tlcVerdict } = await import(
-        '../../tla/tlc/agreement.ts'
+        '../../formal/tla/tlc/agreement.ts'
       );
       const { tlcJar } = await import('./tlc-check.ts');
       const cases = await agreementCases();

@@ -1,8 +1,9 @@
 /** The default check, on all cores. Each core has a process of its own, which checks one model after the other. */
-import { defaultJobs as usableCores } from '../../process/capacity.ts';
-import { serveTasks } from '../../process/task-process.ts';
-import { WorkQueue } from '../../process/work-queue.ts';
-import { type DefaultJob, defaultJobs } from '../../tla/tlc/default-check.ts';
+
+import { type DefaultJob, defaultJobs } from '../../formal/tla/tlc/default-check.ts';
+import { defaultJobs as usableCores } from '../../grade/process/capacity.ts';
+import { serveTasks } from '../../grade/process/task-process.ts';
+import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { counted, paint, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
 import { type Checked, checkNamed, type SpecOptions } from './check-models.ts';

@@ -2,17 +2,17 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
-import { specStates } from '../../conformance/spec-state.ts';
-import { checkModel } from '../../tla/check/check.ts';
-import { stateGraph } from '../../tla/check/graph.ts';
-import type { Model } from '../../tla/check/model.ts';
-import type { Report } from '../../tla/check/search.ts';
-import type { WalkReport } from '../../tla/check/simulate.ts';
-import { SpecError, ValueError } from '../../tla/error.ts';
-import { tlaParser } from '../../tla/load.ts';
-import { outcomeLine, reportLines, sizeLine } from '../../tla/report.ts';
-import { needsWalks } from '../../tla/tlc/default-check.ts';
-import { loadJob } from '../../tla/tlc/embedded.ts';
+import { specStates } from '../../formal/conformance/spec-state.ts';
+import { checkModel } from '../../formal/tla/check/check.ts';
+import { stateGraph } from '../../formal/tla/check/graph.ts';
+import type { Model } from '../../formal/tla/check/model.ts';
+import type { Report } from '../../formal/tla/check/search.ts';
+import type { WalkReport } from '../../formal/tla/check/simulate.ts';
+import { SpecError, ValueError } from '../../formal/tla/error.ts';
+import { tlaParser } from '../../formal/tla/load.ts';
+import { outcomeLine, reportLines, sizeLine } from '../../formal/tla/report.ts';
+import { needsWalks } from '../../formal/tla/tlc/default-check.ts';
+import { loadJob } from '../../formal/tla/tlc/embedded.ts';
 import { UsageError } from '../command-line.ts';
 import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
@@ -80,7 +80,7 @@ async function errorText(error: SpecError | ValueError, { job }: NamedModel): Pr
   if (error instanceof ValueError) return error.message;
   const text = job.modules?.[error.complaints[0]?.at.file ?? ''];
   if (text === undefined) return error.message;
-  const { located } = await import('../../spec-lab/answers.ts');
+  const { located } = await import('../../formal/exercises/answers.ts');
   return located(error, text, await tlaParser()).message;
 }
 

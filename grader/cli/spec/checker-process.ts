@@ -1,5 +1,5 @@
 /** The processes that check models. V8 ends one if its heap is full, and a new one then takes over. */
-import { TaskEnd, TaskProcess } from '../../process/task-process.ts';
+import { TaskEnd, TaskProcess } from '../../grade/process/task-process.ts';
 import { InstallationError } from '../../run/installation-error.ts';
 import { RAFT_LAB } from '../places.ts';
 

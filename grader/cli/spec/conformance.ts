@@ -1,7 +1,7 @@
 /** `raft-lab spec conformance`: compares each step of a Raft with the specification. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import type { ConformanceResult } from '../../conformance/compare.ts';
-import type { ConformanceModel } from '../../conformance/walk.ts';
+import type { ConformanceResult } from '../../formal/conformance/compare.ts';
+import type { ConformanceModel } from '../../formal/conformance/walk.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { upTo } from '../common/options.ts';
 import { print } from '../common/terminal.ts';
@@ -21,7 +21,7 @@ export function addConformance(program: CommandUnknownOpts): void {
     .addOption(new Option('--part', 'compare for the parent process').hideHelp())
     .addHelpText('after', '\nExample:\n  npx raft-lab spec conformance skeleton --model Conflicts')
     .action(async (folder, { model: models, states, part }) => {
-      const { serveTasks, TaskProcess } = await import('../../process/task-process.ts');
+      const { serveTasks, TaskProcess } = await import('../../grade/process/task-process.ts');
       if (part) return serveTasks((task: ModelTask) => compareOn(task).catch(refusalOf));
       // Each model has its own core and memory.
       const all = await Promise.all(
@@ -64,10 +64,10 @@ function refusalOf(error: unknown): string {
 }
 
 async function compareOn({ folder, model, stateLimit }: ModelTask): Promise<Compared> {
-  const { handlersOf, walk } = await import('../../conformance/walk.ts');
+  const { handlersOf, walk } = await import('../../formal/conformance/walk.ts');
   const { SubmissionError } = await import('../../run/submission-error.ts');
-  const { bundle } = await import('../../sandbox/bundle.ts');
-  const { load } = await import('../../sandbox/load.ts');
+  const { bundle } = await import('../../grade/sandbox/bundle.ts');
+  const { load } = await import('../../grade/sandbox/load.ts');
   const { checkSubmission } = await import('../common/files.ts');
   checkSubmission(folder);
   const raft = handlersOf(load(await bundle(folder).catch(refuseOn(SubmissionError))).boot());

@@ -6,7 +6,7 @@ import {
   type RecordedCounterexample,
   recordCounterexample,
   type SpecCounterexample,
-} from '../../site/counterexample.ts';
+} from '../../publish/site/counterexample.ts';
 import { savePicture } from '../common/picture.ts';
 
 /** True if the variables belong to a Raft model, whose states record the last step. */

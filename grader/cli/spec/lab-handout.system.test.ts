@@ -67,7 +67,7 @@ it('the calculator finds every formula of "The language" true', async () => {
 });
 
 describe('the judge', { timeout: LONG_MS }, () => {
-  const judge = () => import('../../spec-lab/judged.test-helper.ts');
+  const judge = () => import('../../formal/exercises/judged.test-helper.ts');
 
   it('writes the report that the handout quotes', async () => {
     const { text, lines } = (await judge()).judgedAlone('VoteFree', 'TRUE', true);
@@ -117,7 +117,7 @@ describe('the steps', () => {
 it('neither the handout nor a hint has a line of an answer', () => {
   const stub = squeezed(read('skeleton/Specify.tla'));
   const told = squeezed(handout + JSON.stringify(hints));
-  const answers = read('solutions/2S/Specify.tla')
+  const answers = read('labs/solutions/2S/Specify.tla')
     .split(/\n|==/)
     .map(squeezed)
     .filter((line) => line.length > 20 && !stub.includes(line));

@@ -2,28 +2,33 @@
 import { existsSync } from 'node:fs';
 import { cp, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
-import { defaultJobs as usableCores } from '../../process/capacity.ts';
-import { SpecError, ValueError } from '../../tla/error.ts';
-import { tlaParser } from '../../tla/load.ts';
-import { type MistakeFate, mistakeFates, RightSpecFails } from '../../tla/mistakes/fates.ts';
+import { SpecError, ValueError } from '../../formal/tla/error.ts';
+import { tlaParser } from '../../formal/tla/load.ts';
+import { type MistakeFate, mistakeFates, RightSpecFails } from '../../formal/tla/mistakes/fates.ts';
 import {
   keyOf,
   mistakesOf,
   type SpecMistake,
   sampleOf,
   textWith,
-} from '../../tla/mistakes/mistakes.ts';
-import { fateTable, fateText, faultLines, mistakeLines } from '../../tla/mistakes/summary.ts';
+} from '../../formal/tla/mistakes/mistakes.ts';
+import {
+  fateTable,
+  fateText,
+  faultLines,
+  mistakeLines,
+} from '../../formal/tla/mistakes/summary.ts';
 import {
   listFaults,
   type SafeSurvivor,
   SurvivorsError,
   survivorsOf,
-} from '../../tla/mistakes/survivors.ts';
-import type { TrialModel } from '../../tla/mistakes/trial.ts';
-import type { Module } from '../../tla/syntax/ast.ts';
-import { raftJobs } from '../../tla/tlc/default-check.ts';
-import { loadJob } from '../../tla/tlc/embedded.ts';
+} from '../../formal/tla/mistakes/survivors.ts';
+import type { TrialModel } from '../../formal/tla/mistakes/trial.ts';
+import type { Module } from '../../formal/tla/syntax/ast.ts';
+import { raftJobs } from '../../formal/tla/tlc/default-check.ts';
+import { loadJob } from '../../formal/tla/tlc/embedded.ts';
+import { defaultJobs as usableCores } from '../../grade/process/capacity.ts';
 import { JsonError, readJson } from '../../trace/saved-json.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { checkNewFolder, read } from '../common/files.ts';

@@ -1,16 +1,16 @@
 /** Checks and probes models for machine-made mistakes, in one process per core. */
 import { setFlagsFromString } from 'node:v8';
-import { serveTasks, type TaskProcess } from '../../process/task-process.ts';
-import { WorkQueue } from '../../process/work-queue.ts';
-import { tlaParser } from '../../tla/load.ts';
-import type { MistakeTrials } from '../../tla/mistakes/fates.ts';
-import type { SpecMistake } from '../../tla/mistakes/mistakes.ts';
+import { tlaParser } from '../../formal/tla/load.ts';
+import type { MistakeTrials } from '../../formal/tla/mistakes/fates.ts';
+import type { SpecMistake } from '../../formal/tla/mistakes/mistakes.ts';
 import {
   MistakeChecker,
   type MistakeGroup,
   type ModelVerdict,
   type ProbeResult,
-} from '../../tla/mistakes/trial.ts';
+} from '../../formal/tla/mistakes/trial.ts';
+import { serveTasks, type TaskProcess } from '../../grade/process/task-process.ts';
+import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { checkerProcess, nullIfOutOfMemory } from './checker-process.ts';
 
 interface TrialOrder {

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ROOM, ROOM_CONFIG, ROOM_MODEL } from '../../tla/mistakes/room.test-helper.ts';
+import { ROOM, ROOM_CONFIG, ROOM_MODEL } from '../../formal/tla/mistakes/room.test-helper.ts';
 import { raftLab } from '../run.test-helper.ts';
 
 const newFolder = (): string => mkdtempSync(join(tmpdir(), 'raft-mistakes-'));

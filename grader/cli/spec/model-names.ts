@@ -2,8 +2,7 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { decodedText } from '../../sandbox/saved-files.ts';
-import { defaultModels } from '../../tla/tlc/default-check.ts';
+import { defaultModels } from '../../formal/tla/tlc/default-check.ts';
 import {
   isServiceModel,
   type Job,
@@ -14,7 +13,8 @@ import {
   type Weakening,
   weakenedIn,
   weakeningJob,
-} from '../../tla/tlc/models.ts';
+} from '../../formal/tla/tlc/models.ts';
+import { decodedText } from '../../grade/sandbox/saved-files.ts';
 import { UsageError } from '../command-line.ts';
 
 /** A model, or a weakening of one. */

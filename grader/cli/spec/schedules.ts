@@ -1,12 +1,12 @@
 /** Finds the counterexamples that the labs play. */
 import { writeFile } from 'node:fs/promises';
 import { labs } from '../../../labs/index.ts';
-import { counterexampleOf, counterexamplesText } from '../../conformance/schedule.ts';
-import { specStates } from '../../conformance/spec-state.ts';
+import { counterexampleOf, counterexamplesText } from '../../formal/conformance/schedule.ts';
+import { specStates } from '../../formal/conformance/spec-state.ts';
+import { search } from '../../formal/tla/check/search.ts';
+import { loadJob } from '../../formal/tla/tlc/embedded.ts';
+import { isServiceModel, type Weakening, weakeningJob } from '../../formal/tla/tlc/models.ts';
 import type { Counterexample } from '../../run/schedule.ts';
-import { search } from '../../tla/check/search.ts';
-import { loadJob } from '../../tla/tlc/embedded.ts';
-import { isServiceModel, type Weakening, weakeningJob } from '../../tla/tlc/models.ts';
 import { UsageError } from '../command-line.ts';
 import { counted, print } from '../common/terminal.ts';
 import type { SpecOptions } from './check-models.ts';

@@ -1,7 +1,7 @@
 /** Tells a counterexample of `spec/Service.tla` in words, by comparing each state with the one before it. */
-import { type SpecState, variable } from '../../conformance/spec-state.ts';
-import { show } from '../../tla/values/print.ts';
-import { FiniteSet, Func, ModelValue, Text, type Value } from '../../tla/values/value.ts';
+import { type SpecState, variable } from '../../formal/conformance/spec-state.ts';
+import { show } from '../../formal/tla/values/print.ts';
+import { FiniteSet, Func, ModelValue, Text, type Value } from '../../formal/tla/values/value.ts';
 
 /** Two consecutive states. */
 interface ModelTransition {

@@ -1,16 +1,21 @@
 /** Checks models, weakenings and recorded runs with TLC. */
 import { join } from 'node:path';
-import { traceJob } from '../../conformance/trace-job.ts';
+import { traceJob } from '../../formal/conformance/trace-job.ts';
+import type { StateCounts } from '../../formal/tla/check/search.ts';
+import { vacuousLine } from '../../formal/tla/report.ts';
+import {
+  type Coverage,
+  coverageLines,
+  coverageOf,
+  mergeCoverage,
+} from '../../formal/tla/tlc/coverage.ts';
+import { needsWalks, WALK_DEPTH } from '../../formal/tla/tlc/default-check.ts';
+import { runDistributed } from '../../formal/tla/tlc/distributed.ts';
+import { watched } from '../../formal/tla/tlc/goals.ts';
+import { findJar, NoTlc } from '../../formal/tla/tlc/jar.ts';
+import { checksLiveness } from '../../formal/tla/tlc/models.ts';
+import { runTlc, type TlcRun } from '../../formal/tla/tlc/run.ts';
 import { VALIDATE_TRACE } from '../../grade/trace-file.ts';
-import type { StateCounts } from '../../tla/check/search.ts';
-import { vacuousLine } from '../../tla/report.ts';
-import { type Coverage, coverageLines, coverageOf, mergeCoverage } from '../../tla/tlc/coverage.ts';
-import { needsWalks, WALK_DEPTH } from '../../tla/tlc/default-check.ts';
-import { runDistributed } from '../../tla/tlc/distributed.ts';
-import { watched } from '../../tla/tlc/goals.ts';
-import { findJar, NoTlc } from '../../tla/tlc/jar.ts';
-import { checksLiveness } from '../../tla/tlc/models.ts';
-import { runTlc, type TlcRun } from '../../tla/tlc/run.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { counted, paint, print } from '../common/terminal.ts';

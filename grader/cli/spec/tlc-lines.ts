@@ -1,12 +1,12 @@
 /** Describes what TLC has found: a counterexample of Raft or of the service in words, and any other as its states. */
-import { traceOf } from '../../conformance/counterexample.ts';
-import type { SpecState } from '../../conformance/spec-state.ts';
-import { visible } from '../../report/visible.ts';
-import type { Lasso, State, TlcBehaviour } from '../../tla/tlc/behaviour.ts';
-import type { Ending } from '../../tla/tlc/ending.ts';
-import { messagesOf, unmarkedLines } from '../../tla/tlc/messages.ts';
-import type { TlcRun } from '../../tla/tlc/run.ts';
-import { readValue } from '../../tla/values/read.ts';
+import { traceOf } from '../../formal/conformance/counterexample.ts';
+import type { SpecState } from '../../formal/conformance/spec-state.ts';
+import type { Lasso, State, TlcBehaviour } from '../../formal/tla/tlc/behaviour.ts';
+import type { Ending } from '../../formal/tla/tlc/ending.ts';
+import { messagesOf, unmarkedLines } from '../../formal/tla/tlc/messages.ts';
+import type { TlcRun } from '../../formal/tla/tlc/run.ts';
+import { readValue } from '../../formal/tla/values/read.ts';
+import { visible } from '../../run/report/visible.ts';
 import { counted } from '../common/terminal.ts';
 import { describeCounterexample, isOfRaft } from './counterexample.ts';
 import { isOfService, serviceStory } from './service-story.ts';

@@ -2,12 +2,12 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { VerdictStore } from '../../tla/mistakes/fates.ts';
-import { keyOf, type SpecMistake } from '../../tla/mistakes/mistakes.ts';
-import type { ModelVerdict, TrialModel } from '../../tla/mistakes/trial.ts';
+import type { VerdictStore } from '../../formal/tla/mistakes/fates.ts';
+import { keyOf, type SpecMistake } from '../../formal/tla/mistakes/mistakes.ts';
+import type { ModelVerdict, TrialModel } from '../../formal/tla/mistakes/trial.ts';
 import { inKit } from '../places.ts';
 
-/** The folders of `grader/tla` with the code on which a verdict depends. */
+/** The folders of `grader/formal/tla` with the code on which a verdict depends. */
 const CHECKER = ['check', 'mistakes', 'semantics', 'standard', 'syntax', 'values'];
 
 /** Each line has a verdict, and a hash of the checker, of all that the model reads, and of the mistake. */
@@ -53,7 +53,7 @@ function entriesOf(line: string): [string, ModelVerdict][] {
 }
 
 function checkerSources(): string[] {
-  return CHECKER.map((room) => inKit(`grader/tla/${room}`)).flatMap((folder) =>
+  return CHECKER.map((room) => inKit(`grader/formal/tla/${room}`)).flatMap((folder) =>
     readdirSync(folder)
       .filter((file) => !file.includes('.test'))
       .sort()

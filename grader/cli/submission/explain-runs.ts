@@ -1,11 +1,11 @@
 /** Compares recorded runs with the specification. */
-import { specSource } from '../../conformance/spec-source.ts';
+import { specSource } from '../../formal/conformance/spec-source.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import type { ExplainedRun } from '../../grade/jobs.ts';
 import { type SeedExplanation, Session } from '../../grade/session.ts';
 import { EXPLAIN_TRACE } from '../../grade/trace-file.ts';
-import { actionLines, countLines } from '../../report/action-lines.ts';
-import { visible } from '../../report/visible.ts';
+import { actionLines, countLines } from '../../run/report/action-lines.ts';
+import { visible } from '../../run/report/visible.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { seedsOf } from '../../run/seeds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';

@@ -2,27 +2,33 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
+import type { Audience } from '../../class/formats/audience.ts';
+import { redactFor, withPrivateSums } from '../../class/formats/redact.ts';
 import { buildPrograms, type Programs } from '../../grade/build.ts';
 import { bundleIn, readerOf } from '../../grade/bundle-task.ts';
 import { asDescribed } from '../../grade/jobs.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
 import { partialGrade } from '../../grade/partial.ts';
+import { writeWhole } from '../../grade/process/whole-file.ts';
+import type { Bundle } from '../../grade/sandbox/bundle.ts';
+import type { SandboxLevel } from '../../grade/sandbox/level.ts';
 import { Session } from '../../grade/session.ts';
-import { writeWhole } from '../../process/whole-file.ts';
-import type { FailureDetails } from '../../report/failure-text.ts';
-import { distinct, failuresOf } from '../../report/failures.ts';
-import type { Audience } from '../../report/formats/audience.ts';
-import { redactFor, withPrivateSums } from '../../report/formats/redact.ts';
-import { replayHint, shellWord } from '../../report/replay-hint.ts';
-import { resultsText } from '../../report/results.ts';
-import { failureReport, labHeading, plainly, scenarioLine, totals } from '../../report/terminal.ts';
 import { InstallationError } from '../../run/installation-error.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { Grade, ScenarioGrade } from '../../run/points.ts';
 import { PrivateScenarioError } from '../../run/private-script.ts';
+import type { FailureDetails } from '../../run/report/failure-text.ts';
+import { distinct, failuresOf } from '../../run/report/failures.ts';
+import { replayHint, shellWord } from '../../run/report/replay-hint.ts';
+import { resultsText } from '../../run/report/results.ts';
+import {
+  failureReport,
+  labHeading,
+  plainly,
+  scenarioLine,
+  totals,
+} from '../../run/report/terminal.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import type { Bundle } from '../../sandbox/bundle.ts';
-import type { SandboxLevel } from '../../sandbox/level.ts';
 import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { checkOutput, checkSubmission, checkWork } from '../common/files.ts';

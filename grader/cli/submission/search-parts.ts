@@ -4,12 +4,12 @@
  * A random search has numbered parts of equal size, and each worker takes the next one. The failure of the lowest part
  * is the result, so it does not depend on the number of cores.
  */
-import type { SpecSource } from '../../conformance/spec-query.ts';
+import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import { buildProgram } from '../../grade/build.ts';
 import type { SearchJob, SearchReport, SearchState } from '../../grade/jobs.ts';
+import { ProcessorTime } from '../../grade/process/watched-process.ts';
+import type { Bundle } from '../../grade/sandbox/bundle.ts';
 import { WorkerProcess } from '../../grade/worker-process.ts';
-import { ProcessorTime } from '../../process/watched-process.ts';
-import type { Bundle } from '../../sandbox/bundle.ts';
 
 /** The heap limit for a worker, in megabytes. An exhaustive search needs most of it for its states. */
 const MEMORY_MB = 3_000;

@@ -2,13 +2,13 @@
 import { writeFile } from 'node:fs/promises';
 import { buildPrograms } from '../../grade/build.ts';
 import { asDescribed } from '../../grade/jobs.ts';
+import { defaultJobs } from '../../grade/process/capacity.ts';
 import { Session } from '../../grade/session.ts';
-import { defaultJobs } from '../../process/capacity.ts';
-import { replayHint } from '../../report/replay-hint.ts';
-import { failureReport, plainly } from '../../report/terminal.ts';
-import { counted } from '../../report/words.ts';
 import type { Lab } from '../../run/lab.ts';
 import { gradeScenario } from '../../run/points.ts';
+import { replayHint } from '../../run/report/replay-hint.ts';
+import { failureReport, plainly } from '../../run/report/terminal.ts';
+import { counted } from '../../run/report/words.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { RunResult } from '../../run/verdict.ts';
 import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';

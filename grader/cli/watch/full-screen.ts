@@ -2,7 +2,7 @@
 import { writeSync } from 'node:fs';
 import { constants } from 'node:os';
 import { emitKeypressEvents, type Key } from 'node:readline';
-import type { TerminalSize } from '../../report/columns.ts';
+import type { TerminalSize } from '../../run/report/columns.ts';
 import { terminalSize } from '../lab/play-labs.ts';
 
 /** The alternate screen, no cursor, and no line wrap: a terminal may give a character more columns than we expect. */

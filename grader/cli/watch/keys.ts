@@ -1,9 +1,9 @@
 /** The keys that change the view of `lab --watch`. `watch-labs.ts` has those that start something. */
 import { optionalHints } from '../../../labs/hints/optional.ts';
 import { allLabs } from '../../../labs/optional.ts';
-import type { TerminalSize } from '../../report/columns.ts';
-import { hintsFor } from '../../round/hints.ts';
 import { isServiceLab } from '../../run/lab.ts';
+import type { TerminalSize } from '../../run/report/columns.ts';
+import { hintsFor } from '../../student/round/hints.ts';
 import { bodyOf } from './screen.ts';
 import type { ScreenState } from './views.ts';
 

@@ -1,9 +1,9 @@
 /** Plays a round now and after each save. A new round ends the one before it, and plays the last failure first. */
 
-import { type LabChoice, type LabResults, labsBefore } from '../../round/results.ts';
-import { LabRound } from '../../round/round.ts';
-import type { Workers } from '../../round/runner.ts';
-import { typeErrors } from '../../types/type-errors.ts';
+import { type LabChoice, type LabResults, labsBefore } from '../../student/round/results.ts';
+import { LabRound } from '../../student/round/round.ts';
+import type { Workers } from '../../student/round/runner.ts';
+import { typeErrors } from '../../student/type-check/type-errors.ts';
 import { inFiles } from '../lab/in-files.ts';
 import { watchSaves } from './saves.ts';
 

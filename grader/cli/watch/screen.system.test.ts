@@ -5,12 +5,12 @@ import {
   type MistakeName,
   studentRaft,
 } from '../../mutants/student.test-helper.ts';
-import { type TerminalSize, widthOf } from '../../report/columns.ts';
-import type { Painter } from '../../report/terminal.ts';
-import { hintsFor } from '../../round/hints.ts';
-import type { LabChoice, LabResults } from '../../round/results.ts';
-import { LabRound } from '../../round/round.ts';
-import type { Workers } from '../../round/runner.ts';
+import { type TerminalSize, widthOf } from '../../run/report/columns.ts';
+import type { Painter } from '../../run/report/terminal.ts';
+import { hintsFor } from '../../student/round/hints.ts';
+import type { LabChoice, LabResults } from '../../student/round/results.ts';
+import { LabRound } from '../../student/round/round.ts';
+import type { Workers } from '../../student/round/runner.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { inFiles } from '../lab/in-files.ts';
 import { resultLines } from '../lab/plain-output.ts';

@@ -1,8 +1,10 @@
 /** The screen of `lab --watch`, as a pure function of a state and a size. No row is wider than the terminal. */
 import { labs as allLabs } from '../../../labs/index.ts';
-import { clipped, type TerminalSize, widthOf } from '../../report/columns.ts';
-import { type Painter, plainly } from '../../report/terminal.ts';
-import { pathOf } from '../../round/path.ts';
+import { type Lab, supports } from '../../run/lab.ts';
+import { gradeAll } from '../../run/points.ts';
+import { clipped, type TerminalSize, widthOf } from '../../run/report/columns.ts';
+import { type Painter, plainly } from '../../run/report/terminal.ts';
+import { pathOf } from '../../student/round/path.ts';
 import {
   brokenLabLines,
   failedOf,
@@ -14,9 +16,7 @@ import {
   labGradeOf,
   otherFailureLines,
   progressText,
-} from '../../round/results.ts';
-import { type Lab, supports } from '../../run/lab.ts';
-import { gradeAll } from '../../run/points.ts';
+} from '../../student/round/results.ts';
 import { markOf, pageOf, type ScreenState, type Span, verdictRows } from './views.ts';
 
 /** The heights from which the screen has a title and keys, and from which it also has the steps and a status. */

@@ -1,10 +1,12 @@
 /** The views of `lab --watch`: the verdict, and the pages with the full report, a hint and the list of scenarios. */
-import { clipped, firstRows, folded, type TerminalSize } from '../../report/columns.ts';
-import { fittedReport } from '../../report/fitted-report.ts';
-import { passedText, stubLines } from '../../report/lab-screen.ts';
-import { briefly, type Painter, plainly } from '../../report/terminal.ts';
-import { visible } from '../../report/visible.ts';
-import { pathOf } from '../../round/path.ts';
+
+import type { Lab } from '../../run/lab.ts';
+import { clipped, firstRows, folded, type TerminalSize } from '../../run/report/columns.ts';
+import { fittedReport } from '../../run/report/fitted-report.ts';
+import { passedText, stubLines } from '../../run/report/lab-screen.ts';
+import { briefly, type Painter, plainly } from '../../run/report/terminal.ts';
+import { visible } from '../../run/report/visible.ts';
+import { pathOf } from '../../student/round/path.ts';
 import {
   brokenLabLines,
   doneLines,
@@ -15,8 +17,7 @@ import {
   savedLines,
   stubGradesOf,
   warningLines,
-} from '../../round/results.ts';
-import type { Lab } from '../../run/lab.ts';
+} from '../../student/round/results.ts';
 
 /** A text with its colour. */
 export type Span = readonly [style: Parameters<Painter>[0] | null, text: string];

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { studentRaft } from '../../mutants/student.test-helper.ts';
-import { shellWord } from '../../report/replay-hint.ts';
+import { shellWord } from '../../run/report/replay-hint.ts';
 import { ROOT } from '../places.ts';
 import { WAYS_TO_SAVE } from './saves.test-helper.ts';
 

@@ -2,9 +2,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { type LabChoice, type LabResults, labAfter, noResults } from '../../round/results.ts';
-import type { Workers } from '../../round/runner.ts';
 import { supports } from '../../run/lab.ts';
+import {
+  type LabChoice,
+  type LabResults,
+  labAfter,
+  noResults,
+} from '../../student/round/results.ts';
+import type { Workers } from '../../student/round/runner.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { paint, print } from '../common/terminal.ts';
 import { PlainPrinter } from '../lab/play-labs.ts';

@@ -1,13 +1,13 @@
 /** Does the grader's jobs in this process, one after another, so that a student can attach a debugger. */
-import type { OpenSpecification } from '../../conformance/spec-query.ts';
-import type { Failure } from '../../report/failures.ts';
+import type { OpenSpecification } from '../../formal/conformance/spec-query.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
+import type { Failure } from '../../run/report/failures.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { Subject } from '../../run/subject.ts';
-import type { Bundle } from '../../sandbox/bundle.ts';
-import { load } from '../../sandbox/load.ts';
 import type { JobReport, RunJob } from '../jobs.ts';
+import type { Bundle } from '../sandbox/bundle.ts';
+import { load } from '../sandbox/load.ts';
 import {
   briefFailure,
   describedFailure,

@@ -1,8 +1,8 @@
 /** Loads a submission from its folder into this process. */
-import { compiledOnce } from '../../conformance/spec-query.ts';
-import { readableSpec } from '../../conformance/spec-source.ts';
-import { bundle } from '../../sandbox/bundle.ts';
-import { lockDown } from '../../sandbox/compartment.ts';
+import { compiledOnce } from '../../formal/conformance/spec-query.ts';
+import { readableSpec } from '../../formal/conformance/spec-source.ts';
+import { bundle } from '../sandbox/bundle.ts';
+import { lockDown } from '../sandbox/compartment.ts';
 import { type LoadedSubmission, loadBundle } from './in-process.ts';
 
 /**

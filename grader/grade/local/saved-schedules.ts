@@ -1,8 +1,8 @@
 /** The schedules in a student's folder. Each is a run that failed once, and must not fail again. */
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { readSchedule, ScheduleError, scheduleText } from '../../explore/file.ts';
 import type { Schedule } from '../../run/schedule.ts';
+import { readSchedule, ScheduleError, scheduleText } from '../../run/search/file.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 
 /** The folder for schedules, inside the folder of the submission. */

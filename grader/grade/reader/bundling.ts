@@ -1,7 +1,8 @@
 /** Compiles a submission. */
-import { bundle } from '../../sandbox/bundle.ts';
-import { contractNotes } from '../../sandbox/contract.ts';
+
 import { BUNDLE } from '../bundle-task.ts';
+import { bundle } from '../sandbox/bundle.ts';
+import { contractNotes } from '../sandbox/contract.ts';
 import { handlerOf, type TaskHandler } from './serve.ts';
 
 export const bundling: TaskHandler = handlerOf(BUNDLE, async ({ folder, ...options }) => ({

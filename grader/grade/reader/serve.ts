@@ -1,8 +1,7 @@
 /** The main loop of a reader, the process that reads the files of one submission (see `reader-messages.ts`). */
 
-import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { checkCompiler } from '../../sandbox/compiler.ts';
+import { FrameReader, frameOf, READY, writeFrame } from '../process/frames.ts';
 import {
   errorData,
   type ProvidedFile,
@@ -10,6 +9,7 @@ import {
   type ReaderRequest,
   type Task,
 } from '../reader-messages.ts';
+import { checkCompiler } from '../sandbox/compiler.ts';
 
 /** The file descriptor of the pipe for messages. */
 const MESSAGES = 3;

@@ -1,10 +1,10 @@
 /** Validates and explains a trace file given on the command line. */
-import { explanation, failureExplanation } from '../../conformance/explanation.ts';
-import { Specification } from '../../conformance/spec-query.ts';
-import { checkTrace } from '../../conformance/trace-check.ts';
-import { actionLines } from '../../report/action-lines.ts';
-import { describeEvent } from '../../report/story.ts';
+import { explanation, failureExplanation } from '../../formal/conformance/explanation.ts';
+import { Specification } from '../../formal/conformance/spec-query.ts';
+import { checkTrace } from '../../formal/conformance/trace-check.ts';
 import type { Lab } from '../../run/lab.ts';
+import { actionLines } from '../../run/report/action-lines.ts';
+import { describeEvent } from '../../run/report/story.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { readServiceTrace } from '../../service/trace/file.ts';
 import { isServiceTrace } from '../../service/trace/lines.ts';

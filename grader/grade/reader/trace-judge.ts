@@ -1,8 +1,8 @@
 /** Checks the trace of a passed run in a process in which no submission runs. */
 
 import { type Violation, watchAll } from '../../checkers/judge.ts';
-import { type JudgedScenario, judgedById } from '../../conformance/judged-scenario.ts';
-import { compiledOnce } from '../../conformance/spec-query.ts';
+import { type JudgedScenario, judgedById } from '../../formal/conformance/judged-scenario.ts';
+import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { type Lab, serviceLabs } from '../../run/lab.ts';
 import { Milestones } from '../../run/milestones.ts';
 import type { Milestone } from '../../run/scenario.ts';

@@ -2,7 +2,7 @@
 import { Console } from 'node:console';
 import { Writable } from 'node:stream';
 import type { Property } from '../../checkers/property.ts';
-import type { ConsoleLines } from '../../report/console-lines.ts';
+import type { ConsoleLines } from '../../run/report/console-lines.ts';
 
 /** Calls `run` and discards everything that it writes with `console`. */
 export function quietly<T>(run: () => T): T {

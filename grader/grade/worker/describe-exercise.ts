@@ -1,6 +1,7 @@
 /** Turns the result of an exercise into the description that reports show. This also runs in a browser. */
-import { untimedLines } from '../../report/short-run.ts';
-import type { ExerciseResult } from '../../spec-lab/judge.ts';
+
+import type { ExerciseResult } from '../../formal/exercises/judge.ts';
+import { untimedLines } from '../../run/report/short-run.ts';
 import { traceText } from '../../trace/file.ts';
 import { descriptionOf, type RunDescription, shortLines, TRACE_MAX } from '../jobs.ts';
 

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { playSchedule } from '../../explore/player.ts';
-import { scheduleOf } from '../../explore/recorded.ts';
 import { failedRun } from '../../mutants/failed-run.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
+import { playSchedule } from '../../run/search/player.ts';
+import { scheduleOf } from '../../run/search/recorded.ts';
 import type { Subject } from '../../run/subject.ts';
 import { share } from '../../testing/exam.test-helper.ts';
 import { describeFailedRun } from './describe-run.ts';

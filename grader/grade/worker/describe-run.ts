@@ -1,16 +1,21 @@
 /** Describes a failed run using the shortest run that fails in the same way. */
 import { url } from 'node:inspector';
-import { codeLines } from '../../debug/code-lines.ts';
-import { type Judged, judgeOf, type PlayedSchedule, playSchedule } from '../../explore/player.ts';
-import { shortestRun } from '../../explore/shortest-run.ts';
-import { recordingOf } from '../../explore/shrink.ts';
-import type { ConsoleLines } from '../../report/console-lines.ts';
-import { describeLastSteps } from '../../report/last-steps.ts';
-import { serverTable } from '../../report/server-table.ts';
-import { describeShortRun } from '../../report/short-run.ts';
+import type { ConsoleLines } from '../../run/report/console-lines.ts';
+import { describeLastSteps } from '../../run/report/last-steps.ts';
+import { serverTable } from '../../run/report/server-table.ts';
+import { describeShortRun } from '../../run/report/short-run.ts';
 import type { Schedule } from '../../run/schedule.ts';
+import {
+  type Judged,
+  judgeOf,
+  type PlayedSchedule,
+  playSchedule,
+} from '../../run/search/player.ts';
+import { shortestRun } from '../../run/search/shortest-run.ts';
+import { recordingOf } from '../../run/search/shrink.ts';
 import type { RunResult } from '../../run/verdict.ts';
 import type { Recorded } from '../../trace/lines.ts';
+import { codeLines } from '../debug/code-lines.ts';
 import { shortLines } from '../jobs.ts';
 import { overheard, quietly } from './console.ts';
 

@@ -1,10 +1,8 @@
 /** Describes a failed run of lab 3, using the shortest run that fails in the same way. */
 import { url } from 'node:inspector';
 import { durability, safetyProperties } from '../../checkers/index.ts';
-import { serviceLines } from '../../debug/service-lines.ts';
-import type { ConsoleLines } from '../../report/console-lines.ts';
+import type { ConsoleLines } from '../../run/report/console-lines.ts';
 import type { Subject } from '../../run/subject.ts';
-import type { LoadedService } from '../../sandbox/load-service.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import { playService } from '../../service/play.ts';
 import { isNodeCall, ReplayedNodes } from '../../service/replay.ts';
@@ -13,7 +11,9 @@ import type { ServiceResult } from '../../service/scenario.ts';
 import { shortestServiceRun } from '../../service/search/shrink.ts';
 import { serviceTraceText } from '../../service/trace/lines.ts';
 import { traceText } from '../../trace/file.ts';
+import { serviceLines } from '../debug/service-lines.ts';
 import { descriptionOf, type RunDescription, shortLines, TRACE_MAX } from '../jobs.ts';
+import type { LoadedService } from '../sandbox/load-service.ts';
 import { eavesdropper, quietly } from './console.ts';
 import { describeFailedRun } from './describe-run.ts';
 import { plainResult, type ServiceRunChoice } from './play-service.ts';

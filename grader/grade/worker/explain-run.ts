@@ -1,8 +1,8 @@
 /** Compares a recorded run with the specification, for `raft-lab explain`. */
-import { explanation } from '../../conformance/explanation.ts';
-import type { Specification } from '../../conformance/spec-query.ts';
-import { checkTrace, type TraceCheckOptions } from '../../conformance/trace-check.ts';
-import { describeEvent } from '../../report/story.ts';
+import { explanation } from '../../formal/conformance/explanation.ts';
+import type { Specification } from '../../formal/conformance/spec-query.ts';
+import { checkTrace, type TraceCheckOptions } from '../../formal/conformance/trace-check.ts';
+import { describeEvent } from '../../run/report/story.ts';
 import type { Recording } from '../../run/verdict.ts';
 import type { ExplainedRun } from '../jobs.ts';
 

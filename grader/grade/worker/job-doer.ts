@@ -1,10 +1,10 @@
 /** The interface between the protocols of workers and the code that plays one kind of lab. */
-import type { OpenSpecification } from '../../conformance/spec-query.ts';
+import type { OpenSpecification } from '../../formal/conformance/spec-query.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { Subject } from '../../run/subject.ts';
-import type { Bundle } from '../../sandbox/bundle.ts';
-import type { LoadOptions } from '../../sandbox/load.ts';
 import type { JobReport, RunJob } from '../jobs.ts';
+import type { Bundle } from '../sandbox/bundle.ts';
+import type { LoadOptions } from '../sandbox/load.ts';
 
 /** Callbacks that report a worker's activity during a job. */
 export interface JobSignals {

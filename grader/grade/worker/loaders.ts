@@ -1,7 +1,7 @@
 /** The half of each row of `run/lab-kinds.ts` that runs a submission: how to load its file, and how to do jobs on it. */
 import type { MainFile } from '../../run/lab-kinds.ts';
-import { load } from '../../sandbox/load.ts';
-import { loadService } from '../../sandbox/load-service.ts';
+import { load } from '../sandbox/load.ts';
+import { loadService } from '../sandbox/load-service.ts';
 import { type Loader, loaderOf } from './job-doer.ts';
 import { raftJobs } from './raft-jobs.ts';
 import { serviceJobs } from './service-jobs.ts';

@@ -1,9 +1,9 @@
 /** Plays a saved schedule on a Raft, and describes its failure. */
-import { searchRules } from '../../conformance/judged-scenario.ts';
-import { codeLines } from '../../debug/code-lines.ts';
-import type { Judged } from '../../explore/player.ts';
-import { recordingOf } from '../../explore/shrink.ts';
+import { searchRules } from '../../formal/conformance/judged-scenario.ts';
+import type { Judged } from '../../run/search/player.ts';
+import { recordingOf } from '../../run/search/shrink.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
+import { codeLines } from '../debug/code-lines.ts';
 import { descriptionOf, type RunDescription, type ScheduleJob } from '../jobs.ts';
 import { describeSchedule } from './describe-run.ts';
 import type { JobSignals } from './job-doer.ts';

@@ -1,7 +1,7 @@
 /** The jobs that play and describe the runs of a Raft. The lab page loads only these; `raft-jobs.ts` adds the others. */
-import { explained } from '../../conformance/explained.ts';
-import { type JudgedScenario, judged } from '../../conformance/judged-scenario.ts';
-import { brokenRule } from '../../conformance/unspecified.ts';
+import { explained } from '../../formal/conformance/explained.ts';
+import { type JudgedScenario, judged } from '../../formal/conformance/judged-scenario.ts';
+import { brokenRule } from '../../formal/conformance/unspecified.ts';
 import { checkDeterminism } from '../../run/determinism.ts';
 import { labWith, scenarioIn } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';

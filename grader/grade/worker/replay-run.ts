@@ -1,6 +1,7 @@
 /** Feeds the inputs of a recorded run to a Raft, for `raft-lab replay`. */
-import { describeEvent } from '../../report/story.ts';
+
 import { type Divergence, type ReplayListener, replay } from '../../run/replay.ts';
+import { describeEvent } from '../../run/report/story.ts';
 import type { Subject } from '../../run/subject.ts';
 import type { Recording } from '../../run/verdict.ts';
 import type { ReplayedRun } from '../jobs.ts';

@@ -1,10 +1,11 @@
 /** The program of the process that parses and judges a student's TLA+ module, see `../module-judge.ts`. */
-import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts';
-import { type Answers, readAnswers } from '../../spec-lab/answers.ts';
-import { judgeExercise } from '../../spec-lab/judge.ts';
-import { loadParser } from '../../tla/parser-files.ts';
+
+import { type Answers, readAnswers } from '../../formal/exercises/answers.ts';
+import { judgeExercise } from '../../formal/exercises/judge.ts';
+import { loadParser } from '../../formal/tla/parser-files.ts';
 import type { WorkerMessage } from '../jobs.ts';
 import type { ExerciseRequest, JudgeStart } from '../module-judge.ts';
+import { FrameReader, frameOf, READY, writeFrame } from '../process/frames.ts';
 import { describeExercise } from './describe-exercise.ts';
 
 /** The file descriptor of the pipe for reports. */

@@ -6,13 +6,10 @@
  * the grader can kill a process that hangs inside a call.
  */
 
-import { compiledOnce } from '../../conformance/spec-query.ts';
-import { FrameReader, frameOf, READY, writeFrame } from '../../process/frames.ts';
+import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { fileOf, type Lab, RAFT_FILE } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
-import { completeStack, lockDown } from '../../sandbox/compartment.ts';
-import { load } from '../../sandbox/load.ts';
 import { RunHash } from '../../trace/hash.ts';
 import {
   type JobRequest,
@@ -24,6 +21,9 @@ import {
   type WorkerStart,
 } from '../jobs.ts';
 import { type ScenarioLibrary, withScripts } from '../private/load.ts';
+import { FrameReader, frameOf, READY, writeFrame } from '../process/frames.ts';
+import { completeStack, lockDown } from '../sandbox/compartment.ts';
+import { load } from '../sandbox/load.ts';
 import type { JobDoer, JobWatch } from './job-doer.ts';
 import { LOADERS } from './loaders.ts';
 

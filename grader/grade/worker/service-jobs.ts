@@ -1,6 +1,5 @@
 /** The jobs of a worker that plays a service and its clients. */
 import { resultWithoutRun } from '../../run/verdict.ts';
-import type { LoadedService } from '../../sandbox/load-service.ts';
 import { playService } from '../../service/play.ts';
 import { firstNodeDivergence } from '../../service/replay.ts';
 import { describeNodeCall } from '../../service/report/node-call.ts';
@@ -10,6 +9,7 @@ import {
   serviceTraceText,
 } from '../../service/trace/lines.ts';
 import { type ReplayedRun, shortLines } from '../jobs.ts';
+import type { LoadedService } from '../sandbox/load-service.ts';
 import { describeService } from './describe-service.ts';
 import type { JobDoer, JobSetting, JobSignals } from './job-doer.ts';
 import { plainResult, playServiceRun, serviceScenarioIn } from './play-service.ts';

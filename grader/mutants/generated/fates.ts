@@ -1,6 +1,7 @@
 /** Decides for each generated mutant whether the grade catches it, and whether a survivor is wrong. */
+
+import { type Bundle, bundle } from '../../grade/sandbox/bundle.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { type Bundle, bundle } from '../../sandbox/bundle.ts';
 import type { Variant } from '../mutant.ts';
 import { codeOf, folderOf } from '../mutation-test.ts';
 import type { GeneratedMutant } from './generate.ts';

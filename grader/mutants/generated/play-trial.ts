@@ -1,15 +1,15 @@
 /** Plays trials. This code runs in a process of its own, because a mutant may use up the memory. */
 import { labs } from '../../../labs/index.ts';
 import type { Property } from '../../checkers/property.ts';
-import { judged, judgedById } from '../../conformance/judged-scenario.ts';
-import type { Specification } from '../../conformance/spec-query.ts';
-import { loadSpecification } from '../../conformance/spec-source.ts';
-import { handlersOf, walk } from '../../conformance/walk.ts';
-import { serveTasks } from '../../process/task-process.ts';
+import { judged, judgedById } from '../../formal/conformance/judged-scenario.ts';
+import type { Specification } from '../../formal/conformance/spec-query.ts';
+import { loadSpecification } from '../../formal/conformance/spec-source.ts';
+import { handlersOf, walk } from '../../formal/conformance/walk.ts';
+import { serveTasks } from '../../grade/process/task-process.ts';
+import { type LoadedRaft, load } from '../../grade/sandbox/load.ts';
 import { play } from '../../run/play.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { RunResult } from '../../run/verdict.ts';
-import { type LoadedRaft, load } from '../../sandbox/load.ts';
 import type { TrialRequest, TrialResult } from './trial-process.ts';
 import { hasSearch, type MutantTrial } from './trials.ts';
 

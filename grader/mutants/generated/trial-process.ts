@@ -1,9 +1,9 @@
 /** A process that plays one trial after the other. If a mutant ends or blocks it, a new one takes over. */
-import { defaultJobs } from '../../process/capacity.ts';
-import { TaskEnd, TaskProcess } from '../../process/task-process.ts';
-import { WorkQueue } from '../../process/work-queue.ts';
-import type { Bundle } from '../../sandbox/bundle.ts';
-import { FOR_SHORT_LIVED_DATA } from '../../sandbox/launch.ts';
+import { defaultJobs } from '../../grade/process/capacity.ts';
+import { TaskEnd, TaskProcess } from '../../grade/process/task-process.ts';
+import { WorkQueue } from '../../grade/process/work-queue.ts';
+import type { Bundle } from '../../grade/sandbox/bundle.ts';
+import { FOR_SHORT_LIVED_DATA } from '../../grade/sandbox/launch.ts';
 import type { MutantTrial } from './trials.ts';
 
 export interface TrialRequest {

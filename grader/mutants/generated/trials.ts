@@ -1,6 +1,6 @@
 /** The trials of a generated mutant, in the order in which they are played. The first failure decides its fate. */
 import type { LabId } from '../../../skeleton/contract/index.ts';
-import type { ConformanceModel } from '../../conformance/walk.ts';
+import type { ConformanceModel } from '../../formal/conformance/walk.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { labsOf } from '../labs.ts';
 import type { Variant } from '../mutant.ts';

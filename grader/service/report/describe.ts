@@ -1,9 +1,9 @@
 /** A failed run of lab 3 as the lines of a report: its steps, the calls as lanes, and the servers at its end. */
-import { type ConsoleLines, linesUnder } from '../../report/console-lines.ts';
-import { aligned, SERVERS_HEADING } from '../../report/server-table.ts';
-import { joinShort, wrap } from '../../report/story.ts';
-import { wrapText } from '../../report/terminal.ts';
-import { counted } from '../../report/words.ts';
+import { type ConsoleLines, linesUnder } from '../../run/report/console-lines.ts';
+import { aligned, SERVERS_HEADING } from '../../run/report/server-table.ts';
+import { joinShort, wrap } from '../../run/report/story.ts';
+import { wrapText } from '../../run/report/terminal.ts';
+import { counted } from '../../run/report/words.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { ServiceRecording } from '../event.ts';
 import {

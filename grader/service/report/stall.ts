@@ -1,5 +1,5 @@
 /** The end of a run in which a call never returns. Clients repeat the same few steps for seconds. */
-import { counted } from '../../report/words.ts';
+import { counted } from '../../run/report/words.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { RecordedCall } from './calls.ts';
 import { packetOf, type ServiceMoment } from './moments.ts';

@@ -7,8 +7,8 @@
  * step  #4                  #9  #10              #14
  * ```
  */
-import { widthOf } from '../../report/columns.ts';
-import { counted } from '../../report/words.ts';
+import { widthOf } from '../../run/report/columns.ts';
+import { counted } from '../../run/report/words.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { type ClientCall, operationText, valueText } from './call-words.ts';
 

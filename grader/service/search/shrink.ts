@@ -1,7 +1,7 @@
 /**
  * Finds the shortest run that fails like a given one.
  *
- * This is delta debugging, as in `explore/shrink.ts`: leave out half of the steps, then a quarter, down to single ones.
+ * This is delta debugging, as in `run/search/shrink.ts`: leave out half of the steps, then a quarter, down to single ones.
  * Steps keep their ids, so a later step still finds the packet that it delivers.
  */
 import { playSchedule } from '../play.ts';

@@ -4,15 +4,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { startClusterPage } from '../../cli/cluster/cluster-page.ts';
 import { obey } from '../../cli/cluster/cluster-session.ts';
 import { loadChoice } from '../../cli/cluster/load-choice.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
-import { RealCluster } from '../../cluster/real-cluster.ts';
 import { buildProgram } from '../../grade/build.ts';
-import { bundle } from '../../sandbox/bundle.ts';
+import { bundle } from '../../grade/sandbox/bundle.ts';
+import { RealCluster } from '../../student/cluster/real-cluster.ts';
+import {
+  brokenRulesInLightAndDark,
+  openPage,
+  withBrowser,
+} from '../../testing/browser.test-helper.ts';
 
 withBrowser('the page of a running cluster', () => {
   describe('the page of a running cluster', () => {

@@ -1,6 +1,6 @@
 /** An index of a log, as a cell of a table. */
 import type { LogEntry } from '../../../skeleton/contract/index.ts';
-import { payloadText } from '../../report/words.ts';
+import { payloadText } from '../../run/report/words.ts';
 import { entryAt, snapshotIndex, termAt } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { ServerThen } from './picture.ts';

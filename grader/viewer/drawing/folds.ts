@@ -1,6 +1,6 @@
 /** Folds the stretches of a run in which the servers only repeat themselves. */
-import { shapeOf, shapeOfAny } from '../../report/cycle.ts';
-import { counted } from '../../report/words.ts';
+import { shapeOf, shapeOfAny } from '../../run/report/cycle.ts';
+import { counted } from '../../run/report/words.ts';
 import type { RunMoment } from './picture.ts';
 
 /** Consecutive events that take one column until the user opens them. The last one stands for all. */

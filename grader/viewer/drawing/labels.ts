@@ -1,6 +1,6 @@
 /** Short labels for the picture. `report/story.ts` has the full descriptions of events. */
 import type { Effect, Message, ServerState } from '../../../skeleton/contract/index.ts';
-import { worldText } from '../../report/world-text.ts';
+import { worldText } from '../../run/report/world-text.ts';
 import { shortened } from '../../run/shortened.ts';
 import type { Input, StepEvent } from '../../trace/event.ts';
 import { lastIndex, snapshotIndex } from '../../trace/log.ts';

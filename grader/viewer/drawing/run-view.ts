@@ -1,6 +1,6 @@
 /** The events on the screen, and the one that the user looks at. */
 import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/signals';
-import { describeUntimed } from '../../report/story.ts';
+import { describeUntimed } from '../../run/report/story.ts';
 import type { Fold } from './folds.ts';
 import { filling, type Layout, layoutOf, xOf } from './layout.ts';
 import { countWhile, type Picture, type RunMoment } from './picture.ts';

@@ -3,7 +3,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import { type ComponentChildren, Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import { indexLine } from '../../report/server-table.ts';
+import { indexLine } from '../../run/report/server-table.ts';
 import { emptyDisk, type Log, lastIndex, snapshotIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { DiskRow } from './disk-row.tsx';

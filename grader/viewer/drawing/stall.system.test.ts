@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeLastSteps } from '../../report/last-steps.ts';
-import { isIdle } from '../../report/story.ts';
+import { describeLastSteps } from '../../run/report/last-steps.ts';
+import { isIdle } from '../../run/report/story.ts';
 import { stalledView } from './stall.test-helper.ts';
 
 describe('the picture of a run without progress', () => {

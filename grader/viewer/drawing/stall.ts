@@ -1,6 +1,6 @@
 /** The view of a run without progress. It opens at the step that the report finds, and folds repetitions. */
-import { stallOf } from '../../report/last-steps.ts';
-import { isIdle } from '../../report/story.ts';
+import { stallOf } from '../../run/report/last-steps.ts';
+import { isIdle } from '../../run/report/story.ts';
 import { foldsOf } from './folds.ts';
 import { type Picture, serverAt } from './picture.ts';
 import type { ShownRun } from './run-view.ts';

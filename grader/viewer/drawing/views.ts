@@ -1,5 +1,5 @@
 /** The views of a run: each shows more or fewer of its events. */
-import { isIdle } from '../../report/story.ts';
+import { isIdle } from '../../run/report/story.ts';
 import type { Picture, RunMoment } from './picture.ts';
 
 /** `causes`: the events that led to the last one. `busy`: all except idle heartbeats. */

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import { judgedReference } from '../../explore/schedules.test-helper.ts';
 import { keyOf } from '../../run/in-flight.ts';
 import type { MessageOrigin, ScheduleStep } from '../../run/schedule.ts';
+import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import { actionsOf, presentOf, timetableOf } from './play-actions.ts';
 import { PlaygroundState, scheduleFor } from './playground-state.ts';
 import type { PlayRequest } from './protocol.ts';

@@ -6,9 +6,9 @@
  */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { Bundle } from '../../grade/sandbox/bundle.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
 import type { Schedule } from '../../run/schedule.ts';
-import type { Bundle } from '../../sandbox/bundle.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { canonical } from '../../trace/json.ts';
 import { countWhile, type FailedMoment, pictureOf } from '../drawing/picture.ts';

@@ -1,9 +1,9 @@
 /** Runs a cluster of the submission for the playground. It is a worker, so that the page can terminate it. */
 import { durability, safetyProperties } from '../../checkers/index.ts';
-import { persists } from '../../explore/newest-lab.ts';
-import { RandomSearch } from '../../explore/search.ts';
-import type { FailedSchedule } from '../../explore/shrink.ts';
 import { FEATURES } from '../../run/lab.ts';
+import { persists } from '../../run/search/newest-lab.ts';
+import { RandomSearch } from '../../run/search/search.ts';
+import type { FailedSchedule } from '../../run/search/shrink.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { PlayRequest, PlayResponse } from './protocol.ts';

@@ -5,11 +5,15 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { startPlayServer } from '../../cli/servers/play-server.ts';
-import { readSchedule } from '../../explore/file.ts';
+import { readSchedule } from '../../run/search/file.ts';
+import {
+  brokenRulesInLightAndDark,
+  openPage,
+  withBrowser,
+} from '../../testing/browser.test-helper.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-lab-play-'));
 const folder = join(root, 'reference');

@@ -1,10 +1,10 @@
 /** The messages between the playground and the worker that runs the servers. */
 
 import type { Rule } from '../../checkers/property.ts';
+import type { Bundle } from '../../grade/sandbox/bundle.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
 import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
 import type { Verdict } from '../../run/verdict.ts';
-import type { Bundle } from '../../sandbox/bundle.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 /** A step without its id. */

@@ -1,10 +1,11 @@
 /** Runs a bundled submission in a browser. */
+
+import { unconfined } from '../../grade/sandbox/built-ins.ts';
+import type { Bundle } from '../../grade/sandbox/bundle.ts';
+import { explainError } from '../../grade/sandbox/explain.ts';
+import { checkedRaft } from '../../grade/sandbox/exports/handlers.ts';
+import type { Guarded } from '../../grade/sandbox/instrument.ts';
 import type { Subject } from '../../run/subject.ts';
-import { unconfined } from '../../sandbox/built-ins.ts';
-import type { Bundle } from '../../sandbox/bundle.ts';
-import { explainError } from '../../sandbox/explain.ts';
-import { checkedRaft } from '../../sandbox/exports/handlers.ts';
-import type { Guarded } from '../../sandbox/instrument.ts';
 
 /**
  * Compiles a submission. Its code can do whatever the calling page or worker may do. So load a student's code only in a

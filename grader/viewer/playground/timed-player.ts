@@ -3,8 +3,9 @@
  *
  * A schedule has no times. This cluster assigns a time to each step, so that a replay has the same times.
  */
-import { type Judged, Player } from '../../explore/player.ts';
+
 import { keyOf } from '../../run/in-flight.ts';
+import { type Judged, Player } from '../../run/search/player.ts';
 import { Stream } from '../../sim/random.ts';
 import type { RunInfo } from '../../trace/event.ts';
 import type { NewStep, PlayedSteps, TimedMessage, TimedStep } from './protocol.ts';

@@ -9,7 +9,7 @@ import type {
   ServerState,
   Step,
 } from '../../../skeleton/contract/index.ts';
-import type { Judged } from '../../explore/player.ts';
+import type { Judged } from '../../run/search/player.ts';
 import { emptyDisk } from '../../trace/log.ts';
 
 const EMPTY: ServerState = {

@@ -1,6 +1,6 @@
 /** Plays the chapters of a primer, once for each choice of the reader, and records what they say. */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import type { Judged } from '../../explore/player.ts';
+import type { Judged } from '../../run/search/player.ts';
 import { traceText } from '../../trace/file.ts';
 import type { RingDetail } from '../ring/details.ts';
 import {

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { judgedReference } from '../../explore/schedules.test-helper.ts';
+import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import { valueAfter } from './calculator.ts';
 import { recordPrimer } from './narrator.ts';
 import type { PrimerScene, RecordedPrimer } from './primer.ts';

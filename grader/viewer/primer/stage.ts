@@ -1,7 +1,7 @@
 /** The cluster on which a chapter plays. The chapter decides when time passes, and the servers decide the rest. */
 import type { Role, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
-import { type Judged, Player } from '../../explore/player.ts';
 import type { ScheduleStep } from '../../run/schedule.ts';
+import { type Judged, Player } from '../../run/search/player.ts';
 import type { RunInfo, TraceEvent } from '../../trace/event.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import type { NewStep } from '../playground/protocol.ts';

@@ -1,7 +1,7 @@
 /** The parts above and below the picture of a run, for a Raft and for a service. */
 import type { Signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { capitalized } from '../../report/words.ts';
+import { capitalized } from '../../run/report/words.ts';
 import type { RunEnding } from '../../trace/event.ts';
 import { Cited } from '../paper.tsx';
 import type { FlightData } from './flight.ts';

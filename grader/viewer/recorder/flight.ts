@@ -1,5 +1,5 @@
 /** The data of a flight recorder page. It contains none of the submission's code. */
-import type { FailureDetails } from '../../report/failure-text.ts';
+import type { FailureDetails } from '../../run/report/failure-text.ts';
 import type { TraceLine } from '../../trace/lines.ts';
 import type { StepRule } from '../spec/rules.ts';
 

@@ -1,7 +1,7 @@
 /** The flight recorder: shows why a run failed. */
 import { computed, useSignal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { counted } from '../../report/words.ts';
+import { counted } from '../../run/report/words.ts';
 import { Help } from '../drawing/help.tsx';
 import { moveByKey, onKey, RUN_KEYS } from '../drawing/keys.ts';
 import { Moves } from '../drawing/moves.tsx';

@@ -5,12 +5,16 @@ import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
-import { shortestRun } from '../../explore/shortest-run.ts';
 import { clearestRun } from '../../mutants/failed-run.ts';
 import { mutants } from '../../mutants/mutants.ts';
-import { recorderPage, viewerFile } from '../../pages/viewer-files.ts';
+import { shortestRun } from '../../run/search/shortest-run.ts';
+import {
+  brokenRulesInLightAndDark,
+  openPage,
+  withBrowser,
+} from '../../testing/browser.test-helper.ts';
+import { recorderPage, viewerFile } from '../bundles/viewer-files.ts';
 import { failedIn, flightFor } from '../pictures.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-recorder-'));

@@ -1,6 +1,6 @@
 /** The logs of all servers side by side, each with its state machine and its disk. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { payloadText, spanText } from '../../report/words.ts';
+import { payloadText, spanText } from '../../run/report/words.ts';
 import { shortened } from '../../run/shortened.ts';
 import { entryAt, lastIndex, snapshotIndex, termAt } from '../../trace/log.ts';
 import { firstDifference } from '../drawing/log-difference.ts';

@@ -1,6 +1,6 @@
 /** The content of the ring's menus. It follows the cluster while a menu is open. */
 import type { SVGAttributes } from 'preact';
-import { messageText } from '../../report/words.ts';
+import { messageText } from '../../run/report/words.ts';
 import type { RingAction } from './actions.ts';
 import type { MenuSubject, RingStage } from './stage.ts';
 import { messageTitle, serverFacts, serverTitle } from './texts.ts';

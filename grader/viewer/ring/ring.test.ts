@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judgedReference } from '../../explore/schedules.test-helper.ts';
+import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import { traceText } from '../../trace/file.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { emptyDisk } from '../../trace/log.ts';

@@ -6,7 +6,7 @@ import type {
   ServerId,
 } from '../../../skeleton/contract/index.ts';
 import { majority } from '../../checkers/servers.ts';
-import { logText } from '../../report/words.ts';
+import { logText } from '../../run/report/words.ts';
 import { shortened } from '../../run/shortened.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { arrowLabel } from '../drawing/labels.ts';

@@ -3,10 +3,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
-import { recorderPage } from '../../pages/viewer-files.ts';
-import { temporaryFolder } from '../../process/cleanup.ts';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import {
   appendedTwice,
@@ -15,6 +13,12 @@ import {
 } from '../../service/report/failures.test-helper.ts';
 import { packetOf } from '../../service/report/moments.ts';
 import { serviceTraceText } from '../../service/trace/lines.ts';
+import {
+  brokenRulesInLightAndDark,
+  openPage,
+  withBrowser,
+} from '../../testing/browser.test-helper.ts';
+import { recorderPage } from '../bundles/viewer-files.ts';
 import { boxAround, covered } from '../drawing/arrows.ts';
 import { barText } from './marks.ts';
 import { packetArrows } from './packet-arrows.ts';

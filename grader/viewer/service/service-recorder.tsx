@@ -1,7 +1,7 @@
 /** The flight recorder of lab 3: shows the calls of the clients above the servers that answer them. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { counted } from '../../report/words.ts';
+import { counted } from '../../run/report/words.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import { Help, LaneSigns } from '../drawing/help.tsx';
 import { moveByKey, onKey } from '../drawing/keys.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { inKit } from '../../cli/places.ts';
-import { readWeakenings } from '../../tla/tlc/models.ts';
+import { readWeakenings } from '../../formal/tla/tlc/models.ts';
 import { brokenText } from './broken.ts';
 
 const properties = readFileSync(inKit('spec/RaftProperties.tla'), 'utf8');

@@ -1,14 +1,14 @@
 /** Checks a model of the specification. It is a worker, so that the page can terminate it. */
-import { traceOf } from '../../conformance/counterexample.ts';
-import { specStates } from '../../conformance/spec-state.ts';
-import { compileModel, type Model } from '../../tla/check/model.ts';
-import type { CheckResult } from '../../tla/check/outcome.ts';
-import { search } from '../../tla/check/search.ts';
-import { SpecError, ValueError } from '../../tla/error.ts';
-import { outcomeLine, traceLines } from '../../tla/report.ts';
-import type { Module } from '../../tla/syntax/ast.ts';
-import { parseConfig } from '../../tla/syntax/config.ts';
-import { openParser } from '../../tla/syntax/parse.ts';
+import { traceOf } from '../../formal/conformance/counterexample.ts';
+import { specStates } from '../../formal/conformance/spec-state.ts';
+import { compileModel, type Model } from '../../formal/tla/check/model.ts';
+import type { CheckResult } from '../../formal/tla/check/outcome.ts';
+import { search } from '../../formal/tla/check/search.ts';
+import { SpecError, ValueError } from '../../formal/tla/error.ts';
+import { outcomeLine, traceLines } from '../../formal/tla/report.ts';
+import type { Module } from '../../formal/tla/syntax/ast.ts';
+import { parseConfig } from '../../formal/tla/syntax/config.ts';
+import { openParser } from '../../formal/tla/syntax/parse.ts';
 import { brokenText } from './broken.ts';
 import type { CheckedSpec, CheckRequest, CheckResponse, ModelRun } from './protocol.ts';
 

@@ -1,5 +1,5 @@
 /** The data of the specification's playground, and the messages between its page and its worker. */
-import type { Complaint } from '../../tla/error.ts';
+import type { Complaint } from '../../formal/tla/error.ts';
 import type { RunInfo, TraceEvent } from '../../trace/event.ts';
 
 /** The file `examples.json`, which the page loads. */

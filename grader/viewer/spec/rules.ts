@@ -1,5 +1,5 @@
 /** The definitions of `Raft.tla` that a step used: its action, and the ones that were changed. */
-import { actionOf } from '../../conformance/recorded-values.ts';
+import { actionOf } from '../../formal/conformance/recorded-values.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { changedIn, definitionsIn, neededBy } from './definitions.ts';
 

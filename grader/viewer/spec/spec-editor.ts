@@ -4,7 +4,7 @@ import { lintKeymap, setDiagnostics } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
 import { EditorState, type Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
-import type { Complaint } from '../../tla/error.ts';
+import type { Complaint } from '../../formal/tla/error.ts';
 import { diagnosticsOf, tlaHighlighting } from './tla-marks.ts';
 
 export class SpecEditor {

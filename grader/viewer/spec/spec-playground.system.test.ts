@@ -6,14 +6,18 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { brokenRulesInLightAndDark, openPage, withBrowser } from '../../browser.test-helper.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { inKit } from '../../cli/places.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { startSiteServer } from '../../cli/servers/site-server.ts';
-import { buildSpecPlayground } from '../../pages/spec-playground.ts';
-import { search } from '../../tla/check/search.ts';
-import { loadModel } from '../../tla/load.ts';
+import { search } from '../../formal/tla/check/search.ts';
+import { loadModel } from '../../formal/tla/load.ts';
+import {
+  brokenRulesInLightAndDark,
+  openPage,
+  withBrowser,
+} from '../../testing/browser.test-helper.ts';
+import { buildSpecPlayground } from '../bundles/spec-playground.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-lab-spec-'));
 const FOLDER = 'any/folder';

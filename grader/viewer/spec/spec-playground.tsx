@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { render } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { placeText } from '../../tla/error.ts';
+import { placeText } from '../../formal/tla/error.ts';
 import { Cited } from '../paper.tsx';
 import { Counterexample } from './counterexample.tsx';
 import { changedText, definitionsIn } from './definitions.ts';

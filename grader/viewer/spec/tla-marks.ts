@@ -2,7 +2,7 @@
 import type { Diagnostic } from '@codemirror/lint';
 import type { Extension, Text } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
-import type { Complaint } from '../../tla/error.ts';
+import type { Complaint } from '../../formal/tla/error.ts';
 
 const KEYWORDS =
   'MODULE EXTENDS CONSTANTS? VARIABLES? ASSUME RECURSIVE IF THEN ELSE LET IN CASE OTHER EXCEPT CHOOSE DOMAIN SUBSET UNION UNCHANGED TRUE FALSE INIT NEXT INVARIANTS? CHECK_DEADLOCK';

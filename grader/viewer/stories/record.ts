@@ -1,6 +1,7 @@
 /** Plays a story on a Raft, and records it for a page. */
-import { type Judged, Player } from '../../explore/player.ts';
+
 import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
+import { type Judged, Player } from '../../run/search/player.ts';
 import { traceText } from '../../trace/file.ts';
 import type { RecordedPrimer } from '../primer/primer.ts';
 import type { RingDetail } from '../ring/details.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
-import type { Judged } from '../../explore/player.ts';
-import { judgedReference } from '../../explore/schedules.test-helper.ts';
+import type { Judged } from '../../run/search/player.ts';
+import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { pictureOf, serverAt } from '../drawing/picture.ts';
 import { usedTooEarly } from '../primer/words.test-helper.ts';

@@ -1,0 +1,117 @@
+/**
+ * Gradebooks of a class as CSV, with a row for each submission and columns for each lab.
+ *
+ * If a submission's authors are unknown, its name must be the student's login name.
+ */
+import type { LabGrade } from '../../run/points.ts';
+import { capText } from '../../run/report/failure-text.ts';
+import type { Person } from './person.ts';
+import { labOf, type Results, ResultsError } from './results.ts';
+import { type FormatContext, testResultsOfLab } from './test-result.ts';
+import { withoutEscapes } from './text.ts';
+
+/**
+ * Returns a file for Canvas's "Import Grades": five columns about the student, then the labs. The second row has the
+ * possible points.
+ */
+export function canvas(
+  all: readonly Results[],
+  { people }: Pick<FormatContext, 'people'> = {},
+): string {
+  const labs = labsOf(all);
+  return csv([
+    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', ...labs.map(columnOf)],
+    ['Points Possible', '', '', '', '', ...labs.map(({ points }) => points)],
+    ...all.flatMap((results) => {
+      const { submission } = results;
+      const scores = labs.map(({ id }) => labOf(results, id)?.earned ?? '');
+      return peopleOf(submission, people).map(({ name = submission, ...ids }) => {
+        const { canvas: number = '', student = '', login = '' } = ids;
+        return [name, number, student, login, '', ...scores];
+      });
+    }),
+  ]);
+}
+
+/**
+ * Returns a file for Moodle's "Import from CSV": the user, then a grade and feedback for each lab. The import asks for
+ * each column's meaning.
+ */
+export function moodle(all: readonly Results[], context: FormatContext): string {
+  const labs = labsOf(all);
+  return csv([
+    ['Username', ...labs.flatMap((lab) => [columnOf(lab), `${columnOf(lab)} (Feedback)`])],
+    ...all.flatMap((results) => {
+      const { submission } = results;
+      const grades = labs.flatMap(({ id }) => {
+        const lab = labOf(results, id);
+        return lab === undefined ? ['', ''] : [lab.earned, feedbackOf(lab, submission, context)];
+      });
+      return peopleOf(submission, context.people).map(({ login = submission }) => [
+        login,
+        ...grades,
+      ]);
+    }),
+  ]);
+}
+
+/** Returns the people behind a submission. If nobody is known, the name of the submission counts as a login name. */
+function peopleOf(submission: string, people: FormatContext['people']): readonly Person[] {
+  const known = (people?.get(submission) ?? []).filter((one) => Object.keys(one).length > 0);
+  return known.length === 0 ? [{ login: submission }] : known;
+}
+
+/**
+ * Formats rows as CSV (RFC 4180), without terminal escapes. Prefixes an apostrophe to any cell that a spreadsheet would
+ * read as a formula.
+ */
+export function csv(rows: ReadonlyArray<ReadonlyArray<string | number>>): string {
+  return rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('');
+}
+
+function cell(value: string | number): string {
+  if (typeof value === 'number') return `${value}`;
+  const plain = value.split('\r').map(withoutEscapes).join('\r');
+  const text = plain !== '-' && FORMULA.test(plain) ? `'${plain}` : plain;
+  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}
+
+/** Spreadsheets skip spaces before a sign, and some accept full-width signs. */
+const FORMULA = /^[\s\0]*[=+\-@|%\uFF1D\uFF0B\uFF0D\uFF20]|^[\t\r\n]/;
+
+/** Returns every lab in which anybody was graded, sorted by id. */
+function labsOf(all: readonly Results[]): readonly LabGrade[] {
+  const labs = new Map<string, LabGrade>();
+  const seen = new Set<string>();
+  for (const { submission, labs: graded } of all) {
+    if (seen.has(submission)) throw new ResultsError(`there are two results for ${submission}`);
+    seen.add(submission);
+    for (const lab of graded) {
+      const known = labs.get(lab.id);
+      if (known !== undefined && known.points !== lab.points) {
+        const points = `${known.points} points and ${lab.points}`;
+        throw new ResultsError(`lab ${lab.id} is worth ${points}; grade everybody with one kit`);
+      }
+      labs.set(lab.id, lab);
+    }
+  }
+  return [...labs.values()].sort((one, other) => one.id.localeCompare(other.id, 'en'));
+}
+
+function columnOf({ id, title }: LabGrade): string {
+  return `Lab ${id} ${title}`;
+}
+
+/** One line each: the note, the cap, the failures, and the number of scenarios that were not judged. */
+function feedbackOf(lab: LabGrade, submission: string, context: FormatContext): string {
+  const tests = testResultsOfLab(lab, context);
+  const failed = tests.filter(({ status }) => status === 'failed');
+  const unjudged = tests.filter(({ status }) => status === 'not judged').length;
+  const lines = failed.map(({ scenario, reason, replay }) => {
+    return `${scenario.id} ${scenario.name} ${scenario.earned}/${scenario.points}: ${reason} ${replay ?? ''}`;
+  });
+  const note = context.notes?.get(submission) ?? '';
+  return [note, capText(lab), ...lines, unjudged === 0 ? '' : `${unjudged} not judged`]
+    .filter((line) => line !== '')
+    .join('\n');
+}

@@ -1,0 +1,117 @@
+/**
+ * Gradescope: `/autograder/results/results.json`.
+ *
+ * A leaderboard shows students' points to all others, so it appears only with `LEADERBOARD=1`.
+ *
+ * Students and staff get the same document, and each test has a visibility. Hidden tests become visible after the due
+ * date, or never. The top-level output is always visible. It shows each lab's points, and the error if the submission
+ * cannot be graded.
+ */
+import { capText } from '../../run/report/failure-text.ts';
+import { type Audience, isHidden } from './audience.ts';
+import { redactFor } from './redact.ts';
+import type { Results } from './results.ts';
+import {
+  type FormatContext,
+  interruptionText,
+  type TestResult,
+  testResults,
+  titleOf,
+  unplayable,
+} from './test-result.ts';
+import { jsonDocument, withoutEscapes } from './text.ts';
+
+export function gradescope(results: Results, context: FormatContext): string {
+  return jsonDocument({
+    score: results.earned,
+    output: [
+      ...sums(redactFor('student', results)),
+      ...problemOf(results),
+      interruptionText(results),
+      withoutEscapes(context.notes?.get(results.submission) ?? ''),
+      ...before(context),
+    ]
+      .filter((line) => line !== '')
+      .join('\n'),
+    output_format: 'text',
+    test_output_format: 'text',
+    visibility: 'visible',
+    stdout_visibility: 'hidden',
+    extra_data: { version: results.version, firstSeed: results.firstSeed },
+    ...(context.environment['LEADERBOARD'] === '1' ? { leaderboard: leaderboard(results) } : {}),
+    tests: testResults(results, context).map((test) => ({
+      ...testOf(test),
+      visibility:
+        isHidden(results) || test.scenario.isPrivate ? VISIBILITY[context.audience] : 'visible',
+    })),
+  });
+}
+
+const VISIBILITY: Readonly<Record<Audience, string>> = {
+  student: 'visible', // redacted to one test for each lab
+  after: 'after_due_date',
+  staff: 'hidden',
+};
+
+function sums({ earned, points, labs }: Results): string[] {
+  return [
+    `${earned} of ${points} points`,
+    ...labs.flatMap((lab) => {
+      const cap = capText(lab);
+      const sum = `Lab ${lab.id} ${lab.title}: ${lab.earned} of ${lab.points} points`;
+      const hidden = lab.scenarios
+        .filter(({ isPrivate }) => isPrivate)
+        .map((one) => `  Private scenarios: ${one.earned} of ${one.points} points`);
+      return [sum, ...hidden, ...(cap === '' ? [] : [`  ${cap}`])];
+    }),
+  ];
+}
+
+/** An error that prevented every run. It reveals nothing about hidden tests, and students can fix it right away. */
+function problemOf(results: Results): string[] {
+  const problem = unplayable(results);
+  return problem === null ? [] : [`This submission cannot be graded: ${problem}`];
+}
+
+/** The best earlier score, because students can choose on the platform which submission counts. */
+function before({ earlier = [] }: FormatContext): string[] {
+  const [first, ...others] = earlier;
+  if (first === undefined) return [];
+  const best = others.reduce((one, other) => (other.score >= one.score ? other : one), first);
+  const count =
+    earlier.length === 1 ? '1 earlier submission' : `${earlier.length} earlier submissions`;
+  return [`${count}. The best one had ${best.score} points, on ${best.when}.`];
+}
+
+/** Ranks by points and by message count. Only full scores get a count, because an idle Raft sends the fewest. */
+function leaderboard({ earned, points, labs }: Results): object[] {
+  const messages = labs.flatMap(({ scenarios }) => scenarios.map((scenario) => scenario.messages));
+  const sum = Math.round(messages.reduce((all, each) => all + each, 0));
+  const shown = earned === points && sum > 0;
+  return [
+    { name: 'Points', value: earned, order: 'desc' },
+    { name: 'Messages', value: shown ? sum : '–', order: 'asc' },
+  ];
+}
+
+function testOf(test: TestResult): object {
+  const { lab, scenario, run, text } = test;
+  return {
+    name: titleOf(test),
+    number: scenario.id,
+    score: scenario.earned,
+    max_score: scenario.points,
+    status: test.status === 'passed' ? 'passed' : 'failed',
+    output: `${scenario.title}\n${text}`.trimEnd(),
+    tags: [lab.id, scenario.kind],
+    extra_data: {
+      outcome: test.status,
+      verdict: scenario.verdict,
+      seed: run?.seed ?? null,
+      replay: test.replay,
+      rule: run?.rule?.id ?? null,
+      paper: run?.rule?.paper ?? null,
+      failedSeeds: scenario.failedSeeds,
+    },
+  };
+}

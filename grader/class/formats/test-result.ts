@@ -1,0 +1,181 @@
+/**
+ * Scenarios as tests of a course platform: status, score and report. All formats contain the same facts, in different
+ * fields.
+ */
+import type { LabGrade, ScenarioGrade } from '../../run/points.ts';
+import { failureText, seedsText } from '../../run/report/failure-text.ts';
+import { replayHint } from '../../run/report/replay-hint.ts';
+import { NOT_PLAYED, type RunVerdict } from '../../run/verdict.ts';
+import type { Audience } from './audience.ts';
+import type { Person } from './person.ts';
+import type { Results } from './results.ts';
+import { withoutEscapes } from './text.ts';
+
+/** Everything that a format needs besides the results. Formats read no clock and no environment. */
+export interface FormatContext {
+  /** The submission's folder, as replay commands and SARIF show it. */
+  readonly folder: string;
+  /** The time of writing, in ISO 8601 and UTC. */
+  readonly now: string;
+  /** The environment variables in which a platform names the student. */
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  /** The audience of the document. The results are already redacted for it. */
+  readonly audience: Audience;
+  /** The people behind each submission, by its name, if they are known. */
+  readonly people?: ReadonlyMap<string, readonly Person[]>;
+  /** Notes to the students, by the name of the submission. */
+  readonly notes?: ReadonlyMap<string, string>;
+  /** The student's earlier submissions, the oldest first, if the platform reports them. */
+  readonly earlier?: readonly EarlierSubmission[];
+}
+
+export interface EarlierSubmission {
+  /** The time of submission, as the platform writes it. */
+  readonly when: string;
+  readonly score: number;
+}
+
+/** Formats skip a test that is "not judged", so that status needs another test that failed. */
+export type TestStatus = 'passed' | 'failed' | 'not judged';
+
+/** One scenario as a test of a course platform. Its texts have no terminal escapes. */
+export interface TestResult {
+  readonly lab: LabGrade;
+  readonly scenario: ScenarioGrade;
+  readonly status: TestStatus;
+  /** The run to show: the first that broke a rule, otherwise the first that failed. */
+  readonly run: RunVerdict | null;
+  /** See `replayHint`; `null` when the run has no events to look at. */
+  readonly replay: string | null;
+  /** One sentence that explains why points were lost; empty if none were. */
+  readonly reason: string;
+  /** The full report; empty if no points were lost. */
+  readonly text: string;
+}
+
+/** All scenarios of all labs, in order. */
+export function testResults(results: Results, context: FormatContext): TestResult[] {
+  return results.labs.flatMap((lab) => testResultsOfLab(lab, context));
+}
+
+export function testResultsOfLab(lab: LabGrade, { folder, audience }: FormatContext): TestResult[] {
+  return lab.scenarios.map((scenario) => {
+    const status = statusOf(scenario);
+    const run = scenario.violation ?? scenario.failure;
+    const isVisible =
+      run !== null && run.verdict !== 'not judged' && !isUnloaded(run) && !isOfModule(run);
+    // Students do not have the file of a private scenario.
+    const canPlay = audience === 'staff' || !scenario.isPrivate;
+    const replay = isVisible && canPlay ? withoutEscapes(replayHint(folder, run)) : null;
+    return {
+      lab,
+      scenario,
+      status,
+      run,
+      replay,
+      reason: withoutEscapes(reasonOf(scenario, run)),
+      text: withoutEscapes(textOf(scenario, run, replay).join('\n')).trim(),
+    };
+  });
+}
+
+/** `2A.1 initial-election`: the name of a scenario, the same in every format. */
+export function titleOf({ scenario }: TestResult): string {
+  return `${scenario.id} ${scenario.name}`;
+}
+
+/** Returns more facts about a test, for formats that accept arbitrary data. */
+export function dataOf({ scenario, run, replay }: TestResult) {
+  return {
+    points: scenario.points,
+    score: scenario.earned,
+    seed: run?.seed ?? null,
+    replay,
+    rule: run?.rule?.id ?? null,
+    paper: run?.rule?.paper ?? null,
+  };
+}
+
+/**
+ * The error that kept every run from starting, such as a syntax error; `null` when there is none.
+ *
+ * Some platforms show it in a special place, and do not count the submission as an attempt.
+ */
+export function unplayable(results: Pick<Results, 'labs'>): string | null {
+  const failures = results.labs.flatMap(({ scenarios }) => scenarios.map(({ failure }) => failure));
+  const [first] = failures;
+  if (first === undefined || first === null || !isUnloaded(first)) return null;
+  const same = failures.every((failure) => {
+    if (failure === null || !hasNoEvents(failure)) return false;
+    return failure.verdict === 'not judged' || failure.text === first.text;
+  });
+  return same ? withoutEscapes(first.text) : null;
+}
+
+/** The labs that have such an error while others do not. A Raft and a TLA+ module are graded without each other. */
+export function unplayableLabs(
+  results: Results,
+): readonly (readonly [lab: string, error: string])[] {
+  if (unplayable(results) !== null) return [];
+  return results.labs.flatMap((lab) => {
+    const error = unplayable({ labs: [lab] });
+    return error === null ? [] : [[lab.id, error] as const];
+  });
+}
+
+/** A sentence for the top of a document if the grading was interrupted; otherwise empty. */
+export function interruptionText({ labs }: Results): string {
+  const isInterrupted = labs.some(({ scenarios }) => scenarios.some(isUnplayed));
+  return isInterrupted
+    ? 'The grading did not finish. Scenarios that were not played have no points.'
+    : '';
+}
+
+/** True if the grading was interrupted before this scenario. */
+export function isUnplayed({ failure }: ScenarioGrade): boolean {
+  return failure?.verdict === 'not judged' && failure.text === NOT_PLAYED;
+}
+
+function isUnloaded(run: RunVerdict): boolean {
+  return (run.verdict === 'crashed' || run.verdict === 'forbidden') && hasNoEvents(run);
+}
+
+/** A Raft can be wrong only in an event. A wrong TLA+ module has no run to play again. */
+function isOfModule(run: RunVerdict): boolean {
+  return run.verdict === 'wrong' && hasNoEvents(run);
+}
+
+function hasNoEvents({ events, server }: RunVerdict): boolean {
+  return events === 0 && server === null;
+}
+
+function statusOf(scenario: ScenarioGrade): TestStatus {
+  if (isUnplayed(scenario)) return 'failed';
+  const { verdict } = scenario;
+  return verdict === 'passed' || verdict === 'not judged' ? verdict : 'failed';
+}
+
+function reasonOf(scenario: ScenarioGrade, run: RunVerdict | null): string {
+  if (run === null) return scenario.verdict === 'passed' ? '' : hiddenText(scenario);
+  if (run.verdict === 'not judged') return run.text;
+  if (run.rule === null) return `${run.verdict}: ${run.text}`;
+  return `${run.verdict}: ${run.rule.id} (${run.rule.paper}): ${run.text}`;
+}
+
+function textOf(scenario: ScenarioGrade, run: RunVerdict | null, replay: string | null): string[] {
+  if (run !== null && isOfModule(run)) {
+    const [lab] = scenario.id.split('.');
+    const command = `npx raft-lab lab ${lab} --test ${scenario.id}`;
+    return [...failureText({ scenario, run, replay }), 'To see why:', `  ${command}`];
+  }
+  if (run !== null) return failureText({ scenario, run, replay });
+  return scenario.verdict === 'passed' ? [] : [hiddenText(scenario)];
+}
+
+/** A failure without a run is hidden from this audience, see `redact.ts`. */
+function hiddenText(scenario: ScenarioGrade): string {
+  if (scenario.isPrivate) return 'Private scenarios stay hidden until the due date.';
+  // The counts leave out the runs of private scenarios.
+  if (scenario.passed === scenario.seeds) return 'The failed tests are hidden.';
+  return `${seedsText(scenario)} The failed tests are hidden.`;
+}

@@ -1,0 +1,41 @@
+/** Escapes texts for the formats. A submission may have put anything into them. */
+import { visible } from '../../run/report/visible.ts';
+
+/** Control sequences of ECMA-48, such as colors, and commands that end with a terminator, such as links. */
+const TERMINAL_ESCAPE =
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what it finds
+  /(?:\u001B\[|\u009B)[0-?]*[ -/]*[@-~]|\u001B\]\P{Cc}*(?:\u0007|\u001B\\)/gu;
+
+/** Removes terminal escapes. Other control characters become U+FFFD, except newlines and tabs. */
+export function withoutEscapes(text: string): string {
+  const lines = text.replace(TERMINAL_ESCAPE, '').replaceAll('\r\n', '\n');
+  return lines.split('\t').map(visible).join('\t');
+}
+
+/** Replaces lone surrogates with U+FFFD, because UTF-8 cannot encode them. */
+export function wellFormed(text: string): string {
+  return text.replace(/\p{Surrogate}/gu, '\uFFFD');
+}
+
+/** Truncates text to a maximum length. */
+export function atMost(length: number, text: string): string {
+  return text.length <= length ? text : `${wellFormed(text.slice(0, length - 1))}…`;
+}
+
+export function jsonDocument(document: object): string {
+  return `${JSON.stringify(document, null, 2)}\n`;
+}
+
+/**
+ * Escapes a text for XML 1.0, in attributes and between tags.
+ *
+ * Newlines and tabs become character references, because XML readers turn them into spaces in attributes. Characters
+ * that XML 1.0 does not allow become U+FFFD, and terminal escapes are removed.
+ */
+export function xmlText(text: string): string {
+  return withoutEscapes(text)
+    .replace(NOT_IN_XML, '\uFFFD')
+    .replace(/[&<>"'\t\n\r]/g, (character) => `&#${character.codePointAt(0)};`);
+}
+
+const NOT_IN_XML = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;

@@ -1,0 +1,231 @@
+/** Calls a handler as the simulator does, and converts the result to specification values. */
+import type {
+  Effect,
+  Environment,
+  Message,
+  PersistentState,
+  Raft,
+  ServerState,
+  Step,
+} from '../../../skeleton/contract/index.ts';
+import { emptyDisk, lastIndex } from '../../trace/log.ts';
+import type { Func, Value } from '../tla/values/value.ts';
+import { dataOf, dataValue, messageOf, messageValue, serversOf } from './messages.ts';
+import { brokenObligation } from './obligations.ts';
+import { type ServerIdentity, serverValue, statesOf } from './server.ts';
+import { field, items, nameOf, numberOf, sequence } from './values.ts';
+
+/** An action of the specification and its argument, as in `lastStep` of the models. */
+export interface ActionInput {
+  readonly action: string;
+  readonly input: Value;
+}
+
+/** One input of one server. */
+export interface ServerInput {
+  /** The server's state before the input, in the common form (see `server.ts`). */
+  readonly server: Func;
+  readonly identity: ServerIdentity;
+  readonly input: ActionInput;
+}
+
+export interface CallResult {
+  /** The server after the call, in the common form. */
+  readonly server: Func;
+  /** Requests that replicate a leader's log. The specification lets a leader choose which ones it sends. */
+  readonly replications: readonly Value[];
+  /** All other messages. */
+  readonly messages: readonly Value[];
+  /** An error that no step of the specification can excuse, such as an exception or a late write to disk. */
+  readonly fault: string | null;
+}
+
+/** Returns the results for all equivalent forms of the state and of the message. */
+export function callResults(
+  raft: Raft,
+  { server, identity, input }: ServerInput,
+): readonly CallResult[] {
+  const env = environmentOf(identity);
+  return statesOf(server, identity).flatMap((before) =>
+    stepsOf(raft, { input, before, server, env }).map((run) => {
+      return resultOf(run, { action: input.action, before, server, identity });
+    }),
+  );
+}
+
+interface HandlerCall {
+  readonly input: ActionInput;
+  readonly before: ServerState;
+  readonly server: Func;
+  readonly env: Environment;
+}
+
+/** All calls for one input. */
+function stepsOf(raft: Raft, { input, before, server, env }: HandlerCall): readonly (() => Step)[] {
+  const { action, input: value } = input;
+  switch (action) {
+    case 'ElectionTimeout':
+      return [() => raft.electionTimeout(before, env)];
+    case 'HeartbeatTimeout':
+      return [() => raft.heartbeatTimeout(before, env)];
+    case 'ClientRequest':
+      return [() => raft.clientRequest(before, nameOf(value), env)];
+    case 'Restart': {
+      const { currentTerm, votedFor, log, snapshot } = before;
+      return [() => raft.restart({ currentTerm, votedFor, log, snapshot }, env)];
+    }
+    case 'TakeSnapshot': {
+      const index = numberOf(value);
+      const data = dataOf(sequence(items(field(server, 'applied')).slice(0, index)));
+      return [() => raft.takeSnapshot(before, index, data, env)];
+    }
+    case 'ChangeServers':
+      return [() => raft.changeServers(before, serversOf(value), env)];
+    default:
+      return withHints(messageOf(value), before).map(
+        (m) => () => deliver(raft, { before, m, env }),
+      );
+  }
+}
+
+/**
+ * Expands a refused AppendEntries into one response per possible conflict hint, plus one without a hint. The
+ * specification allows a retry after any of them.
+ */
+function withHints(m: Message, s: ServerState): readonly Message[] {
+  if (m.type !== 'AppendEntriesResponse' || m.success) return [m];
+  const hints: Message[] = [m];
+  for (let conflictIndex = 1; conflictIndex <= lastIndex(s) + 1; conflictIndex += 1) {
+    hints.push({ ...m, conflictIndex });
+    for (let conflictTerm = 1; conflictTerm <= s.currentTerm; conflictTerm += 1) {
+      hints.push({ ...m, conflictIndex, conflictTerm });
+    }
+  }
+  return hints;
+}
+
+function deliver(
+  raft: Raft,
+  { before, m, env }: { before: ServerState; m: Message; env: Environment },
+): Step {
+  switch (m.type) {
+    case 'RequestVoteRequest':
+      return raft.handleRequestVoteRequest(before, m, env);
+    case 'RequestVoteResponse':
+      return raft.handleRequestVoteResponse(before, m, env);
+    case 'AppendEntriesRequest':
+      return raft.handleAppendEntriesRequest(before, m, env);
+    case 'AppendEntriesResponse':
+      return raft.handleAppendEntriesResponse(before, m, env);
+    case 'InstallSnapshotRequest':
+      return raft.handleInstallSnapshotRequest(before, m, env);
+    case 'InstallSnapshotResponse':
+      return raft.handleInstallSnapshotResponse(before, m, env);
+    default:
+      throw new Error(`the specification has no message ${m.type}`);
+  }
+}
+
+interface Before {
+  readonly action: string;
+  readonly before: ServerState;
+  readonly server: Func;
+  readonly identity: ServerIdentity;
+}
+
+/** The first boot of a server. */
+export function firstBoot(raft: Raft, server: Func, identity: ServerIdentity): CallResult {
+  const [before] = statesOf(server, identity);
+  if (before === undefined) throw new Error('a server has no state');
+  const run = () => raft.restart(null, environmentOf(identity));
+  return resultOf(run, {
+    action: 'Restart',
+    before: { ...before, ...emptyDisk },
+    server,
+    identity,
+  });
+}
+
+function environmentOf({ id, firstServers }: ServerIdentity): Environment {
+  return { id, servers: firstServers, random: () => 0.5 };
+}
+
+function resultOf(run: () => Step, before: Before): CallResult {
+  try {
+    return carryOut(run(), before);
+  } catch (error) {
+    const fault = `throws: ${error instanceof Error ? error.message : String(error)}`;
+    return { server: before.server, replications: [], messages: [], fault };
+  }
+}
+
+/** Carries out the effects of a step. */
+function carryOut(
+  { state, effects }: Step,
+  { action, before, server, identity }: Before,
+): CallResult {
+  const boots = action === 'Restart';
+  let applied: readonly Value[] = boots ? [] : items(field(server, 'applied'));
+  let disk: PersistentState = before;
+  let fault: string | null = null;
+  const sent: Message[] = [];
+  for (const effect of effects) {
+    if (effect.type === 'persist') disk = effect.state;
+    if (effect.type === 'send') sent.push(effect.message);
+    if (effect.type === 'restore') applied = items(dataValue(effect.snapshot.data));
+    if (effect.type === 'apply') {
+      if (effect.index !== applied.length + 1) {
+        fault ??= `applies index ${effect.index} after index ${applied.length}`;
+      }
+      applied = [...applied, ...items(entries([effect]))];
+    }
+    if (effect.type === 'send') fault ??= sentTooEarly(effect.message, { disk, state });
+  }
+  if (state.lastApplied !== applied.length) {
+    fault ??= `sets lastApplied to ${state.lastApplied} after applying index ${applied.length}`;
+  }
+  if (durableText(disk) !== durableText(state)) fault ??= 'does not persist its state';
+  fault ??= brokenObligation({
+    action,
+    before: boots ? null : before,
+    state,
+    effects,
+    identity,
+  });
+  return {
+    server: serverValue(state, sequence(applied), identity),
+    replications: sent.filter(replicates).map(messageValue),
+    messages: sent.filter((message) => !replicates(message)).map(messageValue),
+    fault,
+  };
+}
+
+function entries(effects: readonly Effect[]): Value {
+  const applied = effects.flatMap((effect) => (effect.type === 'apply' ? [effect.entry] : []));
+  return dataValue(JSON.parse(JSON.stringify(applied)));
+}
+
+/** An error if a message depends on something that is not on disk yet. */
+function sentTooEarly(
+  m: Message,
+  { disk, state }: { readonly disk: PersistentState; readonly state: ServerState },
+): string | null {
+  const late = `sends ${m.type} before it persists its state`;
+  if (!replicates(m)) return durableText(disk) === durableText(state) ? null : late;
+  const end = m.type === 'AppendEntriesRequest' ? m.prevLogIndex + m.entries.length : 0;
+  return disk.currentTerm === state.currentTerm && end <= lastIndex(disk) ? null : late;
+}
+
+function durableText({ currentTerm, votedFor, log, snapshot }: PersistentState): string {
+  return JSON.stringify([currentTerm, votedFor, log, snapshot]);
+}
+
+function replicates({ type }: Message): boolean {
+  return type === 'AppendEntriesRequest' || type === 'InstallSnapshotRequest';
+}
+
+/** True if a call changed nothing and sent nothing. */
+export function isIdle(result: CallResult, server: Func): boolean {
+  const silent = result.messages.length + result.replications.length === 0;
+  return silent && result.server === server;
+}

@@ -1,0 +1,154 @@
+/**
+ * Turns a counterexample from a model into a trace. The trace has the same events as a simulated run, so the same
+ * code can describe, draw and check it.
+ *
+ * The specification has no clock, so the time of a step is its number. The trace has no timers and no responses to
+ * clients, because the specification does not have them either.
+ */
+import type { Effect, Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import { changedFrom } from '../../sim/change.ts';
+import type { Input, TraceEvent } from '../../trace/event.ts';
+import { canonical } from '../../trace/json.ts';
+import { entriesOf, messageOf } from './messages.ts';
+import type { RecordedRun } from './run-reader.ts';
+import { FIELDS, statesOf } from './server.ts';
+import {
+  allServers,
+  firstServers,
+  lastStepOf,
+  type SpecState,
+  variable,
+  variableOf,
+} from './spec-state.ts';
+import { items, record } from './values.ts';
+
+/**
+ * Makes the trace of a counterexample.
+ *
+ * @param name - The model or weakening. The trace uses it as the scenario name.
+ * @param states - The states of the counterexample, starting with the initial state.
+ */
+export function traceOf(name: string, states: readonly SpecState[]): RecordedRun {
+  const [first] = states;
+  if (first === undefined) throw new Error(`${name}: a counterexample without states`);
+  const servers = allServers(first);
+  const recorder = new ScheduleRecorder(servers);
+  for (const server of servers) recorder.boot(server, first);
+  states.slice(1).forEach((after, place) => {
+    recorder.step(states[place] ?? first, after);
+  });
+  const initial = firstServers(first);
+  const run = { scenario: name, seed: 0, attempt: 1, servers, puppets: [], initial };
+  return { run, events: recorder.events };
+}
+
+class ScheduleRecorder {
+  readonly events: TraceEvent[] = [];
+  readonly #servers: readonly ServerId[];
+  /** The number of the event that sent each message, keyed by message content. */
+  readonly #sentAt = new Map<string, number>();
+
+  constructor(servers: readonly ServerId[]) {
+    this.#servers = servers;
+  }
+
+  boot(server: ServerId, after: SpecState): void {
+    const state = this.#state(after, server);
+    const { snapshot } = state;
+    this.events.push({
+      kind: 'step',
+      ...this.#head(),
+      server,
+      input: { type: 'restart' },
+      before: null,
+      state,
+      effects: snapshot === null ? [] : [{ type: 'restore', snapshot }],
+      changedFrom: changedFrom(null, state),
+      crashed: false,
+    });
+  }
+
+  step(before: SpecState, after: SpecState): void {
+    const step = lastStepOf(after);
+    if (step.kind === 'lost') {
+      const message = messageOf(step.message);
+      const sentAt = this.#sentAtOf(message);
+      this.events.push({ kind: 'lost', ...this.#head(), message, sentAt, why: 'weather' });
+      return;
+    }
+    const { server, input } = step;
+    if (input.type === 'restart') {
+      this.events.push({ kind: 'crash', ...this.#head(), server });
+      this.boot(server, after);
+      return;
+    }
+    const was = this.#state(before, server);
+    const state = this.#state(after, server);
+    const head = this.#head();
+    const effects = effectsOf({ before, after, server, input, was, state });
+    this.events.push({
+      kind: 'step',
+      ...head,
+      server,
+      input,
+      ...(input.type === 'deliver' ? { sentAt: this.#sentAtOf(input.message) } : {}),
+      before: was,
+      state,
+      effects,
+      changedFrom: changedFrom(was, state),
+      crashed: false,
+    });
+    for (const effect of effects) {
+      if (effect.type === 'send') this.#sentAt.set(canonical(effect.message), head.n);
+    }
+  }
+
+  #sentAtOf(message: Message): number {
+    const sentAt = this.#sentAt.get(canonical(message));
+    if (sentAt === undefined) throw new Error(`no step sent ${canonical(message)}`);
+    return sentAt;
+  }
+
+  #head(): { readonly n: number; readonly at: number } {
+    const n = this.events.length + 1;
+    return { n, at: n };
+  }
+
+  #state(variables: SpecState, id: ServerId): ServerState {
+    const fields = FIELDS.map((name) => [name, variableOf(variables, name, id)] as const);
+    const identity = { id, all: this.#servers, firstServers: [] };
+    const [state] = statesOf(record(Object.fromEntries(fields)), identity);
+    if (state === undefined) throw new Error(`${id} has no state`);
+    return state;
+  }
+}
+
+interface CounterexampleChange {
+  readonly before: SpecState;
+  readonly after: SpecState;
+  readonly server: ServerId;
+  readonly input: Input;
+  readonly was: ServerState;
+  readonly state: ServerState;
+}
+
+/** The effects of a step, in the same order as in the reference: writes to disk, messages, and applied entries. */
+function effectsOf({ before, after, server, input, was, state }: CounterexampleChange): Effect[] {
+  const isNew = (name: string): boolean =>
+    variableOf(before, name, server) !== variableOf(after, name, server);
+  const known = new Set(items(variable(before, 'messages')));
+  const sent = items(variable(after, 'messages')).filter((message) => !known.has(message));
+  const { currentTerm, votedFor, log, snapshot } = state;
+  const disk = { currentTerm, votedFor, log, snapshot };
+  const installed = input.type === 'deliver' && isNew('snapshot') ? snapshot : null;
+  const given = installed?.lastIncludedIndex ?? was.lastApplied;
+  const applied = entriesOf(variableOf(after, 'applied', server)).slice(given);
+  return [
+    ...(DISK.some(isNew) ? [{ type: 'persist', state: disk } as const] : []),
+    ...sent.map((message) => ({ type: 'send', message: messageOf(message) }) as const),
+    ...(installed === null ? [] : [{ type: 'restore', snapshot: installed } as const]),
+    ...applied.map((entry, place) => ({ type: 'apply', index: given + place + 1, entry }) as const),
+  ];
+}
+
+const DISK = ['currentTerm', 'votedFor', 'log', 'snapshot'];

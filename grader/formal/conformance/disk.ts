@@ -1,0 +1,92 @@
+/**
+ * Checks the disk in the middle of a step. A server may crash between any two effects, whereas a specification step
+ * writes atomically.
+ */
+import type { Apply, PersistentState, ServerId } from '../../../skeleton/contract/index.ts';
+import { watchAcks } from '../../checkers/acks.ts';
+import { durability, watchAll } from '../../checkers/index.ts';
+import { actedAsLeader, majority, watchMembers } from '../../checkers/servers.ts';
+import type { RunInfo, StepEvent } from '../../trace/event.ts';
+import { emptyDisk, entryAt, lastIndex, snapshotIndex } from '../../trace/log.ts';
+
+/** The disks of a run. */
+export class Disks {
+  readonly #disks = new Map<ServerId, PersistentState>();
+  readonly #promise: ReturnType<typeof watchAll>;
+  readonly #members: ReturnType<typeof watchMembers>;
+  readonly #acks = watchAcks();
+
+  constructor(run: RunInfo) {
+    this.#promise = watchAll([durability], run);
+    this.#members = watchMembers(run);
+  }
+
+  /** The state that a server gets when it starts. */
+  of(server: ServerId): PersistentState {
+    return this.#disks.get(server) ?? emptyDisk;
+  }
+
+  /** Replays the writes of a step. Returns the first error in one sentence, or `null`. */
+  write(event: StepEvent): string | null {
+    this.#members.see(event);
+    this.#acks.see(event);
+    let torn: string | null = null;
+    for (const effect of event.effects) {
+      if (effect.type === 'apply') torn ??= this.#appliedTooEarly(effect, event);
+      if (effect.type !== 'persist') continue;
+      torn ??= tornBy(effect.state, { event, disk: this.of(event.server) });
+      this.#disks.set(event.server, effect.state);
+    }
+    const broken = this.#promise(event);
+    return torn ?? broken?.text ?? null;
+  }
+
+  /**
+   * Returns an error if a leader applies an entry that a crash could lose now. A leader that needs its own copy for the
+   * majority must have the entry on disk. If enough other servers have the entry, the leader may store it later
+   * (dissertation §10.2.1).
+   */
+  #appliedTooEarly({ index, entry }: Apply, event: StepEvent): string | null {
+    const { before, state, server } = event;
+    if (before === null || index <= before.commitIndex || !actedAsLeader(event)) return null;
+    const all = this.#members.of(state);
+    const place = { leader: server, term: state.currentTerm, index };
+    if (this.#acks.holders(place, all).length >= majority(all)) return null;
+    const disk = this.of(server);
+    if (index <= snapshotIndex(disk) || entryAt(disk, index)?.term === entry.term) return null;
+    return `${server}, leader of term ${state.currentTerm}, applies index ${index} with its own copy in the majority, but the entry is not on its disk`;
+  }
+}
+
+/** Explains why a crash right after this write would leave an invalid disk; `null` if the write is safe. */
+function tornBy(
+  next: PersistentState,
+  { event, disk }: { readonly event: StepEvent; readonly disk: PersistentState },
+): string | null {
+  const { server, state, changedFrom } = event;
+  // A step may first write what an earlier step has left unwritten.
+  const before = event.before ?? state;
+  const { currentTerm, votedFor } = next;
+  if (currentTerm < disk.currentTerm) {
+    return `${server} writes term ${currentTerm} over term ${disk.currentTerm} on its disk`;
+  }
+  const sameTerm = currentTerm === disk.currentTerm;
+  const free = sameTerm ? disk.votedFor : null;
+  const own = [state, before].find((one) => one.currentTerm === currentTerm)?.votedFor ?? free;
+  if (votedFor !== free && (votedFor !== own || free !== null)) {
+    return `${server} writes term ${currentTerm} with ${votedFor === null ? 'no vote' : `a vote for ${votedFor}`}, which is not its vote in that term`;
+  }
+  const newest = Math.max(0, ...next.log.slice(-1).map(({ term }) => term));
+  if (newest > currentTerm) {
+    return `${server} writes an entry of term ${newest} while its term on disk is ${currentTerm}`;
+  }
+  const end = Math.max(lastIndex(disk), lastIndex(before), lastIndex(state));
+  if (lastIndex(next) > end) {
+    return `${server} writes a log up to index ${lastIndex(next)}, but its log ends at index ${end}`;
+  }
+  const kept = Math.min(lastIndex(disk), changedFrom === null ? lastIndex(state) : changedFrom - 1);
+  if (lastIndex(next) < kept) {
+    return `${server} writes a log up to index ${lastIndex(next)}, but it must keep all entries up to index ${kept}`;
+  }
+  return null;
+}

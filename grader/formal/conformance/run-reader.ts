@@ -1,0 +1,234 @@
+/** Reads a recorded run and turns each step into a query for the specification. */
+import type { LogEntry, Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import type { RunInfo, StepEvent, TraceEvent } from '../../trace/event.ts';
+import { snapshotIndex } from '../../trace/log.ts';
+import { modelValueOf } from '../tla/values/table.ts';
+import type { Func, Value } from '../tla/values/value.ts';
+import { Disks } from './disk.ts';
+import { entriesValue, serversValue } from './messages.ts';
+import { actionOf, changed, RecordedValues } from './recorded-values.ts';
+import { indexesValue, type ServerIdentity } from './server.ts';
+import type { RecordedStep } from './step-match.ts';
+
+export interface RecordedRun {
+  readonly run: RunInfo;
+  readonly events: readonly TraceEvent[];
+}
+
+export interface ReadStep {
+  readonly step: RecordedStep;
+  /** A persistence error in the middle of the step, in one sentence. */
+  readonly disk: string | null;
+}
+
+/** A server between two of its steps. */
+interface KnownServer {
+  readonly state: ServerState;
+  /** The entries that the state machine has received. */
+  readonly applied: readonly LogEntry[];
+  /** In the specification, every committed entry is applied. */
+  readonly committed: readonly LogEntry[];
+  /** True for a candidate that has begun a pre-vote. It may have given up the votes of its term. */
+  readonly isAsking: boolean;
+  /** The state as a value, if its step was read. */
+  value: Func | null;
+}
+
+/** The votes that a server got in one term. */
+interface Votes {
+  readonly term: number;
+  readonly from: Set<ServerId>;
+}
+
+interface Acknowledged {
+  readonly term: number;
+  readonly indexes: Map<ServerId, number>;
+}
+
+const NOTHING: readonly LogEntry[] = Object.freeze([]);
+
+/** Reads the events of one run in order. */
+export class RunReader {
+  readonly #run: RunInfo;
+  readonly #all: readonly ServerId[];
+  readonly #values = new RecordedValues();
+  readonly #servers = new Map<ServerId, KnownServer>();
+  readonly #messages = new Set<Value>();
+  /** The messages of skipped steps that are not yet in `#messages`. */
+  #skipped: Message[] = [];
+  /** The acknowledgements that were sent to each server. Only the latest term is kept. */
+  readonly #acknowledged = new Map<ServerId, Acknowledged>();
+  /** The votes that each server received. Only the latest term is kept. */
+  readonly #votes = new Map<ServerId, Votes>();
+  readonly #disks: Disks;
+
+  constructor({ run, events }: RecordedRun) {
+    this.#run = run;
+    this.#all = serversOf(run, events);
+    this.#disks = new Disks(run);
+  }
+
+  /** Returns `null` if the event is not a step. */
+  read(event: TraceEvent): ReadStep | null {
+    if (event.kind !== 'step') {
+      this.skip(event);
+      return null;
+    }
+    const known = this.#knownAfter(event);
+    const step = this.#stepOf(event, known);
+    known.value = step.query.after;
+    for (const message of step.query.sent) this.#messages.add(message);
+    return { step, disk: this.#remember(event, known) };
+  }
+
+  /** Takes note of an event without a query for it. That is much faster. */
+  skip(event: TraceEvent): void {
+    if (event.kind === 'puppet') this.#note(event.message);
+    if (event.kind !== 'step') return;
+    this.#remember(event, this.#knownAfter(event));
+    for (const effect of event.effects)
+      if (effect.type === 'send') this.#skipped.push(effect.message);
+  }
+
+  #knownAfter(event: StepEvent): KnownServer {
+    const { server, before, state, effects } = event;
+    const known = before === null ? undefined : this.#servers.get(server);
+    const applied = this.#values.applied(known?.applied ?? NOTHING, event);
+    const isRestored = known === undefined || effects.some(({ type }) => type === 'restore');
+    const isSameTerm = state.role === 'candidate' && state.currentTerm === before?.currentTerm;
+    return {
+      state,
+      isAsking: isSameTerm && (event.input.type === 'electionTimeout' || known?.isAsking === true),
+      applied,
+      committed: committed(isRestored ? applied : known.committed, state),
+      value: null,
+    };
+  }
+
+  /** Returns the error in the step's writes, if there is one. */
+  #remember(event: StepEvent, known: KnownServer): string | null {
+    const { server, input, effects } = event;
+    this.#servers.set(server, known);
+    if (input.type === 'deliver') this.#noteVote(input.message);
+    for (const effect of effects) if (effect.type === 'send') this.#note(effect.message);
+    return this.#disks.write(event);
+  }
+
+  #noteVote(message: Message): void {
+    if (message.type !== 'RequestVoteResponse' || !message.voteGranted) return;
+    const { term, from, to } = message;
+    const known = this.#votes.get(to);
+    if (known === undefined || known.term < term)
+      this.#votes.set(to, { term, from: new Set([from]) });
+    else if (known.term === term) known.from.add(from);
+  }
+
+  /**
+   * A server in the form of the specification. A candidate's `votesGranted` comes from the responses, because the code
+   * may store votes in another field.
+   */
+  #valueOf(
+    { state, committed, value }: KnownServer,
+    next: KnownServer,
+    identity: ServerIdentity,
+  ): Func {
+    const applied = entriesValue(committed);
+    const server = changed(
+      value ?? this.#values.state(state, applied, identity),
+      'applied',
+      applied,
+    );
+    if (state.role !== 'candidate' || next.isAsking) return server;
+    const { id } = identity;
+    const votes = this.#votes.get(id);
+    const others = votes?.term === state.currentTerm ? [...votes.from] : [];
+    return changed(
+      server,
+      'votesGranted',
+      serversValue(state.votedFor === id ? [id, ...others] : others),
+    );
+  }
+
+  /** The messages of a step that no earlier step has sent. */
+  #newMessages({ effects }: StepEvent): readonly Value[] {
+    return effects.flatMap((effect) => {
+      if (effect.type !== 'send' || effect.message.type === 'Custom') return [];
+      const { type, from, to, term } = effect.message;
+      this.#skipped = this.#skipped.filter((other) => {
+        const isAlike =
+          other.term === term && other.type === type && other.from === from && other.to === to;
+        if (isAlike) this.#messages.add(this.#values.message(other));
+        return !isAlike;
+      });
+      const value = this.#values.message(effect.message);
+      return this.#messages.has(value) ? [] : [value];
+    });
+  }
+
+  #note(message: Message): void {
+    if (message.type !== 'AppendEntriesResponse' && message.type !== 'InstallSnapshotResponse')
+      return;
+    const { from, to, term, matchIndex } = message;
+    if (message.type === 'AppendEntriesResponse' && !message.success) return;
+    const known = this.#acknowledged.get(to);
+    const now = known !== undefined && known.term >= term ? known : { term, indexes: new Map() };
+    if (now.term > term) return;
+    now.indexes.set(from, Math.max(now.indexes.get(from) ?? 0, matchIndex));
+    this.#acknowledged.set(to, now);
+  }
+
+  #acknowledgedTo({ server, state }: StepEvent): Func {
+    const known = this.#acknowledged.get(server);
+    const indexes = known?.term === state.currentTerm ? known.indexes : null;
+    return indexesValue(this.#all, (other) => indexes?.get(other) ?? 0);
+  }
+
+  #stepOf(event: StepEvent, next: KnownServer): RecordedStep {
+    const identity = this.#identity(event.server);
+    const known = event.before === null ? undefined : this.#servers.get(event.server);
+    const applied = entriesValue(next.applied);
+    const after = this.#values.state(event.state, applied, identity);
+    return {
+      action: actionOf(event),
+      identity,
+      query: {
+        me: modelValueOf(event.server),
+        servers: serversValue(this.#all),
+        before: known === undefined ? after : this.#valueOf(known, next, identity),
+        disk: this.#values.disk(this.#disks.of(event.server), identity),
+        ...this.#values.input(event),
+        after,
+        sent: this.#newMessages(event),
+        acknowledged: this.#acknowledgedTo(event),
+      },
+      applied,
+      lastApplied: event.state.lastApplied,
+      crashed: event.crashed,
+    };
+  }
+
+  #identity(id: ServerId): ServerIdentity {
+    const { initial } = this.#run;
+    return { id, all: this.#all, firstServers: initial.includes(id) ? initial : [] };
+  }
+}
+
+/** The servers of the run and all servers that it adds. */
+function serversOf({ servers }: RunInfo, events: readonly TraceEvent[]): readonly ServerId[] {
+  const named = events.flatMap((event) => {
+    return event.kind === 'step' && event.input.type === 'changeServers' ? event.input.servers : [];
+  });
+  return [...new Set([...servers, ...named])];
+}
+
+/**
+ * The entries that the server knows to be committed: those from before the step, and the newly committed ones in its
+ * log.
+ */
+function committed(before: readonly LogEntry[], after: ServerState): readonly LogEntry[] {
+  const { commitIndex, log } = after;
+  if (before.length === commitIndex) return before;
+  const base = snapshotIndex(after);
+  const more = before.length < base ? [] : log.slice(before.length - base, commitIndex - base);
+  return Object.freeze([...before.slice(0, commitIndex), ...more]);
+}

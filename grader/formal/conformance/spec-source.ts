@@ -1,0 +1,84 @@
+/**
+ * Reads the specification. The students' folder contains it as one pre-parsed file without comments, and needs no
+ * parser.
+ */
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, writeFile } from 'node:fs';
+import { basename, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
+import { damaged } from '../../run/installation-error.ts';
+import { SPEC } from '../spec-folder.ts';
+import { withParser } from '../tla/load.ts';
+import { parseConfig } from '../tla/syntax/config.ts';
+import { Specification, type SpecSource } from './spec-query.ts';
+
+/** The pre-parsed file in the students' folder, next to the built commands. */
+export const SPEC_FILE = 'specification.json.gz';
+
+/**
+ * Parses the specification, or reads the pre-parsed file if it exists.
+ *
+ * @throws InstallationError if the specification is missing or damaged.
+ */
+export function specSource(): Promise<SpecSource> {
+  return read().catch(damaged('the specification'));
+}
+
+async function read(): Promise<SpecSource> {
+  const built = pathOf(SPEC_FILE);
+  if (existsSync(built)) {
+    const source: SpecSource = JSON.parse(gunzipSync(readFileSync(built)).toString());
+    // The build has compiled it, and the checksum of gzip shows that it is unchanged.
+    compiled.add(source);
+    return source;
+  }
+  if (!existsSync(pathOf('./Trace.tla'))) throw new Error(`there is no ${SPEC_FILE} or Trace.tla`);
+  const modules = await withParser(process.env['RAFT_LAB_BUILT'], (parse) =>
+    [pathOf('./Trace.tla'), join(SPEC, 'Raft.tla')].map((file) => {
+      return { ...parse(textOf(file), basename(file)), text: '' };
+    }),
+  );
+  return { modules, config: parseConfig(textOf(pathOf('./Trace.cfg')), 'Trace.cfg') };
+}
+
+let readable: Promise<SpecSource> | null = null;
+
+/** The cached result of {@link specSource}. */
+export function readableSpec(): Promise<SpecSource> {
+  readable ??= specSource();
+  return readable;
+}
+
+const compiled = new WeakSet<SpecSource>();
+
+/**
+ * Compiling takes longer than a run, so the folder of a build remembers each specification that compiles.
+ *
+ * @throws InstallationError if a specification does not compile. A scenario that it judges would earn no points.
+ */
+export function checkSpecification(source: SpecSource): void {
+  if (compiled.has(source)) return;
+  const kept = process.env['RAFT_LAB_BUILT'];
+  const hash = createHash('sha256').update(JSON.stringify(source)).digest('hex');
+  const mark = kept === undefined ? null : join(kept, `${hash}.compiles`);
+  try {
+    if (mark === null || !existsSync(mark)) new Specification(source);
+  } catch (error) {
+    damaged('the specification')(error);
+  }
+  compiled.add(source);
+  if (mark !== null) writeFile(mark, '', () => {}); // The folder may be read-only.
+}
+
+export async function loadSpecification(): Promise<Specification> {
+  return new Specification(await specSource());
+}
+
+function textOf(file: string): string {
+  return readFileSync(file, 'utf8');
+}
+
+function pathOf(file: string): string {
+  return fileURLToPath(new URL(file, import.meta.url));
+}

@@ -1,0 +1,74 @@
+/** Reads a state of a model in `spec/`: its variables by name, and the step that led to it. */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { Input } from '../../trace/event.ts';
+import { modelValueOf } from '../tla/values/table.ts';
+import type { Value } from '../tla/values/value.ts';
+import { dataOf, messageOf, serversOf } from './messages.ts';
+import { at, field, keysOf, nameOf, numberOf } from './values.ts';
+
+/** The variables of one state, by name. */
+export type SpecState = Readonly<Record<string, Value>>;
+
+export function specStates(
+  trace: readonly { readonly values: readonly Value[] }[],
+  variables: readonly string[],
+): readonly SpecState[] {
+  return trace.map(({ values }) =>
+    Object.fromEntries(variables.map((name, place) => [name, values[place] as Value])),
+  );
+}
+
+export function variable(state: SpecState, name: string): Value {
+  const value = state[name];
+  if (value === undefined) throw new Error(`the specification has no variable ${name}`);
+  return value;
+}
+
+export function variableOf(state: SpecState, name: string, server: ServerId): Value {
+  return at(variable(state, name), modelValueOf(server));
+}
+
+/** All servers of the model. */
+export function allServers(state: SpecState): readonly ServerId[] {
+  return keysOf(variable(state, 'snapshot'));
+}
+
+/** The initial configuration. Its members boot with it; servers that are added later boot with an empty one. */
+export function firstServers(initial: SpecState): readonly ServerId[] {
+  return allServers(initial).filter(
+    (id) => serversOf(field(variableOf(initial, 'snapshot', id), 'servers')).length > 0,
+  );
+}
+
+/** The step that led to a state: the network lost a message, or a server handled an input. */
+export type ModelStep =
+  | { readonly kind: 'lost'; readonly message: Value }
+  | { readonly kind: 'handled'; readonly server: ServerId; readonly input: Input };
+
+/** Reads `lastStep`. */
+export function lastStepOf(state: SpecState): ModelStep {
+  const last = variable(state, 'lastStep');
+  const server = nameOf(field(last, 'server'));
+  const argument = field(last, 'input');
+  const handled = (input: Input): ModelStep => ({ kind: 'handled', server, input });
+  switch (nameOf(field(last, 'action'))) {
+    case 'Lose':
+      return { kind: 'lost', message: argument };
+    case 'Restart':
+      return handled({ type: 'restart' });
+    case 'ElectionTimeout':
+      return handled({ type: 'electionTimeout' });
+    case 'HeartbeatTimeout':
+      return handled({ type: 'heartbeatTimeout' });
+    case 'ClientRequest':
+      return handled({ type: 'clientRequest', command: nameOf(argument) });
+    case 'ChangeServers':
+      return handled({ type: 'changeServers', servers: serversOf(argument) });
+    case 'TakeSnapshot': {
+      const data = dataOf(field(variableOf(state, 'snapshot', server), 'data'));
+      return handled({ type: 'takeSnapshot', index: numberOf(argument), data });
+    }
+    default:
+      return handled({ type: 'deliver', message: messageOf(argument) });
+  }
+}

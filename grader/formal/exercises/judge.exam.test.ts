@@ -1,0 +1,132 @@
+/** The points of right and wrong answers to lab 2S, and the feedback. */
+import { describe, expect, test } from 'vitest';
+import { lab } from '../../../labs/2S/lab.ts';
+import { judge } from '../../checkers/index.ts';
+import { share } from '../../testing/exam.test-helper.ts';
+import { readAnswers } from './answers.ts';
+import { specifiedProperties } from './breaking-run.ts';
+import { evidenceOf } from './evidence.ts';
+import { judgeExercise } from './judge.ts';
+import {
+  failuresOf,
+  judged,
+  judgedAlone,
+  moduleWith,
+  parse,
+  SOLUTION,
+  source,
+} from './judged.test-helper.ts';
+import { changesOf } from './mutants.test-helper.ts';
+import { REWRITINGS } from './rewritings.test-helper.ts';
+import { rules } from './rules.ts';
+import { solutionWith, WRONG_INVARIANTS, WRONG_RULES } from './wrong-answers.test-helper.ts';
+
+const tla = String.raw;
+const SLOW = { timeout: 300_000 };
+
+describe('right answers', SLOW, () => {
+  // labs/2S/lab.test.ts grades the model solution.
+  // Each module mixes the five rewritings. RAFT_LAB_REWRITINGS=all grades all five modules, and so every formula.
+  const shifts = process.env['RAFT_LAB_REWRITINGS'] === 'all' ? [0, 1, 2, 3, 4] : [0];
+  test.each(shifts)('rewritten module %i passes every exercise', (shift) => {
+    const bodies = Object.entries(REWRITINGS).map(([name, all], at) => [
+      name,
+      all[(at + shift) % 5],
+    ]);
+    expect(failuresOf(moduleWith(Object.fromEntries(bodies)))).toEqual({});
+  });
+
+  test('a rule gets the right definitions of earlier rules', () => {
+    const text = SOLUTION.replace('> Cardinality(servers)', '> 0');
+    expect(judged('IsQuorum', text).verdict).toBe('wrong');
+    expect(judged('Committable', text).verdict).toBe('passed');
+  });
+
+  test('the runs of the right Raft break no property, so no run blames a rule wrongly', () => {
+    const broken = evidenceOf(source).rightRuns.flatMap((one) => {
+      const { run, events } = one.recording('2S.1');
+      return judge(run, events, specifiedProperties)?.text ?? [];
+    });
+    expect(broken).toEqual([]);
+  });
+});
+
+describe('wrong answers', SLOW, () => {
+  test.each(share(WRONG_RULES).map((row) => [row]))('%j differs on an input', (row) => {
+    const { verdict, lines } = judged(row[0], solutionWith(row));
+    expect(verdict).toBe('wrong');
+    expect(lines.join('\n')).toMatch(
+      /^The input:(\n {2}.+ = .+)+\nThe result:\n {2}your .+\n {2}right /,
+    );
+  });
+
+  test.each(share(WRONG_INVARIANTS).map((row) => [row]))('%j fails in a state', (row) => {
+    const { text, lines } = judged(row[0], solutionWith(row));
+    expect(text).toContain(row[3]);
+    expect(lines.join('\n')).toMatch(/^The state of .+:\n {2}.+ = /m);
+  });
+
+  test.each([
+    ['TRUE', 'catches none of'],
+    ['FALSE', 'is not an invariant'],
+    [
+      tla`currentTerm \in [Server -> Nat] /\ votedFor \in [Server -> Server \cup {Nil}]`,
+      'catches none of',
+    ],
+    [tla`\A i \in Server : currentTerm[i] < 6 /\ Len(log[i]) < 6`, 'is not an invariant'],
+    ['0', 'must be TRUE or FALSE'],
+  ])('the invariant %s earns nothing', (body, text) => {
+    for (const name of ['ElectionSafety', 'LeaderCompleteness']) {
+      expect(judgedAlone(name, body).text).toContain(text);
+    }
+  });
+
+  test('a rule that counts replicas of old entries is shown in a short run', () => {
+    const body = tla`{n \in s.commitIndex + 1..LastIndex(s) : IsQuorum(Holders(i, s, n), Configuration(s))}`;
+    const { lines, recording } = judgedAlone('Committable', body, true);
+    expect(lines.at(-1)).toMatch(
+      /leader of term 2, committed index 1, but that entry is of term 1/,
+    );
+    expect(recording?.events.length).toBeLessThan(20);
+  });
+
+  test('every small change of a rule is wrong, unless it is equivalent', () => {
+    const answers = readAnswers(SOLUTION, parse);
+    const passing = lab.scenarios.flatMap((scenario) => {
+      const at = answers.units.findIndex(
+        (unit) => 'body' in unit && 'name' in unit && unit.name === scenario.definition,
+      );
+      const unit = answers.units[at];
+      if (unit?.type !== 'definition' || !(unit.name in rules)) return [];
+      const passes = changesOf(unit.body).filter(({ expr }) => {
+        const units = answers.units.with(at, { ...unit, body: expr });
+        return (
+          judgeExercise({ scenario, seed: 1 }, { ...answers, units }, source).verdict === 'passed'
+        );
+      });
+      return passes.map(({ change }) => `${unit.name}: ${change.replace(/^\S+ /, '')}`);
+    });
+    expect(passing).toEqual([
+      'LogUpToDate: = to >=', // The other disjunct covers higher terms.
+      'VoteCounts: = to >=', // After UpdateTerm, no message has a higher term.
+      'StoreEntries: operand 1 - 1', // The maximum is at least 0 anyway.
+      'Committable: = to >=', // No entry is of a later term than its leader.
+    ]);
+  });
+});
+
+describe('limits of an evaluation', SLOW, () => {
+  const recursive = (step: string, call: string) =>
+    `RECURSIVE F(_, _)\nF(n, x) == IF n = 0 THEN x ELSE ${step}\n---\n${call}`;
+
+  test.each([
+    ['Cardinality(SUBSET (1..19)) > 0', 'more than 5000 elements'],
+    [tla`\E a, b, c \in 1..1000 : a + b + c < 0`, 'steps for one input'],
+    [recursive('F(n + 1, x)', 'F(1, 1)'), 'its recursion never ends'],
+    [recursive('F(n - 1, <<x, x>>)', 'F(80, 1)'), 'builds a value of more than'],
+    [recursive(tla`F(n - 1, x \o x)`, 'F(80, "a")'), 'builds a value of more than'],
+  ])('%s is out of budget', (body, text) => {
+    const result = judgedAlone('IsQuorum', body);
+    expect(result).toMatchObject({ verdict: 'out of budget', text: expect.stringContaining(text) });
+  });
+});

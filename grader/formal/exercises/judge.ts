@@ -1,0 +1,73 @@
+/**
+ * Judges one exercise of lab 2S: a rule by comparison with `Raft.tla`, an invariant by runs of right and weakened
+ * Rafts. The same module always gets the same result.
+ */
+import type { Scenario } from '../../run/scenario.ts';
+import { shortened } from '../../run/shortened.ts';
+import { type RunResult, resultWithoutRun } from '../../run/verdict.ts';
+import type { Answers } from './answers.ts';
+import { type ExerciseAttempt, type ExerciseFailure, refused } from './attempt.ts';
+import { evidenceOf, type JudgeSource } from './evidence.ts';
+import { StudentFormula } from './formula.ts';
+import { invariants } from './invariants.ts';
+import { judgeInvariant } from './judge-invariant.ts';
+import { judgeRule } from './judge-rule.ts';
+import { Refusal } from './refusal.ts';
+import { rules } from './rules.ts';
+
+export type { JudgeSource } from './evidence.ts';
+
+export interface ExerciseOptions {
+  readonly scenario: Pick<Scenario, 'id' | 'title' | 'definition'>;
+  /** It is copied into the result. All seeds have the same verdict. */
+  readonly seed: number;
+  /** Looks for a short run that shows the failure, which takes longer. The verdict stays the same. */
+  readonly record?: boolean;
+}
+
+export interface ExerciseResult extends RunResult {
+  /** The lines that follow `text` in a report: the input, both values, and the meaning of the recorded run. */
+  readonly lines: readonly string[];
+}
+
+/**
+ * Judges an exercise. The student's module cannot make this function throw.
+ *
+ * @param source - Pass the same object each time: the runs and inputs are cached with it.
+ */
+export function judgeExercise(
+  { scenario, seed, record = false }: ExerciseOptions,
+  answers: Answers,
+  source: JudgeSource,
+): ExerciseResult {
+  const { id, title, definition: name = '' } = scenario;
+  const paper = (rules[name] ?? invariants[name])?.paper;
+  if (paper === undefined) throw new Error(`${id} is not an exercise of lab 2S`);
+  const failure = failureOf({ id, name, answers, record, evidence: evidenceOf(source) });
+  const { verdict = 'passed', text = '', lines = [], recording = null } = failure ?? {};
+  return {
+    ...resultWithoutRun({ scenario: id, seed }, verdict, printable(text)),
+    rule: verdict === 'wrong' ? { id: name, sentence: `${title}.`, paper } : null,
+    lines: lines.map(printable),
+    recording: recording && { ...recording, run: { ...recording.run, seed } },
+  };
+}
+
+function failureOf(given: Omit<ExerciseAttempt, 'formula'>): ExerciseFailure | null {
+  const { name, answers, evidence } = given;
+  let formula: StudentFormula;
+  try {
+    formula = new StudentFormula(name, answers, evidence);
+  } catch (error) {
+    if (error instanceof Refusal) return refused(given, error);
+    throw error;
+  }
+  const [rule, invariant] = [rules[name], invariants[name]];
+  if (rule !== undefined) return judgeRule({ ...given, formula }, rule);
+  return invariant === undefined ? null : judgeInvariant({ ...given, formula }, invariant);
+}
+
+/** Texts quote the module, which may contain control characters. */
+function printable(text: string): string {
+  return shortened(text).replace(/\p{Cc}|\p{Cf}/gu, ' ');
+}

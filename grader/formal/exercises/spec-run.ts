@@ -1,0 +1,123 @@
+/** Plays moves on the specification, and keeps the states. */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { Recording } from '../../run/verdict.ts';
+import { traceOf } from '../conformance/counterexample.ts';
+import { NIL, serversValue } from '../conformance/messages.ts';
+import { specStates } from '../conformance/spec-state.ts';
+import { at, field, items, nameOf, record } from '../conformance/values.ts';
+import { functionOf } from '../tla/values/functions.ts';
+import { compare } from '../tla/values/order.ts';
+import { NOWHERE } from '../tla/values/sets.ts';
+import { modelValueOf, textOf } from '../tla/values/table.ts';
+import type { Value } from '../tla/values/value.ts';
+import { type MoveScript, type ScriptedMove, SERVERS } from './moves.ts';
+import type { Replacements, SpecStage, StageState } from './stage.ts';
+
+/** More entries than any log of a script has. */
+const ALL = 1000;
+
+export class SpecRun implements MoveScript {
+  readonly initial: readonly ServerId[];
+  /** The moves that were possible. */
+  readonly moves: ScriptedMove[] = [];
+  /** The initial state, and the state after each move. */
+  readonly states: StageState[];
+  readonly #stage: SpecStage;
+  readonly #replaced: Replacements;
+  /** The messages in the network, newest first. A set of the specification has no order. */
+  #network: readonly Value[] = [];
+  #commands = 0;
+
+  constructor(stage: SpecStage, initial: readonly ServerId[], replaced: Replacements = {}) {
+    this.initial = initial;
+    this.states = [stage.start(serversValue(initial))];
+    this.#stage = stage;
+    this.#replaced = replaced;
+  }
+
+  get network(): readonly Value[] {
+    return this.#network;
+  }
+
+  /** The servers that have a part in the run. */
+  get cast(): readonly ServerId[] {
+    const named = this.moves.flatMap(({ server, peer = server, changed = [] }) => [
+      server,
+      peer,
+      ...changed,
+    ]);
+    return SERVERS.filter((id) => this.initial.includes(id) || named.includes(id));
+  }
+
+  /** The value of a variable in the last state. */
+  variable(name: string): Value {
+    return this.states.at(-1)?.[this.#stage.variables.indexOf(name)] ?? NIL;
+  }
+
+  play(moves: readonly ScriptedMove[]): this {
+    for (const move of moves) this.#take(move);
+    return this;
+  }
+
+  /** The run as a trace of its {@link cast}. */
+  recording(name: string): Recording {
+    const states = specStates(
+      this.states.map((values) => ({ values })),
+      this.#stage.variables,
+    );
+    const [first = {}, ...later] = states;
+    const snapshots = this.cast
+      .map(modelValueOf)
+      .map((id) => [id, at(first['snapshot'] ?? NIL, id)] as const);
+    return traceOf(name, [
+      { ...first, snapshot: functionOf(new Map(snapshots), NOWHERE) },
+      ...later,
+    ]);
+  }
+
+  #take(move: ScriptedMove): void {
+    const { action, server, isCopy = false, hasNoop = false, batch = ALL } = move;
+    const input = this.#inputOf(move);
+    if (input === undefined) return;
+    const head = { action: textOf(action), server: modelValueOf(server) };
+    const value = record({ ...head, input, isCopy, hasNoop, batch });
+    const state = this.#stage.step(this.states.at(-1) ?? [], value, this.#replaced);
+    if (state === null) return;
+    this.moves.push(move);
+    this.states.push(state);
+    if (action === 'ClientRequest') this.#commands += 1;
+    const messages = items(this.variable('messages'));
+    const sent = messages.filter((message) => !this.#network.includes(message)).sort(compare);
+    this.#network = [...sent, ...this.#network.filter((message) => messages.includes(message))];
+  }
+
+  #inputOf({
+    action,
+    server,
+    peer = server,
+    age = 0,
+    changed = [],
+  }: ScriptedMove): Value | undefined {
+    if (action === 'ChangeServers') return serversValue(changed);
+    if (action === 'ClientRequest') return modelValueOf(`v${this.#commands + 1}`);
+    if (action === 'TakeSnapshot') return age;
+    if (action !== 'Handle' && action !== 'Lose') return modelValueOf(peer);
+    return this.#network.filter(
+      (message) =>
+        nameOf(field(message, 'from')) === peer && nameOf(field(message, 'to')) === server,
+    )[age];
+  }
+}
+
+/** Removes moves for as long as the script still shows what it is meant to show. */
+export function shrunk(script: MoveScript, shows: (script: MoveScript) => boolean): MoveScript {
+  const { initial } = script;
+  let { moves } = script;
+  for (let size = Math.ceil(moves.length / 2); size > 0; size = size > 4 ? size >> 1 : size - 1) {
+    for (let from = moves.length - size; from >= 0; from -= size > 4 ? size : 1) {
+      const fewer = moves.toSpliced(from, size);
+      if (fewer.length < moves.length && shows({ initial, moves: fewer })) moves = fewer;
+    }
+  }
+  return { initial, moves };
+}

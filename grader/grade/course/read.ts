@@ -1,0 +1,166 @@
+/** Reads a course file. The ids of scenarios are checked later, when the private ones are known, see `apply.ts`. */
+import { readFile } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import type { Lab } from '../../run/lab.ts';
+import type { FileContent } from '../../trace/saved-json.ts';
+import {
+  type Course,
+  type CourseColumn,
+  CourseError,
+  type CourseLab,
+  type CourseLatePolicy,
+} from './course.ts';
+import { shapeOf, type WrittenCourse, type WrittenLab, type WrittenList } from './shape.ts';
+import { CourseSource, type KeyPath } from './source.ts';
+
+/** A text in the file, and where it stands. */
+type Written = readonly [text: string, path: KeyPath];
+
+/**
+ * @param known - All labs of the kit. An optional one counts only if the file names it.
+ * @throws CourseError with the file, the line and the cause.
+ */
+export async function readCourse(file: string, known: readonly Lab[]): Promise<Course> {
+  const content = await readFile(file).catch(({ code }: NodeJS.ErrnoException) => {
+    throw new CourseError(`Cannot read ${file} (${code}). To write one: npx raft-lab course init`);
+  });
+  return parseCourse(content, file, known);
+}
+
+/** See {@link readCourse}. */
+export function parseCourse(content: FileContent, file: string, known: readonly Lab[]): Course {
+  const source = new CourseSource(content, file);
+  const written = shapeOf(source);
+  const ids = known.map(({ id }) => id);
+  const usual = known.filter(({ isOptional }) => !isOptional).map(({ id }) => id);
+  const labs = labsIn(source, written.labs ?? usual, ids);
+  const counting = labs.map(({ id }) => id);
+  return {
+    file,
+    labs,
+    safetyCap: written.safetyCap ?? null,
+    late: lateIn(source, written, counting),
+    columns: columnsIn(source, written, counting),
+  };
+}
+
+function labsIn(
+  source: CourseSource,
+  written: NonNullable<WrittenCourse['labs']>,
+  known: readonly string[],
+): readonly CourseLab[] {
+  const entries: readonly [string, string | WrittenLab | null][] = Object.entries(written);
+  if (entries.length === 0) source.refuse(['labs'], '"labs" names no lab.');
+  const named = entries.map(
+    ([key, lab]): Written => [typeof lab === 'string' ? lab : key, ['labs', key]],
+  );
+  const ids = labIds(source, named, known);
+  const labs = entries.map(([key, lab], at) => ({
+    id: ids[at] ?? key,
+    ...labIn(source, ['labs', key], typeof lab === 'string' ? {} : (lab ?? {})),
+  }));
+  return labs.sort((one, other) => known.indexOf(one.id) - known.indexOf(other.id));
+}
+
+function labIn(source: CourseSource, path: KeyPath, lab: WrittenLab): Omit<CourseLab, 'id'> {
+  const weights = Object.entries(lab.weights ?? {});
+  const drop = itemsOf(lab.drop, [...path, 'drop']);
+  const named = [...weights.map(([id]): Written => [id, [...path, 'weights', id]]), ...drop];
+  refuseTwice(source, named, 'Give a scenario one weight, or drop it.');
+  return {
+    title: lab.title?.trim().replace(/[\s\p{Cc}]+/gu, ' ') ?? null,
+    weight: lab.weight ?? 1,
+    due: lab.due === undefined ? null : dueIn(source, [lab.due, [...path, 'due']]),
+    weights: Object.fromEntries(weights),
+    drop: drop.map(([id]) => id),
+    privateFiles: itemsOf(lab.private, [...path, 'private']).map(([file, at]) => ({
+      path: resolve(dirname(source.file), file.replaceAll('\\', '/')),
+      place: source.placeOf(at),
+    })),
+    withheld: lab.withheld ?? 0,
+    place: source.placeOf(path),
+    places: Object.fromEntries(named.map(([id, at]) => [id, source.placeOf(at)])),
+  };
+}
+
+const TIME =
+  /^(\d{4}-\d\d-\d\d)(?:[T ]+(\d\d:\d\d)(:\d\d)?(?:\.0+)?)? *(?:(Z|UTC)|([+-]\d\d)(?::?(\d\d))?)?$/i;
+
+/** Returns the time in the form `2026-11-30T23:59:00+01:00`. */
+function dueIn(source: CourseSource, [text, path]: Written): string {
+  const refuse = (cause: string): never =>
+    source.refuse(path, `the due date "${text}" ${cause}. Write it like 2026-11-30T23:59:00+01:00`);
+  const [, day, clock, seconds = ':00', utc, hours, minutes = '00'] =
+    TIME.exec(text) ?? refuse('is in another notation');
+  if (clock === undefined) refuse('has no time of day and no time zone');
+  if ((utc ?? hours) === undefined) refuse('has no time zone');
+  const time = `${day}T${clock}${seconds}${utc === undefined ? `${hours}:${minutes}` : 'Z'}`;
+  // `Date` moves February 30 into March.
+  const exists =
+    !Number.isNaN(Date.parse(time)) && new Date(`${day}`).toJSON().startsWith(`${day}`);
+  return exists ? time : refuse('does not exist');
+}
+
+function lateIn(
+  source: CourseSource,
+  { late }: WrittenCourse,
+  counting: readonly string[],
+): CourseLatePolicy | null {
+  if (late == null) return null;
+  const extensions = Object.entries(late.extensions ?? {}).map(([name, days]) => {
+    if (typeof days === 'number') return [name, days] as const;
+    const named = Object.keys(days).map((id): Written => [id, ['late', 'extensions', name, id]]);
+    const ids = labIds(source, named, counting);
+    return [
+      name,
+      Object.fromEntries(Object.values(days).map((one, at) => [ids[at], one])),
+    ] as const;
+  });
+  const defaults = { graceMinutes: 0, freeDays: 0, daysMax: Number.MAX_SAFE_INTEGER };
+  return { ...defaults, ...late, extensions: Object.fromEntries(extensions) };
+}
+
+function columnsIn(
+  source: CourseSource,
+  { gradebook }: WrittenCourse,
+  counting: readonly string[],
+): readonly CourseColumn[] {
+  const columns = gradebook ?? [];
+  const names = columns.map(({ column }, at): Written => [column, ['gradebook', `${at}`]]);
+  refuseTwice(source, names, 'List all its labs in one place.');
+  return columns.map(({ column, points = null, labs }, at) => {
+    const named = itemsOf(labs, ['gradebook', `${at}`, 'labs']);
+    return {
+      column,
+      points,
+      labs: named.length === 0 ? counting : labIds(source, named, counting),
+    };
+  });
+}
+
+/** Returns the ids in upper case. Refuses those that are not among the known ones. */
+function labIds(
+  source: CourseSource,
+  named: readonly Written[],
+  known: readonly string[],
+): readonly string[] {
+  refuseTwice(source, named, 'Keep one.');
+  return named.map(
+    ([text, path]) =>
+      known.find((id) => id === text.toUpperCase()) ??
+      source.refuse(path, `"${text}" is not one of the labs ${known.join(', ')}.`),
+  );
+}
+
+function refuseTwice(source: CourseSource, named: readonly Written[], advice: string): void {
+  const seen = new Set<string>();
+  for (const [text, path] of named) {
+    if (seen.has(text.toUpperCase())) source.refuse(path, `"${text}" appears twice. ${advice}`);
+    seen.add(text.toUpperCase());
+  }
+}
+
+function itemsOf(list: WrittenList | undefined, path: KeyPath): readonly Written[] {
+  if (typeof list === 'string') return list === '' ? [] : [[list, path]];
+  return (list ?? []).map((item, at) => [item, [...path, `${at}`]]);
+}

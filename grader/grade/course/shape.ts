@@ -1,0 +1,108 @@
+/** Checks a course file against course.schema.json, and puts the first mistake into words. */
+import { Ajv, type ErrorObject } from 'ajv';
+import { didYouMean } from '../../run/report/similar-words.ts';
+import { isRecord } from '../../trace/json.ts';
+import { OWN_SCHEMA } from '../../trace/schemas.ts';
+import schema from './course.schema.json' with { type: 'json' };
+import type { CourseLatePolicy } from './course.ts';
+import type { CourseSource } from './source.ts';
+
+/** A list, or its only item. */
+export type WrittenList = readonly string[] | string | null;
+
+export interface WrittenLab {
+  readonly title?: string;
+  readonly weight?: number;
+  readonly due?: string;
+  readonly weights?: Readonly<Record<string, number>> | null;
+  readonly drop?: WrittenList;
+  readonly private?: WrittenList;
+  readonly withheld?: number;
+}
+
+export interface WrittenCourse {
+  readonly labs?: Readonly<Record<string, WrittenLab | null>> | readonly string[];
+  readonly safetyCap?: number;
+  readonly late?: (Partial<CourseLatePolicy> & Pick<CourseLatePolicy, 'percentPerDay'>) | null;
+  readonly gradebook?:
+    | readonly { readonly column: string; readonly points?: number; readonly labs?: WrittenList }[]
+    | null;
+}
+
+const TYPES: Readonly<Record<string, string>> = {
+  number: 'a number such as 2 or 0.5',
+  integer: 'a whole number',
+  string: 'a text',
+  array: 'a list',
+  object: 'indented lines of the form "key: value"',
+};
+
+const ajv = new Ajv({
+  ...OWN_SCHEMA,
+  coerceTypes: true,
+  allowUnionTypes: true,
+  allErrors: true,
+  verbose: true,
+});
+
+/** Returns the data of the file, with numbers where the schema has numbers. */
+export function shapeOf(source: CourseSource): WrittenCourse {
+  const { data } = source;
+  if (!isRecord(data) || !('version' in data)) {
+    source.refuse([], 'the line "version: 1" is missing. For an example: npx raft-lab course init');
+  }
+  if (Number(data['version']) !== 1) {
+    source.refuse(['version'], 'this kit reads only course files with "version: 1".');
+  }
+  // Ajv compiles a schema only once.
+  const fits = ajv.compile<WrittenCourse>(schema);
+  if (fits(data)) return data;
+  const errors = fits.errors ?? [];
+  // A misspelled key is also a missing one.
+  const error = errors.find(({ keyword }) => keyword === 'additionalProperties') ?? errors[0];
+  if (error === undefined) throw new Error('a course file was refused without a cause');
+  const keys = error.instancePath.split('/').slice(1);
+  const path = keys.map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
+  const { additionalProperty: unknown } = error.params;
+  if (unknown !== undefined) source.refuse([...path, unknown], unknownKey(unknown, error));
+  const [top, key = ''] = path;
+  if (top === 'labs' && path.length === 2 && isKey(key)) {
+    source.refuse(path, `"${key}" is not a lab. Check its indentation.`);
+  }
+  if (top === 'labs' && error.schemaPath.endsWith('labs/items/type')) {
+    source.refuse(path, `"labs" must be ${TYPES['object']}, such as "2A:", without dashes.`);
+  }
+  const name = path.findLast((key) => !/^\d+$/.test(key));
+  return source.refuse(path, `"${name}" ${complaintOf(error)}.`);
+}
+
+function unknownKey(key: string, { parentSchema }: ErrorObject): string {
+  const known = Object.keys(parentSchema?.['properties'] ?? {});
+  const advice = isKey(key) ? ' Check its indentation.' : didYouMean(key, known);
+  return `the key "${key}" is unknown here.${advice} Keys: ${known.join(', ')}.`;
+}
+
+/** True if the schema has this key at any level. */
+function isKey(key: string): boolean {
+  return JSON.stringify(schema).includes(`"${key}":{"description"`);
+}
+
+function complaintOf({ keyword, params, data, message }: ErrorObject): string {
+  if (data === '' || keyword === 'minItems') return 'has no value';
+  const found = typeof data === 'object' ? '' : `, not "${data}"`;
+  const { type, limit, missingProperty } = params;
+  switch (keyword) {
+    case 'type':
+      return `must be ${TYPES[[type].flat()[0]]}${found}`;
+    case 'required':
+      return `needs the key "${missingProperty}"`;
+    case 'minimum':
+      return `must be at least ${limit}${found}`;
+    case 'exclusiveMinimum':
+      return `must be more than ${limit}${found}`;
+    case 'maximum':
+      return `must be at most ${limit}${found}`;
+    default:
+      return message ?? 'is not valid';
+  }
+}

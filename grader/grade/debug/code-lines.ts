@@ -1,0 +1,57 @@
+/** Names the lines of a Raft behind a failure, see `step-lines.ts`. */
+import type { Raft } from '../../../skeleton/contract/index.ts';
+import { ReplayedServer } from '../../run/replay.ts';
+import type { Subject } from '../../run/subject.ts';
+import type { Recording } from '../../run/verdict.ts';
+import { handlerOf } from '../../trace/handler.ts';
+import type { Recorded } from '../../trace/lines.ts';
+import { isLoaded } from '../sandbox/load.ts';
+import { type HandlerEvent, isHandlerEvent, type RepeatableCall } from './repeat-step.ts';
+import { EXPLAINED_VERDICTS, linesBehind, type StepToExplain } from './step-lines.ts';
+import { kindOfEffect, type SuspectStep, suspectOf } from './suspect.ts';
+
+/** Returns up to three sentences about a failed run; none if nothing is known. */
+export function codeLines(
+  subject: Subject,
+  recorded: Recorded,
+  alive = (): void => {},
+): readonly string[] {
+  const { events, ended } = recorded;
+  if (!isLoaded(subject) || !ended || !EXPLAINED_VERDICTS.includes(ended.verdict)) return [];
+  const suspect = suspectOf(events, ended);
+  const last = suspect?.event ?? events.findLast(isHandlerEvent);
+  if (last === undefined) return [];
+  const calls = raftCalls(recorded, ({ server, n }) => server === last.server && n <= last.n);
+  return linesBehind(
+    subject,
+    { exported: 'raft', calls, suspect: suspect && told(suspect) },
+    alive,
+  );
+}
+
+/** The calls of handlers in a run. */
+export function raftCalls(
+  { run, events }: Recording,
+  isWanted: (event: HandlerEvent) => boolean = () => true,
+): readonly RepeatableCall<{ readonly raft: Raft }>[] {
+  const servers = new Map(run.servers.map((id, place) => [id, new ReplayedServer(run, id, place)]));
+  return events
+    .filter(isHandlerEvent)
+    .filter(isWanted)
+    .flatMap((event) => {
+      const server = servers.get(event.server);
+      if (server === undefined) return [];
+      const isStep = event.kind === 'step';
+      const again = (subject: Subject) =>
+        isStep ? server.step(event, subject) : server.call(event, subject);
+      return [{ n: event.n, step: isStep ? event : null, isCut: isStep && event.crashed, again }];
+    });
+}
+
+function told({ event, path, remark }: SuspectStep): StepToExplain {
+  const made = event.kind === 'step' && path?.[0] === 'effects' && event.effects[Number(path[1])];
+  const effect = made
+    ? `its ${made.type === 'send' ? kindOfEffect(made) : `\`${made.type}\``}`
+    : undefined;
+  return { n: event.n, handler: handlerOf(event.input), path, effect, remark };
+}

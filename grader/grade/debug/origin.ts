@@ -1,0 +1,130 @@
+/**
+ * Follows a value back through the probes of one handler call: from the field that holds it, through variables and
+ * arguments, to the functions that returned it. It stops where the code computes something.
+ */
+import type { AnyNode } from 'acorn';
+import { isRecord } from '../../trace/json.ts';
+import type { ProbeHit } from './probed-code.ts';
+import type { ProbeSite } from './probes.ts';
+
+/** The keys that lead from a step to one of its parts, such as `effects`, `2`, `message`, `term`. */
+export type StepPath = readonly string[];
+
+export interface ValueOrigin {
+  /** The place that set the field of the state, or made the effect. */
+  readonly made: ProbeSite;
+  /** The other places through which the value came, the nearest first. */
+  readonly sources: readonly ProbeSite[];
+}
+
+/** Returns `null` if the call did not set that part of its step, but kept it. */
+export function originOf(hits: readonly ProbeHit[], path: StepPath): ValueOrigin | null {
+  const step = hits.findLast(({ site }) => site.use.kind === 'return')?.value;
+  const valueAt = (length: number): unknown => path.slice(0, length).reduce(fieldOf, step);
+  if (path[0] === 'state') {
+    const at = firstSetting(hits, path[1] ?? '', valueAt(2));
+    const made = hits[at]?.site;
+    return made === undefined ? null : { made, sources: sourcesOf(hits, at, made) };
+  }
+  const effect = valueAt(2);
+  if (!isRecord(effect)) return null;
+  const made = hits.find(({ site, value }) => value === effect && !isConstructor(site))?.site;
+  if (made === undefined) return null;
+  const at = settingIn(hits, valueAt(path.length - 1), path.at(-1) ?? '');
+  return { made, sources: sourcesOf(hits, at, made) };
+}
+
+/** Reads a field without calling a getter. */
+function fieldOf(owner: unknown, key: string): unknown {
+  if (typeof owner !== 'object' || owner === null) return undefined;
+  return Object.getOwnPropertyDescriptor(owner, key)?.value;
+}
+
+/** The first hit that gave this value to a field of this name. `log: state.log` only copies. */
+function firstSetting(hits: readonly ProbeHit[], name: string, wanted: unknown): number {
+  return hits.findIndex(({ site: { use, node }, value }) => {
+    const isCopy = node.type === 'MemberExpression' && isNamed(node.property, name);
+    return use.kind === 'field' && use.name === name && Object.is(value, wanted) && !isCopy;
+  });
+}
+
+/** The hit that set a field in the literal that made this object. */
+function settingIn(hits: readonly ProbeHit[], owner: unknown, name: string): number {
+  const made = hits.findIndex(({ value }) => value === owner);
+  const literal = hits[made]?.site.node;
+  return lastBefore(hits, made, ({ site: { use }, value }) => {
+    const isField = use.kind === 'field' && use.owner === literal && use.name === name;
+    return isField && Object.is(value, fieldOf(owner, name));
+  });
+}
+
+/** True inside a function such as `send`, which only wraps its arguments. Its caller is the place to look at. */
+function isConstructor({ within }: ProbeSite): boolean {
+  const body = within?.node.body;
+  const [only, ...others] = body?.type === 'BlockStatement' ? body.body : [];
+  const result = only?.type === 'ReturnStatement' && others.length === 0 ? only.argument : body;
+  if (result?.type !== 'ObjectExpression') return false;
+  return result.properties.some((one) => one.type === 'Property' && isNamed(one.key, 'type'));
+}
+
+/** The `return`s through which the value of a hit came. Without any, the place that computed it. */
+function sourcesOf(
+  hits: readonly ProbeHit[],
+  start: number,
+  made: ProbeSite,
+): readonly ProbeSite[] {
+  const chain: ProbeSite[] = [];
+  for (let at = start; at >= 0; at = previous(hits, at)) chain.push((hits[at] as ProbeHit).site);
+  const returns = chain.filter(({ use }) => use.kind === 'return');
+  const shown = returns.length > 0 ? returns : chain.slice(-1);
+  const lineOf = ({ place }: ProbeSite): string => `${place.file}:${place.line}`;
+  return shown.filter(
+    (site, at) => ![made, ...shown.slice(0, at)].map(lineOf).includes(lineOf(site)),
+  );
+}
+
+/** The hit from which this one got its value; -1 if it computed the value. */
+function previous(hits: readonly ProbeHit[], at: number): number {
+  const { site, value } = hits[at] as ProbeHit;
+  const { node } = site;
+  if (node.type === 'Identifier') {
+    const last = lastBefore(hits, at, (hit) => binds(hit.site, node.name, site));
+    // `index++` has no probe.
+    return Object.is(hits[last]?.value, value) ? last : -1;
+  }
+  const before = hits[at - 1]?.site;
+  if (node.type === 'ConditionalExpression') return before?.use.kind === 'branch' ? at - 1 : -1;
+  const callee = calleeOf(node);
+  const isResult = before?.use.kind === 'return' && before.within?.id.name === callee;
+  return callee !== null && isResult ? at - 1 : -1;
+}
+
+/** True if a site gives a value to the variable or parameter that `reader` reads. */
+function binds({ use, within }: ProbeSite, name: string, reader: ProbeSite): boolean {
+  if (use.kind === 'variable') return use.name === name && within?.node === reader.within?.node;
+  if (use.kind !== 'argument' || use.callee !== reader.within?.id.name) return false;
+  return isNamed(reader.within.node.params[use.position], name);
+}
+
+/** The function in `f(x)` and in `f(x)?.field`. */
+function calleeOf(node: AnyNode): string | null {
+  if (node.type === 'ChainExpression') return calleeOf(node.expression);
+  if (node.type === 'MemberExpression') return node.computed ? null : calleeOf(node.object);
+  return node.type === 'CallExpression' && node.callee.type === 'Identifier'
+    ? node.callee.name
+    : null;
+}
+
+function isNamed(node: AnyNode | undefined, name: string): boolean {
+  return node?.type === 'Identifier' && node.name === name;
+}
+
+function lastBefore(
+  hits: readonly ProbeHit[],
+  end: number,
+  test: (hit: ProbeHit) => boolean,
+): number {
+  let at = end - 1;
+  while (at >= 0 && !test(hits[at] as ProbeHit)) at--;
+  return Math.max(at, -1);
+}

@@ -1,0 +1,118 @@
+/** A submission that runs with probes, under the same protection as the original. */
+import type { Subject } from '../../run/subject.ts';
+import { EXPORTS_NAME, type Guarded, instrument, unusedStart } from '../sandbox/instrument.ts';
+import { type CodeSubject, compiled, type LoadedCode } from '../sandbox/load.ts';
+import { type ModuleVariable, type ProbeSite, withProbes } from './probes.ts';
+import { ParsedBundle } from './program.ts';
+
+/** A probe that ran, with the value of its expression. */
+export interface ProbeHit {
+  readonly site: ProbeSite;
+  readonly value: unknown;
+}
+
+/** One start of a server or a client. */
+export type ProbedServer<Handlers> = ReturnType<CodeSubject<Handlers>['boot']> & ModuleReader;
+
+interface ModuleReader {
+  /** The value of each module variable as text. */
+  variables(): readonly string[];
+}
+
+/** The data that all servers share with the engine. */
+interface ProbeRecords {
+  /** 1 for each site that has run. */
+  readonly ran: number[];
+  /** Sites and their values, alternating. */
+  readonly log: unknown[];
+}
+
+/** The maximum length of the log of one call. A log of 600 entries needs a tenth of it. */
+const LOG_MAX = 400_000;
+/** The maximum number of values that are read from one module variable. */
+const VALUES_MAX = 10_000;
+
+/** Wraps a bundle's code. `text` runs inside too, because reading a variable can call the submission's getters. */
+function withRecorder(code: string, probe: string, count: number, logMax: number): string {
+  return `(()=>{
+    const ${probe} = (() => {
+      const records = { ran: Array(${count}).fill(0), log: [] }, { ran, log } = records;
+      const probe = (site, value) => {
+        ran[site] = 1;
+        if (log.length < ${logMax}) log.push(site, value);
+        return value;
+      };
+      const text = (read) => {
+        let left = ${VALUES_MAX};
+        const plain = (_, value) => {
+          if (--left < 0) return undefined;
+          return value instanceof Set || value instanceof Map ? [...value] : value;
+        };
+        try { return String(JSON.stringify(read(), plain)); } catch { return ''; }
+      };
+      let readers;
+      probe.variable = (at, read) => { readers[at] = read; };
+      probe.around = (factory) => () => {
+        const own = (readers = []);
+        return { ...factory(), records, variables: () => own.map(text) };
+      };
+      return probe;
+    })();
+    return ${probe}.around(${code})})()`;
+}
+
+export class ProbedCode<Handlers = object> implements CodeSubject<Handlers> {
+  readonly parsed: ParsedBundle;
+  readonly sites: readonly ProbeSite[];
+  readonly variables: readonly ModuleVariable[];
+  readonly explain: Subject['explain'];
+  readonly #factory: () => Guarded & ModuleReader & { records: ProbeRecords };
+  readonly #handlersIn: LoadedCode<Handlers>['handlersIn'];
+  readonly #records: ProbeRecords;
+
+  /** @param logs - Keeps the values of the last call, for {@link hits}. */
+  constructor(loaded: LoadedCode<Handlers>, { logs }: { readonly logs: boolean }) {
+    const { bundle, confined, explain } = loaded;
+    this.#handlersIn = loaded.handlersIn;
+    this.parsed = new ParsedBundle(bundle);
+    const probe = `${unusedStart(this.parsed.script)}probe`;
+    const { script, sites, variables } = withProbes(this.parsed, probe);
+    const guarded = instrument(script, EXPORTS_NAME).code;
+    const code = withRecorder(guarded, probe, sites.length, logs ? LOG_MAX : 0);
+    this.sites = sites;
+    this.variables = variables;
+    // The probes have moved the code, so a stack trace would name wrong lines.
+    this.explain = (thrown) => ({ ...explain(thrown), where: null });
+    this.#factory = compiled({ ...bundle, code }, confined).factory as () => never;
+    this.#records = this.#factory().records;
+  }
+
+  boot(): ProbedServer<Handlers> {
+    const guarded = this.#factory();
+    const { log } = this.#records;
+    return {
+      ...this.#handlersIn(guarded),
+      beginCall() {
+        log.length = 0;
+        return guarded.beginCall();
+      },
+      endCall: guarded.endCall,
+      variables: guarded.variables,
+    };
+  }
+
+  /** True if a site has run in any server. */
+  hasRun(site: number): boolean {
+    return this.#records.ran[site] === 1;
+  }
+
+  /** The probes of the last call, in order; `null` if there were too many. */
+  hits(): readonly ProbeHit[] | null {
+    const { log } = this.#records;
+    if (log.length >= LOG_MAX) return null;
+    return Array.from({ length: log.length / 2 }, (_, at) => ({
+      site: this.sites[log[2 * at] as number] as ProbeSite,
+      value: log[2 * at + 1],
+    }));
+  }
+}

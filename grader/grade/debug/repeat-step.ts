@@ -1,0 +1,153 @@
+/**
+ * Repeats the steps of one server or client with probes, up to a chosen step.
+ *
+ * A handler is a function of its arguments. If freshly loaded code gives another result for the same arguments, the
+ * submission keeps state outside the state.
+ */
+import type { Environment } from '../../../skeleton/contract/index.ts';
+import type { FaultEvent, StepEvent, TraceEvent } from '../../trace/event.ts';
+import { sameJson } from '../../trace/json.ts';
+import type { CodeSubject } from '../sandbox/load.ts';
+import type { ProbedCode, ProbedServer, ProbeHit } from './probed-code.ts';
+import type { ModuleVariable } from './probes.ts';
+
+/** An event in which a handler of a Raft was called. */
+export type HandlerEvent = StepEvent | FaultEvent;
+
+export function isHandlerEvent(event: TraceEvent): event is HandlerEvent {
+  return event.kind === 'step' || event.kind === 'fault';
+}
+
+interface AnyStep {
+  readonly state: unknown;
+  readonly effects: readonly { readonly type: string }[];
+}
+
+/** A recorded call of a handler. */
+export interface RepeatableCall<Handlers> {
+  /** The number of its event. */
+  readonly n: number;
+  /** `null` if the handler failed. */
+  readonly step: AnyStep | null;
+  /** True if a crash has cut its effects short. */
+  readonly isCut?: boolean | undefined;
+  /** Gives the recorded input to the code. The calls before it must have been repeated. */
+  again(subject: CodeSubject<Handlers>): AnyStep | Error;
+}
+
+export interface RepeatedStep {
+  readonly hits: readonly ProbeHit[];
+  /** The last step that depends on state outside the state. */
+  readonly outside: OutsideState | null;
+}
+
+export interface OutsideState {
+  readonly n: number;
+  readonly hits: readonly ProbeHit[];
+  /** The module variables that had lost their first value before the step. */
+  readonly changed: readonly ModuleVariable[];
+}
+
+/** The number of steps, counted from the last one, that are also given to fresh code. */
+const FRESH_STEPS = 100;
+
+/** A handler call with everything that is needed to repeat it. */
+interface HeardCall {
+  readonly name: string;
+  /** Without `env`. */
+  readonly args: readonly unknown[];
+  readonly env: Environment;
+  readonly randoms: number[];
+}
+
+/**
+ * Returns `null` if a step does not repeat as it was recorded.
+ *
+ * @param exported - The export whose handlers are called, such as `raft`.
+ */
+export function repeatStep<Handlers extends object>(
+  code: ProbedCode<Handlers>,
+  { exported, calls }: { exported: keyof Handlers; calls: readonly RepeatableCall<Handlers>[] },
+  alive: () => void,
+): RepeatedStep | null {
+  const heard: { booted?: ProbedServer<Handlers>; call?: HeardCall } = {};
+  const subject: CodeSubject<Handlers> = {
+    explain: code.explain,
+    boot() {
+      const booted = code.boot();
+      heard.booted = booted;
+      const handlers = listening(booted[exported] as object, (call) => {
+        heard.call = call;
+      });
+      return { ...booted, [exported]: handlers };
+    },
+  };
+  let repeated: RepeatedStep = { hits: [], outside: null };
+  for (const [at, { n, step, isCut, again }] of calls.entries()) {
+    alive();
+    const isLate = at >= calls.length - FRESH_STEPS;
+    const variables = isLate ? (heard.booted?.variables() ?? []) : [];
+    const now = again(subject);
+    if (!(now instanceof Error ? step === null : isSameStep(step, now))) return null;
+    if (!isLate) continue;
+    const hits = code.hits() ?? [];
+    repeated = { ...repeated, hits };
+    if (step === null || isCut || heard.call === undefined) continue;
+    const fresh = code.boot();
+    const first = fresh.variables();
+    fresh.beginCall();
+    if (givesSameStep(fresh[exported] as object, heard.call, step)) continue;
+    const changed = code.variables.filter((_, one) => variables[one] !== first[one]);
+    repeated = { hits, outside: { n, hits, changed } };
+  }
+  return repeated;
+}
+
+type AnyHandler = (...args: unknown[]) => AnyStep;
+
+/** Tells a listener about each call, and collects the random numbers that it draws. */
+function listening(handlers: object, hear: (call: HeardCall) => void): object {
+  const entries = Object.entries(handlers).map(([name, handler]: [string, AnyHandler]) => {
+    const heard: AnyHandler = (...all) => {
+      const call: HeardCall = {
+        name,
+        args: all.slice(0, -1),
+        env: all.at(-1) as Environment,
+        randoms: [],
+      };
+      hear(call);
+      const random = (): number => {
+        const number = call.env.random();
+        call.randoms.push(number);
+        return number;
+      };
+      return handler(...call.args, withRandom(call.env, random));
+    };
+    return [name, heard];
+  });
+  return Object.fromEntries(entries);
+}
+
+function withRandom(env: Environment, random: () => number): Environment {
+  return Object.freeze({ ...env, random: Object.freeze(random) });
+}
+
+function givesSameStep(fresh: object, call: HeardCall, step: AnyStep): boolean {
+  const handler: AnyHandler = Reflect.get(fresh, call.name);
+  const randoms = [...call.randoms];
+  const env = withRandom(call.env, () => randoms.shift() ?? 0);
+  try {
+    return isSameStep(step, handler(...call.args, env));
+  } catch {
+    return false;
+  }
+}
+
+/** Notes do not count, because a counter for debugging harms nobody. */
+function isSameStep(recorded: AnyStep | null, step: AnyStep): boolean {
+  if (recorded === null) return false;
+  const [was, is] = [recorded, step].map(({ effects }) =>
+    effects.filter(({ type }) => type !== 'note'),
+  );
+  return sameJson(recorded.state, step.state) && sameJson(was, is);
+}

@@ -1,0 +1,177 @@
+/** Chooses the step of a failed run to look at, and the part of its result that the broken rule is about. */
+import type { Effect } from '../../../skeleton/contract/index.ts';
+import { sleepers } from '../../run/report/timers.ts';
+import type { RunEnding, StepEvent, TraceEvent } from '../../trace/event.ts';
+import { sameJson } from '../../trace/json.ts';
+import { diskAfter, emptyDisk } from '../../trace/log.ts';
+import type { StepPath } from './origin.ts';
+import { type HandlerEvent, isHandlerEvent } from './repeat-step.ts';
+import type { StepToExplain } from './step-lines.ts';
+
+export interface SuspectStep extends Pick<StepToExplain, 'path' | 'remark'> {
+  readonly event: HandlerEvent;
+}
+
+const VOTE = ['RequestVoteResponse.voteGranted', 'state.votedFor'];
+const ACK = ['AppendEntriesResponse.matchIndex', 'InstallSnapshotResponse.matchIndex'];
+
+/**
+ * The parts that each rule is about: fields of the state, of a message or of another effect. A part whose field the
+ * verdict names comes first. Otherwise the first one that the step has changed or made counts. The field `type` stands
+ * for the whole effect.
+ */
+export const PARTS: Readonly<Record<string, readonly string[]>> = {
+  'append-consistency': ['AppendEntriesResponse.success', 'state.log'],
+  'apply-order': ['apply.entry', 'state.lastApplied'],
+  'client-answers': ['accepted.index', 'rejected.leaderId'],
+  'commit-rule': ['state.commitIndex'],
+  'election-safety': ['state.role'],
+  'follower-commit': ['state.commitIndex'],
+  'honest-acks': ACK,
+  'honest-requests': [
+    ...['entries', 'prevLogTerm', 'leaderCommit'].map((field) => `AppendEntriesRequest.${field}`),
+    'RequestVoteRequest.type',
+    'InstallSnapshotRequest.snapshot',
+  ],
+  'keeps-a-timer': ['cancelTimer.type'],
+  'leader-append-only': ['state.log'],
+  'leader-completeness': ['state.role'],
+  'leader-has-quorum': ['state.role'],
+  'log-changes': ['state.log'],
+  'log-matching': ['state.log'],
+  monotonic: ['state.currentTerm', 'state.votedFor', 'state.commitIndex', 'state.lastApplied'],
+  'one-change-under-way': ['state.log'],
+  'one-server-at-a-time': ['state.log'],
+  'one-vote-per-term': VOTE,
+  'only-leaders-append': ['AppendEntriesRequest.type', 'InstallSnapshotRequest.type', 'state.log'],
+  'response-answers-request': ACK,
+  snapshots: ['state.snapshot', 'restore.snapshot'],
+  'stale-messages': ['state.role', 'state.votedFor'],
+  'state-machine-safety': ['apply.entry'],
+  'up-to-date-votes': VOTE,
+};
+
+/** Returns `null` if no step stands out, as in most runs without progress. */
+export function suspectOf(events: readonly TraceEvent[], ended: RunEnding): SuspectStep | null {
+  const steps = events.filter((event) => event.kind === 'step');
+  if (ended.verdict === 'no progress') return sleeperIn(events) ?? ignoredIn(steps);
+  const event = events.findLast(isHandlerEvent);
+  if (event === undefined || !['wrong', 'crashed'].includes(ended.verdict)) return null;
+  if (event.kind === 'fault') return { event, path: invalidPartIn(ended.text) };
+  if (ended.rule?.id === 'durability') return unpersistedIn(steps, event);
+  if (ended.verdict === 'crashed') return { event, path: strayMessage(event, ended.text) };
+  if (ended.rule?.id === 'message-term') return { event, path: otherTerm(event) };
+  const parts = PARTS[ended.rule?.id ?? ''] ?? [];
+  const named = parts.filter((part) => ended.text.includes(` ${part.split('.')[1]} `));
+  const paths = [...named, ...parts].map((part) => pathOf(part, event));
+  return { event, path: paths.find((path) => path !== null) ?? null };
+}
+
+/** The part of a step that the text of a verdict calls invalid. */
+export function invalidPartIn(text: string): StepPath | null {
+  const [, path] = /returned an invalid (?:state|effect): ([\w.[\]]+)/.exec(text) ?? [];
+  return path?.match(/\w+/g) ?? null;
+}
+
+function pathOf(part: string, { before, state, effects }: StepEvent): StepPath | null {
+  const [owner = '', field = ''] = part.split('.');
+  if (owner === 'state') {
+    const isKept = sameJson(Reflect.get(before ?? {}, field), Reflect.get(state, field));
+    return isKept ? null : [owner, field];
+  }
+  const at = effects.findIndex((effect) => kindOfEffect(effect) === owner);
+  if (at < 0) return null;
+  const path = ['effects', `${at}`];
+  // Of several effects of a kind, any could be the wrong one, so a value is followed only if all have it.
+  const isAlike = (effect: Effect): boolean =>
+    kindOfEffect(effect) !== owner ||
+    sameJson(partOf(effect, field), partOf(effects[at] as Effect, field));
+  if (field === 'type' || !effects.every(isAlike)) return path;
+  return [...path, ...(effects[at]?.type === 'send' ? ['message'] : []), field];
+}
+
+function partOf(effect: Effect, field: string): unknown {
+  return Reflect.get(effect.type === 'send' ? effect.message : effect, field);
+}
+
+/** The type of a message, or of another effect. */
+export function kindOfEffect(effect: Effect): string {
+  return effect.type === 'send' ? effect.message.type : effect.type;
+}
+
+/** The message to a server that does not exist. */
+function strayMessage({ effects }: StepEvent, text: string): StepPath | null {
+  const at = effects.findIndex(
+    (effect) => effect.type === 'send' && text.includes(`to ${JSON.stringify(effect.message.to)}`),
+  );
+  return at < 0 ? null : ['effects', `${at}`, 'message', 'to'];
+}
+
+/** The first message that does not have the server's term. */
+function otherTerm({ effects, state }: StepEvent): StepPath | null {
+  const at = effects.findIndex(
+    (one) => one.type === 'send' && one.message.term !== state.currentTerm,
+  );
+  return at < 0 ? null : ['effects', `${at}`, 'message', 'term'];
+}
+
+/** The step that changed a field which is still not on the disk. If it got there too late, the first message. */
+function unpersistedIn(all: readonly StepEvent[], last: StepEvent): SuspectStep {
+  const steps = all.filter(({ server }) => server === last.server);
+  const disk = diskAfter(
+    emptyDisk,
+    steps.flatMap(({ effects }) => effects),
+  );
+  const fields = ['currentTerm', 'votedFor', 'snapshot', 'log'] as const;
+  const field = fields.find((name) => !sameJson(disk[name], last.state[name]));
+  const event = field && steps.findLast((step) => pathOf(`state.${field}`, step) !== null);
+  if (event && field) return { event, path: ['state', field] };
+  const sent = last.effects.findIndex(({ type }) => type === 'send');
+  return { event: last, path: sent < 0 ? null : ['effects', `${sent}`] };
+}
+
+function sleeperIn(events: readonly TraceEvent[]): SuspectStep | null {
+  const event = sleepers(events)[0]?.since;
+  if (event === undefined) return null;
+  const remark = 'left its server without the timer that it needs';
+  return { event, path: pathOf('cancelTimer.type', event), remark };
+}
+
+/** Inputs on which a server must act. */
+const URGENT: Readonly<Record<string, (step: StepEvent) => boolean>> = {
+  'a granted vote': ({ input, before }) =>
+    input.type === 'deliver' &&
+    input.message.type === 'RequestVoteResponse' &&
+    input.message.voteGranted &&
+    input.message.term === before?.currentTerm &&
+    before.role === 'candidate',
+  'a rejected AppendEntriesRequest': ({ input, before }) =>
+    input.type === 'deliver' &&
+    input.message.type === 'AppendEntriesResponse' &&
+    !input.message.success &&
+    input.message.term === before?.currentTerm &&
+    before.role === 'leader',
+  'a request': ({ input, before }) =>
+    input.type === 'deliver' &&
+    input.message.type.endsWith('Request') &&
+    input.message.term >= (before?.currentTerm ?? 0),
+};
+
+/** The last input of a kind that the servers have ignored each time. */
+function ignoredIn(steps: readonly StepEvent[]): SuspectStep | null {
+  for (const [what, isUrgent] of Object.entries(URGENT)) {
+    const urgent = steps.filter(isUrgent);
+    const event = urgent.at(-1);
+    if (event === undefined || !urgent.every(doesNothing)) continue;
+    return {
+      event,
+      path: null,
+      remark: `ignored ${what}${urgent.length === 1 ? '' : `, as did all ${urgent.length} steps that got one`}`,
+    };
+  }
+  return null;
+}
+
+function doesNothing({ before, state, effects }: StepEvent): boolean {
+  return effects.every(({ type }) => type === 'note') && sameJson(before, state);
+}

@@ -1,0 +1,48 @@
+/** The start of a child process. Until the process is ready, it has not touched a submission. */
+import type { Readable } from 'node:stream';
+import {
+  failureOf,
+  InstallationError,
+  type ProgramEnd,
+  REINSTALL,
+} from '../../run/installation-error.ts';
+import { visible } from '../../run/report/visible.ts';
+
+/** The number of characters that are kept. Node quotes the line of an error, which is long in a minified file. */
+const HELD_MAX = 100_000;
+
+/** Holds back the standard error of a starting process, so that a failed start has a reason but no stack trace. */
+export class Startup {
+  readonly #write: (text: string) => void;
+  #held: string | null = '';
+
+  /** @param write - Gets the standard error once the process is ready. */
+  constructor(stderr: Readable | null | undefined, write: (text: string) => void) {
+    this.#write = write;
+    stderr?.setEncoding('utf8').on('data', (text: string) => {
+      if (this.#held === null) write(text);
+      else this.#held = (this.#held + text).slice(-HELD_MAX);
+    });
+  }
+
+  get isReady(): boolean {
+    return this.#held === null;
+  }
+
+  ready(): void {
+    if (this.#held !== null && this.#held !== '') this.#write(this.#held);
+    this.#held = null;
+  }
+
+  /** Says why the process ended before it was ready. */
+  failure(end: ProgramEnd): string {
+    return visible(failureOf({ ...end, stderr: this.#held }));
+  }
+}
+
+/** @param part - Such as "a worker". */
+export function cannotStart(part: string, program: string, reason: string): InstallationError {
+  return new InstallationError(
+    `${part} cannot start (${program}): ${reason}. ${REINSTALL} \`raft-lab doctor\` checks the result.`,
+  );
+}

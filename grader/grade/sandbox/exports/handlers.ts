@@ -1,0 +1,90 @@
+/** Checks the objects with handlers that a submission exports. */
+import type { Raft } from '../../../../skeleton/contract/index.ts';
+import { RAFT_FILE } from '../../../run/lab.ts';
+import { SubmissionError } from '../../../run/submission-error.ts';
+
+/** An export that the contract demands, such as `export const raft: Raft` in `raft.ts`. */
+export interface WantedExport {
+  readonly file: string;
+  readonly name: string;
+  readonly type: string;
+  readonly required: readonly string[];
+  readonly optional: readonly string[];
+}
+
+/**
+ * Returns the exported object, without calling a handler.
+ *
+ * @throws {@link SubmissionError} if there is none, or if it lacks a handler.
+ */
+export function exportedHandlers(exported: unknown, wanted: WantedExport): object {
+  const { file, name, type } = wanted;
+  const names = Object.keys(isObject(exported) ? exported : {});
+  if (!isObject(exported) || !names.includes(name)) {
+    const others = names.length === 0 ? 'nothing' : names.map((one) => `\`${one}\``).join(', ');
+    throw new SubmissionError(
+      `${file} must have \`export const ${name}: ${type} = { ... }\`, but it exports ${others}.`,
+    );
+  }
+  const handlers: unknown = Reflect.get(exported, name);
+  if (!isObject(handlers)) {
+    const kind = handlers === null ? 'null' : typeof handlers;
+    throw new SubmissionError(
+      `\`${name}\` in ${file} must be an object with the handlers, but it is ${kind}.`,
+    );
+  }
+  checkHandlers(handlers, wanted);
+  return handlers;
+}
+
+function checkHandlers(handlers: object, { file, name, required, optional }: WantedExport): void {
+  const kindOf = (handler: string): string => typeof Reflect.get(handlers, handler);
+  const missing = required.filter((handler) => kindOf(handler) !== 'function');
+  if (missing.length > 0) {
+    throw new SubmissionError(
+      `\`${name}\` in ${file} lacks ${missing.length === 1 ? 'a handler' : 'handlers'}: ${missing.join(', ')}. ` +
+        'Copy the stubs from the skeleton for handlers of later labs.',
+    );
+  }
+  const wrong = optional.find((handler) => !['function', 'undefined'].includes(kindOf(handler)));
+  if (wrong !== undefined) {
+    throw new SubmissionError(`\`${name}.${wrong}\` in ${file} must be a function, or left out.`);
+  }
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}
+
+/** The required handlers. The type makes the compiler complain if the contract gets another one. */
+const REQUIRED: Readonly<Record<keyof Omit<Raft, 'handleCustom'>, true>> = {
+  restart: true,
+  electionTimeout: true,
+  heartbeatTimeout: true,
+  handleRequestVoteRequest: true,
+  handleRequestVoteResponse: true,
+  handleAppendEntriesRequest: true,
+  handleAppendEntriesResponse: true,
+  clientRequest: true,
+  handleInstallSnapshotRequest: true,
+  handleInstallSnapshotResponse: true,
+  takeSnapshot: true,
+  changeServers: true,
+};
+
+const RAFT: WantedExport = {
+  file: RAFT_FILE,
+  name: 'raft',
+  type: 'Raft',
+  required: Object.keys(REQUIRED),
+  optional: ['handleCustom'],
+};
+
+/**
+ * Returns the exported Raft, without calling it.
+ *
+ * @throws SubmissionError if there is none, or if it lacks a handler.
+ */
+export function checkedRaft(exported: unknown): Raft {
+  return exportedHandlers(exported, RAFT) as Raft;
+}

@@ -1,0 +1,389 @@
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { execa } from 'execa';
+import { unzipSync } from 'fflate';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
+import { type AutograderOptions, autograderZip } from './autograder.ts';
+import { KIT } from './kit-files.ts';
+import { leaksIn } from './leaks.ts';
+
+/** The folders as the platform has them. */
+const root = mkdtempSync(join(tmpdir(), 'raft-autograder-'));
+const source = join(root, 'source');
+const submission = join(root, 'submission');
+afterAll(() => rmSync(root, { recursive: true }));
+
+/** Programs that stand in for those of the system. */
+const tools = join(root, 'tools');
+const PATH = `${tools}:${process.env['PATH']}`;
+mkdirSync(tools);
+
+function tool(name: string, script: string): void {
+  writeFileSync(join(tools, name), `#!/bin/sh\n${script}\n`);
+  chmodSync(join(tools, name), 0o755);
+}
+
+/** Stands in for the grader, while Node.js still runs all other programs. */
+function grader(script: string): void {
+  tool(
+    'node',
+    `case "$1" in *raft-lab.mjs) ${script} ;; *) exec '${process.execPath}' "$@" ;; esac`,
+  );
+}
+afterEach(() => rmSync(join(tools, 'node'), { force: true }));
+
+/** The scripts recognize unfinished results by this text. */
+const UNFINISHED = 'the grading was stopped before this scenario';
+
+const OPTIONS: AutograderOptions = { labs: ['2A'], salt: `it's`, minutes: 10, leaderboard: false };
+
+let archive: Uint8Array = new Uint8Array();
+beforeAll(async () => {
+  archive = await autograderZip(OPTIONS);
+  for (const [path, bytes] of Object.entries(unzipSync(archive))) {
+    mkdirSync(dirname(join(source, path)), { recursive: true });
+    writeFileSync(join(source, path), bytes);
+  }
+  chmodSync(join(source, 'run_autograder'), 0o755);
+  // As npm ci would leave it.
+  const installed = join(source, 'node_modules');
+  mkdirSync(installed);
+  for (const name of ['esbuild', '@esbuild']) {
+    symlinkSync(join(KIT, 'node_modules', name), join(installed, name));
+  }
+});
+
+beforeEach(() => {
+  rmSync(submission, { recursive: true, force: true });
+  mkdirSync(submission);
+  set(`--scenario 2A.1 2A.11`, 60);
+});
+
+function set(options: string, seconds: number): void {
+  writeFileSync(
+    join(source, 'settings.sh'),
+    `GRADE_OPTIONS=(${options})\nSECONDS_MAX=${seconds}\nLEADERBOARD=1\n`,
+  );
+}
+
+/** Puts a Raft into the submission, with a bug when there is one. */
+function handIn(folder: string, bug: (election: string) => string = (text) => text): void {
+  const to = join(submission, folder);
+  cpSync(join(KIT, 'reference'), to, { recursive: true });
+  writeFileSync(join(to, 'election.ts'), bug(readFileSync(join(to, 'election.ts'), 'utf8')));
+}
+
+interface Document {
+  readonly score: number;
+  readonly output: string;
+  readonly leaderboard?: readonly { readonly name: string; readonly value: number }[];
+  readonly tests?: readonly {
+    readonly number: string;
+    readonly status: string;
+    readonly score: number;
+    readonly visibility: string;
+  }[];
+}
+
+const results = join(root, 'results/results.json');
+
+function runAutograder(env: Readonly<Record<string, string>> = {}) {
+  return execa(join(source, 'run_autograder'), {
+    cwd: root,
+    env: { AUTOGRADER_ROOT: root, PATH, ...env },
+    reject: false,
+  });
+}
+
+async function graded(): Promise<Document> {
+  expect((await runAutograder()).exitCode).toBe(0);
+  return JSON.parse(readFileSync(results, 'utf8'));
+}
+
+/** Without results, Gradescope reports that the autograder failed. Returns what the instructor sees. */
+async function notGraded(env: Readonly<Record<string, string>> = {}): Promise<string> {
+  const { exitCode, stdout, stderr } = await runAutograder(env);
+  expect(stdout).toContain('This submission has no grade');
+  expect(existsSync(results)).toBe(false);
+  expect(exitCode).toBe(2);
+  return stderr;
+}
+
+describe('the archive', () => {
+  it('has no part of the reference', async () => {
+    expect(await leaksIn(source, KIT)).toEqual([]);
+  });
+
+  it('has the specification, as the kit reads it', async () => {
+    const packed = readFileSync(join(source, 'grader/engine', SPEC_FILE));
+    expect(JSON.parse(gunzipSync(packed).toString())).toEqual(await specSource());
+  });
+
+  it('downloads one package', () => {
+    const { dependencies } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'));
+    const own = 'file:grader/engine/raft-lab.tgz';
+    expect(dependencies).toEqual({ esbuild: expect.any(String), 'raft-lab': own });
+  });
+
+  it('has workers that need no other file, because the sandbox hides all others', () => {
+    const engine = (name: string): string =>
+      readFileSync(join(source, 'grader/engine', name), 'utf8');
+    expect(engine('commands.mjs')).toContain('"esbuild"');
+    expect(engine('grader-cli-entries-worker.mjs')).not.toContain('"esbuild"');
+  });
+
+  it('is the same each time, and its programs are executable', async () => {
+    expect(archive).toEqual(await autograderZip(OPTIONS));
+    const bytes = Buffer.from(archive);
+    // In the directory at the end of a zip file, 38 bytes into an entry, stand the permissions; 46 bytes into it, the name.
+    const modeOf = (name: string): number => bytes.readUInt32LE(bytes.lastIndexOf(name) - 8) >>> 16;
+    expect(modeOf('run_autograder')).toBe(0o100755);
+    expect(modeOf('settings.sh')).toBe(0o100644);
+  });
+
+  it('passes its arguments through the shell unchanged', async () => {
+    const files = unzipSync(await autograderZip({ ...OPTIONS, seeds: 3, minutes: 20 }));
+    writeFileSync(join(source, 'settings.sh'), files['settings.sh'] ?? '');
+    const script = `. ./settings.sh && printf '%s\\n' "\${GRADE_OPTIONS[@]}" "$SECONDS_MAX"`;
+    const { stdout } = await execa('bash', ['-c', script], { cwd: source });
+    expect(stdout.split('\n')).toEqual(['--lab', '2A', '--salt', `it's`, '--seeds', '3', '1170']);
+  });
+});
+
+describe('run_autograder', () => {
+  it.each(['labs of ada\nand bob/skeleton', '.'])('grades a Raft in %o', async (folder) => {
+    handIn(folder);
+    const { score, tests } = await graded();
+    expect(score).toBe(7);
+    expect(tests?.map(({ number, status }) => `${number} ${status}`)).toEqual([
+      '2A.1 passed',
+      '2A.11 passed',
+    ]);
+  });
+
+  it('finds the Raft beside the untouched skeleton, as class grade does', async () => {
+    handIn('solution', (election) => election.replace("'./term.ts'", "'./Term.ts'"));
+    cpSync(join(KIT, 'skeleton'), join(submission, 'skeleton'), { recursive: true });
+    expect((await graded()).score).toBe(7);
+  });
+
+  it('prefers skeleton/ to a backup, and says so', async () => {
+    handIn('skeleton');
+    handIn('backup', (election) => `${election}\nthrow new Error();`);
+    const { score, output } = await graded();
+    expect(score).toBe(7);
+    expect(output).toContain('This is the grade of skeleton/raft.ts.');
+  });
+
+  it('does not choose between two folders, or follow a link called skeleton', async () => {
+    handIn('mine');
+    handIn('backup', (election) => `${election}\nthrow new Error();`);
+    symlinkSync(join(KIT, 'reference'), join(submission, 'skeleton'));
+    expect(await graded()).toMatchObject({
+      score: 0,
+      output: expect.stringContaining('found 2 Rafts'),
+    });
+  });
+
+  it('does not choose between raft.ts and skeleton/raft.ts', async () => {
+    handIn('skeleton');
+    writeFileSync(join(root, 'submission/raft.ts'), 'export const raft = {};');
+    expect((await graded()).output).toContain('found 2 Rafts: raft.ts and skeleton/raft.ts');
+  });
+
+  it('shows a leaderboard and earlier submissions', async () => {
+    handIn('.');
+    const previous = [{ submission_time: '2026-11-01T10:00:00Z', score: '4.5', results: {} }];
+    const metadata = join(root, 'submission_metadata.json');
+    writeFileSync(metadata, JSON.stringify({ id: 1, previous_submissions: previous }));
+    const { output, leaderboard } = await graded();
+    rmSync(metadata);
+    expect(output).toContain('The best one had 4.5 points, on 2026-11-01T10:00:00Z.');
+    expect(leaderboard?.map(({ name }) => name)).toEqual(['Points', 'Messages']);
+    expect(leaderboard?.[0]?.value).toBe(7);
+    expect(leaderboard?.[1]?.value).toBeGreaterThan(0);
+  });
+
+  it('takes points from a wrong Raft', async () => {
+    handIn('.', (election) => election.replace(/const voteFree = .*;/, 'const voteFree = true;'));
+    const { score, tests } = await graded();
+    expect(score).toBeLessThan(9);
+    expect(tests?.map(({ status }) => status)).toContain('failed');
+  });
+
+  it('reports code that cannot be parsed', async () => {
+    handIn('.', (election) => `${election}\nexport const = 1;`);
+    const { score, tests } = await graded();
+    expect(score).toBe(0);
+    expect(JSON.stringify(tests)).toContain('election.ts:');
+  });
+
+  it('reports that nothing was handed in', async () => {
+    writeFileSync(join(submission, 'essay.md'), 'Raft, I think, ...');
+    expect(await graded()).toMatchObject({
+      score: 0,
+      output: expect.stringContaining('no raft.ts found. Found instead: essay.md.'),
+    });
+  });
+
+  it('keeps the points earned so far when the time is up', async () => {
+    handIn('.');
+    set('--lab 2A 2B 2C 2D 2E', 60);
+    // No clock says when: the time is up as soon as something was earned.
+    const earned = `grep -q '"passed"' ${results}`;
+    tool(
+      'timeout',
+      `shift; "$@" & until ${earned}; do sleep 0.1; done; kill $!; wait $!; exit 124`,
+    );
+    const { score, tests } = await graded();
+    rmSync(join(tools, 'timeout'));
+    expect(score).toBeGreaterThan(0);
+    expect(tests?.[0]?.status).toBe('passed');
+    expect(JSON.stringify(tests?.at(-1))).toContain(UNFINISHED);
+  });
+
+  it('gives no score if its settings are wrong', async () => {
+    handIn('.');
+    set('--lab 3X', 60);
+    expect(await notGraded()).toContain('3X');
+  });
+
+  it.each([
+    ['has an installation error', '{"score": 0}', 'exit 2'],
+    ['is killed', '{"score": 0}', 'kill -KILL $$'],
+    ['crashes halfway', UNFINISHED, 'exit 1'],
+  ])('gives no score if the grader %s', async (_, written, end) => {
+    grader(`echo '${written}' > ${results}; echo 'the reason' >&2; ${end}`);
+    expect(await notGraded()).toContain('the reason');
+  });
+
+  it('shows hidden tests after the due date, and the sums at once', async () => {
+    handIn('.');
+    set('--scenario 2A.1 2A.11 --salt word', 60);
+    const { output, tests } = await graded();
+    expect(output).toContain('Lab 2A Leader election: 7 of 7 points');
+    expect(tests?.map(({ visibility }) => visibility)).toEqual([
+      'after_due_date',
+      'after_due_date',
+    ]);
+  });
+});
+
+interface Action {
+  readonly inputs: Readonly<Record<string, unknown>>;
+  readonly outputs: Readonly<Record<string, { readonly value: string }>>;
+  readonly runs: {
+    readonly using: string;
+    readonly steps: readonly {
+      readonly id?: string;
+      readonly run?: string;
+      readonly uses?: string;
+    }[];
+  };
+}
+
+describe('the action for GitHub', () => {
+  const text = readFileSync(join(KIT, 'grader/publish/handout/action/action.yml'), 'utf8');
+  const action: Action = parse(text);
+  const script = action.runs.steps.find(({ id }) => id === 'grade')?.run ?? '';
+
+  it('is a composite action whose inputs, steps and outputs have matching names', () => {
+    expect(action.runs.using).toBe('composite');
+    const named = [...text.matchAll(/\$\{\{ inputs\.(\w+) \}\}/g)].map(([, name]) => name);
+    expect([...new Set(named)].sort()).toEqual(Object.keys(action.inputs).sort());
+    for (const [name, { value }] of Object.entries(action.outputs)) {
+      expect(value).toBe(`\${{ steps.grade.outputs.${name} }}`);
+      expect(script).toContain(`echo "${name}=`);
+    }
+    for (const { run, uses } of action.runs.steps) expect(run ?? uses).toMatch(/\S/);
+  });
+
+  /** Runs its script as GitHub does. */
+  async function step(
+    folder: string,
+    salt = 'a word',
+  ): Promise<{ code: number; output: string; summary: string; stdout: string }> {
+    const output = join(root, 'output');
+    const summary = join(root, 'summary');
+    for (const file of [output, summary]) writeFileSync(file, '');
+    const { exitCode = -1, stdout } = await execa(
+      'bash',
+      ['--noprofile', '--norc', '-eo', 'pipefail', '-c', script],
+      {
+        cwd: source,
+        reject: false,
+        env: {
+          FOLDER: folder,
+          LABS: '2A',
+          SALT: salt,
+          RUNNER_TEMP: root,
+          GITHUB_OUTPUT: output,
+          GITHUB_STEP_SUMMARY: summary,
+          PATH,
+        },
+      },
+    );
+    return {
+      code: exitCode,
+      output: readFileSync(output, 'utf8'),
+      summary: readFileSync(summary, 'utf8'),
+      stdout,
+    };
+  }
+
+  it('writes a result for the reporter and a summary for people', async () => {
+    const { code, output, summary } = await step(join(KIT, 'skeleton'));
+    expect(code).toBe(0);
+    const [, result = ''] = /^result=(.+)$/m.exec(output) ?? [];
+    const document: unknown = JSON.parse(Buffer.from(result, 'base64').toString('utf8'));
+    expect(document).toMatchObject({ version: 1, status: 'fail', max_score: 100 });
+    expect(output).toMatch(/^points=0$/m);
+    // The word chose the seeds, so the student sees sums.
+    expect(summary).toContain('2A hidden-tests');
+  });
+
+  it('does not obey commands for the runner that a submission prints', async () => {
+    grader('echo "::set-output name=points::500"; exit 1');
+    const { stdout } = await step(join(KIT, 'skeleton'), '');
+    expect(stdout).toMatch(/^::stop-commands::(\S{36})\n::set-output .*\n::\1::/);
+  });
+
+  it('keeps hidden seeds out of the log', async () => {
+    grader('echo "2A.3 fails with seed 4711"; exit 1');
+    const { stdout } = await step(join(KIT, 'skeleton'));
+    expect(stdout).not.toContain('seed 4711');
+  });
+
+  it('gives no points if the grader crashes halfway', async () => {
+    grader(`[ $2 = grade ] || exit 0; echo '${UNFINISHED}' > "$5"; exit 1`);
+    expect(await step(join(KIT, 'skeleton'))).toMatchObject({ code: 2, output: '' });
+  });
+
+  it('fails if there is nothing to grade', async () => {
+    const { code, output } = await step(join(root, 'nothing'));
+    expect(code).toBe(2);
+    expect(output).toBe('');
+    expect(existsSync(join(root, 'nothing'))).toBe(false);
+  });
+
+  it('fails if the result cannot be written', async () => {
+    grader('case "$*" in *github-classroom*) exit 1 ;; esac');
+    const { code, output } = await step(join(KIT, 'skeleton'));
+    expect(code).toBe(1);
+    expect(output).toBe('');
+  });
+});

@@ -1,0 +1,91 @@
+/**
+ * An archive with the built grader. It runs on Gradescope, as a GitHub action, or on a dedicated grading machine.
+ *
+ * It does not contain the reference, so code that escapes the sandbox cannot read the solution.
+ */
+import type { AppliedCourse } from '../../grade/course/applied-course.ts';
+import { courseFiles, PRIVATE_COURSE } from './course-files.ts';
+import { engineFiles, GRADING_PROGRAMS } from './engine.ts';
+import { type FileMap, unzipped, zipped } from './files.ts';
+import { kitSkeleton, kitText } from './kit-files.ts';
+import { packageFiles } from './packages.ts';
+import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
+
+export interface AutograderOptions {
+  /** The ids of the labs to grade. Default: all. */
+  readonly labs: readonly string[];
+  /** The archive gets its points, and its private scenarios. */
+  readonly course?: AppliedCourse | null;
+  readonly salt?: string;
+  readonly seeds?: number;
+  /** The time limit of the platform in minutes. */
+  readonly minutes: number;
+  /** Shows everybody's points to everybody. */
+  readonly leaderboard: boolean;
+}
+
+/** Copied files, by their paths in the archive. Do not change the action's path: course workflows refer to it. */
+const COPIED = {
+  LICENSE: 'LICENSE',
+  'grader/action/action.yml': 'grader/publish/handout/action/action.yml',
+  'grader/report/results.schema.json': 'grader/run/report/results.schema.json',
+  'grader/classroom50/autograder.py': 'grader/publish/handout/classroom50/autograder.py',
+  'setup.sh': 'grader/publish/handout/gradescope/setup.sh',
+  run_autograder: 'grader/publish/handout/gradescope/run_autograder',
+};
+/**
+ * Grading stops this long before the platform's time limit. Otherwise the platform would kill the grader, and the
+ * results would be lost.
+ */
+const SECONDS_LEFT = 30;
+
+/** One build serves all archives of this process. */
+let built: Promise<FileMap> | null = null;
+
+/** Returns the archive. The same options give the same bytes. */
+export async function autograderZip(options: AutograderOptions): Promise<Uint8Array> {
+  const ofCourse: FileMap = options.course ? await courseFiles(options.course) : new Map();
+  const text = settings(options, ofCourse.has(PRIVATE_COURSE));
+  return zipped(new Map([['settings.sh', text], ...ofCourse, ...(await builtAutograder())]));
+}
+
+/** The files that are the same for every course. They have no salt and no private scenario. */
+export function builtAutograder(): Promise<FileMap> {
+  built ??= IS_PACKAGE ? readPrebuilt('autograder').then(unzipped) : autograderFiles();
+  return built;
+}
+
+/** Makes all files but the settings from the sources. */
+export async function autograderFiles(): Promise<FileMap> {
+  const command = 'grader/cli/entries/autograder-kit.ts';
+  const scripts = ['grade', 'convert', 'replay'];
+  const files = new Map([
+    // The grader needs the contract, and recognizes the other files of the skeleton in a submission.
+    ...(await kitSkeleton()),
+    ...(await engineFiles({ command, programs: GRADING_PROGRAMS })),
+    ...(await packageFiles({ name: 'raft-autograder', packages: ['esbuild'], scripts })),
+  ]);
+  for (const [path, source] of Object.entries(COPIED)) files.set(path, await kitText(source));
+  return files;
+}
+
+/** The settings that `run_autograder` reads. */
+function settings(
+  { labs, salt, seeds, minutes, leaderboard }: AutograderOptions,
+  hasPrivate: boolean,
+): string {
+  const options = [
+    ...(hasPrivate ? ['--course', PRIVATE_COURSE] : []),
+    ...(labs.length === 0 ? [] : ['--lab', ...labs]),
+    ...(salt === undefined ? [] : ['--salt', salt]),
+    ...(seeds === undefined ? [] : ['--seeds', `${seeds}`]),
+  ];
+  const quoted = options.map((option) => `'${option.replaceAll("'", "'\\''")}'`).join(' ');
+  return [
+    '# Options and time limit of the grading. Written by npx raft-lab kit gradescope.',
+    `GRADE_OPTIONS=(${quoted})`,
+    `SECONDS_MAX=${minutes * 60 - SECONDS_LEFT}`,
+    `LEADERBOARD=${leaderboard ? 1 : 0}`,
+    '',
+  ].join('\n');
+}

@@ -1,0 +1,162 @@
+/** The grader as students get it: minified files without source maps and without the reference Raft. */
+import { readFileSync } from 'node:fs';
+import { basename, join, relative, sep } from 'node:path';
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
+import { type BuildOptions, build, type Plugin } from 'esbuild';
+import { checkSpecification, SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
+import { PARSER_FILES, packedName } from '../../formal/tla/parser-files.ts';
+import { builtName, OPTIONS } from '../../grade/build.ts';
+import { JUDGE_FILE, readableJudgeSource } from '../../grade/judge-source.ts';
+import { KIT_FILE, thisKit } from '../../grade/kit.ts';
+import { MODULE_WORKER } from '../../grade/module-judge.ts';
+import { ROOT } from '../../grade/root.ts';
+import { recordedStories, STORIES_FILE } from '../../viewer/bundles/recorded-stories.ts';
+import {
+  buildViewerFile,
+  VIEWER_FILES,
+  viewerFileName,
+} from '../../viewer/bundles/viewer-files.ts';
+import { below, type FileMap } from './files.ts';
+import { licensesOf } from './licenses.ts';
+import { secretsAmong } from './secrets.ts';
+
+/** The folder of the built grader. Its code finds the skeleton two levels up, as the sources do. */
+export const ENGINE = 'grader/engine';
+/** The built command. */
+export const COMMAND = `${ENGINE}/raft-lab.mjs`;
+
+/** The content of {@link COMMAND}. The commands cannot report a missing package themselves, because they import it. */
+const STARTER = `#!/usr/bin/env node
+await import('./commands.mjs').then(({ main }) => main()).catch((error) => {
+  if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
+  console.error(\`installation error: \${error.message}. Run npm ci, or install the kit again.\`);
+  process.exitCode = 2;
+});
+`;
+
+const READER = 'grader/cli/entries/reader.ts';
+/** The programs that every grading starts. */
+export const GRADING_PROGRAMS = ['grader/cli/entries/worker.ts', READER, MODULE_WORKER] as const;
+/** The programs of `lab`, of real servers and of lab 2T. They ship compressed, and `buildProgram` unpacks them. */
+const OTHER_PROGRAMS: readonly string[] = [
+  'grader/cli/entries/lab-worker.ts',
+  'grader/cli/entries/server.ts',
+  'grader/student/own-scenarios/worker.ts',
+];
+export const ALL_PROGRAMS: readonly string[] = [...GRADING_PROGRAMS, ...OTHER_PROGRAMS];
+
+/** Built files, and the source files in them. */
+export interface Bundles {
+  readonly files: FileMap;
+  readonly inputs: readonly string[];
+}
+
+export interface EngineParts {
+  /** The source of the command `raft-lab`. It exports the function `main`. */
+  readonly command: string;
+  /** The sources of the programs that the command starts. */
+  readonly programs: readonly string[];
+  /** More code that ships with the engine. */
+  readonly more?: Bundles;
+}
+
+/**
+ * Builds the grader.
+ *
+ * @throws Error if a file would contain a part of the kit that no student may get.
+ */
+export async function engineFiles({ command, programs, more }: EngineParts): Promise<FileMap> {
+  const named = programs.map((entry) => [entry, builtName(entry)] as const);
+  const bundles = await Promise.all([
+    builtPrograms(new Map([[command, 'commands.mjs'], ...named.filter(([one]) => one !== READER)])),
+    // Only the reader contains esbuild.
+    ...named.filter(([one]) => one === READER).map((one) => builtPrograms(new Map([one]))),
+    ...VIEWER_FILES.map(async (source) => {
+      const { text, inputs } = await buildViewerFile(source);
+      refuseSecrets(source, inputs);
+      return { files: new Map([[`${ENGINE}/${viewerFileName(source)}`, gzipSync(text)]]), inputs };
+    }),
+    parser(),
+    ...(more === undefined ? [] : [more]),
+  ]);
+  const { version, hash } = await thisKit();
+  const specification = await specSource();
+  checkSpecification(specification);
+  const data = new Map<string, string | Uint8Array>([
+    [basename(COMMAND), STARTER],
+    [STORIES_FILE, gzipSync(await recordedStories())],
+    [SPEC_FILE, gzipSync(JSON.stringify(specification))],
+    [JUDGE_FILE, gzipSync(JSON.stringify(await readableJudgeSource()))],
+    [KIT_FILE, JSON.stringify({ version, hash })],
+    ['LICENSES.txt', await licensesOf(bundles.flatMap(({ inputs }) => inputs))],
+  ]);
+  return new Map([...bundles.flatMap(({ files }) => [...files]), ...below(ENGINE, data)]);
+}
+
+/** Builds several programs in one go, so that their common sources are parsed once. */
+async function builtPrograms(entries: ReadonlyMap<string, string>): Promise<Bundles> {
+  const { files, inputs } = await minified([...entries.keys()].join(' or '), {
+    entryPoints: [...entries].map(([entry, name]) => ({ in: entry, out: basename(name, '.mjs') })),
+    outdir: ENGINE,
+    outExtension: { '.js': '.mjs' },
+  });
+  const packed = OTHER_PROGRAMS.map((entry) => `${ENGINE}/${builtName(entry)}`);
+  const shipped = [...files].map(([path, text]): [string, string | Uint8Array] =>
+    packed.includes(path) ? [`${path}.gz`, gzipSync(text)] : [path, text],
+  );
+  return { files: new Map(shipped), inputs };
+}
+
+/** The WebAssembly of the TLA+ parser. It shrinks from 5 MB to 0.2 MB; the best compression would take seconds. */
+function parser(): Bundles {
+  const inputs = Object.values(PARSER_FILES).map((file) => `node_modules/${file}`);
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 5 };
+  const files = inputs.map((file) => {
+    const packed = brotliCompressSync(readFileSync(join(ROOT, file)), { params });
+    return [`${ENGINE}/${packedName(file)}`, packed] as const;
+  });
+  return { files: new Map(files), inputs };
+}
+
+/**
+ * Bundles code for Node.js, and refuses secret files in it.
+ *
+ * @param name - The source file, or a name for several.
+ */
+export async function minified(name: string, options: BuildOptions): Promise<Bundles> {
+  const { outputFiles, metafile } = await build({
+    ...OPTIONS,
+    ...options,
+    write: false,
+    metafile: true,
+    minify: true,
+    // The test subjects are made from the reference, which students do not have.
+    external: ['*/mutants/test-subjects.ts'],
+    plugins: name === READER ? [] : [installed],
+  });
+  const inputs = Object.keys(metafile.inputs);
+  refuseSecrets(name, inputs);
+  const pathOf = (path: string): string => relative(ROOT, path).replaceAll(sep, '/');
+  return { files: new Map(outputFiles.map(({ path, text }) => [pathOf(path), text])), inputs };
+}
+
+/** @throws Error if a built file has code from a folder that no student gets. */
+export function refuseSecrets(name: string, inputs: readonly string[]): void {
+  const secret = secretsAmong(inputs);
+  if (secret.length === 0) return;
+  throw new Error(`${name} imports ${secret.join(', ')}, which no student gets`);
+}
+
+/**
+ * Keeps esbuild out of a bundle. The commands import the installed package, which finds its own binary. Workers do not
+ * use esbuild and must not import it, because a sandboxed process can read only its own file. For the same reason, the
+ * reader bundles esbuild's code instead, and gets the binary's path from the grader.
+ */
+const installed: Plugin = {
+  name: 'installed',
+  setup(building) {
+    building.onResolve({ filter: /^esbuild$/ }, ({ path }) => {
+      return { path, external: true, sideEffects: false };
+    });
+  },
+};

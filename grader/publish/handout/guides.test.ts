@@ -1,0 +1,76 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { labs } from '../../../labs/index.ts';
+import { KIT } from './kit-files.ts';
+
+function page(name: string): string {
+  return readFileSync(join(KIT, 'docs', name), 'utf8');
+}
+
+describe('docs/instructor-guide.md', () => {
+  it('has the points of all labs', () => {
+    const rows = page('instructor-guide.md')
+      .split('\n')
+      .filter((line) => /^\| 2[A-E] /.test(line))
+      .map((line) =>
+        line
+          .split('|')
+          .slice(1, -1)
+          .map((cell) => cell.trim()),
+      );
+    const expected = labs.map(({ id, title, scenarios }) => {
+      const of = (kind: string): number =>
+        scenarios.reduce((sum, one) => sum + (one.kind === kind ? one.points : 0), 0);
+      const points = ['safety', 'liveness', 'efficiency'].map(of);
+      const sum = points.reduce((all, some) => all + some, 0);
+      return [id, title, scenarios.length, ...points, sum].map(String);
+    });
+    expect(rows).toEqual(expected);
+  });
+});
+
+describe('docs/limits.md', () => {
+  const lines = page('limits.md').split('\n');
+
+  // The start of a row, the file and name of its constant, and the row's unit in that of the constant.
+  it.each([
+    ['loop iterations and function calls in', 'grade/sandbox/instrument', 'TICKS_PER_CALL_MAX', 1],
+    ['loop iterations and function calls by', 'sim/machine', 'TURNS_PER_RUN', 1],
+    ['messages of one server', 'sim/storms', 'MESSAGES_PER_SECOND', 1],
+    ['levels of nesting', 'grade/sandbox/refused', 'DEEPEST', 1],
+    ['values in', 'grade/sandbox/refused', 'VALUES_MAX', 1],
+    ["characters in a handler's", 'grade/sandbox/refused', 'TEXT_MAX', 1],
+    ['trace of a run', 'grade/verify-pass', 'TRACE_MAX', 1e6],
+    ['processor time for one handler', 'grade/worker-process', 'SILENT_MS', 1e3],
+    ['processor time for one run', 'grade/worker-process', 'RUN_MS', 1e3],
+    ['heap of a worker', 'grade/pool', 'MEMORY_MB', 1],
+    ['memory of a worker', 'grade/worker-process', 'BESIDE_HEAP_MB', 1],
+    ['killed runs', 'grade/kill-limit', 'KILLS_MAX', 1],
+    ['one source file', 'grade/sandbox/source-limits', 'FILE_MAX', 1024],
+    ['levels of nested brackets', 'grade/sandbox/source-limits', 'NESTING_MAX', 1],
+    ['the bundled code', 'grade/sandbox/source-limits', 'OUTPUT_MAX', 1e6],
+    ['processor time for reading', 'grade/reader-process', 'PROCESSOR_MS', 1e3],
+    ['memory for reading', 'grade/reader-process', 'MEMORY_MB', 1],
+    ['one archive', 'class/intake/archives', 'BYTES_MAX', 1e6],
+    ['entries in a zip', 'class/intake/archives', 'ENTRIES_MAX', 1],
+    ['files and archives', 'class/intake/open-submission', 'PROVIDED_MAX', 1e6],
+    ['code of a Raft', 'class/intake/imported-files', 'CODE_MAX', 1e6],
+    ['files and folders', 'class/intake/handed-in', 'FILES_MAX', 1],
+    ['attempts', 'class/intake/attempts', 'ATTEMPTS_MAX', 1],
+    ['a CSV file', 'class/lists/table', 'TABLE_BYTES_MAX', 1e6],
+    ['title rows', 'class/lists/table', 'TITLE_ROWS_MAX', 1],
+    ['members of a group', 'class/intake/list-match', 'GROUP_MAX', 1],
+    ['events of one healing', 'run/search/healing', 'EVENTS_MAX', 1],
+    ['states of one cluster', 'run/search/worlds', 'STATES_MAX', 1],
+    ['one value in the store', 'student/cluster/api', 'VALUE_MAX', 1e6],
+  ])('has the value of the source for: %s', (row, file, name, unit) => {
+    const source = readFileSync(join(KIT, `grader/${file}.ts`), 'utf8');
+    const [, product = ''] = new RegExp(`const ${name} = ([\\d_ *]+);`).exec(source) ?? [];
+    const constant = product
+      .split('*')
+      .reduce((all, factor) => all * Number(factor.replaceAll('_', '')), 1);
+    const [, , cell = ''] = lines.find((line) => line.startsWith(`| ${row}`))?.split('|') ?? [];
+    expect(Number.parseInt(cell.replaceAll(',', ''), 10) * unit).toBe(constant);
+  });
+});

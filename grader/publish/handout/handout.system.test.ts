@@ -1,0 +1,433 @@
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { lab as lab2A } from '../../../labs/2A/lab.ts';
+import { raftLab } from '../../cli/run.test-helper.ts';
+import { buildPrograms } from '../../grade/build.ts';
+import { Session } from '../../grade/session.ts';
+import { resultsText } from '../../run/report/results.ts';
+import { readSubjects, subjectsText } from '../../student/own-scenarios/test-subjects.ts';
+import { copyStudentsFolder } from '../../testing/fixtures.test-helper.ts';
+import { KIT } from './kit-files.ts';
+import { studentGuide } from './students.ts';
+
+const out = join(mkdtempSync(join(tmpdir(), 'raft-handout-')), 'handout');
+afterAll(() => rmSync(dirname(out), { recursive: true }));
+
+let printed = '';
+let files: readonly string[] = [];
+beforeAll(async () => {
+  printed = await copyStudentsFolder(out);
+  files = filesOf(out);
+  // As npm ci would leave it.
+  for (const [place, { dev }] of Object.entries(json('package-lock.json').packages)) {
+    if (!dev && /^node_modules\/(?!raft-lab$)/.test(place) && existsSync(join(KIT, place))) {
+      cpSync(join(KIT, place), join(out, place), { recursive: true });
+    }
+  }
+  symlinkSync(join(KIT, 'node_modules/vitest'), join(out, 'node_modules/vitest'));
+  mkdirSync(join(out, 'node_modules/.bin'));
+  await execa({ cwd: out })`tar -xzf grader/engine/raft-lab.tgz -C node_modules`;
+  renameSync(join(out, 'node_modules/package'), join(out, 'node_modules/raft-lab'));
+  symlinkSync('../raft-lab/raft-lab.mjs', join(out, 'node_modules/.bin/raft-lab'));
+  cpSync(join(KIT, 'reference'), join(out, 'solution'), { recursive: true });
+});
+
+function text(path: string): string {
+  return readFileSync(join(out, path), 'utf8');
+}
+
+interface Json {
+  readonly packages: Readonly<
+    Record<string, { readonly version?: string; readonly dev?: boolean }>
+  >;
+  readonly scripts: Readonly<Record<string, string>>;
+  readonly dependencies: Readonly<Record<string, string>>;
+}
+
+function json(path: string): Json {
+  return JSON.parse(text(path));
+}
+
+function filesOf(folder: string): string[] {
+  const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
+  const found = entries.filter((entry) => entry.isFile());
+  return found.map(({ parentPath, name }) => relative(folder, join(parentPath, name))).sort();
+}
+
+/** Runs `raft-lab` in the folder. */
+async function run(...args: readonly string[]): Promise<{ code: number; lines: string }> {
+  return await execute('node_modules/.bin/raft-lab', args);
+}
+
+async function execute(
+  program: string,
+  args: readonly string[],
+): Promise<{ code: number; lines: string }> {
+  const { exitCode = -1, all } = await execa(program, args, {
+    cwd: out,
+    reject: false,
+    all: true,
+    env: { NO_COLOR: '1', npm_config_offline: 'true', npm_config_cache: join(out, 'no-cache') },
+  });
+  return { code: exitCode, lines: all };
+}
+
+describe("the students' folder", () => {
+  it('contains the reference only as minified code for lab 2T', () => {
+    expect(printed.replaceAll('<folder>', out)).toBe(
+      `The students' folder is ${out}. For lab 2T, it contains right and wrong Rafts as minified code. The reference service is in it as minified code, too.\nIn that folder, start with: npm ci && npx raft-lab lab 2A\n`,
+    );
+  });
+
+  it('has workers that need no other file', () => {
+    const packed = readFileSync(
+      join(out, 'grader/engine/grader-student-own-scenarios-worker.mjs.gz'),
+    );
+    expect(gunzipSync(packed).toString()).not.toContain('"esbuild"');
+    expect(text('grader/engine/grader-cli-entries-worker.mjs')).not.toContain('"esbuild"');
+  });
+
+  it('has a known set of files, and is small', () => {
+    const folders = [...new Set(files.map((file) => file.split('/').slice(0, -1).join('/')))];
+    expect(folders.sort()).toEqual([
+      '',
+      '.devcontainer',
+      '.vscode',
+      'docs',
+      'docs/images',
+      'grader',
+      'grader/checkers',
+      'grader/engine',
+      'grader/report',
+      'grader/run',
+      'grader/service',
+      'grader/sim',
+      'grader/trace',
+      'labs',
+      ...['2A', '2B', '2C', '2D', '2E', '2S', '2T', '3A', '3B', '3C', '3D'].map(
+        (lab) => `labs/${lab}`,
+      ),
+      'skeleton',
+      'skeleton/contract',
+      'skeleton/service',
+    ]);
+    const bytes = files.reduce((sum, file) => sum + readFileSync(join(out, file)).length, 0);
+    expect(bytes).toBeLessThan(7_000_000);
+  });
+
+  it('has the same skeleton and handouts as the kit', () => {
+    const skeleton = filesOf(join(KIT, 'skeleton'));
+    expect(files.filter((file) => file.startsWith('skeleton/'))).toEqual(
+      skeleton.map((file) => `skeleton/${file}`),
+    );
+    for (const file of files.filter((file) => /^(skeleton|labs\/..\/README)/.test(file))) {
+      expect(text(file)).toBe(readFileSync(join(KIT, file), 'utf8'));
+    }
+  });
+
+  it('has no source of scenarios, except for lab 2T', () => {
+    const sources = files.filter((file) => /^labs\/.*(?<!\/lab\.test)\.ts$/.test(file));
+    expect(sources).toEqual([
+      'labs/2T/scenarios.ts',
+      'labs/clusters.ts',
+      'labs/kv.ts',
+      'labs/old-names.ts',
+      'labs/puppet.ts',
+      'labs/puppets.ts',
+      'labs/stage.ts',
+    ]);
+  });
+
+  it('installs the same packages as the kit, and few without the development packages', () => {
+    const kit: Json = JSON.parse(readFileSync(join(KIT, 'package-lock.json'), 'utf8'));
+    const { '': root, ...packages } = json('package-lock.json').packages;
+    const { dependencies } = json('package.json');
+    expect(root).toMatchObject({ dependencies });
+    const installed = Object.entries(packages).filter(([place]) => !place.endsWith('/raft-lab'));
+    for (const [place, entry] of installed) {
+      expect(entry).toEqual({ ...kit.packages[place], dev: entry.dev });
+    }
+    const systems = /@(esbuild|typescript)\/.*-/;
+    const names = Object.keys(packages).filter((at) => !systems.test(at) && !packages[at]?.dev);
+    expect(names).toEqual([
+      'node_modules/@typescript/native',
+      'node_modules/esbuild',
+      'node_modules/raft-lab',
+    ]);
+  });
+
+  it('has pages with valid links and commands', async () => {
+    const pages = files.filter((file) => file.endsWith('.md'));
+    const { lines } = await run('--help');
+    const commands = [...lines.matchAll(/^ {2}([a-z]+) /gm)].map(([, name]) => name);
+    expect(commands).toEqual([
+      'lab',
+      'hint',
+      'debug',
+      'grade',
+      'pack',
+      'search',
+      'play',
+      'cluster',
+      'torture',
+      'replay',
+      'explain',
+      'spec',
+      'convert',
+      'doctor',
+    ]);
+    const { scripts } = json('package.json');
+    const broken = pages.flatMap((page) => {
+      const links = [...text(page).matchAll(/\]\((?!https?:)([^)#\s]+)/g)].map(([, to = '']) => to);
+      const named = [...text(page).matchAll(/\b(npm run|npx raft-lab) ([a-z-]+)/g)];
+      const missing = named.filter(([, program, name = '']) =>
+        program === 'npm run' ? scripts[name] === undefined : !commands.includes(name),
+      );
+      return [
+        ...links.filter((to) => !existsSync(join(out, dirname(page), to))),
+        ...missing.map(([command]) => command),
+      ].map((what) => `${page}: ${what}`);
+    });
+    expect(broken).toEqual([]);
+    expect(pages).toContain('README.md');
+  });
+
+  it('mentions lab 2T only if it contains it', async () => {
+    expect(text('README.md')).toBe(await studentGuide({ lab2T: true }));
+    expect(text('README.md')).toContain('npx raft-lab lab 2T');
+    expect(await studentGuide({ lab2T: false })).not.toContain('2T');
+  });
+});
+
+describe("in the students' folder", () => {
+  it('npx finds raft-lab without a network', async () => {
+    const { code, lines } = await execute('npx', ['raft-lab', 'lab', '2A', '--test', '2A.1']);
+    expect(lines).toBe(
+      [
+        'Lab 2A Leader election — skeleton',
+        '',
+        '1 scenario needs `restart` (lab 2A), which is not written yet.',
+        '',
+        '0 of 1 scenario passed.',
+      ].join('\n'),
+    );
+    expect(code).toBe(1);
+  });
+
+  it('a command says that the packages are missing', async () => {
+    const bare = join(dirname(out), 'bare');
+    cpSync(join(out, 'grader/engine'), bare, { recursive: true });
+    const { code, lines } = await execute('node', [join(bare, 'raft-lab.mjs'), 'lab', '2A']);
+    expect(lines).toMatch(/^installation error: Cannot find package 'esbuild' .* Run npm ci/);
+    expect(code).toBe(2);
+  });
+
+  it('lab 2A says where to start', async () => {
+    const { code, lines } = await run('lab', '2A');
+    expect(`\n${lines}\n`).toMatchInlineSnapshot(`
+      "
+      Lab 2A Leader election — skeleton
+
+      41 scenarios need \`restart\` (lab 2A), which is not written yet.
+
+      Next step, 1 of 8 in labs/2A/README.md:
+        One server elects itself. Write \`restart\`, \`electionTimeout\` and \`heartbeatTimeout\`.
+        To read about 2A.6: npx raft-lab hint 2A.6
+
+      0 of 41 scenarios passed. This is worth 0 of 100 points.
+      "
+    `);
+    expect(code).toBe(1);
+  });
+
+  it('hint tells the story of a scenario, and names its part of the handout', async () => {
+    const { code, lines } = await run('hint', '2A.6');
+    expect(`\n${lines}\n`).toMatchInlineSnapshot(`
+      "
+      2A.6 cluster-of-one: The only server of a cluster becomes its leader
+
+      Its own vote is a majority of one, and no reply will ever arrive. So the server must count its
+      votes when it starts the election, and not only when a reply arrives. etcd and openraft both had
+      to fix this.
+
+      A run counts only if this happens: some server becomes leader.
+
+      2A.6 belongs to step 1 of 8 in labs/2A/README.md. 2A.6: one server elects itself. Write \`restart\`,
+      \`electionTimeout\` and \`heartbeatTimeout\`.
+
+      2A.6 tests liveness, and is worth 2 of 100 points.
+
+      To run it: npx raft-lab lab 2A --test 2A.6
+
+      Where to look: npx raft-lab hint 2A.6 --stage 2
+      "
+    `);
+    expect(code).toBe(0);
+  });
+
+  it('lab 2S and its toy need no parser from a package', async () => {
+    const [toy, lab] = await Promise.all([
+      run('spec', 'labs/2S/Toy.tla'),
+      run('lab', '2S', '--test', '2S.1'),
+    ]);
+    expect(toy.lines).toContain('The invariant NeverOversold does not hold');
+    expect(lab.lines).toMatch(/1 scenario needs .*IsQuorum.*, which is not written yet/);
+  });
+
+  it('lab 2A passes a right Raft', async () => {
+    const { code, lines } = await run('lab', '2A', '--folder', 'solution');
+    const { length } = lab2A.scenarios;
+    expect(lines).toContain(`${length} of ${length} scenarios passed.`);
+    expect(code).toBe(0);
+  });
+
+  it('lab --test plays one scenario', async () => {
+    const { lines } = await run('lab', '2A', '--folder', 'solution', '--test', '2A.3');
+    expect(lines).toContain('1 of 1 scenario passed.');
+  });
+
+  it('grade gives the same grade as the kit', async () => {
+    const ids = ['2A.1', '2A.11', '2A.16', '2A.33'];
+    cpSync(join(out, 'solution'), join(out, 'wrong'), { recursive: true });
+    const election = text('solution/election.ts').replace(
+      /const voteFree = .*;/,
+      'const voteFree = true;',
+    );
+    writeFileSync(join(out, 'wrong/election.ts'), election);
+    const graded = await run('grade', 'wrong', '--scenario', ...ids, '--json', 'grade.json');
+    const played = await run('lab', '2A', '--folder', 'wrong', '--test', '2A.11');
+    for (const { lines } of [graded, played]) {
+      expect(lines).toContain('  Rule broken: Each server votes for at most one candidate');
+      expect(lines).toContain('  In terms of the specification:');
+    }
+    const scenarios = lab2A.scenarios.filter(({ id }) => ids.includes(id));
+    const session = await Session.open({
+      folder: join(out, 'wrong'),
+      programs: await buildPrograms(),
+      labs: [{ ...lab2A, scenarios }],
+      seedChoice: { firstSeed: 1 },
+    });
+    try {
+      const grade = await session.grade();
+      expect(text('grade.json')).toBe(resultsText(grade));
+      // A Raft that is wrong has more to tell.
+      expect(grade.labs[0]?.scenarios.map(({ verdict }) => verdict)).toContain('wrong');
+    } finally {
+      await session.close();
+    }
+  });
+
+  it('explain names the step of a wrong Raft that the specification forbids', async () => {
+    cpSync(join(out, 'solution'), join(out, 'votes-twice'), { recursive: true });
+    const election = text('solution/election.ts').replace(
+      /const voteFree = .*;/,
+      'const voteFree = true;',
+    );
+    writeFileSync(join(out, 'votes-twice/election.ts'), election);
+    const { code, lines } = await run(
+      'explain',
+      'votes-twice',
+      '--scenario',
+      '2A.11',
+      '--seeds',
+      '1',
+    );
+    expect(lines).toContain('voteGranted: expected false, got true');
+    expect(lines).toContain('The specification forbids a step in 1 run.');
+    expect(code).toBe(1);
+  });
+
+  it('a trace can be recorded and replayed', async () => {
+    const one = ['--scenario', '2A.1', '--seed', '3', '--seeds', '1', '--trace', 'trace.jsonl'];
+    await run('grade', 'solution', ...one);
+    const { code, lines } = await run('replay', 'trace.jsonl', 'solution');
+    expect(lines).toMatch(/^All \d+ events are the same\. Hash: [0-9a-f]{64}$/);
+    expect(code).toBe(0);
+  });
+
+  it('a changed contract is reported', async () => {
+    cpSync(join(out, 'skeleton'), join(out, 'changed'), { recursive: true });
+    rmSync(join(out, 'changed/contract/data.ts'));
+    cpSync(join(out, 'skeleton/raft.ts'), join(out, 'changed/contract/data.ts'));
+    const { lines } = await run('grade', 'changed', '--scenario', '2A.1');
+    expect(lines).toContain('Note: contract/data.ts was changed.');
+  });
+
+  it('lab 2T runs scenarios on the subjects', async () => {
+    const subjects = readSubjects(text('labs/2T/panel.json'));
+    const rafts = subjects?.rafts.filter(({ id }) =>
+      ['reference', 'half-is-a-majority'].includes(id),
+    );
+    expect(subjects?.rafts).toHaveLength(30);
+    writeFileSync(
+      join(out, 'labs/2T/panel.json'),
+      subjectsText({ version: 1, rafts: rafts ?? [] }),
+    );
+    const { code, lines } = await run('lab', '2T');
+    expect(lines).toMatch(/exposed +wrong half-is-a-majority, by T\.1/);
+    expect(lines).toContain('Lab 2T: 100 of 100 points');
+    expect(code).toBe(0);
+  });
+
+  it('the types are correct with the installed packages, also those of newer built-ins', async () => {
+    const newer = 'export const both = new Set([1]).intersection(new Set([1])).values().toArray();';
+    writeFileSync(join(out, 'skeleton/newer.ts'), newer);
+    const { exitCode, all } = await execa(
+      'node',
+      ['node_modules/@typescript/native/bin/tsc', '--noEmit'],
+      {
+        cwd: out,
+        reject: false,
+        all: true,
+      },
+    );
+    expect(all).toBe('');
+    expect(exitCode).toBe(0);
+  });
+});
+
+describe('an update', () => {
+  it('replaces all files but those that students change', async () => {
+    const own = ['skeleton/raft.ts', 'skeleton/mine.ts', 'labs/2T/scenarios.ts', 'labs/2S/Toy.tla'];
+    const ofTheKit = [
+      'skeleton/contract/data.ts',
+      'labs/2A/README.md',
+      'grader/engine/raft-lab.mjs',
+    ];
+    // Only the files of the kit, without those of the other tests.
+    for (const name of readdirSync(out)) {
+      if (!files.some((file) => file.startsWith(name)))
+        rmSync(join(out, name), { recursive: true });
+    }
+    const before = ofTheKit.map(text);
+    for (const file of [...own, ...ofTheKit]) writeFileSync(join(out, file), 'changed');
+    writeFileSync(join(out, 'grader/engine/old.mjs'), 'of an earlier version');
+    // The folder of an earlier version has no module and no service.
+    const added = ['Specify.tla', 'kv.ts', 'service'].map((name) => join(out, 'skeleton', name));
+    for (const path of added) rmSync(path, { recursive: true });
+    await execa({ cwd: out })`git init`;
+    const { code, text: said } = await raftLab('kit', 'students', '--out', out, '--update');
+    expect(said).toContain('For lab 2T, it contains');
+    expect(code).toBe(0);
+    expect(own.map(text)).toEqual(own.map(() => 'changed'));
+    expect(ofTheKit.map(text)).toEqual(before);
+    expect(existsSync(join(out, 'grader/engine/old.mjs'))).toBe(false);
+    expect(text('skeleton/Specify.tla')).toContain('NotWrittenYet');
+    expect(added.filter(existsSync)).toEqual(added);
+  });
+});

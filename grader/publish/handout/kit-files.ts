@@ -1,0 +1,35 @@
+/** Reads the files of the kit that go into a handout. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { ROOT } from '../../grade/root.ts';
+import { type FileMap, filesOf } from './files.ts';
+
+export { ROOT as KIT };
+
+/** Reads a text with LF line ends, even if the kit was copied with CRLF. Scripts cannot start with CRLF. */
+export async function kitText(path: string): Promise<string> {
+  return (await readFile(join(ROOT, path), 'utf8')).replaceAll('\r\n', '\n');
+}
+
+/** Files that keep their first place in everything that the kit hands out, because users' scripts read them there. */
+const PLACES: Readonly<Record<string, string>> = {
+  'grader/run/report/results.schema.json': 'grader/report/results.schema.json',
+};
+
+export async function kitFiles(paths: readonly string[]): Promise<FileMap> {
+  const files = new Map<string, string | Uint8Array>();
+  for (const path of paths) {
+    files.set(
+      PLACES[path] ?? path,
+      await (path.endsWith('.png') ? readFile(join(ROOT, path)) : kitText(path)),
+    );
+  }
+  return files;
+}
+
+/** The skeleton with the contract, the module of lab 2S, and the service of lab 3. */
+export async function kitSkeleton(): Promise<FileMap> {
+  const names = await filesOf(join(ROOT, 'skeleton'));
+  const sources = names.filter((name) => /\.(ts|tla)$/.test(name) && !name.includes('.test'));
+  return kitFiles(sources.map((name) => `skeleton/${name}`));
+}

@@ -1,0 +1,81 @@
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, posix } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { labs } from '../../../labs/index.ts';
+import { isNamed } from '../../../labs/steps.ts';
+import { tenMinutes } from '../../viewer/primer/ten-minutes.ts';
+import { stories } from '../../viewer/stories/index.ts';
+import { KIT } from './kit-files.ts';
+import { STUDENT_PAGES } from './students.ts';
+
+function handoutOf(lab: string): string {
+  return readFileSync(join(KIT, `labs/${lab}/README.md`), 'utf8');
+}
+
+describe.each(labs)('lab $id', ({ id, steps = [], scenarios }) => {
+  const page = handoutOf(id);
+  const named = steps.map((step) => scenarios.filter((one) => isNamed(step, one.id)));
+  const sections = page.split(/^(?=##+ )/m).filter((section) => section.startsWith('### Step '));
+
+  it('has each scenario in exactly one step', () => {
+    const ids = scenarios.map((one) => one.id);
+    expect(
+      named
+        .flat()
+        .map((one) => one.id)
+        .sort(),
+    ).toEqual(ids.sort());
+  });
+
+  it('has one to ten scenarios in each step, and the search in the last', () => {
+    expect(named.map(({ length }) => length).filter((size) => size < 1 || size > 10)).toEqual([]);
+    expect(named.at(-1)?.map(({ name }) => name)).toContain('search');
+  });
+
+  it('has the same steps in its handout', () => {
+    const starts = sections.map((section) => {
+      const [heading = '', text = ''] = section.split('\n\n');
+      return [heading.split(':')[0], text.replaceAll('\n', ' ')];
+    });
+    expect(starts).toEqual(steps.map((text, at) => [`### Step ${at + 1}`, text]));
+  });
+
+  it('has a reading, something to watch or try, and a question in each step', () => {
+    for (const section of sections) {
+      expect(section).toMatch(
+        /\*Read:.*\*(Story|Try it in `play`):.*\*Question:.*<details>.*<\/details>/s,
+      );
+    }
+  });
+
+  it('names only stories that exist', () => {
+    const titles = [...page.matchAll(/“(.*?)”/gs)].map(([, title = '']) =>
+      title.replace(/\s+/g, ' '),
+    );
+    const known = [tenMinutes, ...stories].map(({ title }) => title);
+    expect(titles).not.toEqual([]);
+    expect(titles.filter((title) => !known.includes(title))).toEqual([]);
+  });
+
+  it('links to the paper, and only to pictures and pages that students get', () => {
+    const links = [...page.matchAll(/\]\((?!https?:)([^)#]+)/g)];
+    const paths = links.map(([, to = '']) => posix.join(`labs/${id}`, to));
+    expect(page).toContain('](https://raft.github.io/raft.pdf)');
+    expect(paths).toContain(`docs/images/${id}.svg`);
+    expect(paths.filter((path) => !STUDENT_PAGES.includes(path))).toEqual([]);
+  });
+});
+
+// The handout's own test runs here, on the skeleton with the handout's handler.
+describe('the worked handler of lab 2A', async () => {
+  const blocks = [...handoutOf('2A').matchAll(/^```ts\n(.*?)^```/gms)];
+  const [test = '', handler = ''] = blocks.map(([, code]) => code);
+  const folder = mkdtempSync(join(tmpdir(), 'worked-'));
+  cpSync(join(KIT, 'skeleton'), folder, { recursive: true });
+  const file = join(folder, 'replication.ts');
+  const stub = /^export function heartbeatTimeout.*?^}/ms;
+  writeFileSync(file, readFileSync(file, 'utf8').replace(stub, handler));
+  writeFileSync(join(folder, 'heartbeat.test.ts'), test);
+  await import(join(folder, 'heartbeat.test.ts'));
+});

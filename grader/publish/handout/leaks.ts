@@ -1,0 +1,202 @@
+/** Searches a handout for the reference and the mutation tests. */
+import { readFileSync } from 'node:fs';
+import { extname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { RUN_LENGTH } from '../../grade/sandbox/code-fingerprint.ts';
+import { below, type FileMap, filesOf, unzipped } from './files.ts';
+import { RunIndex } from './run-index.ts';
+import { isBuiltIn, SECRET_FOLDERS } from './secrets.ts';
+import { syntaxNodes } from './syntax/nodes.ts';
+
+export interface Leak {
+  /** The path, relative to the handout. */
+  readonly file: string;
+  readonly what: string;
+}
+
+/** The Rafts of lab 2T: the only file that may contain the reference, minified and without names. */
+const SUBJECTS = 'labs/2T/panel.json';
+/** The model solutions are secret under any parent folder. */
+const SECRETS = SECRET_FOLDERS.join('|').replace('labs/', '');
+/** Secret folders, source maps, and the place of the kit's own tests. Students have tests, too. */
+const SECRET_PATH = new RegExp(`(^|/)(\\.git|${SECRETS})/|\\.map$|(^|/)grader/.*\\.test\\.ts$`);
+/** The endings of built programs. */
+const BUILT = /\.m?js$/;
+/** The model services. Once bundled, the reference service shares runs with them that its single files do not have. */
+const LIKE_BUILT_IN = /^labs\/solutions\/3[A-Z]\//;
+/** The minimum length of a JSON string that is searched for code. */
+const CODE_LENGTH = 200;
+/** The minimum number of consecutive matching lines that count as a leak. Fewer could match by chance. */
+const LINES = 6;
+
+const PATTERNS: readonly (readonly [what: string, text: RegExp])[] = [
+  ['a source map', /[#@] sourceMappingURL=|"sourcesContent"\s*:/],
+  [
+    'an import of the reference',
+    new RegExp(`\\b(?:from|import|require)\\s*\\(?\\s*["'\`][^"'\`\\n]*\\b(?:${SECRETS})/`),
+  ],
+];
+
+/**
+ * @param kit - The root of the kit that the handout was made from.
+ * @param isHandedOut - Selects the files to search; all by default.
+ */
+export async function leaksIn(
+  folder: string,
+  kit: string,
+  isHandedOut: (path: string) => boolean = () => true,
+): Promise<readonly Leak[]> {
+  const files = new Map<string, Uint8Array>();
+  for (const path of (await filesOf(folder)).filter(isHandedOut)) {
+    files.set(path, readFileSync(join(folder, path)));
+  }
+  return leaksAmong(files, kit);
+}
+
+/** Searches files, and the files in the zip archives among them. */
+export async function leaksAmong(files: FileMap, kit: string): Promise<readonly Leak[]> {
+  const secrets = await secretsOf(kit);
+  // A package has the same engine in several archives.
+  const searched = new Map<string, readonly string[]>();
+  const leaks: Leak[] = [];
+  for (const { file, name, text } of textsOf(files)) {
+    const copied = secrets.files.get(text);
+    const key = `${extname(name)} ${text}`;
+    const sources =
+      file === SUBJECTS ? [] : (searched.get(key) ?? (await sourcesOf(name, text, secrets)));
+    if (file !== SUBJECTS) searched.set(key, sources);
+    const found = [
+      ...(SECRET_PATH.test(file) ? ['a file that no student gets'] : []),
+      ...(copied === undefined ? [] : [`a copy of ${copied}`]),
+      ...PATTERNS.filter(([, pattern]) => pattern.test(text)).map(([what]) => what),
+      ...sources,
+    ];
+    leaks.push(...found.map((what) => ({ file, what })));
+  }
+  return leaks;
+}
+
+/** Unpacks compressed files. `name` is the path without `.gz`. */
+function* textsOf(files: FileMap): Generator<{ file: string; name: string; text: string }> {
+  for (const [file, content] of files) {
+    const bytes = Buffer.from(content);
+    if (file.endsWith('.zip')) yield* textsOf(below(file, unzipped(bytes)));
+    else if (!file.endsWith('.gz')) yield { file, name: file, text: bytes.toString() };
+    else yield { file, name: file.slice(0, -'.gz'.length), text: gunzipSync(bytes).toString() };
+  }
+}
+
+/** The content of the secret folders, without the parts that the skeleton has too. */
+interface Secrets {
+  /** The path of each secret file, by its text. */
+  readonly files: ReadonlyMap<string, string>;
+  /** The runs of lines. They also find fragments of code, and code in prose. */
+  readonly lines: RunIndex;
+  /** The runs of syntax nodes. They also find renamed and minified code. */
+  readonly nodes: RunIndex;
+  /** The same for built programs, which may contain the reference service. Its lines are still a leak there. */
+  readonly builtNodes: RunIndex;
+}
+
+async function secretsOf(kit: string): Promise<Secrets> {
+  const files = new Map<string, string>();
+  const lines = new RunIndex(LINES);
+  const nodes = new RunIndex(RUN_LENGTH);
+  const builtIn: (readonly string[])[] = [];
+  for (const folder of SECRET_FOLDERS) {
+    for (const { path, text, parts } of await codeIn(kit, folder)) {
+      files.set(text, path);
+      // Tests set up states and clusters as the engine does. So only a whole copy of one is a leak.
+      if (parts === null) continue;
+      lines.add(path, codeLines(text));
+      nodes.add(path, parts);
+      if (isBuiltIn(path) || LIKE_BUILT_IN.test(path)) builtIn.push(parts);
+    }
+  }
+  for (const { text, parts } of await codeIn(kit, 'skeleton')) {
+    // The example test must give nothing away.
+    if (parts === null) continue;
+    files.delete(text);
+    lines.remove(codeLines(text));
+    nodes.remove(parts);
+  }
+  return { files, lines, nodes, builtNodes: nodes.without(builtIn) };
+}
+
+interface KitCode {
+  readonly path: string;
+  readonly text: string;
+  /** The syntax nodes; `null` for a test. */
+  readonly parts: readonly string[] | null;
+}
+
+async function codeIn(kit: string, folder: string): Promise<readonly KitCode[]> {
+  const all = (await filesOf(join(kit, folder))).map(async (name) => {
+    const text = readFileSync(join(kit, folder, name), 'utf8');
+    const parts = name.includes('.test') ? null : await syntaxNodes(text);
+    return { path: `${folder}/${name}`, text, parts };
+  });
+  return Promise.all(all);
+}
+
+/** Names each secret file that shares code with a file. */
+async function sourcesOf(file: string, text: string, secrets: Secrets): Promise<readonly string[]> {
+  const texts = [text];
+  if (file.endsWith('.json')) texts.push(...longTexts(jsonIn(text)));
+  if (file.endsWith('.html')) texts.push(visibleText(text));
+  const nodes = BUILT.test(file) ? secrets.builtNodes : secrets.nodes;
+  const sources = await Promise.all(
+    texts.map(async (one) => [
+      ...secrets.lines.filesSharing(codeLines(one)),
+      ...nodes.filesSharing(await syntaxNodes(one)),
+    ]),
+  );
+  return [...new Set(sources.flat())].map((source) => `code of ${source}`);
+}
+
+/** Returns `null` for a file with comments, such as the settings of an editor. Its lines are still searched. */
+function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the lines without indentation and comments, and without lines that have only brackets. */
+function codeLines(text: string): readonly string[] {
+  return text
+    .replace(/\/\*[\s\S]*?\*\//g, '')
+    .split('\n')
+    .map((line) =>
+      line
+        .replace(/(^|\s)\/\/.*$/, '')
+        .replace(/\s+/g, ' ')
+        .trim(),
+    )
+    .filter((line) => /\w/.test(line));
+}
+
+/** Returns the text of a page as a user sees it, because highlighted code is full of tags. */
+function visibleText(html: string): string {
+  return html
+    .replace(/<br ?\/?>/g, '\n')
+    .replace(/<[^>]*>/g, '')
+    .replace(/&(lt|gt|amp|quot|#39|nbsp);/g, (entity) => ENTITIES[entity] ?? entity);
+}
+
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&lt;': '<',
+  '&gt;': '>',
+  '&amp;': '&',
+  '&quot;': '"',
+  '&#39;': "'",
+  '&nbsp;': ' ',
+};
+
+/** Returns all strings in a JSON document that are long enough to be code. */
+function longTexts(value: unknown): string[] {
+  if (typeof value === 'string') return value.length < CODE_LENGTH ? [] : [value];
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.values(value).flatMap(longTexts);
+}

@@ -1,0 +1,360 @@
+/** Packs the kit, and uses the package as a user does. npm downloads esbuild. */
+
+import { createHash } from 'node:crypto';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { execa } from 'execa';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { labs as kitLabs } from '../../../labs/index.ts';
+import kit from '../../../package.json' with { type: 'json' };
+import { PRIVATE_WORDS, privateFile } from '../../grade/private/private.test-helper.ts';
+import type { Grade } from '../../run/points.ts';
+import { LONG_MS } from '../../testing/exam.test-helper.ts';
+import { readFiles, unzipped, writeFiles } from './files.ts';
+import { KIT, kitText } from './kit-files.ts';
+import { leaksIn } from './leaks.ts';
+
+/** The version of pnpm that still runs on Node.js 20. */
+const PNPM = 'pnpm@10.20.0';
+
+const top = mkdtempSync(join(tmpdir(), 'raft-package-'));
+const [repository, right, wrong] = ['kit', 'right', 'wrong'].map((name) => join(top, name)) as [
+  string,
+  string,
+  string,
+];
+const tarball = join(repository, `raft-lab-kit-${kit.version}.tgz`);
+const inClone = [process.execPath, join(KIT, 'grader/cli/raft-lab.mjs')];
+/** The environment of a user: without the variables of the npm and the vitest that run this test. */
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(
+    ([name]) => !/^(RAFT_LAB_|npm_(config_local_prefix|package|lifecycle|command))/.test(name),
+  ),
+);
+
+async function run(cwd: string, [program = '', ...args]: readonly string[]) {
+  const options = { cwd, reject: false, all: true, extendEnv: false } as const;
+  const { exitCode, all } = await execa(program, args, {
+    ...options,
+    env: { ...env, NO_COLOR: '1' },
+  });
+  return { code: exitCode, text: all };
+}
+
+async function must(cwd: string, command: readonly string[]): Promise<string> {
+  const { code, text } = await run(cwd, command);
+  expect(code, `${command.join(' ')}\n${text}`).toBe(0);
+  return text;
+}
+
+async function commitAll(folder: string): Promise<void> {
+  await must(folder, ['git', 'init', '-q']);
+  await must(folder, ['git', 'add', '-A']);
+  const author = ['-c', 'user.name=test', '-c', 'user.email=test@example.com'];
+  await must(folder, ['git', ...author, 'commit', '-qm', 'all']);
+}
+
+async function hashOf(folder: string): Promise<string> {
+  const hash = createHash('sha256');
+  for (const [path, content] of await readFiles(folder)) hash.update(path).update(content);
+  return hash.digest('hex');
+}
+
+/** Installs into a new folder. */
+async function install(name: string, from: string, place: 'local' | 'global') {
+  const folder = join(top, name);
+  mkdirSync(folder);
+  const where = place === 'global' ? ['-g', '--prefix', join(folder, 'prefix')] : [];
+  if (place === 'local') writeFileSync(join(folder, 'package.json'), '{}');
+  await must(folder, ['npm', 'install', ...where, from]);
+  const modules = join(folder, place === 'global' ? 'prefix/lib/node_modules' : 'node_modules');
+  const bin = place === 'global' ? join(folder, 'prefix/bin') : join(modules, '.bin');
+  return { folder, modules, installed: join(modules, 'raft-lab-kit'), bin: join(bin, 'raft-lab') };
+}
+
+/** Grades one run, and returns the points, the hash of its trace and the version of the kit. */
+async function graded(cwd: string, command: readonly string[], raft: string) {
+  const one = ['--scenario', '2A.11', '--seeds', '1', '--trace', 'trace.jsonl'];
+  const { code, text } = await run(cwd, [...command, 'grade', raft, ...one]);
+  return { code, end: text.split('\n').slice(-3) };
+}
+
+describe('the package', () => {
+  let local: Awaited<ReturnType<typeof install>>;
+  let expected: Awaited<ReturnType<typeof graded>>[] = [];
+
+  beforeAll(async () => {
+    const tracked = await must(KIT, ['git', 'ls-files', '-co', '--exclude-standard']);
+    for (const path of tracked.split('\n').filter((one) => existsSync(join(KIT, one)))) {
+      cpSync(join(KIT, path), join(repository, path));
+    }
+    await commitAll(repository);
+    await must(repository, ['npm', 'ci']);
+    await must(repository, ['npm', 'pack']);
+    for (const folder of [right, wrong])
+      cpSync(join(KIT, 'reference'), folder, { recursive: true });
+    const election = await kitText('reference/election.ts');
+    const votesTwice = election.replace(/const voteFree = .*;/, 'const voteFree = true;');
+    writeFileSync(join(wrong, 'election.ts'), votesTwice);
+    expected = [await graded(top, inClone, right), await graded(top, inClone, wrong)];
+    local = await install('project', tarball, 'local');
+  }, LONG_MS);
+
+  const gitUrl = `git+${pathToFileURL(repository)}`;
+  it.each([
+    ['a tarball', 'local', tarball],
+    ['a tarball', 'global', tarball],
+    ['a git URL', 'local', gitUrl],
+    ['a git URL', 'global', gitUrl],
+  ] as const)(
+    'from %s, %s: grades as the clone does, and writes nothing into itself',
+    async (source, place, from) => {
+      const { folder, installed, bin } = await install(`${source} ${place}`, from, place);
+      const before = await hashOf(installed);
+      expect(await must(folder, [bin, '--version'])).toBe(kit.version);
+      await must(folder, [bin, 'doctor']);
+      await must(folder, [bin, 'init', 'labs']);
+      const labs = join(folder, 'labs');
+      const { text } = await run(join(labs, 'docs'), [bin, 'lab', '2A']);
+      expect(text).toContain('Lab 2A Leader election — ../skeleton');
+      expect(text).toContain('in ../labs/2A/README.md');
+      expect(expected.map(({ code }) => code)).toEqual([0, 1]);
+      expect(expected[0]?.end[1]).toMatch(/Its hash is [0-9a-f]{64}/);
+      expect([await graded(labs, [bin], right), await graded(labs, [bin], wrong)]).toEqual(
+        expected,
+      );
+      expect(existsSync(join(labs, 'out/2A.11.html'))).toBe(true);
+      expect(await hashOf(installed)).toBe(before);
+    },
+    LONG_MS,
+  );
+
+  it('is small, and has no part of the solution', async () => {
+    const { packages } = JSON.parse(
+      readFileSync(join(local.modules, '.package-lock.json'), 'utf8'),
+    );
+    const files = [...(await readFiles(local.modules))].filter(([path]) => !path.startsWith('.'));
+    // esbuild's installation script makes a hard link to its binary, which takes no space.
+    const sizes = files.filter(([path]) => path !== 'esbuild/bin/esbuild');
+    const megabytes = sizes.reduce((sum, [, content]) => sum + content.length, 0) / 1e6;
+    console.log(`installed: ${Object.keys(packages).length} packages, ${megabytes.toFixed(1)} MB`);
+    expect(Object.keys(packages).length).toBeLessThan(10);
+    expect(megabytes).toBeLessThan(30);
+    expect(await leaksIn(local.installed, KIT)).toEqual([]);
+  });
+
+  it('has the license of every package in its code', async () => {
+    const text = readFileSync(join(local.installed, 'dist/grader/engine/LICENSES.txt'), 'utf8');
+    const names = text.split(/^-{80}\n\n/m).map((part) => part.split('\n')[0]);
+    const direct = [
+      '@humanwhocodes/momoa',
+      '@noble/hashes',
+      'acorn',
+      'ajv',
+      'commander',
+      'core-js',
+      'esbuild',
+      'fflate',
+    ];
+    const others = ['papaparse', 'preact', 'pure-rand', 'ses', 'yaml', 'yauzl', 'pend', 'fast-uri'];
+    expect(names).toEqual(expect.arrayContaining([...direct, ...others]));
+  });
+
+  it('grades a class, converts results and makes an autograder as the clone does', async () => {
+    const { folder, bin } = local;
+    for (const raft of [right, wrong]) {
+      cpSync(raft, join(folder, 'class', basename(raft)), { recursive: true });
+    }
+    const made = async (name: string, command: readonly string[]) => {
+      const some = ['--scenario', '2A.1', '2A.11'];
+      await must(folder, [...command, 'class', 'grade', 'class', ...some, '--out', name]);
+      await must(folder, [...command, 'kit', 'gradescope', '--out', `${name}.zip`, '--salt', 'w']);
+      const submission = join(folder, name, 'submissions/right');
+      return {
+        grades: readFileSync(join(folder, name, 'grades.csv'), 'utf8'),
+        record: readFileSync(join(submission, 'submission.json'), 'utf8'),
+        tap: await must(folder, [
+          ...command,
+          'convert',
+          `${submission}/result.json`,
+          '--to',
+          'tap',
+        ]),
+        autograder: [...unzipped(readFileSync(join(folder, `${name}.zip`))).keys()],
+      };
+    };
+    const ofPackage = await made('by-package', [bin]);
+    expect(ofPackage).toEqual(await made('by-clone', inClone));
+    expect(JSON.parse(ofPackage.record).fromReference).toBeGreaterThan(90);
+  });
+
+  it(
+    'grades a course with a private scenario as its autograder does, and hides the scenario',
+    async () => {
+      // No `node_modules` lies above this folder, as with a global installation.
+      const folder = join(top, 'course');
+      const course = `version: 1
+labs:
+  2A:
+    drop: [2A.5]
+    weights: { 2A.3: 2 }
+    private: [mine/votes.ts]
+`;
+      await writeFiles(
+        folder,
+        new Map([
+          ['course.yaml', course],
+          ['mine/votes.ts', privateFile()],
+        ]),
+      );
+      const kitRuns = (...args: readonly string[]) => must(folder, [local.bin, ...args]);
+      const textOf = (path: string): string => readFileSync(join(folder, path), 'utf8');
+      expect(await run(folder, [local.bin, 'course', 'check'])).toMatchObject({
+        code: 3,
+        text: expect.stringContaining('NOT PLAYED'),
+      });
+      expect(await kitRuns('course', 'check', '--raft', right)).toContain('passed by 1 Raft');
+
+      cpSync(wrong, join(folder, 'class/wrong'), { recursive: true });
+      await kitRuns('class', 'grade', 'class', '--seeds', '1', '--traces', '1');
+      const stored: Grade = JSON.parse(textOf('results/submissions/wrong/result.json'));
+      const scenarios = stored.labs.flatMap((lab) => lab.scenarios);
+      const share = (id: string, all: readonly { id: string; points: number }[]): number =>
+        (all.find((one) => one.id === id)?.points ?? 0) / (all[0]?.points ?? 0);
+      const usual = kitLabs[0]?.scenarios ?? [];
+      expect([stored.points, share('2A.5', scenarios)]).toEqual([100, 0]);
+      expect(share('2A.3', scenarios) / share('2A.3', usual)).toBeCloseTo(2, 0);
+      expect(scenarios.at(-1)).toMatchObject({ id: '2A.P1', verdict: 'wrong', earned: 0 });
+      expect(textOf('results/submissions/wrong/student.txt')).not.toMatch(PRIVATE_WORDS);
+
+      await kitRuns('kit', 'gradescope', '--out', 'autograder.zip', '--seeds', '1');
+      const root = join(top, 'gradescope');
+      await writeFiles(
+        join(root, 'source'),
+        unzipped(readFileSync(join(folder, 'autograder.zip'))),
+      );
+      await must(join(root, 'source'), ['npm', 'ci']);
+      cpSync(wrong, join(root, 'submission'), { recursive: true });
+      await must(root, ['env', `AUTOGRADER_ROOT=${root}`, 'bash', 'source/run_autograder']);
+      const { tests, ...page } = JSON.parse(
+        readFileSync(join(root, 'results/results.json'), 'utf8'),
+      );
+      expect(page.score).toBe(stored.earned);
+      expect(tests).toMatchObject(
+        scenarios.map(({ id, points, earned, isPrivate }) => ({
+          number: id,
+          max_score: points,
+          score: earned,
+          visibility: isPrivate ? 'after_due_date' : 'visible',
+        })),
+      );
+      expect(JSON.stringify([page, tests.slice(0, -1)])).not.toMatch(PRIVATE_WORDS);
+
+      await kitRuns('init', 'students');
+      const handedOut = [...(await readFiles(join(folder, 'students')))];
+      const words = /secret-(name|title|story|rule|sentence|paper|remark)|votes\.ts/;
+      const leaked = handedOut.filter(([path, content]) => words.test(path + Buffer.from(content)));
+      expect(leaked.map(([path]) => path)).toEqual([]);
+      expect(textOf('students/course.yaml')).toMatch(/withheld: 10\n/);
+      expect(textOf('students/course.yaml')).not.toMatch(PRIVATE_WORDS);
+    },
+    LONG_MS,
+  );
+
+  it.each([
+    'spec MCElection',
+    'site --serve',
+    'mutants',
+    'demo',
+    'lab 2A --ui',
+    'kit subjects',
+    'kit solution 2A',
+    'init other --with 2T',
+  ])('says that `%s` needs the clone', async (line) => {
+    const { code, text } = await run(local.folder, [local.bin, ...line.split(' ')]);
+    expect(text).toMatch(/^error: .* needs the reference .*\n.*\n {2}git clone /);
+    expect(code).toBe(2);
+  });
+
+  it('runs the examples of docs/library.md, whose types are right', async () => {
+    const { folder } = local;
+    cpSync(right, join(folder, 'my-raft'), { recursive: true });
+    const page = await kitText('docs/library.md');
+    const examples = [...page.matchAll(/```ts\n(.*?)```\n\n```text\n(.*?)\n```/gs)];
+    expect(examples).toHaveLength(4);
+    const tool = (name: string) => join(KIT, 'node_modules/.bin', name);
+    for (const [at, [, code = '', output]] of examples.entries()) {
+      writeFileSync(join(folder, `example-${at}.mts`), code);
+      expect(await must(folder, [tool('tsx'), `example-${at}.mts`])).toBe(output);
+    }
+    const { entryPoints } = JSON.parse(await kitText('typedoc.json'));
+    const all = entryPoints.map(
+      (path: string, at: number) => `export * as m${at} from 'raft-lab-kit/${path}';`,
+    );
+    writeFileSync(join(folder, 'all.mts'), all.join('\n'));
+    await must(folder, [tool('tsx'), 'all.mts']);
+    const files = [...examples.keys()].map((at) => `example-${at}.mts`);
+    await must(folder, [
+      tool('tsc'),
+      '--noEmit',
+      '--strict',
+      '--module',
+      'nodenext',
+      'all.mts',
+      ...files,
+    ]);
+  });
+
+  it('plays a file of lab 2T that imports the scenario API', async () => {
+    const { folder, bin } = local;
+    await must(folder, [...inClone, 'kit', 'subjects', 'subjects.json']);
+    const example = await kitText('labs/2T/scenarios.ts');
+    const imports = example.replaceAll(
+      /'\.\.\/(clusters|\.\.\/grader\/index)\.ts'/g,
+      "'raft-lab-kit/scenario'",
+    );
+    writeFileSync(join(folder, 'mine.ts'), imports);
+    const options = [
+      '--file',
+      'mine.ts',
+      '--subjects',
+      'subjects.json',
+      '--raft',
+      'half-is-a-majority',
+    ];
+    expect(await must(folder, [bin, 'lab', '2T', ...options])).toMatch(
+      /exposed +wrong half-is-a-majority/,
+    );
+  });
+
+  it('grades where no picture can be saved', async () => {
+    const folder = join(top, 'blocked');
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'out'), 'not a folder');
+    expect(await graded(folder, [local.bin], wrong)).toEqual(expected[1]);
+    const { code, text } = await run(folder, [local.bin, 'init', 'out/labs']);
+    expect([code, text]).toEqual([
+      2,
+      expect.stringMatching(/^error: Cannot use out\/labs.*is a file/),
+    ]);
+  });
+
+  it.each([
+    ['npm', ['npm', 'ci']],
+    ['pnpm', [join(top, 'tools/node_modules/.bin/pnpm'), 'install']],
+  ])("makes a students' folder that %s installs and leaves clean", async (name, command) => {
+    if (name === 'pnpm') await must(top, ['npm', 'install', '--prefix', 'tools', PNPM]);
+    await must(local.folder, [local.bin, 'init', name]);
+    const folder = join(local.folder, name);
+    // As an instructor on Windows commits it: no file is executable.
+    await must(folder, ['chmod', '-R', 'a-x+X', '.']);
+    await commitAll(folder);
+    await must(folder, command);
+    const bin = join(folder, 'node_modules/.bin/raft-lab');
+    expect(await graded(folder, [bin], wrong)).toEqual(expected[1]);
+    await must(folder, [join(folder, 'node_modules/.bin/tsc'), '--noEmit']);
+    expect(await must(folder, ['git', 'status', '--porcelain'])).toBe('');
+  });
+});

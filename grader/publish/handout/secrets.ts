@@ -1,0 +1,23 @@
+/**
+ * The folders that no student may get. They contain right Rafts, or explain how the labs find wrong ones.
+ *
+ * Students get `Raft.tla` only in its parsed form, without comments (`conformance/spec-source.ts`).
+ */
+
+/** Relative to the root of the kit. A test checks that each exists. */
+export const SECRET_FOLDERS = ['labs/solutions', 'reference', 'grader/mutants', 'spec'] as const;
+
+/**
+ * True for the files of the reference service. Labs 2D and 2E and the real cluster need a service before lab 3, so the
+ * built programs contain this one, minified.
+ */
+export function isBuiltIn(path: string): boolean {
+  return /^reference\/(kv\.ts$|assert\.ts$|service\/)/.test(path) && !path.includes('.test');
+}
+
+/** Returns the paths that no built program may contain. */
+export function secretsAmong(paths: readonly string[]): readonly string[] {
+  const isSecret = (path: string): boolean =>
+    SECRET_FOLDERS.some((folder) => path.startsWith(`${folder}/`));
+  return paths.filter((path) => isSecret(path) && !isBuiltIn(path));
+}

@@ -1,0 +1,72 @@
+/** The handouts and the hints of lab 3 agree with its scenarios and rules. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { serviceHints } from '../../../labs/hints/service.ts';
+import { allLabs } from '../../../labs/optional.ts';
+import { isNamed } from '../../../labs/steps.ts';
+import { serviceLabs } from '../../run/lab.ts';
+import {
+  BOUNDED,
+  MESSAGE_BUDGET,
+  READS_SKIP_THE_LOG,
+  serviceProperties,
+} from '../../service/properties/index.ts';
+import { KIT } from './kit-files.ts';
+import { STUDENT_PAGES } from './students.ts';
+
+const read = (path: string): string => readFileSync(join(KIT, path), 'utf8');
+const labs = serviceLabs(allLabs);
+const rules = [...serviceProperties, BOUNDED, MESSAGE_BUDGET, READS_SKIP_THE_LOG].map(
+  ({ id }) => id,
+);
+
+describe.each(labs)('the handout of lab $id', ({ id, steps = [], scenarios }) => {
+  const page = read(`labs/${id}/README.md`);
+  const sections = page.split(/^(?=##+ )/m).filter((section) => section.startsWith('### Step '));
+
+  it('has the steps of the lab, which name each scenario once', () => {
+    expect(sections.map((section) => section.split('\n\n')[1])).toEqual(steps);
+    const named = steps.flatMap((step) => scenarios.filter((one) => isNamed(step, one.id)));
+    expect(named).toEqual(scenarios);
+  });
+
+  it('has a reading and a question in each step', () => {
+    for (const section of sections) expect(section).toMatch(/\*Read:.*\*Question:.*<details>/s);
+  });
+
+  it('lists each scenario with its points', () => {
+    const rows = page.replace(/ +/g, ' ').match(/^\| 3[A-D]\.\d+ .*/gm);
+    expect(rows).toEqual(
+      scenarios.map(
+        (one) => `| ${one.id} | \`${one.name}\` | ${one.title} | ${one.kind} | ${one.points} |`,
+      ),
+    );
+  });
+
+  it('links only to pictures and pages that students get', () => {
+    const links = [...page.matchAll(/\]\((?!https?:)([^)#]+)/g)];
+    const paths = links.map(([, to = '']) => posix.join(`labs/${id}`, to));
+    expect(paths).toContain(`docs/images/${id}.svg`);
+    expect(paths.filter((path) => !STUDENT_PAGES.includes(path))).toEqual([]);
+  });
+});
+
+it('the handouts name every rule', () => {
+  const pages = labs.map(({ id }) => read(`labs/${id}/README.md`)).join('');
+  expect(rules.filter((id) => !pages.includes(`\`${id}\``))).toEqual([]);
+});
+
+describe('the hints of lab 3', () => {
+  it('are about each scenario and each rule once', () => {
+    const ids = labs.flatMap(({ scenarios }) => scenarios.map(({ id }) => id));
+    expect(serviceHints.flatMap(({ about }) => about).sort()).toEqual([...ids, ...rules].sort());
+  });
+
+  it('point to functions of the skeleton', () => {
+    const files = readdirSync(join(KIT, 'skeleton/service'));
+    const skeleton = files.map((file) => read(`skeleton/service/${file}`)).join('');
+    const functions = serviceHints.flatMap(({ lookAt }) => lookAt);
+    expect(functions.filter((name) => !skeleton.includes(`export function ${name}(`))).toEqual([]);
+  });
+});

@@ -1,0 +1,93 @@
+/**
+ * A file of the skeleton as a list of declarations, so that a solution can replace single functions.
+ *
+ * The files are formatted: a blank line before an unindented line always separates two declarations.
+ */
+
+/** A top-level function, constant or type. */
+interface ChapterDeclaration {
+  readonly name: string;
+  /** The doc comment, without its stars. */
+  readonly comment: string;
+  /** The lines at the end of the comment that name the work of a later lab, such as `Lab 2C: persist.` */
+  readonly pointers: readonly string[];
+  readonly code: string;
+}
+
+/** A file without its imports. */
+export interface SkeletonChapter {
+  readonly header: string;
+  readonly declarations: readonly ChapterDeclaration[];
+}
+
+const DOC_COMMENT = /^\/\*\*.*?\*\/\n/s;
+const NAME = /^(?:export )?(?:function|const|interface|type) (\w+)/;
+/** The end of a stub's comment, which tells the student what to write. */
+const TASK = /(Write this in lab|^Lab \w+:).*/ms;
+const POINTER = /^Lab (\w+): .*$/gm;
+
+export function parseChapter(text: string): SkeletonChapter {
+  const [top = '', ...blocks] = blocksOf(text);
+  return { header: DOC_COMMENT.exec(top)?.[0] ?? '', declarations: blocks.map(parseDeclaration) };
+}
+
+/** Returns the chapter with the declarations of a file in `labs/solutions/`. Its README has the rules. */
+export function withChanges(chapter: SkeletonChapter, changes: string): SkeletonChapter {
+  const declarations = [...chapter.declarations];
+  const changed = blocksOf(changes).map(parseDeclaration);
+  const placeOf = (name: string): number => declarations.findIndex((one) => one.name === name);
+  const firstKnown = changed.map(({ name }) => placeOf(name)).find((place) => place !== -1);
+  let next = firstKnown ?? declarations.length;
+  for (const change of changed) {
+    const place = placeOf(change.name);
+    const old = declarations[place];
+    if (old === undefined) declarations.splice(next, 0, merged(change));
+    else declarations[place] = merged(change, old);
+    next = placeOf(change.name) + 1;
+  }
+  return { ...chapter, declarations };
+}
+
+/** Returns the declarations as text, without the pointers to the solved labs. */
+export function bodyOf({ declarations }: SkeletonChapter, solved: readonly string[]): string {
+  const texts = declarations.map(({ comment, pointers, code }) => {
+    const open = pointers.filter((line) => !solved.some((lab) => line.startsWith(`Lab ${lab}:`)));
+    return `${docComment(paragraphs(comment, open.join('\n')))}${code}\n`;
+  });
+  return texts.join('\n');
+}
+
+function merged(change: ChapterDeclaration, old?: ChapterDeclaration): ChapterDeclaration {
+  return {
+    ...change,
+    comment: paragraphs(old?.comment.replace(TASK, '') ?? '', change.comment.replace(POINTER, '')),
+    pointers: [...(old?.pointers ?? []), ...(change.comment.match(POINTER) ?? [])],
+  };
+}
+
+function blocksOf(text: string): readonly string[] {
+  return text.trimEnd().split(/\n\n(?=\S)/);
+}
+
+function parseDeclaration(block: string): ChapterDeclaration {
+  const doc = DOC_COMMENT.exec(block)?.[0] ?? '';
+  const code = block.slice(doc.length);
+  const name = NAME.exec(code)?.[1];
+  if (name === undefined) throw new Error(`Expected a declaration, but found:\n${block}`);
+  const comment = doc.replace(/^\/\*\*|\*\/\n$/g, '').replace(/^ \* ?/gm, '');
+  return { name, comment: comment.trim(), pointers: [], code };
+}
+
+function paragraphs(...texts: readonly string[]): string {
+  return texts
+    .map((text) => text.trim())
+    .filter((text) => text !== '')
+    .join('\n\n');
+}
+
+function docComment(text: string): string {
+  if (text === '') return '';
+  if (!text.includes('\n')) return `/** ${text} */\n`;
+  const lines = text.split('\n').map((line) => ` * ${line}`.trimEnd());
+  return ['/**', ...lines, ' */\n'].join('\n');
+}

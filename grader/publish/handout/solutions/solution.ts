@@ -1,0 +1,113 @@
+/** The model solutions: the skeleton with the changes in `labs/solutions/`, lab by lab. */
+import { join, posix } from 'node:path';
+import type { LabId } from '../../../../skeleton/contract/index.ts';
+import { ROOT } from '../../../grade/root.ts';
+import { filesOf } from '../files.ts';
+import { kitText } from '../kit-files.ts';
+import { bodyOf, parseChapter, type SkeletonChapter, withChanges } from './chapter.ts';
+import { importsFor } from './imports.ts';
+
+/** Each lab builds on those before it in its track. A solution of one track reveals nothing of the other. */
+const RAFT_TRACK: readonly LabId[] = ['2A', '2B', '2C', '2D'];
+const SERVICE_TRACK: readonly LabId[] = ['3A', '3B', '3C', '3D'];
+
+/** The labs that have a model solution, in their order. */
+export const solvedLabs: readonly LabId[] = [...RAFT_TRACK, ...SERVICE_TRACK];
+
+/** The labs of {@link solvedLabs} that belong together with this one. */
+export function trackOf(lab: LabId): readonly LabId[] {
+  return SERVICE_TRACK.includes(lab) ? SERVICE_TRACK : RAFT_TRACK;
+}
+
+/** Returns all files of `skeleton/`, with one of {@link solvedLabs} and its track before it solved, and a README. */
+export async function solutionFiles(lab: LabId): Promise<ReadonlyMap<string, string>> {
+  const track = trackOf(lab);
+  const solved = track.slice(0, track.indexOf(lab) + 1);
+  const files = new Map<string, string>();
+  for (const name of await filesOf(join(ROOT, 'skeleton'))) {
+    if (/\.(ts|tla)$/.test(name)) files.set(name, await kitText(`skeleton/${name}`));
+  }
+  const chapters = await solvedChapters(solved);
+  // A chapter can import what a solution has added to another one.
+  for (const [name, chapter] of chapters) files.set(name, bodyOf(chapter, solved));
+  for (const [name, chapter] of chapters) {
+    const body = bodyOf(chapter, solved);
+    files.set(name, `${chapter.header}${importsFor(body, modulesFor(name, files))}\n${body}`);
+  }
+  return files.set('README.md', track === RAFT_TRACK ? raftReadme(lab) : serviceReadme(lab));
+}
+
+/** Returns the files that the labs change, by their names. */
+async function solvedChapters(
+  solved: readonly LabId[],
+): Promise<ReadonlyMap<string, SkeletonChapter>> {
+  const chapters = new Map<string, SkeletonChapter>();
+  for (const lab of solved) {
+    for (const name of await filesOf(join(ROOT, 'labs/solutions', lab))) {
+      if (!name.endsWith('.ts')) continue;
+      const before = chapters.get(name) ?? parseChapter(await kitText(`skeleton/${name}`));
+      chapters.set(name, withChanges(before, await kitText(`labs/solutions/${lab}/${name}`)));
+    }
+  }
+  return chapters;
+}
+
+/** Returns the modules that a file can import, by their specifiers. Raft's part of the contract is one module. */
+function modulesFor(file: string, files: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const folder = posix.dirname(file);
+  const modules = new Map<string, string>();
+  for (const [name, text] of files) {
+    const path = name.replace(/^contract\/(?!service\.ts).*/, 'contract/index.ts');
+    if (name === file || name.includes('.test') || !mayImport(folder, path)) continue;
+    const specifier = posix.relative(folder, path).replace(/^(?!\.)/, './');
+    modules.set(specifier, `${modules.get(specifier) ?? ''}${text}`);
+  }
+  return modules;
+}
+
+/** A Raft and a service have names in common, such as `apply`. So each sees only its own files. */
+function mayImport(folder: string, path: string): boolean {
+  if (path === 'contract/index.ts' || path === 'assert.ts') return true;
+  if (path === 'contract/service.ts') return folder === 'service';
+  return posix.dirname(path) === folder && path !== 'kv.ts';
+}
+
+function raftReadme(lab: LabId): string {
+  return `# A model solution up to lab ${lab}
+
+This is the skeleton with all labs up to ${lab} solved. The later labs are still yours to write. Compare it with your
+own Raft, or build the next lab on it. Start reading at \`raft.ts\`.
+
+To build on it, put this folder next to your labs' folder, as \`solution-${lab}\`. Then run these commands in your labs'
+folder. The first one keeps all your work, in \`../my-${lab}\`:
+
+    mv skeleton ../my-${lab}
+    mv ../solution-${lab} skeleton
+    npx raft-lab lab ${lab}
+
+Copy your own tests, your \`Specify.tla\` of lab 2S, your \`kv.ts\` and \`service/\` of lab 3, and the line \`Hours:\` of
+\`raft.ts\` back from there. Leave your old Raft outside the labs' folder, because a submission must have only one Raft.
+
+In the browser, first download your work under "My work". Then load a zip of this folder there.
+`;
+}
+
+function serviceReadme(lab: LabId): string {
+  return `# A model solution up to lab ${lab}
+
+This is the skeleton with lab 3 solved up to ${lab}. Its Raft is not written. Compare it with your own service, or build
+the next lab on it. Start reading at \`kv.ts\`.
+
+To build on it, put this folder next to your labs' folder, as \`solution-${lab}\`. Then run these commands in your labs'
+folder. They leave your Raft where it is, and keep your service in \`../my-${lab}\`:
+
+    mkdir ../my-${lab}
+    mv skeleton/kv.ts ../my-${lab}
+    mv skeleton/service ../my-${lab}
+    mv ../solution-${lab}/kv.ts skeleton
+    mv ../solution-${lab}/service skeleton
+    npx raft-lab lab ${lab}
+
+In the browser, first download your work under "My work". Replace \`kv.ts\` and \`service/\` in that zip, and load it.
+`;
+}

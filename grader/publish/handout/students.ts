@@ -1,0 +1,171 @@
+/** The students' folder: the skeleton, the handouts of the labs, and the built grader. */
+import { existsSync } from 'node:fs';
+import { readFile, rm } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { allLabs } from '../../../labs/optional.ts';
+import type { AppliedCourse } from '../../grade/course/applied-course.ts';
+import { COURSE_FILES, CourseError } from '../../grade/course/course.ts';
+import { COPY_HEADING, publicCourseText } from '../../grade/course/public-part.ts';
+import { ROOT } from '../../grade/root.ts';
+import { isInside } from '../../grade/sandbox/paths.ts';
+import { modulesOf, SERVICE_FILE } from '../../run/lab.ts';
+import { subjectsText } from '../../student/own-scenarios/test-subjects.ts';
+import { BUILT_INS } from '../../student/type-check/submission-types.ts';
+import { ALL_PROGRAMS, COMMAND, ENGINE, engineFiles } from './engine.ts';
+import { type FileMap, jsonText, unzipped, writeFiles } from './files.ts';
+import { kitFiles, kitSkeleton, kitText } from './kit-files.ts';
+import { packageFiles } from './packages.ts';
+import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
+import { OWN_TOOL_FILES, TOOL_PACKAGES, TOOL_SCRIPTS, toolFiles } from './tools.ts';
+import { scenarioTypes } from './types.ts';
+
+/** The handouts, and the pages and schemas that they and the help refer to. */
+export const STUDENT_PAGES: readonly string[] = [
+  'LICENSE',
+  'docs/changes.md',
+  'docs/glossary.md',
+  'docs/real-cluster.md',
+  'docs/service-trace-format.md',
+  'docs/trace-format.md',
+  'grader/run/report/results.schema.json',
+  'grader/trace/trace.schema.json',
+  ...allLabs.map(({ id }) => `labs/${id}/README.md`),
+  ...allLabs
+    .flatMap(({ id }) => [`docs/images/${id}.png`, `docs/images/${id}.svg`])
+    .filter((path) => existsSync(join(ROOT, path))),
+];
+/** The modules with which the handout of lab 2S teaches TLA+. Students edit them. */
+const TOYS = ['labs/2S/Toy.tla', 'labs/2S/Toy.cfg', 'labs/2S/Calculator.tla'];
+/** Files for the scenarios of lab 2T. */
+const COPIED_FOR_2T = [
+  'grader/service/model.ts',
+  'labs/2T/README.md',
+  'labs/clusters.ts',
+  'labs/old-names.ts',
+  'labs/puppet.ts',
+  'labs/puppets.ts',
+  'labs/stage.ts',
+];
+
+/** The part of `labs/kv.ts` that students may read. The rest is the reference service. */
+const STORE_MODEL = `export { storeModel, storeModel as kvModel } from '../grader/service/model.ts';
+export type { Operation as KvOperation } from '../skeleton/contract/service.ts';
+`;
+
+/** The scenarios that students write for lab 2T. */
+const OWN_SCENARIOS = 'labs/2T/scenarios.ts';
+/** The test subjects. The file keeps its first name, because students' repositories have it. */
+const SUBJECTS = 'labs/2T/panel.json';
+
+/** The files of lab 3. */
+const SERVICE_FILES = /^skeleton\/(kv\.ts$|service\/)/;
+
+/** The configurations for `raft-lab debug` in VS Code. */
+const LAUNCH = '.vscode/launch.json';
+
+export interface HandoutOptions {
+  /** Includes lab 2T with its thirty Rafts as minified code. Only a clone can do that. */
+  readonly lab2T: boolean;
+}
+
+/** True if a students' folder already has lab 2T. */
+export function hasLab2T(out: string): boolean {
+  return existsSync(join(out, SUBJECTS));
+}
+
+/** Writes the students' folder. If it already exists, replaces everything except the files that students edit. */
+export async function writeStudentsFolder(out: string, options: HandoutOptions): Promise<void> {
+  const files = IS_PACKAGE ? unzipped(await readPrebuilt('students')) : await studentFiles(options);
+  const isUpdate = existsSync(join(out, 'skeleton/raft.ts'));
+  const modules = modulesOf(allLabs).map((name) => `skeleton/${name}`);
+  // A folder from before lab 3 gets the files of the service. A student who has them may have deleted some.
+  const lacksService = !existsSync(join(out, 'skeleton', SERVICE_FILE));
+  const isAddedIfMissing = (path: string): boolean =>
+    [OWN_SCENARIOS, LAUNCH, ...OWN_TOOL_FILES, ...TOYS, ...modules].includes(path) ||
+    (lacksService && SERVICE_FILES.test(path));
+  const isKept = (path: string): boolean =>
+    isAddedIfMissing(path)
+      ? existsSync(join(out, path))
+      : isUpdate && /^skeleton\/(?!contract\/)/.test(path);
+  await rm(join(out, ENGINE), { recursive: true, force: true });
+  await writeFiles(out, new Map([...files].filter(([path]) => !isKept(path))));
+}
+
+/**
+ * Writes the public part of a course into the students' folder.
+ *
+ * @throws CourseError if the folder has a course file that the kit has not written, or private scenarios.
+ */
+export async function writePublicCourse(out: string, applied: AppliedCourse): Promise<void> {
+  for (const path of COURSE_FILES.map((name) => join(out, name))) {
+    if (!existsSync(path) || (await readFile(path, 'utf8')).includes(COPY_HEADING)) continue;
+    throw new CourseError(
+      `${path} is your own course file, which students must not get. Move it out of ${out}, and name it with --course.`,
+    );
+  }
+  const exposed = applied.course.labs
+    .flatMap(({ privateFiles }) => privateFiles)
+    .find(({ path }) => isInside(resolve(out), path));
+  if (exposed !== undefined) {
+    throw new CourseError(
+      `${exposed.place}: ${exposed.path} has private scenarios, and lies in the students' folder. Move it out of ${out}.`,
+    );
+  }
+  const text = publicCourseText(applied.course, applied.known);
+  await writeFiles(out, new Map([[COURSE_FILES[0], text]]));
+}
+
+/** Makes the files of the students' folder from the sources. */
+export async function studentFiles({ lab2T }: HandoutOptions): Promise<FileMap> {
+  const scripts = ['lab', 'grade', 'replay', ...(lab2T ? ['test-lab'] : [])];
+  // TypeScript finds the type errors that `lab` shows, and gives every editor the same version.
+  const packages = ['esbuild', '@typescript/native'];
+  const tools = { packages: TOOL_PACKAGES, scripts: TOOL_SCRIPTS };
+  return new Map([
+    ...(await kitSkeleton()),
+    ...(await toolFiles()),
+    ...(await kitFiles([...STUDENT_PAGES, ...TOYS])),
+    ...(await engineFiles({
+      command: 'grader/cli/entries/student-kit.ts',
+      programs: ALL_PROGRAMS,
+    })),
+    ...(await packageFiles({ name: 'raft-labs', packages, scripts, tools })),
+    ['README.md', await studentGuide({ lab2T })],
+    ['.gitignore', 'node_modules/\nout/\n*.jsonl\npnpm-lock.yaml\n!raft-lab.tgz\n'],
+    // Without this file, pnpm warns or stops. esbuild works without its installation script.
+    ['pnpm-workspace.yaml', "packages: ['.']\nallowBuilds:\n  esbuild: false\n"],
+    ['tsconfig.json', await studentTsconfig()],
+    [LAUNCH, (await kitText(LAUNCH)).replace('grader/cli/raft-lab.mjs', COMMAND)],
+    ...(lab2T ? await filesOfLab2T() : []),
+  ]);
+}
+
+async function filesOfLab2T(): Promise<FileMap> {
+  const { makeSubjects } = await import('../../mutants/test-subjects.ts');
+  return new Map([
+    ...(await kitFiles([...COPIED_FOR_2T, OWN_SCENARIOS])),
+    ...(await scenarioTypes()),
+    ['labs/kv.ts', STORE_MODEL],
+    [SUBJECTS, subjectsText(await makeSubjects())],
+  ]);
+}
+
+/** The kit's compiler options, with the types of a submission in place of those of Node.js. */
+export async function studentTsconfig(): Promise<string> {
+  const { compilerOptions }: { readonly compilerOptions: object } = JSON.parse(
+    await kitText('tsconfig.json'),
+  );
+  const include = ['skeleton', 'labs', `${ENGINE}/globals.d.ts`];
+  return jsonText({ compilerOptions: { ...compilerOptions, lib: BUILT_INS, types: [] }, include });
+}
+
+/**
+ * The student guide with links relative to the root of the students' folder, and without lab 2T if that is left out.
+ */
+export async function studentGuide({ lab2T }: HandoutOptions): Promise<string> {
+  const text = await kitText('docs/student-guide.md');
+  const guide = lab2T ? text : text.replace(/^Lab 2T .*?\n\n/ms, '');
+  return guide.replaceAll(/\]\((?!https?:|#)([^)]+)\)/g, (_, to: string) =>
+    to.startsWith('../') ? `](${to.slice(3)})` : `](docs/${to})`,
+  );
+}

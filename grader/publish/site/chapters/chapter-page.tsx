@@ -1,0 +1,178 @@
+/** The page of a chapter: each rule with the paper and the specification beside it. */
+import { basename } from 'node:path';
+import { Fragment, type VNode } from 'preact';
+import type { Mutant } from '../../../mutants/mutant.ts';
+import type { Definitions, DefinitionText } from '../../../viewer/spec/definitions.ts';
+import { changedWords } from '../changed-words.tsx';
+import { narrowTla } from '../narrow-tla.ts';
+import type { MadePage, PageTools } from '../page.ts';
+import { Code, highlightedLines, type MarginNote, Tla } from './code.tsx';
+import type { Chapter, ChapterRule } from './source.ts';
+import { definitionsFor } from './specification.ts';
+import type { MutantChange } from './without.ts';
+
+/** A mutant, and the run in which it fails. */
+export interface Without {
+  readonly mutant: Mutant;
+  /** The first change determines where the mutant appears on the page. */
+  readonly changes: readonly MutantChange[];
+  /** The text about its runs. */
+  readonly finding: VNode;
+}
+
+interface ChapterParts {
+  readonly chapter: Chapter;
+  /** The definitions in `Raft.tla` or `Service.tla`. */
+  readonly specification: Definitions;
+  readonly all: readonly Without[];
+  readonly next: Chapter | undefined;
+}
+
+export function chapterPage({ chapter, specification, all, next }: ChapterParts): MadePage {
+  const { file, title, place, sections, introduction, rules } = chapter;
+  const head = [place, sections, file].filter((part) => part !== '').join(' · ');
+  return {
+    path: `reference/${file.replace('.ts', '')}`,
+    title: place === '' ? title : `${place.replace('Chapter ', '')}. ${title}`,
+    text: [introduction, ...rules.map(({ name, text }) => `${name}: ${text}`)].join('\n\n'),
+    isWide: true,
+    render: (tools) => (
+      <article class="chapter">
+        <p class="place">{head}</p>
+        <h1>{title}</h1>
+        <Prose text={introduction} tools={tools} />
+        {rules.map((rule) => (
+          <RuleSection
+            key={rule.name}
+            rule={rule}
+            definitions={definitionsFor(rule.spec, specification)}
+            all={all.filter((one) => isIn(rule, file, one))}
+            tools={tools}
+          />
+        ))}
+        {next !== undefined && (
+          <p class="next">
+            Next: <a href={`${basename(next.file, '.ts')}.html`}>{next.title}</a>
+          </p>
+        )}
+      </article>
+    ),
+  };
+}
+
+/** True if this is the first rule that the mutant changes. */
+function isIn({ start, code }: ChapterRule, file: string, { changes: [first] }: Without): boolean {
+  if (first?.file !== file) return false;
+  return start <= first.at.start && first.at.start < start + code.length;
+}
+
+interface RuleProps {
+  readonly rule: ChapterRule;
+  readonly definitions: readonly DefinitionText[];
+  readonly all: readonly Without[];
+  readonly tools: PageTools;
+}
+
+/** The number of characters of TLA+ that fit beside the code. */
+const BESIDE_MAX = 58;
+
+function RuleSection({ rule, definitions, all, tools }: RuleProps) {
+  const { name, text, paper, code } = rule;
+  const hasBeside = paper !== '' || definitions.length > 0;
+  return (
+    <section class={hasBeside ? 'rule beside' : 'rule'} aria-labelledby={name}>
+      <div>
+        <h2 id={name}>{name}</h2>
+        <Prose text={text} tools={tools} />
+        <Code
+          lines={highlightedLines(tools.markdown(`\`\`\`ts\n${code}\n\`\`\``))}
+          notes={notesOf(rule, all)}
+        />
+      </div>
+      {hasBeside && (
+        <div class="sources">
+          {paper !== '' && (
+            <figure>
+              <figcaption>The paper</figcaption>
+              <blockquote>{paper}</blockquote>
+            </figure>
+          )}
+          {definitions.length > 0 && <Specified definitions={definitions} />}
+        </div>
+      )}
+    </section>
+  );
+}
+
+function Specified({ definitions }: Pick<RuleProps, 'definitions'>) {
+  return (
+    <figure>
+      <figcaption>The specification</figcaption>
+      {definitions.map(({ comment, text }) => (
+        <Fragment key={text}>
+          {comment !== '' && <p>{comment}</p>}
+          <Tla>{narrowTla(text, BESIDE_MAX)}</Tla>
+        </Fragment>
+      ))}
+    </figure>
+  );
+}
+
+/** Renders a comment as HTML. Lead-ins such as `Why …:` are bold, and file names link to their chapters. */
+function Prose({ text, tools }: { readonly text: string; readonly tools: PageTools }) {
+  const markdown = text
+    .replaceAll(/^(Why [^:]+:)/gm, '**$1**')
+    .replaceAll(/\{@link (\w+)\}/g, '`$1`')
+    .replaceAll(/`(\w+)\.ts`/g, '[`$1.ts`]($1.html)');
+  const html = tools.markdown(markdown);
+  return <div class="prose" dangerouslySetInnerHTML={{ __html: html }} />;
+}
+
+/** Returns a note for each line that a mutant changes. */
+function notesOf(
+  { start, code }: ChapterRule,
+  all: readonly Without[],
+): ReadonlyMap<number, MarginNote> {
+  const lines = new Map<number, Without[]>();
+  for (const one of all) {
+    const at = (one.changes[0]?.at.start ?? start) - start;
+    const line = code.slice(0, at).split('\n').length - 1;
+    lines.set(line, [...(lines.get(line) ?? []), one]);
+  }
+  return new Map(
+    [...lines].map(([line, here]) => {
+      const content = here.map((one) => <WithoutThis key={one.mutant.id} {...one} />);
+      return [line, { label: labelOf(here), content }];
+    }),
+  );
+}
+
+function labelOf(all: readonly Without[]): string {
+  const isShorter = all.some(
+    ({ changes: [first] }) => first && first.after.length <= first.before.length,
+  );
+  const label = isShorter ? 'without this' : 'with a mistake';
+  return all.length === 1 ? label : `${label} · ${all.length}`;
+}
+
+function WithoutThis({ mutant: { story }, changes, finding }: Without) {
+  return (
+    <div class="without">
+      <p>{story}</p>
+      {changes.map((change) => (
+        <Change key={change.before} {...change} />
+      ))}
+      {finding}
+    </div>
+  );
+}
+
+function Change({ before, after }: MutantChange) {
+  const [removed, added] = changedWords(before, after, ['− ', '+ ']);
+  return (
+    <pre>
+      <del class="removes">{removed}</del>
+      <ins class="adds">{added}</ins>
+    </pre>
+  );
+}

@@ -1,0 +1,175 @@
+import { describe, expect, it } from 'vitest';
+import { mutants } from '../../../mutants/mutants.ts';
+import { definitionsIn } from '../../../viewer/spec/definitions.ts';
+import { readReference } from './chapters.ts';
+import { type Condition, guardsIn } from './guards.test-helper.ts';
+import { readChapter } from './source.ts';
+import { definitionsFor } from './specification.ts';
+import { changesOf, type MutantChange, type Stretch } from './without.ts';
+
+const texts = await readReference();
+const own = mutants.filter(({ host }) => host === undefined);
+
+const FILE = `/**
+ * Chapter 3: how a leader is elected, in one step (§5.2).
+ *
+ * It starts here.
+ *
+ * @module
+ */
+import { x } from './x.ts';
+
+/**
+ * Counts a vote.
+ *
+ * Paper   Figure 2 "If votes received from majority
+ *         of servers: become leader"
+ * Spec    CountVotes(i, s), IsQuorum(a, b)
+ *
+ * Why: it is a vote.
+ */
+export function count(votes: number): boolean {
+  const isNew = votes > 0;
+  return isNew && votes > x;
+}
+`;
+
+it('a chapter has its title, and each rule with its sources', () => {
+  const { rules, ...head } = readChapter('vote.ts', FILE);
+  expect(head).toEqual({
+    file: 'vote.ts',
+    title: 'How a leader is elected, in one step',
+    place: 'Chapter 3',
+    sections: '§5.2',
+    introduction: 'It starts here.',
+  });
+  expect(rules).toEqual([
+    {
+      name: 'count',
+      text: 'Counts a vote.\n\nWhy: it is a vote.',
+      paper: 'Figure 2 "If votes received from majority of servers: become leader"',
+      spec: 'CountVotes(i, s), IsQuorum(a, b)',
+      code: FILE.slice(FILE.indexOf('export'), -1),
+      start: FILE.indexOf('export'),
+    },
+  ]);
+});
+
+it('a definition comes with its comment and the operators that no other definition uses', () => {
+  const module = `Everywhere == 1
+
+\\* Adds one.
+Add(n) ==
+    n + One
+
+One == 1 * Everywhere
+
+Other == Everywhere`;
+  const found = definitionsFor('Add(n), at its end', definitionsIn(module));
+  expect(found.map(({ comment, text }) => [comment, text])).toEqual([
+    ['Adds one.', 'Add(n) ==\n    n + One'],
+    ['', 'One == 1 * Everywhere'],
+  ]);
+});
+
+describe('the change of a mutant', () => {
+  const changed = (find: string, replace: string): readonly string[] => {
+    const mutant = { kind: 'mutant', id: 'm', lab: '2A', source: '', story: '' } as const;
+    const edits = [{ file: 'vote.ts', find, replace }];
+    const [change] = changesOf({ ...mutant, edits }, new Map([['vote.ts', FILE]]));
+    if (change === undefined) expect.fail('there is no change');
+    return [FILE.slice(change.at.start, change.at.end), change.before, change.after];
+  };
+
+  it('is the text that differs, with its lines', () => {
+    expect(changed('isNew && votes > x', 'votes > x')).toEqual([
+      'isNew && ',
+      '  return isNew && votes > x;',
+      '  return votes > x;',
+    ]);
+  });
+
+  it('is the character before an insertion', () => {
+    expect(changed('votes > 0;\n', 'votes > 0;\n  x();\n')).toEqual([
+      ';',
+      '  const isNew = votes > 0;',
+      '  const isNew = votes > 0;\n  x();',
+    ]);
+  });
+
+  it('leaves out imports', () => {
+    expect(() => changed('import { x }', 'import { y }')).toThrow('there is no change');
+  });
+});
+
+const rules = [...texts].flatMap(([file, text]) =>
+  readChapter(file, text).rules.map(({ name, start, code }) => {
+    return { file, name, at: { start, end: start + code.length } };
+  }),
+);
+const changes = own.flatMap((mutant) => changesOf(mutant, texts));
+
+function isChanged(file: string, { start, end }: Stretch): boolean {
+  return changes.some((one) => one.file === file && one.at.start < end && start < one.at.end);
+}
+
+it('every mutant changes a rule of a chapter', () => {
+  const isInRule = ({ file, at }: MutantChange): boolean =>
+    rules.some((rule) => rule.file === file && rule.at.start <= at.start && at.end <= rule.at.end);
+  const without = own.filter((mutant) => !changesOf(mutant, texts).some(isInRule));
+  expect(without.map(({ id }) => id)).toEqual([]);
+});
+
+it('lists the conditions of a file, and where a name gets its value', () => {
+  const at = (text: string): Stretch => {
+    const start = FILE.indexOf(text);
+    return { start, end: start + text.length };
+  };
+  const named = { start: at('isNew &&').start, end: at('isNew &&').end - 3 };
+  const decision = at('isNew && votes > x');
+  expect(guardsIn('vote.ts', FILE)).toEqual([
+    { text: 'isNew', ...named, definition: at('votes > 0'), decision },
+    { text: 'votes > x', ...at('votes > x'), definition: null, decision },
+  ]);
+});
+
+// These save work, or they repeat a condition that a mutant changes elsewhere.
+it('every guard of the reference has a mutant, except these', () => {
+  const isTested = (file: string, { definition, decision, ...at }: Condition): boolean => {
+    const parts = definition === null ? [at] : [at, definition];
+    const text = parts.map(({ start, end }) => texts.get(file)?.slice(start, end)).join();
+    const called = rules.filter(({ name }) => text.includes(`${name}(`));
+    return (
+      [...parts, decision].some((part) => isChanged(file, part)) ||
+      called.some((rule) => isChanged(rule.file, rule.at))
+    );
+  };
+  const guards = [...texts].flatMap(([file, text]) =>
+    guardsIn(file, text).map((guard) => {
+      return { name: `${file}: ${guard.text}`, isTested: isTested(file, guard) };
+    }),
+  );
+  expect(guards.length).toBeGreaterThan(100);
+  expect(guards.filter((one) => !one.isTested).map(({ name }) => name)).toMatchInlineSnapshot(`
+    [
+      "arrays.ts: start >= end",
+      "arrays.ts: kept === from.length",
+      "arrays.ts: known === undefined",
+      "assert.ts: condition",
+      "commit.ts: commitIndex === s.commitIndex",
+      "configuration.ts: newest <= index",
+      "election.ts: s.role === 'leader'",
+      "election.ts: s.leaderId === null",
+      "log.ts: last === undefined",
+      "log.ts: here === term",
+      "log.ts: here < term",
+      "replication.ts: s.role === 'follower'",
+      "replication.ts: s.leaderId === leaderId",
+      "replication.ts: m.conflictTerm === undefined",
+      "snapshot.ts: s.role === 'leader'",
+      "snapshot.ts: thisTerm",
+      "term.ts: before.role === 'leader'",
+      "term.ts: after.role !== 'leader'",
+    ]
+  `);
+});

@@ -1,0 +1,56 @@
+/** The chapters of the reference: its code, the specification, and what goes wrong without each rule. */
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { ROOT } from '../../../grade/root.ts';
+import type { Mutant } from '../../../mutants/mutant.ts';
+import { definitionsIn } from '../../../viewer/spec/definitions.ts';
+import { kitText } from '../../handout/kit-files.ts';
+import { markdownPage } from '../guides.ts';
+import type { SitePart } from '../page.ts';
+import { awaitedFinding } from '../slow/awaited.tsx';
+import { chapterPage } from './chapter-page.tsx';
+import { type Chapter, readChapter } from './source.ts';
+import { changesOf } from './without.ts';
+
+/** The source code of the reference Raft, by file name. */
+export async function readReference(): Promise<ReadonlyMap<string, string>> {
+  const folder = join(ROOT, 'reference');
+  const files = (await readdir(folder)).filter((name) => isSource(name) && name !== 'kv.ts');
+  const texts = files.map(async (file) => [file, await readFile(join(folder, file), 'utf8')]);
+  return new Map((await Promise.all(texts)) as [string, string][]);
+}
+
+/** Builds the chapter pages. The findings of the mutants are added later. */
+export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
+  const texts = await readReference();
+  const specification = definitionsIn(await kitText('spec/Raft.tla'));
+  const all = mutants.map((mutant) => ({
+    mutant,
+    changes: changesOf(mutant, texts),
+    finding: awaitedFinding(`mutants/${mutant.id}`),
+  }));
+  const chapters = chaptersOf(texts);
+  const pages = chapters.map((chapter, at) => {
+    return chapterPage({ chapter, specification, all, next: chapters[at + 1] });
+  });
+  return {
+    title: 'The reference',
+    pages: [...pages, await markdownPage('reference', 'docs/left-out.md')],
+  };
+}
+
+/** Reads files as chapters, in the order for a reader. */
+export function chaptersOf(texts: ReadonlyMap<string, string>): readonly Chapter[] {
+  return [...texts].map(([file, text]) => readChapter(file, text)).sort(inOrder);
+}
+
+export function isSource(name: string): boolean {
+  return name.endsWith('.ts') && !/\.test(-helper)?\.ts$/.test(name);
+}
+
+/** `raft.ts` or `kv.ts` is the introduction. Helper files have no chapter number and come last. */
+function inOrder(one: Chapter, other: Chapter): number {
+  const keyOf = ({ file, place }: Chapter): string =>
+    /^(raft|kv)\.ts$/.test(file) ? '' : place || file;
+  return keyOf(one) < keyOf(other) ? -1 : 1;
+}

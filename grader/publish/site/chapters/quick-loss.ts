@@ -1,0 +1,174 @@
+/**
+ * A short search for a run in which a mutant loses data.
+ *
+ * The other rules exist to prevent a loss, so every loss begins with a broken rule. The search first plays known
+ * counterexamples. Then it continues the runs that have broken a rule, and prefers new combinations of broken rules.
+ * Such a run ends with the elections that turn a missing entry into a lost one.
+ */
+import { judge, type Violation } from '../../../checkers/index.ts';
+import type { Feature } from '../../../run/lab.ts';
+import type { Schedule } from '../../../run/schedule.ts';
+import { Archive, type Way } from '../../../run/search/archive.ts';
+import { keyOfStep } from '../../../run/search/keys.ts';
+import { makeMoves } from '../../../run/search/moves.ts';
+import type { Judged } from '../../../run/search/player.ts';
+import { scheduleOf } from '../../../run/search/recorded.ts';
+import { losses } from '../../../run/search/search.ts';
+import { SearchRun } from '../../../run/search/search-run.ts';
+import { type FailedSchedule, shrink } from '../../../run/search/shrink.ts';
+import { withPlainNames } from '../../../run/search/simplify.ts';
+import { walk } from '../../../run/search/walk.ts';
+import { clusterOf, walkProfileOf } from '../../../run/search/walk-profile.ts';
+import type { Machine } from '../../../sim/machine.ts';
+import { Stream } from '../../../sim/random.ts';
+import type { RunInfo, StepEvent } from '../../../trace/event.ts';
+import { lastIndex, lastTerm } from '../../../trace/log.ts';
+
+export interface QuickLossOptions extends Judged {
+  readonly features: readonly Feature[];
+  /** The schedules to play first. */
+  readonly openings: readonly Schedule[];
+}
+
+const STEPS_MAX = 25_000;
+/** The probability that a run goes on from a broken rule, and that another one goes on from a rare step. */
+const AIMED = 0.8;
+/** The lengths of a walk that goes on from an earlier run, and of a new one. */
+const LENGTHS = { continued: [0, 10, 20, 40], fresh: 60 } as const;
+
+/** Returns a short run with a loss, or `null` if its steps show none. */
+export function quickLoss(options: QuickLossOptions): FailedSchedule | null {
+  const judged = { subject: options.subject, properties: losses };
+  const search = new LossSearch(options);
+  for (let steps = 0; steps < STEPS_MAX; ) {
+    const { info, player, steps: taken } = search.next();
+    steps += info.servers.length + taken.length;
+    if (player.ended?.verdict !== 'wrong') continue;
+    const short = shrink(scheduleOf({ run: info, events: player.events }), judged);
+    if (short !== null) return shrink(withPlainNames(short.schedule), judged) ?? short;
+  }
+  return null;
+}
+
+class LossSearch {
+  readonly #options: QuickLossOptions;
+  readonly #random = new Stream('search/1', 'search');
+  /** The ways to steps that break a rule, or that commit or elect after one was broken. */
+  readonly #breaches = new Archive();
+  readonly #others = new Archive();
+  #runs = 0;
+
+  constructor(options: QuickLossOptions) {
+    this.#options = options;
+  }
+
+  next(): SearchRun {
+    const { subject, properties, features, openings } = this.#options;
+    const random = this.#random;
+    const opening = openings[this.#runs++];
+    const way = opening === undefined ? this.#way() : this.#start(opening);
+    const run = new SearchRun(way.info, { subject, properties: losses }, new Set());
+    if (opening === undefined) {
+      run.repeat(way.steps.slice(0, way.length));
+      const length = way.length === 0 ? LENGTHS.fresh : random.pick(LENGTHS.continued);
+      const profile = { ...walkProfileOf(features, random), burst: null, length };
+      (this.#runs % 3 === 0 ? walk : makeMoves)(run, profile, random);
+    } else follow(run, opening);
+    if (run.hasFailed) return run;
+    const broken = properties.flatMap((one) => judge(run.info, run.player.events, [one]) ?? []);
+    this.#learn(run, way.length, broken);
+    if (broken.length > 0) electLaggards(run, features.includes('crashes') && random.chance(0.5));
+    return run;
+  }
+
+  #way(): Way {
+    const random = this.#random;
+    const archive = [this.#breaches, this.#others].find(
+      ({ size }) => size > 0 && random.chance(AIMED),
+    );
+    return archive?.pick(random) ?? this.#start(clusterOf(this.#options.features, random));
+  }
+
+  #start({ servers, initial }: Pick<RunInfo, 'servers' | 'initial'>): Way {
+    const info = {
+      scenario: 'search',
+      seed: 1,
+      attempt: this.#runs,
+      puppets: [],
+      servers,
+      initial,
+    };
+    return { info, steps: [], length: 0 };
+  }
+
+  /** Puts the steps from a place on into the archives. */
+  #learn({ info, steps, calls }: SearchRun, from: number, broken: readonly Violation[]): void {
+    const reached = new Set<string>();
+    for (const [at, event] of calls.entries()) {
+      if (event === undefined || at + 1 < from) continue;
+      const breach = breachKey(event, info, broken);
+      const key = breach ?? keyOfStep(event, info.initial);
+      if (reached.has(key)) continue;
+      reached.add(key);
+      (breach === null ? this.#others : this.#breaches).visit(key, { info, steps, length: at + 1 });
+    }
+  }
+}
+
+/** The rules that are broken so far, and the kind of the step; `null` if the step brings a loss no closer. */
+function breachKey(event: StepEvent, info: RunInfo, broken: readonly Violation[]): string | null {
+  const { n, before, state } = event;
+  const soFar = broken.filter((one) => one.event.n <= n);
+  const head = `${soFar.map(({ property }) => property.id)} ${info.servers.length}`;
+  if (soFar.some((one) => one.event.n === n)) return `${head} ${keyOfStep(event, info.initial)}`;
+  const commits = state.commitIndex > (before?.commitIndex ?? 0);
+  const isElected = state.role === 'leader' && before?.role !== 'leader';
+  if (soFar.length === 0 || !(commits || isElected)) return null;
+  return `${head} ${commits} ${isElected} ${Math.min(3, state.commitIndex)}`;
+}
+
+/** Takes the possible steps of a schedule. A search numbers its steps anew, so messages get other origins. */
+function follow(run: SearchRun, { steps }: Schedule): void {
+  const ids = new Map<number, number>();
+  for (const { id, ...step } of steps) {
+    if (step.does === 'say') continue;
+    const next =
+      'server' in step
+        ? step
+        : { ...step, message: { ...step.message, sentIn: ids.get(step.message.sentIn) ?? 0 } };
+    if (run.take(next)) ids.set(id, run.steps.length);
+  }
+}
+
+/** Once something is committed, lets the servers with older logs start elections, the oldest log first. */
+function electLaggards(run: SearchRun, restartsAll: boolean): void {
+  if (!run.player.events.some((one) => one.kind === 'step' && one.state.commitIndex > 0)) return;
+  for (const { id, booted } of run.machines) {
+    if (restartsAll || booted === null) run.take({ does: 'restart', server: id });
+  }
+  const order = run.machines.toSorted(byLog);
+  const lags = (one: Machine): boolean => order.some((other) => byLog(one, other) < 0);
+  for (const machine of order.filter((one, at) => at === 0 || lags(one))) {
+    const term = machine.state?.currentTerm ?? 0;
+    const isBehind = run.machines.some(({ state }) => state !== null && state.currentTerm > term);
+    elect(run, machine);
+    // The first election has only taught it the current term.
+    if (isBehind && machine.state?.role !== 'leader') elect(run, machine);
+  }
+}
+
+/** Delivers only the requests for votes and their replies, so that no log is repaired. */
+function elect(run: SearchRun, { id }: Machine): void {
+  run.fresh();
+  run.take({ does: 'electionTimeout', server: id });
+  for (const type of ['RequestVoteRequest', 'RequestVoteResponse']) {
+    for (const { origin } of run.fresh()) {
+      if (origin.type === type) run.take({ does: 'deliver', message: origin });
+    }
+  }
+}
+
+function byLog({ state: one }: Machine, { state: other }: Machine): number {
+  if (one === null || other === null) return 0;
+  return lastTerm(one) - lastTerm(other) || lastIndex(one) - lastIndex(other);
+}

@@ -1,0 +1,67 @@
+/** Finds where mutants change the reference. */
+
+import type { Edit } from '../../../grade/sandbox/bundle.ts';
+import type { Mutant } from '../../../mutants/mutant.ts';
+
+/** A range of character offsets in a file. The end is exclusive. */
+export interface Stretch {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** A mutant's edit, expanded to whole lines. */
+export interface MutantChange {
+  readonly file: string;
+  /** The text that differs. */
+  readonly at: Stretch;
+  /** The lines of the reference. */
+  readonly before: string;
+  /** The lines that replace them in the mutant. */
+  readonly after: string;
+}
+
+/** Everything up to the last import of a file. */
+const IMPORTS = /^[\s\S]*\bfrom '.*';\n/;
+
+/**
+ * Returns the changes that a mutant makes in the reference. Changed imports are left out.
+ *
+ * @param files - The source code of the reference, by file name.
+ */
+export function changesOf(
+  { edits }: Mutant,
+  files: ReadonlyMap<string, string>,
+): readonly MutantChange[] {
+  return edits.flatMap((edit) => {
+    const text = files.get(edit.file) ?? '';
+    const imports = IMPORTS.exec(text)?.[0].length ?? 0;
+    const start = text.indexOf(edit.find);
+    // An edit can also change text that an earlier one has inserted. Then `start` is -1.
+    if (start < imports) return [];
+    return [{ file: edit.file, at: differing(edit, start), ...linesOf(text, edit, start) }];
+  });
+}
+
+/** Returns the text that an edit changes. For an insertion, this is the last visible character before it. */
+function differing({ find, replace }: Edit, start: number): Stretch {
+  const shorter = Math.min(find.length, replace.length);
+  let left = 0;
+  while (left < shorter && find[left] === replace[left]) left += 1;
+  let right = 0;
+  while (right < shorter - left && find.at(-1 - right) === replace.at(-1 - right)) right += 1;
+  const end = find.length - right;
+  const isInsertion = find.slice(left, end).trim() === '';
+  if (!isInsertion) {
+    return { start: start + left + find.slice(left).search(/\S/), end: start + end };
+  }
+  const last = start + Math.max(0, find.slice(0, left).trimEnd().length - 1);
+  return { start: last, end: last + 1 };
+}
+
+function linesOf(text: string, { find, replace }: Edit, start: number) {
+  const end = start + find.length - (find.endsWith('\n') ? 1 : 0);
+  const from = text.lastIndexOf('\n', start - 1) + 1;
+  const to = text.indexOf('\n', end);
+  const after = `${text.slice(from, start)}${replace}${text.slice(start + find.length, to)}`;
+  return { before: text.slice(from, to), after: after.trimEnd() };
+}

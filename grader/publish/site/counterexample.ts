@@ -1,0 +1,75 @@
+/** Describes a counterexample of the specification in words, and as a page of the viewer. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { traceOf } from '../../formal/conformance/counterexample.ts';
+import type { SpecState } from '../../formal/conformance/spec-state.ts';
+import { SPEC } from '../../formal/spec-folder.ts';
+import { readWeakenings } from '../../formal/tla/tlc/models.ts';
+import { describeEvent } from '../../run/report/story.ts';
+import { readTrace, traceText } from '../../trace/file.ts';
+import type { Flight } from '../../viewer/recorder/flight.ts';
+import { changedText, definitionsIn, replacements } from '../../viewer/spec/definitions.ts';
+import { rulesOf, type TextsOfRaft } from '../../viewer/spec/rules.ts';
+
+/** A counterexample of a model of Raft. */
+export interface SpecCounterexample {
+  /** The model or the weakening. */
+  readonly name: string;
+  readonly states: readonly SpecState[];
+  /** A sentence about the mistake in the last state. */
+  readonly broken: string;
+  /** The mistake that led to it, in a sentence or two. */
+  readonly story?: string;
+}
+
+export interface RecordedCounterexample {
+  /** A trace file. */
+  readonly trace: string;
+  /** The steps in words, without the servers' initial starts. Times are omitted because a model has none. */
+  readonly steps: readonly string[];
+}
+
+export function recordCounterexample({
+  name,
+  states,
+  broken,
+  story = '',
+}: SpecCounterexample): RecordedCounterexample {
+  const { run, events } = traceOf(name, states);
+  const rule = { id: name, sentence: broken, paper: 'Raft.tla' };
+  const ended = { verdict: 'wrong', rule, text: story, since: null };
+  return {
+    trace: traceText({ run, events, ended }),
+    steps: events
+      .slice(run.servers.length)
+      .flatMap((event) => describeEvent(event))
+      .map((line) => line.replace(/^(#\d+) at \d+ ms:/, '$1')),
+  };
+}
+
+/** Returns the page data for a counterexample, with the rules that each step uses, including weakened rules. */
+export async function flightOfCounterexample(
+  name: string,
+  { trace }: RecordedCounterexample,
+): Promise<Flight> {
+  const texts = await textsFor(name);
+  const { events } = readTrace(trace);
+  return {
+    title: name,
+    story: '',
+    specification: [],
+    rules: Object.fromEntries(events.map((event) => [event.n, rulesOf(event, texts)])),
+    replay: `npx raft-lab spec ${name}`,
+    traces: { shortest: trace, whole: null },
+  };
+}
+
+/** Returns `Raft.tla`, and the same text with the mistakes of a weakening. For any other model, both texts are equal. */
+async function textsFor(name: string): Promise<TextsOfRaft> {
+  const original = await readFile(join(SPEC, 'Raft.tla'), 'utf8');
+  const weakening = (await readWeakenings(SPEC)).find((one) => one.name === name);
+  if (weakening === undefined) return { original, checked: original, read: original };
+  const mistakes = definitionsIn(await readFile(join(SPEC, 'weakenings/Weakenings.tla'), 'utf8'));
+  const checked = changedText(original, replacements(weakening.breaks, mistakes));
+  return { original, checked, read: original };
+}

@@ -1,0 +1,120 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import type { Server } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { openBrowser } from '../../cli/common/browser.ts';
+import { addressOf } from '../../cli/servers/page-server.ts';
+import { startSiteServer } from '../../cli/servers/site-server.ts';
+import { openPage, withBrowser } from '../../testing/browser.test-helper.ts';
+import { LONG_MS } from '../../testing/exam.test-helper.ts';
+import { filesOf } from '../handout/files.ts';
+import { makeSite, SiteMaker } from './make.ts';
+
+const SOME = { mutants: 3, weakenings: 2, hasApi: false };
+
+describe('a served draft of the site', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'raft-lab-site-'));
+  const draft = join(folder, 'draft');
+  let maker: SiteMaker;
+  let server: Server;
+  beforeAll(async () => {
+    maker = await SiteMaker.open(draft, 'everybody', { ...SOME, jobs: 1 });
+    await maker.draft();
+    server = await startSiteServer(draft, maker);
+  }, LONG_MS);
+  afterAll(async () => {
+    server.close().closeAllConnections();
+    await maker.close();
+    rmSync(folder, { recursive: true });
+  });
+  const get = (path: string) => fetch(`${addressOf(server)}${path}`);
+
+  it('has its pages before any run is recorded', async () => {
+    expect((await get('')).status).toBe(200);
+    expect(await (await get('reference/election.html')).text()).toContain('Recording the run…');
+    const index = await (await get('assets/search.js')).text();
+    expect(index.length).toBeGreaterThan(100_000);
+    expect(existsSync(join(draft, 'runs'))).toBe(false);
+  });
+
+  it('records the runs of only the mutant that is asked for', async () => {
+    const page = await get('runs/mutants/append-frees-the-vote.html');
+    expect(await page.text()).toContain('<title>append-frees-the-vote</title>');
+    expect(await filesOf(join(draft, 'runs/mutants'))).toEqual([
+      'append-frees-the-vote-loss.html',
+      'append-frees-the-vote.html',
+    ]);
+  });
+
+  it.each([
+    'runs/mutants/nobody.html',
+    'findings/mutants/nobody.html',
+    'runs/mutants/no-vote-for-oneself-counted-loss.html',
+    'specification/playground/nothing.js',
+  ])('does not have %s', async (path) => {
+    expect((await get(path)).status).toBe(404);
+  });
+
+  it('refuses an invalid escape sequence', async () => {
+    expect((await get('%zz.html')).status).toBe(400);
+  });
+
+  withBrowser('a served draft', () => {
+    it(
+      'shows that a run is being recorded, and then its link',
+      async () => {
+        const browser = await openBrowser();
+        try {
+          const page = await openPage(browser);
+          const asked = page.waitForRequest('**/findings/mutants/votes-for-everybody.html');
+          let answer = (): void => {};
+          const answered = new Promise<void>((resolve) => {
+            answer = resolve;
+          });
+          await page.route('**/findings/**', (route) => answered.then(() => route.continue()));
+          await page.goto(`${addressOf(server)}reference/election.html`);
+          const note = page.locator('details', { hasText: 'A server grants its vote even if' });
+          await note.locator('summary').click();
+          await note
+            .getByRole('progressbar', { name: 'Recording the run…' })
+            .scrollIntoViewIfNeeded();
+          await asked;
+          answer();
+          await note
+            .getByRole('link', { name: /^See it happen/ })
+            .first()
+            .waitFor();
+          expect(await note.getByRole('progressbar').count()).toBe(0);
+          // Nothing has made this run yet, so the browser first gets a page that waits for it.
+          const first = await page.goto(`${addressOf(server)}runs/without/ForgetsItsVote.html`);
+          expect(first?.status()).toBe(202);
+          await page
+            .getByRole('heading', { name: /forgets its vote/ })
+            .waitFor({ timeout: LONG_MS });
+        } finally {
+          await browser.close();
+        }
+      },
+      LONG_MS,
+    );
+  });
+
+  it(
+    'is finished with a count, and then has the bytes of a build on more threads',
+    async () => {
+      const counts: string[] = [];
+      await maker.finish((done, all) => counts.push(`${done} of ${all}`));
+      expect(counts).toEqual(counts.map((_, at) => `${at + 1} of ${counts.length}`));
+      expect(counts.length).toBeGreaterThan(SOME.mutants);
+      const built = join(folder, 'built');
+      await makeSite(built, 'everybody', { ...SOME, jobs: 3 });
+      const files = await filesOf(built);
+      expect(await filesOf(draft)).toEqual(files);
+      const differs = (path: string): boolean =>
+        !readFileSync(join(draft, path)).equals(readFileSync(join(built, path)));
+      expect(files.filter(differs)).toEqual([]);
+    },
+    LONG_MS,
+  );
+});

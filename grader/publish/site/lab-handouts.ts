@@ -1,0 +1,63 @@
+/** The handouts of the labs, cut into the sections and steps that the lab page shows beside the editor. */
+import { readFile } from 'node:fs/promises';
+import { join, posix } from 'node:path';
+import MarkdownIt from 'markdown-it';
+import { allLabs } from '../../../labs/optional.ts';
+import { ROOT } from '../../grade/root.ts';
+import type { HandoutRest, HandoutSection, WebHandout } from '../../student/web/lab-site.ts';
+import type { FileMap } from '../handout/files.ts';
+import { kitText } from '../handout/kit-files.ts';
+import { guidesFor } from './guides.ts';
+
+/** A link or a picture that is not on another site. */
+const LINK = /(!?)\[([^\]]*)\]\((?!https?:)([^)#\s]*)(#[^)\s]+)?\)/g;
+const STEP = /^Step \d+: /;
+
+const markdown = new MarkdownIt({ html: true });
+
+/** Returns the handouts and their other sections by the ids of their labs, and their pictures by their paths in the site. */
+export async function webHandouts(): Promise<{
+  readonly handouts: Readonly<Record<string, WebHandout>>;
+  readonly sections: Readonly<Record<string, HandoutRest>>;
+  readonly pictures: FileMap;
+}> {
+  const pages = (await guidesFor('students')).flatMap((part) => part.pages);
+  const addressOf = (source: string): string | undefined =>
+    pages.find((page) => 'source' in page && page.source === source)?.path.concat('.html');
+  const handouts: Record<string, WebHandout> = {};
+  const sections: Record<string, HandoutRest> = {};
+  const sources = new Map<string, string>();
+  for (const { id } of allLabs) {
+    const source = `labs/${id}/README.md`;
+    const text = (await kitText(source)).replace(LINK, (_, mark, label, to, anchor = '') => {
+      const file = to === '' ? source : posix.join(posix.dirname(source), to);
+      const address = mark === '' ? addressOf(file) : `lab/${posix.basename(file)}`;
+      if (address === undefined) return label;
+      if (mark !== '') sources.set(address, file);
+      return `${mark}[${label}](${address}${anchor})`;
+    });
+    const { steps, ...rest } = partsOf(text);
+    handouts[id] = { address: addressOf(source) ?? '', steps };
+    sections[id] = rest;
+  }
+  const pictures = new Map<string, Uint8Array>();
+  for (const [address, file] of sources) pictures.set(address, await readFile(join(ROOT, file)));
+  return { handouts, sections, pictures };
+}
+
+function partsOf(text: string): Pick<WebHandout, 'steps'> & HandoutRest {
+  const [introduction = '', ...sections] = text.replace(/^# .*/, '').split(/^## /m);
+  const stepsIn = (section: string): readonly string[] =>
+    section.split(/^### /m).filter((part) => STEP.test(part));
+  return {
+    introduction: markdown.render(introduction),
+    steps: sections.flatMap(stepsIn).map(sectionOf),
+    sections: sections.filter((section) => stepsIn(section).length === 0).map(sectionOf),
+  };
+}
+
+/** @param text - It begins with the text of its heading. */
+function sectionOf(text: string): HandoutSection {
+  const [heading = '', ...lines] = text.split('\n');
+  return { title: heading.replace(STEP, ''), html: markdown.render(lines.join('\n')) };
+}

@@ -1,0 +1,83 @@
+/** Bundles the scripts and styles of the lab page. */
+import { basename } from 'node:path';
+import type { BuildOptions } from 'esbuild';
+import { LAB_FILES } from '../../student/web/lab-site.ts';
+import { browserBundle } from '../../viewer/bundles/browser-bundle.ts';
+import { type Bundles, refuseSecrets } from '../handout/engine.ts';
+
+/** The modules of Node.js for which `student/web/engine/node-parts.ts` stands in. */
+const NODE_PARTS = ['console', 'inspector', 'stream', 'util', 'v8', 'vm'];
+
+/** The options for code that loads a submission. */
+const WITH_SANDBOX: BuildOptions = {
+  alias: Object.fromEntries(
+    NODE_PARTS.map((name) => [`node:${name}`, './grader/student/web/engine/node-parts.ts']),
+  ),
+  // Only the sandbox of a grading loads it.
+  external: ['ses'],
+  define: { 'process.versions.node': '""' },
+};
+
+/** The modules and styles by their names in `lab/`. Code that several modules need is in shared chunks. */
+const MODULES = [
+  ['page', 'grader/student/web/page/lab-page.tsx'],
+  ['page', 'grader/student/web/page/style.css'],
+  ['viewer', 'grader/student/web/page/viewer-frame.tsx'],
+  ['viewer', 'grader/viewer/style.css'],
+  ['colours', 'grader/viewer/colours.ts'],
+  [nameOf(LAB_FILES.jobWorker), 'grader/student/web/engine/job-worker.ts'],
+  [nameOf(LAB_FILES.playgroundWorker), 'grader/viewer/playground/playground-worker.ts'],
+] as const;
+
+export function labScripts(): Promise<readonly Bundles[]> {
+  return Promise.all([
+    forBrowser({
+      entryPoints: MODULES.map(([out, source]) => ({ out, in: source })),
+      splitting: true,
+      chunkNames: 'chunk-[hash]',
+      ...WITH_SANDBOX,
+    }),
+    // A build of its own, so that the chunks of the page get nothing that only lab 3 needs.
+    forBrowser({
+      entryPoints: { [nameOf(LAB_FILES.kvWorker)]: 'grader/student/web/engine/kv-worker.ts' },
+      ...WITH_SANDBOX,
+    }),
+    // A build of its own, so that the chunks of the page get nothing that only TLA+ needs.
+    forBrowser({
+      entryPoints: { [nameOf(LAB_FILES.tlaWorker)]: 'grader/student/web/tla/tla-worker.ts' },
+      // web-tree-sitter imports these only under Node. It also resolves a name against its own address, which fails for a blob.
+      external: ['fs/promises', 'module'],
+      define: { 'import.meta.url': '"file:///"' },
+    }),
+    forBrowser({
+      entryPoints: { [nameOf(LAB_FILES.typesWorker)]: 'grader/student/web/types/types-worker.ts' },
+      // TypeScript writes the comment for source maps in pieces. Joined, they would look like a leak.
+      minify: false,
+      minifyWhitespace: true,
+      minifyIdentifiers: true,
+    }),
+  ]);
+}
+
+/** @param files - The hash of each file to keep, by its address. */
+export async function serviceWorker(
+  version: string,
+  files: Readonly<Record<string, string>>,
+): Promise<string> {
+  const built = await forBrowser({
+    entryPoints: ['grader/student/web/offline/service-worker.ts'],
+    format: 'iife',
+    define: { LAB_BUILD: JSON.stringify({ version, files }) },
+  });
+  return [...built.files.values()].join('');
+}
+
+async function forBrowser(options: BuildOptions): Promise<Bundles> {
+  const { files, inputs } = await browserBundle({ legalComments: 'none', ...options });
+  refuseSecrets('the lab page', inputs);
+  return { files: new Map([...files].map(([name, text]) => [`lab/${name}`, text])), inputs };
+}
+
+function nameOf(address: string): string {
+  return basename(address, '.js');
+}

@@ -1,0 +1,132 @@
+/** Builds the page on which a visitor does the labs, see `student/web/`. It is the same in both sites. */
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import ts from 'typescript';
+import { allLabs } from '../../../labs/optional.ts';
+import { specSource } from '../../formal/conformance/spec-source.ts';
+import { applyCourse } from '../../grade/course/apply.ts';
+import type { Course } from '../../grade/course/course.ts';
+import { BUILT_INS, GLOBALS } from '../../student/type-check/submission-types.ts';
+import { FRAME_SCRIPT } from '../../student/web/engine/frame-script.ts';
+import { filesWhere, isOfService, isTla } from '../../student/web/files/file-names.ts';
+import {
+  LAB_FILES,
+  type LabSiteData,
+  labDataOf,
+  type SourceFiles,
+  type WebLabData,
+} from '../../student/web/lab-site.ts';
+import { htmlPage, integrityOf } from '../../viewer/bundles/html-page.ts';
+import { recordedStories } from '../../viewer/bundles/recorded-stories.ts';
+import { type FileMap, writeFiles } from '../handout/files.ts';
+import { kitSkeleton } from '../handout/kit-files.ts';
+import { licensesOf } from '../handout/licenses.ts';
+import { studentTsconfig } from '../handout/students.ts';
+import { webHandouts } from './lab-handouts.ts';
+import { labScripts, serviceWorker } from './lab-scripts.ts';
+import { judgeFiles, TLA_PACKAGES, tlaFilesOf } from './lab-tla.ts';
+
+/** The frames of the workers inherit this policy, and compile the student's code. CodeMirror adds styles. */
+const POLICY = [
+  "default-src 'self'",
+  `script-src 'self' 'unsafe-eval' blob: '${integrityOf(FRAME_SCRIPT)}'`,
+  "worker-src 'self' blob:",
+  "style-src 'self' 'unsafe-inline'",
+  "img-src 'self' data:",
+].join('; ');
+
+export async function buildLabPage(out: string, course?: Course): Promise<void> {
+  await writeFiles(out, await withServiceWorker(await labFiles(course)));
+}
+
+/** The files of the page by their paths in the site, without the service worker. */
+export async function labFiles(course?: Course): Promise<FileMap> {
+  const [scripts, { handouts, sections, pictures }] = await Promise.all([
+    labScripts(),
+    webHandouts(),
+  ]);
+  const { compilerOptions } = JSON.parse(await studentTsconfig());
+  const { skeleton, contract } = await skeletonAndContract();
+  const offered = course === undefined ? allLabs : applyCourse(course, allLabs);
+  const data: LabSiteData = {
+    labs: offered.map(({ id, title, isOptional }) => ({
+      id,
+      title,
+      ...(isOptional && { isOptional }),
+    })),
+    skeleton: filesWhere(skeleton, (path) => !isOfService(path)),
+    contract,
+    compilerOptions,
+    course,
+  };
+  const ofLabs = Object.entries(handouts).map(async ([id, handout]) => {
+    const ofLab: WebLabData = { handout, tlaFiles: await tlaFilesOf(id) };
+    return [labDataOf(id), JSON.stringify(ofLab)] as const;
+  });
+  return new Map<string, string | Uint8Array>([
+    [LAB_FILES.page, htmlOf('Write Raft in your browser', 'page')],
+    [LAB_FILES.viewer, htmlOf('Your Raft, step by step', 'viewer')],
+    [LAB_FILES.data, JSON.stringify(data)],
+    [LAB_FILES.kvSkeleton, JSON.stringify(filesWhere(skeleton, isOfService))],
+    [LAB_FILES.sections, JSON.stringify(sections)],
+    [LAB_FILES.specification, JSON.stringify(await specSource())],
+    [LAB_FILES.stories, await recordedStories()],
+    [LAB_FILES.libraries, JSON.stringify(await libraries())],
+    [LICENSES, await licensesOf([...scripts.flatMap(({ inputs }) => inputs), ...TLA_PACKAGES])],
+    ...scripts.flatMap(({ files }) => [...files]),
+    ...pictures,
+    ...(await Promise.all(ofLabs)),
+    ...(await judgeFiles()),
+  ]);
+}
+
+const LICENSES = 'lab/LICENSES.txt';
+
+/** Adds the worker that keeps these files in the browser. It changes with them, which is how a browser finds an update. */
+export async function withServiceWorker(files: FileMap): Promise<FileMap> {
+  const kept = [...files].filter(([path]) => path !== LICENSES);
+  const hashes = Object.fromEntries(kept.map(([path, content]) => [path, integrityOf(content)]));
+  const worker = await serviceWorker(integrityOf(JSON.stringify(hashes)), hashes);
+  return new Map([...files, [LAB_FILES.serviceWorker, worker]]);
+}
+
+async function skeletonAndContract(): Promise<Pick<LabSiteData, 'skeleton' | 'contract'>> {
+  const skeleton: Record<string, string> = {};
+  const contract: Record<string, string> = {};
+  for (const [file, text] of await kitSkeleton()) {
+    const path = file.slice('skeleton/'.length);
+    if (isTla(path)) continue;
+    (path.startsWith('contract/') ? contract : skeleton)[path] = `${text}`;
+  }
+  return { skeleton, contract };
+}
+
+/** The declarations of all globals that a submission has. */
+async function libraries(): Promise<SourceFiles> {
+  const folder = dirname(ts.getDefaultLibFilePath({}));
+  const files: Record<string, string> = { 'globals.d.ts': GLOBALS };
+  // This TypeScript is older than the kit's checker, and has those of 2026 under another name, if at all.
+  const known = BUILT_INS.map((name) => name.replace('es2026', 'esnext'));
+  const names = new Set(known.filter((name) => existsSync(join(folder, `lib.${name}.d.ts`))));
+  for (const name of names) {
+    const text = await readFile(join(folder, `lib.${name}.d.ts`), 'utf8');
+    files[`lib.${name}.d.ts`] = text;
+    for (const [, other = ''] of text.matchAll(/<reference lib="(.+?)"/g)) names.add(other);
+  }
+  return files;
+}
+
+/** @param name - The name of the page's script and style in `lab/`. */
+function htmlOf(title: string, name: string): string {
+  const head = [
+    '<link rel="icon" href="data:,">',
+    `<link rel="stylesheet" href="lab/${name}.css">`,
+    '<script type="module" src="lab/colours.js"></script>',
+    `<script type="module" src="lab/${name}.js"></script>`,
+  ];
+  const body = [
+    '<noscript>This page runs your Raft in the browser, so it needs JavaScript.</noscript>',
+  ];
+  return htmlPage({ title, policy: POLICY, head, body, isTerse: true });
+}

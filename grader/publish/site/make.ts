@@ -1,0 +1,153 @@
+/** Makes the site on all cores: whole, or as a draft whose slow parts follow when a browser asks for them. */
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { defaultJobs } from '../../grade/process/capacity.ts';
+import { TaskProcess } from '../../grade/process/task-process.ts';
+import { writeWhole } from '../../grade/process/whole-file.ts';
+import { WorkQueue } from '../../grade/process/work-queue.ts';
+import { ROOT } from '../../grade/root.ts';
+import { filesOf } from '../handout/files.ts';
+import { type Leak, leaksIn } from '../handout/leaks.ts';
+import type { SiteAudience } from './guides.ts';
+import type { SitePlan } from './plan.ts';
+import { type Findings, findingAddress, withFindings } from './slow/awaited.tsx';
+import { type SiteProcess, siteProgram } from './slow/site-process.ts';
+import { DRAFT, HOME, makesPath, type SiteTask, tasksOf } from './slow/tasks.ts';
+
+export interface SiteOptions extends Partial<Omit<SitePlan, 'audience'>> {
+  /** The number of processes. Default: {@link defaultJobs}. */
+  readonly jobs?: number | undefined;
+}
+
+/** An address of a draft that needs a task. */
+export interface SlowAddress {
+  /** The name of the task in "Making …". */
+  readonly title: string;
+  /** True once the task has ended, also with an error. */
+  readonly isReady: boolean;
+  /** Waits for the task. Returns the HTML of a finding, or `null` for a file in the site's folder. */
+  content(): Promise<string | null>;
+}
+
+/** Writes a whole site into a new folder. Returns the same as {@link SiteMaker.finish}. */
+export async function makeSite(
+  out: string,
+  audience: SiteAudience,
+  options: SiteOptions = {},
+): Promise<readonly Leak[]> {
+  return (await SiteMaker.open(out, audience, options)).finish();
+}
+
+export class SiteMaker {
+  readonly #out: string;
+  readonly #plan: SitePlan;
+  readonly #tasks: readonly SiteTask[];
+  readonly #queue: WorkQueue<SiteProcess>;
+  readonly #started = new Map<SiteTask, Promise<Findings>>();
+  readonly #ended = new Set<SiteTask>();
+
+  static async open(
+    out: string,
+    audience: SiteAudience,
+    { jobs = defaultJobs(), hasApi = true, ...options }: SiteOptions = {},
+  ): Promise<SiteMaker> {
+    const plan = { ...options, audience, hasApi: hasApi && audience !== 'students' };
+    const [tasks, program] = await Promise.all([tasksOf(plan), siteProgram()]);
+    const queue = new WorkQueue<SiteProcess>({
+      size: jobs,
+      open: () => new TaskProcess({ args: [program] }),
+      close: (worker) => worker.close(),
+    });
+    return new SiteMaker(resolve(out), plan, tasks, queue);
+  }
+
+  private constructor(
+    out: string,
+    plan: SitePlan,
+    tasks: readonly SiteTask[],
+    queue: WorkQueue<SiteProcess>,
+  ) {
+    this.#out = out;
+    this.#plan = plan;
+    this.#tasks = tasks;
+    this.#queue = queue;
+  }
+
+  /**
+   * Writes the home page, and starts on the other pages of a draft. The processes run until {@link finish} or
+   * {@link close}.
+   */
+  async draft(): Promise<void> {
+    await this.#start(HOME);
+    void this.#start(DRAFT);
+  }
+
+  /** Starts the task that a path of a draft needs. Returns `null` if it needs none. */
+  demand(path: string): SlowAddress | null {
+    const own = this.#tasks.find((one) => makesPath(one, path));
+    if (own === undefined && existsSync(join(this.#out, path))) return null;
+    const task = own ?? DRAFT;
+    const done = this.#start(task);
+    const content = async (): Promise<string | null> =>
+      Object.entries(await done).find(([name]) => findingAddress(name) === path)?.[1] ?? null;
+    return { title: task.title, isReady: this.#ended.has(task), content };
+  }
+
+  /**
+   * Does all remaining tasks, and ends the processes. For a student site, returns any places that leak the solution. The
+   * full site may contain the solution, so its list is always empty.
+   */
+  async finish(onProgress?: (done: number, all: number) => void): Promise<readonly Leak[]> {
+    let done = 0;
+    const all = await this.#queue
+      .all(this.#tasks, async (task, worker) => {
+        const findings = await this.#perform(task, worker);
+        onProgress?.(++done, this.#tasks.length);
+        return findings;
+      })
+      .finally(() => this.close());
+    await addFindings(this.#out, Object.assign({}, ...all));
+    return this.#plan.audience === 'students' ? leaksIn(this.#out, ROOT) : [];
+  }
+
+  close(): Promise<void> {
+    return this.#queue.close();
+  }
+
+  /** Runs a task ahead of all that wait. */
+  #start(task: SiteTask): Promise<Findings> {
+    const done =
+      this.#started.get(task) ??
+      this.#queue.run((worker) => this.#perform(task, worker), { urgent: true });
+    // An error is reported to those who wait for the task.
+    done.catch(() => {});
+    return done;
+  }
+
+  /** Does each task only once. */
+  #perform(task: SiteTask, worker: SiteProcess): Promise<Findings> {
+    // The final pages replace those of a draft, so they must come second.
+    const before = task.work.makes === 'pages' ? this.#started.get(DRAFT) : null;
+    const started =
+      this.#started.get(task) ??
+      Promise.resolve(before)
+        .then(() => {
+          // The counterexamples depend on everything that the checker has seen in its process, see `record.ts`.
+          if (task.work.makes === 'weakenings') worker.close();
+          return worker.ask({ out: this.#out, plan: this.#plan, work: task.work });
+        })
+        .finally(() => this.#ended.add(task));
+    this.#started.set(task, started);
+    return started;
+  }
+}
+
+async function addFindings(out: string, findings: Findings): Promise<void> {
+  for (const path of await filesOf(out)) {
+    if (!path.endsWith('.html')) continue;
+    const page = await readFile(join(out, path), 'utf8');
+    const whole = withFindings(page, findings);
+    if (whole !== page) writeWhole(join(out, path), whole);
+  }
+}

@@ -1,0 +1,86 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { h } from 'preact';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { copySmallSite } from '../../testing/fixtures.test-helper.ts';
+import { KIT } from '../handout/kit-files.ts';
+import { leaksIn } from '../handout/leaks.ts';
+import { homeFor } from './home.tsx';
+import { deadLinks, pagesOf, unfinishedPages } from './links.test-helper.ts';
+import { makeSite } from './make.ts';
+import type { MadePage } from './page.ts';
+import { buildSite } from './site.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-lab-site-'));
+const everybody = join(folder, 'everybody');
+const students = join(folder, 'students');
+afterAll(() => rmSync(folder, { recursive: true }));
+
+beforeAll(() => copySmallSite(everybody));
+
+describe('the site for everybody', () => {
+  it('has the reference, the stories, the specification and the guides', () => {
+    const pages = pagesOf(everybody);
+    for (const page of [
+      'index',
+      'reference/election',
+      'reference/left-out',
+      'service/sessions',
+      'stories/figure-8',
+      'specification/without',
+      'labs/2a',
+      'specification/service',
+      'labs/2s',
+      'labs/3a',
+    ]) {
+      expect(pages).toContain(`${page}.html`);
+    }
+  });
+
+  it('has only links that lead somewhere', () => {
+    expect(deadLinks(everybody)).toEqual([]);
+  });
+
+  it('has every finding in its page', () => {
+    expect(unfinishedPages(everybody)).toEqual([]);
+  });
+
+  it('shows the rule, the mistake, and the run that it causes', () => {
+    const page = readFileSync(join(everybody, 'specification/without.html'), 'utf8');
+    expect(page).toContain('Disk(i) ==');
+    expect(page).toContain('<mark>Nil</mark>');
+    expect(page).toContain('href="../runs/without/ForgetsItsVote.html"');
+  });
+});
+
+describe('the site for students', () => {
+  it('has no part of the solution, and no link to one', async () => {
+    expect(await makeSite(students, 'students')).toEqual([]);
+    expect(deadLinks(students)).toEqual([]);
+    expect(existsSync(join(students, 'specification'))).toBe(false);
+  });
+
+  it('is refused if a page quotes the reference', async () => {
+    const code = readFileSync(join(KIT, 'reference/election.ts'), 'utf8');
+    const planted: MadePage = {
+      path: 'notes/planted',
+      title: 'Planted',
+      text: '',
+      render: ({ markdown }) => {
+        const __html = markdown(`\`\`\`ts\n${code}\n\`\`\``);
+        return h('div', null, h('div', { dangerouslySetInnerHTML: { __html } }));
+      },
+    };
+    const out = join(folder, 'planted');
+    await buildSite(out, {
+      home: await homeFor('students'),
+      parts: [{ title: 'Notes', pages: [planted] }],
+      hasApi: false,
+    });
+    expect(await leaksIn(out, KIT)).toContainEqual({
+      file: 'notes/planted.html',
+      what: 'code of reference/election.ts',
+    });
+  });
+});

@@ -1,0 +1,126 @@
+/** Builds the site. TypeDoc is the generator, see docs/decisions/0018-site.md. */
+import { copyFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import {
+  Application,
+  FileRegistry,
+  LogLevel,
+  ProjectReflection,
+  TSConfigReader,
+  TypeDocReader,
+} from 'typedoc';
+import { ROOT } from '../../grade/root.ts';
+import { browserBundle } from '../../viewer/bundles/browser-bundle.ts';
+import { buildViewerScript } from '../../viewer/bundles/viewer-files.ts';
+import { writeFiles } from '../handout/files.ts';
+import { addDocuments } from './documents.ts';
+import { PREVIEW, SITE_NAME } from './frame.tsx';
+import type { MadePage, SitePart } from './page.ts';
+import { routerFor } from './router.ts';
+import { themeFor } from './theme.ts';
+
+/** The scripts of the site, and their sources. */
+const SCRIPTS = {
+  site: 'site.ts',
+  colours: 'colours.ts',
+  recorder: 'recorder/recorder.tsx',
+  player: 'playground/site-player.tsx',
+  worker: 'playground/playground-worker.ts',
+};
+/** The languages in the code blocks of the kit. */
+const LANGUAGES = ['bash', 'css', 'html', 'json', 'jsonl', 'sh', 'ts', 'tsx', 'yaml'];
+
+/** The pages to write: only the home page, all but the API reference, or all. */
+export type PagesExtent = 'home' | 'draft' | 'all';
+
+export interface SiteContent {
+  readonly home: MadePage;
+  readonly parts: readonly SitePart[];
+  /** True if the site includes the API reference, which takes several seconds to build. */
+  readonly hasApi: boolean;
+  /** Default: `all`. The navigation also links to the pages that are left out. */
+  readonly extent?: PagesExtent;
+  /** The address at which the site is published, for link previews. */
+  readonly url?: string | undefined;
+}
+
+const API_LINK: SitePart = {
+  title: 'API',
+  pages: [{ title: 'Where to start', path: 'modules', source: 'grader/publish/site/api-start.md' }],
+};
+
+/** @throws Error if TypeDoc warns, for example about a link to a heading that does not exist. */
+export async function buildSite(out: string, content: SiteContent): Promise<void> {
+  // esbuild is another process, so it works while TypeDoc does. Neither may outlast a failure of the other.
+  const results = await Promise.allSettled([addAssets(out), renderPages(out, content)]);
+  for (const result of results) if (result.status === 'rejected') throw result.reason;
+}
+
+async function renderPages(out: string, content: SiteContent): Promise<void> {
+  const { home, parts, extent = 'all', url } = content;
+  const hasApi = content.hasApi && extent === 'all';
+  const app = await Application.bootstrap(
+    {
+      ...(hasApi ? { options: join(ROOT, 'typedoc.json') } : { entryPoints: [] }),
+      tsconfig: join(ROOT, 'tsconfig.json'),
+      name: SITE_NAME,
+      logLevel: LogLevel.Warn,
+      highlightLanguages: LANGUAGES,
+      includeHierarchySummary: false,
+      searchInComments: true,
+      searchInDocuments: true,
+      // The parts have already written their files.
+      cleanOutputDir: false,
+      theme: 'site',
+      router: 'site',
+    },
+    hasApi ? [new TypeDocReader(), new TSConfigReader()] : [],
+  );
+  const project = hasApi
+    ? await app.convert()
+    : new ProjectReflection(SITE_NAME, new FileRegistry());
+  if (project === undefined) throw new Error('TypeDoc cannot read the types of the kit');
+  project.readme ??= [{ kind: 'text', text: SITE_NAME }];
+  const documents = await addDocuments(
+    project,
+    extent === 'home' ? [] : parts.flatMap(({ pages }) => pages),
+  );
+  app.renderer.defineRouter('site', routerFor(documents));
+  const linked = content.hasApi && !hasApi ? [...parts, API_LINK] : parts;
+  app.renderer.defineTheme('site', themeFor({ home, parts: linked, documents, url }));
+  await withStoppedClock(() => app.generateDocs(project, out));
+  if (app.logger.hasErrors() || app.logger.hasWarnings()) {
+    throw new Error('TypeDoc reported the problems above. Fix the pages that it names.');
+  }
+  // The search must wait for an index that has the other pages.
+  if (extent === 'home') await rm(join(out, 'assets/search.js'));
+}
+
+/**
+ * TypeDoc's highlighter gives up on a line after half a second, and TypeDoc has no option for that. A busy machine would
+ * write other pages.
+ */
+async function withStoppedClock(work: () => Promise<void>): Promise<void> {
+  const { now } = Date;
+  const began = now();
+  Date.now = () => began;
+  try {
+    await work();
+  } finally {
+    Date.now = now;
+  }
+}
+
+/** Adds our styles, scripts and picture to the files of TypeDoc. */
+async function addAssets(out: string): Promise<void> {
+  const entryPoints = {
+    site: 'grader/publish/site/style/site.css',
+    viewer: 'grader/viewer/style.css',
+  };
+  await writeFiles(join(out, 'assets'), (await browserBundle({ entryPoints })).files);
+  await copyFile(join(ROOT, 'docs/images/preview.png'), join(out, PREVIEW));
+  for (const [name, source] of Object.entries(SCRIPTS)) {
+    const { script } = await buildViewerScript(`grader/viewer/${source}`);
+    await writeFile(join(out, `assets/${name}.js`), script);
+  }
+}

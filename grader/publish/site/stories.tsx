@@ -1,0 +1,74 @@
+/** The pages of the stories, and the playground that plays them. */
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { ROOT } from '../../grade/root.ts';
+import { bundle } from '../../grade/sandbox/bundle.ts';
+import { recordedStories } from '../../viewer/bundles/recorded-stories.ts';
+import type { SitePlay } from '../../viewer/playground/site-player.tsx';
+import { splitAtDefinitions } from '../../viewer/primer/primer.ts';
+import type { AnyStory } from '../../viewer/stories/record.ts';
+import type { SiteAudience } from './guides.ts';
+import { homeRuns } from './home-runs.ts';
+import type { MadePage, SitePart } from './page.ts';
+import { viewerPage } from './viewer-page.ts';
+
+/** Builds the pages and writes the playground into the site. The students' playground includes no Raft code. */
+export async function storiesFor(audience: SiteAudience, out: string): Promise<SitePart> {
+  const recorded = await recordedStories();
+  const stories: readonly AnyStory[] = JSON.parse(recorded);
+  const { opening, recordedCluster, withoutRule } = await homeRuns();
+  const code = audience === 'students' ? null : await bundle(join(ROOT, 'reference'));
+  const play: SitePlay = { code, opening, primers: [recordedCluster, withoutRule] };
+  await mkdir(join(out, 'assets'), { recursive: true });
+  await writeFile(join(out, 'assets/stories.json'), recorded);
+  await writeFile(join(out, 'assets/play.json'), JSON.stringify(play));
+  await writeFile(
+    join(out, 'play.html'),
+    viewerPage({ title: 'A Raft cluster', script: 'player', toRoot: '' }),
+  );
+  return { title: 'Stories', pages: stories.map((story, at) => pageOf(story, stories[at + 1])) };
+}
+
+function pageOf(story: AnyStory, next: AnyStory | undefined): MadePage {
+  const { id, title } = story;
+  const texts = textsOf(story);
+  return {
+    path: `stories/${id}`,
+    title,
+    text: texts.join('\n'),
+    isWide: true,
+    render: ({ toRoot }) => (
+      <div class="story-page">
+        <div class="story-head">
+          <h1>{title}</h1>
+          {'paper' in story && <p>{story.paper}</p>}
+          {next !== undefined && (
+            <a href={`${next.id}.html`} title={next.title}>
+              Next story
+            </a>
+          )}
+        </div>
+        <iframe class="viewer" title={`${title}, played`} src={`${toRoot}play.html#${id}`} />
+        <details>
+          <summary>The whole text</summary>
+          <ol class="scenes">
+            {texts.map((text) => (
+              <li key={text}>{text}</li>
+            ))}
+          </ol>
+        </details>
+      </div>
+    ),
+  };
+}
+
+/** The texts of the scenes. Where the reader chooses, they follow the first choice. */
+function textsOf(story: AnyStory): readonly string[] {
+  const texts =
+    'chapters' in story
+      ? story.chapters
+          .flatMap(({ branches }) => branches[0]?.scenes ?? [])
+          .map(({ outcome, text }) => (outcome === undefined ? text : `${outcome}. ${text}`))
+      : story.scenes.map(({ text, result = '' }) => `${text} ${result}`.trim());
+  return texts.map((text) => splitAtDefinitions(text).join(''));
+}

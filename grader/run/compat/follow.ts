@@ -1,0 +1,119 @@
+/** Plays a schedule in the form that it had in version 0.1.0. New scenarios use `World.follow`. */
+import type { Json, Message, ServerId } from '../../../skeleton/contract/index.ts';
+import type { HeldMessages, World } from '../scenario.ts';
+import type { ScheduleStep } from '../schedule.ts';
+
+/** A step of version 0.1.0. It names a message by its content. */
+export type OldStep =
+  | {
+      readonly does: 'electionTimeout' | 'heartbeatTimeout' | 'restart';
+      readonly server: ServerId;
+    }
+  | { readonly does: 'clientRequest'; readonly server: ServerId; readonly command: Json }
+  | { readonly does: 'takeSnapshot'; readonly server: ServerId; readonly index: number }
+  | {
+      readonly does: 'changeServers';
+      readonly server: ServerId;
+      readonly servers: readonly ServerId[];
+    }
+  /** With `copy`, the message also stays in the network. */
+  | { readonly does: 'deliver'; readonly message: Message; readonly copy?: true };
+
+export interface OldSchedule {
+  readonly name: string;
+  readonly story: string;
+  /** The kit's own `schedules` have the steps of today. */
+  readonly steps: readonly OldStep[] | readonly ScheduleStep[];
+}
+
+/** Plays the steps, and returns how many took place. The run must have just started, and have no delays. */
+export function follow(world: World, { name, story, steps }: OldSchedule): number {
+  world.record(`${name}: ${story}`);
+  const took = areCurrent(steps) ? world.follow(steps) : followOld(world, steps);
+  world.record(`${took} of ${steps.length} steps took place`);
+  return took;
+}
+
+function areCurrent(steps: OldSchedule['steps']): steps is readonly ScheduleStep[] {
+  return steps.some((step) => 'id' in step);
+}
+
+function followOld(world: World, steps: readonly OldStep[]): number {
+  const held = world.network.hold(({ type }) => type !== 'Custom');
+  let took = 0;
+  for (const step of steps) {
+    if (takes(world, held, step)) took += 1;
+    world.run(0);
+  }
+  held.drop();
+  return took;
+}
+
+function takes(world: World, held: HeldMessages, step: OldStep): boolean {
+  switch (step.does) {
+    case 'electionTimeout':
+      return world.goesOff(step.server, 'election');
+    case 'heartbeatTimeout':
+      return world.goesOff(step.server, 'heartbeat');
+    case 'restart':
+      world.restart(step.server);
+      return true;
+    case 'clientRequest':
+      return world.propose(step.server, step.command) !== null;
+    case 'changeServers':
+      return world.changeServers(step.server, step.servers) !== null;
+    case 'takeSnapshot':
+      return takesSnapshot(world, step.server, step.index);
+    case 'deliver':
+      return arrives(world, held, step);
+  }
+}
+
+function takesSnapshot(world: World, server: ServerId, index: number): boolean {
+  const { lastApplied, commitIndex } = world.state(server);
+  if (index <= lastApplied) world.takeSnapshot(server, index);
+  else if (index > commitIndex) world.takeSnapshot(server, index, 'not committed');
+  return world.state(server).snapshot?.lastIncludedIndex === index;
+}
+
+function arrives(
+  world: World,
+  held: HeldMessages,
+  { message, copy }: Extract<OldStep, { does: 'deliver' }>,
+): boolean {
+  let found = closest(held.messages, message);
+  if (found === undefined && SENT_WITH_HEARTBEATS.includes(message.type)) {
+    world.goesOff(message.from, 'heartbeat');
+    world.run(0);
+    found = closest(held.messages, message);
+  }
+  if (found === undefined) return false;
+  held.deliver(found, copy);
+  return true;
+}
+
+const SENT_WITH_HEARTBEATS: readonly Message['type'][] = [
+  'AppendEntriesRequest',
+  'InstallSnapshotRequest',
+];
+
+/** Returns the message with the same type, servers and term that has the most fields of the wanted one. */
+function closest(messages: readonly Message[], wanted: Message): Message | undefined {
+  const says = facts(wanted);
+  let best: { readonly message: Message; readonly score: number } | undefined;
+  for (const message of messages) {
+    const { type, from, to, term } = message;
+    if (type !== wanted.type || from !== wanted.from || to !== wanted.to || term !== wanted.term) {
+      continue;
+    }
+    const score = facts(message).filter((fact) => says.includes(fact)).length;
+    if (best === undefined || score > best.score) best = { message, score };
+  }
+  return best?.message;
+}
+
+function facts(message: Message): readonly string[] {
+  const { lastIncludedIndex } = message.type === 'InstallSnapshotRequest' ? message.snapshot : {};
+  const all = { ...message, snapshot: lastIncludedIndex };
+  return Object.entries(all).map(([name, value]) => `${name} ${JSON.stringify(value)}`);
+}

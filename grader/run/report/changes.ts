@@ -1,0 +1,131 @@
+/** Short descriptions of how a step changed a server's state. */
+
+import type { Json, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { isRecord, sameJson } from '../../trace/json.ts';
+import { entriesBetween, firstIndex, lastIndex } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { entriesText, jsonText, snapshotText, spanText } from './words.ts';
+
+/** The order of the contract's fields in a report. A submission's own fields follow. */
+const FIELDS: readonly (keyof ServerState)[] = [
+  'role',
+  'currentTerm',
+  'votedFor',
+  'leaderId',
+  'votesGranted',
+  'log',
+  'snapshot',
+  'commitIndex',
+  'lastApplied',
+  'nextIndex',
+  'matchIndex',
+];
+
+/**
+ * Returns a text for each changed field, such as `role: follower → candidate` and `nextIndex[s2]: 5 → 4`. Returns none
+ * if the server has just started.
+ */
+export function changesOf(event: StepEvent): string[] {
+  const { before, state } = event;
+  if (before === null || before === state) return [];
+  const names = new Set([...FIELDS, ...Object.keys(before), ...Object.keys(state)]);
+  return [...names].flatMap((name) => {
+    if (name === 'log') return logChange(event, before);
+    if (name === 'snapshot') return snapshotChange(event, before);
+    if (name === 'nextIndex' || name === 'matchIndex') {
+      return indexChanges(name, before[name], state[name]);
+    }
+    if (name === 'lastApplied' && isShownByApply(event)) return [];
+    const [old, now]: readonly unknown[] = [Reflect.get(before, name), Reflect.get(state, name)];
+    if (sameJson(old, now) && !(name === 'votedFor' && isNewVote(before, state))) return [];
+    return valueChanges(name, old, now);
+  });
+}
+
+/** The maximum number of changes that are shown inside one field. */
+const INNER_MAX = 6;
+
+/** Lists nested changes, such as `progress.s2.next: 4 → 5`, because the object's truncated JSON could hide them. */
+function valueChanges(name: string, old: unknown, now: unknown): string[] {
+  if (!isRecord(old) || !isRecord(now)) {
+    return [`${name}: ${valueText(name, old)} → ${valueText(name, now)}`];
+  }
+  const changes = Object.keys({ ...old, ...now })
+    .filter((key) => !sameJson(old[key], now[key]))
+    .flatMap((key) => valueChanges(`${name}.${key}`, old[key], now[key]));
+  return changes.length > INNER_MAX ? [...changes.slice(0, INNER_MAX), '…'] : changes;
+}
+
+/** A vote for the same candidate in a different term is a new vote. */
+function isNewVote(before: ServerState, after: ServerState): boolean {
+  return after.votedFor !== null && before.currentTerm !== after.currentTerm;
+}
+
+function isShownByApply({ state, effects }: StepEvent): boolean {
+  return effects.some((effect) => effect.type === 'apply' && effect.index === state.lastApplied);
+}
+
+function valueText(name: string, value: unknown): string {
+  if (value === undefined) return 'none';
+  if (name === 'role') return `${value}`;
+  if ((name === 'votedFor' || name === 'leaderId') && value !== null) return nameOf(`${value}`);
+  if (name === 'votesGranted') return `[${(value as readonly ServerId[]).map(nameOf).join(', ')}]`;
+  return jsonText(value as Json);
+}
+
+/** `log now 1–6 (entry 5 of term 2: "a" replaced by entry 5 of term 3: "b", new: entry 6 of term 3: "c")`. */
+function logChange({ state, changedFrom }: StepEvent, before: ServerState): string[] {
+  if (changedFrom === null) return [];
+  const lastBefore = lastIndex(before);
+  const last = lastIndex(state);
+  const start = Math.max(changedFrom, firstIndex(state));
+  const end = Math.min(lastBefore, last);
+  const parts: string[] = [];
+  if (start <= end) {
+    parts.push(`${partText(before, start, end)} replaced by ${partText(state, start, end)}`);
+  }
+  const firstNew = Math.max(start, lastBefore + 1);
+  if (firstNew <= last) parts.push(`new: ${partText(state, firstNew, last)}`);
+  const firstGone = Math.max(last + 1, firstIndex(before));
+  if (firstGone <= lastBefore) parts.push(`removed: ${partText(before, firstGone, lastBefore)}`);
+  return [`log now ${spanText(state)}${parts.length === 0 ? '' : ` (${parts.join(', ')})`}`];
+}
+
+/** Describes the entries that a log has between two indexes. */
+function partText(state: ServerState, from: number, to: number): string {
+  return entriesText(Math.max(from, firstIndex(state)), entriesBetween(state, from, to));
+}
+
+/** `snapshot up to 5 of term 2, log now 6–8`. The log is left out if {@link logChange} shows it. */
+function snapshotChange({ state, changedFrom }: StepEvent, before: ServerState): string[] {
+  if (sameJson(before.snapshot, state.snapshot)) return [];
+  if (state.snapshot === null) return ['snapshot gone'];
+  const log = changedFrom === null ? `, log now ${spanText(state)}` : '';
+  return [`${snapshotText(state.snapshot)}${log}`];
+}
+
+type Indexes = Readonly<Record<ServerId, number>>;
+
+/** `nextIndex[s2]: 5 → 4` */
+function indexChanges(name: string, before: Indexes, after: Indexes): string[] {
+  const servers = [...new Set([...Object.keys(before), ...Object.keys(after)])];
+  const changed = servers.filter((server) => before[server] !== after[server]);
+  return indexTexts(name, changed, (server) => {
+    return `${before[server] ?? 'none'} → ${after[server] ?? 'none'}`;
+  });
+}
+
+/** Returns one text for all servers with the same index: `nextIndex[s2,s3]: 5`. */
+export function indexTexts(
+  name: string,
+  servers: readonly ServerId[],
+  textOf: (server: ServerId) => string,
+): string[] {
+  const groups = new Map<string, ServerId[]>();
+  for (const server of servers) {
+    const text = textOf(server);
+    groups.set(text, [...(groups.get(text) ?? []), server]);
+  }
+  return [...groups].map(([text, ids]) => `${name}[${ids.map(nameOf).join(',')}]: ${text}`);
+}

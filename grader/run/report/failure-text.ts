@@ -1,0 +1,108 @@
+/**
+ * The text of a failure, the same on the terminal, in the feedback of a class and on course platforms.
+ *
+ * First the broken rule and the observation, then the steps that led there, then the command that replays the run. It
+ * never gives a hint about the kit's own code.
+ */
+
+import { nameOf } from '../../trace/server-name.ts';
+import { earnedBy, type LabGrade, type ScenarioGrade } from '../points.ts';
+import type { RunVerdict } from '../verdict.ts';
+
+/** A failed scenario, and everything that a report shows about one of its runs. */
+export interface FailureDetails {
+  readonly scenario: ScenarioGrade;
+  readonly run: RunVerdict;
+  /** Up to three sentences with files and lines of the submission, see `debug/code-lines.ts`. */
+  readonly code?: readonly string[];
+  /** See `grade/worker/describe-run.ts`. */
+  readonly steps?: readonly string[];
+  /** See `conformance/explained.ts`. */
+  readonly specification?: readonly string[];
+  /** The scenario's story. */
+  readonly about?: string;
+  /** See `replayHint`; `null` when the run has no events to look at. */
+  readonly replay: string | null;
+  /** The file with a picture of the run, see `viewer/recorder/recorder.tsx`. */
+  readonly picture?: string;
+  /** The ids of other scenarios that fail in the same way. */
+  readonly others?: readonly string[];
+}
+
+/** One paragraph per line. Indented lines belong to the heading above them and must not be wrapped. */
+export function failureText(failed: FailureDetails): string[] {
+  const {
+    scenario,
+    run,
+    code = [],
+    steps = [],
+    specification = [],
+    about,
+    replay,
+    picture,
+    others = [],
+  } = failed;
+  const { rule, verdict, text } = run;
+  if (verdict === 'not judged') return [text];
+  return [
+    ...(rule === null ? [] : [`Rule broken: ${rule.sentence} (${rule.paper}; ${rule.id})`]),
+    `Verdict: ${verdict}: ${text}`,
+    ...code,
+    ...(replay === null ? [] : [seedText(run)]),
+    ...(scenario.seeds === 1 ? [] : [seedsText(scenario)]),
+    ...steps,
+    ...section('In terms of the specification:', specification),
+    ...(about === undefined ? [] : [`About this scenario: ${about}`]),
+    ...section('Play it again:', replay === null ? [] : [replay]),
+    ...(picture === undefined ? [] : [`See it in your browser: ${picture}`]),
+    ...(others.length === 0 ? [] : [othersText(others, run)]),
+  ];
+}
+
+function section(heading: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line}`)];
+}
+
+/** `Seed 3 failed after 1.235 s of virtual time, in clientRequest on s1.` Other verdicts name the handler themselves. */
+function seedText({ seed, verdict, virtualMs, rule, server, handler }: RunVerdict): string {
+  // The virtual time of a killed process is unknown.
+  if (verdict === 'out of budget' && virtualMs === 0) return `Seed ${seed} failed.`;
+  const time = `Seed ${seed} failed after ${(virtualMs / 1000).toFixed(3)} s of virtual time`;
+  if (rule === null || server === null) return `${time}.`;
+  return `${time}, ${handler === null ? '' : `in ${handler} `}on ${nameOf(server)}.`;
+}
+
+const OTHERS_SHOWN = 8;
+
+/** `2 more scenarios fail with commit-rule: 2B.4, 2B.5.` */
+function othersText(others: readonly string[], { rule, verdict }: RunVerdict): string {
+  const { length } = others;
+  const what = length === 1 ? '1 more scenario fails' : `${length} more scenarios fail`;
+  const shown = others.slice(0, OTHERS_SHOWN).join(', ');
+  return `${what} with ${rule?.id ?? `"${verdict}"`}: ${shown}${length > OTHERS_SHOWN ? ', …' : '.'}`;
+}
+
+const SEEDS_SHOWN = 6;
+
+/** `Passed with 1 of 4 seeds; failed with 2, 3, 4.` */
+export function seedsText({ seeds, passed, failedSeeds }: ScenarioGrade): string {
+  const shown = failedSeeds.slice(0, SEEDS_SHOWN);
+  const rest = seeds - passed - shown.length;
+  const failed = shown.length === 0 ? '' : `; failed with ${shown.join(', ')}`;
+  const more = shown.length === 0 || rest === 0 ? '' : ` and ${rest} more`;
+  return `Passed with ${passed} of ${seeds} seeds${failed}${more}.`;
+}
+
+/**
+ * Explains why a lab's points were capped or, by kit 0.1.0, forfeited. Empty if that cost no points.
+ *
+ * @returns `74 points, capped at 70: 2A.3 broke a safety rule.`
+ */
+export function capText({ cap, forfeit, scenarios }: LabGrade): string {
+  const earned = earnedBy(scenarios);
+  if (forfeit && forfeit.points > 0) {
+    return `${earned} points, minus ${forfeit.points}: ${forfeit.scenario} broke a safety rule.`;
+  }
+  if (cap === null || earned <= cap.points) return '';
+  return `${earned} points, capped at ${cap.points}: ${cap.scenario} broke a safety rule.`;
+}

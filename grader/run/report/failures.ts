@@ -1,0 +1,64 @@
+/** Selects the failures that a report shows in full. */
+import type { ScenarioGrade } from '../points.ts';
+import type { RunVerdict, Verdict } from '../verdict.ts';
+
+/** A failed scenario with its most useful run: the first that broke a rule, otherwise the first that failed. */
+export interface Failure {
+  readonly scenario: ScenarioGrade;
+  readonly result: RunVerdict;
+}
+
+/** These verdicts need only the scenario's summary line. */
+const SHORT: ReadonlySet<Verdict> = new Set(['passed', 'not written yet', 'not judged']);
+
+export function failuresOf(scenarios: readonly ScenarioGrade[]): readonly Failure[] {
+  return scenarios.flatMap((scenario) => {
+    const result = scenario.violation ?? scenario.failure;
+    return result === null || SHORT.has(scenario.verdict) ? [] : [{ scenario, result }];
+  });
+}
+
+/** One failure of several that probably have the same cause. */
+export interface DistinctFailure extends Failure {
+  /** The ids of the other scenarios. */
+  readonly others: readonly string[];
+}
+
+/**
+ * Returns the shortest run for each broken rule, because one bug can make forty scenarios fail. The specification's
+ * verdicts come after the plain rules, which are easier to read. "No progress" comes last, because a broken rule is often
+ * its cause.
+ */
+export function distinct(failures: readonly Failure[]): readonly DistinctFailure[] {
+  const causes = new Map<string, Failure[]>();
+  for (const failure of failures) {
+    const cause = causeOf(failure);
+    causes.set(cause, [...(causes.get(cause) ?? []), failure]);
+  }
+  return [...causes.values()].map(shortestOf).sort(bySeverity);
+}
+
+function causeOf({ scenario, result }: Failure): string {
+  const { verdict, rule, handler, events, text } = result;
+  if (rule !== null) return rule.id;
+  // Each exercise of a TLA+ module is judged alone. Only a module that cannot be read fails several with one text.
+  if (events === 0 && (verdict === 'crashed' || verdict === 'forbidden')) return text;
+  return JSON.stringify([verdict, verdict === 'no progress' ? scenario.id : handler]);
+}
+
+function shortestOf(failures: readonly Failure[]): DistinctFailure {
+  const shortest = failures.reduce((one, other) =>
+    other.result.events < one.result.events ? other : one,
+  );
+  const others = failures.filter((failure) => failure !== shortest);
+  return { ...shortest, others: others.map(({ scenario }) => scenario.id) };
+}
+
+function bySeverity({ result: one }: Failure, { result: other }: Failure): number {
+  return vagueness(one) - vagueness(other) || one.events - other.events;
+}
+
+function vagueness({ verdict, rule }: RunVerdict): number {
+  if (verdict === 'no progress') return 2;
+  return rule?.id === 'allowed-steps' ? 1 : 0;
+}

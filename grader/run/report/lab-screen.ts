@@ -1,0 +1,55 @@
+/** The parts of a lab's results that need no terminal: stubs, a report of limited length, and the points. */
+import { earnedBy, type LabGrade, type ScenarioGrade } from '../points.ts';
+import { capText, type FailureDetails } from './failure-text.ts';
+import { shorterAndShorter } from './shorter-steps.ts';
+import { failureReport, type Painter, plainly } from './terminal.ts';
+import { counted } from './words.ts';
+
+/** A line for each function that is not written yet. */
+export function stubLines(grades: readonly ScenarioGrade[]): string[] {
+  const counts = new Map<string, number>();
+  for (const { failure } of grades.filter(({ verdict }) => verdict === 'not written yet')) {
+    const stub = plainly(failure?.text ?? '');
+    counts.set(stub, (counts.get(stub) ?? 0) + 1);
+  }
+  return [...counts].map(([stub, count]) => {
+    return `${counted(count, 'scenario')} ${count === 1 ? 'needs' : 'need'} ${stub}, which is not written yet.`;
+  });
+}
+
+/** Fits the report into `most` lines, if possible: drops the story first, then shortens the early steps. */
+export function fittingReport(
+  failure: FailureDetails,
+  most: number,
+  paint: Painter,
+): readonly string[] {
+  const whole = failureReport(failure, paint);
+  if (whole.length <= most) return whole;
+  const { about, steps = [], scenario } = failure;
+  const story = about === undefined ? {} : { about: `npx raft-lab hint ${scenario.id}` };
+  let report = whole;
+  for (const some of shorterAndShorter(steps)) {
+    report = failureReport({ ...failure, ...story, steps: some }, paint);
+    if (report.length <= most) break;
+  }
+  return report;
+}
+
+/** `36 of 38 scenarios passed.` */
+export function passedText(scenarios: readonly ScenarioGrade[]): string {
+  const passed = scenarios.filter((one) => one.passed === one.seeds).length;
+  return `${passed} of ${counted(scenarios.length, 'scenario')} passed.`;
+}
+
+/** Returns {@link passedText} with the points of a whole lab: `58 of 59 scenarios passed. This is worth 96 of 100 points.` */
+export function pointsText(lab: LabGrade): string {
+  const { scenarios, earned, points } = lab;
+  const passed = passedText(scenarios);
+  const worth = `is worth ${earned} of ${points} points`;
+  if (capText(lab) !== '') {
+    return `${passed} ${earnedBy(scenarios)} points, capped at ${earned} for a broken safety rule.`;
+  }
+  const unjudged = scenarios.find(({ verdict }) => verdict === 'not judged');
+  if (unjudged === undefined) return `${passed} This ${worth}.`;
+  return `${passed} This ${worth}: most are ${plainly(unjudged.failure?.text ?? '')}.`;
+}

@@ -1,0 +1,139 @@
+/**
+ * The last steps of a failed run. In a stalled run, servers repeat the same few steps for seconds, so a report shows
+ * the cycle only once.
+ */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import type { Verdict } from '../verdict.ts';
+import { type ConsoleLines, linesUnder } from './console-lines.ts';
+import { type Cycle, cycleAtEnd, newestOf, shapeOf, shapeOfAny } from './cycle.ts';
+import { describeEvent, isIdle, lastSteps } from './story.ts';
+import { sleepers } from './timers.ts';
+
+const STEPS_SHOWN = 12;
+/** The steps before the cycle, if the report has already shown the steps that caused it. */
+const STEPS_BETWEEN = 2;
+/** The maximum number of cycle steps that a report shows. The rest of the screen is for other steps. */
+const CYCLE_SHOWN = 8;
+
+/**
+ * A heading and the last steps of a failed run.
+ *
+ * @param from - The number of events at the start that are not shown, except to say where a timer was lost.
+ */
+export function describeLastSteps(
+  verdict: Verdict,
+  events: readonly TraceEvent[],
+  output: ConsoleLines = new Map(),
+  from = 0,
+): string[] {
+  if (events.length === 0) return [];
+  const describe = (event: TraceEvent): readonly string[] => [
+    ...describeEvent(event),
+    ...linesUnder(event, output),
+  ];
+  const lines =
+    verdict === 'no progress'
+      ? withoutRepetitions(events, from, describe)
+      : lastSteps(events.slice(from)).flatMap((event) =>
+          event.kind === 'skipped' ? describeEvent(event) : describe(event),
+        );
+  return ['Last steps:', ...lines.map((line) => `  ${line}`)];
+}
+
+type Describe = (event: TraceEvent) => readonly string[];
+
+/** The end of a stalled run, as a report shows it. */
+interface StalledEnd {
+  /** The events in which the cycle was sought. */
+  readonly events: readonly TraceEvent[];
+  /** The steps that led to the cycle, or the last steps if there is none. */
+  readonly before: readonly TraceEvent[];
+  readonly cycle: Cycle | null;
+  /** One round of the cycle. */
+  readonly shown: readonly TraceEvent[];
+}
+
+function stalledEnd(all: readonly TraceEvent[], from: number): StalledEnd {
+  // Ignore lost messages, because random losses would hide a cycle.
+  const events = all.slice(from).filter(({ kind }) => kind !== 'lost');
+  const cycle = cycleAtEnd(events);
+  const repeated = new Set(cycle?.steps.map(shapeOf));
+  const others = events.filter((event) => !repeated.has(shapeOf(event)));
+  const shown = cycle === null ? [] : shownOf(cycle);
+  const room = from > 0 && cycle !== null ? STEPS_BETWEEN : STEPS_SHOWN - shown.length;
+  const before = lastSteps(newestOf(others, shapeOf), room).flatMap((event) =>
+    event.kind === 'skipped' ? [] : [event],
+  );
+  return { events, before, cycle, shown };
+}
+
+/** Describes the steps that led to the final cycle, one round of that cycle, and the servers that have no timer. */
+function withoutRepetitions(
+  all: readonly TraceEvent[],
+  from: number,
+  describe: Describe,
+): readonly string[] {
+  const { events, before, cycle, shown } = stalledEnd(all, from);
+  const isShown = (event: TraceEvent): boolean => [...before, ...shown].includes(event);
+  return [
+    ...before.flatMap(describe),
+    ...(cycle === null ? [] : [cycleText(cycle, events)]),
+    ...shown.flatMap(describe),
+    ...sleepers(all).flatMap(({ text, since }) => [
+      text,
+      ...(isShown(since) ? [] : describe(since)),
+    ]),
+  ];
+}
+
+/** The step at which a run without progress got stuck. */
+export interface Stall {
+  readonly step: TraceEvent;
+  /** The reason to look at this step, in a sentence. */
+  readonly text: string;
+}
+
+/**
+ * Picks the step to look at first, from those that {@link describeLastSteps} shows: the one that left a server without
+ * its timer, or else the last one before the run repeats itself.
+ *
+ * @param members - The servers that need a timer.
+ * @returns `null` if the run has no events.
+ */
+export function stallOf(all: readonly TraceEvent[], members: readonly ServerId[]): Stall | null {
+  const [asleep] = sleepers(all)
+    .map(({ since }) => since)
+    .filter(({ server }) => members.includes(server))
+    .sort((one, other) => one.n - other.n);
+  if (asleep !== undefined) {
+    const timer = asleep.state.role === 'leader' ? 'timer' : 'election timer';
+    const text = `After this step, ${nameOf(asleep.server)} has no ${timer}, and never acts on its own again.`;
+    return { step: asleep, text };
+  }
+  const { events, before, cycle, shown } = stalledEnd(all, 0);
+  const step =
+    before.findLast((event) => event.kind !== 'puppet' && !isIdle(event)) ??
+    before.at(-1) ??
+    shown[0];
+  if (step === undefined) return null;
+  if (cycle === null)
+    return { step, text: 'Nothing new happens after this step, and the time runs out.' };
+  const { start, steps, times } = cycle;
+  const what = steps.length === 1 ? 'step repeats' : `${steps.length} steps repeat`;
+  const text = `From #${events[start]?.n} on, the same ${what} ${times} times, and the time runs out.`;
+  return { step, text };
+}
+
+/** The steps of a cycle, or one of each kind if many servers do the same. */
+function shownOf({ steps }: Cycle): readonly TraceEvent[] {
+  const shown = steps.length <= CYCLE_SHOWN ? steps : newestOf(steps, shapeOfAny);
+  return shown.slice(-CYCLE_SHOWN);
+}
+
+/** `The same 12 steps 87 times since #62, most recently:` */
+function cycleText({ start, steps, times }: Cycle, events: readonly TraceEvent[]): string {
+  const what = steps.length === 1 ? 'step' : `${steps.length} steps`;
+  return `The same ${what} ${times} times since #${events[start]?.n}, most recently:`;
+}

@@ -1,0 +1,12 @@
+/** The results of a grading as a machine-readable document, described by results.schema.json. */
+import type { Grade } from '../points.ts';
+
+/** The fields of a run that are about its events. They are left out, because only `--trace` writes the events. */
+const ABOUT_EVENTS = ['recording', 'since'];
+
+/** The document: JSON with a trailing newline. */
+export function resultsText(grade: Grade): string {
+  const shown = (name: string, value: unknown): unknown =>
+    ABOUT_EVENTS.includes(name) ? undefined : value;
+  return `${JSON.stringify(grade, shown, 2)}\n`;
+}

@@ -1,0 +1,100 @@
+/** The states of all servers at the end of a run, as a table. */
+import type {
+  LogEntry,
+  PersistentState,
+  ServerId,
+  ServerState,
+} from '../../../skeleton/contract/index.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { diskAfter, emptyDisk, snapshotIndex } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { indexTexts } from './changes.ts';
+import { wrap } from './story.ts';
+import { timersAfter } from './timers.ts';
+import { spanText } from './words.ts';
+
+export const SERVERS_HEADING = 'The servers at the end of this run:';
+const HEADINGS = ['server', 'role', 'term', 'vote', 'commitIndex', 'timers', 'log'];
+const TERMS_SHOWN = 6;
+
+/** A heading, a row for each server that runs the submission, and the indexes that each leader keeps. */
+export function serverTable(events: readonly TraceEvent[]): string[] {
+  const servers = serversAfter(events);
+  if (servers.size === 0) return [];
+  const timers = timersAfter(events);
+  const rows = [...servers].map(([server, { disk, state }]) => [
+    nameOf(server),
+    state?.role ?? 'crashed',
+    `${(state ?? disk).currentTerm}`,
+    voteCell(state ?? disk),
+    `${state?.commitIndex ?? '–'}`,
+    (timers.get(server)?.armed ?? []).join(', ') || 'none',
+    logCell(state ?? disk),
+  ]);
+  const leaders = [...servers].flatMap(([server, { state }]) =>
+    state?.role === 'leader' && Object.keys(state.nextIndex).length > 0
+      ? wrap([indexLine(server, state)])
+      : [],
+  );
+  const lines = [...aligned([HEADINGS, ...rows]), ...leaders];
+  return [SERVERS_HEADING, ...lines.map((line) => `  ${line}`)];
+}
+
+interface FinalServer {
+  readonly disk: PersistentState;
+  /** `null` after a crash. */
+  readonly state: ServerState | null;
+}
+
+function serversAfter(events: readonly TraceEvent[]): ReadonlyMap<ServerId, FinalServer> {
+  const servers = new Map<ServerId, FinalServer>();
+  for (const event of events) {
+    if (event.kind !== 'step' && event.kind !== 'crash') continue;
+    const { disk = emptyDisk } = servers.get(event.server) ?? {};
+    servers.set(
+      event.server,
+      event.kind === 'crash'
+        ? { disk, state: null }
+        : { disk: diskAfter(disk, event.effects), state: event.crashed ? null : event.state },
+    );
+  }
+  return servers;
+}
+
+function voteCell({ votedFor }: PersistentState): string {
+  return votedFor === null ? 'none' : nameOf(votedFor);
+}
+
+/** The indexes of a log and the terms of its entries: `1–3 (terms 1, 1, 2)`. */
+function logCell(state: PersistentState): string {
+  // A wrong Raft can leave a gap in its log.
+  const terms = Array.from(state.log, (entry: LogEntry | undefined) => entry?.term ?? 'missing');
+  const isLong = terms.length > TERMS_SHOWN;
+  const shown = isLong
+    ? `last term ${terms.at(-1)}`
+    : `${terms.length === 1 ? 'term' : 'terms'} ${terms.join(', ')}`;
+  const after = state.snapshot === null ? '' : `, snapshot up to ${snapshotIndex(state)}`;
+  return `${spanText(state)}${terms.length === 0 ? '' : ` (${shown})`}${after}`;
+}
+
+/** `s1: nextIndex[s2,s3]: 1; matchIndex[s2,s3]: 0` */
+export function indexLine(server: ServerId, state: ServerState): string {
+  const parts = (['nextIndex', 'matchIndex'] as const).flatMap((name) => {
+    const indexes = state[name];
+    return indexTexts(name, Object.keys(indexes), (other) => `${indexes[other]}`);
+  });
+  return `${nameOf(server)}: ${parts.join('; ')}`;
+}
+
+/** The lines of a table whose first row has the headings. */
+export function aligned(rows: readonly (readonly string[])[]): string[] {
+  const widths = (rows[0] ?? []).map((_, column) =>
+    Math.max(...rows.map((row) => (row[column] ?? '').length)),
+  );
+  return rows.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
+      .join('  ')
+      .trimEnd(),
+  );
+}

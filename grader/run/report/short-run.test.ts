@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { durability } from '../../checkers/index.ts';
+import { entry, step } from '../../trace/events.test-helper.ts';
+import { RunEnded } from '../verdict.ts';
+import { describeShortRun } from './short-run.ts';
+
+const log = [entry(1)];
+const events = [
+  step({ n: 1, from: null, input: { type: 'restart' } }),
+  step({ n: 2, input: { type: 'clientRequest', command: 'x' }, to: { log } }),
+  step({ n: 3, from: { log } }),
+];
+
+/** The lines of a report after the last step. */
+function endOf(text: string, rule = { id: 'a-rule', sentence: '', paper: '' }): readonly string[] {
+  const ended = new RunEnded('wrong', text, { rule, since: 2 });
+  const lines = describeShortRun({ steps: 2, events, ended });
+  return lines.slice(lines.findIndex((line) => line.startsWith('  wrong')));
+}
+
+it('a report names the earlier step that the last one contradicts', () => {
+  expect(endOf('n2 voted again')).toEqual(['  wrong: n2 voted again. See #2.']);
+  expect(endOf('n2 voted again.')).toEqual(['  wrong: n2 voted again. See #2.']);
+});
+
+it('a report names no step twice', () => {
+  expect(endOf('n2 forgot #2 and voted')).toEqual(['  wrong: n2 forgot #2 and voted']);
+  expect(endOf('n2 forgot index 1', durability)).toEqual([
+    '  wrong: n2 forgot index 1',
+    '  The entry at index 1 on n2 is from #2: `clientRequest` persisted nothing.',
+  ]);
+});
+
+it('a run that fails at the first start has no steps to count', () => {
+  const ended = new RunEnded('crashed', 'restart threw an error');
+  const [heading] = describeShortRun({ steps: 0, events: events.slice(0, 1), ended });
+  expect(heading).toBe('The shortest run that fails like this: only the start');
+});

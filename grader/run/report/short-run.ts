@@ -1,0 +1,108 @@
+/** The shortest run that fails in a certain way, as text. */
+import { durability } from '../../checkers/durability.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { namesOf } from '../../trace/server-name.ts';
+import type { RunEnded } from '../verdict.ts';
+import { foldBursts } from './bursts.ts';
+import { type ConsoleLines, linesUnder } from './console-lines.ts';
+import { describeLastSteps } from './last-steps.ts';
+import { describeUntimed, lastSteps, wrap } from './story.ts';
+import { unpersisted } from './unpersisted.ts';
+import { counted } from './words.ts';
+
+/**
+ * The maximum number of events in a report. Longer runs are rare, because they appear only if the search for a shorter
+ * run ended early.
+ */
+const EVENTS_SHOWN = 40;
+
+/** A run whose steps have no times. */
+export interface ShortRun {
+  /** `The shortest run`, or another name for it. */
+  readonly name?: string;
+  /** The number of steps after the start of all servers. */
+  readonly steps: number;
+  readonly events: readonly TraceEvent[];
+  /** The number of events before time began to pass. By default, it never did. */
+  readonly untimed?: number;
+  readonly ended: RunEnded;
+}
+
+/** A heading and the run from its first step. */
+export function describeShortRun(
+  { name = 'The shortest run', steps, events: all, untimed = all.length, ended }: ShortRun,
+  output: ConsoleLines = new Map(),
+): string[] {
+  const events = all.slice(0, untimed);
+  const isTimed = untimed < all.length;
+  const fails = ended.verdict === 'no progress' ? 'stalls' : 'fails like this';
+  const what = ended.blame.rule === undefined ? fails : 'breaks this rule';
+  const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+  const [, ...healing] = isTimed ? describeLastSteps(ended.verdict, all, output, untimed) : [];
+  const length = steps === 0 ? 'only the start' : counted(steps, 'step');
+  return [
+    `${name} that ${what}: ${length}`,
+    ...indented(untimedLines(events, output, ended.blame.since)),
+    ...(isTimed ? ['Then time passes on a calm network:', ...healing] : []),
+    ...indented(verdictLines(all, ended)),
+  ];
+}
+
+/**
+ * The steps of a run without times.
+ *
+ * @param since - The number of an event that is never folded into a burst.
+ */
+export function untimedLines(
+  events: readonly TraceEvent[],
+  output: ConsoleLines = new Map(),
+  since?: number,
+): string[] {
+  // The last event is the failure, and is described even if it is a start.
+  const place = events.findIndex(
+    (event) => event === events.at(-1) || !isPlainStart(event) || output.has(event.n),
+  );
+  const isKept = ({ n }: TraceEvent): boolean => output.has(n) || n === since;
+  const folded = foldBursts(events.slice(place), isKept);
+  const shown = lastSteps(folded.events, EVENTS_SHOWN).flatMap((event) => {
+    if (event.kind === 'skipped') return describeUntimed(event);
+    const burst = folded.lines.get(event) ?? [];
+    return [...describeUntimed(withoutTimers(event)), ...linesUnder(event, output)].concat(burst);
+  });
+  return [...startLines(events.slice(0, place)), ...shown];
+}
+
+/** The verdict, and the earlier step that is to blame or that the last one contradicts. */
+function verdictLines(
+  events: readonly TraceEvent[],
+  { verdict, message, blame }: RunEnded,
+): readonly string[] {
+  const { rule, since } = blame;
+  const places = rule?.id === durability.id ? unpersisted(events, message) : [];
+  const isNamed = since === undefined || places.length > 0 || message.includes(`#${since} `);
+  const see = isNamed ? '' : `${message.endsWith('.') ? '' : '.'} See #${since}.`;
+  return [...wrap([`${verdict}: ${message}${see}`]), ...places];
+}
+
+/** Leaves out timer effects, unless the step has no others. In a schedule, timers fire only when a step says so. */
+function withoutTimers(event: TraceEvent): TraceEvent {
+  if (event.kind !== 'step') return event;
+  const effects = event.effects.filter(({ type }) => type !== 'setTimer' && type !== 'cancelTimer');
+  return effects.length === 0 ? event : { ...event, effects };
+}
+
+/** `#1–#3: s1, s2 and s3 start` */
+function startLines(starts: readonly TraceEvent[]): string[] {
+  const servers = starts.flatMap((event) => (event.kind === 'step' ? [event.server] : []));
+  if (servers.length === 0) return [];
+  return servers.length === 1
+    ? [`#1: ${namesOf(servers)} starts`]
+    : [`#1–#${servers.length}: ${namesOf(servers)} start`];
+}
+
+/** True for a server start whose only effect is to set the election timer. */
+function isPlainStart(event: TraceEvent): boolean {
+  if (event.kind !== 'step' || event.input.type !== 'restart' || event.crashed) return false;
+  const [first, ...others] = event.effects;
+  return others.length === 0 && first?.type === 'setTimer' && first.timer === 'election';
+}

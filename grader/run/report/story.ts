@@ -1,0 +1,300 @@
+/** Events of a trace as text without colours, 100 columns wide. */
+import type {
+  Effect,
+  Message,
+  PersistentState,
+  ServerId,
+  ServerState,
+} from '../../../skeleton/contract/index.ts';
+import type { Input, LostEvent, StepEvent, TraceEvent } from '../../trace/event.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
+import { changesOf } from './changes.ts';
+import { jsonText, logText, messageText, payloadText, snapshotText } from './words.ts';
+import { worldText } from './world-text.ts';
+
+/** Events that an excerpt leaves out. */
+export interface Skipped {
+  readonly kind: 'skipped';
+  readonly count: number;
+  readonly why: 'earlier' | 'idle';
+}
+
+const COLUMNS_MAX = 100;
+const INDENT = '    ';
+const STEPS_SHOWN = 12;
+
+/**
+ * Describes an event. The first line has its number, its time and the input. Indented lines follow with the changes in
+ * the state and the effects, in order.
+ */
+export function describeEvent(event: TraceEvent | Skipped): string[] {
+  if (event.kind === 'skipped') return [skippedText(event)];
+  return describeAfter(`#${event.n} at ${Number(event.at.toFixed(3))} ms: `, event);
+}
+
+/** Describes an event without its time. */
+export function describeUntimed(event: TraceEvent | Skipped): string[] {
+  return event.kind === 'skipped' ? [skippedText(event)] : describeAfter(`#${event.n}: `, event);
+}
+
+function describeAfter(head: string, event: TraceEvent): string[] {
+  switch (event.kind) {
+    case 'step':
+      return describeStep(event, head);
+    case 'fault':
+      return wrap([
+        `${head}${nameOf(event.server)} ${inputText(event.input)}`,
+        'the handler failed here',
+      ]);
+    case 'crash':
+      return wrap([`${head}${nameOf(event.server)} crashes`]);
+    case 'puppet': {
+      const { server, direction, message } = event;
+      const other =
+        direction === 'says' ? `to ${nameOf(message.to)}` : `from ${nameOf(message.from)}`;
+      const verb = direction === 'says' ? 'sends' : 'gets';
+      return wrap([
+        `${head}${nameOf(server)} (played by the test) ${verb} ${titled(message, other)}`,
+      ]);
+    }
+    case 'lost':
+      return wrap([`${head}${lossText(event)}`]);
+    case 'world':
+      return wrap([`${head}${worldText(event)}`]);
+  }
+}
+
+/**
+ * Picks the last events that matter, always including the very last one. Lost messages, and heartbeats that change
+ * nothing, are picked only if there are too few others. A {@link Skipped} stands for events that are left out.
+ */
+export function lastSteps(
+  events: readonly TraceEvent[],
+  count = STEPS_SHOWN,
+): readonly (TraceEvent | Skipped)[] {
+  const newestFirst = events.toReversed();
+  const better = newestFirst.filter((event) => event === events.at(-1) || !isIdle(event));
+  const others = newestFirst.filter((event) => event !== events.at(-1) && isIdle(event));
+  const picked = new Set([...better, ...others].slice(0, count));
+
+  const excerpt: (TraceEvent | Skipped)[] = [];
+  let skipped = 0;
+  for (const event of events) {
+    if (!picked.has(event)) {
+      skipped += 1;
+      continue;
+    }
+    const why = excerpt.length === 0 ? 'earlier' : 'idle';
+    if (skipped > 0) excerpt.push({ kind: 'skipped', count: skipped, why });
+    excerpt.push(event);
+    skipped = 0;
+  }
+  return excerpt;
+}
+
+/** True for a lost message, and for a heartbeat or heartbeat reply that changed nothing but timers. */
+export function isIdle(event: TraceEvent): boolean {
+  if (event.kind === 'lost') return true;
+  if (event.kind === 'puppet') return isHeartbeat(event.message);
+  if (event.kind !== 'step' || event.crashed || event.before === null) return false;
+  const { input } = event;
+  if (input.type !== 'heartbeatTimeout' && input.type !== 'deliver') return false;
+  if (input.type === 'deliver' && !isHeartbeat(input.message)) return false;
+  return changesOf(event).length === 0 && event.effects.every(isIdleEffect);
+}
+
+function isIdleEffect(effect: Effect): boolean {
+  if (effect.type === 'send') return isHeartbeat(effect.message);
+  return effect.type === 'setTimer' || effect.type === 'cancelTimer' || effect.type === 'persist';
+}
+
+function isHeartbeat(message: Message): boolean {
+  if (message.type === 'AppendEntriesRequest') return message.entries.length === 0;
+  return message.type === 'AppendEntriesResponse' && message.success;
+}
+
+function skippedText({ count, why }: Skipped): string {
+  return `… ${count} ${why} ${count === 1 ? 'event' : 'events'}`;
+}
+
+function describeStep(event: StepEvent, head: string): string[] {
+  const changes = event.before === null ? [startText(event.state)] : changesOf(event);
+  const body = [
+    ...(changes.length === 0 ? [] : [changes.join('; ')]),
+    ...effectLines(event.effects),
+    ...(event.crashed ? ['crashes here: later effects and the state in memory are lost'] : []),
+  ];
+  const lines = body.length === 0 ? ['nothing changes'] : body;
+  return wrap([`${head}${serverText(event)} ${inputText(event.input)}`, ...lines]);
+}
+
+/** `s1 (follower, term 2)`, as it was before the step. */
+function serverText({ server, before }: StepEvent): string {
+  return before === null
+    ? nameOf(server)
+    : `${nameOf(server)} (${before.role}, term ${before.currentTerm})`;
+}
+
+function inputText(input: Input): string {
+  switch (input.type) {
+    case 'restart':
+      return 'starts';
+    case 'electionTimeout':
+      return 'has an election timeout';
+    case 'heartbeatTimeout':
+      return 'has a heartbeat timeout';
+    case 'deliver':
+      return `gets ${titled(input.message, `from ${nameOf(input.message.from)}`)}`;
+    case 'clientRequest':
+      return `gets the client command ${jsonText(input.command)}`;
+    case 'takeSnapshot':
+      return `gets a snapshot up to index ${input.index} from its state machine`;
+    case 'changeServers':
+      return `is asked to change the servers to ${namesOf(input.servers)}`;
+  }
+}
+
+function startText(state: ServerState): string {
+  return `${state.role}, ${diskText(state)}, commitIndex ${state.commitIndex}`;
+}
+
+function diskText(state: PersistentState): string {
+  const vote = state.votedFor === null ? 'no vote' : `vote for ${nameOf(state.votedFor)}`;
+  return `term ${state.currentTerm}, ${vote}, ${logText(state)}`;
+}
+
+/** `AppendEntriesRequest from s1 to s2 (sent at #5) is lost: the link is cut`. */
+function lossText({ message, sentAt, why }: LostEvent): string {
+  const { type, from, to } = message;
+  const reason = {
+    partition: 'the link is cut',
+    weather: 'the network drops it',
+    down: `${nameOf(to)} was down`,
+    scenario: 'the test drops it',
+  }[why];
+  return `${type} from ${nameOf(from)} to ${nameOf(to)} (sent at #${sentAt}) is lost: ${reason}`;
+}
+
+/** `AppendEntriesRequest from s1 (term 3, ...)`. */
+function titled(message: Message, other: string): string {
+  return `${message.type} ${other} (${messageText(message)})`;
+}
+
+/** Describes the effects in order. Consecutive sends of one message are merged, and so are consecutive applies. */
+function effectLines(effects: readonly Effect[]): string[] {
+  const lines: string[] = [];
+  let rest = effects;
+  while (rest.length > 0) {
+    const [line, length] = firstLine(rest);
+    lines.push(line);
+    rest = rest.slice(length);
+  }
+  return joinShort(lines);
+}
+
+/** Describes the first effect and any that can be merged with it. Also returns how many it described. */
+function firstLine(effects: readonly Effect[]): readonly [line: string, length: number] {
+  const [first] = effects;
+  if (first === undefined) throw new Error('there is no effect to describe');
+  if (first.type === 'send') {
+    const text = sentText(first.message);
+    const receivers = receiversOfSame(effects, text);
+    return [`sends ${text.replace(' (', ` to ${namesOf(receivers)} (`)}`, receivers.length];
+  }
+  if (first.type === 'apply') {
+    const indexes = appliedInOrder(effects);
+    const last = first.index + indexes - 1;
+    if (indexes > 1) return [`applies ${first.index}–${last}`, indexes];
+  }
+  return [effectText(first), 1];
+}
+
+/** A message without its receiver. */
+function sentText(message: Message): string {
+  return `${message.type} (${messageText(message)})`;
+}
+
+function receiversOfSame(effects: readonly Effect[], text: string): ServerId[] {
+  const receivers: ServerId[] = [];
+  for (const effect of effects) {
+    if (effect.type !== 'send' || sentText(effect.message) !== text) break;
+    receivers.push(effect.message.to);
+  }
+  return receivers;
+}
+
+function appliedInOrder(effects: readonly Effect[]): number {
+  let next: number | null = null;
+  let count = 0;
+  for (const effect of effects) {
+    if (effect.type !== 'apply' || (next !== null && effect.index !== next)) break;
+    next = effect.index + 1;
+    count += 1;
+  }
+  return count;
+}
+
+function effectText(effect: Exclude<Effect, { readonly type: 'send' }>): string {
+  switch (effect.type) {
+    case 'persist':
+      return `persists ${diskText(effect.state)}`;
+    case 'setTimer':
+      return `sets the ${effect.timer} timer to ${Number(effect.ms.toFixed(3))} ms`;
+    case 'cancelTimer':
+      return `cancels the ${effect.timer} timer`;
+    case 'apply':
+      return `applies ${effect.index} (${payloadText(effect.entry)})`;
+    case 'restore':
+      return `restores the state machine from the ${snapshotText(effect.snapshot)}`;
+    case 'accepted':
+      return `accepts the proposal at index ${effect.index} in term ${effect.term}`;
+    case 'rejected':
+      return `rejects the proposal (leaderId: ${effect.leaderId === null ? 'null' : nameOf(effect.leaderId)})`;
+    case 'note':
+      return `notes ${JSON.stringify(effect.text)}`;
+  }
+}
+
+/** Joins short texts into lines. */
+export function joinShort(texts: readonly string[]): string[] {
+  const lines: string[] = [];
+  for (const text of texts) {
+    const last = lines.at(-1);
+    const joined = `${last}; ${text}`;
+    if (last !== undefined && INDENT.length + joined.length <= COLUMNS_MAX) {
+      lines[lines.length - 1] = joined;
+    } else {
+      lines.push(text);
+    }
+  }
+  return lines;
+}
+
+/**
+ * Indents all lines but the first. Breaks long lines, if possible after a comma or a semicolon, and indents the rest
+ * twice.
+ */
+export function wrap(texts: readonly string[]): string[] {
+  return texts.flatMap((text, place) => {
+    const indent = place === 0 ? '' : INDENT;
+    const lines: string[] = [];
+    let line = indent;
+    for (const word of piecesOf(text)) {
+      const longer = line.trim() === '' ? line + word : `${line} ${word}`;
+      if (longer.length <= COLUMNS_MAX || line.trim() === '') {
+        line = longer;
+      } else {
+        lines.push(line);
+        line = `${INDENT}${INDENT}${word}`;
+      }
+    }
+    return [...lines, line];
+  });
+}
+
+/** Splits a text where a line may end. */
+function piecesOf(text: string): string[] {
+  return text
+    .split(/(?<=[,;]) /)
+    .flatMap((piece) => (piece.length > COLUMNS_MAX / 2 ? piece.split(' ') : [piece]));
+}

@@ -1,0 +1,87 @@
+/**
+ * The grader's output: a line for each scenario, a report for each failure, and a total.
+ *
+ * Texts from a submission, such as the message of an exception, may hold control characters. They are made visible
+ * first.
+ */
+import type { Grade, LabGrade, ScenarioGrade } from '../points.ts';
+import { capText, type FailureDetails, failureText } from './failure-text.ts';
+import { visible } from './visible.ts';
+
+export type Painter = (style: 'green' | 'red' | 'yellow' | 'bold' | 'dim', text: string) => string;
+
+const WIDTH = 100;
+/** The width of the column with the scenarios' names. */
+const NAME = 47;
+
+/** The heading of a lab, and the headings of its columns. */
+export function labHeading(title: string, submission: string, paint: Painter): string[] {
+  const columns = `     ${'scenario'.padEnd(NAME)}  points     seeds  virtual s  messages  elections`;
+  return [paint('bold', `${title} — ${plainly(submission)}`), paint('dim', columns)];
+}
+
+/** The line of a scenario, with the means over its runs. */
+export function scenarioLine(grade: ScenarioGrade, paint: Painter): string {
+  const passed = grade.verdict === 'passed';
+  const mark = passed ? paint('green', 'ok  ') : paint('red', 'FAIL');
+  const name = `${grade.id.padEnd(6)} ${grade.name}`.padEnd(NAME);
+  const points = `${grade.earned}/${grade.points}`.padStart(8);
+  // The sum of private scenarios has no runs, and no verdict of its own.
+  if (grade.seeds === 0) return `${mark} ${name}${points}`;
+  const seeds = `${grade.passed}/${grade.seeds}`.padStart(10);
+  const head = `${mark} ${name}${points}${seeds}`;
+  if (!passed) return `${head}  ${paint('yellow', plainly(briefly(grade)))}`;
+  // Hidden tests have no averages.
+  if (grade.virtualMs === 0 && grade.messages === 0) return head;
+  const virtual = (grade.virtualMs / 1000).toFixed(1).padStart(11);
+  const messages = grade.messages.toFixed(0).padStart(10);
+  return `${head}${paint('dim', `${virtual}${messages}${grade.elections.toFixed(1).padStart(11)}`)}`;
+}
+
+/** A failure in a few words. */
+export function briefly({ verdict, failure }: ScenarioGrade): string {
+  if (failure === null || verdict === 'not judged') return failure?.text ?? verdict;
+  if (verdict === 'wrong' && failure.rule !== null) return `${verdict}: ${failure.rule.id}`;
+  return verdict === 'not written yet' ? `${verdict}: ${failure.text}` : verdict;
+}
+
+export function failureReport(failed: FailureDetails, paint: Painter): string[] {
+  const { id, name, title } = failed.scenario;
+  const lines = failureText(failed).flatMap((line) =>
+    line.startsWith(' ') ? [plainly(line)] : wrapText(plainly(line)),
+  );
+  return [paint('bold', `${id} ${name}: ${title}`), ...lines.map((line) => `  ${line}`)];
+}
+
+/** A text on one line, with its control characters made visible. */
+export function plainly(text: string): string {
+  return visible(text).replaceAll('\n', ' ');
+}
+
+/** The points of each lab, and their sum. */
+export function totals(grade: Grade, paint: Painter): string[] {
+  const lines = grade.labs.flatMap((lab) => [
+    paint('bold', `Lab ${lab.id} ${lab.title}: ${pointsOf(lab)}`),
+    ...wrapText(capText(lab)).map((line) => `  ${line}`),
+  ]);
+  if (grade.labs.length > 1) lines.push(paint('bold', `Total: ${pointsOf(grade)}`));
+  return lines;
+}
+
+function pointsOf({ earned, points }: Pick<LabGrade, 'earned' | 'points'>): string {
+  return `${earned} of ${points} points`;
+}
+
+/** Breaks a text into lines at spaces. */
+export function wrapText(text: string, width = WIDTH - 2): string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const word of text.split(/\s+/)) {
+    if (line !== '' && line.length + 1 + word.length > width) {
+      lines.push(line);
+      line = '';
+    }
+    line = line === '' ? word : `${line} ${word}`;
+  }
+  return line === '' ? lines : [...lines, line];
+}

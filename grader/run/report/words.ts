@@ -1,0 +1,120 @@
+/** Short texts for messages, logs and entries in a report. */
+import type {
+  AppendEntriesRequest,
+  Json,
+  LogEntry,
+  Message,
+  PersistentState,
+  Snapshot,
+} from '../../../skeleton/contract/index.ts';
+import { firstIndex, lastIndex } from '../../trace/log.ts';
+import { namesOf } from '../../trace/server-name.ts';
+import { shortened } from '../shortened.ts';
+
+const JSON_LENGTH_MAX = 40;
+
+/** `1 run`, `1,200 runs` */
+export function counted(count: number, noun: string): string {
+  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+export function capitalized(text: string): string {
+  return text.slice(0, 1).toUpperCase() + text.slice(1);
+}
+
+/** The fields of a message without its type, sender and receiver: `term 3, prev 4 of term 2, no entries, commit 4`. */
+export function messageText(message: Message): string {
+  const term = `term ${message.term}`;
+  switch (message.type) {
+    case 'RequestVoteRequest':
+      return `${term}, last entry ${placeText(message.lastLogIndex, message.lastLogTerm)}`;
+    case 'RequestVoteResponse':
+      return `${term}, ${message.voteGranted ? 'granted' : 'denied'}`;
+    case 'AppendEntriesRequest':
+      return `${term}, ${appendEntriesText(message)}`;
+    case 'AppendEntriesResponse':
+      if (message.success) return `${term}, success, match ${message.matchIndex}`;
+      return [
+        `${term}, failure`,
+        ...(message.conflictIndex === undefined ? [] : [`conflict at ${message.conflictIndex}`]),
+        ...(message.conflictTerm === undefined ? [] : [`conflict term ${message.conflictTerm}`]),
+      ].join(', ');
+    case 'InstallSnapshotRequest':
+      return `${term}, ${snapshotText(message.snapshot)}`;
+    case 'InstallSnapshotResponse':
+      return `${term}, match ${message.matchIndex}`;
+    case 'Custom':
+      return `${term}, ${message.name} ${jsonText(message.body)}`;
+  }
+}
+
+/** `snapshot up to 5 of term 2`. */
+export function snapshotText(snapshot: Snapshot): string {
+  const { lastIncludedIndex, lastIncludedTerm } = snapshot;
+  return `snapshot up to ${placeText(lastIncludedIndex, lastIncludedTerm)}`;
+}
+
+/** Groups entries by term, starting at index `first`: `entry 5 of term 2, entries 6–7 of term 3`. */
+export function entriesText(first: number, entries: readonly LogEntry[]): string {
+  if (entries.length === 0) return 'no entries';
+  const parts: string[] = [];
+  let start = 0;
+  for (let place = 1; place <= entries.length; place += 1) {
+    const term = entries[start]?.term;
+    if (entries[place]?.term === term) continue;
+    parts.push(`${rangeText(first + start, first + place - 1)} of term ${term}`);
+    start = place;
+  }
+  const [only] = entries;
+  return entries.length === 1 && only !== undefined
+    ? `${parts.join(', ')}: ${payloadText(only)}`
+    : parts.join(', ');
+}
+
+/** `entry 5` or `entries 5–6`. */
+function rangeText(first: number, last: number): string {
+  return first === last ? `entry ${first}` : `entries ${first}–${last}`;
+}
+
+/** The payload of an entry: `"x"`, `servers s1 and s2` or `no-op`. */
+export function payloadText({ payload }: LogEntry): string {
+  switch (payload.kind) {
+    case 'command':
+      return jsonText(payload.command);
+    case 'config':
+      return `servers ${namesOf(payload.servers)}`;
+    case 'noop':
+      return 'no-op';
+  }
+}
+
+/** `log empty`, `log 1–6`, `log 6–8 after a snapshot up to 5 of term 2`. */
+export function logText(state: PersistentState): string {
+  const after = state.snapshot === null ? '' : ` after a ${snapshotText(state.snapshot)}`;
+  return `log ${spanText(state)}${after}`;
+}
+
+/** The indexes of a log: `empty`, `6` or `6–8`. */
+export function spanText(state: PersistentState): string {
+  const first = firstIndex(state);
+  const last = lastIndex(state);
+  if (last < first) return 'empty';
+  return first === last ? `${first}` : `${first}–${last}`;
+}
+
+export function jsonText(value: Json | undefined): string {
+  return shortened(JSON.stringify(value) ?? 'none', JSON_LENGTH_MAX);
+}
+
+function appendEntriesText(message: AppendEntriesRequest): string {
+  const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
+  return (
+    `prev ${placeText(prevLogIndex, prevLogTerm)}, ` +
+    `${entriesText(prevLogIndex + 1, entries)}, commit ${leaderCommit}`
+  );
+}
+
+/** An index with its term. Index 0, before the first entry, has no term. */
+function placeText(index: number, term: number): string {
+  return index === 0 && term === 0 ? '0' : `${index} of term ${term}`;
+}

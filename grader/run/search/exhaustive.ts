@@ -1,0 +1,281 @@
+/**
+ * Tries all schedules of a small world, breadth first.
+ *
+ * Messages stay in the network forever, and can arrive at any time, any number of times. That covers all loss, delay,
+ * duplication and reordering.
+ */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { judge } from '../../checkers/judge.ts';
+import { handlerOf } from '../../sim/fault.ts';
+import type { RunInfo } from '../../trace/event.ts';
+import { verdictOfError } from '../verdict-of-error.ts';
+import { isSubset, Numbered, pairOf, withMembers } from './numbered.ts';
+import { type Path, stepsOf, transitionsOf } from './path.ts';
+import { type Judged, playSchedule } from './player.ts';
+import type { FailedSchedule } from './shrink.ts';
+import { StateSpace, type Transition, type TriedAction, type TriedInput } from './state-space.ts';
+
+/** The limits of the schedules. */
+export interface SmallWorld {
+  readonly servers: number;
+  readonly terms: number;
+  readonly commands: number;
+  readonly restarts: number;
+}
+
+export interface ExhaustiveOptions extends Judged {
+  /** Errors in handlers do not count. */
+  readonly harmOnly: boolean;
+  /** Finds a shortest failure. This visits about ten times as many states. */
+  readonly isShortest?: boolean;
+}
+
+/** A state of the cluster. Servers, messages and facts are identified by their numbers in the {@link StateSpace}. */
+interface ClusterPoint {
+  readonly servers: readonly number[];
+  /** All messages that were ever sent. */
+  messages: readonly number[];
+  /** The number that identifies this state's set of facts. */
+  readonly facts: number;
+  readonly commands: number;
+  readonly restarts: number;
+  path: Path | null;
+  /** True if an otherwise equal state has a superset of these messages, so this one need not be visited. */
+  isCovered: boolean;
+}
+
+/**
+ * The inputs that are neither messages nor commands. In the numbering of inputs, the commands of clients follow them,
+ * and then all messages.
+ */
+const INPUTS: readonly TriedInput[] = [
+  { type: 'restart' },
+  { type: 'electionTimeout' },
+  { type: 'heartbeatTimeout' },
+];
+const [RESTART, ELECTION, HEARTBEAT, COMMANDS] = [0, 1, 2, 3] as const;
+
+export class ExhaustiveSearch {
+  readonly world: SmallWorld;
+  /** The number of states of the cluster that were visited. */
+  states = 0;
+  /** Handlers that the student has not written yet. */
+  readonly unwritten = new Set<string>();
+  /** False if a failure could not be reproduced. Some handler then depends on more than its arguments. */
+  isRepeatable = true;
+  readonly #options: ExhaustiveOptions;
+  readonly #run: RunInfo;
+  readonly #space: StateSpace;
+  /** By server and input; `null` for an impossible step. */
+  readonly #transitions = new Map<number, Transition | null>();
+  readonly #factSets = new Numbered<readonly number[]>();
+  /** The pairs (step, facts before the step) that have already been judged. */
+  readonly #verdicts = new Set<number>();
+  /** The states that no other state covers, keyed by everything except their messages. */
+  readonly #found = new Map<string, readonly ClusterPoint[]>();
+  /** The current level of the search, in reverse order, and the next level. */
+  #level: ClusterPoint[] = [];
+  #next: ClusterPoint[] = [];
+  #failed: FailedSchedule | null = null;
+
+  constructor(world: SmallWorld, options: ExhaustiveOptions) {
+    const servers = Array.from({ length: world.servers }, (_, place): ServerId => `s${place + 1}`);
+    this.world = world;
+    this.#options = options;
+
+    this.#run = { scenario: 'search', seed: 1, attempt: 1, servers, puppets: [], initial: servers };
+    this.#space = new StateSpace(this.#run, options);
+    this.#next.push({
+      servers: servers.map((id) => this.#space.blank(id)),
+      messages: [],
+      facts: this.#factSets.numberOf([]),
+      commands: 0,
+      restarts: 0,
+      path: null,
+      isCovered: false,
+    });
+    for (const place of servers.keys()) this.#boot(place);
+  }
+
+  /** True when all states were visited. */
+  get isDone(): boolean {
+    return this.#level.length + this.#next.length === 0;
+  }
+
+  /** Visits one more state. Returns the failure that was found, if any. */
+  advance(): FailedSchedule | null {
+    if (this.#level.length === 0) {
+      this.#level = this.#next.reverse();
+      this.#next = [];
+    }
+    const at = this.#level.pop();
+    if (at !== undefined && !at.isCovered && this.#failed === null) this.#visit(at);
+    return this.#failed;
+  }
+
+  /** All servers boot before the first step. */
+  #boot(place: number): void {
+    const at = this.#next.pop();
+    const transition = at === undefined ? null : this.#transition(at, place, RESTART);
+    if (at !== undefined && transition !== null) this.#follow(at, place, transition);
+  }
+
+  #visit(at: ClusterPoint): void {
+    this.states++;
+    for (let place = 0; place < at.servers.length; place++) {
+      this.#take(at, place, RESTART);
+      this.#take(at, place, ELECTION);
+      this.#take(at, place, HEARTBEAT);
+      if (at.commands < this.world.commands) this.#take(at, place, COMMANDS + at.commands);
+    }
+    for (const message of at.messages) {
+      this.#take(at, this.#receiverOf(message), this.#arrivalOf(message));
+    }
+  }
+
+  /** Gives a server an input. Also tries crashes in the middle of the step. */
+  #take(at: ClusterPoint, place: number, input: number): void {
+    const transition = this.#transition(at, place, input);
+    if (transition === null) return;
+    this.#follow(at, place, transition);
+    for (const crash of transition.crashes) this.#follow(at, place, crash);
+  }
+
+  #receiverOf(message: number): number {
+    return this.#run.servers.indexOf(this.#space.messages.valueOf(message).to);
+  }
+
+  /** The input that delivers a message. */
+  #arrivalOf(message: number): number {
+    return COMMANDS + this.world.commands + message;
+  }
+
+  #inputOf(input: number): TriedInput {
+    const message = input - this.#arrivalOf(0);
+    if (message >= 0) return { type: 'deliver', message: this.#space.messages.valueOf(message) };
+    return INPUTS[input] ?? { type: 'clientRequest', command: `c${input - COMMANDS + 1}` };
+  }
+
+  #transition(at: ClusterPoint, place: number, input: number): Transition | null {
+    const from = at.servers[place] as number;
+    const key = pairOf(from, input);
+    const known = this.#transitions.get(key);
+    if (known !== undefined) return known;
+    const isPossible = this.#isPossible(from, input);
+    const transition = isPossible ? this.#call(at, from, this.#inputOf(input)) : null;
+    this.#transitions.set(key, transition);
+    return transition;
+  }
+
+  #isPossible(from: number, input: number): boolean {
+    const { state, timers } = this.#space.points.valueOf(from);
+    if (input === RESTART) return true;
+    if (state === null) return false;
+    if (input === HEARTBEAT) return timers.includes('heartbeat');
+    return (
+      input !== ELECTION || (timers.includes('election') && state.currentTerm < this.world.terms)
+    );
+  }
+
+  /** Returns `null` if the handler failed. */
+  #call(at: ClusterPoint, from: number, input: TriedInput): Transition | null {
+    try {
+      return this.#space.step(from, input);
+    } catch (error) {
+      const { verdict } = verdictOfError(error, (thrown) => this.#options.subject.explain(thrown));
+      const { server } = this.#space.points.valueOf(from);
+      if (verdict === 'not written yet') this.unwritten.add(handlerOf(input));
+      else if (!this.#options.harmOnly) this.#fail(at.path, { server, input });
+      return null;
+    }
+  }
+
+  #follow(at: ClusterPoint, place: number, last: Transition): void {
+    if (at.restarts + last.restarts > this.world.restarts) return;
+    const path = { last, before: at.path };
+    this.#judge(at, path);
+    const messages = withMembers(at.messages, last.messages);
+    const facts = this.#factsAfter(at, last);
+    if (last.to === at.servers[place] && messages === at.messages && facts === at.facts) return;
+    const next: ClusterPoint = {
+      servers: at.servers.with(place, last.to),
+      messages,
+      facts,
+      commands: at.commands + (last.action.input.type === 'clientRequest' ? 1 : 0),
+      restarts: at.restarts + last.restarts,
+      path,
+      isCovered: false,
+    };
+    if (!this.#options.isShortest && this.states > 0) this.#saturate(next, place, at.messages);
+    if (this.#isNew(next)) this.#next.push(next);
+  }
+
+  #factsAfter({ facts }: ClusterPoint, last: Transition): number {
+    const before = this.#factSets.valueOf(facts);
+    const after = withMembers(before, last.facts);
+    return after === before ? facts : this.#factSets.numberOf(after);
+  }
+
+  /**
+   * Judges a step. The verdict depends only on the step, which includes the past of its server, and on the facts about the
+   * cluster.
+   */
+  #judge({ facts }: ClusterPoint, path: Path): void {
+    const verdict = pairOf(path.last.number, path.last.facts.length === 0 ? 0 : facts);
+    if (this.#verdicts.has(verdict)) return;
+    this.#verdicts.add(verdict);
+    const events = transitionsOf(path).flatMap((transition) => transition.events);
+    const isWrong = judge(this.#run, events, this.#options.properties) !== null;
+    const isAddressed = path.last.sent.every(({ to }) => this.#run.servers.includes(to));
+    if (isWrong || !(isAddressed || this.#options.harmOnly)) this.#fail(path);
+  }
+
+  /**
+   * Takes all steps that only add messages. Extra messages never disable a step, so the states without them need not be
+   * visited.
+   *
+   * @param place - The server that took the last step.
+   * @param before - The messages before that step.
+   */
+  #saturate(at: ClusterPoint, place: number, before: readonly number[]): void {
+    const waiting = at.messages.filter(
+      (message) => this.#receiverOf(message) === place || !before.includes(message),
+    );
+    const take = (server: number, input: number): void => {
+      const last = this.#transition(at, server, input);
+      if (last === null || last.to !== at.servers[server]) return;
+      const path = { last, before: at.path };
+      this.#judge(at, path);
+      const more = last.messages.filter((message) => !at.messages.includes(message));
+      if (more.length === 0 || this.#factsAfter(at, last) !== at.facts) return;
+      at.messages = withMembers(at.messages, more);
+      at.path = path;
+      waiting.push(...more);
+    };
+    take(place, HEARTBEAT);
+    for (const message of waiting) take(this.#receiverOf(message), this.#arrivalOf(message));
+  }
+
+  /** False if another state covers this one. */
+  #isNew(point: ClusterPoint): boolean {
+    const { servers, facts, commands, restarts, messages } = point;
+    const key = `${servers.join()},${facts},${commands},${restarts}`;
+    const others = this.#found.get(key) ?? [];
+    if (others.some((other) => isSubset(messages, other.messages))) return false;
+    // A longer path to more messages does not replace a shorter path.
+    if (!this.#options.isShortest) {
+      for (const other of others) other.isCovered = isSubset(other.messages, messages);
+    }
+    this.#found.set(key, [...others.filter(({ isCovered }) => !isCovered), point]);
+    return true;
+  }
+
+  /** Plays the schedule that was found, to get its events and its verdict. */
+  #fail(path: Path | null, last?: TriedAction): void {
+    if (this.#failed !== null) return;
+    const schedule = { ...this.#run, steps: stepsOf(path, this.world.servers, last) };
+    const { steps, events, ended } = playSchedule(schedule, this.#options);
+    if (ended === null) this.isRepeatable = false;
+    else this.#failed = { schedule: { ...schedule, steps }, events, ended };
+  }
+}

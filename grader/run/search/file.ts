@@ -1,0 +1,113 @@
+/** A schedule as a JSON file, described by schedule.schema.json. Each step is a line. */
+import type { ValidateFunction } from 'ajv';
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { WrongShape } from '../../sim/field.ts';
+import { checkMessage } from '../../sim/shape.ts';
+import { complaint } from '../../trace/file.ts';
+import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
+import { OWN_SCHEMA } from '../../trace/schemas.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import traceSchema from '../../trace/trace.schema.json' with { type: 'json' };
+import type { PuppetStep, Schedule, ScheduleStep } from '../schedule.ts';
+import schema from './schedule.schema.json' with { type: 'json' };
+
+/** Thrown for a file that is not a valid schedule. The message names the step and the field. */
+export class ScheduleError extends Error {
+  override readonly name = 'ScheduleError';
+}
+
+/** Writes version 2 only for a schedule that needs it, so that earlier versions of the kit open all others. */
+export function scheduleText({ steps, healing, ...run }: Schedule): string {
+  const head = Object.entries(healing === undefined ? run : { version: 2, ...run, healing }).map(
+    ([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`,
+  );
+  const lines = steps.map((step) => `    ${JSON.stringify(step)}`).join(',\n');
+  return ['{', ...head, `  "steps": [${lines === '' ? '' : `\n${lines}\n  `}]`, '}', ''].join('\n');
+}
+
+/** @throws {@link ScheduleError} */
+export function readSchedule(content: FileContent): Schedule {
+  const validate = fileValidator();
+  const value = parsed(content);
+  if (!validate(value)) throw new ScheduleError(complaint(validate.errors ?? [], 'the schedule'));
+  const { version: _, ...fields } = value;
+  const schedule = { ...fields, initial: value.initial ?? value.servers };
+  checkReferences(schedule);
+  return schedule;
+}
+
+type ScheduleFile = Omit<Schedule, 'initial'> & Partial<Schedule> & { readonly version?: 1 | 2 };
+let compiled: ValidateFunction<ScheduleFile> | null = null;
+
+/** The schema, compiled when the first schedule is read, because this takes a moment. */
+function fileValidator(): ValidateFunction<ScheduleFile> {
+  const options = { ...OWN_SCHEMA, discriminator: true, useDefaults: true, schemas: [traceSchema] };
+  compiled ??= new Ajv2020(options).compile<ScheduleFile>(schema);
+  return compiled;
+}
+
+function parsed(content: FileContent): unknown {
+  try {
+    return readJson(content);
+  } catch (error) {
+    throw error instanceof JsonError
+      ? new ScheduleError(`not valid JSON: ${error.message}`)
+      : error;
+  }
+}
+
+/** Checks what a schema cannot express: names of servers, and references to earlier steps. */
+function checkReferences({ servers, puppets, initial, steps, healing }: Schedule): void {
+  const requireKnown = (names: readonly ServerId[], where: string): void => {
+    const unknown = names.find((name) => !servers.includes(name));
+    if (unknown === undefined) return;
+    throw new ScheduleError(`${where} names ${nameOf(unknown)}, which is not in \`servers\``);
+  };
+  requireKnown(puppets, '`puppets`');
+  requireKnown(initial, '`initial`');
+  requireKnown(healing?.servers ?? [], '`healing`');
+  if (healing !== undefined && puppets.length > 0) {
+    throw new ScheduleError(
+      '`healing` needs a cluster without `puppets`, because puppets do not act on their own',
+    );
+  }
+  const earlier = new Set([0]);
+  for (const [place, step] of steps.entries()) {
+    const where = `\`steps[${place}]\``;
+    if (earlier.has(step.id)) throw new ScheduleError(`${where} has the id of an earlier step`);
+    const missing = referencesOf(step).find((id) => !earlier.has(id));
+    if (missing !== undefined) {
+      throw new ScheduleError(
+        `${where} refers to step ${missing}, but no earlier step has this id`,
+      );
+    }
+    earlier.add(step.id);
+    if ('server' in step) {
+      requireKnown([step.server], where);
+    } else {
+      requireKnown([step.message.from, step.message.to], where);
+      if (step.does === 'say') checkSaid(step, puppets, where);
+    }
+  }
+}
+
+/** The earlier steps that a step needs. */
+function referencesOf(step: ScheduleStep): readonly number[] {
+  if ('server' in step) return [];
+  if (step.does === 'say') return step.after === undefined ? [] : [step.after];
+  return [step.message.sentIn];
+}
+
+function checkSaid({ message }: PuppetStep, puppets: readonly ServerId[], where: string): void {
+  if (!puppets.includes(message.from)) {
+    const text = `${where} lets ${nameOf(message.from)} say something, but it is not in \`puppets\``;
+    throw new ScheduleError(text);
+  }
+  try {
+    checkMessage(message, null);
+  } catch (error) {
+    if (error instanceof WrongShape) throw new ScheduleError(`${where}: ${error.message}`);
+    throw error;
+  }
+}

@@ -1,0 +1,44 @@
+/** The search as a part of a scenario. */
+import type { Feature } from '../lab.ts';
+import type { ScenarioSearch } from '../scenario.ts';
+import { runOf } from '../schedule.ts';
+import { resultOf } from '../verdict.ts';
+import { Explorer } from './explorer.ts';
+
+/**
+ * A search for a run that fails, for the field `search` of a scenario.
+ *
+ * @param options - The features whose steps it takes, and its budget in handler calls.
+ */
+export function searchOf(options: {
+  readonly features: readonly Feature[];
+  readonly steps: number;
+}): ScenarioSearch {
+  return {
+    steps: options.steps,
+    find({ scenario, record = false, ...judged }, steps) {
+      const { features } = options;
+      const avoided = new Set<string>();
+      const explorer = new Explorer({
+        ...judged,
+        scenario: scenario.id,
+        features,
+        hasProbes: true,
+        avoided,
+      });
+      while (explorer.steps < steps) {
+        const failed = explorer.next();
+        if (failed === null) continue;
+        const { schedule, events, ended } = failed;
+        const run = runOf(schedule);
+        return {
+          ...resultOf(run, ended),
+          virtualMs: events.at(-1)?.at ?? 0,
+          events: events.length,
+          recording: record ? { run, events, schedule } : null,
+        };
+      }
+      return null;
+    },
+  };
+}

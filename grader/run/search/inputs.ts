@@ -1,0 +1,129 @@
+/** Random inputs other than messages: timeouts, restarts, commands, snapshots and changes of membership. */
+import type { Json, ServerId } from '../../../skeleton/contract/index.ts';
+import { configurationAt } from '../../checkers/servers.ts';
+import type { Machine } from '../../sim/machine.ts';
+import type { Stream } from '../../sim/random.ts';
+import { lastIndex } from '../../trace/log.ts';
+import type { SentMessage } from '../in-flight.ts';
+import type { NextStep, SearchRun } from './search-run.ts';
+import type { WalkAction, WalkProfile } from './walk-profile.ts';
+
+/** Commands that are easily mistaken for something else, or for a missing value. */
+const ODD_COMMANDS: readonly Json[] = [
+  null,
+  0,
+  false,
+  '',
+  [],
+  '0',
+  'a,b',
+  { a: [null] },
+  { kind: 'config', servers: [] },
+  'x'.repeat(20_000),
+];
+/** How far a snapshot lags behind the last applied entry. At -1 it covers an unapplied entry, so it is invalid. */
+const BEHIND = [0, 0, 0, 1, 2, -1];
+/** The probability that a request goes to a random server instead of a leader. */
+const ASTRAY = 0.05;
+/** The probability that an administrator asks for a random list of servers, which may name one twice. */
+const ODD_CHANGE = 0.1;
+/** The probability that an input becomes the burst of its walk. */
+const BURST = 0.2;
+
+/** An input for a server. */
+export type NextInput = Exclude<NextStep, { readonly message: unknown }>;
+
+export class RandomInputs {
+  readonly #run: SearchRun;
+  readonly #profile: WalkProfile;
+  readonly #random: Stream;
+  readonly #sum: number;
+  #hasBurst = false;
+
+  constructor(run: SearchRun, profile: WalkProfile, random: Stream) {
+    this.#run = run;
+    this.#profile = profile;
+    this.#random = random;
+    this.#sum = profile.actions.reduce((total, [, frequency]) => total + frequency, 0);
+  }
+
+  /** Draws an input. Requests go to a leader that a random server can reach. */
+  draw(areLinked: (one: ServerId, other: ServerId) => boolean): NextInput {
+    const random = this.#random;
+    const any = random.pick(this.#run.machines);
+    const server = any.id;
+    if (any.booted === null) return { does: 'restart', server };
+    const does = this.#action();
+    if (does === 'restart' || does === 'electionTimeout') return { does, server };
+    const leaders = this.#run.leaders((other) => areLinked(other, server));
+    if (does === 'takeSnapshot') {
+      return { does, server: random.pick([any, ...leaders]).id, behind: random.pick(BEHIND) };
+    }
+    if (random.chance(ASTRAY)) return this.#request(does, any);
+    if (leaders.length > 0) return this.#request(does, random.pick(leaders));
+    // Without a leader on this side of the network, the next thing that matters is an election.
+    return { does: 'electionTimeout', server };
+  }
+
+  /**
+   * Gives an input to its server. Once in a walk it may come many times in a row, which makes a long log or a high term.
+   *
+   * @returns The messages that it caused. Of a burst, these are only the first and the last one on each link.
+   */
+  give(input: NextInput): SentMessage[] {
+    const run = this.#run;
+    run.take(input);
+    const { burst } = this.#profile;
+    if (this.#hasBurst || input.does !== burst?.of || !this.#random.chance(BURST))
+      return run.fresh();
+    this.#hasBurst = true;
+    for (let count = 1; count < burst.size; count++) {
+      run.take(
+        input.does === 'clientRequest' ? { ...input, command: this.#plainCommand() } : input,
+      );
+    }
+    const all = run.fresh();
+    const to = all.map(({ origin }) => origin.to);
+    return all.filter(
+      ({ origin }, at) => to.indexOf(origin.to) === at || to.lastIndexOf(origin.to) === at,
+    );
+  }
+
+  #request(does: WalkAction, machine: Machine): NextInput {
+    const server = machine.id;
+    if (does === 'clientRequest') return { does, server, command: this.#command() };
+    if (does === 'changeServers') return { does, server, servers: this.#change(machine) };
+    return { does: 'heartbeatTimeout', server };
+  }
+
+  /** Draws an action, weighted by frequency. */
+  #action(): WalkAction {
+    let left = this.#random.next() * this.#sum;
+    for (const [action, frequency] of this.#profile.actions) {
+      left -= frequency;
+      if (left < 0) return action;
+    }
+    return 'electionTimeout';
+  }
+
+  #command(): Json {
+    const isOdd = this.#profile.hasOddCommands && this.#random.chance(0.5);
+    return isOdd ? this.#random.pick(ODD_COMMANDS) : this.#plainCommand();
+  }
+
+  #plainCommand(): string {
+    return `c${this.#run.steps.length + 1}`;
+  }
+
+  /** Draws a new configuration. It usually adds or removes one server. */
+  #change({ state }: Machine): readonly ServerId[] {
+    const { servers, initial } = this.#run.info;
+    const random = this.#random;
+    const isOdd = state === null || random.chance(ODD_CHANGE);
+    if (isOdd)
+      return Array.from({ length: random.int(0, servers.length) }, () => random.pick(servers));
+    const now = configurationAt(state, lastIndex(state), initial).servers;
+    const one = random.pick(servers);
+    return now.includes(one) ? now.filter((server) => server !== one) : [...now, one];
+  }
+}

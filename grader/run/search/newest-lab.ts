@@ -1,0 +1,53 @@
+/** Finds the newest lab for which a student has written code. */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { FEATURES, type Feature, firstLabWith, type Lab } from '../lab.ts';
+import type { ServerStep } from '../schedule.ts';
+import { type Judged, Player } from './player.ts';
+
+const server: ServerId = 's1';
+const run = {
+  scenario: 'search',
+  seed: 1,
+  attempt: 1,
+  servers: [server],
+  puppets: [],
+  initial: [server],
+};
+const election: ServerStep = { id: 1, does: 'electionTimeout', server };
+
+/** A Raft whose rules are not checked. */
+type Unjudged = Omit<Judged, 'properties'>;
+
+/** The newest lab for which a Raft has code: a handler that is not a stub, or a first `persist`. */
+export function newestLab(labs: readonly Lab[], raft: Unjudged): Lab {
+  const isBegun: Readonly<Record<Feature, () => boolean>> = {
+    replication: () => isWritten(raft, { id: 2, does: 'clientRequest', server, command: 'c1' }),
+    crashes: () => persists(raft),
+    snapshots: () => takesSnapshots(raft),
+    membership: () => isWritten(raft, { id: 2, does: 'changeServers', server, servers: [server] }),
+  };
+  const newest = FEATURES.findLast((feature) => isBegun[feature]());
+  return firstLabWith(labs, newest === undefined ? [] : [newest]);
+}
+
+/** True if a Raft has code for lab 2D. */
+export function takesSnapshots(raft: Unjudged): boolean {
+  return isWritten(raft, { id: 2, does: 'takeSnapshot', server, behind: -1 });
+}
+
+/** False if the step reaches a stub of the skeleton. */
+function isWritten(raft: Unjudged, step: ServerStep): boolean {
+  const player = new Player(run, { ...raft, properties: [] });
+  player.take(election);
+  player.take(step);
+  return player.ended?.verdict !== 'not written yet';
+}
+
+/** True if a Raft has code for lab 2C: it writes to its disk. */
+export function persists(raft: Unjudged): boolean {
+  const player = new Player(run, { ...raft, properties: [] });
+  player.take(election);
+  return player.events.some(
+    (event) => event.kind === 'step' && event.effects.some(({ type }) => type === 'persist'),
+  );
+}

@@ -1,0 +1,62 @@
+/** The path to a state in the exhaustive search, as a schedule. */
+
+import { canonical } from '../../trace/json.ts';
+import { withOrigins } from '../in-flight.ts';
+import type { MessageOrigin, ScheduleStep } from '../schedule.ts';
+import type { Transition, TriedAction } from './state-space.ts';
+
+/** The last step that led to a state, and those before it. */
+export interface Path {
+  readonly last: Transition;
+  readonly before: Path | null;
+}
+
+/** All transitions of a path in order, including the initial boots. */
+export function transitionsOf(path: Path | null): readonly Transition[] {
+  const transitions: Transition[] = [];
+  for (let at = path; at !== null; at = at.before) transitions.push(at.last);
+  return transitions.reverse();
+}
+
+/**
+ * The steps of the schedule that takes this path.
+ *
+ * @param boots - The number of transitions before the first step: all servers boot.
+ * @param last - A last step that has no transition, because its handler failed.
+ */
+export function stepsOf(
+  path: Path | null,
+  boots: number,
+  last?: TriedAction,
+): readonly ScheduleStep[] {
+  const steps: ScheduleStep[] = [];
+  const origins = new Map<string, MessageOrigin>();
+  transitionsOf(path).forEach(({ action, sent }, place) => {
+    const id = Math.max(0, place + 1 - boots);
+    if (id > 0) steps.push(stepOf(id, action, origins));
+    const messages = sent.map((message) => ({ message }));
+    for (const { origin, message } of withOrigins(id, messages)) {
+      const text = canonical(message);
+      if (!origins.has(text)) origins.set(text, origin);
+    }
+  });
+  return last === undefined ? steps : [...steps, stepOf(steps.length + 1, last, origins)];
+}
+
+/** @param origins - The first origin of each message, by its text. */
+function stepOf(
+  id: number,
+  { server, input, crashAfter }: TriedAction,
+  origins: ReadonlyMap<string, MessageOrigin>,
+): ScheduleStep {
+  const head = { id, ...(crashAfter === undefined ? {} : { crashAfter }) };
+  if (input.type === 'deliver') {
+    const message = origins.get(canonical(input.message));
+    if (message === undefined) throw new Error('a message arrived that nobody sent');
+    return { ...head, does: input.type, message };
+  }
+  if (input.type === 'clientRequest') {
+    return { ...head, does: input.type, server, command: input.command };
+  }
+  return { ...head, does: input.type, server };
+}

@@ -1,0 +1,178 @@
+/**
+ * Plays a schedule on any Raft, step by step.
+ *
+ * It uses the simulator's cluster, but all messages and timers wait. Only a step delivers a message or fires a
+ * timer. So a schedule has the same events as a simulated run, and the same properties judge it.
+ */
+import type { Message } from '../../../skeleton/contract/index.ts';
+import { type Violation, watchAll } from '../../checkers/judge.ts';
+import { Cluster } from '../../sim/cluster.ts';
+import type { Machine } from '../../sim/machine.ts';
+import { CALM } from '../../sim/network.ts';
+import type { StateMachine } from '../../sim/service.ts';
+import type { Rule, RunInfo, TraceEvent } from '../../trace/event.ts';
+import { handlerOf } from '../../trace/handler.ts';
+import type { InFlight, SentMessage } from '../in-flight.ts';
+import type { Judged } from '../scenario-search.ts';
+import type { Healing, Schedule, ScheduleStep } from '../schedule.ts';
+import { ScheduledCluster } from '../scheduled-cluster.ts';
+import type { Subject } from '../subject.ts';
+import type { RunEnded } from '../verdict.ts';
+import { verdictOfError, verdictOfViolation } from '../verdict-of-error.ts';
+import { heal, majorityTest, startTimers } from './healing.ts';
+
+export type { Judged };
+
+/** The judge of a run that has failed. If the sampled rule was broken, it now judges every step of that handler. */
+export function judgeOf(
+  judged: Judged,
+  { rule, handler }: { readonly rule?: Rule | null; readonly handler?: string | null },
+): Judged {
+  const { sampledRule, properties } = judged;
+  if (sampledRule === undefined || sampledRule.id !== rule?.id) return judged;
+  const own = sampledRule.only((event) => 'input' in event && handlerOf(event.input) === handler);
+  return { ...judged, properties: [...properties, own] };
+}
+
+export interface PlayedSchedule {
+  /** The steps that took place. */
+  readonly steps: readonly ScheduleStep[];
+  readonly events: readonly TraceEvent[];
+  /** The number of events before the healing; all events if there was none. */
+  readonly untimed: number;
+  /** The broken rule, or the error of a handler; `null` if the Raft passed. */
+  readonly ended: RunEnded | null;
+}
+
+/**
+ * Plays a schedule until its end or the first failure.
+ *
+ * @param patienceMs - See {@link Player.heal}.
+ */
+export function playSchedule(
+  schedule: Schedule,
+  judged: Judged,
+  patienceMs?: number,
+): PlayedSchedule {
+  const player = new Player(schedule, judged);
+  const steps = schedule.steps.filter((step) => player.take(step));
+  const untimed = player.events.length;
+  if (schedule.healing !== undefined) player.heal(schedule.healing, patienceMs);
+  return { steps, events: player.events, untimed, ended: player.ended };
+}
+
+/** The state machine of every server: it holds the last command. */
+const register: StateMachine = {
+  initial: null,
+  apply: (_state, command) => ({ state: command, result: null }),
+};
+
+/** The time between two steps in milliseconds. It only keeps them apart in a picture. */
+const STEP_TIME = 1;
+/** The id under which messages are kept that no step sent. No step can name them. */
+const NO_STEP = -1;
+
+/** A cluster in which only the given steps happen, unless it is told to heal. */
+export class Player {
+  readonly events: TraceEvent[] = [];
+  /** The messages that the last step sent. */
+  sent: readonly SentMessage[] = [];
+  /** The first failure. Nothing happens after it. */
+  ended: RunEnded | null = null;
+  /** The healing that failed, if that is the failure, and the number of events before it. */
+  stall: { readonly healing: Healing; readonly after: number } | null = null;
+  readonly #run: RunInfo;
+  readonly #subject: Subject;
+  readonly #cluster: Cluster;
+  readonly #scheduled: ScheduledCluster;
+  /** True while messages arrive without a step. */
+  #isHealing = false;
+
+  constructor(run: RunInfo, { subject, properties, calling }: Judged) {
+    const judge = watchAll(properties, run);
+    this.#run = run;
+    this.#subject = subject;
+    this.#cluster = new Cluster({
+      run,
+      weather: CALM,
+      service: { machine: register },
+      boot: (server) => subject.boot(server),
+      observe: (event) => this.#observe(event, judge(event)),
+      ...(calling === undefined ? {} : { calling }),
+    });
+    this.#scheduled = new ScheduledCluster(this.#cluster, () => !this.#isHealing);
+    this.#try(0, () => this.#cluster.start());
+  }
+
+  /** The servers with their states, disks and timers. */
+  get machines(): readonly Machine[] {
+    return this.#cluster.machines;
+  }
+
+  get inFlight(): InFlight {
+    return this.#scheduled.inFlight;
+  }
+
+  /** Virtual time in milliseconds. */
+  get now(): number {
+    return this.#cluster.now / 1000;
+  }
+
+  /** Takes a step at a virtual time in milliseconds. Returns false if it was impossible. */
+  take(step: ScheduleStep, at = this.now + STEP_TIME): boolean {
+    if (this.ended !== null) return false;
+    const before = this.events.length;
+    this.#cluster.now = Math.round(at * 1000);
+    this.#try(step.id, () => this.#scheduled.take(step));
+    return this.events.length > before;
+  }
+
+  /** Delivers a message that an earlier event sent, also during a healing. Its replies are lost. */
+  deliverAgain(message: Message, sentAt: number): void {
+    if (this.ended !== null) return;
+    const cluster = this.#cluster;
+    const [from, to] = [cluster.place(message.from), cluster.place(message.to)];
+    this.#try(NO_STEP, () => cluster.deliver({ kind: 'message', from, to, message, sentAt }));
+  }
+
+  /**
+   * Lets time pass until some servers have made progress, see `healing.ts`. Does nothing if they have no majority.
+   *
+   * @param patienceMs - A shorter time limit, for a quick guess.
+   */
+  heal(healing: Healing, patienceMs?: number): void {
+    const cluster = this.#cluster;
+    const { initial } = this.#run;
+    if (this.ended !== null || !majorityTest(this.machines, initial)(healing.servers)) return;
+    const after = this.events.length;
+    const ended = this.#try(NO_STEP, () => {
+      startTimers(cluster, this.events);
+      this.#isHealing = true;
+      heal(cluster, { ...healing, initial, patienceMs });
+      this.#isHealing = false;
+      // The messages that are under way still arrive.
+      const until = cluster.now + CALM.delay[1] * 1000;
+      while (cluster.advance(until));
+    });
+    // Other failures need no time, so steps can repeat them.
+    const needsTime = ended?.verdict === 'no progress' || ended?.verdict === 'out of budget';
+    if (needsTime) this.stall = { healing, after };
+  }
+
+  #observe(event: TraceEvent, violation: Violation | null): void {
+    this.events.push(event);
+    if (violation !== null) throw verdictOfViolation(violation);
+  }
+
+  #try(id: number, happen: () => void): RunEnded | null {
+    // The times of steps are made up, so the limit of messages per second applies to each step alone.
+    for (const machine of this.machines) machine.sentLately = 0;
+    try {
+      happen();
+    } catch (error) {
+      this.ended = verdictOfError(error, (thrown) => this.#subject.explain(thrown));
+    }
+    this.sent = this.#scheduled.collect(id);
+    return this.ended;
+  }
+}

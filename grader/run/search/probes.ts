@@ -1,0 +1,60 @@
+/**
+ * The probes at the end of a run. They bring a wrong state to light before anything repairs it: so a bare majority
+ * comes before all servers, and restarts come last.
+ */
+import type { Message, ServerId } from '../../../skeleton/contract/index.ts';
+import type { Stream } from '../../sim/random.ts';
+import type { Feature } from '../lab.ts';
+import { majorityTest } from './healing.ts';
+import type { SearchRun } from './search-run.ts';
+
+/** The probability that all servers restart at the end. */
+const RESTART = 0.3;
+
+export function probe(run: SearchRun, features: readonly Feature[], random: Stream): void {
+  const { servers } = run.info;
+  const until = features.includes('replication') ? 'applied' : 'elected';
+  const heal = (group: readonly ServerId[]): void => run.player.heal({ servers: group, until });
+  const few = bareMajority(run, random);
+  if (few.length < servers.length) heal(few);
+  heal(servers);
+  echo(run, random);
+  heal(servers);
+  if (features.includes('snapshots')) {
+    for (const server of servers) run.take({ does: 'takeSnapshot', server, behind: 0 });
+  }
+  if (features.includes('crashes') && random.chance(RESTART)) {
+    for (const server of servers) run.take({ does: 'restart', server });
+    heal(servers);
+  }
+}
+
+/** A random group that must make progress, but need not without any one of its servers. */
+function bareMajority({ info, machines }: SearchRun, random: Stream): readonly ServerId[] {
+  const hasMajorities = majorityTest(machines, info.initial);
+  let group = info.servers;
+  for (const server of random.shuffle(info.servers)) {
+    const others = group.filter((other) => other !== server);
+    if (hasMajorities(others)) group = others;
+  }
+  return group;
+}
+
+/** Delivers old messages of the current term again: one of each kind on each link, in random order. */
+function echo({ player, machines }: SearchRun, random: Stream): void {
+  const term = Math.max(...machines.map(({ state }) => state?.currentTerm ?? 0));
+  const old: { readonly message: Message; readonly sentAt: number }[] = [];
+  for (const event of player.events) {
+    if (event.kind !== 'step' || event.state.currentTerm !== term) continue;
+    for (const effect of event.effects) {
+      if (effect.type === 'send') old.push({ message: effect.message, sentAt: event.n });
+    }
+  }
+  const kinds = new Map(random.shuffle(old).map((sent) => [kindOf(sent.message), sent]));
+  for (const { message, sentAt } of kinds.values()) player.deliverAgain(message, sentAt);
+}
+
+function kindOf(message: Message): string {
+  const isRejection = message.type === 'AppendEntriesResponse' && !message.success;
+  return `${message.type} ${isRejection} ${message.from} ${message.to}`;
+}

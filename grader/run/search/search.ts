@@ -1,0 +1,121 @@
+/**
+ * Searches for a schedule that a Raft fails, without any scenario.
+ *
+ * The seed decides everything. The caller decides when the search is over.
+ */
+
+import {
+  electionSafety,
+  leaderCompleteness,
+  type Property,
+  stateMachineSafety,
+} from '../../checkers/index.ts';
+import type { Feature } from '../lab.ts';
+import { counted } from '../report/words.ts';
+import { Explorer } from './explorer.ts';
+import { type Judged, judgeOf } from './player.ts';
+import { type FailedSchedule, failureOf, shrink } from './shrink.ts';
+import { withPlainNames } from './simplify.ts';
+
+/** A search that goes on for as long as its caller wants. */
+export interface Search {
+  /** The numbers of random runs and of their handler calls so far. */
+  readonly runs: number;
+  readonly steps: number;
+  /** The extent of the search so far, in words. */
+  readonly progress: string;
+  /** Statements about the Raft that the search has proved. */
+  readonly proved: readonly string[];
+  /** The handlers that the student has not written yet. The search leaves them out. */
+  readonly unwritten: ReadonlySet<string>;
+  /** True if nothing is left to search. */
+  readonly isDone: boolean;
+  /** Continues the search for a few milliseconds. Returns a short run that fails, or `null`. */
+  advance(): FailedSchedule | null;
+}
+
+export interface BugSearchOptions extends Judged {
+  /** The search takes only steps that a Raft with these features must handle. */
+  readonly features: readonly Feature[];
+  /** True if errors in handlers do not count. Used together with the {@link harm} properties. */
+  readonly harmOnly: boolean;
+}
+
+export interface RandomSearchOptions extends BugSearchOptions {
+  readonly seed: number;
+  /** One of many independent searches with the same seed, from 1. By default, there is one that never ends. */
+  readonly part?: number;
+  /** See {@link Explorer}. By default, there are probes unless only harm counts. */
+  readonly hasProbes?: boolean;
+}
+
+/** Broken when committed data is lost, or when two servers have applied different commands. */
+export const losses: readonly Property[] = [leaderCompleteness, stateMachineSafety];
+
+/** The rules about the whole cluster. If one is broken, clients lose data. The other rules exist to guarantee these. */
+export const harm: readonly Property[] = [electionSafety, ...losses];
+
+/** The name of the runs, in place of the id of a scenario. */
+const SCENARIO = 'search';
+
+/** The handler calls of one part: a few seconds. */
+const PART_STEPS = 250_000;
+
+/** The event budget for shrinking a failed run. */
+const SHRINK_EVENTS_MAX = 100_000;
+
+/** The search of `explorer.ts` for a person: it leaves out stubs, and shortens the run that it finds. */
+export class RandomSearch implements Search {
+  readonly proved: readonly string[] = [];
+  readonly unwritten = new Set<string>();
+  readonly #options: RandomSearchOptions;
+  readonly #explorer: Explorer;
+
+  constructor(options: RandomSearchOptions) {
+    const { harmOnly, hasProbes = !harmOnly, part = 1 } = options;
+    const scenario = part === 1 ? SCENARIO : `${SCENARIO}-${part}`;
+    this.#options = options;
+    this.#explorer = new Explorer({ ...options, scenario, hasProbes, avoided: this.unwritten });
+  }
+
+  get runs(): number {
+    return this.#explorer.runs;
+  }
+
+  get steps(): number {
+    return this.#explorer.steps;
+  }
+
+  get progress(): string {
+    return extentText(this);
+  }
+
+  /** True if no server can start yet, or at the end of a part. */
+  get isDone(): boolean {
+    const isOver = this.#options.part !== undefined && this.steps >= PART_STEPS;
+    return isOver || (this.runs > 0 && this.steps === 0);
+  }
+
+  advance(): FailedSchedule | null {
+    const failed = this.#explorer.next();
+    if (failed === null) return null;
+    const { verdict, blame } = failed.ended;
+    if (verdict === 'not written yet') this.unwritten.add(blame.handler ?? '');
+    else if (!this.#options.harmOnly || verdict === 'wrong') return this.#shortest(failed);
+    return null;
+  }
+
+  #shortest({ schedule, ended }: FailedSchedule): FailedSchedule | null {
+    const options = { ...judgeOf(this.#options, ended.blame), eventsMax: SHRINK_EVENTS_MAX };
+    const shortest = shrink(schedule, options);
+    if (shortest === null) return null;
+    const plain = shrink(withPlainNames(shortest.schedule), options);
+    const isSame = plain !== null && failureOf(plain.ended) === failureOf(shortest.ended);
+    return isSame ? plain : shortest;
+  }
+}
+
+/** `12 random runs, 3,456 steps` */
+export function extentText({ runs, steps }: Pick<RandomSearch, 'runs' | 'steps'>): string {
+  return `${counted(runs, 'random run')}, ${counted(steps, 'step')}`;
+}

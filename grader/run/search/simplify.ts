@@ -1,0 +1,100 @@
+/** Simpler forms of a schedule. */
+import type { Json, LogEntry, ServerId } from '../../../skeleton/contract/index.ts';
+import { canonical } from '../../trace/json.ts';
+import type { Schedule, ScheduleStep } from '../schedule.ts';
+
+/** Leaves out `lose` steps, because never delivering a message has the same effect. */
+export function withoutLosses(schedule: Schedule): Schedule {
+  return { ...schedule, steps: schedule.steps.filter(({ does }) => does !== 'lose') };
+}
+
+/** Removes a server from the cluster, which can reduce the size of a majority. */
+export function withoutServer(schedule: Schedule, gone: ServerId): Schedule {
+  const without = (servers: readonly ServerId[]) => servers.filter((server) => server !== gone);
+  const steps = schedule.steps
+    .map((step) =>
+      step.does === 'changeServers' ? { ...step, servers: without(step.servers) } : step,
+    )
+    // The messages of puppets can name the server in a configuration as well.
+    .filter((step) => !JSON.stringify(step).includes(JSON.stringify(gone)));
+  const { servers, puppets, initial, healing } = schedule;
+  return {
+    ...schedule,
+    servers: without(servers),
+    puppets: without(puppets),
+    initial: without(initial),
+    steps,
+    ...(healing && { healing: { ...healing, servers: without(healing.servers) } }),
+  };
+}
+
+/** Leaves out crashes in the middle of a step. A later restart still crashes the server. */
+export function withWholeSteps(schedule: Schedule): Schedule {
+  const steps = schedule.steps.map((step): ScheduleStep => {
+    if (step.does === 'say') return step;
+    const { crashAfter: _, ...whole } = step;
+    return whole;
+  });
+  return { ...schedule, steps };
+}
+
+/** Renames the commands of clients to `c1`, `c2` and so on. */
+export function withShortCommands(schedule: Schedule): Schedule {
+  const names = new Map<string, string>();
+  const short = (command: Json): string => {
+    const text = canonical(command);
+    const name = names.get(text) ?? `c${names.size + 1}`;
+    names.set(text, name);
+    return name;
+  };
+  const shortEntry = (entry: LogEntry): LogEntry => {
+    const { payload } = entry;
+    if (payload.kind !== 'command') return entry;
+    return { ...entry, payload: { ...payload, command: short(payload.command) } };
+  };
+  const steps = schedule.steps.map((step): ScheduleStep => {
+    if (step.does === 'clientRequest') return { ...step, command: short(step.command) };
+    if (step.does !== 'say' || step.message.type !== 'AppendEntriesRequest') return step;
+    const { message } = step;
+    return { ...step, message: { ...message, entries: message.entries.map(shortEntry) } };
+  });
+  return { ...schedule, steps };
+}
+
+/** Renames the servers to `s1`, `s2` and so on. The schedule must have no puppets. */
+export function withPlainNames({ servers, initial, steps, healing, ...run }: Schedule): Schedule {
+  const names = new Map(servers.map((server, place) => [server, `s${place + 1}`]));
+  const plain = (server: ServerId): ServerId => names.get(server) ?? server;
+  return {
+    ...run,
+    servers: servers.map(plain),
+    initial: initial.map(plain),
+    ...(healing && { healing: { ...healing, servers: healing.servers.map(plain) } }),
+    steps: steps.map((step): ScheduleStep => {
+      if (step.does === 'say') return step;
+      if (step.does === 'changeServers') {
+        return { ...step, server: plain(step.server), servers: step.servers.map(plain) };
+      }
+      if ('server' in step) return { ...step, server: plain(step.server) };
+      const { from, to } = step.message;
+      return { ...step, message: { ...step.message, from: plain(from), to: plain(to) } };
+    }),
+  };
+}
+
+/** Numbers the steps from 1. */
+export function renumbered(schedule: Schedule): Schedule {
+  const places = new Map(schedule.steps.map(({ id }, place) => [id, place + 1]));
+  const numberOf = (id: number): number => places.get(id) ?? 0;
+  const steps = schedule.steps.map((step): ScheduleStep => {
+    const id = numberOf(step.id);
+    if ('server' in step) return { ...step, id };
+    if (step.does === 'say') {
+      return step.after === undefined
+        ? { ...step, id }
+        : { ...step, id, after: numberOf(step.after) };
+    }
+    return { ...step, id, message: { ...step.message, sentIn: numberOf(step.message.sentIn) } };
+  });
+  return { ...schedule, steps };
+}

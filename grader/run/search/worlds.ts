@@ -1,0 +1,106 @@
+/** Tries all schedules of small worlds, one world after another. */
+
+import type { Feature } from '../lab.ts';
+import { counted } from '../report/words.ts';
+import { ExhaustiveSearch, type SmallWorld } from './exhaustive.ts';
+import type { BugSearchOptions, Search } from './search.ts';
+import { type FailedSchedule, shrink } from './shrink.ts';
+
+/** All worlds, from one that takes no time to one that no machine finishes. */
+const WORLDS: readonly SmallWorld[] = [
+  { servers: 1, terms: 2, commands: 2, restarts: 1 },
+  { servers: 2, terms: 2, commands: 2, restarts: 1 },
+  { servers: 3, terms: 1, commands: 1, restarts: 1 },
+  { servers: 3, terms: 2, commands: 0, restarts: 0 },
+  { servers: 4, terms: 1, commands: 1, restarts: 0 },
+  { servers: 3, terms: 2, commands: 1, restarts: 0 },
+  { servers: 3, terms: 2, commands: 1, restarts: 1 },
+  { servers: 5, terms: 5, commands: 5, restarts: 5 },
+];
+
+/** The maximum number of states. A search with more states needs more memory than most machines have. */
+const STATES_MAX = 1_000_000;
+/** The number of states after which the search for the shortest run ends. */
+const SHORTEST_STATES_MAX = 100_000;
+
+/** Searches each world until a failure is found or all states are visited. */
+export class WorldSearch implements Search {
+  readonly runs = 0;
+  readonly steps = 0;
+  readonly proved: string[] = [];
+  readonly unwritten = new Set<string>();
+  readonly #options: BugSearchOptions;
+  readonly #worlds: SmallWorld[];
+  #search: ExhaustiveSearch | null = null;
+  /** A failure found in this world. Once it is set, the search looks for the shortest failing run. */
+  #failed: FailedSchedule | null = null;
+
+  constructor(options: BugSearchOptions) {
+    this.#options = options;
+    this.#worlds = worldsOf(options.features);
+    this.#begin();
+  }
+
+  get progress(): string {
+    if (this.#search === null) return 'all worlds are done';
+    const { world, states } = this.#search;
+    return `${counted(states, 'state')} with ${limitsOf(world)}`;
+  }
+
+  get isDone(): boolean {
+    return this.#search === null || this.#search.states >= STATES_MAX;
+  }
+
+  advance(): FailedSchedule | null {
+    const search = this.#search;
+    if (search === null) return null;
+    const failed = search.advance();
+    if (this.#failed !== null) {
+      const isOver = search.isDone || search.states > SHORTEST_STATES_MAX;
+      return failed ?? (isOver ? this.#failed : null);
+    }
+    if (failed !== null) {
+      this.#failed = shrink(failed.schedule, this.#options) ?? failed;
+      this.#search = new ExhaustiveSearch(search.world, { ...this.#options, isShortest: true });
+    } else if (search.isDone) {
+      this.#prove(search);
+      this.#begin();
+    }
+    return null;
+  }
+
+  #begin(): void {
+    const world = this.#worlds.shift();
+    this.#search = world === undefined ? null : new ExhaustiveSearch(world, this.#options);
+  }
+
+  #prove({ world, states, unwritten, isRepeatable }: ExhaustiveSearch): void {
+    for (const handler of unwritten) this.unwritten.add(handler);
+    if (states === 0) return; // No server can start.
+    const limits = limitsOf(world);
+    const harms = this.#options.harmOnly
+      ? 'elects two leaders in one term or loses a committed entry'
+      : 'breaks this Raft';
+    this.proved.push(
+      isRepeatable
+        ? `No schedule with ${limits} ${harms}: ${counted(states, 'state')}.`
+        : `Nothing is proved for ${limits}: a handler depends on random numbers or on variables outside its state.`,
+    );
+  }
+}
+
+/** The worlds without the steps of other features. */
+function worldsOf(features: readonly Feature[]): SmallWorld[] {
+  const worlds = WORLDS.map((world) => ({
+    ...world,
+    commands: features.includes('replication') ? world.commands : 0,
+    restarts: features.includes('crashes') ? world.restarts : 0,
+  }));
+  return [...new Map(worlds.map((world) => [limitsOf(world), world])).values()];
+}
+
+/** `3 servers, 2 terms, 1 command and 0 restarts` */
+function limitsOf({ servers, terms, commands, restarts }: SmallWorld): string {
+  const others = [counted(servers, 'server'), counted(terms, 'term'), counted(commands, 'command')];
+  return `${others.join(', ')} and ${counted(restarts, 'restart')}`;
+}

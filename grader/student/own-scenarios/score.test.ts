@@ -1,0 +1,75 @@
+import { describe, expect, it } from 'vitest';
+import type { Painter } from '../../run/report/terminal.ts';
+import type { Rejection, TestedSubject } from './run-tests.ts';
+import { scoreLines, scoreOf, testRunLines } from './score.ts';
+import type { TestSubject } from './test-subjects.ts';
+
+const T1 = { id: 'T.1', name: 'first' };
+const T2 = { id: 'T.2', name: 'second' };
+
+function tested(
+  id: string,
+  kind: TestSubject['kind'],
+  ...by: readonly (typeof T1)[]
+): TestedSubject {
+  const bundle = { name: id, code: '', sourceMap: '', insertions: [] };
+  const rejections = by.map((scenario): Rejection => {
+    return { scenario, seed: 3, verdict: 'wrong', rule: 'a-rule', text: 'seen', steps: [] };
+  });
+  return { raft: { id, kind, story: `The story of ${id}.`, bundle }, rejections };
+}
+
+const three = [
+  tested('w1', 'wrong', T1),
+  tested('w2', 'wrong', T1, T2),
+  tested('w3', 'wrong'),
+] as const;
+
+describe('the points of a test run', () => {
+  it('are the share of exposed wrong Rafts, rounded down', () => {
+    expect(scoreOf({ rafts: three })).toMatchObject({ wrong: 3, exposed: 2, points: 66.6 });
+  });
+
+  it('are reduced by ten for each rejected right Raft', () => {
+    const right = [tested('r1', 'right', T1), tested('r2', 'right')];
+    expect(scoreOf({ rafts: [...right, ...three] })).toMatchObject({
+      right: 2,
+      rejected: 1,
+      points: 56.6,
+    });
+  });
+
+  it('are never below 0', () => {
+    const right = Array.from({ length: 11 }, (_, at) => tested(`r${at}`, 'right', T1));
+    expect(scoreOf({ rafts: [...right, tested('w', 'wrong', T1)] }).points).toBe(0);
+  });
+});
+
+describe('the lines of a test run', () => {
+  it('name each Raft, each scenario and the points', () => {
+    const rafts = [tested('r1', 'right', T2), tested('r2', 'right'), ...three];
+    const setAside = [{ id: 'T.3', name: 'third', text: 'throws Error: up', raft: 'r1' }];
+    const scenarios = [T1, T2, { id: 'T.3', name: 'third' }];
+    const run = { scenarios, setAside, rafts };
+    const plain: Painter = (_style, text) => text;
+    const lines = [...testRunLines(run, plain), ...scoreLines(run, plain)];
+    expect(lines).toEqual([
+      'REJECTED     right r1, by T.2',
+      '             T.2 seed 3: wrong: a-rule: seen',
+      'accepted     right r2',
+      'exposed      wrong w1, by T.1',
+      '             T.1 seed 3: wrong: a-rule: seen',
+      'exposed      wrong w2, by T.1 T.2',
+      '             T.1 seed 3: wrong: a-rule: seen',
+      'not exposed  wrong w3',
+      '             The story of w3.',
+      '',
+      'T.1 first exposes 2 of the wrong Rafts (1 that no other scenario exposes), and rejects 0 of the right ones',
+      'T.2 second exposes 1 of the wrong Rafts (0 that no other scenario exposes), and rejects 1 of the right ones',
+      'T.3 third is set aside and counts for nothing: on r1 it throws Error: up',
+      '',
+      '2 of 3 wrong Rafts are exposed. 1 of 2 right Rafts are rejected, which costs 10 points.',
+      'Lab 2T: 56.6 of 100 points',
+    ]);
+  });
+});

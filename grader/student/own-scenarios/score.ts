@@ -1,0 +1,90 @@
+/** The points of a test run, and the lines that report it. */
+import type { Painter } from '../../run/report/terminal.ts';
+import type { Rejection, TestedSubject, TestRun } from './run-tests.ts';
+
+/** The points that each rejected right Raft costs. */
+const REJECTION_COSTS = 10;
+
+export interface Score {
+  readonly wrong: number;
+  readonly exposed: number;
+  readonly right: number;
+  readonly rejected: number;
+  /** Out of 100. */
+  readonly points: number;
+}
+
+/** The percentage of wrong Rafts exposed, minus a penalty for each right Raft rejected. Never below 0. */
+export function scoreOf({ rafts }: Pick<TestRun, 'rafts'>): Score {
+  const wrong = rafts.filter(({ raft }) => raft.kind === 'wrong');
+  const right = rafts.filter(({ raft }) => raft.kind === 'right');
+  const exposed = wrong.filter(isRejected).length;
+  const rejected = right.filter(isRejected).length;
+  const share = wrong.length === 0 ? 0 : Math.floor((1_000 * exposed) / wrong.length);
+  const points = Math.max(0, share - 10 * REJECTION_COSTS * rejected) / 10;
+  return { wrong: wrong.length, exposed, right: right.length, rejected, points };
+}
+
+/** The result: a line for each Raft, and a line for each scenario. */
+export function testRunLines(run: TestRun, paint: Painter): string[] {
+  return [...run.rafts.flatMap((one) => raftLines(one, paint)), '', ...scenarioLines(run, paint)];
+}
+
+/** The points of a run with all scenarios and all Rafts. */
+export function scoreLines(run: TestRun, paint: Painter): string[] {
+  const { wrong, exposed, right, rejected, points } = scoreOf(run);
+  const costs = REJECTION_COSTS * rejected;
+  return [
+    '',
+    `${exposed} of ${wrong} wrong Rafts are exposed. ${rejected} of ${right} right Rafts are rejected, which costs ${costs} points.`,
+    paint('bold', `Lab 2T: ${points} of 100 points`),
+  ];
+}
+
+function isRejected({ rejections }: TestedSubject): boolean {
+  return rejections.length > 0;
+}
+
+const WORDS = {
+  wrong: { passed: 'not exposed', failed: 'exposed' },
+  right: { passed: 'accepted', failed: 'REJECTED' },
+} as const;
+
+function raftLines({ raft, rejections }: TestedSubject, paint: Painter): string[] {
+  const [first] = rejections;
+  const expected = (raft.kind === 'wrong') === (first !== undefined);
+  const word = WORDS[raft.kind][first === undefined ? 'passed' : 'failed'];
+  const head = `${paint(expected ? 'green' : 'red', word.padEnd(12))} ${raft.kind} ${raft.id}`;
+  const below = (text: string): string => paint('dim', `             ${text}`);
+  if (first === undefined) return expected ? [head] : [head, below(raft.story)];
+  const by = rejections.map(({ scenario }) => scenario.id).join(' ');
+  return [
+    `${head}, by ${by}`,
+    below(rejectionText(first)),
+    ...first.steps.map((step) => `  ${step}`),
+  ];
+}
+
+function rejectionText({ scenario, seed, verdict, rule, text }: Rejection): string {
+  return `${scenario.id} seed ${seed}: ${verdict}: ${rule === null ? '' : `${rule}: `}${text}`;
+}
+
+function scenarioLines({ scenarios, setAside, rafts }: TestRun, paint: Painter): string[] {
+  return scenarios.map(({ id, name }) => {
+    const head = `${id} ${name}`;
+    const fault = setAside.find((other) => other.id === id);
+    if (fault !== undefined) {
+      const text = `${head} is set aside and counts for nothing: on ${fault.raft} it ${fault.text}`;
+      return paint('yellow', text);
+    }
+    const failed = rafts.filter(({ rejections }) =>
+      rejections.some(({ scenario }) => scenario.id === id),
+    );
+    const exposed = failed.filter(({ raft }) => raft.kind === 'wrong');
+    const alone = exposed.filter(({ rejections }) => rejections.length === 1).length;
+    const rejected = failed.length - exposed.length;
+    const text = `${head} exposes ${exposed.length} of the wrong Rafts (${alone} that no other scenario exposes)`;
+    const hasRight = rafts.some(({ raft }) => raft.kind !== 'wrong');
+    return hasRight ? `${text}, and rejects ${rejected} of the right ones` : text;
+  });
+}

@@ -1,0 +1,35 @@
+/** The message from a round to the place where the student's code runs. It is JSON, so any process can do it. */
+import type { JobReport, RunJob } from '../../grade/jobs.ts';
+import { doJobs } from '../../grade/local/in-process.ts';
+import type { JobSetting, LoadedWork } from '../../grade/worker/job-doer.ts';
+import type { Lab } from '../../run/lab.ts';
+import type { PrivateScript } from '../../run/private-script.ts';
+
+/** The grader's jobs for one lab, such as all seeds of a scenario. */
+export interface JobBatch {
+  readonly lab: string;
+  readonly jobs: readonly RunJob[];
+  /** The rules that are not judged. */
+  readonly past?: readonly string[];
+  /** See `LabChoice`. */
+  readonly onOwnRaft?: boolean;
+  /** The files of the lab's private scenarios. */
+  readonly privateScripts?: readonly PrivateScript[];
+}
+
+/** @param alive - Called often, for a watchdog. */
+export type BatchDoer = (batch: JobBatch, alive?: () => void) => readonly JobReport[];
+
+export function labOf({ lab: id }: JobBatch, labs: readonly Lab[]): Lab {
+  const lab = labs.find((one) => one.id === id);
+  if (lab === undefined) throw new Error(`there is no lab ${id}`);
+  return lab;
+}
+
+export function batchDoer(work: LoadedWork, setting: JobSetting): BatchDoer {
+  return (batch, alive) => {
+    const lab = labOf(batch, setting.labs);
+    const properties = lab.properties.filter(({ id }) => !batch.past?.includes(id));
+    return doJobs(work({ ...setting, labs: [{ ...lab, properties }] }), batch.jobs, alive);
+  };
+}

@@ -1,0 +1,158 @@
+/** The hints for a scenario or a rule, in stages that reveal more and more. */
+import type { Hint } from '../../../labs/hints/hint.ts';
+import { hints } from '../../../labs/hints/index.ts';
+import { labs } from '../../../labs/index.ts';
+import { firstStepFor } from '../../../labs/steps.ts';
+import type { Rule } from '../../checkers/property.ts';
+import { isRaftLab, kindOf, type Lab, serviceLabs } from '../../run/lab.ts';
+import { milestoneClauses } from '../../run/milestones.ts';
+import { SIMILARITY_MIN, similarity } from '../../run/report/similar-words.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { Stream } from '../../sim/random.ts';
+import { rules } from './rules.ts';
+
+const PUPPETS = 'Your code runs on one server only, "the server". The scenario plays its peers.';
+const SUGGESTIONS_MAX = 3;
+
+interface LabScenario {
+  readonly lab: Lab;
+  readonly scenario: Scenario;
+}
+
+function scenariosIn(from: readonly Lab[]): readonly LabScenario[] {
+  return from.flatMap((lab) => lab.scenarios.map((scenario) => ({ lab, scenario })));
+}
+
+/**
+ * Returns the stages of a hint, each as paragraphs: what is checked, where to look, and the usual mistakes. The first
+ * paragraph of a stage is its heading. An unknown name has no stages, and a scenario without a hint has only the first.
+ *
+ * @param name - The id or the name of a scenario, or the id of a rule.
+ * @param handoutOf - Names the handout of a lab.
+ * @param course - The labs, with the points of the course.
+ * @param more - The hints of optional labs.
+ */
+export function hintsFor(
+  name: string,
+  handoutOf = (lab: string): string => `labs/${lab}/README.md`,
+  course = labs,
+  more: readonly Hint[] = [],
+): readonly (readonly string[])[] {
+  const key = keyOf(name);
+  const isAbout = (subject: string) => (hint: Hint) => hint.about.includes(subject);
+  const hintAbout = (subject: string): Hint | undefined =>
+    [...hints, ...more].find(isAbout(subject));
+  // A rule of lab 3 can have the same id as one of lab 2.
+  const ruleHints = (id: string): readonly Hint[] => {
+    const optional = more.filter(isAbout(id));
+    const isEnough = optional.length > 0 && !course.some(isRaftLab);
+    return [...(isEnough ? [] : hints.filter(isAbout(id))), ...optional];
+  };
+  const named = scenariosIn(course).filter(({ scenario }) =>
+    [keyOf(scenario.id), scenario.name, scenario.definition?.toLowerCase()].includes(key),
+  );
+  const namedRules = rulesWith(course, key);
+  const checks = checksOf(named, namedRules, handoutOf);
+  if (checks.length === 0) return [];
+  const found = new Set([
+    ...named.flatMap(({ scenario }) => hintAbout(scenario.id) ?? hintAbout(scenario.name) ?? []),
+    ...namedRules.flatMap(({ id }) => ruleHints(id)),
+  ]);
+  if (found.size === 0) return [checks];
+  const [only] = named;
+  const title = only && named.length === 1 ? `${only.scenario.id} ${only.scenario.name}` : key;
+  const mistakes = [...found].flatMap((hint) => hint.mistakes);
+  return [
+    checks,
+    [`${title}: where to look`, ...[...found].flatMap(placesOf)],
+    [`${title}: the usual mistakes`, ...mistakes.map((text, at) => `${at + 1}. ${text}`)],
+  ];
+}
+
+/** Returns the names of scenarios and rules that resemble an unknown name, the most similar one first. */
+export function similarNames(name: string, course = labs): readonly string[] {
+  const key = keyOf(name);
+  const names = new Set([
+    ...scenariosIn(course).map(({ scenario }) => scenario.name),
+    ...[...rules, ...serviceRulesOf(course)].map(({ id }) => id),
+  ]);
+  return [...names]
+    .map((known) => ({ known, score: similarity(key, known) }))
+    .filter(({ known, score }) => score >= SIMILARITY_MIN || `-${known}-`.includes(`-${key}-`))
+    .sort((a, b) => b.score - a.score)
+    .slice(0, SUGGESTIONS_MAX)
+    .map(({ known }) => known);
+}
+
+/** The rules with an id. Those of a service count if no rule of a Raft has the id, or if the labs play no Raft. */
+function rulesWith(course: readonly Lab[], key: string): readonly Rule[] {
+  const ofRaft = rules.filter(({ id }) => id === key);
+  const ofService = serviceRulesOf(course).find(({ id }) => id === key);
+  const prefersRaft = ofRaft.length > 0 && course.some(isRaftLab);
+  return ofService === undefined || prefersRaft ? ofRaft : [ofService];
+}
+
+function serviceRulesOf(course: readonly Lab[]): readonly Rule[] {
+  return serviceLabs(course).flatMap((lab) => [...lab.properties, ...(lab.rules ?? [])]);
+}
+
+/** Ignores case, and the punctuation around a name that was copied from a report. */
+function keyOf(name: string): string {
+  return (name.toLowerCase().match(/[a-z\d]+(?:\.\d+)?/g) ?? []).join('-');
+}
+
+/** The first stage. */
+function checksOf(
+  named: readonly LabScenario[],
+  namedRules: readonly Rule[],
+  handoutOf: (lab: string) => string,
+): readonly string[] {
+  const [first, ...others] = named;
+  const [rule] = namedRules;
+  const sentences = namedRules.map(({ sentence, paper }) => `${sentence} (${paper})`);
+  if (first === undefined) {
+    return rule === undefined ? [] : [`${rule.id}: a rule that the grader checks`, ...sentences];
+  }
+  return [
+    ...(others.length === 0
+      ? scenarioText(first, handoutOf(first.lab.id))
+      : namesakesText(first.scenario, named)),
+    ...sentences.map((sentence) => `A rule has the same name: ${sentence}`),
+  ];
+}
+
+function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly string[] {
+  const { id, name, title, story, sometimes, points, kind } = scenario;
+  const setup = isRaftLab(lab) ? scenario.setup(new Stream(id, 'hint'), 1) : null;
+  const { servers = [], puppets = [] } = setup ?? {};
+  const { weight = 1 } = lab.scoring ?? {};
+  const step = firstStepFor(lab, [id]);
+  const needs = sometimes.map((milestone) => milestoneClauses[milestone]);
+  return [
+    `${id} ${name}: ${title}`,
+    ...(servers.length > 1 && puppets.length === servers.length - 1 ? [PUPPETS] : []),
+    story.replace(/\s+/g, ' '),
+    ...(needs.length === 0 ? [] : [`A run counts only if this happens: ${needs.join('; ')}.`]),
+    step === null
+      ? `${id} belongs to the last step in ${handout}.`
+      : `${id} belongs to step ${step.number} of ${step.of} in ${handout}. ${step.text}`,
+    `${id} ${kindOf(lab).form === 'code' ? `tests ${kind}` : `judges ${lab.file}`}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
+    `To run it: npx raft-lab lab ${lab.id} --test ${id}`,
+  ];
+}
+
+function namesakesText({ id, name }: Scenario, named: readonly LabScenario[]): readonly string[] {
+  return [
+    `${name}: ${named.length} scenarios have this name`,
+    ...named.map(({ scenario }) => `${scenario.id}: ${scenario.title}.`),
+    `To read about one of them: npx raft-lab hint ${id}`,
+  ];
+}
+
+function placesOf({ read, lookAt }: Hint): readonly string[] {
+  const functions = new Intl.ListFormat('en-GB').format(lookAt.map((name) => `\`${name}\``));
+  return [
+    `Read ${read}.`,
+    `Look at ${lookAt.length === 0 ? 'the handler of the last step in the report' : functions}.`,
+  ];
+}

@@ -1,0 +1,257 @@
+/** Everything that is known about one version of the student's code, and the sentences that both outputs say about it. */
+import { labs as allLabs } from '../../../labs/index.ts';
+import type { TracedFailure } from '../../grade/scenario-jobs.ts';
+import { hasFeature, kindOf, type Lab, supports } from '../../run/lab.ts';
+import {
+  earnedBy,
+  gradeLab,
+  type LabGrade,
+  type ScenarioGrade,
+  skipIfBasisFailed,
+} from '../../run/points.ts';
+import type { FailureDetails } from '../../run/report/failure-text.ts';
+import { shellWord } from '../../run/report/replay-hint.ts';
+import { plainly } from '../../run/report/terminal.ts';
+import { counted } from '../../run/report/words.ts';
+import { type PathStep, pathOf } from './path.ts';
+
+/** The maximum number of scenarios that a line names. */
+const NAMES_MAX = 4;
+
+/** The command line of `lab`. */
+export interface LabChoice {
+  readonly labs: readonly Lab[];
+  /** The labs that are played briefly afterwards, to see whether a change has broken them. */
+  readonly earlier: readonly Lab[];
+  /** All labs of the course; the kit's by default. */
+  readonly course?: readonly Lab[] | undefined;
+  /** The folder that contains `raft.ts`. */
+  readonly folder: string;
+  /** True if the labs have all their scenarios and properties. Otherwise the points are unknown. */
+  readonly isWhole: boolean;
+  /** The rules that are not judged. */
+  readonly past: readonly string[];
+  /** Runs the service of lab 3 on the student's Raft, instead of the ideal log. */
+  readonly onOwnRaft?: boolean;
+}
+
+/** The options of `lab` that change how a run is played, each after a space. */
+export function choiceOptions({ past, onOwnRaft }: LabChoice): string {
+  return `${past.length === 0 ? '' : ` --past ${past.join(' ')}`}${onOwnRaft ? ' --raft own' : ''}`;
+}
+
+/** The one thing to work on next. */
+export interface NextThing extends Pick<PathStep, 'lab' | 'step'> {
+  /** A scenario that did not pass, or a saved schedule. */
+  readonly grade: ScenarioGrade;
+  /** `null` if there is no run to look at, as with a stub. */
+  readonly failure: FailureDetails | null;
+}
+
+export interface SavedResults {
+  readonly passed: number;
+  readonly failed: readonly TracedFailure[];
+  /** A sentence for each file that cannot be played. */
+  readonly problems: readonly string[];
+}
+
+export interface LabResults extends LabChoice {
+  /** The file that has changed since the last round. */
+  readonly changed: string | null;
+  readonly isPlaying: boolean;
+  /** The reason why the code cannot be loaded. */
+  readonly problem: string | null;
+  readonly typeErrors: readonly string[];
+  /** The scenarios that have been played so far, also those of earlier labs. */
+  readonly grades: ReadonlyMap<string, ScenarioGrade>;
+  /** The scenarios that passed when they were last played before this round. */
+  readonly passedBefore: ReadonlySet<string>;
+  readonly saved: SavedResults;
+  readonly next: NextThing | null;
+  /** Says where the run that a search has found is saved. */
+  readonly kept: string | null;
+}
+
+/** The results before anything is played. */
+export function noResults(choice: LabChoice): LabResults {
+  return {
+    ...choice,
+    changed: null,
+    isPlaying: true,
+    problem: null,
+    typeErrors: [],
+    grades: new Map(),
+    passedBefore: new Set(),
+    saved: { passed: 0, failed: [], problems: [] },
+    next: null,
+    kept: null,
+  };
+}
+
+/** The grades that are known among those of a lab or a step. */
+export function gradesOf(
+  { scenarios }: Pick<Lab, 'scenarios'>,
+  { grades }: Pick<LabResults, 'grades'>,
+): readonly ScenarioGrade[] {
+  return scenarios.flatMap(({ id }) => grades.get(id) ?? []);
+}
+
+export function failedOf(
+  part: Pick<Lab, 'scenarios'>,
+  results: LabResults,
+): readonly ScenarioGrade[] {
+  return gradesOf(part, results).filter(({ verdict }) => verdict !== 'passed');
+}
+
+/** The grades whose stubs a report names. Each exercise of a module is a stub of its own, so only the next step counts. */
+export function stubGradesOf(
+  { lab, grade }: NextThing,
+  results: LabResults,
+): readonly ScenarioGrade[] {
+  const steps = kindOf(lab).form === 'code' ? [] : pathOf(lab, results.isWhole);
+  const step = steps.find(({ scenarios }) => scenarios.some(({ id }) => id === grade.id));
+  return gradesOf(step ?? lab, results);
+}
+
+export function isPassed(part: Pick<Lab, 'scenarios'>, { grades }: LabResults): boolean {
+  return part.scenarios.every(({ id }) => grades.get(id)?.verdict === 'passed');
+}
+
+/** The points of a lab, as `grade` gives them for the same labs. */
+export function labGradeOf(lab: Lab, results: LabResults): LabGrade {
+  const played = results.labs.flatMap((one) => gradesOf(one, results));
+  const judged = gradesOf(lab, results).map((grade) =>
+    skipIfBasisFailed(grade, lab.basis, played.slice(0, played.indexOf(grade))),
+  );
+  return gradeLab(lab, judged);
+}
+
+/** The labs of the course that come before these, and play the same code. */
+export function labsBefore(labs: readonly Lab[], course = allLabs): readonly Lab[] {
+  const first = labs.find((lab) => kindOf(lab).form === 'code');
+  const place = course.findIndex(({ id }) => id === first?.id);
+  return course.slice(0, Math.max(place, 0)).filter(({ file }) => file === first?.file);
+}
+
+/** `2A: 37 of 38 passed; 2A.33 fails since your last change.` for each earlier lab that fails. */
+export function brokenLabLines(results: LabResults): readonly string[] {
+  return results.earlier.flatMap((lab) => {
+    const failed = failedOf(lab, results).map(({ id }) => id);
+    if (failed.length === 0) return [];
+    const broken = failed.filter((id) => results.passedBefore.has(id));
+    const named = broken.length > 0 ? broken : failed;
+    const names = named.slice(0, NAMES_MAX).join(', ');
+    const who = named.length > NAMES_MAX ? `${names} and others` : names;
+    const verb = named.length === 1 ? 'fails' : 'fail';
+    const since = broken.length > 0 ? ' since your last change' : '';
+    const { length } = lab.scenarios;
+    return [`${lab.id}: ${length - failed.length} of ${length} passed; ${who} ${verb}${since}.`];
+  });
+}
+
+/** `2A, 2B: all scenarios still pass.` */
+export function intactLabLines(results: LabResults): readonly string[] {
+  const intact = results.earlier.filter((lab) => isPassed(lab, results));
+  const names = intact.map(({ id }) => id).join(', ');
+  return intact.length === 0 ? [] : [`${names}: all scenarios still pass.`];
+}
+
+/** `3 saved schedules passed.` */
+export function savedLines({ saved: { passed, failed } }: LabResults): readonly string[] {
+  const all = passed + failed.length;
+  const who = failed.length === 0 ? '' : `${passed} of `;
+  return all === 0 ? [] : [`${who}${counted(all, 'saved schedule')} passed.`];
+}
+
+/** Schedules that cannot be played, and scenarios that could not be judged. */
+export function warningLines(results: LabResults): readonly string[] {
+  const unjudged = [...results.grades.values()].filter(({ verdict }) => verdict === 'not judged');
+  return [
+    ...results.saved.problems,
+    ...unjudged.map(({ id, failure }) => `${id} was ${failure?.text ?? ''}`),
+  ].map(plainly);
+}
+
+/** The other scenarios of the lab that break the same rule as the next thing. */
+export function sameRuleCount(results: LabResults): number {
+  const { next } = results;
+  const rule = next?.failure?.run.rule?.id;
+  if (next === null || rule === undefined) return 0;
+  const others = failedOf(next.lab, results).filter(({ id }) => id !== next.grade.id);
+  return others.filter(({ violation }) => violation?.rule?.id === rule).length;
+}
+
+/** `14 more scenarios fail, 13 of them with commit-rule.` It names none of them: a student fixes one at a time. */
+export function otherFailureLines(results: LabResults): readonly string[] {
+  const { next } = results;
+  if (next?.failure == null) return [];
+  const { length } = failedOf(next.lab, results).filter(({ id }) => id !== next.grade.id);
+  if (length === 0) return [];
+  const fail = `${counted(length, 'more scenario')} ${length === 1 ? 'fails' : 'fail'}`;
+  const same = sameRuleCount(results);
+  const who = same === length ? '' : `, ${same} of them`;
+  return [same === 0 ? `${fail}.` : `${fail}${who} with ${next.failure.run.rule?.id}.`];
+}
+
+/** The labs at the start that pass in full. There are none while a later lab, which is begun, needs attention. */
+export function doneLabs(results: LabResults): readonly Lab[] {
+  const { labs, isWhole, next, saved } = results;
+  if (!isWhole || saved.failed.length > 0) return [];
+  const open = labs.findIndex((lab) => !isPassed(lab, results));
+  const lab = labs[open];
+  if (lab === undefined) return labs;
+  // The last lab is a challenge. A Raft without its handlers breaks rules there, which is no news to the student.
+  const telling = lab.id === allLabs.at(-1)?.id ? gradesOf(lab, results) : [next?.grade];
+  const isUnbegun = telling.some((grade) => grade?.verdict === 'not written yet');
+  return isUnbegun && next?.lab === lab ? labs.slice(0, open) : [];
+}
+
+/** The lab after those that are done. */
+export function labAfter(results: LabResults): Lab | undefined {
+  const { course = allLabs } = results;
+  const done = doneLabs(results);
+  if (done.length === 0) return undefined;
+  return course[course.findIndex(({ id }) => id === done.at(-1)?.id) + 1];
+}
+
+/** `Lab 2A is done: 100 of 100 points.`, and what to try next. Empty if no lab is done. */
+export function doneLines(results: LabResults, usualFolder: string): readonly string[] {
+  const done = doneLabs(results);
+  const [first, last] = [done[0], done.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const points = earnedBy(done.flatMap((lab) => labGradeOf(lab, results).scenarios));
+  const who = first === last ? `Lab ${first.id} is` : `Labs ${first.id} to ${last.id} are`;
+  const folder = plainly(shellWord(results.folder));
+  const [argument, option] =
+    results.folder === usualFolder ? ['', ''] : [` ${folder}`, ` --folder ${folder}`];
+  const after = labAfter(results);
+  const played = done.filter((lab) => kindOf(lab).form === 'code');
+  const ids = played.map(({ id }) => id).join(' ');
+  const newest = played.at(-1);
+  return [
+    `${who} done: ${points} of ${points} points. What to try next:`,
+    ...(after === undefined
+      ? []
+      : [`  Lab ${after.id}, ${after.title}: npx raft-lab lab ${after.id} --watch${option}`]),
+    ...(newest === undefined
+      ? [`  Write the file to hand in: npx raft-lab pack${argument} --lab ${last.id}`]
+      : [
+          `  More seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`,
+          ...(supports(newest, 'search')
+            ? [`  A longer search for bugs: npx raft-lab search ${folder} --lab ${newest.id}`]
+            : []),
+          ...(supports(newest, '--raft')
+            ? [`  On your own Raft: npx raft-lab lab ${newest.id} --raft own${option}`]
+            : []),
+          ...(hasFeature(newest, 'crashes') || supports(newest, 'cluster')
+            ? [`  Real servers: npx raft-lab cluster${argument}`]
+            : []),
+        ]),
+  ];
+}
+
+/** `Playing: 12 of 110 scenarios` */
+export function progressText(results: LabResults): string {
+  const all = [...results.earlier, ...results.labs].flatMap(({ scenarios }) => scenarios);
+  return `Playing: ${results.grades.size} of ${counted(all.length, 'scenario')}`;
+}

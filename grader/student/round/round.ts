@@ -1,0 +1,340 @@
+/**
+ * Plays the labs on one version of the student's code: the last failure first, then the steps of the handout in their
+ * order, then the earlier labs. It reports each result as soon as it is known.
+ */
+
+import type { JobReport, RunJob } from '../../grade/jobs.ts';
+import type { SavedSchedules } from '../../grade/local/saved-schedules.ts';
+import { blameScenario } from '../../grade/private/places.ts';
+import {
+  briefFailure,
+  describedFailure,
+  describeJob,
+  diagnoseJobs,
+  diagnosisOf,
+  gradeOf,
+  playJobs,
+  savedFailure,
+  type TracedFailure,
+} from '../../grade/scenario-jobs.ts';
+import {
+  kindOf,
+  type Lab,
+  labsFor,
+  mainFilesOf,
+  privateScriptsOf,
+  RAFT_FILE,
+} from '../../run/lab.ts';
+import type { MainFile } from '../../run/lab-kinds.ts';
+import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
+import type { FailureDetails } from '../../run/report/failure-text.ts';
+import { type Failure, failuresOf } from '../../run/report/failures.ts';
+import { shellWord } from '../../run/report/replay-hint.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import { resultWithoutRun } from '../../run/verdict.ts';
+import { type FlightTraces, PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
+import { type PathStep, pathOf, plainestOf } from './path.ts';
+import {
+  choiceOptions,
+  doneLabs,
+  failedOf,
+  type LabChoice,
+  type LabResults,
+  noResults,
+} from './results.ts';
+import { type JobRunner, KilledJob, type Workers } from './runner.ts';
+
+/** Stores the failure that a round ends with, and has those of earlier rounds. */
+export interface FailureKeeper {
+  /** Returns the failure with the path of its picture, if it has one. */
+  withPicture(failure: FailureDetails, traces: FlightTraces): Promise<FailureDetails>;
+  /** Saves the run that a search has found as a test. Returns a sentence about that. */
+  keep(traced: TracedFailure, folder: string): Promise<string | null>;
+  /** Reads the runs that were saved as tests. A browser has none. */
+  saved?(folder: string): Promise<SavedSchedules>;
+}
+
+export interface RoundOptions {
+  readonly workers: Pick<Workers, 'open'>;
+  readonly keeper?: FailureKeeper;
+  /** The results of the round before, whether it ended or not. */
+  readonly before?: LabResults | undefined;
+  /** The file that has changed since then. */
+  readonly changed?: string | undefined;
+  /** Ends the round with its reason. */
+  readonly signal: AbortSignal;
+  /** See `student/type-check/type-errors.ts`. Without it, types are not checked. */
+  typeErrors?(
+    folder: string,
+    signal: AbortSignal,
+    mains: readonly MainFile[],
+  ): Promise<readonly string[]>;
+  /** Repeats the first run of each scenario, as a grading does, see `run/determinism.ts`. */
+  readonly checksDeterminism?: boolean;
+  onResults?(results: LabResults): void;
+}
+
+export class LabRound {
+  readonly #options: RoundOptions;
+  readonly #path: readonly PathStep[];
+  readonly #plays = new Map<string, Promise<ScenarioGrade>>();
+  /** The scenarios that had to be killed. They are not played again to describe them. */
+  readonly #killed = new Set<string>();
+  #results: LabResults;
+  #runner: JobRunner | null = null;
+  #traced: TracedFailure | null = null;
+  #typeCheck: Promise<void> | null = null;
+
+  constructor(choice: LabChoice, options: RoundOptions) {
+    const { before, changed = null } = options;
+    this.#options = options;
+    this.#path = choice.labs.flatMap((lab) => pathOf(lab, choice.isWhole));
+    const known = [...(before?.passedBefore ?? []), ...(before?.grades.keys() ?? [])];
+    const passed = known.filter((id) => (before?.grades.get(id)?.verdict ?? 'passed') === 'passed');
+    this.#results = { ...noResults(choice), changed, passedBefore: new Set(passed) };
+  }
+
+  get results(): LabResults {
+    return this.#results;
+  }
+
+  /** @param first - The id of the scenario to play first. */
+  async play(first?: string): Promise<void> {
+    const { workers, signal } = this.#options;
+    this.#update({});
+    try {
+      this.#runner = await workers.open(this.#results.folder, signal, this.#mains());
+      await this.#playWith(this.#runner, first);
+    } catch (error) {
+      if (!(error instanceof SubmissionError)) throw error;
+      this.#update({ problem: error.message });
+    }
+    signal.throwIfAborted();
+    this.#update({ isPlaying: false });
+  }
+
+  /** Waits for the type errors. {@link play} does not, so they delay no verdict. */
+  async typesChecked(): Promise<void> {
+    await this.#typeCheck;
+    this.#options.signal.throwIfAborted();
+  }
+
+  /** The full report of any scenario that has been played; `null` if it has no failed run. */
+  async report(id: string): Promise<TracedFailure | null> {
+    const [runner, { labs, earlier, grades }] = [this.#runner, this.#results];
+    const lab = [...labs, ...earlier].find(({ scenarios }) =>
+      scenarios.some((one) => one.id === id),
+    );
+    const grade = grades.get(id);
+    const [failed] = grade === undefined ? [] : failuresOf([grade]);
+    if (runner === null || lab === undefined || failed === undefined) return null;
+    const traced = await this.#describe(runner, lab, failed);
+    if (traced === null)
+      return { details: this.#briefly(lab, failed), traces: { shortest: null, whole: null } };
+    const specification = await this.#explain(runner, lab, traced);
+    return { ...traced, details: { ...traced.details, specification } };
+  }
+
+  async #playWith(runner: JobRunner, first?: string): Promise<void> {
+    const again = this.#path.find(({ scenarios }) => scenarios.some(({ id }) => id === first));
+    const scenario = again?.scenarios.find(({ id }) => id === first);
+    if (again !== undefined && scenario !== undefined) {
+      // Nothing else runs yet, so this verdict comes as early as it can.
+      const grade = await this.#grade(runner, again.lab, scenario);
+      if (grade.verdict !== 'passed') await this.#focus(runner, again, grade);
+    }
+    this.#checkTypes();
+    const files = await this.#options.keeper?.saved?.(this.#results.folder);
+    const saved = this.#playSaved(runner, files);
+    const all = Promise.all([saved, ...this.#startAll(runner)]);
+    await Promise.all([all, this.#findNext(runner, saved)]);
+    await this.#finishReport(runner);
+  }
+
+  #mains(): readonly MainFile[] {
+    const { labs, onOwnRaft } = this.#results;
+    return onOwnRaft ? [RAFT_FILE, ...mainFilesOf(labs)] : mainFilesOf(labs);
+  }
+
+  #checkTypes(): void {
+    const { typeErrors, signal } = this.#options;
+    const mains = this.#mains();
+    if (typeErrors === undefined || mains.length === 0) return;
+    this.#typeCheck = typeErrors(this.#results.folder, signal, mains).then((errors) =>
+      this.#update({ typeErrors: errors }),
+    );
+    this.#typeCheck.catch(() => {}); // `typesChecked` throws it.
+  }
+
+  #startAll(runner: JobRunner): readonly Promise<ScenarioGrade>[] {
+    const all = this.#path.flatMap(({ lab, scenarios }) => scenarios.map((one) => ({ lab, one })));
+    // A search takes as long as dozens of scenarios. If it started last, the other cores would wait for it.
+    const searches = all.filter(({ one }) => one.search !== undefined).slice(1 - runner.size);
+    return [
+      ...[...(runner.size > 1 ? searches : []), ...all].map(({ lab, one }) =>
+        this.#grade(runner, lab, one),
+      ),
+      ...this.#results.earlier.flatMap((lab) =>
+        lab.scenarios.map((one) => this.#grade(runner, lab, one, true)),
+      ),
+    ];
+  }
+
+  /** Plays a scenario, at most once in a round. */
+  #grade(runner: JobRunner, lab: Lab, scenario: Scenario, isBrief = false): Promise<ScenarioGrade> {
+    const { id } = scenario;
+    const { checksDeterminism = false } = this.#options;
+    const played =
+      this.#plays.get(id) ??
+      this.#do(runner, lab, playJobs(scenario, { isBrief, checksDeterminism }))
+        .then((reports) => gradeOf(scenario, reports))
+        .catch(ifKilled((killed) => this.#killedGrade(scenario, killed)))
+        .catch((error: unknown) => {
+          if (this.#options.signal.aborted) throw error;
+          return blameScenario(scenario, `on ${this.#results.folder}`)(error);
+        })
+        .then((grade) => {
+          this.#update({ grades: new Map(this.#results.grades).set(id, grade) });
+          return grade;
+        });
+    this.#plays.set(id, played);
+    return played;
+  }
+
+  #killedGrade(scenario: Scenario, { verdict, message }: KilledJob): ScenarioGrade {
+    this.#killed.add(scenario.id);
+    const runs = Array.from({ length: scenario.seeds }, (_, at) =>
+      resultWithoutRun({ scenario: scenario.id, seed: at + 1 }, verdict, message),
+    );
+    return gradeScenario(scenario, runs);
+  }
+
+  async #playSaved(runner: JobRunner, files?: SavedSchedules): Promise<void> {
+    // The properties of the last lab include those of the others.
+    const lab = labsFor('schedules', this.#results.labs).at(-1);
+    if (lab === undefined || files === undefined) return;
+    const jobs = [...files.schedules].map(
+      ([scenario, schedule]): RunJob => ({
+        kind: 'schedule',
+        scenario,
+        seed: 1,
+        lab: lab.id,
+        schedule,
+      }),
+    );
+    const saved = await this.#do(runner, lab, jobs).then(
+      (reports) => {
+        const failed = reports.flatMap((report) => savedFailure(report) ?? []);
+        return { passed: jobs.length - failed.length, failed, problems: files.problems };
+      },
+      ifKilled(({ message }) => ({
+        ...this.#results.saved,
+        problems: [`The saved schedules cannot be played: ${message}.`],
+      })),
+    );
+    this.#update({ saved });
+  }
+
+  /** Shows the plainest failure of the first step that fails. A saved schedule is plainer than a search or a stub. */
+  async #findNext(runner: JobRunner, savedPlayed: Promise<void>): Promise<void> {
+    await savedPlayed;
+    const [saved] = this.#results.saved.failed;
+    let lab = labsFor('schedules', this.#results.labs).at(-1);
+    for (const step of this.#path) {
+      const grades = step.scenarios.map((scenario) => this.#grade(runner, step.lab, scenario));
+      const grade = plainestOf(await Promise.all(grades));
+      if (grade === undefined) continue;
+      const isSearch = step.scenarios.some(({ id, search }) => id === grade.id && search);
+      const isVague = isSearch || failuresOf([grade]).length === 0;
+      if (saved === undefined || !isVague) return await this.#focus(runner, step, grade);
+      lab = step.lab;
+      break;
+    }
+    if (saved === undefined || lab === undefined) return;
+    this.#traced = saved;
+    const { details: failure } = saved;
+    this.#update({ next: { lab, step: null, grade: failure.scenario, failure } });
+  }
+
+  /** Makes a scenario the next thing. Its verdict shows at once, and its steps follow. */
+  async #focus(runner: JobRunner, { lab, step }: PathStep, grade: ScenarioGrade): Promise<void> {
+    if (this.#results.next?.grade === grade) return;
+    const [failed] = failuresOf([grade]);
+    const show = (failure: FailureDetails | null): void =>
+      this.#update({
+        next: { lab, step, grade, failure: failure && this.#replayable(lab, failure) },
+      });
+    this.#traced = null;
+    if (failed === undefined) return show(null);
+    show(this.#briefly(lab, failed));
+    this.#traced = await this.#describe(runner, lab, failed);
+    if (this.#traced !== null) show(this.#traced.details);
+  }
+
+  #briefly(lab: Lab, failed: Failure): FailureDetails {
+    return briefFailure(failed, lab, this.#results.folder);
+  }
+
+  async #describe(runner: JobRunner, lab: Lab, failed: Failure): Promise<TracedFailure | null> {
+    if (this.#killed.has(failed.scenario.id)) return null;
+    return await this.#do(runner, lab, [describeJob(failed, PICTURED_EVENTS)]).then(
+      ([report]) => describedFailure(this.#briefly(lab, failed), lab, report),
+      ifKilled(() => null),
+    );
+  }
+
+  #explain(runner: JobRunner, lab: Lab, traced: TracedFailure): Promise<readonly string[]> {
+    return this.#do(runner, lab, diagnoseJobs(traced, lab)).then(
+      diagnosisOf,
+      ifKilled(() => []),
+    );
+  }
+
+  /** With `--past` or `--raft own`, only `lab` can play the run again. */
+  #replayable(lab: Lab, failure: FailureDetails): FailureDetails {
+    const options = choiceOptions(this.#results);
+    if (options === '' || kindOf(lab).form === 'module') return failure;
+    const command = `npx raft-lab lab ${lab.id} --test ${failure.scenario.id}${options}`;
+    return { ...failure, replay: `${command} --folder ${shellWord(this.#results.folder)}` };
+  }
+
+  /** Adds the explanation and the picture, and saves a finding of the search as a test. */
+  async #finishReport(runner: JobRunner): Promise<void> {
+    const [{ next, saved, folder }, traced] = [this.#results, this.#traced];
+    if (next?.failure == null || traced === null || doneLabs(this.#results).length > 0) return;
+    const specification = await this.#explain(runner, next.lab, traced);
+    const { keeper, signal } = this.#options;
+    const explained = { ...next.failure, specification };
+    signal.throwIfAborted();
+    const failure = (await keeper?.withPicture(explained, traced.traces)) ?? explained;
+    this.#update({ next: { ...next, failure } });
+    // While other scenarios fail, the search finds the same bugs, and each save would add a file.
+    const isNews = failedOf(next.lab, this.#results).length === 1 && saved.failed.length === 0;
+    signal.throwIfAborted();
+    if (isNews && keeper !== undefined) this.#update({ kept: await keeper.keep(traced, folder) });
+  }
+
+  /** Sends jobs in one message. The student waits for all but the plays, so those go last. */
+  async #do(runner: JobRunner, lab: Lab, jobs: readonly RunJob[]): Promise<readonly JobReport[]> {
+    const [first] = jobs;
+    if (first === undefined) return [];
+    const { past, onOwnRaft = false } = this.#results;
+    const batch = { lab: lab.id, jobs, past, onOwnRaft, privateScripts: privateScriptsOf([lab]) };
+    return await runner.do(batch, first.kind !== 'play');
+  }
+
+  #update(change: Partial<LabResults>): void {
+    if (this.#options.signal.aborted) return;
+    this.#results = { ...this.#results, ...change };
+    this.#options.onResults?.(this.#results);
+  }
+}
+
+/** Returns a handler for `catch` that replaces the output of a killed job. */
+function ifKilled<Output>(instead: (killed: KilledJob) => Output): (error: unknown) => Output {
+  return (error) => {
+    if (!(error instanceof KilledJob)) throw error;
+    return instead(error);
+  };
+}

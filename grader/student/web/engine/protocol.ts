@@ -1,0 +1,18 @@
+/** The messages between the lab page and its workers. */
+import type { SpecSource } from '../../../formal/conformance/spec-query.ts';
+import type { Bundle } from '../../../grade/sandbox/bundle.ts';
+import type { JobBatch } from '../../round/batch.ts';
+import type { SourceFiles } from '../lab-site.ts';
+
+export type WebRequest =
+  /** The first message. */
+  | { readonly kind: 'start'; readonly specification: SpecSource }
+  | { readonly kind: 'compile'; readonly files: SourceFiles }
+  /** Without a bundle, the batch is for the one before. */
+  | { readonly kind: 'jobs'; readonly batch: JobBatch; readonly bundle?: Bundle };
+
+export type WebAnswer =
+  | { readonly kind: 'done'; readonly output: unknown }
+  | { readonly kind: 'alive' }
+  /** The submission cannot be loaded, or the kit has a bug. */
+  | { readonly kind: 'unloadable' | 'fault'; readonly text: string };

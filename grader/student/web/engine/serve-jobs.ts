@@ -1,0 +1,64 @@
+/** The part that the workers for a Raft and for a service share. They compile the student's code, and do jobs on it. */
+import { compiledOnce, type SpecSource } from '../../../formal/conformance/spec-query.ts';
+import { quietly } from '../../../grade/worker/console.ts';
+import type { Loader } from '../../../grade/worker/job-doer.ts';
+import type { Lab } from '../../../run/lab.ts';
+import type { MainFile } from '../../../run/lab-kinds.ts';
+import { SubmissionError } from '../../../run/submission-error.ts';
+import { type BatchDoer, batchDoer } from '../../round/batch.ts';
+import { rememberBuiltIns } from '../../round/built-ins.ts';
+import { compile } from '../compiler/compile.ts';
+import type { WebAnswer, WebRequest } from './protocol.ts';
+
+/** The time between two signs of life, in milliseconds. */
+const SIGN_MS = 500;
+
+let signed = 0;
+
+/** Answers the page's requests for the code that begins at `main`. */
+export function serveJobs(main: MainFile, load: Loader, labs: readonly Lab[]): void {
+  const restoreBuiltIns = rememberBuiltIns();
+  let source: SpecSource | null = null;
+  let doBatch: BatchDoer | null = null;
+  function outputOf(request: WebRequest): unknown {
+    switch (request.kind) {
+      case 'start':
+        source = request.specification;
+        return null;
+      case 'compile':
+        restoreBuiltIns();
+        doBatch = null;
+        return compile(request.files, main);
+      case 'jobs': {
+        const { batch, bundle } = request;
+        if (bundle !== undefined) {
+          restoreBuiltIns();
+          const work = quietly(() => load(bundle, { copied: true }));
+          // A specification keeps every value that it has computed, so each bundle gets a new one.
+          doBatch = batchDoer(work, { labs, specification: compiledOnce(source) });
+        }
+        if (doBatch === null) throw new Error('there is no code yet');
+        return doBatch(batch, alive);
+      }
+    }
+  }
+  addEventListener('message', ({ data }: MessageEvent<WebRequest>) => {
+    try {
+      send({ kind: 'done', output: outputOf(data) });
+    } catch (error) {
+      if (error instanceof SubmissionError) send({ kind: 'unloadable', text: error.message });
+      else send({ kind: 'fault', text: `${error}` });
+    }
+  });
+}
+
+function alive(): void {
+  const now = performance.now();
+  if (now - signed < SIGN_MS) return;
+  signed = now;
+  send({ kind: 'alive' });
+}
+
+function send(answer: WebAnswer): void {
+  postMessage(answer);
+}

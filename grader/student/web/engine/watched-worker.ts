@@ -1,0 +1,174 @@
+/** One worker of the lab page, as the page sees it. It is replaced if it hangs, dies, or works on outdated code. */
+import type { JobReport } from '../../../grade/jobs.ts';
+import type { Bundle } from '../../../grade/sandbox/bundle.ts';
+import { SubmissionError } from '../../../run/submission-error.ts';
+import type { JobBatch } from '../../round/batch.ts';
+import { KilledJob } from '../../round/runner.ts';
+import { LAB_FILES, type SourceFiles } from '../lab-site.ts';
+import { IsolatedWorker, scriptsOf, textAt } from './isolated-worker.ts';
+import type { WebAnswer, WebRequest } from './protocol.ts';
+
+/** The watchdog counts its own ticks, and reads no clock. So a laptop can sleep during a job. */
+const TICK_MS = 250;
+/** The limits of a job, in ticks. A browser does not tell processor time, so they are wider than those of `lab`. */
+const TICKS_MAX = { outdated: 1, unanswered: 20, silent: 40, job: 2_400 } as const;
+/** The time for each attempt to start a worker, in ticks. */
+const START_TICKS = [40, 120, 480];
+
+/** The reason why the watchdog has ended a worker. */
+type WorkerEnd = keyof typeof TICKS_MAX;
+
+type FinalWebAnswer = Exclude<WebAnswer, { kind: 'alive' }>;
+
+let noteStart = (): void => {};
+/** Resolves when the page has all the files that it needs to play. */
+export const firstWorkerStart = new Promise<void>((resolve) => {
+  noteStart = resolve;
+});
+
+/** The program of a worker. It answers each message with a `WebAnswer`. */
+export interface WorkerProgram {
+  readonly address: string;
+  /** True if it gives signs of life, so that silence means an endless loop. */
+  readonly givesSigns: boolean;
+  /** Loads the first message. */
+  start(): Promise<unknown>;
+}
+
+const JOB_PROGRAM: WorkerProgram = {
+  address: LAB_FILES.jobWorker,
+  givesSigns: true,
+  start: async (): Promise<WebRequest> => ({
+    kind: 'start',
+    specification: JSON.parse(await textAt(LAB_FILES.specification)),
+  }),
+};
+
+/** The worker of lab 3 answers the same requests, for `kv.ts`. */
+export const KV_PROGRAM: WorkerProgram = { ...JOB_PROGRAM, address: LAB_FILES.kvWorker };
+
+export class WatchedWorker {
+  readonly #program: WorkerProgram;
+  #worker: IsolatedWorker | null = null;
+  /** The bundle that the worker has loaded. */
+  #bundle: Bundle | null = null;
+
+  constructor(program = JOB_PROGRAM) {
+    this.#program = program;
+  }
+
+  /** @throws SubmissionError if the code does not compile. */
+  async compile(files: SourceFiles, signal: AbortSignal): Promise<Bundle> {
+    this.#bundle = null;
+    try {
+      return (await this.request((): WebRequest => ({ kind: 'compile', files }), signal)) as Bundle;
+    } catch (error) {
+      if (!(error instanceof KilledJob)) throw error;
+      throw new SubmissionError('the code makes the compiler crash.');
+    }
+  }
+
+  /** Returns the reports on a batch. See `JobRunner` for the errors. */
+  async do(batch: JobBatch, bundle: Bundle, signal: AbortSignal): Promise<readonly JobReport[]> {
+    const request = (): WebRequest => {
+      const isLoaded = bundle === this.#bundle;
+      this.#bundle = null;
+      return isLoaded ? { kind: 'jobs', batch } : { kind: 'jobs', batch, bundle };
+    };
+    const output = await this.request(request, signal);
+    this.#bundle = bundle;
+    return output as readonly JobReport[];
+  }
+
+  close(): void {
+    this.#worker?.terminate();
+    this.#worker = null;
+    this.#bundle = null;
+  }
+
+  /** Returns the output of any request. The message is made again for each attempt. */
+  async request(request: () => unknown, signal: AbortSignal): Promise<unknown> {
+    let answer = await this.#ask(request, signal);
+    // Another job may have filled the memory, or the system may have ended the process.
+    if (answer === 'unanswered' && !signal.aborted) answer = await this.#ask(request, signal);
+    signal.throwIfAborted();
+    if (typeof answer === 'string') throw killedFor(answer);
+    if (answer.kind === 'done') return answer.output;
+    throw answer.kind === 'unloadable' ? new SubmissionError(answer.text) : new Error(answer.text);
+  }
+
+  async #ask(request: () => unknown, signal: AbortSignal): Promise<FinalWebAnswer | WorkerEnd> {
+    this.#worker ??= await started(this.#program);
+    noteStart();
+    signal.throwIfAborted();
+    const answer = await answerOf(this.#worker, request(), endsFor(this.#program, signal));
+    if (typeof answer === 'string' || answer.kind === 'fault') this.close();
+    return answer;
+  }
+}
+
+/** Starts a worker. No code of the student runs in it yet, so a failure is not a verdict. */
+async function started({ address, start }: WorkerProgram): Promise<IsolatedWorker> {
+  const [request] = await Promise.all([start(), scriptsOf(address)]);
+  // Workers share a process, so another one can end this one while it starts.
+  for (const limit of START_TICKS) {
+    const worker = new IsolatedWorker(address);
+    const answer = await answerOf(worker, request, ({ job }) => (job > limit ? 'job' : undefined));
+    if (typeof answer !== 'string' && answer.kind === 'done') return worker;
+    worker.terminate();
+    if (typeof answer !== 'string') throw new Error(`a worker cannot start: ${answer.text}`);
+  }
+  throw new Error('a worker cannot start: it does not answer');
+}
+
+/** The ticks since the last answer to a ping, the last sign of life, and the start of the job. */
+type TickCounts = Record<Exclude<WorkerEnd, 'outdated'>, number>;
+
+/** A worker reads no message while it plays. So an outdated job gets one tick to end, and then its worker is replaced. */
+function endsFor(
+  { givesSigns }: WorkerProgram,
+  signal: AbortSignal,
+): (ticks: TickCounts) => WorkerEnd | undefined {
+  let outdated = 0;
+  return (ticks) => {
+    if (signal.aborted) outdated += 1;
+    const counts = { ...ticks, outdated, silent: givesSigns ? ticks.silent : 0 };
+    return (Object.keys(TICKS_MAX) as WorkerEnd[]).find((end) => counts[end] > TICKS_MAX[end]);
+  };
+}
+
+function answerOf(
+  worker: IsolatedWorker,
+  request: unknown,
+  endAt: (ticks: TickCounts) => WorkerEnd | undefined,
+): Promise<FinalWebAnswer | WorkerEnd> {
+  return new Promise((resolve) => {
+    const ticks = { silent: 0, job: 0 };
+    const watchdog = setInterval(() => {
+      worker.ping();
+      ticks.silent += 1;
+      ticks.job += 1;
+      const end = endAt({ ...ticks, unanswered: Math.min(worker.unansweredPings, ticks.silent) });
+      if (end !== undefined) finish(end);
+    }, TICK_MS);
+    function finish(answer: FinalWebAnswer | WorkerEnd): void {
+      clearInterval(watchdog);
+      resolve(answer);
+    }
+    worker.onerror = ({ message }) => finish({ kind: 'fault', text: message });
+    worker.onmessage = ({ data }: { readonly data: WebAnswer }) => {
+      if (data.kind === 'alive') ticks.silent = 0;
+      else finish(data);
+    };
+    worker.postMessage(request);
+  });
+}
+
+function killedFor(end: WorkerEnd): KilledJob {
+  if (end === 'silent') return KilledJob.silent();
+  const text =
+    end === 'job'
+      ? `the scenario takes more than ${(TICKS_MAX.job * TICK_MS) / 60_000} minutes`
+      : 'the submission needs more memory than the browser has, so its process ended twice';
+  return new KilledJob('out of budget', text);
+}

@@ -1,0 +1,27 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { filesOfRelease } from '../../../testing/releases/releases.test-helper.ts';
+import { WorkStore } from './work-store.ts';
+
+it('the work that release 0.4.0 stored in a browser opens whole', () => {
+  const file = filesOfRelease('0.4.0')('lab-page.json');
+  const items = new Map<string, string>(Object.entries(JSON.parse(readFileSync(file, 'utf8'))));
+  const storage = {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: (key: string) => expect.fail(`${key} counts as damaged`),
+  };
+  const store = new WorkStore(() => storage, '/course/');
+  const skeleton = { 'raft.ts': '// raft\n', 'log.ts': '// log\n' };
+  expect(store.work()).toEqual({
+    skeleton,
+    files: { ...skeleton, 'raft.ts': '// mine\n', 'votes.ts': '' },
+  });
+  expect(store.earlier()).toEqual([
+    {
+      time: expect.any(Number),
+      reason: 'Before starting again',
+      files: { ...skeleton, 'log.ts': '// first try\n' },
+    },
+  ]);
+  expect(store.lab()).toBe('2B');
+});

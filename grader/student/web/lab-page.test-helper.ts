@@ -1,0 +1,106 @@
+/** The built lab page on a server, and the steps that a visitor takes on it. */
+import { createServer } from 'node:http';
+import { extname } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { addressOf } from '../../cli/servers/page-server.ts';
+import type { Course } from '../../grade/course/course.ts';
+import { type FileMap, zipped } from '../../publish/handout/files.ts';
+import { labFiles, withServiceWorker } from '../../publish/site/labs.ts';
+import type { SourceFiles } from './lab-site.ts';
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
+};
+/** The site is below a path, as on GitHub Pages. */
+const FOLDER = 'course/raft/';
+
+let built: Promise<FileMap> | null = null;
+
+function builtPage(): Promise<FileMap> {
+  built ??= labFiles().then(withServiceWorker);
+  return built;
+}
+
+export interface LabVisit {
+  readonly page: Page;
+  /** The files that the server has. A test can replace them. */
+  files: FileMap;
+  /** The paths that the browser has asked for. */
+  readonly requested: readonly string[];
+  /** The errors that the page has not caught. */
+  readonly errors: readonly string[];
+  goOffline(): void;
+  close(): Promise<void>;
+}
+
+/**
+ * Opens the page in a new profile, with a server of its own.
+ *
+ * @param cores - The number of cores that the page sees.
+ */
+export async function visitLab(browser: Browser, cores = 2, course?: Course): Promise<LabVisit> {
+  const requested: string[] = [];
+  const errors: string[] = [];
+  const server = createServer(({ url = '' }, response) => {
+    const path = decodeURIComponent(url.slice(FOLDER.length + 1));
+    const content = visit.files.get(path);
+    requested.push(path);
+    const headers = {
+      'content-type': TYPES[extname(path)] ?? 'text/plain',
+      'cache-control': 'no-store',
+    };
+    response.writeHead(content === undefined ? 404 : 200, headers).end(content);
+  });
+  const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
+  context.setDefaultTimeout(240_000);
+  await context.addInitScript(
+    `Object.defineProperty(navigator, 'hardwareConcurrency', { value: ${cores} })`,
+  );
+  const visit: LabVisit = {
+    page: await context.newPage(),
+    files: await (course === undefined ? builtPage() : labFiles(course).then(withServiceWorker)),
+    requested,
+    errors,
+    goOffline: () => server.close().closeAllConnections(),
+    async close() {
+      await context.close();
+      visit.goOffline();
+    },
+  };
+  visit.page.on('pageerror', ({ message }) => errors.push(message));
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  await visit.page.goto(`${addressOf(server)}${FOLDER}lab.html`);
+  return visit;
+}
+
+/** Waits for the end of the round, and returns the lab's points. */
+export async function pointsOn(page: Page): Promise<number> {
+  return Number(await page.locator('[data-points]').getAttribute('data-points'));
+}
+
+/** Loads files as a zip, which starts a round. */
+export async function loadRaft(page: Page, files: SourceFiles, name = 'raft.zip'): Promise<void> {
+  const buffer = Buffer.from(zipped(new Map(Object.entries(files))));
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name, mimeType: 'application/zip', buffer });
+  await page.getByText(`files from ${name}`).waitFor();
+}
+
+/** Replaces the text of a file in the editor. */
+export async function typeFile(page: Page, path: string, text: string): Promise<void> {
+  await page.getByRole('tab', { name: path, exact: true }).click();
+  await page.locator('.cm-content').click();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.insertText(text);
+}
+
+export async function downloadWork(page: Page, path: string): Promise<void> {
+  await page.getByRole('button', { name: 'My work' }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: /^Download/ }).click();
+  await (await download).saveAs(path);
+}

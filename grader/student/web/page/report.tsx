@@ -1,0 +1,160 @@
+/** A scenario that has not passed: its verdict, the report of a failure, its picture and its hints. */
+import { useSignal } from '@preact/signals';
+import { useEffect, useMemo } from 'preact/hooks';
+import type { ScenarioGrade } from '../../../run/points.ts';
+import { type FailureDetails, failureText } from '../../../run/report/failure-text.ts';
+import { capitalized } from '../../../run/report/words.ts';
+import type { Flight } from '../../../viewer/recorder/flight.ts';
+import { LinkedText } from './linked-text.tsx';
+import { ViewerDialog } from './viewer-dialog.tsx';
+import type { BenchProps } from './workbench.ts';
+
+interface ReportProps extends BenchProps {
+  readonly grade: ScenarioGrade;
+  /** `null` if there is no failed run, or until it is described. */
+  readonly failure: FailureDetails | null;
+  readonly flight: Flight | null;
+}
+
+export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
+  const { id, title, verdict } = grade;
+  const hints = useSignal<readonly (readonly string[])[]>([]);
+  const hasMoreHints = useSignal(true);
+  const addHint = async (): Promise<void> => {
+    const [{ hintsFor }, { optionalHints }] = await Promise.all([
+      import('../../round/hints.ts'),
+      import('../../../../labs/hints/optional.ts'),
+    ]);
+    const stages = hintsFor(id, () => 'the handout', bench.course, optionalHints);
+    hints.value = stages.slice(0, hints.value.length + 1);
+    hasMoreHints.value = hints.value.length < stages.length;
+  };
+  const { rule = null } = failure?.run ?? {};
+  return (
+    <>
+      <div class="headline">
+        <div>
+          <Verdict bench={bench} grade={grade} failure={failure} />
+          <p class="quiet">
+            Scenario {id}: {title}
+          </p>
+        </div>
+        <div class="buttons">
+          {flight !== null && <PictureButton flight={flight} />}
+
+          <button
+            type="button"
+            disabled={!hasMoreHints.value}
+            onClick={() => addHint().catch(() => bench.reportOffline('The hint'))}
+          >
+            {hints.value.length === 0 ? 'Hint' : 'Next hint'}
+          </button>
+        </div>
+      </div>
+      {hints.value
+        .map((stage) => <HintStage key={stage[0]} bench={bench} stage={stage} />)
+        .reverse()}
+      {verdict === 'not written yet' && (
+        <p>
+          {bench.tla.value === null ? (
+            <>
+              Replace its call of <code>notWrittenYet</code> with your code, and run it. The comment
+              above the function says what it must do.
+            </>
+          ) : (
+            <>
+              Replace its <code>NotWrittenYet</code> with a formula, and run it. The comment above
+              it says what it must compute.
+            </>
+          )}
+        </p>
+      )}
+      {rule !== null && (
+        <p>
+          <b>Rule broken:</b> {rule.sentence}{' '}
+          <small>
+            <LinkedText bench={bench} text={rule.paper} />
+          </small>
+        </p>
+      )}
+      {failure !== null && <Details bench={bench} failure={failure} />}
+    </>
+  );
+}
+
+/** The report of a scenario that the student has chosen. The grader describes it only now. */
+export function PickedReport({ bench, grade }: Pick<ReportProps, 'bench' | 'grade'>) {
+  const described = useSignal<Pick<ReportProps, 'failure' | 'flight'> | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    described.value = null;
+    void bench.grader.report(grade.id).then((report) => {
+      if (isWanted) described.value = report;
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [bench, grade, described]);
+  const { failure = null, flight = null } = described.value ?? {};
+  return <ScenarioReport bench={bench} grade={grade} failure={failure} flight={flight} />;
+}
+
+function Verdict({ bench, grade, failure }: Omit<ReportProps, 'flight'>) {
+  const run = failure?.run ?? grade.violation ?? grade.failure;
+  if (run === null) return null;
+  const text = <LinkedText bench={bench} text={run.text} />;
+  if (run.verdict === 'not written yet') return <h2>Next, write {text}</h2>;
+  return (
+    <h2 class="failed">
+      ✗ {capitalized(run.verdict)}: {text}
+    </h2>
+  );
+}
+
+/** The report of the terminal, without its heading and its command. */
+function Details({ bench, failure }: BenchProps & { readonly failure: FailureDetails }) {
+  const lines = failureText({ ...failure, replay: null }).filter(
+    (line) => !/^(Rule broken|Verdict): /.test(line),
+  );
+  return (
+    <div class="details">
+      {lines.map((line, at) => (
+        <p key={at} class={line.startsWith(' ') ? 'fixed' : ''}>
+          <LinkedText bench={bench} text={line} />
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function HintStage({ bench, stage }: BenchProps & { readonly stage: readonly string[] }) {
+  const [heading, ...paragraphs] = stage.filter((text) => !text.includes('npx raft-lab'));
+  return (
+    <div class="hint">
+      <h3>{heading}</h3>
+      {paragraphs.map((text) => (
+        <p key={text}>
+          <LinkedText bench={bench} text={text} />
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function PictureButton({ flight }: { readonly flight: Flight }) {
+  const isOpen = useSignal(false);
+  const content = useMemo(() => ({ flight }), [flight]);
+  const toggle = (): void => {
+    isOpen.value = !isOpen.value;
+  };
+  return (
+    <>
+      <button type="button" class="primary" onClick={toggle}>
+        See the run
+      </button>
+      {isOpen.value && (
+        <ViewerDialog title="The failed run" content={content} isOpen onClose={toggle} />
+      )}
+    </>
+  );
+}

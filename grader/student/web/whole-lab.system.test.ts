@@ -1,0 +1,360 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { execa } from 'execa';
+import { strFromU8, unzipSync } from 'fflate';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { labs } from '../../../labs/index.ts';
+import { openBrowser } from '../../cli/common/browser.ts';
+import { doerOn, runnerOn } from '../../cli/lab/runner.test-helper.ts';
+import type { JobReport } from '../../grade/jobs.ts';
+import { loadSubmission } from '../../grade/local/load-submission.ts';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { describeJob } from '../../grade/scenario-jobs.ts';
+import { MISTAKES, studentRaft } from '../../mutants/student.test-helper.ts';
+import { KIT, kitText } from '../../publish/handout/kit-files.ts';
+import { withServiceWorker } from '../../publish/site/labs.ts';
+import type { Grade } from '../../run/points.ts';
+import { brokenRules, withBrowser } from '../../testing/browser.test-helper.ts';
+import { LONG_MS } from '../../testing/exam.test-helper.ts';
+import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
+import type { JobBatch } from '../round/batch.ts';
+import { labGradeOf } from '../round/results.ts';
+import { LabRound } from '../round/round.ts';
+import type { WebAnswer, WebRequest } from './engine/protocol.ts';
+import { filesWhere, isOfService } from './files/file-names.ts';
+import {
+  downloadWork,
+  type LabVisit,
+  loadRaft,
+  pointsOn,
+  typeFile,
+  visitLab,
+} from './lab-page.test-helper.ts';
+import { LAB_FILES, type SourceFiles } from './lab-site.ts';
+import { filesIn, SITE } from './site.test-helper.ts';
+
+/** A solution of step 1 of lab 2A: the body of each stub, by its file and its name. */
+const STEP_1 = [
+  [
+    'restart.ts',
+    'restart',
+    `return {
+      state: {
+        currentTerm: 0, votedFor: null, log: [], snapshot: null, role: 'follower', leaderId: null,
+        commitIndex: 0, lastApplied: 0, votesGranted: [], nextIndex: {}, matchIndex: {},
+      },
+      effects: [{ type: 'setTimer', timer: 'election', ms: 150 + 150 * _env.random() }],
+    };`,
+  ],
+  [
+    'election.ts',
+    'electionTimeout',
+    `const { id } = _env;
+    return {
+      state: { ..._state, currentTerm: _state.currentTerm + 1, votedFor: id, role: 'leader', leaderId: id },
+      effects: [{ type: 'setTimer', timer: 'heartbeat', ms: 50 }],
+    };`,
+  ],
+  [
+    'replication.ts',
+    'heartbeatTimeout',
+    "return { state: _state, effects: [{ type: 'setTimer', timer: 'heartbeat', ms: 50 }] };",
+  ],
+] as const;
+
+/** The grade that `class grade` gives to the page's download. */
+async function gradeOfDownload(page: Page, options: readonly string[]): Promise<Grade> {
+  const cwd = temporaryFolder();
+  await downloadWork(page, join(cwd, 'class/ada.zip'));
+  const command = [join(KIT, 'grader/cli/raft-lab.mjs'), 'class', 'grade', 'class'];
+  await execa(process.execPath, [...command, ...options], {
+    cwd,
+    env: { RAFT_LAB_SALT: undefined },
+  });
+  return JSON.parse(await readFile(join(cwd, 'results/submissions/ada/result.json'), 'utf8'));
+}
+
+/** Gives jobs to the worker that the page has, and returns their outputs. */
+function outputsOfWorker(
+  page: Page,
+  files: SourceFiles,
+  jobs: readonly JobBatch[],
+): Promise<unknown[]> {
+  const input = {
+    files: { ...files, ...SITE.contract },
+    jobs: jobs as object[],
+    addresses: LAB_FILES,
+  };
+  return page.evaluate(async ({ files, jobs, addresses }) => {
+    const worker = new Worker(addresses.jobWorker, { type: 'module' });
+    const ask = (request: WebRequest): Promise<never> =>
+      new Promise((resolve, reject) => {
+        worker.onmessage = ({ data }: MessageEvent<WebAnswer>) => {
+          if (data.kind === 'done') resolve(data.output as never);
+          else if (data.kind !== 'alive') reject(new Error(data.text));
+        };
+        worker.postMessage(request);
+      });
+    await ask({
+      kind: 'start',
+      specification: await (await fetch(addresses.specification)).json(),
+    });
+    const bundle = await ask({ kind: 'compile', files });
+    const outputs: unknown[] = [];
+    for (const batch of jobs as JobBatch[])
+      outputs.push(await ask({ kind: 'jobs', batch, ...(outputs.length === 0 ? { bundle } : {}) }));
+    return outputs;
+  }, input);
+}
+
+/** A description of the first run, which has its hash. */
+function hashBatch(lab: string, scenario: string): JobBatch {
+  return { lab, jobs: [{ kind: 'describe', scenario, seed: 1, traceUpTo: 0 }] };
+}
+
+function hashIn([report]: readonly JobReport[]): string {
+  return report?.kind === 'described' ? report.hash : expect.fail();
+}
+
+withBrowser('the labs in a browser', () => {
+  describe('the lab page', () => {
+    let browser: Browser;
+    beforeAll(async () => {
+      browser = await openBrowser();
+    });
+    afterAll(() => browser.close());
+
+    async function visit(): Promise<LabVisit> {
+      const visited = await visitLab(browser);
+      onTestFinished(async () => {
+        await visited.close();
+        expect(visited.errors).toEqual([]);
+      });
+      return visited;
+    }
+
+    it('passes a typed step offline, has it after a reload, and downloads it for class grade', async () => {
+      const { page, goOffline } = await visit();
+      await page.locator('[data-offline="ready"]').waitFor();
+      goOffline();
+      await page.reload();
+      expect(await pointsOn(page)).toBe(0);
+      for (const [path, name, body] of STEP_1) {
+        const stub = `return notWrittenYet('${name}', '2A');`;
+        await typeFile(page, path, SITE.skeleton[path]?.replace(stub, body) ?? '');
+      }
+      await page.keyboard.press('Control+Enter');
+      const passed = page.locator('[data-scenario="2A.6"][data-verdict="passed"]');
+      await passed.waitFor();
+      await page.reload();
+      await page.getByRole('tab', { name: 'restart.ts', exact: true }).click();
+      expect(await page.locator('.cm-content').textContent()).toContain(
+        '150 + 150 * _env.random()',
+      );
+      await page.getByRole('tab', { name: 'Scenarios' }).click();
+      await passed.waitFor();
+      const points = await pointsOn(page);
+      expect(points).toBeGreaterThan(0);
+      expect((await gradeOfDownload(page, ['--lab', '2A'])).labs[0]?.earned).toBe(points);
+    });
+
+    it('does lab 2S offline, beside work that an earlier page has stored', async () => {
+      const { page, goOffline } = await visit();
+      const result = page.getByRole('region', { name: 'Result' });
+      const button = (name: string) => page.getByRole('button', { name, exact: true });
+      await page.locator('[data-offline="ready"]').waitFor();
+      const files = { ...SITE.skeleton, 'log.ts': '// mine' };
+      await page.evaluate(
+        (work) => localStorage.setItem('raft-lab:/course/raft/:work', work),
+        JSON.stringify({ version: 1, files, skeleton: SITE.skeleton }),
+      );
+      goOffline();
+      await page.getByRole('combobox', { name: 'Lab' }).selectOption('2S');
+      await page.reload();
+      await result.getByRole('heading', { name: 'Next, write IsQuorum' }).waitFor();
+      expect(await pointsOn(page)).toBe(0);
+      expect(await page.locator('.notices').textContent()).toBe('');
+
+      await page.getByRole('tab', { name: 'Toy.tla' }).click();
+      await page.keyboard.press('Control+Enter');
+      await result.getByText('sold = <<"ada", "bob">>').waitFor();
+      await typeFile(
+        page,
+        'Calculator.tla',
+        '---- MODULE Calculator ----\nEXTENDS TLC\nASSUME PrintT("<b>")\n====',
+      );
+      await page.keyboard.press('Control+Enter');
+      await result.getByText('"<b>"').waitFor();
+
+      const module = (await kitText('skeleton/Specify.tla'))
+        .replace(
+          /(?<=^IsQuorum.*)NotWrittenYet/m,
+          '2 * Cardinality(supporters \\cap servers) > Cardinality(servers)',
+        )
+        .replace(/(?<=^VoteFree.*)NotWrittenYet/m, 'TRUE')
+        .replace(/(?<=^DiffersByOne.*)NotWrittenYet/m, 'old != new');
+      await typeFile(page, 'Specify.tla', module);
+      await button('1 error').waitFor();
+      await page.keyboard.press('Control+Enter');
+      await result.getByText(/s\.votedFor += s\d/).waitFor();
+      expect(await pointsOn(page)).toBe(4);
+      await button('Hint').click();
+      await button('Next hint').click();
+      await page.locator('.hint').getByRole('link', { name: 'VoteFree' }).click();
+      await page.locator('.cm-activeLine', { hasText: 'VoteFree(s, m) == TRUE' }).waitFor();
+      await page.setViewportSize({ width: 390, height: 800 });
+      await page.emulateMedia({ colorScheme: 'dark' });
+      expect(await brokenRules(page)).toEqual([]);
+      await button('Result').click();
+      await button('See the run').click();
+      await page.frameLocator('dialog iframe').getByText('votes for s2').waitFor();
+      await page.keyboard.press('Escape');
+
+      const zip = join(temporaryFolder(), 'raft.zip');
+      await downloadWork(page, zip);
+      const entries = Object.entries(unzipSync(await readFile(zip)));
+      expect(Object.fromEntries(entries.map(([path, bytes]) => [path, strFromU8(bytes)]))).toEqual({
+        ...files,
+        ...SITE.contract,
+        'Specify.tla': module,
+      });
+    });
+
+    it('plays lab 3 offline, draws an impossible reply, and downloads the service', async () => {
+      const { page, goOffline } = await visit();
+      await page.locator('[data-offline="ready"]').waitFor();
+      goOffline();
+      await page.getByRole('combobox', { name: 'Lab' }).selectOption('3A');
+      await page.getByRole('heading', { name: /^Next, write/ }).waitFor();
+      await page.getByRole('tab', { name: 'kv.ts', exact: true }).waitFor();
+      expect(await page.getByRole('tab', { name: 'raft.ts', exact: true }).count()).toBe(0);
+
+      const files = filesWhere(await filesIn(join(KIT, 'reference')), isOfService);
+      await loadRaft(page, files);
+      expect(await pointsOn(page)).toBe(100);
+      const effects = files['service/effects.ts'] ?? '';
+      const wrong = effects.replace("type: 'return', output", "type: 'return', output: 7");
+      expect(wrong).not.toBe(effects);
+      await typeFile(page, 'service/effects.ts', wrong);
+      await page.keyboard.press('ControlOrMeta+Enter');
+      await page.getByRole('button', { name: 'See the run' }).click();
+      const picture = page.frameLocator('dialog[open] iframe');
+      await picture.locator('.call.failed', { hasText: '→ 7' }).waitFor();
+      await page.keyboard.press('Escape');
+
+      const zip = join(temporaryFolder(), 'raft.zip');
+      await downloadWork(page, zip);
+      const paths = Object.keys(unzipSync(await readFile(zip)));
+      expect(paths).toEqual(expect.arrayContaining(['raft.ts', ...Object.keys(files)]));
+    });
+
+    it('loads at most 600 KB before types, and picks up a newer site', async () => {
+      const visited = await visit();
+      const { page, files } = visited;
+      // The service worker fetches all files in the background. The page and its workers need only these.
+      await pointsOn(page);
+      const loaded = await page.evaluate(() =>
+        performance.getEntriesByType('resource').map(({ name }) => name),
+      );
+      const paths = [...files.keys()].filter((path) =>
+        loaded.some((url) => url.endsWith(`/${path}`)),
+      );
+      const types: readonly string[] = [LAB_FILES.libraries, LAB_FILES.typesWorker];
+      const sizes = [LAB_FILES.page, LAB_FILES.serviceWorker, ...paths]
+        .filter((path) => !types.includes(path))
+        .map((path) => gzipSync(files.get(path) ?? '').length);
+      expect(paths).toEqual(expect.arrayContaining([LAB_FILES.jobWorker, LAB_FILES.specification]));
+      for (const later of [LAB_FILES.tlaWorker, LAB_FILES.kvWorker, LAB_FILES.kvSkeleton]) {
+        expect(paths).not.toContain(later);
+      }
+      const total = sizes.reduce((sum, size) => sum + size);
+      console.info(`The lab page loads ${Math.ceil(total / 1_000)} KB before types.`);
+      expect(total).toBeLessThanOrEqual(600_000);
+
+      await page.locator('[data-offline="ready"]').waitFor();
+      await typeFile(page, 'log.ts', '// mine');
+      const data = `${files.get(LAB_FILES.data)}`.replace('// Hours:', '// Hours spent:');
+      const { [LAB_FILES.serviceWorker]: _, ...others } = Object.fromEntries(files);
+      visited.files = await withServiceWorker(
+        new Map(Object.entries({ ...others, [LAB_FILES.data]: data })),
+      );
+      await page.reload();
+      await page.getByText('newer version of this page').waitFor();
+      visited.goOffline();
+      await page.reload();
+      await page
+        .getByText('The skeleton has changed since your last visit. Updated: raft.ts.')
+        .waitFor();
+      await page.getByRole('tab', { name: 'log.ts', exact: true }).click();
+      expect(await page.locator('.cm-content').textContent()).toBe('// mine');
+    });
+
+    it('gives the reference the points of class grade, and the run hashes of Node.js', {
+      timeout: LONG_MS,
+    }, async () => {
+      const { page } = await visit();
+      const folder = join(KIT, 'reference');
+      const files = await filesIn(folder);
+      await loadRaft(page, files);
+      const points: number[] = [];
+      for (const { id } of labs) {
+        await page.getByRole('combobox', { name: 'Lab' }).selectOption(id);
+        await page.waitForFunction((start) => document.title.startsWith(start), `Lab ${id}`);
+        await page.getByRole('heading', { name: `Lab ${id} is done` }).waitFor();
+        points.push(await pointsOn(page));
+      }
+      expect(points).toEqual(labs.map(() => 100));
+      // The suites of `labs/` show that the reference has all points in Node.js. The last lab needs all files.
+      const graded = await gradeOfDownload(page, ['--lab', labs.at(-1)?.id ?? '', '--seeds', '1']);
+      expect(graded.labs.map(({ earned }) => earned)).toEqual([100]);
+
+      // A search that finds nothing has no run to hash. The next test compares one that finds a failure.
+      const jobs = labs.flatMap((lab) =>
+        lab.scenarios
+          .filter(({ search }) => search === undefined)
+          .map(({ id }) => hashBatch(lab.id, id)),
+      );
+      const inBrowser = outputsOfWorker(page, files, jobs);
+      const doBatch = doerOn(await loadSubmission(folder));
+      const inNode = jobs.map((batch) => doBatch(batch));
+      expect(await inBrowser).toEqual(inNode);
+      expect(new Set(inNode.map(hashIn)).size).toBe(jobs.length);
+    });
+
+    it('gives a wrong Raft the points and the report of lab', async () => {
+      const { page } = await visit();
+      const { replace } = MISTAKES.global;
+      const printing = "console.log('reply', { votes: [...seen], of: new Map([[1, 2]]) });";
+      const folder = await studentRaft({ ...MISTAKES.global, replace: `${printing} ${replace}` });
+      const [lab = expect.fail(), files] = [labs[0], await filesIn(folder)];
+      await loadRaft(page, files);
+      const { signal } = new AbortController();
+      const submission = { ...(await loadSubmission(folder)), folder: 'skeleton' };
+      const workers = { open: async () => runnerOn(submission, signal) };
+      const round = new LabRound(
+        { labs: [lab], earlier: [], folder, isWhole: true, past: [] },
+        { workers, signal },
+      );
+      await round.play();
+      expect(await pointsOn(page)).toBe(labGradeOf(lab, round.results).earned);
+      const { scenario, run, code = [] } = round.results.next?.failure ?? expect.fail();
+      expect(await page.getByRole('region', { name: 'Result' }).textContent()).toContain(run.text);
+      const input = { scenario, result: scenario.failure ?? expect.fail() };
+      const job = { lab: lab.id, jobs: [describeJob(input, PICTURED_EVENTS)] };
+      const inNode = doerOn(submission)(job);
+      const search = lab.scenarios.find((one) => one.search !== undefined)?.id ?? expect.fail();
+      const finding = hashBatch(lab.id, search);
+      expect(round.results.grades.get(search)?.verdict).not.toBe('passed');
+      expect(await outputsOfWorker(page, files, [job, finding])).toEqual([
+        inNode,
+        doerOn(submission)(finding),
+      ]);
+      expect(code[0]).toContain('State outside the state: `seen` (election.ts:');
+      expect(inNode[0]?.kind === 'described' && inNode[0].steps.join()).toContain(
+        'of: Map(1) { 1 => 2 }',
+      );
+    });
+  });
+});

@@ -1,0 +1,41 @@
+/** Chromium for tests. */
+import axe from 'axe-core';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import { findBrowser } from '../cli/common/browser.ts';
+
+/**
+ * Defines tests that need a browser. If there is none, prints a warning so that nobody assumes they passed.
+ *
+ * @param what - The feature that goes untested without a browser.
+ */
+export function withBrowser(what: string, defineTests: () => void): void {
+  if (findBrowser() !== undefined) defineTests();
+  else console.warn(`\n*** NOT CHECKED: ${what}. Install Chromium. ***\n`);
+}
+
+/** Opens a page that waits up to ten minutes for each step, which is enough for a busy machine. */
+export async function openPage(
+  browser: Browser,
+  options: BrowserContextOptions = {},
+): Promise<Page> {
+  const page = await browser.newPage(options);
+  page.setDefaultTimeout(240_000);
+  return page;
+}
+
+/** The accessibility rules that a page or its frames break. The page must ignore its content security policy. */
+export async function brokenRules(page: Page): Promise<readonly string[]> {
+  for (const frame of page.frames()) await frame.evaluate(axe.source);
+  const { violations }: axe.AxeResults = await page.evaluate('axe.run()');
+  return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
+}
+
+/** Runs {@link brokenRules} in both colour schemes. */
+export async function brokenRulesInLightAndDark(page: Page): Promise<readonly string[]> {
+  const broken: string[] = [];
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    broken.push(...(await brokenRules(page)));
+  }
+  return broken;
+}

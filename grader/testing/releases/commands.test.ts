@@ -1,0 +1,84 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { describe, expect, it } from 'vitest';
+import { inCurrentSpelling } from '../../cli/aliases.ts';
+import { emptyProgram } from '../../cli/command-line.ts';
+import { addGrade } from '../../cli/grade.ts';
+import { ROOT } from '../../cli/places.ts';
+import { raftLab as program } from '../../cli/raft-lab.ts';
+import { inventoryOf, RELEASES } from './releases.test-helper.ts';
+
+const kit: { scripts: Record<string, string> } = JSON.parse(
+  readFileSync(join(ROOT, 'package.json'), 'utf8'),
+);
+const { scripts } = kit;
+
+/** Parses a command line without running it. Returns the words that the command does not accept. */
+function refusedIn(line: string): readonly string[] {
+  const root = program();
+  let command: CommandUnknownOpts = root;
+  let words = inCurrentSpelling(root, line.split(' ')).args;
+  for (;;) {
+    const below = command.commands.find((one) => one.name() === words[0]);
+    if (below === undefined) break;
+    [command, words] = [below, words.slice(1)];
+  }
+  const { operands, unknown } = command.parseOptions([...words]);
+  const { registeredArguments: accepted } = command;
+  const surplus = accepted.at(-1)?.variadic ? [] : operands.slice(accepted.length);
+  return [...surplus, ...unknown];
+}
+
+describe.each(RELEASES)('release %s', (version) => {
+  const inventory = inventoryOf(version);
+
+  it('keeps its npm scripts, and they start the commands of the same names', () => {
+    expect(inventory.scripts.filter((name) => scripts[name] === undefined)).toEqual([]);
+    for (const name of inventory.scripts.filter((one) => one in inventory.commands)) {
+      expect(scripts[name]).toBe(`node grader/cli/raft-lab.mjs ${name}`);
+    }
+  });
+
+  it.each(Object.entries(inventory.commands))('keeps the command %s', (name, offered) => {
+    const flags = offered.filter((one) => one.startsWith('--'));
+    const start = [name, ...offered.filter((one) => !flags.includes(one))].join(' ');
+    const lines = [start, ...flags.map((flag) => `${start} ${flag}`)];
+    expect(lines.filter((line) => refusedIn(line).length > 0)).toEqual([]);
+  });
+});
+
+it('the package keeps the command, the exports and the library of 0.4.0', () => {
+  const { bin, exports, library } = inventoryOf('0.4.0').package ?? expect.fail('no package');
+  const { entryPoints } = JSON.parse(readFileSync(join(ROOT, 'typedoc.json'), 'utf8'));
+  expect(kit).toMatchObject({ bin, exports });
+  expect(entryPoints).toEqual(expect.arrayContaining([...library]));
+});
+
+it('a command, an argument or a flag that does not exist is noticed', () => {
+  expect(refusedIn('examine')).toEqual(['examine']);
+  expect(refusedIn('compare a b c')).toEqual(['c']);
+  expect(refusedIn('exam --hard')).toEqual(['--hard']);
+});
+
+it.each([
+  ['grade ada --json a.json', 'grade ada --json a.json'],
+  ['grade all --out=r --failures 2 --audience=staff --resume', 'class grade all --out=r --resume'],
+  ['regrade r all --only latest', 'class regrade --whole-class r all --only latest'],
+  ['gradebook --submitted t.csv r', 'class gradebook --submitted=t.csv r'],
+  ['handout --out o', 'kit students --with 2T --out o'],
+  ['handout --no-lab2t --out o', 'kit students --out o'],
+  ['test-lab --jobs 2', 'lab 2T --jobs 2'],
+  ['test-lab --panel p.json mine.ts', 'lab 2T --subjects p.json --file mine.ts'],
+  ['test-lab .', 'lab 2T --file scenarios.ts'],
+  ['ui 2A', 'lab --ui 2A'],
+])('%s means %s', (old, now) => {
+  expect(inCurrentSpelling(program(), old.split(' ')).args.join(' ')).toBe(now);
+});
+
+it('an alias does not apply in a program that lacks its target', () => {
+  const small = emptyProgram();
+  addGrade(small);
+  const args = ['grade', 'all', '--out', 'results'];
+  expect(inCurrentSpelling(small, args)).toEqual({ args, exitCodes: {} });
+});

@@ -1,0 +1,167 @@
+import { appendFileSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { describe, expect, it } from 'vitest';
+import { formatsOfMany, formatsOfOne } from '../../class/formats/index.ts';
+import { readResults } from '../../class/formats/read-results.ts';
+import { context } from '../../class/formats/samples.test-helper.ts';
+import { ROOT } from '../../cli/places.ts';
+import { raftLab } from '../../cli/run.test-helper.ts';
+import { resultsText } from '../../run/report/results.ts';
+import { readSchedule, scheduleText } from '../../run/search/file.ts';
+import { readTrace } from '../../trace/file.ts';
+import { filesOfRelease } from './releases.test-helper.ts';
+
+const text = (path: string): string => readFileSync(path, 'utf8');
+
+/** The cells of a table that has no quotes, in the column with this heading. */
+function column(table: string, heading: string): readonly string[] {
+  const [head = [], ...rows] = table
+    .trim()
+    .split(/\r?\n/)
+    .map((line) => line.split(','));
+  return rows.map((row) => row[head.indexOf(heading)] ?? '');
+}
+
+/** The content of all files below a folder. */
+function contentOf(folder: string): ReadonlyMap<string, string> {
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  const files = names.filter((name) => statSync(join(folder, name)).isFile());
+  return new Map(files.map((name) => [name, readFileSync(join(folder, name), 'base64')]));
+}
+
+describe.each([
+  { version: '0.1.0', bob: 53, why: '85 points, minus 32: 2A.3 broke a safety rule.' },
+  { version: '0.3.2', bob: 70, why: '86 points, capped at 70: 2A.3 broke a safety rule.' },
+  { version: '0.4.0', bob: 70, why: '79 points, capped at 70: 2A.3 broke a safety rule.' },
+])('the files of release $version', ({ version, bob, why }) => {
+  const at = filesOfRelease(version);
+  const earned = ['100', `${bob}`, '0'];
+  const regrade = ['--salt', 'pepper', '--traces', '1', '--out'];
+
+  it('results keep every field, and can be written as version 2', () => {
+    const stored: object = JSON.parse(text(at('grade.json')));
+    const results = readResults(text(at('grade.json')));
+    expect(results).toMatchObject({ node: null, ...stored, version: 2, earned: bob });
+    expect(readResults(resultsText(results))).toEqual(results);
+  });
+
+  it('results are converted to every format', () => {
+    const results = readResults(text(at('grade.json')));
+    for (const format of formatsOfOne.values()) expect(format(results, context)).not.toBe('');
+    for (const format of formatsOfMany.values()) {
+      expect(format([results], context)).toContain(`,${bob}`);
+    }
+  });
+
+  it.each(['student', 'after', 'staff'])('convert keeps the points for %s', async (audience) => {
+    const file = at('results/submissions/bob/result.json');
+    const to = async (format: string): Promise<string> =>
+      (await raftLab('convert', file, '--to', format, '--audience', audience)).text;
+    expect(JSON.parse(await to('gradescope')).score).toBe(bob);
+    // Before the due date, a student does not learn which hidden scenario failed.
+    expect((await to('prairielearn')).includes(why)).toBe(audience !== 'student');
+    expect(JSON.parse(await to('prairielearn')).score).toBe(bob / 100);
+    // The reporter of GitHub Classroom adds up the tests.
+    const { tests }: { tests: { score: number }[] } = JSON.parse(
+      atob(await to('github-classroom')),
+    );
+    expect(tests.reduce((sum, { score }) => sum + score, 0)).toBe(bob);
+  });
+
+  it('the gradebook has the same points after late days', async () => {
+    const late = ['--late', at('policy.json'), '--due', '2026-11-30T23:59:00+01:00'];
+    const now = await raftLab('gradebook', ...late, '--submitted', at('times.csv'), at('results'));
+    const table = now.text.slice(now.text.indexOf('submission,'));
+    expect(column(table, 'counts')).toEqual(column(text(at('gradebook.csv')), 'counts'));
+    expect(now.code).toBe(0);
+  });
+
+  it('a report changes no submission, and merged shards have the same grades', async () => {
+    const before = contentOf(at('results/submissions'));
+    const report = await raftLab('class', 'report', at('results'), '--earlier', at('part-1'));
+    expect(report.code).toBe(0);
+    expect(column(text(at('results/grades.csv')), 'earned')).toEqual(earned);
+    expect(text(at('results/report.html'))).toContain('because 2A.3 broke a safety rule');
+    expect(contentOf(at('results/submissions'))).toEqual(before);
+    await raftLab('merge', at('part-1'), at('part-2'), '--out', at('merged'));
+    expect(contentOf(at('merged/submissions'))).toEqual(before);
+    expect(await raftLab('compare', at('results'), at('merged'))).toEqual({
+      code: 0,
+      text: 'Unchanged grades: 3. Changed: 0.\n',
+    });
+  });
+
+  it('a trace is read', () => {
+    expect(readTrace(text(at('trace.jsonl'))).run).toMatchObject({ scenario: '2A.11', seed: 1 });
+  });
+
+  it('a trace is replayed and explained', async () => {
+    const run = (...args: string[]) =>
+      execa(process.execPath, [join(ROOT, 'grader/cli/raft-lab.mjs'), ...args], { reject: false });
+    const traces = at('results/submissions/bob/traces');
+    for (const trace of [
+      at('trace.jsonl'),
+      ...readdirSync(traces).map((one) => join(traces, one)),
+    ]) {
+      expect(await run('replay', trace, at('submissions/ada'))).toMatchObject({
+        exitCode: 1,
+        stderr: '',
+      });
+      expect(await run('explain', trace)).toMatchObject({ exitCode: 1, stderr: '' });
+    }
+  });
+
+  it('a regrade keeps the grades of unchanged submissions', async () => {
+    const args = [at('results'), at('submissions'), '--only', 'latest', ...regrade, at('same')];
+    const { code, text: printed } = await raftLab('regrade', ...args);
+    expect(printed).toContain('Unchanged grades: 3. Changed: 0.');
+    expect(text(at('same/submissions/ada/result.json'))).toBe(
+      text(at('results/submissions/ada/result.json')),
+    );
+    expect(code).toBe(0);
+    expect((await raftLab('regrade', ...args, '--resume')).code).toBe(0);
+  });
+
+  it('a regrade grades a changed submission, and keeps absent ones', async () => {
+    const own = filesOfRelease(version);
+    rmSync(own('submissions/bob.zip'));
+    appendFileSync(own('submissions/ada/raft.ts'), '// Changed.\n');
+    const args = [own('results'), own('submissions'), '--only', 'failed', ...regrade, own('new')];
+    await raftLab('class', 'regrade', ...args);
+    const results = (id: string) => readResults(text(own(`new/submissions/${id}/result.json`)));
+    expect(results('ada').node).toBe(process.version);
+    expect(results('ada')).toMatchObject({ earned: 100, points: 100 });
+    expect(results('bob').earned).toBe(bob);
+  });
+
+  it('--resume refuses, and changes nothing', async () => {
+    const before = contentOf(at('results'));
+    const args = [at('submissions'), '--lab', '2A', '--seeds', '1', ...regrade, at('results')];
+    const { code, text: printed } = await raftLab('grade', ...args, '--resume');
+    expect(printed).toContain(`${at('results')} was graded with`);
+    expect(code).toBe(2);
+    expect(contentOf(at('results'))).toEqual(before);
+  });
+});
+
+it('--safety-cap does not change a grade of 0.1.0, which had no cap', async () => {
+  const results = filesOfRelease('0.1.0')('results');
+  for (const cap of ['10', '100']) {
+    const { text: table } = await raftLab('class', 'gradebook', results, '--safety-cap', cap);
+    expect(column(table, 'counts')).toEqual(['100', '53', '0']);
+  }
+});
+
+it('a schedule of 0.3.2 is read whole', () => {
+  const stored = text(filesOfRelease('0.3.2')('schedule.json'));
+  expect(JSON.parse(scheduleText(readSchedule(stored)))).toEqual(JSON.parse(stored));
+});
+
+it('the old command for a class ends with 0 after an unreadable one', async () => {
+  const at = filesOfRelease('0.1.0');
+  const args = [at('submissions'), '--scenario', '2A.1', '--seeds', '1', '--salt', 'w', '--out'];
+  expect((await raftLab('grade', ...args, at('old'))).code).toBe(0);
+  expect((await raftLab('class', 'grade', ...args, at('new'))).code).toBe(3);
+  expect(text(at('old/grades.csv'))).toBe(text(at('new/grades.csv')));
+});

@@ -1,0 +1,226 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import { describe, expect, it } from 'vitest';
+import { commandsOf } from '../cli/command-line.ts';
+import { raftLab } from '../cli/raft-lab.ts';
+
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+const SELF = 'grader/testing/style.test.ts';
+/** Files that tools generate. */
+const MADE = /^(node_modules|dist|out|results|coverage|docs\/api|\.git|package-lock\.json$)/;
+const TEXT = /\.(ts|cjs|mjs|json|md|tla|cfg|sh|txt|yml)$|^\.ci\//;
+const FOLDER_LEVELS_MAX = 4;
+const SOURCES_MAX = 35;
+
+/** Patterns that no file may contain, and what to do instead. */
+const forbidden: readonly { readonly what: string; readonly text: RegExp }[] = [
+  { what: 'note for later: do it, or open an issue', text: /\b(TODO|FIXME|XXX)\b/ },
+  { what: 'path of one machine: use a relative path, or os.tmpdir()', text: machinePath() },
+  {
+    what: 'address of a package registry: npm knows where it gets packages from',
+    text: /\bregistry\.[a-z]|\bnpmjs\.(org|com)\b|\bartifactory\b/i,
+  },
+  {
+    what: 'switched-off type check: give it the right type',
+    text: /@ts-(ignore|nocheck|expect-error)/,
+  },
+  { what: 'switched-off lint rule without a reason', text: /biome-ignore [^:]*:\s*$/m },
+  { what: 'test that keeps others from running', text: /\b(it|test|describe)\.only\b/ },
+  { what: 'tab or space at the end of a line', text: /[ \t]$/m },
+];
+
+describe('the files are tidy', () => {
+  const files = filesOf('.');
+
+  for (const { what, text } of forbidden) {
+    it(`no ${what}`, () => {
+      const read = files.filter((path) => path !== SELF && TEXT.test(path));
+      expect(read.flatMap((path) => places(path, text))).toEqual([]);
+    });
+  }
+
+  it(`no folders deeper than ${FOLDER_LEVELS_MAX} levels`, () => {
+    const deep = files.filter((path) => path.split('/').length - 1 > FOLDER_LEVELS_MAX);
+    expect(deep).toEqual([]);
+  });
+
+  it(`no folder of the grader has more than ${SOURCES_MAX} source files`, () => {
+    const sources = files.filter((path) => /^grader\/.*(?<!\.test)\.(tsx?|[cm]js|css)$/.test(path));
+    const folders = sources.map((path) => dirname(path));
+    const count = (folder: string) => folders.filter((one) => one === folder).length;
+    expect([...new Set(folders)].filter((folder) => count(folder) > SOURCES_MAX)).toEqual([]);
+  });
+
+  it('the grader has only the folders that the import rules put in order', () => {
+    const rules = readFileSync(join(ROOT, '.dependency-cruiser.cjs'), 'utf8');
+    const ordered = /ORDER =\s+'(.*)'/.exec(rules)?.[1]?.split(/ < |\|/) ?? [];
+    const folders = files.flatMap((path) => /^grader\/([^/]+)\//.exec(path)?.[1] ?? []);
+    expect(new Set(folders)).toEqual(new Set([...ordered, 'testing']));
+    expect(new Set(folders).size).toBeLessThanOrEqual(15);
+  });
+
+  it('file names are in kebab case, except for names that other tools require', () => {
+    const odd = files.filter((path) => {
+      const name = path.split('/').at(-1) ?? '';
+      return path.endsWith('.ts') && !/^[a-z0-9]+(-[a-z0-9]+)*(\.[a-z-]+)*\.ts$/.test(name);
+    });
+    expect(odd).toEqual([]);
+  });
+
+  it('every module begins by saying what it is for', () => {
+    const silent = files
+      .filter((path) => /^(grader|labs(?!\/solutions)|reference|skeleton)\/.*\.ts$/.test(path))
+      .filter((path) => !/\.test(-helper)?\.ts$/.test(path))
+      .filter((path) => !/^\/\*\*( |\n \* )/.test(readFileSync(join(ROOT, path), 'utf8')));
+    expect(silent).toEqual([]);
+  });
+
+  it('each type has a name of its own', () => {
+    const owners = new Map<string, string[]>();
+    const sources = files.filter((path) =>
+      /^(grader|labs(?!\/solutions)|skeleton\/contract)\/.*\.tsx?$/.test(path),
+    );
+    for (const path of sources) {
+      const text = readFileSync(join(ROOT, path), 'utf8');
+      // Tests, and the Rafts and services that were written from scratch, may give their private types any name.
+      const isFree = /\.test|mutants\/(least|conversing|any-server)\//.test(path);
+      const declared = isFree
+        ? /^export (?:interface|type|class) (\w+)/gm
+        : /^(?:export )?(?:interface|type|class) (\w+)/gm;
+      for (const [, name = ''] of text.matchAll(declared)) {
+        owners.set(name, [...(owners.get(name) ?? []), path]);
+      }
+    }
+    expect([...owners].filter(([, paths]) => paths.length > 1)).toEqual([]);
+  });
+
+  it('every package has one exact version', () => {
+    const loose = Object.entries(dependencies()).filter(
+      ([, range]) => !/^(npm:[@\w/]+@)?\d+\.\d+\.\d+$/.test(range),
+    );
+    expect(loose).toEqual([]);
+  });
+
+  it('the lock file names what every platform needs, and no registry', () => {
+    const text = readFileSync(join(ROOT, 'package-lock.json'), 'utf8');
+    const { packages }: { packages: Record<string, { optionalDependencies?: Names }> } =
+      JSON.parse(text);
+    const missing = Object.entries(packages).flatMap(([path, { optionalDependencies = {} }]) =>
+      Object.keys(optionalDependencies).filter(
+        (name) =>
+          !(`node_modules/${name}` in packages || `${path}/node_modules/${name}` in packages),
+      ),
+    );
+    expect(missing, '`npm ci` refuses a lock file that leaves one out').toEqual([]);
+    const resolved = [...text.matchAll(/"resolved": "(.*?)"/g)].map(([, to]) => to);
+    expect(resolved, 'only the workspace').toEqual(['grader/cli']);
+  });
+
+  it('every package has its reason in docs/decisions', () => {
+    const reasons = readFileSync(join(ROOT, 'docs/decisions/0003-dependencies.md'), 'utf8');
+    const silent = Object.keys(dependencies()).filter((name) => !reasons.includes(`\`${name}\``));
+    expect(silent).toEqual([]);
+  });
+});
+
+describe('the documents are true', () => {
+  it('every example of docs/trace-format.md fits the schema', () => {
+    const page = readFileSync(join(ROOT, 'docs/trace-format.md'), 'utf8');
+    const schema: object = JSON.parse(
+      readFileSync(join(ROOT, 'grader/trace/trace.schema.json'), 'utf8'),
+    );
+    const validate = new Ajv2020({ discriminator: true }).compile<{ kind: string }>(schema);
+    const [, examples = ''] = /^```jsonl\n(.*?)\n```/ms.exec(page) ?? [];
+    const kinds = examples.split('\n').map((text) => {
+      const line: unknown = JSON.parse(text);
+      return validate(line) ? line.kind : `${text}: ${JSON.stringify(validate.errors)}`;
+    });
+    expect(kinds).toEqual(['header', 'step', 'fault', 'crash', 'puppet', 'lost', 'world', 'end']);
+  });
+
+  it('every link leads to a file', () => {
+    const pages = filesOf('.').filter((path) => path.endsWith('.md'));
+    const broken = pages.flatMap((page) => {
+      const text = readFileSync(join(ROOT, page), 'utf8');
+      const targets = [...text.matchAll(/\]\((?!https?:)([^)#\s]+)/g)].map(([, to = '']) => to);
+      return targets
+        .filter((to) => !existsSync(join(ROOT, dirname(page), to)))
+        .map((to) => `${page}: ${to}`);
+    });
+    expect(broken).toEqual([]);
+  });
+
+  it('every source file that the pages for contributors name exists', () => {
+    const files = filesOf('.').map((path) => `/${path}`);
+    const missing = ['docs/architecture.md', 'docs/contributing.md'].flatMap((page) => {
+      const named = [...readFileSync(join(ROOT, page), 'utf8').matchAll(/`([\w/.-]+\.tsx?)`/g)];
+      return named
+        .map(([, path = '']) => path)
+        .filter((path) => !path.includes('9Z') && !files.some((file) => file.endsWith(`/${path}`)));
+    });
+    expect(missing).toEqual([]);
+  });
+
+  it('the README is short, and lists every page of the manual', () => {
+    const text = readFileSync(join(ROOT, 'README.md'), 'utf8');
+    const pages = filesOf('docs').filter((path) => /^docs\/(?!decisions\/\d).*\.md$/.test(path));
+    expect(pages.filter((page) => !text.includes(`](${page})`))).toEqual([]);
+    expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(150);
+  });
+
+  it('every command exists, in pages and in sources', () => {
+    const { scripts } = packageFile();
+    const commands = commandsOf(raftLab());
+    const files = filesOf('.').filter((path) => path !== SELF && TEXT.test(path));
+    const missing = files.flatMap((path) => {
+      const text = readFileSync(join(ROOT, path), 'utf8');
+      const ofNpm = [...text.matchAll(/\bnpm run ([a-z][a-z:-]*)/g)].filter(
+        ([, name = '']) => scripts[name] === undefined,
+      );
+      const ofKit = [...text.matchAll(/(?:npx |`)raft-lab( [a-z]+)(?:( [a-z]+)\b(?!\/))?/g)].filter(
+        ([, first = '', second = '']) => {
+          const command = commands.get(`npx raft-lab${first}`);
+          if (command === undefined) return true;
+          if (command.commands.length === 0 || second === '') return false;
+          return !commands.has(`npx raft-lab${first}${second}`);
+        },
+      );
+      return [...ofNpm, ...ofKit].map(([command]) => `${path}: ${command}`);
+    });
+    expect(missing).toEqual([]);
+  });
+});
+
+/** All files of the kit below a folder, with slashes and relative to the root. */
+function filesOf(folder: string): string[] {
+  return readdirSync(join(ROOT, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = folder === '.' ? entry.name : `${folder}/${entry.name}`;
+    if (MADE.test(path)) return [];
+    return entry.isDirectory() ? filesOf(path) : [path];
+  });
+}
+
+/** The place of a text in a file: `grader/index.ts:12: the line`. */
+function places(path: string, text: RegExp): string[] {
+  const lines = readFileSync(join(ROOT, path), 'utf8').split('\n');
+  return lines.flatMap((line, at) =>
+    text.test(line) ? [`${path}:${at + 1}: ${line.trim()}`] : [],
+  );
+}
+
+function machinePath(): RegExp {
+  return /(?<![\w.})/])\/(work|tmp|home|root|Users|mnt)\/[\w.-]/;
+}
+
+function dependencies(): Names {
+  const { dependencies, devDependencies } = packageFile();
+  return { ...dependencies, ...devDependencies };
+}
+
+type Names = Readonly<Record<string, string>>;
+
+function packageFile(): { scripts: Names; dependencies: Names; devDependencies: Names } {
+  return JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+}

@@ -1,0 +1,95 @@
+/** Builds the pages of the viewer: one HTML file each, which needs no other file and no network. */
+import { existsSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import type { Flight } from '../recorder/flight.ts';
+import { browserBundle } from './browser-bundle.ts';
+import { htmlPage, integrityOf } from './html-page.ts';
+
+/** The scripts of the viewer: pages, and the worker of the playground. */
+export const VIEWER_FILES = [
+  'grader/viewer/recorder/recorder.tsx',
+  'grader/viewer/playground/playground.tsx',
+  'grader/viewer/cluster/cluster.tsx',
+  'grader/viewer/playground/playground-worker.ts',
+] as const;
+type ViewerFile = (typeof VIEWER_FILES)[number];
+
+/** The element for the data of a page. */
+const DATA = '<script type="text/plain" id="flight">';
+
+const known = new Map<ViewerFile, Promise<string>>();
+
+/** The page of a failed run. It holds data, and no code of the submission. */
+export async function recorderPage(flight: Flight): Promise<string> {
+  const page = await viewerFile('grader/viewer/recorder/recorder.tsx');
+  return page.replace(DATA, (tag) => `${tag}${packed(flight)}`);
+}
+
+/** The data of a page as a {@link FlightData}, compressed. `recorder.tsx` unpacks it. */
+export function packed({ traces, ...about }: Flight): string {
+  // The lines of a trace are JSON. Joining them into an array lets the page parse everything in one pass.
+  const listOf = (trace: string | null): string =>
+    trace === null ? 'null' : `[${trace.trimEnd().replaceAll('\n', ',')}]`;
+  const data = `{"about":${JSON.stringify(about)},"shortest":${listOf(traces.shortest)},"whole":${listOf(traces.whole)}}`;
+  return gzipSync(data).toString('base64');
+}
+
+/** Returns a page or a script. Builds it once, or reads the prebuilt file in a handout. */
+export function viewerFile(source: ViewerFile): Promise<string> {
+  const earlier = known.get(source);
+  if (earlier !== undefined) return earlier;
+  const before = fileURLToPath(new URL(viewerFileName(source), import.meta.url));
+  const text = existsSync(before)
+    ? Promise.resolve(gunzipSync(readFileSync(before)).toString())
+    : buildViewerFile(source).then((built) => built.text);
+  known.set(source, text);
+  return text;
+}
+
+/** The name of a built and compressed file in a handout: `grader-viewer-recorder.html.gz`. */
+export function viewerFileName(source: ViewerFile): string {
+  return source
+    .replaceAll('/', '-')
+    .replace(/\.tsx$/, '.html.gz')
+    .replace(/\.ts$/, '.js.gz');
+}
+
+/** Bundles a script, and lists its source files. For a page, returns HTML with the script and the style. */
+export async function buildViewerFile(
+  source: string,
+): Promise<{ readonly text: string; readonly inputs: readonly string[] }> {
+  const { script, style, inputs } = await buildViewerScript(source);
+  return { text: source.endsWith('.tsx') ? htmlOf(script, style) : script, inputs };
+}
+
+/** A script of the viewer, and the style of all its pages. */
+interface ViewerScript {
+  readonly script: string;
+  readonly style: string;
+  /** The source files in the script. */
+  readonly inputs: readonly string[];
+}
+
+/** Bundles a script and the style. */
+export async function buildViewerScript(source: string): Promise<ViewerScript> {
+  const { files, inputs } = await browserBundle({
+    entryPoints: [source, 'grader/viewer/style.css'],
+  });
+  const textOf = (end: string): string =>
+    [...files].find(([name]) => name.endsWith(end))?.[1].trim() ?? '';
+  return { script: textOf('.js'), style: textOf('.css'), inputs };
+}
+
+/** The page's content security policy allows only this script and this style, and requests to the page's own server. */
+function htmlOf(script: string, style: string): string {
+  const policy = [
+    "default-src 'none'",
+    `script-src '${integrityOf(script)}'`,
+    `style-src '${integrityOf(style)}'`,
+    "connect-src 'self'",
+    "worker-src 'self'",
+  ].join('; ');
+  const body = [`${DATA}</script>`, `<script type="module">${script}</script>`];
+  return htmlPage({ title: 'Raft', policy, head: [`<style>${style}</style>`], body });
+}
