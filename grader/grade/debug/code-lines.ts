@@ -1,4 +1,10 @@
-/** Names the lines of a Raft behind a failure, see `step-lines.ts`. */
+/**
+ * Names the lines of a Raft behind a failure, see `step-lines.ts`.
+ *
+ * Only when a failure is described, the submission is loaded again with a probe at each statement and value, at the same
+ * sandbox level, and repeats the steps of one server. Freshly loaded code also gets that server's last steps: another
+ * result means state outside the state.
+ */
 import type { Raft } from '../../../skeleton/contract/index.ts';
 import { ReplayedServer } from '../../run/replay.ts';
 import type { Subject } from '../../run/subject.ts';
