@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { newFolder } from '../class/samples.test-helper.ts';
+import { ROOT } from '../grade/root.ts';
 import { writePublicCourse } from '../publish/handout/students.ts';
 import { filesOfRelease } from '../testing/releases/releases.test-helper.ts';
 import { courseFileIn, openCourse } from './common/course.ts';
-import { ROOT } from './places.ts';
 import { printed, raftLab } from './run.test-helper.ts';
 
 const text = (path: string): string => readFileSync(path, 'utf8');

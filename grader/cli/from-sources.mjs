@@ -199,14 +199,10 @@ function stateOf(path) {
   return `${path} ${size} ${mtimeMs} ${ctimeMs}`;
 }
 
-/**
- * A build also depends on its place and on Node, because it contains paths and bytecode.
- *
- * @param {readonly string[]} states
- */
+/** A build also depends on its place, because it contains paths. @param {readonly string[]} states */
 function nameOf(states) {
   return createHash('sha256')
-    .update([ROOT, process.version, ...states].join('\n'))
+    .update([ROOT, ...states].join('\n'))
     .digest('hex');
 }
 

@@ -9,8 +9,6 @@ import { dirname, join, relative } from 'node:path';
 import { ROOT } from '../grade/root.ts';
 import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
 
-export { ROOT };
-
 /** The program of the command in a clone. */
 export const RAFT_LAB: string = join(ROOT, 'grader/cli/raft-lab.mjs');
 

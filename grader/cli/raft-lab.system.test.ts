@@ -64,7 +64,7 @@ describe('the start of raft-lab', () => {
     expect(await raftLab(...run, 'process')).toBe(text);
     const [build = ''] = await builds();
     for (const program of ['worker', 'reader']) {
-      const name = `grader-cli-entries-${program}.mjs.compiled/bytecode`;
+      const name = `grader-cli-entries-${program}.mjs.compiled/bytecode-${process.version}`;
       const bytecode = join(cache, 'raft-lab-kit', build, name);
       expect((await readFile(bytecode)).length).toBeGreaterThan(0);
       await writeFile(bytecode, 'of another version of Node.js');

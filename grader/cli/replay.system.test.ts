@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadSubmission } from '../grade/local/load-submission.ts';
+import { ROOT } from '../grade/root.ts';
 import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
 import { playOn, scenarioOf } from '../run/scenarios.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';
 import { toLines } from '../trace/file.ts';
-import { ROOT } from './places.ts';
 import { replayOn } from './replay.ts';
 import { type Printed, printed } from './run.test-helper.ts';
 

@@ -10,10 +10,10 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { ROOT } from '../grade/root.ts';
 import { recordedIn } from '../trace/lines.ts';
 import { pictureOf } from '../viewer/drawing/picture.ts';
 import { flightIn } from '../viewer/pictures.test-helper.ts';
-import { ROOT } from './places.ts';
 import { raftLab } from './run.test-helper.ts';
 
 const newFolder = (): string => mkdtempSync(join(tmpdir(), 'raft-spec-'));

@@ -12,7 +12,7 @@ const { join } = require('node:path');
 const { Script } = require('node:vm');
 
 const filename = join(__dirname, 'script.js');
-const bytecode = join(__dirname, 'bytecode');
+const bytecode = join(__dirname, `bytecode-${process.version}`);
 const source = readFileSync(filename, 'utf8');
 
 if (process.argv[2] === 'compile') {

@@ -1,17 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { LONG_MS } from '../testing/exam.test-helper.ts';
+import { recordedKills } from './killers.ts';
 import { mutants } from './mutants.ts';
 import { codeOf, isMisjudged, mutationTest } from './mutation-test.ts';
-import { pageOf, rowsOf } from './rafts.test-helper.ts';
 import { testedRafts } from './tested-rafts.ts';
-
-/** The first three killers of each mutant on the page. If none kills it, all other scenarios are played. */
-const killers = new Map(
-  rowsOf(pageOf('docs/mutants.md')).map((cells) => {
-    return [cells[0], cells.at(-1)?.split(' ').slice(0, 3) ?? []] as const;
-  }),
-);
 
 describe('the tables', () => {
   it('have only edits that fit the reference, and each Raft has its own code', async () => {
@@ -31,7 +24,7 @@ it('the labs kill every mutant', { timeout: LONG_MS }, async () => {
     labs: labs.map(({ id }) => id),
     bases: [1],
     brief: true,
-    firstFor: ({ id }) => killers.get(`\`${id}\``) ?? [],
+    firstFor: (mutant) => recordedKills(mutant).killers.slice(0, 3),
   });
   expect(results.filter(isMisjudged).map(({ raft }) => raft.id)).toEqual([]);
 });

@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
+import { serviceLabs } from '../run/lab.ts';
 import { share } from '../testing/exam.test-helper.ts';
 import { type GradingPlan, playGradings } from './gradings.ts';
+import { recordedKills } from './killers.ts';
 import { labsOf } from './labs.ts';
 import type { TestedRaft } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
-import { killersOf, scenarios } from './services.test-helper.ts';
 import { rightServices, wrongServices } from './services.ts';
+
+const scenarios = serviceLabs(allLabs).flatMap((lab) => lab.scenarios);
 
 /** The failures of one grading, which ends at the first one. */
 async function failuresOf(tested: TestedRaft, plan: Pick<GradingPlan, 'labs' | 'only' | 'seeds'>) {
@@ -21,7 +24,7 @@ async function failuresOf(tested: TestedRaft, plan: Pick<GradingPlan, 'labs' | '
 
 describe('the labs', () => {
   it.each(share(wrongServices))('take points from $id', async (mutant) => {
-    const only = killersOf(mutant.id).slice(0, 1);
+    const only = recordedKills(mutant).killers.slice(0, 1);
     expect(await failuresOf(mutant, { labs: [mutant.lab], only })).toHaveLength(1);
   });
 

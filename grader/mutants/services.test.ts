@@ -1,7 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { killersOf, page, rows, scenarios } from './services.test-helper.ts';
+import { allLabs } from '../../labs/optional.ts';
+import { serviceLabs } from '../run/lab.ts';
+import { recordedKills } from './killers.ts';
+import { pageOf, rowsOf } from './rafts.test-helper.ts';
 import { rightServices, testedServices, wrongServices } from './services.ts';
 import { testedRafts } from './tested-rafts.ts';
+
+const page = pageOf('docs/wrong-services.md');
+const rows = rowsOf(page).filter(([name]) => name?.startsWith('`'));
+const scenarios = serviceLabs(allLabs).flatMap((lab) => lab.scenarios);
 
 it('no two services or Rafts have the same id', () => {
   const ids = [...testedRafts, ...testedServices].map(({ id }) => id);
@@ -19,7 +26,7 @@ describe('docs/wrong-services.md', () => {
   });
 
   it('has no scenario that kills no wrong service', () => {
-    const killers = wrongServices.flatMap(({ id }) => killersOf(id));
+    const killers = wrongServices.flatMap((one) => recordedKills(one).killers);
     expect(scenarios.map(({ id }) => id).filter((id) => !killers.includes(id))).toEqual([]);
   });
 });

@@ -6,9 +6,9 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { lab } from '../../../labs/2S/lab.ts';
 import { hints } from '../../../labs/hints/specification.ts';
 import { isNamed } from '../../../labs/steps.ts';
+import { ROOT } from '../../grade/root.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
-import { ROOT } from '../places.ts';
 import { raftLab } from '../run.test-helper.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');

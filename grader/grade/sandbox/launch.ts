@@ -90,7 +90,7 @@ function quickestForm(
   const program = join(place, 'start.cjs');
   if (!existsSync(program)) return { program: built, place: built };
   // If this fails, the program only starts more slowly.
-  if (!existsSync(join(place, 'bytecode')))
+  if (!existsSync(join(place, `bytecode-${process.version}`)))
     spawnSync(process.execPath, [...flags, program, 'compile'], { env: {} });
   return { program, place };
 }

@@ -17,8 +17,8 @@ import { unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
+import { ROOT } from '../../grade/root.ts';
 import { type AutograderOptions, autograderZip } from './autograder.ts';
-import { KIT } from './kit-files.ts';
 import { leaksIn } from './leaks.ts';
 
 /** The folders as the platform has them. */
@@ -63,7 +63,7 @@ beforeAll(async () => {
   const installed = join(source, 'node_modules');
   mkdirSync(installed);
   for (const name of ['esbuild', '@esbuild']) {
-    symlinkSync(join(KIT, 'node_modules', name), join(installed, name));
+    symlinkSync(join(ROOT, 'node_modules', name), join(installed, name));
   }
 });
 
@@ -83,7 +83,7 @@ function set(options: string, seconds: number): void {
 /** Puts a Raft into the submission, with a bug when there is one. */
 function handIn(folder: string, bug: (election: string) => string = (text) => text): void {
   const to = join(submission, folder);
-  cpSync(join(KIT, 'reference'), to, { recursive: true });
+  cpSync(join(ROOT, 'reference'), to, { recursive: true });
   writeFileSync(join(to, 'election.ts'), bug(readFileSync(join(to, 'election.ts'), 'utf8')));
 }
 
@@ -125,7 +125,7 @@ async function notGraded(env: Readonly<Record<string, string>> = {}): Promise<st
 
 describe('the archive', () => {
   it('has no part of the reference', async () => {
-    expect(await leaksIn(source, KIT)).toEqual([]);
+    expect(await leaksIn(source, ROOT)).toEqual([]);
   });
 
   it('has the specification, as the kit reads it', async () => {
@@ -177,7 +177,7 @@ describe('run_autograder', () => {
 
   it('finds the Raft beside the untouched skeleton, as class grade does', async () => {
     handIn('solution', (election) => election.replace("'./term.ts'", "'./Term.ts'"));
-    cpSync(join(KIT, 'skeleton'), join(submission, 'skeleton'), { recursive: true });
+    cpSync(join(ROOT, 'skeleton'), join(submission, 'skeleton'), { recursive: true });
     expect((await graded()).score).toBe(7);
   });
 
@@ -192,7 +192,7 @@ describe('run_autograder', () => {
   it('does not choose between two folders, or follow a link called skeleton', async () => {
     handIn('mine');
     handIn('backup', (election) => `${election}\nthrow new Error();`);
-    symlinkSync(join(KIT, 'reference'), join(submission, 'skeleton'));
+    symlinkSync(join(ROOT, 'reference'), join(submission, 'skeleton'));
     expect(await graded()).toMatchObject({
       score: 0,
       output: expect.stringContaining('found 2 Rafts'),
@@ -297,7 +297,7 @@ interface Action {
 }
 
 describe('the action for GitHub', () => {
-  const text = readFileSync(join(KIT, 'grader/publish/handout/action/action.yml'), 'utf8');
+  const text = readFileSync(join(ROOT, 'grader/publish/handout/action/action.yml'), 'utf8');
   const action: Action = parse(text);
   const script = action.runs.steps.find(({ id }) => id === 'grade')?.run ?? '';
 
@@ -346,7 +346,7 @@ describe('the action for GitHub', () => {
   }
 
   it('writes a result for the reporter and a summary for people', async () => {
-    const { code, output, summary } = await step(join(KIT, 'skeleton'));
+    const { code, output, summary } = await step(join(ROOT, 'skeleton'));
     expect(code).toBe(0);
     const [, result = ''] = /^result=(.+)$/m.exec(output) ?? [];
     const document: unknown = JSON.parse(Buffer.from(result, 'base64').toString('utf8'));
@@ -358,19 +358,19 @@ describe('the action for GitHub', () => {
 
   it('does not obey commands for the runner that a submission prints', async () => {
     grader('echo "::set-output name=points::500"; exit 1');
-    const { stdout } = await step(join(KIT, 'skeleton'), '');
+    const { stdout } = await step(join(ROOT, 'skeleton'), '');
     expect(stdout).toMatch(/^::stop-commands::(\S{36})\n::set-output .*\n::\1::/);
   });
 
   it('keeps hidden seeds out of the log', async () => {
     grader('echo "2A.3 fails with seed 4711"; exit 1');
-    const { stdout } = await step(join(KIT, 'skeleton'));
+    const { stdout } = await step(join(ROOT, 'skeleton'));
     expect(stdout).not.toContain('seed 4711');
   });
 
   it('gives no points if the grader crashes halfway', async () => {
     grader(`[ $2 = grade ] || exit 0; echo '${UNFINISHED}' > "$5"; exit 1`);
-    expect(await step(join(KIT, 'skeleton'))).toMatchObject({ code: 2, output: '' });
+    expect(await step(join(ROOT, 'skeleton'))).toMatchObject({ code: 2, output: '' });
   });
 
   it('fails if there is nothing to grade', async () => {
@@ -382,7 +382,7 @@ describe('the action for GitHub', () => {
 
   it('fails if the result cannot be written', async () => {
     grader('case "$*" in *github-classroom*) exit 1 ;; esac');
-    const { code, output } = await step(join(KIT, 'skeleton'));
+    const { code, output } = await step(join(ROOT, 'skeleton'));
     expect(code).toBe(1);
     expect(output).toBe('');
   });

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
-import { KIT } from './kit-files.ts';
+import { ROOT } from '../../grade/root.ts';
 
 function page(name: string): string {
-  return readFileSync(join(KIT, 'docs', name), 'utf8');
+  return readFileSync(join(ROOT, 'docs', name), 'utf8');
 }
 
 describe('docs/instructor-guide.md', () => {
@@ -65,7 +65,7 @@ describe('docs/limits.md', () => {
     ['states of one cluster', 'run/search/worlds', 'STATES_MAX', 1],
     ['one value in the store', 'student/cluster/api', 'VALUE_MAX', 1e6],
   ])('has the value of the source for: %s', (row, file, name, unit) => {
-    const source = readFileSync(join(KIT, `grader/${file}.ts`), 'utf8');
+    const source = readFileSync(join(ROOT, `grader/${file}.ts`), 'utf8');
     const [, product = ''] = new RegExp(`const ${name} = ([\\d_ *]+);`).exec(source) ?? [];
     const constant = product
       .split('*')

@@ -18,11 +18,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { lab as lab2A } from '../../../labs/2A/lab.ts';
 import { raftLab } from '../../cli/run.test-helper.ts';
 import { buildPrograms } from '../../grade/build.ts';
+import { ROOT } from '../../grade/root.ts';
 import { Session } from '../../grade/session.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { readSubjects, subjectsText } from '../../student/own-scenarios/test-subjects.ts';
 import { copyStudentsFolder } from '../../testing/fixtures.test-helper.ts';
-import { KIT } from './kit-files.ts';
 import { studentGuide } from './students.ts';
 
 const out = join(mkdtempSync(join(tmpdir(), 'raft-handout-')), 'handout');
@@ -35,16 +35,16 @@ beforeAll(async () => {
   files = filesOf(out);
   // As npm ci would leave it.
   for (const [place, { dev }] of Object.entries(json('package-lock.json').packages)) {
-    if (!dev && /^node_modules\/(?!raft-lab$)/.test(place) && existsSync(join(KIT, place))) {
-      cpSync(join(KIT, place), join(out, place), { recursive: true });
+    if (!dev && /^node_modules\/(?!raft-lab$)/.test(place) && existsSync(join(ROOT, place))) {
+      cpSync(join(ROOT, place), join(out, place), { recursive: true });
     }
   }
-  symlinkSync(join(KIT, 'node_modules/vitest'), join(out, 'node_modules/vitest'));
+  symlinkSync(join(ROOT, 'node_modules/vitest'), join(out, 'node_modules/vitest'));
   mkdirSync(join(out, 'node_modules/.bin'));
   await execa({ cwd: out })`tar -xzf grader/engine/raft-lab.tgz -C node_modules`;
   renameSync(join(out, 'node_modules/package'), join(out, 'node_modules/raft-lab'));
   symlinkSync('../raft-lab/raft-lab.mjs', join(out, 'node_modules/.bin/raft-lab'));
-  cpSync(join(KIT, 'reference'), join(out, 'solution'), { recursive: true });
+  cpSync(join(ROOT, 'reference'), join(out, 'solution'), { recursive: true });
 });
 
 function text(path: string): string {
@@ -131,12 +131,12 @@ describe("the students' folder", () => {
   });
 
   it('has the same skeleton and handouts as the kit', () => {
-    const skeleton = filesOf(join(KIT, 'skeleton'));
+    const skeleton = filesOf(join(ROOT, 'skeleton'));
     expect(files.filter((file) => file.startsWith('skeleton/'))).toEqual(
       skeleton.map((file) => `skeleton/${file}`),
     );
     for (const file of files.filter((file) => /^(skeleton|labs\/..\/README)/.test(file))) {
-      expect(text(file)).toBe(readFileSync(join(KIT, file), 'utf8'));
+      expect(text(file)).toBe(readFileSync(join(ROOT, file), 'utf8'));
     }
   });
 
@@ -154,7 +154,7 @@ describe("the students' folder", () => {
   });
 
   it('installs the same packages as the kit, and few without the development packages', () => {
-    const kit: Json = JSON.parse(readFileSync(join(KIT, 'package-lock.json'), 'utf8'));
+    const kit: Json = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8'));
     const { '': root, ...packages } = json('package-lock.json').packages;
     const { dependencies } = json('package.json');
     expect(root).toMatchObject({ dependencies });
@@ -387,15 +387,9 @@ describe("in the students' folder", () => {
   it('the types are correct with the installed packages, also those of newer built-ins', async () => {
     const newer = 'export const both = new Set([1]).intersection(new Set([1])).values().toArray();';
     writeFileSync(join(out, 'skeleton/newer.ts'), newer);
-    const { exitCode, all } = await execa(
-      'node',
-      ['node_modules/@typescript/native/bin/tsc', '--noEmit'],
-      {
-        cwd: out,
-        reject: false,
-        all: true,
-      },
-    );
+    const options = { cwd: out, reject: false, all: true } as const;
+    const tsc = 'node_modules/@typescript/native/bin/tsc';
+    const { exitCode, all } = await execa('node', [tsc, '--noEmit'], options);
     expect(all).toBe('');
     expect(exitCode).toBe(0);
   });

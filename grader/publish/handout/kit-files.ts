@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import { ROOT } from '../../grade/root.ts';
 import { type FileMap, filesOf } from './files.ts';
 
-export { ROOT as KIT };
-
 /** Reads a text with LF line ends, even if the kit was copied with CRLF. Scripts cannot start with CRLF. */
 export async function kitText(path: string): Promise<string> {
   return (await readFile(join(ROOT, path), 'utf8')).replaceAll('\r\n', '\n');

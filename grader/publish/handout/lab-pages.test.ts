@@ -4,13 +4,13 @@ import { join, posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { isNamed } from '../../../labs/steps.ts';
+import { ROOT } from '../../grade/root.ts';
 import { tenMinutes } from '../../viewer/primer/ten-minutes.ts';
 import { stories } from '../../viewer/stories/index.ts';
-import { KIT } from './kit-files.ts';
 import { STUDENT_PAGES } from './students.ts';
 
 function handoutOf(lab: string): string {
-  return readFileSync(join(KIT, `labs/${lab}/README.md`), 'utf8');
+  return readFileSync(join(ROOT, `labs/${lab}/README.md`), 'utf8');
 }
 
 describe.each(labs)('lab $id', ({ id, steps = [], scenarios }) => {
@@ -72,7 +72,7 @@ describe('the worked handler of lab 2A', async () => {
   const blocks = [...handoutOf('2A').matchAll(/^```ts\n(.*?)^```/gms)];
   const [test = '', handler = ''] = blocks.map(([, code]) => code);
   const folder = mkdtempSync(join(tmpdir(), 'worked-'));
-  cpSync(join(KIT, 'skeleton'), folder, { recursive: true });
+  cpSync(join(ROOT, 'skeleton'), folder, { recursive: true });
   const file = join(folder, 'replication.ts');
   const stub = /^export function heartbeatTimeout.*?^}/ms;
   writeFileSync(file, readFileSync(file, 'utf8').replace(stub, handler));

@@ -6,12 +6,12 @@ import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
 import { buildFile } from '../../grade/build.ts';
+import { ROOT } from '../../grade/root.ts';
 import { scriptOf } from '../../grade/sandbox/bundle.ts';
 import { makeSubjects } from '../../mutants/test-subjects.ts';
 import { subjectsText } from '../../student/own-scenarios/test-subjects.ts';
 import { engineFiles } from './engine.ts';
 import { zipped } from './files.ts';
-import { KIT } from './kit-files.ts';
 import { type Leak, leaksIn } from './leaks.ts';
 import { SECRET_FOLDERS, secretsAmong } from './secrets.ts';
 import { solutionFiles } from './solutions/solution.ts';
@@ -54,11 +54,11 @@ beforeAll(async () => {
   plant('skeleton/quorum.ts', kitText('skeleton/quorum.ts'));
   plant('skeleton/effects.ts', kitText('skeleton/effects.ts'));
   plant('docs/base.zip', zipped(await solutionFiles('2A')));
-  const { script } = await scriptOf(join(KIT, 'reference'), { main: 'kv.ts', minify: true });
+  const { script } = await scriptOf(join(ROOT, 'reference'), { main: 'kv.ts', minify: true });
   plant('grader/engine/service.mjs', script);
   plant('docs/service.txt', script);
   plant('grader/engine/readable.mjs', kitText('reference/service/sessions.ts'));
-  leaks = await leaksIn(folder, KIT);
+  leaks = await leaksIn(folder, ROOT);
 });
 
 function plant(path: string, text: string | Uint8Array): void {
@@ -67,7 +67,7 @@ function plant(path: string, text: string | Uint8Array): void {
 }
 
 function kitText(path: string): string {
-  return readFileSync(join(KIT, path), 'utf8');
+  return readFileSync(join(ROOT, path), 'utf8');
 }
 
 /** The first lines of code in the middle of the reference's election. */
@@ -83,7 +83,7 @@ function lines(count: number): string[] {
 /** The whole reference as a bundler leaves it. */
 async function minified(format: 'iife' | 'esm'): Promise<string> {
   const { outputFiles } = await build({
-    entryPoints: [join(KIT, 'reference/raft.ts')],
+    entryPoints: [join(ROOT, 'reference/raft.ts')],
     bundle: true,
     minify: true,
     write: false,
@@ -192,7 +192,7 @@ describe('these are no leaks:', () => {
 });
 
 it('every secret folder exists, so a renamed one is noticed', () => {
-  expect(SECRET_FOLDERS.filter((folder) => !existsSync(join(KIT, folder)))).toEqual([]);
+  expect(SECRET_FOLDERS.filter((folder) => !existsSync(join(ROOT, folder)))).toEqual([]);
 });
 
 describe('the engine is not built if', () => {

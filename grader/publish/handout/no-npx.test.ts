@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { KIT } from './kit-files.ts';
+import { ROOT } from '../../grade/root.ts';
 
 /**
  * Commands that download a package if it is not installed, and run it. Without a terminal they do not ask, and anybody
@@ -10,12 +10,12 @@ import { KIT } from './kit-files.ts';
 const FETCHES = /\b(npx|pnpx|bunx|npm (exec|x)|(pnpm|yarn) dlx)\s/;
 
 function filesIn(folder: string): string[] {
-  return readdirSync(join(KIT, folder)).map((name) => `${folder}/${name}`);
+  return readdirSync(join(ROOT, folder)).map((name) => `${folder}/${name}`);
 }
 
 /** The lines of a script, or the code of a page. Comments, and hints that CI prints for people, do not run. */
 function commandsIn(path: string): string[] {
-  const text = readFileSync(join(KIT, path), 'utf8');
+  const text = readFileSync(join(ROOT, path), 'utf8');
   const code = path.endsWith('.md') ? text.match(/^```.*?^```|^ {4}[^\n]*/gms) : [text];
   const lines = (code ?? []).flatMap((block) => block.split('\n'));
   return lines.filter((line) => !/^\s*(#|not_checked\+=)/.test(line));

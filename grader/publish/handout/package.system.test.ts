@@ -10,10 +10,11 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { labs as kitLabs } from '../../../labs/index.ts';
 import kit from '../../../package.json' with { type: 'json' };
 import { PRIVATE_WORDS, privateFile } from '../../grade/private/private.test-helper.ts';
+import { ROOT } from '../../grade/root.ts';
 import type { Grade } from '../../run/points.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import { readFiles, unzipped, writeFiles } from './files.ts';
-import { KIT, kitText } from './kit-files.ts';
+import { kitText } from './kit-files.ts';
 import { leaksIn } from './leaks.ts';
 
 /** The version of pnpm that still runs on Node.js 20. */
@@ -26,7 +27,7 @@ const [repository, right, wrong] = ['kit', 'right', 'wrong'].map((name) => join(
   string,
 ];
 const tarball = join(repository, `raft-lab-kit-${kit.version}.tgz`);
-const inClone = [process.execPath, join(KIT, 'grader/cli/raft-lab.mjs')];
+const inClone = [process.execPath, join(ROOT, 'grader/cli/raft-lab.mjs')];
 /** The environment of a user: without the variables of the npm and the vitest that run this test. */
 const env = Object.fromEntries(
   Object.entries(process.env).filter(
@@ -86,15 +87,15 @@ describe('the package', () => {
   let expected: Awaited<ReturnType<typeof graded>>[] = [];
 
   beforeAll(async () => {
-    const tracked = await must(KIT, ['git', 'ls-files', '-co', '--exclude-standard']);
-    for (const path of tracked.split('\n').filter((one) => existsSync(join(KIT, one)))) {
-      cpSync(join(KIT, path), join(repository, path));
+    const tracked = await must(ROOT, ['git', 'ls-files', '-co', '--exclude-standard']);
+    for (const path of tracked.split('\n').filter((one) => existsSync(join(ROOT, one)))) {
+      cpSync(join(ROOT, path), join(repository, path));
     }
     await commitAll(repository);
     await must(repository, ['npm', 'ci']);
     await must(repository, ['npm', 'pack']);
     for (const folder of [right, wrong])
-      cpSync(join(KIT, 'reference'), folder, { recursive: true });
+      cpSync(join(ROOT, 'reference'), folder, { recursive: true });
     const election = await kitText('reference/election.ts');
     const votesTwice = election.replace(/const voteFree = .*;/, 'const voteFree = true;');
     writeFileSync(join(wrong, 'election.ts'), votesTwice);
@@ -142,7 +143,7 @@ describe('the package', () => {
     console.log(`installed: ${Object.keys(packages).length} packages, ${megabytes.toFixed(1)} MB`);
     expect(Object.keys(packages).length).toBeLessThan(10);
     expect(megabytes).toBeLessThan(30);
-    expect(await leaksIn(local.installed, KIT)).toEqual([]);
+    expect(await leaksIn(local.installed, ROOT)).toEqual([]);
   });
 
   it('has the license of every package in its code', async () => {
@@ -284,7 +285,7 @@ labs:
     const page = await kitText('docs/library.md');
     const examples = [...page.matchAll(/```ts\n(.*?)```\n\n```text\n(.*?)\n```/gs)];
     expect(examples).toHaveLength(4);
-    const tool = (name: string) => join(KIT, 'node_modules/.bin', name);
+    const tool = (name: string) => join(ROOT, 'node_modules/.bin', name);
     for (const [at, [, code = '', output]] of examples.entries()) {
       writeFileSync(join(folder, `example-${at}.mts`), code);
       expect(await must(folder, [tool('tsx'), `example-${at}.mts`])).toBe(output);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { KIT } from './kit-files.ts';
+import { ROOT } from '../../grade/root.ts';
 
 interface Job {
   readonly spec: {
@@ -22,7 +22,7 @@ interface Job {
   };
 }
 
-const page = readFileSync(join(KIT, 'docs/scaling.md'), 'utf8');
+const page = readFileSync(join(ROOT, 'docs/scaling.md'), 'utf8');
 const [parallel = '', xargs = '', slurm = '', kubernetes = ''] = [
   ...page.matchAll(/^```\w+\n(.*?)^```/gms),
 ].map(([, code]) => code);
@@ -105,14 +105,14 @@ describe('the merged grades equal those of one machine', () => {
 
   function handIn(name: string, edit: (election: string) => string): void {
     const election = join(folder, 'submissions', name, 'election.ts');
-    cpSync(join(KIT, 'reference'), join(folder, 'submissions', name), { recursive: true });
+    cpSync(join(ROOT, 'reference'), join(folder, 'submissions', name), { recursive: true });
     writeFileSync(election, edit(readFileSync(election, 'utf8')));
   }
 
   beforeAll(async () => {
     // The real grader, but on two scenarios.
     installAsRaftLab(`[ "$2" = grade ] && set -- "$@" --scenario 2A.1 2A.11
-      exec node '${join(KIT, 'grader/cli/raft-lab.mjs')}' "$@"`);
+      exec node '${join(ROOT, 'grader/cli/raft-lab.mjs')}' "$@"`);
     handIn('right', (text) => text);
     handIn('wrong', (text) => text.replace(/const voteFree = .*;/, 'const voteFree = true;'));
     handIn('broken', (text) => `${text}\nexport const = 1;`);

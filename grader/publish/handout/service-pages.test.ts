@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { serviceHints } from '../../../labs/hints/service.ts';
 import { allLabs } from '../../../labs/optional.ts';
 import { isNamed } from '../../../labs/steps.ts';
+import { ROOT } from '../../grade/root.ts';
 import { serviceLabs } from '../../run/lab.ts';
 import {
   BOUNDED,
@@ -12,10 +13,9 @@ import {
   READS_SKIP_THE_LOG,
   serviceProperties,
 } from '../../service/properties/index.ts';
-import { KIT } from './kit-files.ts';
 import { STUDENT_PAGES } from './students.ts';
 
-const read = (path: string): string => readFileSync(join(KIT, path), 'utf8');
+const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const labs = serviceLabs(allLabs);
 const rules = [...serviceProperties, BOUNDED, MESSAGE_BUDGET, READS_SKIP_THE_LOG].map(
   ({ id }) => id,
@@ -64,7 +64,7 @@ describe('the hints of lab 3', () => {
   });
 
   it('point to functions of the skeleton', () => {
-    const files = readdirSync(join(KIT, 'skeleton/service'));
+    const files = readdirSync(join(ROOT, 'skeleton/service'));
     const skeleton = files.map((file) => read(`skeleton/service/${file}`)).join('');
     const functions = serviceHints.flatMap(({ lookAt }) => lookAt);
     expect(functions.filter((name) => !skeleton.includes(`export function ${name}(`))).toEqual([]);

@@ -5,9 +5,9 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
+import { ROOT } from '../../grade/root.ts';
 import { studentRaft } from '../../mutants/student.test-helper.ts';
 import { copyStudentsFolder } from '../../testing/fixtures.test-helper.ts';
-import { KIT } from './kit-files.ts';
 import { writeStudentsFolder } from './students.ts';
 import { toolFiles } from './tools.ts';
 
@@ -32,7 +32,7 @@ describe("in the students' folder", () => {
   async function install(name: string): Promise<void> {
     const place = join(out, 'node_modules', name);
     await mkdir(dirname(place), { recursive: true });
-    await symlink(join(KIT, 'node_modules', name), place, 'junction');
+    await symlink(join(ROOT, 'node_modules', name), place, 'junction');
   }
 
   async function npm(...args: readonly string[]): Promise<{ code: number; text: string }> {

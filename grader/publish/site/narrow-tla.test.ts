@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { tlaParser } from '../../formal/tla/load.ts';
+import { ROOT } from '../../grade/root.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
-import { KIT } from '../handout/kit-files.ts';
 import { narrowTla } from './narrow-tla.ts';
 
-const textOf = (file: string): string => readFileSync(join(KIT, 'spec', file), 'utf8');
+const textOf = (file: string): string => readFileSync(join(ROOT, 'spec', file), 'utf8');
 
 it('moves the lines of a list together', () => {
   expect(narrowTla('LongName(s) == /\\ s.first\n               /\\ s.second', 20)).toBe(

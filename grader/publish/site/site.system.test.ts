@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { h } from 'preact';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ROOT } from '../../grade/root.ts';
 import { copySmallSite } from '../../testing/fixtures.test-helper.ts';
-import { KIT } from '../handout/kit-files.ts';
 import { leaksIn } from '../handout/leaks.ts';
 import { homeFor } from './home.tsx';
 import { deadLinks, pagesOf, unfinishedPages } from './links.test-helper.ts';
@@ -62,7 +62,7 @@ describe('the site for students', () => {
   });
 
   it('is refused if a page quotes the reference', async () => {
-    const code = readFileSync(join(KIT, 'reference/election.ts'), 'utf8');
+    const code = readFileSync(join(ROOT, 'reference/election.ts'), 'utf8');
     const planted: MadePage = {
       path: 'notes/planted',
       title: 'Planted',
@@ -78,7 +78,7 @@ describe('the site for students', () => {
       parts: [{ title: 'Notes', pages: [planted] }],
       hasApi: false,
     });
-    expect(await leaksIn(out, KIT)).toContainEqual({
+    expect(await leaksIn(out, ROOT)).toContainEqual({
       file: 'notes/planted.html',
       what: 'code of reference/election.ts',
     });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { hints } from '../../../labs/hints/index.ts';
 import { labs } from '../../../labs/index.ts';
-import { ROOT } from '../../cli/places.ts';
+import { ROOT } from '../../grade/root.ts';
 import { hintsFor, similarNames } from './hints.ts';
 
 const scenarios = labs.flatMap((lab) => lab.scenarios);

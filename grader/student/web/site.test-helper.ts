@@ -1,8 +1,8 @@
 /** The skeleton and other Rafts as the lab page holds them. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { ROOT } from '../../grade/root.ts';
 import { filesOf } from '../../publish/handout/files.ts';
-import { KIT } from '../../publish/handout/kit-files.ts';
 import { filesWhere, isOfService, isTla } from './files/file-names.ts';
 import type { SourceFiles } from './lab-site.ts';
 
@@ -16,9 +16,9 @@ export async function filesIn(folder: string, prefix = ''): Promise<SourceFiles>
   return files;
 }
 
-const SKELETON = await filesIn(join(KIT, 'skeleton'));
+const SKELETON = await filesIn(join(ROOT, 'skeleton'));
 
 export const SITE = {
   skeleton: filesWhere(SKELETON, (path) => !isOfService(path)),
-  contract: await filesIn(join(KIT, 'skeleton/contract'), 'contract/'),
+  contract: await filesIn(join(ROOT, 'skeleton/contract'), 'contract/'),
 };

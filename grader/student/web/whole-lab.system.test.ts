@@ -11,9 +11,10 @@ import { doerOn, runnerOn } from '../../cli/lab/runner.test-helper.ts';
 import type { JobReport } from '../../grade/jobs.ts';
 import { loadSubmission } from '../../grade/local/load-submission.ts';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { ROOT } from '../../grade/root.ts';
 import { describeJob } from '../../grade/scenario-jobs.ts';
 import { MISTAKES, studentRaft } from '../../mutants/student.test-helper.ts';
-import { KIT, kitText } from '../../publish/handout/kit-files.ts';
+import { kitText } from '../../publish/handout/kit-files.ts';
 import { withServiceWorker } from '../../publish/site/labs.ts';
 import type { Grade } from '../../run/points.ts';
 import { brokenRules, withBrowser } from '../../testing/browser.test-helper.ts';
@@ -68,7 +69,7 @@ const STEP_1 = [
 async function gradeOfDownload(page: Page, options: readonly string[]): Promise<Grade> {
   const cwd = temporaryFolder();
   await downloadWork(page, join(cwd, 'class/ada.zip'));
-  const command = [join(KIT, 'grader/cli/raft-lab.mjs'), 'class', 'grade', 'class'];
+  const command = [join(ROOT, 'grader/cli/raft-lab.mjs'), 'class', 'grade', 'class'];
   await execa(process.execPath, [...command, ...options], {
     cwd,
     env: { RAFT_LAB_SALT: undefined },
@@ -231,7 +232,7 @@ withBrowser('the labs in a browser', () => {
       await page.getByRole('tab', { name: 'kv.ts', exact: true }).waitFor();
       expect(await page.getByRole('tab', { name: 'raft.ts', exact: true }).count()).toBe(0);
 
-      const files = filesWhere(await filesIn(join(KIT, 'reference')), isOfService);
+      const files = filesWhere(await filesIn(join(ROOT, 'reference')), isOfService);
       await loadRaft(page, files);
       expect(await pointsOn(page)).toBe(100);
       const effects = files['service/effects.ts'] ?? '';
@@ -295,7 +296,7 @@ withBrowser('the labs in a browser', () => {
       timeout: LONG_MS,
     }, async () => {
       const { page } = await visit();
-      const folder = join(KIT, 'reference');
+      const folder = join(ROOT, 'reference');
       const files = await filesIn(folder);
       await loadRaft(page, files);
       const points: number[] = [];

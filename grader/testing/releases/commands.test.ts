@@ -5,8 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { inCurrentSpelling } from '../../cli/aliases.ts';
 import { emptyProgram } from '../../cli/command-line.ts';
 import { addGrade } from '../../cli/grade.ts';
-import { ROOT } from '../../cli/places.ts';
 import { raftLab as program } from '../../cli/raft-lab.ts';
+import { ROOT } from '../../grade/root.ts';
 import { inventoryOf, RELEASES } from './releases.test-helper.ts';
 
 const kit: { scripts: Record<string, string> } = JSON.parse(

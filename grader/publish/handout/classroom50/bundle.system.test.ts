@@ -14,8 +14,8 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { context, interrupted, sample } from '../../../class/formats/samples.test-helper.ts';
 import { raftLab } from '../../../cli/run.test-helper.ts';
+import { ROOT } from '../../../grade/root.ts';
 import { jsonText, readFiles, writeFiles, zipped } from '../files.ts';
-import { KIT } from '../kit-files.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-classroom50-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -46,7 +46,7 @@ describe.runIf(!found.failed)('autograder.py', () => {
   async function withPrograms(programs: Record<string, string>, seconds = 600) {
     const [bundle, checkout] = [newFolder(), newFolder()];
     cpSync(
-      join(KIT, 'grader/publish/handout/classroom50/autograder.py'),
+      join(ROOT, 'grader/publish/handout/classroom50/autograder.py'),
       join(bundle, 'autograder.py'),
     );
     const scripts = Object.entries(programs).map(
@@ -134,10 +134,10 @@ describe.runIf(!found.failed)('kit classroom50', () => {
     // As npm ci would leave it.
     for (const name of ['node_modules/esbuild', 'node_modules/@esbuild']) {
       mkdirSync(dirname(join(bundle, name)), { recursive: true });
-      symlinkSync(join(KIT, name), join(bundle, name));
+      symlinkSync(join(ROOT, name), join(bundle, name));
     }
     const checkout = newFolder();
-    cpSync(join(KIT, 'reference'), join(checkout, 'skeleton'), { recursive: true });
+    cpSync(join(ROOT, 'reference'), join(checkout, 'skeleton'), { recursive: true });
     writeFileSync(join(checkout, 'course.yaml'), 'labs:\n  2A:\n    weight: 9\n');
     const ran = await autograde(bundle, checkout, { RAFT_LAB_SALT: 'a word' });
     expect(ran.exitCode).toBe(0);

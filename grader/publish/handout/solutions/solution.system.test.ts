@@ -13,11 +13,12 @@ import { describe, expect, it } from 'vitest';
 import { labs } from '../../../../labs/index.ts';
 import { allLabs } from '../../../../labs/optional.ts';
 import { raftLab } from '../../../cli/run.test-helper.ts';
+import { ROOT } from '../../../grade/root.ts';
 import { bundle } from '../../../grade/sandbox/bundle.ts';
 import { playGradings } from '../../../mutants/gradings.ts';
 import { SERVICE_FILE } from '../../../run/lab.ts';
 import { below, filesOf, jsonText, writeFiles } from '../files.ts';
-import { KIT, kitText } from '../kit-files.ts';
+import { kitText } from '../kit-files.ts';
 import { studentTsconfig } from '../students.ts';
 import { parseChapter } from './chapter.ts';
 import { solutionFiles, solvedLabs, trackOf } from './solution.ts';
@@ -47,7 +48,7 @@ const NAMES_OF: Readonly<Record<string, RegExp>> = {
 };
 
 it('every folder in labs/solutions/ is a model solution', () => {
-  const folders = readdirSync(join(KIT, 'labs/solutions')).filter((name) => name !== 'README.md');
+  const folders = readdirSync(join(ROOT, 'labs/solutions')).filter((name) => name !== 'README.md');
   expect(folders.sort()).toEqual([...solvedLabs, '2S'].sort());
 });
 
@@ -69,7 +70,7 @@ describe.each(stages)('the model solution of $lab', (stage) => {
   }
 
   it('has the files of the skeleton, and changes only its own chapters', async () => {
-    const names = await filesOf(join(KIT, 'skeleton'));
+    const names = await filesOf(join(ROOT, 'skeleton'));
     expect([...files.keys()]).toEqual([...names, 'README.md']);
     for (const name of names.filter((one) => !chapter.test(one))) {
       expect(files.get(name)).toBe(await kitText(`skeleton/${name}`));
@@ -144,8 +145,8 @@ it("all pass the students' type checker, Biome and the example test", async () =
   writeFileSync(join(root, 'biome.json'), jsonText(biome));
   writeFileSync(join(root, 'tsconfig.json'), await studentTsconfig());
   writeFileSync(join(root, 'package.json'), jsonText({ type: 'module' }));
-  symlinkSync(join(KIT, 'node_modules'), join(root, 'node_modules'), 'junction');
-  const run = execa({ cwd: root, preferLocal: true, localDir: KIT, env: { NO_COLOR: '1' } });
+  symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
+  const run = execa({ cwd: root, preferLocal: true, localDir: ROOT, env: { NO_COLOR: '1' } });
   await run`tsc --incremental false --tsBuildInfoFile null`;
   await run`biome ci --error-on-warnings skeleton`;
   // The example tests a Raft, which the solutions of lab 3 do not have.
