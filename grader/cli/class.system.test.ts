@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import openPage from 'open';
 import { expect, it, vi } from 'vitest';
 import { newFolder, writeBroken } from '../class/samples.test-helper.ts';
-import { raftLab } from './run.test-helper.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 
 vi.mock('open', () => ({ default: vi.fn(async () => {}) }));
 

@@ -3,12 +3,12 @@ import { describe, expect, it, vi } from 'vitest';
 import { bundle } from '../grade/sandbox/bundle.ts';
 import type { RealClient } from '../student/cluster/real-clients.ts';
 import * as real from '../student/cluster/real-cluster.ts';
+import { type Printed, printed } from '../testing/run.test-helper.ts';
 import { chooseService } from './cluster/choose-service.ts';
 import { runCluster } from './cluster/cluster-session.ts';
 import { loadChoice } from './cluster/load-choice.ts';
 import { prepareSubmission, withDisks } from './cluster/prepare-submission.ts';
 import { reportService } from './cluster/verdict.ts';
-import { type Printed, printed } from './run.test-helper.ts';
 
 /** Runs a cluster while a user types these lines. */
 function typed(folder: string, ...lines: readonly string[]): Promise<Printed> {

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { formatsOfMany, formatsOfOne } from '../class/formats/index.ts';
 import { context, sample, unloaded } from '../class/formats/samples.test-helper.ts';
-import { raftLab } from './run.test-helper.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-convert-'));
 const ada = fileOf('ada.json', JSON.stringify(sample()));

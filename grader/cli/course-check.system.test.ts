@@ -5,8 +5,8 @@ import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { folderWith, privateFile } from '../grade/private/private.test-helper.ts';
 import { writePublicCourse } from '../publish/handout/students.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 import { openCourse } from './common/course.ts';
-import { raftLab } from './run.test-helper.ts';
 
 const COMMAND = fileURLToPath(new URL('raft-lab.mjs', import.meta.url));
 const REFERENCE = fileURLToPath(new URL('../../reference', import.meta.url));

@@ -6,8 +6,8 @@ import { newFolder } from '../class/samples.test-helper.ts';
 import { ROOT } from '../grade/root.ts';
 import { writePublicCourse } from '../publish/handout/students.ts';
 import { filesOfRelease } from '../testing/releases/releases.test-helper.ts';
+import { printed, raftLab } from '../testing/run.test-helper.ts';
 import { courseFileIn, openCourse } from './common/course.ts';
-import { printed, raftLab } from './run.test-helper.ts';
 
 const text = (path: string): string => readFileSync(path, 'utf8');
 

@@ -7,12 +7,12 @@ import { describe, expect, it } from 'vitest';
 import { MISTAKES, studentRaft } from '../mutants/student.test-helper.ts';
 import { scheduleText } from '../run/search/file.ts';
 import { scheduleOf } from '../run/search/recorded.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 import { traceText } from '../trace/file.ts';
 import { findRun } from './debug/find-run.ts';
 import { type InspectedProcess, inspected } from './debug/inspector.test-helper.ts';
 import { raftForDebugging } from './debug/load-code.ts';
 import { inKit } from './places.ts';
-import { raftLab } from './run.test-helper.ts';
 
 const PROGRAM = inKit('grader/cli/raft-lab.mjs');
 const START = 'Runtime.runIfWaitingForDebugger';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { whyNot } from '../grade/sandbox/launch.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 import { diagnose } from './doctor.ts';
-import { raftLab } from './run.test-helper.ts';
 
 it('doctor grades a Raft at all levels, and names the default ones', async () => {
   const { code, text } = await raftLab('doctor');

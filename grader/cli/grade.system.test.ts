@@ -8,10 +8,10 @@ import { EXPLAINED_EVENTS } from '../formal/conformance/explained.ts';
 import { ROOT } from '../grade/root.ts';
 import { raftText } from '../grade/sandbox/submissions.test-helper.ts';
 import { replayHint } from '../run/report/replay-hint.ts';
+import { type Printed, raftLab } from '../testing/run.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';
 import { readTrace } from '../trace/file.ts';
 import { flightIn } from '../viewer/pictures.test-helper.ts';
-import { type Printed, raftLab } from './run.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-grade-'));
 

@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
+import { raftLab } from '../testing/run.test-helper.ts';
 import { commandsOf } from './command-line.ts';
 import { upTo } from './common/options.ts';
 import { paint } from './common/terminal.ts';
 import { raftLab as program } from './raft-lab.ts';
-import { raftLab } from './run.test-helper.ts';
 
 /** The part of docs/cli.md above the help texts. */
 const INTRODUCTION = `# Commands

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { fileOf } from '../class/intake/exports.test-helper.ts';
 import { onDisk } from '../class/intake/shapes.test-helper.ts';
-import { raftLab } from './run.test-helper.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 
 const out = onDisk(fileOf('notes.txt', 'mine'));
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { buildPrograms, builtName } from '../grade/build.ts';
 import { temporaryFolder } from '../grade/process/cleanup.ts';
-import { raftLab } from './run.test-helper.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 
 // The worker of this installation is damaged.
 const damaged = temporaryFolder();

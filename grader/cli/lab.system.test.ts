@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 import { selectByName } from './common/selection.ts';
-import { raftLab } from './run.test-helper.ts';
 
 function idsOf(id?: string, text?: string): readonly string[] {
   return selectByName(id, text).flatMap(({ scenarios }) => scenarios.map((one) => one.id));

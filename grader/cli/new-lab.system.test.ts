@@ -2,7 +2,7 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { copyOfKit } from './kit-copy.test-helper.ts';
+import { copyOfKit } from '../testing/kit-copy.test-helper.ts';
 
 const { kit, raftLab } = copyOfKit();
 

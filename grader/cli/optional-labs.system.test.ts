@@ -9,8 +9,8 @@ import { onDisk, under } from '../class/intake/shapes.test-helper.ts';
 import { newFolder } from '../class/samples.test-helper.ts';
 import { exampleCourse } from '../grade/course/example.ts';
 import { parseCourse } from '../grade/course/read.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 import { type Selection, selectLabs } from './common/selection.ts';
-import { raftLab } from './run.test-helper.ts';
 
 const FIVE = ['2A', '2B', '2C', '2D', '2E'];
 

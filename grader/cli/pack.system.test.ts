@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { studentRaft } from '../mutants/student.test-helper.ts';
 import { unzipped } from '../publish/handout/files.ts';
-import { raftLab } from './run.test-helper.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 
 describe('raft-lab pack', () => {
   it('writes only zip files', async () => {

@@ -7,10 +7,10 @@ import { loadSubmission } from '../grade/local/load-submission.ts';
 import { ROOT } from '../grade/root.ts';
 import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
 import { playOn, scenarioOf } from '../run/scenarios.test-helper.ts';
+import { type Printed, printed } from '../testing/run.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';
 import { toLines } from '../trace/file.ts';
 import { replayOn } from './replay.ts';
-import { type Printed, printed } from './run.test-helper.ts';
 
 const HANDLERS = [
   ...['electionTimeout', 'heartbeatTimeout', 'handleRequestVoteRequest', 'clientRequest'],

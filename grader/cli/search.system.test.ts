@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { raftText, writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
 import { readSchedule } from '../run/search/file.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';
-import { raftLab } from './run.test-helper.ts';
 
 /** A server that becomes leader without votes. */
 const USURPER = raftText({

@@ -6,8 +6,8 @@ import { ResultsDirectory } from '../class/directory.ts';
 import { newFolder } from '../class/samples.test-helper.ts';
 import { writeFiles } from '../publish/handout/files.ts';
 import { solutionFiles } from '../publish/handout/solutions/solution.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 import { serviceTest } from './lab/vitest-scenarios.ts';
-import { raftLab } from './run.test-helper.ts';
 
 it.each([
   ['explain skeleton --scenario 3A.1', 'explain needs a Raft, but lab 3A judges kv.ts.'],

@@ -11,10 +11,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { ROOT } from '../grade/root.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
 import { recordedIn } from '../trace/lines.ts';
 import { pictureOf } from '../viewer/drawing/picture.ts';
 import { flightIn } from '../viewer/pictures.test-helper.ts';
-import { raftLab } from './run.test-helper.ts';
 
 const newFolder = (): string => mkdtempSync(join(tmpdir(), 'raft-spec-'));
 

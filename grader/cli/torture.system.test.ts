@@ -3,9 +3,9 @@ import type { Json } from '../../skeleton/contract/index.ts';
 import type { Operation } from '../../skeleton/contract/service.ts';
 import { RealCluster } from '../student/cluster/real-cluster.ts';
 import type { RealCall } from '../student/cluster/torture.ts';
+import { printed } from '../testing/run.test-helper.ts';
 import { prepareSubmission, withDisks } from './cluster/prepare-submission.ts';
 import { describeHistory, runTorture } from './cluster/torture-session.ts';
-import { printed } from './run.test-helper.ts';
 
 /** A request that takes 10 ms. Without an output, it gets no answer. */
 function call(sentMs: number, input: Operation, output?: Json): RealCall {

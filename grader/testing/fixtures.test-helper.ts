@@ -9,7 +9,7 @@ import { LONG_MS } from './exam.test-helper.ts';
 /** Copies what `kit students --with 2T` writes. Returns what that command has printed. */
 export function copyStudentsFolder(to: string): Promise<string> {
   return copy('students', to, async (out) => {
-    const { raftLab } = await import('../cli/run.test-helper.ts');
+    const { raftLab } = await import('./run.test-helper.ts');
     const { code, text } = await raftLab('kit', 'students', '--out', out, '--with', '2T');
     if (code !== 0) throw new Error(text);
     return text.replaceAll(out, '<folder>');

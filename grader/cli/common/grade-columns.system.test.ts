@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { filesOfRelease } from '../../testing/releases/releases.test-helper.ts';
-import { raftLab } from '../run.test-helper.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
 
 const at = filesOfRelease('0.3.2');
 const HEADING = 'Project [Total Pts: 20 Score] |7';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { raftLab } from '../run.test-helper.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
 
 /** A compressed file with `count` copies of a text. */
 function repeated(text: string, count: number): Buffer {

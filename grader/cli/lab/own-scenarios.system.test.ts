@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ROOT } from '../../grade/root.ts';
 import { makeSubjects } from '../../mutants/test-subjects.ts';
 import { subjectsText } from '../../student/own-scenarios/test-subjects.ts';
-import { type Printed, raftLab } from '../run.test-helper.ts';
+import { type Printed, raftLab } from '../../testing/run.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-2t-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -18,9 +18,9 @@ import {
   type LabResults,
 } from '../../student/round/results.ts';
 import { LabRound } from '../../student/round/round.ts';
+import { printed } from '../../testing/run.test-helper.ts';
 import { flightIn } from '../../viewer/pictures.test-helper.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
-import { printed } from '../run.test-helper.ts';
 import { inFiles } from './in-files.ts';
 import { PlainPrinter } from './play-labs.ts';
 import { runnerOn } from './runner.test-helper.ts';

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
 import { inKit } from '../places.ts';
-import { raftLab } from '../run.test-helper.ts';
 
 const squeezed = (text: string): string => text.replace(/\s+/g, ' ').trim();
 

@@ -8,8 +8,8 @@ import { hints } from '../../../labs/hints/specification.ts';
 import { isNamed } from '../../../labs/steps.ts';
 import { ROOT } from '../../grade/root.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
-import { raftLab } from '../run.test-helper.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const squeezed = (text: string): string => text.replace(/\s+/g, '');

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { ROOM, ROOM_CONFIG, ROOM_MODEL } from '../../formal/tla/mistakes/room.test-helper.ts';
-import { raftLab } from '../run.test-helper.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
 
 const newFolder = (): string => mkdtempSync(join(tmpdir(), 'raft-mistakes-'));
 const mistakes = (...args: readonly string[]) => raftLab('spec', 'mistakes', ...args);

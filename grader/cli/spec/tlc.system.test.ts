@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it, vi } from 'vitest';
+import { raftLab } from '../../testing/run.test-helper.ts';
 import { inKit } from '../places.ts';
-import { raftLab } from '../run.test-helper.ts';
 import { endingLines } from './tlc-lines.ts';
 
 const jar = process.env['TLA2TOOLS_JAR'] ?? '';

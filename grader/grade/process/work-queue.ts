@@ -1,7 +1,7 @@
 /** A task queue shared by several workers. Each worker runs one task at a time. */
 
 /** The workers of a queue. They are opened as tasks need them, and live until the queue is closed. */
-export interface Workers<Worker> {
+export interface QueueWorkers<Worker> {
   /** The maximum number of workers at a time. */
   readonly size: number;
   /** Creates a worker. It can be `null` if each task starts its own process. */
@@ -12,12 +12,12 @@ export interface Workers<Worker> {
 type QueuedTask<Worker> = (worker: Worker) => Promise<void>;
 
 export class WorkQueue<Worker> {
-  readonly #workers: Workers<Worker>;
+  readonly #workers: QueueWorkers<Worker>;
   readonly #opened: Worker[] = [];
   readonly #idle: Worker[] = [];
   #waiting: QueuedTask<Worker>[] = [];
 
-  constructor(workers: Workers<Worker>) {
+  constructor(workers: QueueWorkers<Worker>) {
     this.#workers = workers;
   }
 

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
-import { raftLab } from '../../cli/run.test-helper.ts';
 import type { Edit } from '../../grade/sandbox/bundle.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
 import { labsOf } from '../labs.ts';
 import { change, type Variant, withoutAssertions } from '../mutant.ts';
 import { codeOf } from '../mutation-test.ts';

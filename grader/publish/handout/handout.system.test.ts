@@ -16,13 +16,13 @@ import { gunzipSync } from 'node:zlib';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { lab as lab2A } from '../../../labs/2A/lab.ts';
-import { raftLab } from '../../cli/run.test-helper.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import { ROOT } from '../../grade/root.ts';
 import { Session } from '../../grade/session.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { readSubjects, subjectsText } from '../../student/own-scenarios/test-subjects.ts';
 import { copyStudentsFolder } from '../../testing/fixtures.test-helper.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
 import { studentGuide } from './students.ts';
 
 const out = join(mkdtempSync(join(tmpdir(), 'raft-handout-')), 'handout');

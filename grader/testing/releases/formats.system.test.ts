@@ -7,7 +7,6 @@ import { readResults } from '../../class/formats/read-results.ts';
 import { readPolicy } from '../../class/gradebook/late.ts';
 import { manifestText, readManifest } from '../../class/manifest.ts';
 import { prepareSubmission, withDisks } from '../../cli/cluster/prepare-submission.ts';
-import { raftLab } from '../../cli/run.test-helper.ts';
 import { readCourse } from '../../grade/course/read.ts';
 import { ROOT } from '../../grade/root.ts';
 import { resultsText } from '../../run/report/results.ts';
@@ -18,6 +17,7 @@ import { openDataFolder } from '../../student/cluster/data-folder.ts';
 import { RealCluster } from '../../student/cluster/real-cluster.ts';
 import { readSubjects, subjectsText } from '../../student/own-scenarios/test-subjects.ts';
 import { readTrace, traceText } from '../../trace/file.ts';
+import { raftLab } from '../run.test-helper.ts';
 import { filesOfRelease } from './releases.test-helper.ts';
 
 const at = filesOfRelease('0.4.0');

@@ -6,9 +6,9 @@ import { oneAmongPuppets } from '../../../labs/clusters.ts';
 import { schedules } from '../../../labs/counterexamples.ts';
 import { labs } from '../../../labs/index.ts';
 import * as old from '../../../labs/stage.ts';
-import { raftLab } from '../../cli/run.test-helper.ts';
 import { ROOT } from '../../grade/root.ts';
 import { follow, loadSubmission, playScenario, type Scenario } from '../../index.ts';
+import { raftLab } from '../run.test-helper.ts';
 import { filesOfRelease, importsOf, inventoryOf, RELEASES } from './releases.test-helper.ts';
 
 describe.each(RELEASES)('release %s', (version) => {

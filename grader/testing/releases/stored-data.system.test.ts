@@ -5,11 +5,11 @@ import { describe, expect, it } from 'vitest';
 import { formatsOfMany, formatsOfOne } from '../../class/formats/index.ts';
 import { readResults } from '../../class/formats/read-results.ts';
 import { context } from '../../class/formats/samples.test-helper.ts';
-import { raftLab } from '../../cli/run.test-helper.ts';
 import { ROOT } from '../../grade/root.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { readSchedule, scheduleText } from '../../run/search/file.ts';
 import { readTrace } from '../../trace/file.ts';
+import { raftLab } from '../run.test-helper.ts';
 import { filesOfRelease } from './releases.test-helper.ts';
 
 const text = (path: string): string => readFileSync(path, 'utf8');

@@ -2,7 +2,7 @@
 import type { Scanner } from './scanner.ts';
 
 /** A scanner that can also read the statements in braces. */
-export interface Reader extends Scanner {
+export interface SyntaxReader extends Scanner {
   block(label: string): void;
 }
 
@@ -42,14 +42,14 @@ function labelled(kind: string, operators: string): ReadonlyMap<string, string> 
 }
 
 /** @param noIn - In the head of a loop, `in` is no operator. */
-export function expression(code: Reader, noIn = false): void {
+export function expression(code: SyntaxReader, noIn = false): void {
   assignment(code, noIn);
   if (code.token !== ',') return;
   while (code.skips(',')) assignment(code, noIn);
   code.add('SequenceExpression');
 }
 
-export function assignment(code: Reader, noIn = false): void {
+export function assignment(code: SyntaxReader, noIn = false): void {
   const { start, token: first } = code;
   const count = code.labels.length;
   if (code.skips('yield')) {
@@ -77,14 +77,14 @@ export function assignment(code: Reader, noIn = false): void {
 }
 
 /** Reads the last expression again if it is an object or an array, because it has turned out to be assigned to. */
-export function asPattern(code: Reader, start: number, count: number): void {
+export function asPattern(code: SyntaxReader, start: number, count: number): void {
   const last = code.labels.at(-1);
   if (last !== 'ObjectExpression' && last !== 'ArrayExpression') return;
   code.rewind(start, count);
   pattern(code);
 }
 
-function arrow(code: Reader, noIn: boolean): void {
+function arrow(code: SyntaxReader, noIn: boolean): void {
   code.skips('async');
   if (code.skips('(')) list(code, ')', parameter);
   else {
@@ -98,7 +98,7 @@ function arrow(code: Reader, noIn: boolean): void {
   code.add('ArrowFunctionExpression');
 }
 
-function binary(code: Reader, lowest: number, noIn: boolean): void {
+function binary(code: SyntaxReader, lowest: number, noIn: boolean): void {
   unary(code);
   for (let found = BINARY.get(code.token); found !== undefined; found = BINARY.get(code.token)) {
     if (found.level < lowest || (noIn && code.token === 'in')) return;
@@ -107,7 +107,7 @@ function binary(code: Reader, lowest: number, noIn: boolean): void {
   }
 }
 
-function unary(code: Reader): void {
+function unary(code: SyntaxReader): void {
   let label = PREFIX.get(code.token);
   if (label === undefined) {
     chain(code, true);
@@ -122,7 +122,7 @@ function unary(code: Reader): void {
 }
 
 /** An operand with its fields, indexes and calls. */
-function chain(code: Reader, withCalls: boolean): void {
+function chain(code: SyntaxReader, withCalls: boolean): void {
   operand(code);
   let isOptional = false;
   for (;;) {
@@ -144,7 +144,7 @@ function chain(code: Reader, withCalls: boolean): void {
   if (isOptional) code.add('ChainExpression');
 }
 
-function operand(code: Reader): void {
+function operand(code: SyntaxReader): void {
   const { token } = code;
   if (token === '`') template(code);
   else if (token === '/' || token === '/=') {
@@ -156,7 +156,7 @@ function operand(code: Reader): void {
 }
 
 /** Returns the label of the operand that begins with this token. */
-function restOfOperand(code: Reader, token: string): string {
+function restOfOperand(code: SyntaxReader, token: string): string {
   switch (token) {
     case '(':
       // The parameters of an arrow function pass here first, so the list can be empty or have a rest.
@@ -202,7 +202,11 @@ export function named(type: string, key: string): string {
 }
 
 /** Reads items up to the closing bracket, and returns their number. */
-export function list(code: Reader, closing: string, item: (code: Reader) => void): number {
+export function list(
+  code: SyntaxReader,
+  closing: string,
+  item: (code: SyntaxReader) => void,
+): number {
   let count = 0;
   while (!code.skips(closing)) {
     if (code.skips(',')) continue;
@@ -213,14 +217,14 @@ export function list(code: Reader, closing: string, item: (code: Reader) => void
   return count;
 }
 
-function element(code: Reader): void {
+function element(code: SyntaxReader): void {
   const isSpread = code.skips('...');
   assignment(code);
   if (isSpread) code.add('SpreadElement');
 }
 
 /** All texts of a template come before its expressions. */
-function template(code: Reader): void {
+function template(code: SyntaxReader): void {
   const count = code.labels.length;
   code.add('TemplateElement');
   while (!code.nextAs(TEMPLATE_TEXT).endsWith('`')) {
@@ -231,7 +235,7 @@ function template(code: Reader): void {
   code.add('TemplateLiteral');
 }
 
-export function pattern(code: Reader): void {
+export function pattern(code: SyntaxReader): void {
   if (code.skips('[')) {
     list(code, ']', parameter);
     code.add('ArrayPattern');
@@ -241,14 +245,14 @@ export function pattern(code: Reader): void {
   } else chain(code, true);
 }
 
-function parameter(code: Reader): void {
+function parameter(code: SyntaxReader): void {
   const isRest = code.skips('...');
   pattern(code);
   if (isRest) code.add('RestElement');
   else defaultValue(code);
 }
 
-function fieldPattern(code: Reader): void {
+function fieldPattern(code: SyntaxReader): void {
   const isRest = code.skips('...');
   if (!isRest) key(code);
   if (isRest || code.skips(':')) pattern(code);
@@ -256,14 +260,14 @@ function fieldPattern(code: Reader): void {
   defaultValue(code);
 }
 
-function defaultValue(code: Reader): void {
+function defaultValue(code: SyntaxReader): void {
   if (!code.skips('=')) return;
   assignment(code);
   code.add('AssignmentPattern');
 }
 
 /** Reads the key of a field with its modifiers. Returns its last token. */
-function key(code: Reader): string {
+function key(code: SyntaxReader): string {
   let token = code.next();
   const isEnd = (): boolean => ENDS.has(code.token) || '(={'.includes(code.token);
   while (token === '*' || (MODIFIERS.has(token) && !isEnd())) token = code.next();
@@ -273,7 +277,7 @@ function key(code: Reader): string {
   return token;
 }
 
-function property(code: Reader): void {
+function property(code: SyntaxReader): void {
   if (code.token === '...') {
     element(code);
     return;
@@ -289,7 +293,7 @@ function property(code: Reader): void {
 }
 
 /** Reads a function from its keyword, or a method from its parameters. */
-export function func(code: Reader, label: string): void {
+export function func(code: SyntaxReader, label: string): void {
   code.skips('function');
   code.skips('*');
   if (code.token !== '(') code.add(leaf(code.next()));
@@ -299,7 +303,7 @@ export function func(code: Reader, label: string): void {
   code.add(label);
 }
 
-export function classOf(code: Reader, label: string): void {
+export function classOf(code: SyntaxReader, label: string): void {
   code.expect('class');
   if (code.token !== '{' && code.token !== 'extends') code.add(leaf(code.next()));
   if (code.skips('extends')) chain(code, true);
@@ -309,7 +313,7 @@ export function classOf(code: Reader, label: string): void {
   code.add(label);
 }
 
-function member(code: Reader): void {
+function member(code: SyntaxReader): void {
   const name = key(code);
   if (code.token === '{') code.block('StaticBlock');
   else if (code.token === '(') {

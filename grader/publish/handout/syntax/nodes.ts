@@ -16,7 +16,7 @@ import {
   list,
   named,
   pattern,
-  type Reader,
+  type SyntaxReader,
 } from './expressions.ts';
 import { Scanner } from './scanner.ts';
 
@@ -30,7 +30,7 @@ export async function syntaxNodes(text: string): Promise<readonly string[]> {
   return code.labels;
 }
 
-class StatementReader extends Scanner implements Reader {
+class StatementReader extends Scanner implements SyntaxReader {
   block(label: string): void {
     this.expect('{');
     while (!this.skips('}')) statement(this);
@@ -39,7 +39,7 @@ class StatementReader extends Scanner implements Reader {
 }
 
 /** For each keyword, reads the rest of its statement and returns its label. */
-const STATEMENTS = new Map<string, (code: Reader) => string>(
+const STATEMENTS = new Map<string, (code: SyntaxReader) => string>(
   Object.entries({
     ';': () => 'EmptyStatement',
     debugger: (code) => ended(code, 'DebuggerStatement'),
@@ -55,11 +55,11 @@ const STATEMENTS = new Map<string, (code: Reader) => string>(
     switch: cases,
     try: attempt,
     export: exported,
-  } satisfies Record<string, (code: Reader) => string>),
+  } satisfies Record<string, (code: SyntaxReader) => string>),
 );
 const DECLARING = new Set(['var', 'let', 'const']);
 
-function statement(code: Reader): void {
+function statement(code: SyntaxReader): void {
   const { token, start } = code;
   const rest = STATEMENTS.get(token);
   if (token === '{') code.block('BlockStatement');
@@ -81,7 +81,7 @@ function statement(code: Reader): void {
 }
 
 /** Reads a function or a class. Returns false if there is none. */
-function declaration(code: Reader): boolean {
+function declaration(code: SyntaxReader): boolean {
   const { start } = code;
   if (code.skips('async') && code.token !== 'function') code.rewind(start, code.labels.length);
   if (code.token === 'function') func(code, 'FunctionDeclaration');
@@ -91,12 +91,12 @@ function declaration(code: Reader): boolean {
 }
 
 /** esbuild leaves out only the semicolon before a closing brace. */
-function ended(code: Reader, label: string): string {
+function ended(code: SyntaxReader, label: string): string {
   if (code.token !== '}' && code.token !== '') code.expect(';');
   return label;
 }
 
-function variables(code: Reader, noIn: boolean): string {
+function variables(code: SyntaxReader, noIn: boolean): string {
   do {
     code.next();
     pattern(code);
@@ -106,36 +106,36 @@ function variables(code: Reader, noIn: boolean): string {
   return 'VariableDeclaration';
 }
 
-function jump(code: Reader, label: string): string {
+function jump(code: SyntaxReader, label: string): string {
   if (code.token !== ';' && code.token !== '}') code.next();
   return ended(code, label);
 }
 
-function withValue(code: Reader, label: string): string {
+function withValue(code: SyntaxReader, label: string): string {
   if (code.token !== ';' && code.token !== '}') expression(code);
   return ended(code, label);
 }
 
-function condition(code: Reader): void {
+function condition(code: SyntaxReader): void {
   code.expect('(');
   expression(code);
   code.expect(')');
 }
 
-function withCondition(code: Reader, label: string): string {
+function withCondition(code: SyntaxReader, label: string): string {
   condition(code);
   statement(code);
   return label;
 }
 
-function conditional(code: Reader): string {
+function conditional(code: SyntaxReader): string {
   const label = withCondition(code, 'IfStatement');
   if (code.skips('else')) statement(code);
   return label;
 }
 
 /** The condition comes before the body in the list. */
-function doWhile(code: Reader): string {
+function doWhile(code: SyntaxReader): string {
   const count = code.labels.length;
   statement(code);
   const body = code.labels.splice(count);
@@ -145,7 +145,7 @@ function doWhile(code: Reader): string {
   return ended(code, 'DoWhileStatement');
 }
 
-function loop(code: Reader): string {
+function loop(code: SyntaxReader): string {
   code.skips('await');
   code.expect('(');
   const { start, token } = code;
@@ -161,7 +161,7 @@ function loop(code: Reader): string {
   return { in: 'ForInStatement', of: 'ForOfStatement' }[kind] ?? 'ForStatement';
 }
 
-function cases(code: Reader): string {
+function cases(code: SyntaxReader): string {
   condition(code);
   code.expect('{');
   while (!code.skips('}')) {
@@ -173,7 +173,7 @@ function cases(code: Reader): string {
   return 'SwitchStatement';
 }
 
-function attempt(code: Reader): string {
+function attempt(code: SyntaxReader): string {
   code.block('BlockStatement');
   if (code.skips('catch')) {
     if (code.skips('(')) list(code, ')', pattern);
@@ -184,7 +184,7 @@ function attempt(code: Reader): string {
   return 'TryStatement';
 }
 
-function imported(code: Reader): void {
+function imported(code: SyntaxReader): void {
   if (leaf(code.token) === 'Identifier') {
     do {
       if (code.skips('{')) {
@@ -201,7 +201,7 @@ function imported(code: Reader): void {
   code.add(ended(code, 'ImportDeclaration'));
 }
 
-function exported(code: Reader): string {
+function exported(code: SyntaxReader): string {
   if (code.skips('default')) {
     if (declaration(code)) return 'ExportDefaultDeclaration';
     return withValue(code, 'ExportDefaultDeclaration');
@@ -218,13 +218,13 @@ function exported(code: Reader): string {
 }
 
 /** Passes over `name` or `name as other`. */
-function specifier(code: Reader): void {
+function specifier(code: SyntaxReader): void {
   code.next();
   if (code.skips('as')) code.next();
 }
 
 /** The path of a module, and its attributes. */
-function source(code: Reader): void {
+function source(code: SyntaxReader): void {
   code.add(leaf(code.next()));
   if (!code.skips('with') && !code.skips('assert')) return;
   code.expect('{');

@@ -1,7 +1,7 @@
 /** Runs command lines in the process of a test. */
 import { vi } from 'vitest';
-import { run } from './command-line.ts';
-import { raftLab as program } from './raft-lab.ts';
+import { run } from '../cli/command-line.ts';
+import { raftLab as program } from '../cli/raft-lab.ts';
 
 /** The exit code of a command, and the text that it prints. */
 export interface Printed {
