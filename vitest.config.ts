@@ -44,8 +44,6 @@ export default defineConfig(({ mode }) => ({
     ...(process.env['RAFT_LAB_TIMES'] === undefined
       ? {}
       : { reporters: ['default', './grader/testing/times-reporter.test-helper.ts'] }),
-    // A share can have no case of a short catalogue.
-    passWithNoTests: process.env['RAFT_LAB_SHARE'] !== undefined,
     projects: Object.entries(TIERS)
       .filter(([name]) => MODES[mode]?.includes(name))
       .map(([name, files]) => ({ test: { name, ...files, ...shared } })),

@@ -22,10 +22,15 @@ export function addExam(program: CommandUnknownOpts): void {
           `No catalogue matches "${unknown}". They are:\n  ${names.join('\n  ')}`,
         );
       }
-      if (share !== undefined)
-        console.log(`Only a share. To repeat it: npm run exam -- --share ${share}`);
-      const env = share === undefined ? {} : { RAFT_LAB_SHARE: share };
-      process.exitCode = runVitest(['run', '--mode', 'exam', ...words], env);
+      const args = ['run', '--mode', 'exam', ...words];
+      if (share !== undefined) {
+        console.log(
+          `Only a share. To repeat it: npm run exam -- ${[...words, '--share', share].join(' ')}`,
+        );
+        // A share can have no case of a short catalogue.
+        args.push('--passWithNoTests');
+      }
+      process.exitCode = runVitest(args, { RAFT_LAB_SHARE: share });
     });
 }
 

@@ -64,8 +64,14 @@ describe('the start of raft-lab', () => {
     expect(await raftLab(...run, 'process')).toBe(text);
     const [build = ''] = await builds();
     for (const program of ['worker', 'reader']) {
-      const name = `grader-cli-entries-${program}.mjs.compiled/bytecode-${process.version}`;
-      const bytecode = join(cache, 'raft-lab-kit', build, name);
+      const folder = join(
+        cache,
+        'raft-lab-kit',
+        build,
+        `grader-cli-entries-${program}.mjs.compiled`,
+      );
+      const name = (await readdir(folder)).find((one) => one.startsWith('bytecode-'));
+      const bytecode = join(folder, name ?? expect.fail('no bytecode'));
       expect((await readFile(bytecode)).length).toBeGreaterThan(0);
       await writeFile(bytecode, 'of another version of Node.js');
     }

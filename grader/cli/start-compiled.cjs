@@ -2,8 +2,8 @@
  * Starts a program from its bytecode, which takes two thirds of the time. `from-sources.mjs` copies this file into a
  * folder with the program's script, and `sandbox/launch.ts` runs it there.
  *
- * With the argument `compile`, it writes the bytecode and runs nothing. V8 accepts bytecode only from the same version
- * with the same flags, and otherwise compiles the script.
+ * The first argument is the file of the bytecode. With a second one, `compile`, it writes that file and runs nothing.
+ * V8 accepts bytecode only from the same version with the same flags, and otherwise compiles the script.
  *
  * @module
  */
@@ -12,10 +12,10 @@ const { join } = require('node:path');
 const { Script } = require('node:vm');
 
 const filename = join(__dirname, 'script.js');
-const bytecode = join(__dirname, `bytecode-${process.version}`);
+const [bytecode = '', mode] = process.argv.slice(2);
 const source = readFileSync(filename, 'utf8');
 
-if (process.argv[2] === 'compile') {
+if (mode === 'compile') {
   const { setFlagsFromString } = require('node:v8');
   // V8 would compile each function only at its first call.
   setFlagsFromString('--no-lazy');

@@ -1,4 +1,4 @@
-/** Grades one mutant or variant, in one thread. */
+/** Grades one mutant or variant. */
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { OpenSpecification } from '../formal/conformance/spec-query.ts';
 import type { Bundle } from '../grade/sandbox/bundle.ts';

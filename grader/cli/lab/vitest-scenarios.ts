@@ -36,7 +36,6 @@ import type { Scenario } from '../../run/scenario.ts';
 import { newestLab } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { BatchDoer } from '../../student/round/batch.ts';
-import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import { usualRaft } from '../places.ts';
 import { loadCode } from './lab-code.ts';
 
@@ -62,7 +61,7 @@ function reportWith(
   if (grade.failure === null) return null;
   const [failure] = failuresOf([grade]);
   if (failure === undefined) return briefly(grade);
-  const [report] = run([describeJob(failure, PICTURED_EVENTS)]);
+  const [report] = run([describeJob(failure, Number.POSITIVE_INFINITY)]);
   const traced = describedFailure(briefFailure(failure, lab, folder), lab, report);
   const specification = diagnosisOf(run(diagnoseJobs(traced, lab)));
   return failureReport({ ...traced.details, specification }, (_, text) => text).join('\n');

@@ -27,12 +27,7 @@ export function specSource(): Promise<SpecSource> {
 
 async function read(): Promise<SpecSource> {
   const built = pathOf(SPEC_FILE);
-  if (existsSync(built)) {
-    const source: SpecSource = JSON.parse(gunzipSync(readFileSync(built)).toString());
-    // The build has compiled it, and the checksum of gzip shows that it is unchanged.
-    compiled.add(source);
-    return source;
-  }
+  if (existsSync(built)) return JSON.parse(gunzipSync(readFileSync(built)).toString());
   if (!existsSync(pathOf('./Trace.tla'))) throw new Error(`there is no ${SPEC_FILE} or Trace.tla`);
   const modules = await withParser(process.env['RAFT_LAB_BUILT'], (parse) =>
     [pathOf('./Trace.tla'), join(SPEC, 'Raft.tla')].map((file) => {

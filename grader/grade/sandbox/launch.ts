@@ -56,7 +56,7 @@ const WITHHELD = { RAFT_LAB_SALT: undefined, NODE_EXTRA_CA_CERTS: undefined };
 export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   const { memoryMb, reads = [], starts } = options;
   const ofV8 = [...FOR_SHORT_LIVED_DATA, ...FOR_VARIED_RUNS, `--max-old-space-size=${memoryMb}`];
-  const { program, place } = quickestForm(realFolder(options.program), ofV8);
+  const { start, place } = quickestForm(realFolder(options.program), ofV8, memoryMb);
   const env = starts === undefined ? {} : { [starts.variable]: starts.program };
   const files = [place, ...reads, ...Object.values(env)];
   const permissions = [
@@ -72,27 +72,33 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   ];
   const node: Launch = {
     command: process.execPath,
-    args: [...flags, program],
+    args: [...flags, ...start],
     env: atLeast(level, 'process') ? env : { ...process.env, ...WITHHELD, ...env },
   };
   return level === 'os' ? confined(node, { files, memoryMb }) : node;
 }
 
+/** The bytecode that this process has tried to make. The folder may be read-only. */
+const tried = new Set<string>();
+
 /**
- * Returns the file to start, and the file or folder that it must be able to read. A clone can start some programs from
+ * Returns Node's arguments, and the file or folder that it must be able to read. A clone can start some programs from
  * bytecode, see `cli/start-compiled.cjs`. The bytecode is made at the first start, because it depends on the flags.
  */
 function quickestForm(
   built: string,
   flags: readonly string[],
-): { readonly program: string; readonly place: string } {
+  memoryMb: number,
+): { readonly start: readonly string[]; readonly place: string } {
   const place = `${built}.compiled`;
-  const program = join(place, 'start.cjs');
-  if (!existsSync(program)) return { program: built, place: built };
+  const starter = join(place, 'start.cjs');
+  if (!existsSync(starter)) return { start: [built], place: built };
+  const bytecode = join(place, `bytecode-${process.version}-${memoryMb}`);
   // If this fails, the program only starts more slowly.
-  if (!existsSync(join(place, `bytecode-${process.version}`)))
-    spawnSync(process.execPath, [...flags, program, 'compile'], { env: {} });
-  return { program, place };
+  if (!tried.has(bytecode) && !existsSync(bytecode))
+    spawnSync(process.execPath, [...flags, starter, bytecode, 'compile'], { env: {} });
+  tried.add(bytecode);
+  return { start: [starter, bytecode], place };
 }
 
 /**

@@ -100,6 +100,8 @@ export function compiled(bundle: Bundle, confined: boolean): Confined {
     const script = new Script(source, { filename: SCRIPT_NAME });
     return { bundle: moved, factory: script.runInThisContext().call(globals) };
   } catch (error) {
+    // This Node.js forbids compiling any text, which is no fault of the submission.
+    if (error instanceof EvalError) throw error;
     const { name, message, where } = explainError(error, bundle);
     throw new SubmissionError(`the code does not compile. ${name}: ${message}`, where);
   }

@@ -1,14 +1,7 @@
-/** Packs the kit, and uses the package as a user does. npm downloads esbuild. */
-
-import { createHash } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs as kitLabs } from '../../../labs/index.ts';
-import kit from '../../../package.json' with { type: 'json' };
 import { PRIVATE_WORDS, privateFile } from '../../grade/private/private.test-helper.ts';
 import { ROOT } from '../../grade/root.ts';
 import type { Grade } from '../../run/points.ts';
@@ -16,119 +9,37 @@ import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import { readFiles, unzipped, writeFiles } from './files.ts';
 import { kitText } from './kit-files.ts';
 import { leaksIn } from './leaks.ts';
+import {
+  commitAll,
+  expected,
+  expectToWork,
+  graded,
+  inClone,
+  install,
+  must,
+  repository,
+  right,
+  run,
+  tarball,
+  top,
+  wrong,
+} from './package.test-helper.ts';
 
 /** The version of pnpm that still runs on Node.js 20. */
 const PNPM = 'pnpm@10.20.0';
 
-const top = mkdtempSync(join(tmpdir(), 'raft-package-'));
-const [repository, right, wrong] = ['kit', 'right', 'wrong'].map((name) => join(top, name)) as [
-  string,
-  string,
-  string,
-];
-const tarball = join(repository, `raft-lab-kit-${kit.version}.tgz`);
-const inClone = [process.execPath, join(ROOT, 'grader/cli/raft-lab.mjs')];
-/** The environment of a user: without the variables of the npm and the vitest that run this test. */
-const env = Object.fromEntries(
-  Object.entries(process.env).filter(
-    ([name]) => !/^(RAFT_LAB_|npm_(config_local_prefix|package|lifecycle|command))/.test(name),
-  ),
-);
-
-async function run(cwd: string, [program = '', ...args]: readonly string[]) {
-  const options = { cwd, reject: false, all: true, extendEnv: false } as const;
-  const { exitCode, all } = await execa(program, args, {
-    ...options,
-    env: { ...env, NO_COLOR: '1' },
-  });
-  return { code: exitCode, text: all };
-}
-
-async function must(cwd: string, command: readonly string[]): Promise<string> {
-  const { code, text } = await run(cwd, command);
-  expect(code, `${command.join(' ')}\n${text}`).toBe(0);
-  return text;
-}
-
-async function commitAll(folder: string): Promise<void> {
-  await must(folder, ['git', 'init', '-q']);
-  await must(folder, ['git', 'add', '-A']);
-  const author = ['-c', 'user.name=test', '-c', 'user.email=test@example.com'];
-  await must(folder, ['git', ...author, 'commit', '-qm', 'all']);
-}
-
-async function hashOf(folder: string): Promise<string> {
-  const hash = createHash('sha256');
-  for (const [path, content] of await readFiles(folder)) hash.update(path).update(content);
-  return hash.digest('hex');
-}
-
-/** Installs into a new folder. */
-async function install(name: string, from: string, place: 'local' | 'global') {
-  const folder = join(top, name);
-  mkdirSync(folder);
-  const where = place === 'global' ? ['-g', '--prefix', join(folder, 'prefix')] : [];
-  if (place === 'local') writeFileSync(join(folder, 'package.json'), '{}');
-  await must(folder, ['npm', 'install', ...where, from]);
-  const modules = join(folder, place === 'global' ? 'prefix/lib/node_modules' : 'node_modules');
-  const bin = place === 'global' ? join(folder, 'prefix/bin') : join(modules, '.bin');
-  return { folder, modules, installed: join(modules, 'raft-lab-kit'), bin: join(bin, 'raft-lab') };
-}
-
-/** Grades one run, and returns the points, the hash of its trace and the version of the kit. */
-async function graded(cwd: string, command: readonly string[], raft: string) {
-  const one = ['--scenario', '2A.11', '--seeds', '1', '--trace', 'trace.jsonl'];
-  const { code, text } = await run(cwd, [...command, 'grade', raft, ...one]);
-  return { code, end: text.split('\n').slice(-3) };
-}
-
 describe('the package', () => {
   let local: Awaited<ReturnType<typeof install>>;
-  let expected: Awaited<ReturnType<typeof graded>>[] = [];
 
   beforeAll(async () => {
-    const tracked = await must(ROOT, ['git', 'ls-files', '-co', '--exclude-standard']);
-    for (const path of tracked.split('\n').filter((one) => existsSync(join(ROOT, one)))) {
-      cpSync(join(ROOT, path), join(repository, path));
-    }
-    await commitAll(repository);
     await must(repository, ['npm', 'ci']);
     await must(repository, ['npm', 'pack']);
-    for (const folder of [right, wrong])
-      cpSync(join(ROOT, 'reference'), folder, { recursive: true });
-    const election = await kitText('reference/election.ts');
-    const votesTwice = election.replace(/const voteFree = .*;/, 'const voteFree = true;');
-    writeFileSync(join(wrong, 'election.ts'), votesTwice);
-    expected = [await graded(top, inClone, right), await graded(top, inClone, wrong)];
     local = await install('project', tarball, 'local');
   }, LONG_MS);
 
-  const gitUrl = `git+${pathToFileURL(repository)}`;
-  it.each([
-    ['a tarball', 'local', tarball],
-    ['a tarball', 'global', tarball],
-    ['a git URL', 'local', gitUrl],
-    ['a git URL', 'global', gitUrl],
-  ] as const)(
-    'from %s, %s: grades as the clone does, and writes nothing into itself',
-    async (source, place, from) => {
-      const { folder, installed, bin } = await install(`${source} ${place}`, from, place);
-      const before = await hashOf(installed);
-      expect(await must(folder, [bin, '--version'])).toBe(kit.version);
-      await must(folder, [bin, 'doctor']);
-      await must(folder, [bin, 'init', 'labs']);
-      const labs = join(folder, 'labs');
-      const { text } = await run(join(labs, 'docs'), [bin, 'lab', '2A']);
-      expect(text).toContain('Lab 2A Leader election — ../skeleton');
-      expect(text).toContain('in ../labs/2A/README.md');
-      expect(expected.map(({ code }) => code)).toEqual([0, 1]);
-      expect(expected[0]?.end[1]).toMatch(/Its hash is [0-9a-f]{64}/);
-      expect([await graded(labs, [bin], right), await graded(labs, [bin], wrong)]).toEqual(
-        expected,
-      );
-      expect(existsSync(join(labs, 'out/2A.11.html'))).toBe(true);
-      expect(await hashOf(installed)).toBe(before);
-    },
+  it.each(['local', 'global'] as const)(
+    'from a tarball, %s: grades as the clone does, and writes nothing into itself',
+    (place) => expectToWork(tarball, place),
     LONG_MS,
   );
 

@@ -2,8 +2,9 @@ import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { execa } from 'execa';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { ROOT } from '../../grade/root.ts';
 import { studentRaft } from '../../mutants/student.test-helper.ts';
@@ -84,6 +85,18 @@ describe("in the students' folder", () => {
     expect(text).toContain('npx raft-lab grade skeleton --scenario 2B.37');
     expect(text).toMatch(/Tests +1 failed \| 3 passed/);
     expect(code).toBe(1);
+  });
+
+  it('a specification that does not compile is no verdict', async () => {
+    const file = join(out, 'grader/engine/specification.json.gz');
+    const whole = await readFile(file);
+    onTestFinished(() => writeFile(file, whole));
+    const { modules, config } = JSON.parse(gunzipSync(whole).toString());
+    await writeFile(file, gzipSync(JSON.stringify({ modules: modules.slice(0, 1), config })));
+    expect(await npm('run', 'grade', '--', 'skeleton', '--scenario', '2A.40')).toEqual({
+      code: 2,
+      text: expect.stringContaining('the specification is missing or damaged'),
+    });
   });
 
   it('an update keeps tests and settings, and adds those that are missing', async () => {
