@@ -12,7 +12,7 @@ const LOADER = `'quorum.ts': loaderOf(loadQuorum, quorumJobs),`;
 /** A run asks for the quorum of as many servers as its seed says. */
 const JOBS = `
 import { resultWithoutRun } from '../../run/verdict.ts';
-import { loadWith } from '../../sandbox/load.ts';
+import { loadWith } from '../sandbox/load.ts';
 import { descriptionOf } from '../jobs.ts';
 
 export const loadQuorum = (bundle, options) =>

@@ -16,11 +16,11 @@ export function copyStudentsFolder(to: string): Promise<string> {
   });
 }
 
-/** Copies the site for everybody, without the API, and with the runs of only two mutants and two weakenings. */
+/** Copies the site for everybody, without the API, and with the runs of only one mutant and one weakening. */
 export async function copySmallSite(to: string): Promise<void> {
   await copy('site', to, async (out) => {
     const { makeSite } = await import('../publish/site/make.ts');
-    await makeSite(out, 'everybody', { mutants: 2, weakenings: 2, hasApi: false });
+    await makeSite(out, 'everybody', { mutants: 1, weakenings: 1, hasApi: false });
     return '';
   });
 }

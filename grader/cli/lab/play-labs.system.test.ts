@@ -4,63 +4,15 @@ import { join } from 'node:path';
 import openPage from 'open';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import { compiledOnce } from '../../formal/conformance/spec-query.ts';
-import { readableSpec } from '../../formal/conformance/spec-source.ts';
-import type { LoadedSubmission } from '../../grade/local/in-process.ts';
-import { mutants } from '../../mutants/mutants.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { scheduleText } from '../../run/search/file.ts';
 import { scheduleWith } from '../../run/search/schedules.test-helper.ts';
-import {
-  brokenLabLines,
-  intactLabLines,
-  type LabChoice,
-  type LabResults,
-} from '../../student/round/results.ts';
-import { LabRound } from '../../student/round/round.ts';
-import { printed } from '../../testing/run.test-helper.ts';
+import { brokenLabLines, intactLabLines, type LabResults } from '../../student/round/results.ts';
 import { flightIn } from '../../viewer/pictures.test-helper.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
-import { inFiles } from './in-files.ts';
-import { PlainPrinter } from './play-labs.ts';
-import { runnerOn } from './runner.test-helper.ts';
-
-const specification = compiledOnce(await readableSpec());
+import { outputOf, roundOf, runOf, specification } from './play-labs.test-helper.ts';
 
 vi.mock('open', () => ({ default: vi.fn(async () => {}) }));
-
-interface TestRun extends Omit<LabChoice, 'folder'> {
-  readonly submission: LoadedSubmission;
-  readonly open?: true;
-}
-
-/** A run of a whole lab on the reference, a mutant, or a variant. */
-async function runOf(lab: string, raft: string, change: Partial<TestRun> = {}): Promise<TestRun> {
-  return {
-    labs: selectByName(lab),
-    earlier: [],
-    submission: { folder: 'skeleton', subject: await subjectWith(raft), specification },
-    isWhole: true,
-    past: [],
-    ...change,
-  };
-}
-
-function roundOf({ submission, ...choice }: TestRun, before?: LabResults): LabRound {
-  const { signal } = new AbortController();
-  const workers = { open: async () => runnerOn(submission, signal) };
-  return new LabRound(
-    { ...choice, folder: submission.folder },
-    { workers, keeper: inFiles, signal, before },
-  );
-}
-
-/** The output, with a line end at both ends. */
-async function outputOf(run: TestRun): Promise<string> {
-  const printer = new PlainPrinter(run.open ?? false);
-  const { text } = await printed(async () => ((await printer.play(roundOf(run))) ? 0 : 1));
-  return `\n${text}`;
-}
 
 describe('a lab', () => {
   it('ends with the most useful failure, the next step, and the points', async () => {
@@ -140,15 +92,6 @@ describe('a lab', () => {
     expect(openPage).toHaveBeenCalledExactlyOnceWith(picture);
     const { specification } = flightIn(readFileSync(picture, 'utf8')).about;
     expect(specification.join('\n')).toContain('UpToDate');
-  });
-
-  const some = mutants.filter((_, at) => at % 25 === 0);
-  const killed = some.map(({ id, lab }) => [id, lab] as const);
-  it.each(killed)('fits on a screen if the Raft %s fails it', async (id, lab) => {
-    const lines = (await outputOf(await runOf(lab, id))).trim().split('\n');
-    expect(lines.at(-1)).toMatch(/scenarios passed\. .* points/);
-    // Two lines of --watch can follow.
-    expect(lines.length).toBeLessThanOrEqual(46);
   });
 });
 

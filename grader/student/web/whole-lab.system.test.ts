@@ -1,14 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { execa } from 'execa';
 import { strFromU8, unzipSync } from 'fflate';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { doerOn, runnerOn } from '../../cli/lab/runner.test-helper.ts';
-import type { JobReport } from '../../grade/jobs.ts';
 import { loadSubmission } from '../../grade/local/load-submission.ts';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { ROOT } from '../../grade/root.ts';
@@ -16,14 +14,10 @@ import { describeJob } from '../../grade/scenario-jobs.ts';
 import { MISTAKES, studentRaft } from '../../mutants/student.test-helper.ts';
 import { kitText } from '../../publish/handout/kit-files.ts';
 import { withServiceWorker } from '../../publish/site/labs.ts';
-import type { Grade } from '../../run/points.ts';
 import { brokenRules, withBrowser } from '../../testing/browser.test-helper.ts';
-import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
-import type { JobBatch } from '../round/batch.ts';
 import { labGradeOf } from '../round/results.ts';
 import { LabRound } from '../round/round.ts';
-import type { WebAnswer, WebRequest } from './engine/protocol.ts';
 import { filesWhere, isOfService } from './files/file-names.ts';
 import {
   downloadWork,
@@ -33,8 +27,9 @@ import {
   typeFile,
   visitLab,
 } from './lab-page.test-helper.ts';
-import { LAB_FILES, type SourceFiles } from './lab-site.ts';
+import { LAB_FILES } from './lab-site.ts';
 import { filesIn, SITE } from './site.test-helper.ts';
+import { gradeOfDownload, hashBatch, outputsOfWorker } from './whole-lab.test-helper.ts';
 
 /** A solution of step 1 of lab 2A: the body of each stub, by its file and its name. */
 const STEP_1 = [
@@ -64,60 +59,6 @@ const STEP_1 = [
     "return { state: _state, effects: [{ type: 'setTimer', timer: 'heartbeat', ms: 50 }] };",
   ],
 ] as const;
-
-/** The grade that `class grade` gives to the page's download. */
-async function gradeOfDownload(page: Page, options: readonly string[]): Promise<Grade> {
-  const cwd = temporaryFolder();
-  await downloadWork(page, join(cwd, 'class/ada.zip'));
-  const command = [join(ROOT, 'grader/cli/raft-lab.mjs'), 'class', 'grade', 'class'];
-  await execa(process.execPath, [...command, ...options], {
-    cwd,
-    env: { RAFT_LAB_SALT: undefined },
-  });
-  return JSON.parse(await readFile(join(cwd, 'results/submissions/ada/result.json'), 'utf8'));
-}
-
-/** Gives jobs to the worker that the page has, and returns their outputs. */
-function outputsOfWorker(
-  page: Page,
-  files: SourceFiles,
-  jobs: readonly JobBatch[],
-): Promise<unknown[]> {
-  const input = {
-    files: { ...files, ...SITE.contract },
-    jobs: jobs as object[],
-    addresses: LAB_FILES,
-  };
-  return page.evaluate(async ({ files, jobs, addresses }) => {
-    const worker = new Worker(addresses.jobWorker, { type: 'module' });
-    const ask = (request: WebRequest): Promise<never> =>
-      new Promise((resolve, reject) => {
-        worker.onmessage = ({ data }: MessageEvent<WebAnswer>) => {
-          if (data.kind === 'done') resolve(data.output as never);
-          else if (data.kind !== 'alive') reject(new Error(data.text));
-        };
-        worker.postMessage(request);
-      });
-    await ask({
-      kind: 'start',
-      specification: await (await fetch(addresses.specification)).json(),
-    });
-    const bundle = await ask({ kind: 'compile', files });
-    const outputs: unknown[] = [];
-    for (const batch of jobs as JobBatch[])
-      outputs.push(await ask({ kind: 'jobs', batch, ...(outputs.length === 0 ? { bundle } : {}) }));
-    return outputs;
-  }, input);
-}
-
-/** A description of the first run, which has its hash. */
-function hashBatch(lab: string, scenario: string): JobBatch {
-  return { lab, jobs: [{ kind: 'describe', scenario, seed: 1, traceUpTo: 0 }] };
-}
-
-function hashIn([report]: readonly JobReport[]): string {
-  return report?.kind === 'described' ? report.hash : expect.fail();
-}
 
 withBrowser('the labs in a browser', () => {
   describe('the lab page', () => {
@@ -290,38 +231,6 @@ withBrowser('the labs in a browser', () => {
         .waitFor();
       await page.getByRole('tab', { name: 'log.ts', exact: true }).click();
       expect(await page.locator('.cm-content').textContent()).toBe('// mine');
-    });
-
-    it('gives the reference the points of class grade, and the run hashes of Node.js', {
-      timeout: LONG_MS,
-    }, async () => {
-      const { page } = await visit();
-      const folder = join(ROOT, 'reference');
-      const files = await filesIn(folder);
-      await loadRaft(page, files);
-      const points: number[] = [];
-      for (const { id } of labs) {
-        await page.getByRole('combobox', { name: 'Lab' }).selectOption(id);
-        await page.waitForFunction((start) => document.title.startsWith(start), `Lab ${id}`);
-        await page.getByRole('heading', { name: `Lab ${id} is done` }).waitFor();
-        points.push(await pointsOn(page));
-      }
-      expect(points).toEqual(labs.map(() => 100));
-      // The suites of `labs/` show that the reference has all points in Node.js. The last lab needs all files.
-      const graded = await gradeOfDownload(page, ['--lab', labs.at(-1)?.id ?? '', '--seeds', '1']);
-      expect(graded.labs.map(({ earned }) => earned)).toEqual([100]);
-
-      // A search that finds nothing has no run to hash. The next test compares one that finds a failure.
-      const jobs = labs.flatMap((lab) =>
-        lab.scenarios
-          .filter(({ search }) => search === undefined)
-          .map(({ id }) => hashBatch(lab.id, id)),
-      );
-      const inBrowser = outputsOfWorker(page, files, jobs);
-      const doBatch = doerOn(await loadSubmission(folder));
-      const inNode = jobs.map((batch) => doBatch(batch));
-      expect(await inBrowser).toEqual(inNode);
-      expect(new Set(inNode.map(hashIn)).size).toBe(jobs.length);
     });
 
     it('gives a wrong Raft the points and the report of lab', async () => {

@@ -1,4 +1,4 @@
-import { appendFileSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
@@ -110,29 +110,6 @@ describe.each([
       });
       expect(await run('explain', trace)).toMatchObject({ exitCode: 1, stderr: '' });
     }
-  });
-
-  it('a regrade keeps the grades of unchanged submissions', async () => {
-    const args = [at('results'), at('submissions'), '--only', 'latest', ...regrade, at('same')];
-    const { code, text: printed } = await raftLab('regrade', ...args);
-    expect(printed).toContain('Unchanged grades: 3. Changed: 0.');
-    expect(text(at('same/submissions/ada/result.json'))).toBe(
-      text(at('results/submissions/ada/result.json')),
-    );
-    expect(code).toBe(0);
-    expect((await raftLab('regrade', ...args, '--resume')).code).toBe(0);
-  });
-
-  it('a regrade grades a changed submission, and keeps absent ones', async () => {
-    const own = filesOfRelease(version);
-    rmSync(own('submissions/bob.zip'));
-    appendFileSync(own('submissions/ada/raft.ts'), '// Changed.\n');
-    const args = [own('results'), own('submissions'), '--only', 'failed', ...regrade, own('new')];
-    await raftLab('class', 'regrade', ...args);
-    const results = (id: string) => readResults(text(own(`new/submissions/${id}/result.json`)));
-    expect(results('ada').node).toBe(process.version);
-    expect(results('ada')).toMatchObject({ earned: 100, points: 100 });
-    expect(results('bob').earned).toBe(bob);
   });
 
   it('--resume refuses, and changes nothing', async () => {

@@ -10,31 +10,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { labs } from '../../../../labs/index.ts';
-import { allLabs } from '../../../../labs/optional.ts';
 import { ROOT } from '../../../grade/root.ts';
-import { bundle } from '../../../grade/sandbox/bundle.ts';
-import { playGradings } from '../../../mutants/gradings.ts';
-import { SERVICE_FILE } from '../../../run/lab.ts';
 import { raftLab } from '../../../testing/run.test-helper.ts';
-import { below, filesOf, jsonText, writeFiles } from '../files.ts';
+import { filesOf, jsonText, writeFiles } from '../files.ts';
 import { kitText } from '../kit-files.ts';
 import { studentTsconfig } from '../students.ts';
 import { parseChapter } from './chapter.ts';
+import { raftIds, root, stages } from './solution.test-helper.ts';
 import { solutionFiles, solvedLabs, trackOf } from './solution.ts';
-
-const root = mkdtempSync(join(tmpdir(), 'raft-solutions-'));
-const raftIds = labs.map(({ id }) => id);
-const stages = await Promise.all(
-  solvedLabs.map(async (lab) => {
-    const ids = raftIds.includes(lab) ? raftIds : trackOf(lab);
-    const at = ids.indexOf(lab);
-    const files = await solutionFiles(lab);
-    const folder = join(root, 'skeleton', lab);
-    await writeFiles(root, below(`skeleton/${lab}`, files));
-    return { lab, files, folder, ids, solved: ids.slice(0, at + 1), next: ids[at + 1] ?? '' };
-  }),
-);
 
 /** Names that belong to the solution of a lab, and so to no earlier one. */
 const NAMES_OF: Readonly<Record<string, RegExp>> = {
@@ -101,44 +84,6 @@ describe.each(stages)('the model solution of $lab', (stage) => {
     expect(ids.filter(has)).toEqual(solved.slice(1));
   });
 });
-
-const raftStages = stages.filter(({ ids }) => ids === raftIds);
-
-describe.each(raftStages)('the Raft of $lab', ({ lab, folder, solved, next }) => {
-  // With all seeds, the four gradings would take two minutes.
-  const grade = (...what: readonly string[]) =>
-    raftLab('grade', folder, '--seeds', '1', '--sandbox', 'none', ...what);
-
-  it('has full points in its lab, and in those before it', async () => {
-    const { text } = await grade('--lab', ...solved);
-    const full = [...text.matchAll(/^Lab (\w+) .*: 100 of 100 points$/gm)].map(([, id]) => id);
-    expect(full, text).toEqual(solved);
-  });
-
-  it('fails the first scenario of the next lab', async () => {
-    const { text } = await grade('--scenario', `${next}.1`);
-    // Lab 2C has no stub of its own.
-    expect(text).toMatch(lab === '2B' ? /^FAIL 2C\.1 .*durability/m : /^FAIL .*not written yet/m);
-  });
-});
-
-// In this process and without the searches, because four gradings by the command would take half a minute.
-it.each(stages.filter(({ ids }) => ids !== raftIds))(
-  'the service of $lab passes the scenarios up to its lab, and not those of the next lab',
-  async ({ folder, solved, next }) => {
-    const scenarios = allLabs.flatMap((lab) => lab.scenarios);
-    const plan = {
-      bundle: await bundle(folder, { main: SERVICE_FILE }),
-      only: scenarios.filter(({ search }) => search === undefined).map(({ id }) => id),
-      bases: [1],
-      seeds: 1,
-    };
-    const failuresIn = (ids: readonly string[]) =>
-      playGradings({ ...plan, labs: ids, extent: 'brief' }, allLabs, () => null)[0]?.failures;
-    expect(failuresIn(solved)).toEqual([]);
-    if (next !== '') expect(failuresIn([next])).toHaveLength(1);
-  },
-);
 
 it("all pass the students' type checker, Biome and the example test", async () => {
   const { vcs: _, ...biome } = JSON.parse(await kitText('biome.json'));

@@ -6,6 +6,7 @@ import { play } from '../../run/play.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { Subject } from '../../run/subject.ts';
 import { Stream } from '../../sim/random.ts';
+import { share } from '../../testing/exam.test-helper.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { sameJson } from '../../trace/json.ts';
 import type { LogOutput } from '../event.ts';
@@ -136,11 +137,9 @@ function visible(
   return { role, currentTerm, commitIndex, log };
 }
 
-const rafts = variants
-  .filter(({ lacks }) => lacks !== 'replication' && lacks !== 'crashes')
-  .slice(0, undefined);
+const rafts = variants.filter(({ lacks }) => lacks !== 'replication' && lacks !== 'crashes');
 
-it.each(rafts)('the Raft $id does only what the ideal log allows', async ({ id }) => {
+it.each(share(rafts))('the Raft $id does only what the ideal log allows', async ({ id }) => {
   const options = {
     scenario: turmoil,
     seed: 1,
@@ -162,7 +161,7 @@ it.each(rafts)('the Raft $id does only what the ideal log allows', async ({ id }
   expect(log.replicas.some(({ commitIndex }) => commitIndex > 0)).toBe(true);
 });
 
-it.each(rafts.filter(({ lacks }) => lacks !== 'snapshots'))(
+it.each(share(rafts.filter(({ lacks }) => lacks !== 'snapshots')))(
   'the Raft $id carries the reference service',
   async ({ id }) => {
     const raft = await subjectWith(id);

@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest';
+import { allLabs } from '../../../../labs/optional.ts';
+import { bundle } from '../../../grade/sandbox/bundle.ts';
+import { playGradings } from '../../../mutants/gradings.ts';
+import { SERVICE_FILE } from '../../../run/lab.ts';
+import { share } from '../../../testing/exam.test-helper.ts';
+import { raftLab } from '../../../testing/run.test-helper.ts';
+import { raftIds, stages } from './solution.test-helper.ts';
+
+const raftStages = stages.filter(({ ids }) => ids === raftIds);
+
+describe.each(share(raftStages))('the Raft of $lab', ({ lab, folder, solved, next }) => {
+  // With all seeds, the four gradings would take two minutes.
+  const grade = (...what: readonly string[]) =>
+    raftLab('grade', folder, '--seeds', '1', '--sandbox', 'none', ...what);
+
+  it('has full points in its lab, and in those before it', async () => {
+    const { text } = await grade('--lab', ...solved);
+    const full = [...text.matchAll(/^Lab (\w+) .*: 100 of 100 points$/gm)].map(([, id]) => id);
+    expect(full, text).toEqual(solved);
+  });
+
+  it('fails the first scenario of the next lab', async () => {
+    const { text } = await grade('--scenario', `${next}.1`);
+    // Lab 2C has no stub of its own.
+    expect(text).toMatch(lab === '2B' ? /^FAIL 2C\.1 .*durability/m : /^FAIL .*not written yet/m);
+  });
+});
+
+// In this process and without the searches, because four gradings by the command would take half a minute.
+it.each(share(stages.filter(({ ids }) => ids !== raftIds)))(
+  'the service of $lab passes the scenarios up to its lab, and not those of the next lab',
+  async ({ folder, solved, next }) => {
+    const scenarios = allLabs.flatMap((lab) => lab.scenarios);
+    const plan = {
+      bundle: await bundle(folder, { main: SERVICE_FILE }),
+      only: scenarios.filter(({ search }) => search === undefined).map(({ id }) => id),
+      bases: [1],
+      seeds: 1,
+    };
+    const failuresIn = (ids: readonly string[]) =>
+      playGradings({ ...plan, labs: ids, extent: 'brief' }, allLabs, () => null)[0]?.failures;
+    expect(failuresIn(solved)).toEqual([]);
+    if (next !== '') expect(failuresIn([next])).toHaveLength(1);
+  },
+);
