@@ -38,8 +38,8 @@ export function Frame({ title, main, aside, isWide, path, toRoot, parts, url }: 
         <title>{isHome ? title : `${title} · ${SITE_NAME}`}</title>
         <Preview title={title} path={path} url={url} />
         <link rel="icon" href={ICON} />
-        {/* Delays the first paint until the text is parsed. Otherwise, the parts of the header move as they arrive. */}
-        <link rel="expect" href="#main" {...{ blocking: 'render' }} />
+        {/* Delays the first paint until the whole page is parsed. Otherwise, its parts move as they arrive. */}
+        <link rel="expect" href="#page-end" {...{ blocking: 'render' }} />
         <link rel="stylesheet" href={`${toRoot}assets/style.css`} />
         <link rel="stylesheet" href={`${toRoot}assets/highlight.css`} />
         <link rel="stylesheet" href={`${toRoot}assets/site.css`} />
@@ -83,6 +83,7 @@ export function Frame({ title, main, aside, isWide, path, toRoot, parts, url }: 
             <aside aria-label="On this page" dangerouslySetInnerHTML={{ __html: aside }} />
           )}
         </div>
+        <span id="page-end" hidden />
       </body>
     </html>
   );
