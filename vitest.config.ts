@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 
 /** The name of a test file decides its tier, see docs/contributing.md. Each tier is a project. */
@@ -28,8 +29,14 @@ const MODES: Readonly<Record<string, readonly string[]>> = {
 /** A test that hangs ends after five minutes. A few slow tests set a longer limit themselves. */
 const TIMEOUT_MS = 300_000;
 
-/** Test files share a process, which halves the time to load them. */
-const shared = { testTimeout: TIMEOUT_MS, hookTimeout: TIMEOUT_MS, isolate: false };
+const shared = {
+  testTimeout: TIMEOUT_MS,
+  hookTimeout: TIMEOUT_MS,
+  // Test files share a process, which halves the time to load them.
+  isolate: false,
+  // A concurrent test keeps a core busy.
+  maxConcurrency: availableParallelism(),
+};
 
 /** The labs run on the reference, or on the student's folder for `npx raft-lab lab --ui`. */
 const submission = process.env['RAFT_LAB_SUBMISSION'] ?? 'reference';
