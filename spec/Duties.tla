@@ -96,13 +96,14 @@ RequestsTellTheLog ==
         /\ m.prevLogTerm = TermOf(m.from, m.prevLogIndex)']_mcVars
 
 \* A follower accepts a request exactly if its log matches.
-\* It then acknowledges all entries, and commits what it may.
+\* It then acknowledges all entries, and beyond them only committed ones. It commits what it may.
 MatchingRequestIsAccepted ==
     [][Handles("AppendEntriesRequest") =>
         LET last == Input.prevLogIndex + Len(Input.entries)
         IN  IF /\ Input.prevLogIndex <= End(Actor)
                /\ TermOf(Actor, Input.prevLogIndex) = Input.prevLogTerm
-            THEN /\ \A m \in Sent : m.success /\ m.matchIndex = last
+            THEN /\ \A m \in Sent :
+                        m.success /\ m.matchIndex \in last .. Max({last, commitIndex[Actor]})
                  /\ commitIndex'[Actor] >= Min({Input.leaderCommit, last})
             ELSE \A m \in Sent : ~m.success]_mcVars
 

@@ -35,6 +35,10 @@ WideMayDisregard(s, m) == Plain!MayDisregard(s, m) /\ Chance(300)
 
 WideFirstEntries(term) == OneOf(Plain!FirstEntries(term))
 
+WideReplyIndexes(s, last) == OneOf(Plain!ReplyIndexes(s, last))
+
+WideRestartIndexes(s, reached) == OneOf(Plain!RestartIndexes(s, reached))
+
 \* The subsets of all requests are too many to list. A server draws some requests, and sends them
 \* if Raft.tla allows it. Usually a leader sends the requests of the paper instead.
 WideReplications(i, s) ==

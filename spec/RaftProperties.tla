@@ -253,14 +253,13 @@ OneVoteATerm ==
     [][\A i \in Server :
         currentTerm'[i] = currentTerm[i] /\ votedFor[i] # Nil => votedFor'[i] = votedFor[i]]_vars
 
-\* commitIndex never decreases while a server runs. A crash sets it back to the end of the snapshot.
-\* The property recognizes a crash by its result: a follower that has applied exactly its snapshot,
-\* with its snapshot and the network unchanged.
+\* commitIndex never decreases while a server runs. A crash can set it back.
+\* The property recognizes a crash by its result: a follower, with its snapshot and the network
+\* unchanged.
 CommitIndexNeverFalls ==
     [][\A i \in Server :
         \/ commitIndex'[i] >= commitIndex[i]
-        \/ role'[i] = Follower /\ commitIndex'[i] = snapshot[i].lastIncludedIndex
-                               /\ snapshot'[i] = snapshot[i] /\ messages' = messages]_vars
+        \/ role'[i] = Follower /\ snapshot'[i] = snapshot[i] /\ messages' = messages]_vars
 
 \* A new snapshot always covers more entries than the old one.
 SnapshotsNeverGoBack ==

@@ -102,10 +102,21 @@ export const applyOrder: Property = {
         }
         if (wrong !== null) return wrong;
       }
-      return null;
+      return event.before === null ? startsAhead(event, machineOf(server)) : null;
     };
   },
 };
+
+/** Finds a restart whose lastApplied counts entries that only an earlier start has applied. */
+function startsAhead(event: StepEvent, { last }: StateMachineNow): string | null {
+  const { server, state, crashed } = event;
+  if (crashed || state.lastApplied <= Math.max(last, snapshotIndex(state))) return null;
+  const has = last === 0 ? 'is empty' : `has entries only up to index ${last}`;
+  return (
+    `${nameOf(server)} restarted with lastApplied ${state.lastApplied}, but its state machine ${has}. ` +
+    'A crash empties the state machine, so it needs every entry again.'
+  );
+}
 
 function outOfOrder(
   event: StepEvent,

@@ -9,12 +9,13 @@ import { lastIndex, snapshotIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { confirmAppend, confirmSnapshot, nothingConfirmed } from './confirmed.ts';
 import { needs } from './event-mask.ts';
+import { noPastCommit, noteCommit, wasCommitted } from './past-commits.ts';
 import type { Property } from './property.ts';
 import { actedAsLeader, perServer } from './servers.ts';
 
 /**
  * Earlier requests of the same term still count, and so does the commitIndex of every earlier leader. A server that
- * persisted its commitIndex may restart with it.
+ * persisted its commitIndex may return to it, in its restart or later.
  */
 export const followerCommit: Property = {
   id: 'follower-commit',
@@ -23,14 +24,18 @@ export const followerCommit: Property = {
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 5"',
   needs: needs.append | needs.install | needs.commit,
   watch() {
-    const knownOf = perServer(() => ({ confirmed: nothingConfirmed(), mayCommit: 0, reached: 0 }));
+    const knownOf = perServer(() => ({
+      confirmed: nothingConfirmed(),
+      mayCommit: 0,
+      past: noPastCommit(),
+    }));
     let highest = 0;
 
     return (event) => {
       if (event.kind !== 'step') return null;
       const { before, state, server, input } = event;
       const known = knownOf(server);
-      const { confirmed, reached } = known;
+      const { confirmed, past } = known;
       if (input.type === 'deliver') {
         const { message } = input;
         if (message.type === 'AppendEntriesRequest') confirmAppend(confirmed, message, state);
@@ -44,18 +49,21 @@ export const followerCommit: Property = {
       const { commitIndex } = state;
       if (commitIndex <= (before === null ? 0 : before.commitIndex)) return null;
 
-      known.reached = Math.max(reached, commitIndex);
+      const reached = past.index;
+      const isKnown = wasCommitted(past, state);
+      noteCommit(past, state);
       const most = highest;
       highest = Math.max(highest, commitIndex);
       const act = before === null ? 'restarted with' : 'moved to';
       const wrong = (why: string) =>
         `${nameOf(server)} ${act} commitIndex ${commitIndex} in term ${state.currentTerm}, but ${why}`;
       if (commitIndex > lastIndex(state)) return wrong(`its log ends at index ${lastIndex(state)}`);
-      if (actedAsLeader(event) || commitIndex <= snapshotIndex(state)) return null;
+      if (isKnown || actedAsLeader(event) || commitIndex <= snapshotIndex(state)) return null;
       if (before !== null && commitIndex <= known.mayCommit) return null;
       if (before === null) {
         const most = Math.max(reached, snapshotIndex(state));
-        return commitIndex <= reached ? null : wrong(`its highest commitIndex before was ${most}`);
+        if (commitIndex > most) return wrong(`its highest commitIndex before was ${most}`);
+        return wrong('the entry on its disk at that index is not the one that it had committed');
       }
       // A submission may send its commitIndex in messages of its own, which only the submission understands.
       const custom = input.type === 'deliver' && input.message.type === 'Custom';

@@ -2,14 +2,18 @@
  * One real follower, and puppets that lead it: which entries it commits and applies, and which ones it acknowledges
  * (Figure 2, AppendEntries RPC, receiver 5, and the results).
  */
-import type { AppendEntriesResponse } from '../../skeleton/contract/index.ts';
 import { oneAmongPuppets } from '../clusters.ts';
 import { type Append, logOf, type Puppet } from '../puppets.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, expectWhileSending, type RealServer } from '../stage.ts';
 import { matchIndexAsShown, onlyCommittedIsApplied } from './rules.ts';
 
-/** Rule: a successful reply to this request acknowledges the log exactly up to the request's last entry. */
+/** True if the real server may reply with this matchIndex to a request that ends at index `last`. */
+function mayAcknowledge({ state }: RealServer, matchIndex: number, last: number): boolean {
+  return matchIndex >= last && matchIndex <= Math.max(last, state.commitIndex);
+}
+
+/** Rule: a successful reply to this request acknowledges the request's last entry, and beyond it only committed ones. */
 function mustAcknowledge(server: RealServer, leader: Puppet, what: Required<LogStretch>): void {
   const { world, id } = server;
   const before = leader.heard('AppendEntriesResponse').length;
@@ -17,7 +21,7 @@ function mustAcknowledge(server: RealServer, leader: Puppet, what: Required<LogS
   world.run(ALL_HEARD);
   const { prevLogIndex, count } = what;
   for (const { success, matchIndex } of leader.heard('AppendEntriesResponse').slice(before)) {
-    if (!success || matchIndex === prevLogIndex + count) continue;
+    if (!success || mayAcknowledge(server, matchIndex, prevLogIndex + count)) continue;
     const seen = `${id} got ${count} entries after index ${prevLogIndex}, and replies with matchIndex ${matchIndex}`;
     world.wrong(matchIndexAsShown, seen);
   }
@@ -31,11 +35,6 @@ function mustApplyUpTo({ world, id }: RealServer, index: number, ms: number): vo
       ? `${id} has applied entries up to index ${applied}, but may not commit any after index ${index} yet`
       : null;
   });
-}
-
-/** True for the reply to a request with the first three entries. */
-function isForThree({ success, matchIndex }: AppendEntriesResponse): boolean {
-  return success && matchIndex === 3;
 }
 
 type LogStretch = Pick<Append, 'prevLogIndex' | 'count'>;
@@ -134,7 +133,7 @@ export const followerCommits = scenarios(defaults, {
   },
   '2B.63': {
     name: 'requests-of-any-size',
-    title: 'A reply acknowledges exactly the entries of its request, whether they are new or not',
+    title: 'A reply acknowledges all entries of its request, whether they are new or not',
     story: `A leader starts with a low nextIndex and sends entries that the follower already has. Each reply must
       acknowledge them, or the leader resends them forever (in YugabyteDB this lasted for hours). Finally, one request
       has more than three hundred entries, and one of them is long. The follower must store and acknowledge all of them.
@@ -161,7 +160,11 @@ export const followerCommits = scenarios(defaults, {
       expectWhileSending(
         world,
         `${server.id} acknowledges the first three entries when they come again`,
-        () => next.heard('AppendEntriesResponse').slice(before).some(isForThree),
+        () =>
+          next
+            .heard('AppendEntriesResponse')
+            .slice(before)
+            .some(({ success, matchIndex }) => success && mayAcknowledge(server, matchIndex, 3)),
         () => next.sendAppendEntries({ prevLogIndex: 0, count: 3 }),
       );
       next.appendEntries({ leaderCommit: next.lastIndex });

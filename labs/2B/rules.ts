@@ -60,7 +60,7 @@ export const leaderIsHeard: Rule = {
 export const matchIndexAsShown: Rule = {
   id: 'match-index-as-shown',
   sentence:
-    'The matchIndex of a successful reply is prevLogIndex plus the number of entries in the request.',
+    'The matchIndex of a successful reply is prevLogIndex plus the number of entries in the request. It may be higher only up to the follower’s commitIndex.',
   paper: 'the contract, `messages.ts`',
 };
 

@@ -280,8 +280,9 @@ export const boundaries = scenarios(defaults, {
     points: 1,
     seeds: 3,
     play: amongPuppets((world, server) => {
+      // The log must not grow between the crashes, because a restart may have an effect for each entry.
+      const { log } = followsWithEqualLogs(server);
       crashEverywhere(server, 'restart', (crashIn) => {
-        const { log } = followsWithEqualLogs(server);
         world.crash(server.id);
         if (crashIn(() => world.restart(server.id))) mustKeepEntries(server, log, log.length);
       });

@@ -6,8 +6,7 @@ import type { Rule } from '../../grader/index.ts';
 
 export const startsAsFollower: Rule = {
   id: 'starts-as-follower',
-  sentence:
-    'A server restarts as a follower, and with commitIndex and lastApplied 0, because its state machine is empty.',
+  sentence: 'A server restarts as a follower, whatever role it had before the crash.',
   paper: '§5.2, Figure 2, State',
 };
 

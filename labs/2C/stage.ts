@@ -14,7 +14,7 @@ import { diskIsWhole } from '../rules.ts';
 import { ALL_HEARD, type RealServer, sameLog } from '../stage.ts';
 import { promisesSurvive, startsAsFollower } from './rules.ts';
 
-/** Restarts a server. Rules: its disk is a valid state, and it starts as a follower that has applied nothing. */
+/** Restarts a server. Rules: its disk is a valid state, and it starts as a follower. */
 export function restart(world: World, server: ServerId): void {
   const disk = world.disk(server);
   const lastTerm = disk?.log.at(-1)?.term ?? 0;
@@ -24,10 +24,8 @@ export function restart(world: World, server: ServerId): void {
   }
   world.restart(server);
   if (!world.isUp(server)) return;
-  const { role, commitIndex, lastApplied } = world.state(server);
-  if (role === 'follower' && commitIndex === 0 && lastApplied === 0) return;
-  const seen = `${nameOf(server)} restarts as ${role} with commitIndex ${commitIndex} and lastApplied ${lastApplied}`;
-  world.wrong(startsAsFollower, seen);
+  const { role } = world.state(server);
+  if (role !== 'follower') world.wrong(startsAsFollower, `${nameOf(server)} restarts as ${role}`);
 }
 
 /** Crashes a server, and restarts it after some time. Messages that arrive in between are lost. */

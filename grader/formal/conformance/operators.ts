@@ -45,7 +45,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
     'BecomeFollower',
   ],
   HandleAppendEntriesResponse: ['UpdateTerm', 'NewMatchIndex', 'CommitTo', 'BecomeFollower'],
-  Restart: ['Disk'],
+  Restart: ['Disk', 'RestartIndexes'],
   TakeSnapshot: ['SnapshotTerm', 'SnapshotServers', 'LogBehind'],
   HandleInstallSnapshotRequest: ['UpdateTerm', 'InstalledSnapshot', 'BecomeFollower'],
   ChangeServers: ['Meet', 'CommitTo'],
@@ -118,6 +118,7 @@ const MEANINGS: Readonly<Record<string, OperatorMeaning>> = {
   Disk: meaning(
     'a server writes its state to disk before it sends it, and restarts with that state',
   ),
+  RestartIndexes: meaning('a server restarts with no higher commitIndex than it had before'),
   UpdateTerm: meaning(
     'a server adopts a newer term, and no other one, and becomes a follower',
     'currentTerm role',
@@ -145,8 +146,8 @@ const MEANINGS: Readonly<Record<string, OperatorMeaning>> = {
     'commitIndex',
   ),
   AcknowledgedIndex: meaning(
-    'a response acknowledges the last entry of the request and nothing after it',
-    'log',
+    'a response acknowledges the last entry of the request, and after it only committed entries',
+    'commitIndex log',
     'prevLogIndex entries',
   ),
   NewMatchIndex: meaning(

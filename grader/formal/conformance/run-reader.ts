@@ -60,6 +60,8 @@ export class RunReader {
   readonly #acknowledged = new Map<ServerId, Acknowledged>();
   /** The votes that each server received. Only the latest term is kept. */
   readonly #votes = new Map<ServerId, Votes>();
+  /** The highest commitIndex of each server. */
+  readonly #reached = new Map<ServerId, number>();
   readonly #disks: Disks;
 
   constructor({ run, events }: RecordedRun) {
@@ -107,8 +109,9 @@ export class RunReader {
 
   /** Returns the error in the step's writes, if there is one. */
   #remember(event: StepEvent, known: KnownServer): string | null {
-    const { server, input, effects } = event;
+    const { server, input, effects, state } = event;
     this.#servers.set(server, known);
+    this.#reached.set(server, Math.max(this.#reached.get(server) ?? 0, state.commitIndex));
     if (input.type === 'deliver') this.#noteVote(input.message);
     for (const effect of effects) if (effect.type === 'send') this.#note(effect.message);
     return this.#disks.write(event);
@@ -200,6 +203,7 @@ export class RunReader {
         after,
         sent: this.#newMessages(event),
         acknowledged: this.#acknowledgedTo(event),
+        reached: this.#reached.get(event.server) ?? 0,
       },
       applied,
       lastApplied: event.state.lastApplied,

@@ -17,6 +17,9 @@ ScriptedRetryIndexes(s, j)  == {Max({s.matchIndex[j] + 1, s.nextIndex[j] - 1})}
 ScriptedMayDisregard(s, m)  == FALSE
 ScriptedFirstEntries(term)  == {IF move.hasNoop THEN <<NoopEntry(term)>> ELSE <<>>}
 
+ScriptedReplyIndexes(s, last)      == {last}
+ScriptedRestartIndexes(s, reached) == {BaseIndex(s)}
+
 Request(i, s, j) ==
     LET after == s.nextIndex[j] - 1
     IN  IF after < BaseIndex(s) THEN InstallSnapshotRequest(i, s, j)

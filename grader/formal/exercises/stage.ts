@@ -81,6 +81,8 @@ const SCRIPTED = [
   'Remains',
   'Answers',
   'RetryIndexes',
+  'ReplyIndexes',
+  'RestartIndexes',
   'MayDisregard',
   'FirstEntries',
   'Replications',

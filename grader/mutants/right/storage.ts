@@ -1,7 +1,28 @@
 /** Variants that write to disk or handle snapshots differently. */
+import type { Edit } from '../../grade/sandbox/bundle.ts';
 import { change, variantsOf } from '../mutant.ts';
 
 const IF_CHANGED = 'return sameTerm && sameVote && sameLog ? nothing : [persist(after)];';
+const STARTED = 'return { state, effects: [...restored, armElectionTimer(env)] };';
+
+/** A server writes this expression over its state `s` to disk with every `persist`, as the field `commit`. */
+export function storesCommit(value: string): Edit {
+  return change.effects('state: durable(s) };', `state: { ...durable(s), commit: ${value} } };`);
+}
+
+/** A restarted server commits and applies its entries up to the field `commit` of its disk. */
+export const appliesStoredCommit: readonly Edit[] = [
+  change.restart(
+    'import { baseIndex }',
+    "import { commitTo } from './commit.ts';\nimport { baseIndex }",
+  ),
+  change.restart(
+    STARTED,
+    `const known = commitTo(state, Math.max(state.commitIndex, saved.commit ?? 0));
+  return { state: known.state, effects: [...restored, ...known.effects, armElectionTimer(env)] };`,
+  ),
+];
+
 export const storage = variantsOf({
   'stores-the-term-first': {
     story: `A server writes its term and its vote to disk before its log. In between, the disk has the new term with the
@@ -34,6 +55,48 @@ export const storage = variantsOf({
       ),
       change.restart('import { durable, restore }', 'import { durable, persist, restore }'),
     ],
+  },
+  'stores-its-commit-index': {
+    story: `A server stores its commitIndex whenever it writes to disk, and applies those entries when it restarts, as
+      etcd does. Committed entries stay committed.`,
+    edits: [storesCommit('s.commitIndex'), ...appliesStoredCommit],
+  },
+  'recalls-its-commit-index-later': {
+    story: `A server stores a commitIndex that lags by one. It returns to that index in the first step after its
+      restart, and applies the entries there.`,
+    edits: [
+      storesCommit('s.commitIndex - 1'),
+      change.restart(
+        '    votesGranted: [],',
+        '    recalled: saved.commit ?? 0,\n    votesGranted: [],',
+      ),
+      change.raft(
+        'export const raft: Raft = {',
+        `import { commitTo } from './commit.ts';
+
+const recalling = (handler) => (s, ...input) => {
+  if (s.recalled <= s.commitIndex) return handler(s, ...input);
+  const known = commitTo(s, s.recalled);
+  const { state, effects } = handler(known.state, ...input);
+  return { state, effects: [...known.effects, ...effects] };
+};
+const allRecalling = ({ restart, ...others }) => ({
+  restart,
+  ...Object.fromEntries(Object.entries(others).map(([name, handler]) => [name, recalling(handler)])),
+});
+
+export const raft: Raft = allRecalling({`,
+      ),
+      change.raft('  changeServers,\n};', '  changeServers,\n});'),
+    ],
+  },
+  'acknowledges-its-commit-index': {
+    story: `A follower acknowledges its commitIndex if the request ends before it. The log of every later leader has
+      the same committed entries.`,
+    edits: change.replication(
+      'const matchIndex = m.prevLogIndex + m.entries.length;',
+      'const matchIndex = Math.max(m.prevLogIndex + m.entries.length, s.commitIndex);',
+    ),
   },
   'sends-before-it-stores': {
     story: `A leader sends new entries before they are on its own disk (dissertation §10.2.1). Its own copy does not
