@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Random walks through all of Raft: five servers that may all be elected, *)
 (* every feature, every choice of section 3 of Raft.tla, and the steps     *)
-(* that grader/formal/conformance/Trace.tla accepts beyond Raft.tla.              *)
+(* that grader/formal/conformance/Trace.tla accepts beyond Raft.tla.       *)
 (*                                                                         *)
 (* If all steps were equally likely, timeouts and crashes would leave no   *)
 (* time for a commit. So this module throws dice (RandomElement). They     *)
@@ -176,6 +176,11 @@ WideKeepLog ==
     /\ Chance(150)
     /\ \E m \in ArrivingOf("InstallSnapshotRequest") : KeepLog(m.to, m) /\ TookMessage(m)
 
+\* The new actions of Next are checked in every state. The action constraint lets a walk take them
+\* only now and then, because they may always be enabled.
+WideNewAction == NewActions /\ UNCHANGED <<budget, connected>>
+FewNewActions == lastStep'.action = "NewAction" => Chance(20)
+
 WideNext ==
     \/ \E i \in MayStand : WideElectionTimeout(i)
     \/ \E i \in Server : WideHeartbeatTimeout(i)
@@ -192,6 +197,7 @@ WideNext ==
     \/ WideFollowAndRefuse
     \/ WideDropConflict
     \/ WideKeepLog
+    \/ WideNewAction
     \/ WatchGoals
 
 WideSpec == MCInit /\ connected = Server /\ [][WideNext]_<<mcVars, connected>>

@@ -88,11 +88,23 @@ describe('spec', () => {
 
   it('checks all models, and leaves liveness to TLC', async () => {
     const { code, text } = await raftLab('spec', '--folder', folder);
-    expect(text).toMatch(/^pass {2}MCEnd: 10 states generated.*\npass {2}MCSmall: /);
+    expect(text).toMatch(/^pass {2}MCEnd: 10 states.* Not checked: Ends\.\npass {2}MCSmall: /);
     expect(text).toContain(
-      'All 2 checks passed.\nLiveness is not checked. To check it: npx raft-lab spec tlc MCEnd\n',
+      `All 2 checks passed.\nLiveness is not checked. To check it: npx raft-lab spec tlc MCEnd --folder ${folder}\n`,
     );
     expect(code).toBe(0);
+  });
+
+  it.each([
+    [[], 0],
+    [['--strict'], 1],
+  ])('names a skipped property first: %j', async (flags, exitCode) => {
+    const file = join(folder, 'MCEnd.tla');
+    const { code, text } = await raftLab('spec', file, ...flags);
+    expect(text).toContain(
+      `${file}:\nNot checked: Ends. Only TLC checks liveness: npx raft-lab spec tlc ${file}\n`,
+    );
+    expect(code).toBe(exitCode);
   });
 
   it('ends the default check at the first failure', async () => {

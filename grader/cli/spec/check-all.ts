@@ -5,8 +5,13 @@ import { defaultJobs as usableCores } from '../../grade/process/capacity.ts';
 import { serveTasks } from '../../grade/process/task-process.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { counted, paint, print } from '../common/terminal.ts';
-import { inKit } from '../places.ts';
-import { type Checked, checkNamed, type SpecOptions } from './check-models.ts';
+import {
+  type Checked,
+  checkNamed,
+  folderFlag,
+  type SpecOptions,
+  tlcCommand,
+} from './check-models.ts';
 import { checkerProcess, nullIfOutOfMemory } from './checker-process.ts';
 import { findByName } from './model-names.ts';
 
@@ -20,7 +25,7 @@ const OUT_OF_MEMORY: Checked = {
   passed: false,
   lines: ['The check ran out of memory. A state of this model may have too many successors.'],
   summary: '',
-  unchecked: false,
+  unchecked: [],
 };
 
 /** Checks and prints the models in their order, up to the first that fails. Returns the exit code. */
@@ -46,15 +51,16 @@ export async function checkAll(options: SpecOptions): Promise<0 | 1> {
         print([`To check it alone: npx raft-lab spec ${argumentsOf(planned, options)}`]);
         return 1;
       }
-      print([`${paint('green', 'pass')}  ${title}: ${summary}`]);
-      if (unchecked) forTlc.push(planned.job.name);
+      const skipped = unchecked.length === 0 ? '' : ` Not checked: ${unchecked.join(', ')}.`;
+      print([`${paint('green', 'pass')}  ${title}: ${summary}${skipped}`]);
+      if (skipped !== '') forTlc.push(planned.job.name);
     }
   } finally {
     await queue.close();
   }
   print(['', `All ${counted(jobs.length, 'check')} passed.`]);
   if (forTlc.length > 0) {
-    print([`Liveness is not checked. To check it: npx raft-lab spec tlc ${forTlc.join(' ')}`]);
+    print([`Liveness is not checked. To check it: ${tlcCommand(forTlc, options)}`]);
   }
   return 0;
 }
@@ -72,8 +78,8 @@ function titleOf({ job, walks }: DefaultJob): string {
   return walks === null ? job.name : `${job.name}, seed ${walks.seed}`;
 }
 
-function argumentsOf({ job, walks }: DefaultJob, { folder }: SpecOptions): string {
+function argumentsOf({ job, walks }: DefaultJob, options: SpecOptions): string {
   const flags = Object.entries(walks ?? {}).map(([name, value]) => `--${name} ${value}`);
-  const place = folder === inKit('spec') ? [] : [`--folder ${JSON.stringify(folder)}`];
-  return [job.name, ...flags, ...place].join(' ');
+  const strict = options.strict ? ['--strict'] : [];
+  return [job.name, ...flags, ...strict, ...folderFlag(options)].join(' ');
 }

@@ -13,6 +13,7 @@ import { tlaParser } from '../../formal/tla/load.ts';
 import { outcomeLine, reportLines, sizeLine } from '../../formal/tla/report.ts';
 import { needsWalks } from '../../formal/tla/tlc/default-check.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';
+import { shellWord } from '../../run/report/replay-hint.ts';
 import { UsageError } from '../command-line.ts';
 import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
@@ -28,6 +29,10 @@ export interface SpecOptions extends ModelSelection {
   readonly dot?: string;
   /** The folder with the specification. */
   readonly folder: string;
+  /** Makes a skipped property a failure. */
+  readonly strict?: true;
+  /** The start of the command that checks a model with TLC; by default that of the kit. */
+  readonly tlc?: string;
   readonly simulate?: true;
   readonly seed: number;
   readonly behaviours: number;
@@ -36,7 +41,16 @@ export interface SpecOptions extends ModelSelection {
 
 type AnyReport = Report | WalkReport;
 
-const TLC = 'To check it: npx raft-lab spec tlc';
+/** Returns the command that checks models with TLC. */
+export function tlcCommand(names: readonly string[], options: SpecOptions): string {
+  const { tlc = 'npx raft-lab spec tlc' } = options;
+  return [tlc, ...names.map(shellWord), ...folderFlag(options)].join(' ');
+}
+
+/** Returns the option `--folder`, if a command needs it. */
+export function folderFlag({ folder, tlc }: SpecOptions): readonly string[] {
+  return folder === inKit('spec') || tlc !== undefined ? [] : ['--folder', shellWord(folder)];
+}
 
 /** The verdict on a model or a weakening. */
 export interface Checked {
@@ -45,8 +59,8 @@ export interface Checked {
   readonly lines: readonly string[];
   /** The numbers of states, in one line. */
   readonly summary: string;
-  /** True if the model has liveness properties, which only TLC checks. */
-  readonly unchecked: boolean;
+  /** The liveness properties of the model, which only TLC checks. */
+  readonly unchecked: readonly string[];
 }
 
 /**
@@ -69,11 +83,17 @@ export async function checkNamed(model: NamedModel, options: SpecOptions): Promi
   try {
     const report = await run(model, options);
     const verdict = await judge(model, report, options);
-    return { ...verdict, summary: sizeLine(report), unchecked: report.unchecked.length > 0 };
+    return { ...verdict, summary: summaryOf(report), unchecked: report.unchecked };
   } catch (error) {
     if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
-    return { passed: false, lines: [await errorText(error, model)], summary: '', unchecked: false };
+    return { passed: false, lines: [await errorText(error, model)], summary: '', unchecked: [] };
   }
+}
+
+function summaryOf(report: AnyReport): string {
+  const added = report.coverage.find(({ name }) => /^(MC|Wide)NewAction$/.test(name));
+  const note = added && `New actions of Next: ${counted(added.generated, 'step')}.`;
+  return note === undefined ? sizeLine(report) : `${sizeLine(report)} ${note}`;
 }
 
 async function errorText(error: SpecError | ValueError, { job }: NamedModel): Promise<string> {
@@ -90,13 +110,14 @@ async function judge(
   options: SpecOptions,
 ): Promise<Pick<Checked, 'passed' | 'lines'>> {
   const { outcome, unchecked } = report;
+  const tlc = tlcCommand([name], options);
   if (violates !== null && unchecked.includes(violates)) {
-    const skipped = `Skipped. ${violates} contains liveness, which only TLC checks. ${TLC} ${name}`;
-    return { passed: options.weakenings === true, lines: [skipped] };
+    const skipped = `Skipped. ${violates} contains liveness, which only TLC checks. To check it: ${tlc}`;
+    return { passed: options.weakenings === true && !options.strict, lines: [skipped] };
   }
-  const lines = await toldReport(job.name, report);
-  if (unchecked.length > 0) lines.push(`${TLC} ${name}`);
-  if (weakening === null) return { passed: outcome.kind === 'holds', lines };
+  const lines = reportLines(report, await storyOf(job.name, report), tlc);
+  const isEnough = unchecked.length === 0 || !options.strict;
+  if (weakening === null) return { passed: outcome.kind === 'holds' && isEnough, lines };
   const broken = 'property' in outcome ? outcome.property : null;
   const passed = broken !== null && broken === (violates ?? broken);
   const expected = passed || violates === null ? '' : ` Expected: ${violates}.`;
@@ -105,30 +126,20 @@ async function judge(
   return { passed, lines: [`${found}.${expected}`, ...lines] };
 }
 
-/** Tells a counterexample of Raft or of the service in words, and any other as a list of states. */
-async function toldReport(name: string, report: AnyReport): Promise<string[]> {
+/** Tells a counterexample of Raft or of the service in words. Returns `undefined` for any other. */
+async function storyOf(name: string, report: AnyReport): Promise<readonly string[] | undefined> {
   const { outcome, variables } = report;
-  if (!('trace' in outcome)) return reportLines(report);
-  if (isOfService(variables)) {
-    return reportLines(report, serviceStory(specStates(outcome.trace, variables)));
-  }
+  if (!('trace' in outcome)) return undefined;
+  const states = specStates(outcome.trace, variables);
+  if (isOfService(variables)) return serviceStory(states);
   // Imported lazily, because loading it takes longer than checking a small model.
   const { describeCounterexample, isOfRaft } = await import('./counterexample.ts');
-  const file = join(inKit('out/spec'), name, 'counterexample.jsonl');
   const hasAlias = outcome.trace.some(({ alias }) => alias !== undefined);
-  const story =
-    isOfRaft(variables) && !hasAlias
-      ? await describeCounterexample(
-          {
-            name,
-            states: specStates(outcome.trace, variables),
-            broken: outcomeLine(outcome, ''),
-            ...('property' in outcome ? { story: `${outcome.property} does not hold.` } : {}),
-          },
-          file,
-        )
-      : undefined;
-  return reportLines(report, story);
+  if (!isOfRaft(variables) || hasAlias) return undefined;
+  const broken = outcomeLine(outcome, '');
+  const story = 'property' in outcome ? { story: `${outcome.property} does not hold.` } : {};
+  const file = join(inKit('out/spec'), name, 'counterexample.jsonl');
+  return await describeCounterexample({ name, states, broken, ...story }, file);
 }
 
 /** A larger graph is unreadable, and Graphviz takes minutes to draw it. */

@@ -9,6 +9,7 @@ export function addOwnModules(program: CommandUnknownOpts): void {
     .description('Check a TLA+ module, such as the toy of lab 2S.')
     .argument('<files...>', '.tla files, each with its .cfg file beside it')
     .option('--states <count>', 'give up after this many states', upTo(100_000_000), 1_000_000)
+    .option('--strict', 'fail if a property is skipped, because only TLC can check it')
     .option('--coverage', 'list the parts of a model that are never evaluated')
     .option('--dot <file>', 'write all states and steps of a small model as a graph for Graphviz')
     .option('--simulate', 'visit random states instead of all')
@@ -20,6 +21,7 @@ export function addOwnModules(program: CommandUnknownOpts): void {
       }
       const { checkSpec } = await import('./check-models.ts');
       const walks = { seed: 1, behaviours: 1_000, depth: 100 };
-      process.exitCode = await checkSpec(files, { ...options, ...walks, folder: '.' });
+      const tlc = 'java -cp tla2tools.jar tlc2.TLC';
+      process.exitCode = await checkSpec(files, { ...options, ...walks, folder: '.', tlc });
     });
 }

@@ -11,9 +11,10 @@ import {
 } from '../../formal/tla/tlc/coverage.ts';
 import { needsWalks, WALK_DEPTH } from '../../formal/tla/tlc/default-check.ts';
 import { runDistributed } from '../../formal/tla/tlc/distributed.ts';
-import { watched } from '../../formal/tla/tlc/goals.ts';
+import { leftToTlc, watched } from '../../formal/tla/tlc/goals.ts';
 import { findJar, NoTlc } from '../../formal/tla/tlc/jar.ts';
 import { checksLiveness } from '../../formal/tla/tlc/models.ts';
+import { withNewActions } from '../../formal/tla/tlc/new-actions.ts';
 import { runTlc, type TlcRun } from '../../formal/tla/tlc/run.ts';
 import { VALIDATE_TRACE } from '../../grade/trace-file.ts';
 import { readRecording } from '../../trace/lines.ts';
@@ -86,7 +87,8 @@ export async function checkTrace(file: string, options: TlcOptions): Promise<boo
 function checkerFor(jar: string, options: TlcOptions, onCoverage: (of: Coverage) => void): Check {
   const { workers, coverage = false, simulate, behaviours, address, port } = options;
   const manner = { jar, workers, onProgress: printProgress };
-  return async ({ folder, job }) => {
+  return async ({ folder, job: written }) => {
+    const job = (await withNewActions(folder, written).catch(leftToTlc)) ?? written;
     if (!options.distributed) {
       const isWide = needsWalks(job);
       const walks = isWide ? { behaviours, depth: WALK_DEPTH } : simulate ? { behaviours } : {};

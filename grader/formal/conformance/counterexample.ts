@@ -76,7 +76,11 @@ class ScheduleRecorder {
       this.events.push({ kind: 'lost', ...this.#head(), message, sentAt, why: 'weather' });
       return;
     }
-    const { server, input } = step;
+    const { server, input, newAction } = step;
+    if (newAction !== undefined) {
+      const text = `the next step is the new action ${newAction}, shown as a heartbeat timeout`;
+      this.events.push({ kind: 'world', ...this.#head(), text });
+    }
     if (input.type === 'restart') {
       this.events.push({ kind: 'crash', ...this.#head(), server });
       this.boot(server, after);

@@ -43,7 +43,13 @@ export function firstServers(initial: SpecState): readonly ServerId[] {
 /** The step that led to a state: the network lost a message, or a server handled an input. */
 export type ModelStep =
   | { readonly kind: 'lost'; readonly message: Value }
-  | { readonly kind: 'handled'; readonly server: ServerId; readonly input: Input };
+  | {
+      readonly kind: 'handled';
+      readonly server: ServerId;
+      readonly input: Input;
+      /** The name of an action that a modeller has added to `Next`. The contract has no input for it. */
+      readonly newAction?: string;
+    };
 
 /** Reads `lastStep`. */
 export function lastStepOf(state: SpecState): ModelStep {
@@ -60,6 +66,13 @@ export function lastStepOf(state: SpecState): ModelStep {
       return handled({ type: 'electionTimeout' });
     case 'HeartbeatTimeout':
       return handled({ type: 'heartbeatTimeout' });
+    case 'NewAction':
+      return {
+        kind: 'handled',
+        server,
+        input: { type: 'heartbeatTimeout' },
+        newAction: nameOf(argument),
+      };
     case 'ClientRequest':
       return handled({ type: 'clientRequest', command: nameOf(argument) });
     case 'ChangeServers':

@@ -18,18 +18,22 @@ const ASSUMED = 'No error has been found. All assumptions hold.';
  * Returns the lines of a report: the result, the counterexample, the numbers of states, and the steps of each action.
  *
  * @param told - Lines that describe the counterexample. Default: a list of its states.
+ * @param tlc - The command that checks the same model with TLC.
  */
-export function reportLines(report: Report | WalkReport, told?: readonly string[]): string[] {
+export function reportLines(
+  report: Report | WalkReport,
+  told?: readonly string[],
+  tlc?: string,
+): string[] {
   const { outcome, coverage, unreached, variables, unchecked } = report;
   const trace = told ?? ('trace' in outcome ? traceLines(outcome.trace, variables) : []);
   const searched = 'counts' in report;
-  const all = unchecked.length === 0;
-  const good = searched && all ? 'All properties hold.' : 'No violation found.';
+  const skipped = unchecked.length === 0 ? [] : [uncheckedLine(unchecked, tlc)];
+  const whole = searched ? 'All properties hold.' : 'No violation found.';
+  const good = skipped.length === 0 ? whole : 'No violation found in the rest.';
+  const result = outcomeLine(outcome, variables.length === 0 ? ASSUMED : good);
   return [
-    outcomeLine(outcome, variables.length === 0 ? ASSUMED : good),
-    ...(all
-      ? []
-      : [`Liveness is not checked. Properties that contain it: ${unchecked.join(', ')}.`]),
+    ...(outcome.kind === 'holds' ? [...skipped, result] : [result, ...skipped]),
     ...trace,
     sizeLine(report),
     ...takenLines(coverage, searched),
@@ -38,6 +42,12 @@ export function reportLines(report: Report | WalkReport, told?: readonly string[
       .map(({ name, at }) => `  ${name}: never taken (${placeText(at)})`),
     ...(unreached === null ? [] : unreachedLines(unreached)),
   ];
+}
+
+/** Names the properties that were skipped, and the command that checks them. */
+function uncheckedLine(properties: readonly string[], tlc?: string): string {
+  const skipped = `Not checked: ${properties.join(', ')}. Only TLC checks liveness`;
+  return tlc === undefined ? `${skipped}.` : `${skipped}: ${tlc}`;
 }
 
 /** Returns the numbers of states of a check as a sentence. */

@@ -209,9 +209,7 @@ describe('a property with liveness', () => {
     const report = await check(text, 'INIT Init\nNEXT Next\nPROPERTIES Live More StaysSmall');
     expect(report.unchecked).toEqual(['Live', 'More']);
     expect(report.outcome).toMatchObject({ kind: 'step', property: 'StaysSmall' });
-    expect(reportLines(report)).toContain(
-      'Liveness is not checked. Properties that contain it: Live, More.',
-    );
+    expect(reportLines(report)).toContain('Not checked: Live, More. Only TLC checks liveness.');
   });
 
   it('is checked except for its liveness', async () => {

@@ -76,7 +76,11 @@ export class Elaboration {
     if (inner !== undefined) names = this.#fill(inner.module, new Scope(inner.around));
     else if (standard !== undefined) names = namesOfStandard(name, standard);
     else if (module !== null) names = this.#fill(module, new Scope(this.#shared.base));
-    else this.#refuse({ at, message: `there is no module ${name}` });
+    else
+      this.#refuse({
+        at,
+        message: `there is no module ${name}; put ${name}.tla into the folder of this file`,
+      });
     this.#done.set(name, names);
     return names;
   }

@@ -6,6 +6,7 @@ import { check, definition, edited, jobs, raft, read } from './default-check.tes
 import { type DefaultJob, defaultModels } from './default-check.ts';
 import { loadJob } from './embedded.ts';
 import { modelJob, modelNames, type Weakening, withoutChecks } from './models.ts';
+import { DROPS_ENTRIES, RESIGNS } from './new-actions.test-helper.ts';
 import { safetyWeakenings } from './weakenings.test-helper.ts';
 
 const weakenings = await safetyWeakenings();
@@ -47,6 +48,16 @@ describe('no empty success', () => {
       expect(openGoals(model)).toEqual([]);
     },
   );
+});
+
+describe('a new action of Next', () => {
+  it('fails the default check if it is unsafe', async () => {
+    expect(await firstFailure(DROPS_ENTRIES, /WideSpec/)).toBe('invariant');
+  });
+
+  it.each(share(jobs))('passes $job.name if it is harmless', async (one) => {
+    expect((await check(one, RESIGNS)).outcome.kind).toBe('holds');
+  });
 });
 
 describe('the default check finds', () => {

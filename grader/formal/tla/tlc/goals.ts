@@ -32,7 +32,7 @@ export async function watched(spec: string, job: Job): Promise<WatchedJob> {
 }
 
 /** TLC supports more than the kit's checker, and reports mistakes itself. */
-function leftToTlc(error: unknown): null {
+export function leftToTlc(error: unknown): null {
   if (error instanceof SpecError || error instanceof ValueError) return null;
   throw error;
 }

@@ -1,0 +1,14 @@
+import { edited, read } from './default-check.test-helper.ts';
+
+const [, example = ''] =
+  /## Add an action\n[\s\S]*?```tla\n([\s\S]*?)```/.exec(read('README.md')) ?? [];
+
+/** `Raft.tla` with the example of `spec/README.md`. */
+export const RESIGNS = edited('Next ==\n', example.replace(/ {4}\\\/ \.\.\.\n$/, ''));
+
+/** The same action, but the leader also drops the entries that it has not committed. */
+export const DROPS_ENTRIES = edited(
+  'Step(i, BecomeFollower(s), {})',
+  'Step(i, [BecomeFollower(s) EXCEPT !.log = Entries(s, BaseIndex(s), s.commitIndex)], {})',
+  RESIGNS,
+);
