@@ -176,9 +176,12 @@ WideKeepLog ==
     /\ Chance(150)
     /\ \E m \in ArrivingOf("InstallSnapshotRequest") : KeepLog(m.to, m) /\ TookMessage(m)
 
-\* The new actions of Next are checked in every state. The action constraint lets a walk take them
-\* only now and then, because they may always be enabled.
-WideNewAction == NewActions /\ UNCHANGED <<budget, connected>>
+\* A walk takes the new actions of Next only now and then, because they may always be enabled.
+OffersNewAction == Chance(20)
+WideNewAction == NewActions /\ OffersNewAction /\ UNCHANGED <<budget, connected>>
+
+\* The kit's checker offers and checks them in every state, and adds this action constraint.
+\* TLC would end a walk at a step that the constraint forbids.
 FewNewActions == lastStep'.action = "NewAction" => Chance(20)
 
 WideNext ==
