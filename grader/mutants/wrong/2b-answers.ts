@@ -60,6 +60,24 @@ export const mutants2BAnswers = mutantsOf('2B', {
       '  const matchIndex = m.prevLogIndex + Math.max(Math.min(1, m.entries.length), m.entries.length - 1);',
     ),
   },
+  'acknowledges-the-leader-commit': {
+    story: `A follower acknowledges its log up to leaderCommit instead of its own commitIndex. Entries after the request
+      may be from an old leader, and the leader never replaces them.`,
+    source: 'the contract, `matchIndex`',
+    edits: change.replication(
+      ACKNOWLEDGES,
+      '  const matchIndex = Math.max(m.prevLogIndex + m.entries.length, Math.min(m.leaderCommit, lastIndex(s)));',
+    ),
+  },
+  'acknowledges-one-beyond-its-commit': {
+    story: `A follower acknowledges the entry after its commitIndex, even if the request ends before it. The leader may
+      have another entry there, and counts it as replicated.`,
+    source: 'the contract, `matchIndex`',
+    edits: change.replication(
+      ACKNOWLEDGES,
+      '  const matchIndex = Math.max(m.prevLogIndex + m.entries.length, Math.min(s.commitIndex + 1, lastIndex(s)));',
+    ),
+  },
   'obeys-old-leaders-while-it-is-repaired': {
     story: `After a failed consistency check, a follower stops checking terms until a request matches its log. It
       accepts entries even from a leader of an older term.`,

@@ -1,6 +1,7 @@
 /** Mutants of lab 2C: the state of a restarted server, and how a leader finds where two logs differ. */
 import { change, mutantsOf } from '../mutant.ts';
 import { replication } from '../right/replication.ts';
+import { appliesStoredCommit, storesCommit } from '../right/storage.ts';
 
 const DURABLE = '    ...durable(saved),\n';
 const TIMER = 'return { state, effects: [...restored, armElectionTimer(env)] };';
@@ -200,6 +201,55 @@ export const mutants2CRestart = mutantsOf('2C', {
       'effects: [...restored, armElectionTimer(env)] };',
       "effects: [...restored, disk === null ? armElectionTimer(env) : { type: 'setTimer', timer: 'election', ms: 1 }] };",
     ),
+  },
+
+  // A stored commitIndex.
+  'stores-a-commit-one-too-high': {
+    story: `A server stores the next index to commit, and reads it back as its commitIndex. After a restart, it applies
+      an entry that the next leader may replace.`,
+    source: 'the contract, `PersistentState`',
+    edits: [
+      storesCommit('Math.min(s.commitIndex + 1, (s.snapshot?.lastIncludedIndex ?? 0) + s.log.length)'),
+      ...appliesStoredCommit,
+    ],
+  },
+  'stores-the-leader-commit': {
+    story: `A follower stores the leaderCommit of a request instead of its own commitIndex. After a restart, it applies
+      entries of an old leader that no request has compared.`,
+    source: 'Figure 2, AppendEntries 5',
+    edits: [
+      change.replication(
+        'const follower = followLeader(s, m.from);',
+        'const follower = { ...followLeader(s, m.from), told: m.leaderCommit };',
+      ),
+      storesCommit('Math.min(s.told ?? 0, (s.snapshot?.lastIncludedIndex ?? 0) + s.log.length)'),
+      ...appliesStoredCommit,
+    ],
+  },
+  'stores-its-commit-before-the-entries': {
+    story: `A follower stores its commitIndex first, and its new entries in a second write. After a crash in between, it
+      applies the entries that the request should have replaced.`,
+    source: 'the contract, `PersistentState`',
+    edits: [
+      change.term(
+        'nothing : [persist(after)];',
+        'nothing : [persist({ ...after, log: before.log, snapshot: before.snapshot }), persist(after)];',
+      ),
+      storesCommit('Math.min(s.commitIndex, (s.snapshot?.lastIncludedIndex ?? 0) + s.log.length)'),
+      ...appliesStoredCommit,
+    ],
+  },
+  'stored-commit-counts-as-applied': {
+    story: `A restarted server sets lastApplied to its stored commitIndex, but applies nothing. Its empty state machine
+      never gets those entries.`,
+    source: 'dissertation §3.8',
+    edits: [
+      storesCommit('s.commitIndex'),
+      change.restart(
+        '    commitIndex: baseIndex(saved),\n    lastApplied: baseIndex(saved),',
+        '    commitIndex: saved.commit ?? 0,\n    lastApplied: saved.commit ?? 0,',
+      ),
+    ],
   },
 
   // Fast backup.
