@@ -76,7 +76,8 @@ function leads(server: RealServer): void {
 
 /**
  * Requests from the leader of a new term. The leader `lacks` some of the follower's last entries, and `adds` some of
- * its own. Both logs are equal up to index `shared`. The request has all entries after `prevLogIndex`.
+ * its own. Both logs are equal up to index `shared`. The request has all entries after `prevLogIndex`, and
+ * commits those that replace others.
  */
 const REQUESTS = [
   { lacks: 0, adds: 2, prevLogIndex: (shared: number) => shared }, // new entries
@@ -205,7 +206,7 @@ export const boundaries = scenarios(defaults, {
           const request = leader.appendRequest({
             prevLogIndex: prevLogIndex(shared),
             count: leader.lastIndex,
-            leaderCommit: shared,
+            leaderCommit: shared + lacks,
           });
           if (!crashIn(() => leader.deliver(request))) return;
           mustKeepEntries(server, old.log, Math.min(shared, acknowledged(old)));

@@ -53,7 +53,7 @@ export const lab: Lab = {
   properties: [...safetyProperties, durability],
   scenarios: [
     ...scenarios,
-    ...specified({ id: '2C.41', points: 2 }, [7, 24, 26, 27, 29, 36, 40], scenarios),
+    ...specified({ id: '2C.41', points: 2 }, [7, 24, 26, 27, 29, 30, 36, 40], scenarios),
     ...search('2C.42', features),
   ],
 };

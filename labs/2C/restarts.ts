@@ -72,7 +72,8 @@ export const restarts = scenarios(defaults, {
     story: `The state machine is in memory, so it is empty after a crash and must get every committed entry again. The
       log on disk also has entries that are not committed. So a server waits for a leader, or applies entries only up
       to a commitIndex that it has stored. A server that restarts with its old lastApplied never applies the first
-      entries again. A server that applies its whole log applies entries that a new leader is about to replace.`,
+      entries again. A server that applies its whole log applies entries that a new leader is about to replace. So
+      does a server that stores the leaderCommit of a heartbeat.`,
     sometimes: ['applied', 'crashed', 'restarted', 'truncated'],
     setup: (random) => ({ ...oneAmongPuppets(5)(random), service: { machine: journal } }),
     play: amongPuppets((world, server, old, next) => {
@@ -82,6 +83,8 @@ export const restarts = scenarios(defaults, {
       world.run(QUIET);
       powerCycle(world, server.id);
       next.lead({ term: server.newTerm(3), log: old.log.slice(0, 4), entries: 2 });
+      next.appendEntries({ prevLogIndex: 4, leaderCommit: 6 });
+      powerCycle(world, server.id);
       for (let leaderCommit = 1; leaderCommit <= 6; leaderCommit += 1) {
         const prevLogIndex = Math.min(leaderCommit, 3);
         for (let times = 0; times < 2; times += 1) {

@@ -98,7 +98,7 @@ export const persistenceHints: readonly Hint[] = [
     lookAt: ['restart'],
     mistakes: [
       'The server concludes from its vote for itself that it is still a candidate or the leader.',
-      'commitIndex or lastApplied starts at the end of the log, or is read from the disk.',
+      'The role is persisted with the rest of the state, and read back from the disk.',
     ],
   },
   {
@@ -125,7 +125,8 @@ export const persistenceHints: readonly Hint[] = [
     lookAt: ['restart', 'commitTo'],
     mistakes: [
       'The restart applies the log, although its end may be uncommitted.',
-      'lastApplied starts above 0, so the empty state machine never gets the first entries.',
+      'lastApplied starts above 0 without any apply, so the empty state machine never gets the first entries.',
+      "A stored commit index is the leader's instead of the server's own, or is written before its entries.",
     ],
   },
   {

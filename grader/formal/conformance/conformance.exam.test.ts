@@ -161,7 +161,7 @@ describe('the reference and the specification', () => {
     expect(joining?.actions.get('HandleInstallSnapshotRequest')).toBeGreaterThan(20);
   });
 
-  it('differ in choices only: the reference begins no term with a no-op, and ignores old rejections', () => {
+  it('differ in choices only: the reference begins no term with a no-op, ignores old rejections, and stores no commitIndex', () => {
     const choices = results('reference').flatMap((result) => [...result.choices.keys()]);
     expect([...new Set(choices)].sort()).toEqual([
       'ElectionTimeout: log, commitIndex, applied',

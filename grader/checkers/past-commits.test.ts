@@ -1,0 +1,36 @@
+import { describe, expect, test } from 'vitest';
+import { applyOrder, followerCommit } from './index.ts';
+import { append, log, TraceBuilder } from './traces.test-helper.ts';
+
+describe('a stored commitIndex', () => {
+  const crashed = () =>
+    new TraceBuilder()
+      .deliver(append('n1>n2@2', { entries: log(1, 2), leaderCommit: 2 }), {
+        currentTerm: 2,
+        log: log(1, 2),
+        commitIndex: 2,
+      })
+      .crash('n2');
+
+  test('allows the commitIndex of any earlier start', () => {
+    const trace = crashed()
+      .boot('n2', { log: log(1, 2), commitIndex: 1 })
+      .crash('n2')
+      .boot('n2', { log: log(1, 2), commitIndex: 2 });
+    expect(trace.verdict(followerCommit)).toBeNull();
+  });
+
+  test('finds an entry that the committed one had replaced', () => {
+    const trace = crashed().boot('n2', { log: log(1, 1), commitIndex: 2 });
+    expect(trace.verdict(followerCommit)).toBe(
+      'n2 restarted with commitIndex 2 in term 0, but the entry on its disk at that index is not the one that it had committed',
+    );
+  });
+
+  test('finds a lastApplied that counts the entries of an earlier start', () => {
+    const trace = crashed().boot('n2', { log: log(1, 2), commitIndex: 2, lastApplied: 2 });
+    expect(trace.verdict(applyOrder)).toMatch(
+      /^n2 restarted with lastApplied 2, but its state machine is empty/,
+    );
+  });
+});
