@@ -167,6 +167,7 @@ describe('the reference and the specification', () => {
       'ElectionTimeout: log, commitIndex, applied',
       'HandleAppendEntriesResponse: nextIndex, matchIndex',
       'HandleRequestVoteResponse: log',
+      'Restart: commitIndex, applied',
     ]);
   });
 
