@@ -118,7 +118,7 @@ const MEANINGS: Readonly<Record<string, OperatorMeaning>> = {
   Disk: meaning(
     'a server writes its state to disk before it sends it, and restarts with that state',
   ),
-  RestartIndexes: meaning('a server restarts with no higher commitIndex than it had before'),
+  RestartIndexes: meaning('a restart commits only entries that the server has committed before'),
   UpdateTerm: meaning(
     'a server adopts a newer term, and no other one, and becomes a follower',
     'currentTerm role',

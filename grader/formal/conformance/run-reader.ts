@@ -1,5 +1,7 @@
 /** Reads a recorded run and turns each step into a query for the specification. */
 import type { LogEntry, Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import { noPastCommit, noteCommit, wasCommitted } from '../../checkers/past-commits.ts';
+import { perServer } from '../../checkers/servers.ts';
 import type { RunInfo, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { snapshotIndex } from '../../trace/log.ts';
 import { modelValueOf } from '../tla/values/table.ts';
@@ -60,8 +62,7 @@ export class RunReader {
   readonly #acknowledged = new Map<ServerId, Acknowledged>();
   /** The votes that each server received. Only the latest term is kept. */
   readonly #votes = new Map<ServerId, Votes>();
-  /** The highest commitIndex of each server. */
-  readonly #reached = new Map<ServerId, number>();
+  readonly #pastOf = perServer(noPastCommit);
   readonly #disks: Disks;
 
   constructor({ run, events }: RecordedRun) {
@@ -111,7 +112,7 @@ export class RunReader {
   #remember(event: StepEvent, known: KnownServer): string | null {
     const { server, input, effects, state } = event;
     this.#servers.set(server, known);
-    this.#reached.set(server, Math.max(this.#reached.get(server) ?? 0, state.commitIndex));
+    noteCommit(this.#pastOf(server), state);
     if (input.type === 'deliver') this.#noteVote(input.message);
     for (const effect of effects) if (effect.type === 'send') this.#note(effect.message);
     return this.#disks.write(event);
@@ -186,6 +187,11 @@ export class RunReader {
     return indexesValue(this.#all, (other) => indexes?.get(other) ?? 0);
   }
 
+  #reachedBy({ server, state }: StepEvent): number {
+    const past = this.#pastOf(server);
+    return wasCommitted(past, state) ? past.index : Math.min(past.index, state.commitIndex - 1);
+  }
+
   #stepOf(event: StepEvent, next: KnownServer): RecordedStep {
     const identity = this.#identity(event.server);
     const known = event.before === null ? undefined : this.#servers.get(event.server);
@@ -203,7 +209,7 @@ export class RunReader {
         after,
         sent: this.#newMessages(event),
         acknowledged: this.#acknowledgedTo(event),
-        reached: this.#reached.get(event.server) ?? 0,
+        reached: this.#reachedBy(event),
       },
       applied,
       lastApplied: event.state.lastApplied,
