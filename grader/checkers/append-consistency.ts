@@ -11,14 +11,23 @@ import { entryAt, matches, snapshotIndex, termAt } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { sameEntry, showEntry, showTerm } from './entry.ts';
 import { needs } from './event-mask.ts';
-import type { Property } from './property.ts';
+import { type Fault, harmless, type Property } from './property.ts';
 
-/** Judges only responses that are sent in the step in which the request arrives. */
+/**
+ * Judges only responses that are sent in the step in which the request arrives. A leader counts only `matchIndex`, so a
+ * false success is harmless if `matchIndex` ends before the entry that the server lacks.
+ */
 export const appendConsistency: Property = {
   id: 'append-consistency',
   sentence:
     'A server replies success to an AppendEntriesRequest only if the request is not from an older term, the log matches at prevLogIndex, and the server stored all entries.',
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 1–2"',
+  harmless: {
+    id: 'handles-whole-request',
+    sentence:
+      'A server that replies success has checked prevLogIndex and stored all entries of the request, even if it acknowledges fewer.',
+    paper: 'Figure 2 "AppendEntries RPC, receiver 2–4"',
+  },
   needs: needs.sendAppended,
   watch: () => (event) => {
     if (event.kind !== 'step' || event.input.type !== 'deliver') return null;
@@ -29,24 +38,28 @@ export const appendConsistency: Property = {
       const effect = effects[at];
       if (effect?.type !== 'send' || effect.message.type !== 'AppendEntriesResponse') continue;
       if (effect.message.success && effect.message.to === request.from) {
-        return falseSuccess(event, request);
+        return falseSuccess(event, request, effect.message.matchIndex);
       }
     }
     return null;
   },
 };
 
-function falseSuccess(event: StepEvent, request: AppendEntriesRequest): string | null {
+function falseSuccess(
+  event: StepEvent,
+  request: AppendEntriesRequest,
+  matchIndex: number,
+): Fault | null {
   const { server, state, before } = event;
   const { prevLogIndex, prevLogTerm, entries, term } = request;
   if (before !== null && term < before.currentTerm) {
     return `${nameOf(server)} replied success to a request of term ${term}, but its own term is ${before.currentTerm}`;
   }
   if (!matches(state, prevLogIndex, prevLogTerm)) {
-    return (
+    const text =
       `${nameOf(server)} replied success in term ${term}, but its log does not match at prevLogIndex ${prevLogIndex}. ` +
-      `Request: term ${prevLogTerm}. Log: ${showTerm(termAt(state, prevLogIndex))}.`
-    );
+      `Request: term ${prevLogTerm}. Log: ${showTerm(termAt(state, prevLogIndex))}.`;
+    return matchIndex < prevLogIndex ? harmless(text) : text;
   }
   const base = snapshotIndex(state);
   for (let at = Math.max(0, base - prevLogIndex); at < entries.length; at += 1) {
@@ -54,10 +67,10 @@ function falseSuccess(event: StepEvent, request: AppendEntriesRequest): string |
     const index = prevLogIndex + 1 + at;
     const entry = entryAt(state, index);
     if (sent === undefined || (entry !== undefined && sameEntry(entry, sent))) continue;
-    return (
+    const text =
       `${nameOf(server)} replied success in term ${term}, but it did not store the entry at index ${index}. ` +
-      `Request: ${showEntry(sent)}. Log: ${showEntry(entry)}.`
-    );
+      `Request: ${showEntry(sent)}. Log: ${showEntry(entry)}.`;
+    return matchIndex < index ? harmless(text) : text;
   }
   return null;
 }

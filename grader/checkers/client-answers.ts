@@ -12,7 +12,7 @@ import { entryAt, lastIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { sameServers, showEntry } from './entry.ts';
 import { needs } from './event-mask.ts';
-import type { Property } from './property.ts';
+import { harmless, type Property } from './property.ts';
 
 /** The two inputs that need an answer. */
 type ProposalInput = Extract<Input, { type: 'clientRequest' | 'changeServers' }>;
@@ -23,6 +23,11 @@ export const clientAnswers: Property = {
   sentence:
     'A server answers every proposal exactly once. Only a leader accepts one, with the index and term of the new entry.',
   paper: '§5.3, §8',
+  harmless: {
+    id: 'answers-every-proposal',
+    sentence: 'A server answers every proposal exactly once.',
+    paper: '§5.3, §8',
+  },
   needs: needs.proposal,
   unspecified: 'has no answers to clients',
   watch: () => (event) => {
@@ -40,7 +45,9 @@ export const clientAnswers: Property = {
     if (wrong !== null) return wrong;
     if (answers === 1 || (answers === 0 && event.crashed)) return null;
     const count = answers === 0 ? 'no answer' : `${answers} answers`;
-    return `${nameOf(server)} gave ${count} to a ${input.type} in term ${event.state.currentTerm}`;
+    return harmless(
+      `${nameOf(server)} gave ${count} to a ${input.type} in term ${event.state.currentTerm}`,
+    );
   },
 };
 

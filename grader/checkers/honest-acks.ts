@@ -11,7 +11,7 @@ import { nameOf } from '../trace/server-name.ts';
 import { type Confirmed, confirmAppend, confirmSnapshot, nothingConfirmed } from './confirmed.ts';
 import { showType } from './entry.ts';
 import { needs } from './event-mask.ts';
-import type { Property } from './property.ts';
+import { harmless, type Property } from './property.ts';
 import { perServer } from './servers.ts';
 
 /**
@@ -103,6 +103,11 @@ export const responseAnswersRequest: Property = {
   sentence:
     'A server sends a response only to a server that sent it a request, and votes only for a candidate that asked for its vote in that term.',
   paper: '§5.1, §5.2, Figure 2',
+  harmless: {
+    id: 'no-unasked-response',
+    sentence: 'A server acknowledges or refuses only requests that it has received.',
+    paper: '§5.1, Figure 2',
+  },
   needs:
     needs.append |
     needs.install |
@@ -142,7 +147,9 @@ export const responseAnswersRequest: Property = {
         } else {
           continue;
         }
-        return `${nameOf(server)} sent ${nameOf(to)} ${showType(type)} of term ${term}, but ${unasked(message, requestsOf(server))}`;
+        return harmless(
+          `${nameOf(server)} sent ${nameOf(to)} ${showType(type)} of term ${term}, but ${unasked(message, requestsOf(server))}`,
+        );
       }
       return null;
     };

@@ -8,6 +8,7 @@ import { applyOrder } from './apply-order.ts';
 import { oneChangeUnderWay, oneServerAtATime } from './changes.ts';
 import { clientAnswers } from './client-answers.ts';
 import { commitRule } from './commit-rule.ts';
+import { durability } from './durability.ts';
 import { electionSafety } from './election-safety.ts';
 import { followerCommit } from './follower-commit.ts';
 import { honestAcks, responseAnswersRequest } from './honest-acks.ts';
@@ -24,7 +25,6 @@ import { stateMachineSafety } from './state-machine-safety.ts';
 import { onlyLeadersAppend, staleMessages, stepDown } from './terms.ts';
 import { oneVotePerTerm, upToDateVotes } from './votes.ts';
 
-export { durability } from './durability.ts';
 export { judge, type Violation, watchAll } from './judge.ts';
 export type { EventCheck, EventCheck as Judge, Property, Rule } from './property.ts';
 export {
@@ -32,6 +32,7 @@ export {
   applyOrder,
   clientAnswers,
   commitRule,
+  durability,
   electionSafety,
   followerCommit,
   honestAcks,
@@ -56,8 +57,8 @@ export {
 };
 
 /**
- * The properties of all labs from 2A on. If one event breaks several of them, the report names the first one in this
- * list. So mistakes of a single handler come before their consequences in the cluster.
+ * The properties of all labs from 2A on. If one event breaks several of them, the report names the first safety rule
+ * in this list. So mistakes of a single handler come before their consequences in the cluster.
  */
 export const safetyProperties: readonly Property[] = [
   monotonic,
@@ -86,3 +87,8 @@ export const safetyProperties: readonly Property[] = [
   stateMachineSafety,
   clientAnswers,
 ];
+
+/** The id of the property that has a rule as its harmless part. Any other id stays as it is. */
+export function wholeRuleOf(id: string): string {
+  return [...safetyProperties, durability].find(({ harmless }) => harmless?.id === id)?.id ?? id;
+}

@@ -1,7 +1,8 @@
 /** Runs properties over a trace, either live or after the run. */
 import type { RunInfo, TraceEvent } from '../trace/event.ts';
 import { contentOf } from './event-mask.ts';
-import type { EventCheck, Property } from './property.ts';
+import { isSafetyRule } from './harmless.ts';
+import type { EventCheck, Fault, Property } from './property.ts';
 
 /** A broken property, and the event that broke it. */
 export interface Violation {
@@ -22,7 +23,7 @@ interface Watcher {
 
 /**
  * Watches one run with several properties. Call the returned function with every event of the run, in order, until it
- * returns the first violation.
+ * returns the first violation. If an event breaks several rules, a safety rule comes first.
  */
 export function watchAll(
   properties: readonly Property[],
@@ -36,17 +37,28 @@ export function watchAll(
     // Skip losses: rules judge servers, and a server cannot observe a loss.
     if (event.kind === 'lost') return null;
     const content = contentOf(event);
+    let first: Violation | null = null;
     for (let at = 0; at < watchers.length; at += 1) {
       const watcher = watchers[at] as Watcher;
       if (watcher.needs !== undefined && (watcher.needs & content) === 0) continue;
       const fault = watcher.judge(event);
       if (fault === null) continue;
-      const { text, since } = typeof fault === 'string' ? { text: fault, since: event.n } : fault;
-      // An event can also contradict itself, for example if it applies an entry twice.
-      return { property: watcher.property, event, text, since: since === event.n ? null : since };
+      const violation = violationOf(watcher.property, event, fault);
+      if (isSafetyRule(violation.property.id)) return violation;
+      first ??= violation;
     }
-    return null;
+    return first;
   };
+}
+
+function violationOf(property: Property, event: TraceEvent, fault: Fault): Violation {
+  if (typeof fault === 'string') return { property, event, text: fault, since: null };
+  const { text } = fault;
+  if ('isHarmless' in fault) {
+    return { property: { ...property, ...property.harmless }, event, text, since: null };
+  }
+  // An event can also contradict itself, for example if it applies an entry twice.
+  return { property, event, text, since: fault.since === event.n ? null : fault.since };
 }
 
 /** Judges a recorded run. Returns the first violation, or `null`. */

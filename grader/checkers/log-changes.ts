@@ -100,7 +100,10 @@ function bySnapshot(
 ): string | null {
   const { server, state, changedFrom } = event;
   const { lastIncludedIndex, lastIncludedTerm } = request.snapshot;
-  if (request.term < before.currentTerm) {
+  // `snapshots` judges a server that installs the snapshot of an older term.
+  const installs =
+    snapshotIndex(before) < lastIncludedIndex && snapshotIndex(state) === lastIncludedIndex;
+  if (request.term < before.currentTerm && !installs) {
     return `${nameOf(server)} changed its log for an InstallSnapshotRequest of term ${request.term}, but its own term is ${before.currentTerm}`;
   }
   const end = lastIndex(state);

@@ -19,9 +19,9 @@ import {
   unknownTerm,
 } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
-import { sameEntry, showEntry, showLast, showTerm, showType } from './entry.ts';
+import { isRefusal, sameEntry, showEntry, showLast, showTerm, showType } from './entry.ts';
 import { needs, needsAnySend } from './event-mask.ts';
-import type { Property } from './property.ts';
+import { type Fault, harmless, type Property } from './property.ts';
 
 /**
  * Paper §5.1, Figure 2. Terms tell a server that it is out of date. If a follower rejects a request with the old
@@ -32,12 +32,18 @@ export const messageTerm: Property = {
   id: 'message-term',
   sentence: "Every message carries its sender's name and currentTerm.",
   paper: '§5.1, Figure 2',
+  harmless: {
+    id: 'refusal-has-current-term',
+    sentence: "A response that refuses a request carries its sender's currentTerm.",
+    paper: '§5.1, Figure 2',
+  },
   needs: needsAnySend,
   watch: () => (event) => {
     if (event.kind !== 'step') return null;
     const { effects, server, before, state } = event;
     const newest = state.currentTerm;
     const oldest = before === null ? newest : before.currentTerm;
+    let refused: Fault | null = null;
     for (let at = 0; at < effects.length; at += 1) {
       const effect = effects[at];
       if (effect?.type !== 'send') continue;
@@ -48,21 +54,29 @@ export const messageTerm: Property = {
       const act = () => `${nameOf(server)} sent ${nameOf(to)} ${showType(type)}`;
       if (from !== server) return `${act()} in the name of ${nameOf(from)}`;
       if (term < oldest || term > newest) {
-        return `${act()} of term ${term}, but its currentTerm is ${newest}`;
+        const text = `${act()} of term ${term}, but its currentTerm is ${newest}`;
+        if (!isRefusal(message)) return text;
+        refused ??= harmless(text);
       }
     }
-    return null;
+    return refused;
   },
 };
 
 /**
  * Paper Figure 2, the arguments of the RPCs. If a candidate sends its commitIndex as lastLogIndex, or a leader sends a
- * wrong prevLogTerm, the receiver's checks are useless.
+ * wrong prevLogTerm, the receiver's checks are useless. A candidate that understates its log only loses votes.
  */
 export const honestRequests: Property = {
   id: 'honest-requests',
   sentence: "Every request describes its sender's log, commitIndex and snapshot correctly.",
   paper: 'Figure 2, Figure 13, the arguments of the RPCs',
+  harmless: {
+    id: 'request-names-last-entry',
+    sentence:
+      'A vote request contains the index and the term of the candidate’s last log entry, committed or not.',
+    paper: 'Figure 2, RequestVote RPC, arguments',
+  },
   needs: needs.sendVoteRequest | needs.sendAppend | needs.sendInstall,
   watch: () => (event) => {
     if (event.kind !== 'step') return null;
@@ -71,7 +85,7 @@ export const honestRequests: Property = {
       const effect = effects[at];
       if (effect?.type !== 'send') continue;
       const { message } = effect;
-      let wrong: string | null = null;
+      let wrong: Fault | null = null;
       if (message.type === 'AppendEntriesRequest') wrong = wrongAppend(event, message);
       else if (message.type === 'RequestVoteRequest') wrong = wrongLastEntry(event, message);
       else if (message.type === 'InstallSnapshotRequest') wrong = wrongSnapshot(event, message);
@@ -108,16 +122,17 @@ function wrongAppend(event: StepEvent, request: AppendEntriesRequest): string | 
   return null;
 }
 
-function wrongLastEntry(event: StepEvent, request: RequestVoteRequest): string | null {
+function wrongLastEntry(event: StepEvent, request: RequestVoteRequest): Fault | null {
   const { server, state, before } = event;
   const { lastLogIndex, lastLogTerm, to, term } = request;
   const describes = (log: Log): boolean =>
     lastLogIndex === lastIndex(log) && lastLogTerm === lastTerm(log);
   if (describes(state) || (before !== null && describes(before))) return null;
-  return (
+  const text =
     `${nameOf(server)} sent ${nameOf(to)} a wrong last entry in term ${term}. ` +
-    `Request: ${showLast(lastLogIndex, lastLogTerm)}. Log: ${showLast(lastIndex(state), lastTerm(state))}.`
-  );
+    `Request: ${showLast(lastLogIndex, lastLogTerm)}. Log: ${showLast(lastIndex(state), lastTerm(state))}.`;
+  const excess = lastLogTerm - lastTerm(state) || lastLogIndex - lastIndex(state);
+  return excess > 0 ? text : harmless(text);
 }
 
 function wrongSnapshot(event: StepEvent, request: InstallSnapshotRequest): string | null {

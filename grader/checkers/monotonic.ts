@@ -7,7 +7,7 @@ import type { Effect } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { needs } from './event-mask.ts';
-import type { Fault, Property } from './property.ts';
+import { type Fault, harmless, type Property } from './property.ts';
 import { perServer } from './servers.ts';
 
 /** Compares each state with the one before it. After a restart, the term must be at least the one on disk. */
@@ -16,6 +16,11 @@ export const monotonic: Property = {
   sentence:
     'A term never decreases, and a vote stays for its whole term. While a server runs, its commitIndex and lastApplied never decrease.',
   paper: '§5.1, Figure 2 "State"',
+  harmless: {
+    id: 'commit-index-stays',
+    sentence: 'While a server runs, its commitIndex never decreases.',
+    paper: 'Figure 2 "State"',
+  },
   needs: needs.restart | needs.term | needs.votedFor | needs.commit | needs.applied | needs.persist,
   watch() {
     /** The term on each disk, and the event that persisted it first. */
@@ -50,19 +55,24 @@ export const monotonic: Property = {
   },
 };
 
-function wentBack({ before, state, server }: StepEvent): string | null {
+function wentBack({ before, state, server }: StepEvent): Fault | null {
   if (before === null) return null;
   const name = nameOf(server);
   const term = state.currentTerm;
   if (term < before.currentTerm) {
     return `${name} went back from term ${before.currentTerm} to term ${term}`;
   }
-  for (const field of ['commitIndex', 'lastApplied'] as const) {
-    if (state[field] >= before[field]) continue;
-    return `${name} decreased its ${field} from ${before[field]} to ${state[field]} in term ${term}`;
+  const decreased = (field: 'commitIndex' | 'lastApplied'): string | null =>
+    state[field] < before[field]
+      ? `${name} decreased its ${field} from ${before[field]} to ${state[field]} in term ${term}`
+      : null;
+  const commit = decreased('commitIndex');
+  const applied = decreased('lastApplied');
+  if (applied !== null) return commit ?? applied;
+  if (term === before.currentTerm && before.votedFor !== null && state.votedFor === null) {
+    return `${name} cleared its vote for ${nameOf(before.votedFor)} in term ${term}`;
   }
-  if (term !== before.currentTerm || before.votedFor === null) return null;
-  return `${name} cleared its vote for ${nameOf(before.votedFor)} in term ${term}`;
+  return commit === null ? null : harmless(commit);
 }
 
 function persistedTerm(effects: readonly Effect[]): number | null {

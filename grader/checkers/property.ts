@@ -9,13 +9,23 @@ import type { Rule, RunInfo, TraceEvent } from '../trace/event.ts';
 export type { Rule } from '../trace/event.ts';
 
 /** A fault in words: the server, what it did, the term and the index. */
-export type Fault = string | Contradiction;
+export type Fault = string | Contradiction | HarmlessFault;
 
 /** A fault together with an earlier event, such as the first of two votes. */
 export interface Contradiction {
   readonly text: string;
   /** The number of the earlier event that the judged one contradicts. */
   readonly since: number;
+}
+
+/** A fault that breaks only {@link Property.harmless}. */
+export interface HarmlessFault {
+  readonly text: string;
+  readonly isHarmless: true;
+}
+
+export function harmless(text: string): HarmlessFault {
+  return { text, isHarmless: true };
 }
 
 /** Judges one event. Returns `null` if it breaks no rule. */
@@ -33,5 +43,12 @@ export interface Property extends Rule {
    * clients`. A run can break such a rule although the specification allows every step.
    */
   readonly unspecified?: string;
+  /** The part of this rule whose breach loses no data. Its id is in the table of `harmless.ts`. */
+  readonly harmless?: Rule;
   watch(run: RunInfo): EventCheck;
+}
+
+/** The properties, each followed by its harmless part: all that a violation can name. */
+export function withHarmlessParts(properties: readonly Property[]): readonly Property[] {
+  return properties.flatMap((one) => (one.harmless ? [one, { ...one, ...one.harmless }] : one));
 }

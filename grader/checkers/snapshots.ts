@@ -11,8 +11,16 @@ import { snapshotIndex, termAt, unknownTerm } from '../trace/log.ts';
 import { nameOf, namesOf } from '../trace/server-name.ts';
 import { sameServers } from './entry.ts';
 import { needs } from './event-mask.ts';
-import type { Fault, Property } from './property.ts';
+import { type Fault, harmless, type Property, type Rule } from './property.ts';
 import { configurationAt, perServer } from './servers.ts';
+
+/** A breach is harmless, because the snapshot of any leader has only committed entries. */
+const oldLeaderInstallsNothing: Rule = {
+  id: 'old-leader-installs-nothing',
+  sentence:
+    'A server rejects a snapshot from a leader of an older term, and replies with its own term.',
+  paper: '§5.1, Figure 13, receiver 1',
+};
 
 /** A server may take the snapshot in a later step than the one in which the state machine handed it over. */
 export const snapshots: Property = {
@@ -20,6 +28,7 @@ export const snapshots: Property = {
   sentence:
     'A server stores only snapshots from its state machine or from the leader. A snapshot covers applied entries, has the right term and configuration, and never replaces a newer one.',
   paper: '§7, Figure 13',
+  harmless: oldLeaderInstallsNothing,
   needs: needs.restart | needs.takeSnapshot | needs.snapshot,
   watch({ initial }) {
     const handedOver = perServer(() => new Map<number, HandedOver>());
@@ -68,24 +77,24 @@ function wrongSnapshot(event: StepEvent, before: ServerState, known: KnownSnapsh
   return wrongOwn(event, before, known);
 }
 
-function wrongInstall(event: StepEvent, before: ServerState, sent: Snapshot): string | null {
+function wrongInstall(event: StepEvent, before: ServerState, sent: Snapshot): Fault | null {
   const { server, input, state } = event;
   if (state.snapshot === null || input.type !== 'deliver') return null;
   const { term } = input.message;
   const wrong = (why: string) =>
     `${nameOf(server)} installed a snapshot up to index ${sent.lastIncludedIndex} ${why}`;
-  if (term < before.currentTerm) {
-    return wrong(`from a request of term ${term}, but its own term is ${before.currentTerm}`);
-  }
   const { lastIncludedTerm, data } = state.snapshot;
   if (lastIncludedTerm !== sent.lastIncludedTerm) {
     return wrong(
       `with lastIncludedTerm ${lastIncludedTerm}, but the request has ${sent.lastIncludedTerm}`,
     );
   }
-  return sameJson(data, sent.data)
-    ? null
-    : wrong(`in term ${term}, but its data differs from the request`);
+  if (!sameJson(data, sent.data))
+    return wrong(`in term ${term}, but its data differs from the request`);
+  if (term >= before.currentTerm) return null;
+  return harmless(
+    wrong(`from a request of term ${term}, but its own term is ${before.currentTerm}`),
+  );
 }
 
 function wrongOwn(

@@ -4,7 +4,7 @@ import type { StepEvent } from '../trace/event.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { showType } from './entry.ts';
 import { needs } from './event-mask.ts';
-import type { Property } from './property.ts';
+import { harmless, type Property } from './property.ts';
 import { watchMembers } from './servers.ts';
 
 /**
@@ -13,12 +13,21 @@ import { watchMembers } from './servers.ts';
  *
  * Two exceptions: a server that hears from a leader may ignore a RequestVoteRequest (dissertation §4.2.3), and a server
  * that is not a member of its own configuration may ignore every message.
+ *
+ * To ignore another message is harmless, because the network could have lost it. It is not harmless to obey the message
+ * without its term, or to take a role into a term in which nobody has voted for it.
  */
 export const stepDown: Property = {
   id: 'step-down',
   sentence:
     'A server that receives a higher term adopts it and becomes a follower. A candidate becomes a follower when the leader of its term contacts it.',
   paper: '§5.1, §5.2, Figure 2 "All servers", "Candidates"',
+  harmless: {
+    id: 'hears-newer-terms',
+    sentence:
+      'A server does not ignore a higher term, and a candidate does not ignore the leader of its term.',
+    paper: '§5.1, §5.2, Figure 2 "All servers", "Candidates"',
+  },
   needs: needs.otherTerm | needs.log | needs.install,
   watch(run) {
     const members = watchMembers(run);
@@ -34,12 +43,16 @@ export const stepDown: Property = {
       if (term === before.currentTerm) {
         const leads = type === 'AppendEntriesRequest' || type === 'InstallSnapshotRequest';
         if (!leads || before.role !== 'candidate' || state.currentTerm !== term) return null;
-        return state.role === 'follower' ? null : wrong(`is still a ${state.role} in that term`);
+        return state.role === 'follower'
+          ? null
+          : harmless(wrong(`is still a ${state.role} in that term`));
       }
       if (!members.of(before).includes(server)) return null;
       if (state.currentTerm < term) {
         if (type === 'RequestVoteRequest') return null;
-        return wrong(`is still in term ${state.currentTerm}`);
+        const text = wrong(`is still in term ${state.currentTerm}`);
+        const hasObeyed = event.changedFrom !== null || state.commitIndex !== before.commitIndex;
+        return hasObeyed ? text : harmless(text);
       }
       if (state.currentTerm > term || state.role === 'follower') return null;
       return wrong(`is a ${state.role} in that term instead of a follower`);

@@ -5,6 +5,7 @@
  * the trace, and the grader compares the run with the first report. To forge a pass, a submission would have to forge
  * the same trace of a correct Raft twice.
  */
+import { withHarmlessParts } from '../checkers/property.ts';
 import type { JudgedScenario } from '../formal/conformance/judged-scenario.ts';
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import type { Lab } from '../run/lab.ts';
@@ -87,7 +88,7 @@ export function compared(
     facts.events === passed.events;
   if (!isSame)
     return failed(passed, 'it passed, but the same run went differently the second time');
-  const property = properties.find(({ id }) => id === facts.broken);
+  const property = withHarmlessParts(properties).find(({ id }) => id === facts.broken);
   if (property !== undefined) {
     const { id, sentence, paper } = property;
     const { text, since } = facts;

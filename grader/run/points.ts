@@ -4,6 +4,7 @@
  * @module
  */
 import type { LabId } from '../../skeleton/contract/index.ts';
+import { isSafetyRule } from '../checkers/harmless.ts';
 import type { Rule } from '../checkers/property.ts';
 import { type Lab, moduleOf } from './lab.ts';
 import type { Scenario } from './scenario.ts';
@@ -27,7 +28,7 @@ export interface ScenarioGrade {
   readonly elections: number;
   /** The first run that failed, by seed. */
   readonly failure: RunVerdict | null;
-  /** The first run with the verdict "wrong", by seed. */
+  /** The first run that broke a safety rule, by seed; otherwise the first with the verdict "wrong". */
   readonly violation: RunVerdict | null;
   readonly failedSeeds: readonly number[];
   /** Set for an instructor's private scenario, see `class/formats/redact.ts`. */
@@ -35,7 +36,7 @@ export interface ScenarioGrade {
 }
 
 /**
- * The maximum score for a lab in which a safety rule was broken.
+ * The maximum score for a lab in which a safety rule was broken: a rule whose breach can lose data.
  *
  * A Raft that loses data in one of forty scenarios is not safe in the other thirty-nine. Those scenarios just do not
  * test for this bug.
@@ -96,6 +97,7 @@ export function gradeScenario(
   const results =
     nondeterministic === undefined ? runs : runs.map(({ seed }) => ({ ...nondeterministic, seed }));
   const failed = results.filter(({ verdict }) => verdict !== 'passed');
+  const wrong = failed.filter(({ verdict }) => verdict === 'wrong');
   const passed = results.length - failed.length;
   const mean = (of: (result: RunResult) => number): number =>
     Math.round((results.reduce((sum, result) => sum + of(result), 0) / results.length) * 10) / 10;
@@ -113,7 +115,7 @@ export function gradeScenario(
     messages: mean((result) => result.messages),
     elections: mean((result) => result.elections),
     failure: nondeterministic ?? failed[0] ?? null,
-    violation: failed.find(({ verdict }) => verdict === 'wrong') ?? null,
+    violation: wrong.find(({ rule }) => rule !== null && isSafetyRule(rule.id)) ?? wrong[0] ?? null,
     failedSeeds: failed.map(({ seed }) => seed),
     ...(scenario.isPrivate && { isPrivate: true }),
   };
@@ -169,6 +171,7 @@ export function gradeLab(lab: Lab, scenarios: readonly ScenarioGrade[]): LabGrad
     const rule = violation?.rule ?? null;
     // A wrong formula loses no data.
     if (rule === null || moduleOf(lab) !== null) return false;
+    if (!isSafetyRule(rule.id)) return false;
     // A safety scenario can have rules of its own.
     const hasOwnRules = kind === 'safety' && !specified.some((scenario) => scenario.id === id);
     return hasOwnRules || properties.has(rule.id);

@@ -22,6 +22,7 @@ import { mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts
 function mustReplaceLog(server: RealServer, leader: Puppet, snapshot: Snapshot): void {
   const { lastIncludedIndex } = snapshot;
   leader.installSnapshot(snapshot);
+  mustHaveInstalled(server, snapshot);
   if (server.lastIndex > lastIncludedIndex) {
     const seen = `${server.id} had entries of term 2 up to index 7; after the snapshot its log still ends at ${server.lastIndex}`;
     server.world.wrong(conflictGoes, seen);

@@ -6,6 +6,7 @@ import { inTurns, take } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, OFTEN, type RealServer } from '../stage.ts';
 import {
+  changeIsNew,
   newestCounts,
   oneChangeUnderWay,
   oneServerAtATime,
@@ -166,7 +167,8 @@ export const leader = scenarios(defaults, {
       for (const servers of world.random.shuffle(configs)) {
         if (world.changeServers(server.id, servers) === null) continue;
         const seen = `${server.id} accepts the configuration ${show(servers)} after ${show(members)}`;
-        world.wrong(oneServerAtATime, seen);
+        const isSame = [...servers].sort().join() === [...members].sort().join();
+        world.wrong(isSame ? changeIsNew : oneServerAtATime, seen);
       }
       mustAdd(server, members, fifth);
     }),

@@ -10,6 +10,12 @@ export const oneServerAtATime: Rule = {
   paper: 'dissertation §4.1',
 };
 
+export const changeIsNew: Rule = {
+  id: 'change-is-new',
+  sentence: 'A leader rejects a configuration that has the same servers as its current one.',
+  paper: 'dissertation §4.1',
+};
+
 export const oneChangeUnderWay: Rule = {
   id: 'one-change-under-way',
   sentence: 'A leader rejects a change until the last configuration in its log is committed.',

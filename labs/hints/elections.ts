@@ -79,7 +79,7 @@ export const electionHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['monotonic'],
+    about: ['monotonic', 'commit-index-stays'],
     read: 'Figure 2 "State", and the verdict, which names the field that went back',
     lookAt: ['updateTerm', 'handleAppendEntriesRequest', 'commitTo'],
     mistakes: [
@@ -167,7 +167,7 @@ export const electionHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2A.24', 'step-down'],
+    about: ['2A.24', 'step-down', 'hears-newer-terms'],
     read: 'Figure 2 "All Servers", which says "request or response"',
     lookAt: [
       'updateTerm',
@@ -248,7 +248,7 @@ export const electionHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['message-term'],
+    about: ['message-term', 'refusal-has-current-term'],
     read: '§5.1, and `Envelope` in skeleton/contract/messages.ts',
     lookAt: ['electionTimeout', 'handleRequestVoteRequest', 'handleAppendEntriesRequest'],
     mistakes: [
@@ -257,7 +257,7 @@ export const electionHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['response-answers-request'],
+    about: ['response-answers-request', 'no-unasked-response'],
     read: 'Figure 2 "RequestVote RPC" and "AppendEntries RPC"',
     lookAt: ['handleRequestVoteRequest', 'handleAppendEntriesRequest'],
     mistakes: [

@@ -52,7 +52,7 @@ export const membershipHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2E.11', 'one-server-at-a-time'],
+    about: ['2E.11', 'one-server-at-a-time', 'change-is-new'],
     read: 'dissertation §4.1, and "Valid configurations" in the handout of lab 2E',
     lookAt: ['changeServers'],
     mistakes: [

@@ -13,7 +13,7 @@ export const persistenceHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['durability', 'promises-survive'],
+    about: ['durability', 'promises-survive', 'refusal-has-stored-term'],
     read: 'Figure 2 "State", and "Persist before you send" in the handout of lab 2C',
     lookAt: [
       'handleRequestVoteRequest',

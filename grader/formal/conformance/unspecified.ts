@@ -6,6 +6,7 @@
  */
 import { durability, safetyProperties } from '../../checkers/index.ts';
 import { keepsATimer } from '../../checkers/keeps-a-timer.ts';
+import { withHarmlessParts } from '../../checkers/property.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 
@@ -33,7 +34,9 @@ const LEFT_OPEN = {
 
 /** Explains why the specification does not cover a rule; `null` if it does. */
 export function unspecified({ rule, kind }: BrokenRule): string | null {
-  const property = [...safetyProperties, durability, keepsATimer].find(({ id }) => id === rule);
+  const property = withHarmlessParts([...safetyProperties, durability, keepsATimer]).find(
+    ({ id }) => id === rule,
+  );
   const leftOpen = property === undefined ? LEFT_OPEN[kind] : (property.unspecified ?? null);
   if (leftOpen === null) return null;
   return `${rule} is a rule of the labs and not of Raft.tla, which ${leftOpen}.`;

@@ -37,7 +37,7 @@ export function breakingRun(attempt: ExerciseAttempt): {
     if (found === null) continue;
     const { property } = found.violation;
     const breaks = (fewer: MoveScript) =>
-      brokenRun(attempt, fewer)?.violation.property === property;
+      brokenRun(attempt, fewer)?.violation.property.id === property.id;
     const { recording, violation } = brokenRun(attempt, shrunk(found.script, breaks)) ?? found;
     const lines = [
       `With your ${attempt.name}, Raft breaks this property: ${property.sentence}`,

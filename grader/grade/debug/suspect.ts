@@ -1,5 +1,7 @@
 /** Chooses the step of a failed run to look at, and the part of its result that the broken rule is about. */
+
 import type { Effect } from '../../../skeleton/contract/index.ts';
+import { wholeRuleOf } from '../../checkers/index.ts';
 import { sleepers } from '../../run/report/timers.ts';
 import type { RunEnding, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { sameJson } from '../../trace/json.ts';
@@ -58,10 +60,11 @@ export function suspectOf(events: readonly TraceEvent[], ended: RunEnding): Susp
   const event = events.findLast(isHandlerEvent);
   if (event === undefined || !['wrong', 'crashed'].includes(ended.verdict)) return null;
   if (event.kind === 'fault') return { event, path: invalidPartIn(ended.text) };
-  if (ended.rule?.id === 'durability') return unpersistedIn(steps, event);
+  const rule = wholeRuleOf(ended.rule?.id ?? '');
+  if (rule === 'durability') return unpersistedIn(steps, event);
   if (ended.verdict === 'crashed') return { event, path: strayMessage(event, ended.text) };
-  if (ended.rule?.id === 'message-term') return { event, path: otherTerm(event) };
-  const parts = PARTS[ended.rule?.id ?? ''] ?? [];
+  if (rule === 'message-term') return { event, path: otherTerm(event) };
+  const parts = PARTS[rule] ?? [];
   const named = parts.filter((part) => ended.text.includes(` ${part.split('.')[1]} `));
   const paths = [...named, ...parts].map((part) => pathOf(part, event));
   return { event, path: paths.find((path) => path !== null) ?? null };

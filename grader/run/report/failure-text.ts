@@ -5,6 +5,7 @@
  * never gives a hint about the kit's own code.
  */
 
+import { harmlessText } from '../../checkers/harmless.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { earnedBy, type LabGrade, type ScenarioGrade } from '../points.ts';
 import type { RunVerdict } from '../verdict.ts';
@@ -44,6 +45,7 @@ export function failureText(failed: FailureDetails): string[] {
   } = failed;
   const { rule, verdict, text } = run;
   if (verdict === 'not judged') return [text];
+  const harmless = rule === null ? null : harmlessText(rule.id);
   return [
     ...(rule === null ? [] : [`Rule broken: ${rule.sentence} (${rule.paper}; ${rule.id})`]),
     `Verdict: ${verdict}: ${text}`,
@@ -52,6 +54,7 @@ export function failureText(failed: FailureDetails): string[] {
     ...(scenario.seeds === 1 ? [] : [seedsText(scenario)]),
     ...steps,
     ...section('In terms of the specification:', specification),
+    ...(harmless === null ? [] : [harmless]),
     ...(about === undefined ? [] : [`About this scenario: ${about}`]),
     ...section('Play it again:', replay === null ? [] : [replay]),
     ...(picture === undefined ? [] : [`See it in your browser: ${picture}`]),

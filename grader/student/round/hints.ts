@@ -3,6 +3,7 @@ import type { Hint } from '../../../labs/hints/hint.ts';
 import { hints } from '../../../labs/hints/index.ts';
 import { labs } from '../../../labs/index.ts';
 import { firstStepFor } from '../../../labs/steps.ts';
+import { harmlessText } from '../../checkers/harmless.ts';
 import type { Rule } from '../../checkers/property.ts';
 import { isRaftLab, kindOf, type Lab, serviceLabs } from '../../run/lab.ts';
 import { milestoneClauses } from '../../run/milestones.ts';
@@ -109,9 +110,15 @@ function checksOf(
 ): readonly string[] {
   const [first, ...others] = named;
   const [rule] = namedRules;
-  const sentences = namedRules.map(({ sentence, paper }) => `${sentence} (${paper})`);
+  const sentences = [...new Set(namedRules.map(({ sentence, paper }) => `${sentence} (${paper})`))];
   if (first === undefined) {
-    return rule === undefined ? [] : [`${rule.id}: a rule that the grader checks`, ...sentences];
+    if (rule === undefined) return [];
+    const harmless = harmlessText(rule.id);
+    return [
+      `${rule.id}: a rule that the grader checks`,
+      ...sentences,
+      ...(harmless === null ? [] : [harmless]),
+    ];
   }
   return [
     ...(others.length === 0

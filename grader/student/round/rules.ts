@@ -9,11 +9,11 @@ import { labs } from '../../../labs/index.ts';
 import { linearizability } from '../../../labs/linearizable.ts';
 import * as sharedRules from '../../../labs/rules.ts';
 import { keepsATimer } from '../../checkers/keeps-a-timer.ts';
-import type { Rule } from '../../checkers/property.ts';
+import { type Rule, withHarmlessParts } from '../../checkers/property.ts';
 
 /** Two rules can have the same id. The rule `allowed-steps` is missing, because its scenarios describe it. */
 export const rules: readonly Rule[] = [
-  ...new Set(labs.flatMap(({ properties }) => properties)),
+  ...withHarmlessParts([...new Set(labs.flatMap(({ properties }) => properties))]),
   keepsATimer,
   linearizability,
   ...[sharedRules, rules2A, rules2B, rules2C, rules2D, rules2E].flatMap(Object.values<Rule>),
