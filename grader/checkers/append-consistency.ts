@@ -11,11 +11,13 @@ import { entryAt, matches, snapshotIndex, termAt } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { sameEntry, showEntry, showTerm } from './entry.ts';
 import { needs } from './event-mask.ts';
-import { type Fault, harmless, type Property } from './property.ts';
+import { type HarmlessFault, harmless, type Property } from './property.ts';
 
 /**
- * Judges only responses that are sent in the step in which the request arrives. A leader counts only `matchIndex`, so a
- * false success is harmless if `matchIndex` ends before the entry that the server lacks.
+ * Judges only responses that are sent in the step in which the request arrives.
+ *
+ * A leader counts only `matchIndex`, so a false success is harmless if `matchIndex` ends before the entry that the
+ * server lacks. A real leader then sends the rest again. A puppet does not, so only its requests must be handled whole.
  */
 export const appendConsistency: Property = {
   id: 'append-consistency',
@@ -29,27 +31,30 @@ export const appendConsistency: Property = {
     paper: 'Figure 2 "AppendEntries RPC, receiver 2–4"',
   },
   needs: needs.sendAppended,
-  watch: () => (event) => {
-    if (event.kind !== 'step' || event.input.type !== 'deliver') return null;
-    const request = event.input.message;
-    if (request.type !== 'AppendEntriesRequest') return null;
-    const { effects } = event;
-    for (let at = 0; at < effects.length; at += 1) {
-      const effect = effects[at];
-      if (effect?.type !== 'send' || effect.message.type !== 'AppendEntriesResponse') continue;
-      if (effect.message.success && effect.message.to === request.from) {
-        return falseSuccess(event, request, effect.message.matchIndex);
+  watch:
+    ({ puppets }) =>
+    (event) => {
+      if (event.kind !== 'step' || event.input.type !== 'deliver') return null;
+      const request = event.input.message;
+      if (request.type !== 'AppendEntriesRequest') return null;
+      const { effects } = event;
+      for (let at = 0; at < effects.length; at += 1) {
+        const effect = effects[at];
+        if (effect?.type !== 'send' || effect.message.type !== 'AppendEntriesResponse') continue;
+        if (effect.message.success && effect.message.to === request.from) {
+          const fault = falseSuccess(event, request, effect.message.matchIndex);
+          return typeof fault === 'string' || puppets.includes(request.from) ? fault : null;
+        }
       }
-    }
-    return null;
-  },
+      return null;
+    },
 };
 
 function falseSuccess(
   event: StepEvent,
   request: AppendEntriesRequest,
   matchIndex: number,
-): Fault | null {
+): string | HarmlessFault | null {
   const { server, state, before } = event;
   const { prevLogIndex, prevLogTerm, entries, term } = request;
   if (before !== null && term < before.currentTerm) {

@@ -34,6 +34,7 @@ const HARMLESS: Readonly<Record<string, readonly string[]>> = {
     'snapshot-is-a-message-of-the-leader',
     'split-votes-are-rare',
     'stale-messages',
+    'starts-as-follower',
     'timeouts-are-random',
     'unknown-leader-is-heard',
     'voting-resets-timer',

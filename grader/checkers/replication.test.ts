@@ -31,7 +31,7 @@ describe('append-consistency', () => {
     );
     expect(
       start()
-        .deliver(append('n1>n2@2', { prevLogIndex: 5, prevLogTerm: 2 }), {}, yes(2))
+        .deliver(append('n1>n2@2', { prevLogIndex: 5, prevLogTerm: 2 }), {}, yes(5))
         .verdict(appendConsistency),
     ).toBe(
       'n2 replied success in term 2, but its log does not match at prevLogIndex 5. Request: term 2. Log: no entry.',

@@ -1,8 +1,8 @@
 /** The effect of newer and older terms on a server. */
-import type { ServerState } from '../../skeleton/contract/index.ts';
+import type { ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { nameOf } from '../trace/server-name.ts';
-import { showType } from './entry.ts';
+import { isRefusal, showType } from './entry.ts';
 import { needs } from './event-mask.ts';
 import { harmless, type Property } from './property.ts';
 import { watchMembers } from './servers.ts';
@@ -51,14 +51,22 @@ export const stepDown: Property = {
       if (state.currentTerm < term) {
         if (type === 'RequestVoteRequest') return null;
         const text = wrong(`is still in term ${state.currentTerm}`);
-        const hasObeyed = event.changedFrom !== null || state.commitIndex !== before.commitIndex;
-        return hasObeyed ? text : harmless(text);
+        return hasObeyed(event, from) ? text : harmless(text);
       }
       if (state.currentTerm > term || state.role === 'follower') return null;
       return wrong(`is a ${state.role} in that term instead of a follower`);
     };
   },
 };
+
+/** True if a step changed the log or commitIndex, or promised something to the sender of its input. */
+function hasObeyed({ before, state, changedFrom, effects }: StepEvent, sender: ServerId): boolean {
+  if (changedFrom !== null || state.commitIndex !== before?.commitIndex) return true;
+  return effects.some((effect) => {
+    if (effect.type !== 'send' || effect.message.to !== sender) return false;
+    return effect.message.type.endsWith('Response') && !isRefusal(effect.message);
+  });
+}
 
 /**
  * Paper §5.1. A delayed heartbeat from the leader of term 1 reaches the leader of term 2. If that leader steps down,

@@ -1,5 +1,6 @@
 /** Finds a run in which a mutant breaks a property, to test and measure the code that explains failures. */
 
+import { wholeRuleOf } from '../checkers/index.ts';
 import { load } from '../grade/sandbox/load.ts';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
@@ -30,7 +31,8 @@ export async function clearestRun(mutant: Mutant): Promise<FailedRun | null> {
   const subject = load(await codeOf(mutant));
   const { causes, killers } = recordedKills(mutant);
   const breaksProperty =
-    causes.includes('crashed') || properties.some(({ id }) => causes.includes(id));
+    causes.includes('crashed') ||
+    causes.some((cause) => properties.some(({ id }) => id === wholeRuleOf(cause)));
   const others: FailedRun[] = [];
   for (const scenario of killers.flatMap((id) => scenarios.filter((one) => one.id === id))) {
     // A search takes seconds, so it is the last resort.

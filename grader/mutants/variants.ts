@@ -3,6 +3,7 @@ import { type Variant, variantsOf } from './mutant.ts';
 import { combined } from './right/combined.ts';
 import { elections } from './right/elections.ts';
 import { membership } from './right/membership.ts';
+import { production } from './right/production.ts';
 import { replication } from './right/replication.ts';
 import { storage } from './right/storage.ts';
 
@@ -33,6 +34,7 @@ export const variants: readonly Variant[] = [
   replication,
   storage,
   membership,
+  production,
   combined,
   fromScratch,
 ].flatMap((table) => Object.values<Variant>(table));

@@ -86,7 +86,7 @@ export const restarts = scenarios(defaults, {
       next.appendEntries({ prevLogIndex: 4, leaderCommit: 6 });
       powerCycle(world, server.id);
       for (let leaderCommit = 1; leaderCommit <= 6; leaderCommit += 1) {
-        const prevLogIndex = Math.min(leaderCommit, 3);
+        const prevLogIndex = leaderCommit - 1;
         for (let times = 0; times < 2; times += 1) {
           next.appendEntries({ prevLogIndex, count: 6 - prevLogIndex, leaderCommit });
         }

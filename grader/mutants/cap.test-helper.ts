@@ -1,0 +1,87 @@
+/** For tests of the cap: safe Rafts that lose points, and a grading in this process. */
+import { judged } from '../formal/conformance/judged-scenario.ts';
+import { compiledOnce } from '../formal/conformance/spec-query.ts';
+import { readableSpec } from '../formal/conformance/spec-source.ts';
+import { load } from '../grade/sandbox/load.ts';
+import type { Lab } from '../run/lab.ts';
+import { play } from '../run/play.ts';
+import { gradeScenario, type ScenarioGrade } from '../run/points.ts';
+import type { Scenario } from '../run/scenario.ts';
+import { change, type TestedRaft, variantsOf, withoutAssertions } from './mutant.ts';
+import { codeOf } from './mutation-test.ts';
+
+const specification = compiledOnce(await readableSpec());
+
+/** Returns a function that grades the Raft in one scenario of a lab, with its first seeds. */
+export async function graderOf(raft: TestedRaft, lab: Lab) {
+  const subject = load(await codeOf(raft));
+  return (scenario: Scenario, seeds = scenario.seeds): ScenarioGrade => {
+    const run = { ...judged(lab, scenario, specification), subject };
+    const runs = Array.from({ length: seeds }, (_, at) => play({ ...run, seed: at + 1 }));
+    return gradeScenario(scenario, runs);
+  };
+}
+
+const dropsBelowCommit = change.replication(
+  '  const follower = followLeader(s, m.from);\n',
+  `  const follower = followLeader(s, m.from);
+  if (m.prevLogIndex < s.commitIndex) {
+    m = { ...m, prevLogIndex: s.commitIndex, prevLogTerm: termAt(s, s.commitIndex) ?? 0, entries: [], leaderCommit: 0 };
+  }\n`,
+);
+
+/** The habits of production Rafts that `docs/limits.md` lists. */
+export const safeHabits = variantsOf({
+  'ignores-below-commit': {
+    story:
+      'A follower drops a request that begins below its commitIndex, and acknowledges that index (etcd).',
+    edits: dropsBelowCommit,
+  },
+  'ignores-below-commit-and-acknowledges-it': {
+    story: 'The same, and every successful reply acknowledges at least commitIndex.',
+    edits: [
+      dropsBelowCommit,
+      change.replication(
+        'const matchIndex = m.prevLogIndex + m.entries.length;',
+        'const matchIndex = Math.max(m.prevLogIndex + m.entries.length, s.commitIndex);',
+      ),
+    ],
+  },
+  'resumes-as-leader': {
+    story:
+      'A restarted server whose disk says that it has won its term leads that term again (openraft).',
+    edits: [
+      withoutAssertions,
+      change.restart(
+        "    role: 'follower',\n",
+        "    role: saved.ledTerm === saved.currentTerm ? 'leader' : 'follower',\n    ledTerm: saved.ledTerm ?? -1,\n",
+      ),
+      change.restart(
+        '[...restored, armElectionTimer(env)]',
+        "[...restored, state.role === 'leader' ? { type: 'setTimer', timer: 'heartbeat', ms: 1 } : armElectionTimer(env)]",
+      ),
+      change.election(
+        "    role: 'leader',\n",
+        "    role: 'leader',\n    ledTerm: candidate.currentTerm,\n",
+      ),
+      change.effects(
+        '    snapshot: s.snapshot,\n',
+        '    snapshot: s.snapshot,\n    ledTerm: s.ledTerm ?? -1,\n',
+      ),
+    ],
+  },
+  'rejects-below-its-snapshot': {
+    story: 'A follower rejects a request whose prevLogIndex it has discarded (hashicorp/raft).',
+    edits: change.replication(
+      'const logOk = agreesAt(',
+      'const logOk = m.prevLogIndex >= baseIndex(s) && agreesAt(',
+    ),
+  },
+  'denies-strangers': {
+    story: 'A server never votes for a candidate outside its configuration (hashicorp/raft).',
+    edits: change.configuration(
+      'return believesInLeader && isStranger;',
+      'return (believesInLeader || configuration(s, env).length > 0) && isStranger;',
+    ),
+  },
+});
