@@ -142,7 +142,7 @@ describe('leader-has-quorum', () => {
       .crash('n1')
       .boot('n1', leading(1, 'n1'));
     expect(trace.verdict(leaderHasQuorum)).toBe(
-      'n1 became leader of term 1 without a majority. Votes from other servers in that term: none. A majority is 2 of 3 servers.',
+      'n1 restarted as leader of term 1, which it had won before',
     );
   });
 

@@ -39,14 +39,14 @@ const runs: Readonly<Record<string, readonly [string, string, string]>> = {
   ],
   'append-answers-echo-the-term': [
     '2A.28',
-    'message-term',
-    'explained     append-answers-echo-the-term: 2A.28 seed 1 breaks message-term at event 5. ' +
+    'refusal-has-current-term',
+    'explained     append-answers-echo-the-term: 2A.28 seed 1 breaks refusal-has-current-term at event 5. ' +
       'event 5, HandleAppendEntriesRequest, AppendEntriesResponse',
   ],
   'deaf-to-a-newer-leader': [
     '2A.23',
-    'step-down',
-    'beyond        deaf-to-a-newer-leader: 2A.23 seed 1 breaks step-down at event 16. ' +
+    'hears-newer-terms',
+    'beyond        deaf-to-a-newer-leader: 2A.23 seed 1 breaks hears-newer-terms at event 16. ' +
       'event 16, HandleAppendEntriesRequest, UpdateTerm: it ignores its input',
   ],
   'one-heartbeat-only': [

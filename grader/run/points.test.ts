@@ -131,6 +131,14 @@ describe('a lab', () => {
     expect(labWith(right, wrong(other))).toMatchObject({ earned: 90, cap: null });
   });
 
+  it('is not capped for a harmless rule, unless another seed breaks a safety rule', () => {
+    const harmless = run(1, 'wrong', { rule: { ...rule, id: 'leader-hint' } });
+    const labOf = (...results: readonly RunResult[]) =>
+      labWith(right, graded({ id: '0X.3', kind: 'safety', points: 10 }, results));
+    expect(labOf(harmless)).toMatchObject({ earned: 90, cap: null });
+    expect(labOf(harmless, run(2, 'wrong', { rule }))).toMatchObject({ earned: 70 });
+  });
+
   it('keeps fewer points than the cap, and has none for missing progress', () => {
     const some = graded({ points: 60 }, runs(1, 0));
     const wrong = graded({ id: '0X.3', kind: 'safety', points: 40 }, runs(0, 1, 'wrong'));

@@ -1,4 +1,5 @@
 /** Selects the failures that a report shows in full. */
+import { isSafetyRule } from '../../checkers/harmless.ts';
 import type { ScenarioGrade } from '../points.ts';
 import type { RunVerdict, Verdict } from '../verdict.ts';
 
@@ -25,9 +26,9 @@ export interface DistinctFailure extends Failure {
 }
 
 /**
- * Returns the shortest run for each broken rule, because one bug can make forty scenarios fail. The specification's
- * verdicts come after the plain rules, which are easier to read. "No progress" comes last, because a broken rule is often
- * its cause.
+ * Returns the shortest run for each broken rule, because one bug can make forty scenarios fail. Safety rules come
+ * first, because they cap the points. The specification's verdicts come after the plain rules, which are easier to read.
+ * "No progress" comes last, because a broken rule is often its cause.
  */
 export function distinct(failures: readonly Failure[]): readonly DistinctFailure[] {
   const causes = new Map<string, Failure[]>();
@@ -59,6 +60,7 @@ function bySeverity({ result: one }: Failure, { result: other }: Failure): numbe
 }
 
 function vagueness({ verdict, rule }: RunVerdict): number {
-  if (verdict === 'no progress') return 2;
-  return rule?.id === 'allowed-steps' ? 1 : 0;
+  if (verdict === 'no progress') return 3;
+  if (rule?.id === 'allowed-steps') return 2;
+  return rule === null || isSafetyRule(rule.id) ? 0 : 1;
 }

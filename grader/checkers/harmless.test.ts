@@ -1,0 +1,116 @@
+/** The harmless and the dangerous direction of each property that has both. */
+import { expect, test } from 'vitest';
+import { snapshotAt } from '../trace/events.test-helper.ts';
+import { isSafetyRule } from './harmless.ts';
+import { durability, judge, safetyProperties } from './index.ts';
+import {
+  append,
+  appended,
+  askVote,
+  install,
+  leading,
+  log,
+  refused,
+  send,
+  TraceBuilder,
+  vote,
+} from './traces.test-helper.ts';
+
+/** n2 follows n1 in term 2. Unless `puppets` says otherwise, the scenario plays n1. */
+function follower(puppets = ['n1']): TraceBuilder {
+  return new TraceBuilder(['n1', 'n2', 'n3'], puppets).boot('n2', { currentTerm: 2, log: log(1) });
+}
+
+function brokenIn(
+  { run, events }: TraceBuilder,
+  properties = safetyProperties,
+): string | undefined {
+  return judge(run, events, properties)?.property.id;
+}
+
+const twoEntries = append('n1>n2@2', { entries: log(1, 2) });
+const committed = () =>
+  follower().deliver(append('n1>n2@2', { entries: log(1), leaderCommit: 1 }), {
+    commitIndex: 1,
+    lastApplied: 1,
+  });
+const asks = (lastLogIndex: number) =>
+  follower().timeout('n2', { currentTerm: 3, votedFor: 'n2', role: 'candidate' }, [
+    send(askVote('n2>n3@3', lastLogIndex, 1)),
+  ]);
+const leader = () => follower().deliver(vote('n3>n2@2'), leading(2, 'n2')).crash('n2');
+const stale = install('n1>n2@1', snapshotAt(3, 1));
+
+test.each<[string, TraceBuilder, string, TraceBuilder]>([
+  [
+    'handles-whole-request',
+    follower().deliver(twoEntries, {}, [send(appended('n2>n1@2', 1))]),
+    'append-consistency',
+    follower().deliver(twoEntries, {}, [send(appended('n2>n1@2', 2))]),
+  ],
+  [
+    'hears-newer-terms',
+    follower().deliver(append('n1>n2@3')),
+    'step-down',
+    follower().deliver(append('n1>n2@3'), {}, [send(appended('n2>n1@2', 0))]),
+  ],
+  [
+    'refusal-has-current-term',
+    follower().deliver(append('n1>n2@1'), {}, [send(refused('n2>n1@1'))]),
+    'message-term',
+    follower().deliver(append('n1>n2@1'), {}, [send(appended('n2>n1@1', 0))]),
+  ],
+  [
+    'commit-index-stays',
+    committed().timeout('n2', { commitIndex: 0 }),
+    'monotonic',
+    committed().timeout('n2', { commitIndex: 0, lastApplied: 0 }),
+  ],
+  ['request-names-last-entry', asks(0), 'honest-requests', asks(2)],
+  [
+    'no-unasked-response',
+    follower().timeout('n2', {}, [send(refused('n2>n1@2'))]),
+    'response-answers-request',
+    follower().timeout('n2', {}, [send(vote('n2>n1@2'))]),
+  ],
+  [
+    'answers-every-proposal',
+    follower().propose('n2', 'x', {}),
+    'client-answers',
+    follower().propose('n2', 'x', {}, [{ type: 'accepted', index: 1, term: 2 }]),
+  ],
+  [
+    'starts-as-follower',
+    leader().boot('n2', leading(2, 'n2')),
+    'leader-has-quorum',
+    leader().boot('n2', leading(3, 'n2')),
+  ],
+  [
+    'old-leader-installs-nothing',
+    follower().deliver(stale, { snapshot: snapshotAt(3, 1), log: [] }),
+    'log-changes',
+    follower().deliver(stale, { log: [] }),
+  ],
+])('%s is harmless', (harmless, harmlessRun, unsafe, unsafeRun) => {
+  expect([brokenIn(harmlessRun), brokenIn(unsafeRun)]).toEqual([harmless, unsafe]);
+  expect([harmless, unsafe].map(isSafetyRule)).toEqual([false, true]);
+});
+
+test('a refusal promises nothing, so its term may be missing on the disk', () => {
+  const replies = (reply: ReturnType<typeof refused>) =>
+    new TraceBuilder().deliver(append('n1>n2@1'), { currentTerm: 1 }, [send(reply)]);
+  expect(brokenIn(replies(refused('n2>n1@1')), [durability])).toBe('refusal-has-stored-term');
+  expect(brokenIn(replies(appended('n2>n1@1', 0)), [durability])).toBe('durability');
+  expect(isSafetyRule('refusal-has-stored-term')).toBe(false);
+});
+
+test('a follower may store less than a real leader sends, if it acknowledges no more', () => {
+  expect(brokenIn(follower([]).deliver(twoEntries, {}, [send(appended('n2>n1@2', 1))]))).toBe(
+    undefined,
+  );
+});
+
+test('a harmless breach does not hide a safety rule that the same step breaks', () => {
+  const run = follower().deliver(twoEntries, { commitIndex: 1 }, [send(appended('n2>n1@2', 1))]);
+  expect(brokenIn(run)).toBe('follower-commit');
+});
