@@ -28,10 +28,11 @@ export function search(id: string, features: readonly Feature[]): readonly Scena
       name: 'search',
       title: 'A search finds no run that breaks a rule or stalls the cluster',
       story: `The grader tries many short random runs with the faults of this lab. After each run the faults end, and the
-        cluster must make progress again: first a bare majority, then all servers. A long random run with timers
-        follows, with up to seven servers, large terms and bursts of commands. A member that hears nothing must start
-        an election or send heartbeats. Whenever the faults end, the cluster must keep one leader. Then this leader is
-        partitioned, and a bare majority must continue.`,
+        cluster must make progress again: first a bare majority, then all servers. It must do so without a new command,
+        under steady load, with unequal clocks, and while old requests arrive. A long random run with timers follows,
+        with up to seven servers, large terms and indexes, and bursts of commands. A member that hears nothing must
+        start an election or send heartbeats. Whenever the faults end, the cluster must keep one leader. Then this
+        leader is partitioned, and a bare majority must continue.`,
       search: searchOf({ features, steps }),
       play: (world) => playTimedRun(new TimedCluster(world, features)),
     },

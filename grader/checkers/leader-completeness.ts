@@ -42,16 +42,16 @@ export const leaderCompleteness: Property = {
   paper: '§5.4, Figure 3',
   needs: needs.role | needs.commit,
   watch() {
-    const committed: (Committed | undefined)[] = [];
+    // Not an array: a snapshot can skip billions of indexes.
+    const committed = new Map<number, Committed>();
     const elections: Election[] = [];
     let highestTerm = -1;
 
     function elect(event: StepEvent): Fault | null {
       const { n, server, state } = event;
       const election = { server, term: state.currentTerm, state, n };
-      for (let index = firstIndex(state); index < committed.length; index += 1) {
-        const entry = committed[index];
-        const wrong = entry === undefined ? null : lacks(election, entry, index);
+      for (const [index, entry] of committed) {
+        const wrong = lacks(election, entry, index);
         if (wrong !== null) return wrong;
       }
       elections.push(election);
@@ -63,12 +63,12 @@ export const leaderCompleteness: Property = {
       const { n, server, state } = event;
       const term = state.currentTerm;
       for (let index = Math.max(from, firstIndex(state)); index <= state.commitIndex; index += 1) {
-        const known = committed[index];
+        const known = committed.get(index);
         if (known !== undefined && known.term <= term) continue;
         const entry = entryAt(state, index);
         if (entry === undefined) continue;
         const news = { entry, leader: server, term, n };
-        committed[index] = news;
+        committed.set(index, news);
         if (term >= highestTerm) continue;
         for (const election of elections) {
           const wrong = lacks(election, news, index);

@@ -122,3 +122,9 @@ export const believesItsMatchIndex = change.replication(
   'const matched = hasChangedServers(s) ? 0 : matchIndexOf(s, m.from);',
   'const matched = matchIndexOf(s, m.from);',
 );
+
+/** Every newer term restarts the election timer. This is harmless only with a pre-vote. */
+export const newerTermRestartsTheTimer = change.term(
+  'return rule.restart ?',
+  'return rule.restart || after.currentTerm > before.currentTerm ?',
+);

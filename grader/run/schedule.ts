@@ -17,9 +17,17 @@ export interface Schedule extends RunInfo {
 /** Some servers are connected, and time passes on a calm network. If they have a majority, they must make progress. */
 export interface Healing {
   readonly servers: readonly ServerId[];
-  /** The progress: they follow one leader, or they also apply a new command. */
-  readonly until: 'elected' | 'applied';
+  /**
+   * The progress. `elected`: they follow one leader. `caught-up`: they also apply its entries, without a new command.
+   * `applied`: they also apply a new command.
+   */
+  readonly until: 'elected' | 'caught-up' | 'applied';
+  /** By default none. */
+  readonly despite?: readonly Hindrance[];
 }
+
+/** A condition that makes a healing harder, but stops no right Raft. See `search/hindrances.ts`. */
+export type Hindrance = 'load' | 'slow-clock' | 'old-requests';
 
 /** The cluster and the seed of a schedule. */
 export function runOf(schedule: Schedule): RunInfo {

@@ -58,11 +58,12 @@ export const timers = scenarios(defaults, {
   },
   '2A.27': {
     name: 'a-vote-refused-does-not-reset-the-timer',
-    title: 'A server that denies its vote does not restart its election timer',
+    title: 'A vote denied in the current or an older term does not restart the election timer',
     story: `There is no leader. A candidate of an old term asks for the server’s vote every 40 milliseconds. Later, a
       candidate of the current term does the same, but the server has already voted for its rival. The server denies its
       vote each time, and its timer must keep running. If every request restarted the timer, the server would never
-      start an election, and the cluster would have no leader.`,
+      start an election, and the cluster would have no leader. A candidate of a newer term is denied only for its log, so
+      lab 2B tests that case.`,
     points: 3,
     play: amongPuppets((world, server, old, leader, winner, loser) => {
       old.becomeCandidate(1);

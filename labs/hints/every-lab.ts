@@ -49,6 +49,8 @@ export const everyLabHints: readonly Hint[] = [
       'A handler gets a message in a role that you did not expect. For each handler, go through all three roles with an older, an equal and a newer term.',
       'A field keeps its value from an earlier term or role, and is used again later.',
       'A rare path leaves a server without a timer, or a leader stops sending to one follower. The verdict is then "no progress".',
+      'A server restarts its election timer when it denies its vote in a newer term. A server with a faster clock then keeps it from starting an election.',
+      'A leader repairs a follower only when a new command arrives, or commits only when no new command has arrived.',
     ],
   },
 ];

@@ -14,8 +14,8 @@ const register: StateMachine = {
 };
 
 /**
- * Five to seven servers. The last one is a puppet, whose only task is to bring large terms. With `membership`, there are
- * seven real servers, and four of them wait to be added.
+ * Five to seven servers. The last one is a puppet, whose only task is to bring large terms and indexes. With `membership`,
+ * there are seven real servers, and four of them wait to be added.
  */
 export function largeCluster(features: readonly Feature[], random: Random): Setup {
   const changes = features.includes('membership');
@@ -24,7 +24,7 @@ export function largeCluster(features: readonly Feature[], random: Random): Setu
     ? { servers, initial: servers.slice(0, FIRST_MEMBERS) }
     : { servers, puppets: servers.slice(-1) };
   if (!features.includes('snapshots')) return setup;
-  return { ...setup, service: { machine: register, snapshotEvery: random.pick([4, 16]) } };
+  return { ...setup, service: { machine: register, snapshotEvery: random.pick([3, 6]) } };
 }
 
 /** A running {@link largeCluster}. */

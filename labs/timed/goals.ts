@@ -45,7 +45,7 @@ function mustServe(cluster: TimedCluster, group: readonly ServerId[]): readonly 
   const first = world.expect(`one of ${show(group)} leads`, () => leaderAmong(world, group));
   if (!cluster.has('replication')) return membersOf(first);
 
-  const longest = Math.max(...group.map((server) => world.lastIndex(server)));
+  const longest = Math.max(...group.map((server) => world.state(server).log.length));
   const limit = 2 * DEADLINE + MS_PER_ENTRY * longest;
   const until = world.now + limit;
   let proposal: Proposal | null = null;

@@ -2,16 +2,21 @@
  * A random run in virtual time. It covers what a search without time cannot: timers in every role and configuration,
  * clusters of up to seven servers, and terms, indexes and batches that cross powers of two.
  */
+import { nameOf } from '../../grader/index.ts';
 import { downServers, QUIET, without } from '../clusters.ts';
-import { ALL_HEARD, comes } from '../stage.ts';
+import { ALL_HEARD, comes, expectWhileSending } from '../stage.ts';
 import type { TimedCluster } from './cluster.ts';
 import { mustActInSilence, mustCalmDown, mustGrow, mustTakeOver } from './goals.ts';
 
 /** Each round starts just below one of these terms. They all fit the integers of the specification. */
 const TERMS: readonly number[] = [2 ** 7, 2 ** 8, 2 ** 15, 2 ** 16, 2 ** 24, 2 ** 30];
+/** With snapshots, each round also starts just below one of these indexes. */
+const INDEXES: readonly number[] = [2 ** 8, 2 ** 15, 2 ** 16, 2 ** 24, 2 ** 31, 2 ** 32];
 /** Each round has one burst of commands. */
 const BURSTS: readonly number[] = [5, 9, 17, 33, 65, 129];
 const FAULTS_PER_ROUND = 5;
+/** No server advances by this many terms while one message is under way. */
+const UNUSED_TERM = 10;
 
 /** Plays rounds of random faults. After each round, the cluster must keep a leader and then survive its loss. */
 export function playTimedRun(cluster: TimedCluster): void {
@@ -19,7 +24,9 @@ export function playTimedRun(cluster: TimedCluster): void {
   const bursts = random.shuffle(BURSTS);
   if (cluster.has('membership')) mustGrow(cluster);
   for (const [round, term] of TERMS.entries()) {
-    raiseTerm(cluster, term - random.int(1, 4));
+    const justBelow = (power = 0): number => power - random.int(1, 4);
+    if (cluster.has('snapshots')) raiseIndex(cluster, justBelow(term), justBelow(INDEXES[round]));
+    else raiseTerm(cluster, justBelow(term));
     network.weather({ loss: random.pick([0, 0.1]), duplicate: random.pick([0, 0.1]) });
     const burstAt = random.int(1, FAULTS_PER_ROUND);
     for (let fault = 1; fault <= FAULTS_PER_ROUND; fault += 1) {
@@ -44,6 +51,25 @@ function raiseTerm({ world, puppet }: TimedCluster, term: number): void {
   const to = request.from;
   visitor.send({ type: 'AppendEntriesResponse', to, term, success: false, matchIndex: 0 });
   world.run(ALL_HEARD);
+}
+
+/** The puppet sends all servers a snapshot, as if it had led a long time. It ends at this index, in this term or later. */
+function raiseIndex(cluster: TimedCluster, leastTerm: number, index: number): void {
+  const { world, puppet, real } = cluster;
+  if (puppet === undefined) return;
+  const terms = real.map((server) => world.state(server).currentTerm + UNUSED_TERM);
+  const term = Math.max(leastTerm, ...terms);
+  const [servers, data] = [[...world.servers], cluster.nextCommand()];
+  const snapshot = { lastIncludedIndex: index, lastIncludedTerm: term, servers, data };
+  expectWhileSending(
+    world,
+    `all servers install the snapshot of ${nameOf(puppet)} up to index ${index}`,
+    () => real.every((server) => world.state(server).lastApplied >= index),
+    () => {
+      for (const to of real)
+        world.puppet(puppet).send({ type: 'InstallSnapshotRequest', to, term, snapshot });
+    },
+  );
 }
 
 /** One fault, during which the leader gets commands. Returns while the cluster is still recovering from it. */

@@ -16,6 +16,8 @@ import { type Peer, type Server, stepDown, updateTerm } from './server.ts';
 const armHeartbeatTimer: Effect = { type: 'setTimer', timer: 'heartbeat', ms: 45 };
 /** The number of heartbeats without a majority after which a leader steps down. */
 const LEASE_BEATS = 12;
+/** The number of heartbeats after which a leader sends its `commitIndex` again. */
+const REMINDER_BEATS = 10;
 
 /** Becomes leader and appends a no-op. Its commit also commits all earlier entries (§5.4.2, §8). */
 export function lead(s: Server, env: Environment): Step<Server> {
@@ -42,8 +44,19 @@ export function heartbeatTimeout(s: Server, env: Environment): Step<Server> {
       const head = { from: env.id, to, term: s.currentTerm };
       return { type: 'send', message: { type: 'AppendEntriesRequest', ...head, ...nothing } };
     });
-  const { state, effects } = proceed({ ...s, beats }, env);
+  const peers = beats % REMINDER_BEATS === 0 ? withoutCommits(s.peers) : s.peers;
+  const { state, effects } = proceed({ ...s, beats, peers }, env);
   return { state, effects: [armHeartbeatTimer, ...heartbeats, ...effects] };
+}
+
+/**
+ * Forgets which `commitIndex` the peers have learned. A restart erases it, and a late response to an earlier request
+ * looks like the response to the request that carried it.
+ */
+function withoutCommits(peers: Server['peers']): Server['peers'] {
+  return Object.fromEntries(
+    Object.entries(peers).map(([id, peer]) => [id, { ...peer, commit: -1 }]),
+  );
 }
 
 /** Appends a command (§5.3). */

@@ -3,7 +3,7 @@
  * correct together.
  */
 import type { Edit } from '../../grade/sandbox/bundle.ts';
-import { change, variantsOf } from '../mutant.ts';
+import { change, newerTermRestartsTheTimer, variantsOf } from '../mutant.ts';
 import { elections } from './elections.ts';
 import { membership } from './membership.ts';
 import { replication } from './replication.ts';
@@ -35,6 +35,11 @@ export const combined = variantsOf({
         "const asking = { ...state, role: 'candidate', votesGranted: [], leaderId: null,",
       ),
     ],
+  },
+  'pre-vote-newer-term-restarts-the-timer': {
+    story: `Every newer term restarts the election timer, as in etcd. The pre-vote makes this harmless, because a server
+      that cannot win never raises its term.`,
+    edits: [...editsOf('pre-vote'), newerTermRestartsTheTimer],
   },
   'stickiness-check-quorum-noop': {
     story: `CheckQuorum as in etcd, and a no-op at the start of each term. Followers of a leader ignore vote requests,

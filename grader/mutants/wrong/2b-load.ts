@@ -132,4 +132,22 @@ ${APPENDS}`,
   return append(s, { kind: 'command', command }, env);`,
     ),
   },
+  'idle-leader-repairs-nobody': {
+    story: `A leader ignores the rejection of a heartbeat. A follower that lacks entries of an earlier leader gets them
+      only after the next command.`,
+    source: 'Figure 2, Leaders',
+    edits: change.replication(
+      'const oldRefusal = nextIndex >= oldNext;',
+      'const oldRefusal = nextIndex >= oldNext || oldNext > lastIndex(s);',
+    ),
+  },
+  'commits-only-the-last-entry': {
+    story: `A leader commits only when a majority has its whole log. Under steady load, the next command always arrives
+      first, and nothing is committed.`,
+    source: 'Figure 2, Leaders',
+    edits: change.commit(
+      'const isNew = N > s.commitIndex;',
+      'const isNew = N > s.commitIndex && N === lastIndex(s);',
+    ),
+  },
 });

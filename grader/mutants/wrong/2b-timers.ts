@@ -1,5 +1,5 @@
 /** Mutants of lab 2B: timers that replication, clients or stepping down restart wrongly or not at all. */
-import { change, mutantsOf } from '../mutant.ts';
+import { change, mutantsOf, newerTermRestartsTheTimer } from '../mutant.ts';
 
 export const mutants2BTimers = mutantsOf('2B', {
   'refused-append-does-not-restart-the-timer': {
@@ -76,5 +76,11 @@ export const mutants2BTimers = mutantsOf('2B', {
       '[replicate(committed.state, m.from, env)]',
       '[replicate(committed.state, m.from, env), armHeartbeatTimer()]',
     ),
+  },
+  'newer-term-restarts-the-timer': {
+    story: `Every newer term restarts the election timer, even if the server denies its vote. A candidate with an old log
+      and a faster clock then keeps the only server that can win from starting an election.`,
+    source: 'Figure 2, Followers',
+    edits: newerTermRestartsTheTimer,
   },
 });

@@ -276,4 +276,16 @@ export const mutants2DLog = mutantsOf('2D', {
       change.term("'follower', leaderId: null", "'follower', leaderId: null, waiting: []"),
     ],
   },
+  'snapshot-index-in-sixteen-bits': {
+    story: `A server stores the lastIncludedIndex of its own snapshot in 16 bits. From index 65,536 on, the entries after
+      the snapshot move to wrong indexes.`,
+    source: '§7',
+    edits: change.snapshot('{ lastIncludedIndex: index,', '{ lastIncludedIndex: index & 0xffff,'),
+  },
+  'commit-index-in-32-bits': {
+    story: `A leader cuts the index of the majority to a signed 32-bit integer. From index 2,147,483,648 on, the result
+      is wrong, and it commits nothing.`,
+    source: '§5.3',
+    edits: change.quorum('- 1] ?? 0;', '- 1] | 0;'),
+  },
 });

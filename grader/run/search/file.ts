@@ -17,9 +17,10 @@ export class ScheduleError extends Error {
   override readonly name = 'ScheduleError';
 }
 
-/** Writes version 2 only for a schedule that needs it, so that earlier versions of the kit open all others. */
+/** Writes the lowest version that can hold the schedule, so that earlier versions of the kit open it if they can. */
 export function scheduleText({ steps, healing, ...run }: Schedule): string {
-  const head = Object.entries(healing === undefined ? run : { version: 2, ...run, healing }).map(
+  const version = healing?.until === 'caught-up' || healing?.despite !== undefined ? 3 : 2;
+  const head = Object.entries(healing === undefined ? run : { version, ...run, healing }).map(
     ([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`,
   );
   const lines = steps.map((step) => `    ${JSON.stringify(step)}`).join(',\n');
@@ -37,7 +38,8 @@ export function readSchedule(content: FileContent): Schedule {
   return schedule;
 }
 
-type ScheduleFile = Omit<Schedule, 'initial'> & Partial<Schedule> & { readonly version?: 1 | 2 };
+type ScheduleFile = Omit<Schedule, 'initial'> &
+  Partial<Schedule> & { readonly version?: 1 | 2 | 3 };
 let compiled: ValidateFunction<ScheduleFile> | null = null;
 
 /** The schema, compiled when the first schedule is read, because this takes a moment. */

@@ -76,6 +76,8 @@ describe('the search of a lab', () => {
     share([
       ['2D', 'never-sends-a-snapshot'],
       ['2B', 'stale-rejection-sticks'],
+      ['2B', 'newer-term-restarts-the-timer'],
+      ['2B', 'idle-leader-repairs-nobody'],
     ] as const),
   )('%s finds that %s stalls, and shows the steps that lead there', async (id, raft) => {
     const { run } = await searchIn(id, raft);

@@ -118,7 +118,8 @@ describe('a healing', () => {
     [{ healing: { ...ALL, servers: ['s9'] } }, '`healing` names s9, which is not in `servers`'],
     [{ healing: ALL, puppets: ['s1'] }, '`healing` needs a cluster without `puppets`'],
     [{ healing: { ...ALL, until: 'never' } }, 'until'],
-    [{ version: 3 }, 'version'],
+    [{ healing: { ...ALL, despite: ['rain'] } }, 'despite'],
+    [{ version: 4 }, 'version'],
   ])('is refused in a file with %j', (fields, message) => {
     expect(() => readSchedule(JSON.stringify({ ...TROUBLE, ...fields }))).toThrow(message);
   });

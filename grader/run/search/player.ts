@@ -148,7 +148,7 @@ export class Player {
     const ended = this.#try(NO_STEP, () => {
       startTimers(cluster, this.events);
       this.#isHealing = true;
-      heal(cluster, { ...healing, initial, patienceMs });
+      heal(cluster, { ...healing, initial, events: this.events, patienceMs });
       this.#isHealing = false;
       // The messages that are under way still arrive.
       const until = cluster.now + CALM.delay[1] * 1000;

@@ -12,6 +12,7 @@ import { endingOf, type RunEnded } from '../verdict.ts';
 import { type Judged, type PlayedSchedule, playSchedule } from './player.ts';
 import {
   renumbered,
+  withoutHindrance,
   withoutLosses,
   withoutServer,
   withShortCommands,
@@ -72,6 +73,8 @@ class Shrinker {
   }
 
   shrink(): Schedule {
+    for (const hindrance of this.#best.schedule.healing?.despite ?? [])
+      this.#try(withoutHindrance(this.#best.schedule, hindrance));
     this.#leaveOutSteps();
     for (const server of this.#best.schedule.servers) {
       const smaller = withoutServer(this.#best.schedule, server);

@@ -1,7 +1,7 @@
 /** Simpler forms of a schedule. */
 import type { Json, LogEntry, ServerId } from '../../../skeleton/contract/index.ts';
 import { canonical } from '../../trace/json.ts';
-import type { Schedule, ScheduleStep } from '../schedule.ts';
+import type { Hindrance, Schedule, ScheduleStep } from '../schedule.ts';
 
 /** Leaves out `lose` steps, because never delivering a message has the same effect. */
 export function withoutLosses(schedule: Schedule): Schedule {
@@ -26,6 +26,14 @@ export function withoutServer(schedule: Schedule, gone: ServerId): Schedule {
     steps,
     ...(healing && { healing: { ...healing, servers: without(healing.servers) } }),
   };
+}
+
+/** Leaves out a hindrance of the healing, and the whole list if it is then empty. */
+export function withoutHindrance(schedule: Schedule, gone: Hindrance): Schedule {
+  if (schedule.healing === undefined) return schedule;
+  const { despite: all = [], ...plain } = schedule.healing;
+  const despite = all.filter((one) => one !== gone);
+  return { ...schedule, healing: despite.length === 0 ? plain : { ...plain, despite } };
 }
 
 /** Leaves out crashes in the middle of a step. A later restart still crashes the server. */

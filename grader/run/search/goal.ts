@@ -1,0 +1,118 @@
+/** The progress that the servers of a healing must make, and the client that gives their leader commands. */
+import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import { configurationAt } from '../../checkers/servers.ts';
+import type { Cluster } from '../../sim/cluster.ts';
+import type { Machine } from '../../sim/machine.ts';
+import { lastIndex, lastTerm } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import type { Healing } from '../schedule.ts';
+
+/** The time after which a leader gets a rejected command again, in microseconds. */
+const RETRY = 100_000;
+/** The time between two commands under load, in milliseconds. Lab 2B demands 100 entries per second. */
+export const LOAD_MS = 10;
+
+interface GoalOptions extends Healing {
+  /** The first configuration of the run. */
+  readonly initial: readonly ServerId[];
+}
+
+/** All members of a group follow one leader, and apply the entries that {@link Healing.until} demands. */
+export class Goal {
+  readonly #cluster: Cluster;
+  readonly #group: readonly Machine[];
+  readonly #options: GoalOptions;
+  /** The first command that the latest leader accepted. Later commands are only load. */
+  #accepted = { term: -1, index: 0 };
+  #nextCommandAt = Number.NEGATIVE_INFINITY;
+  /** The members according to the last log that was searched. Under load, a log gets too long to search at each event. */
+  #known: (Pick<ServerState, 'log' | 'snapshot'> & { servers: readonly ServerId[] }) | null = null;
+
+  constructor(cluster: Cluster, group: readonly Machine[], options: GoalOptions) {
+    this.#cluster = cluster;
+    this.#group = group;
+    this.#options = options;
+  }
+
+  /** Also gives the leader a command if one is due. */
+  isReached(): boolean {
+    const leader = leaderAmong(this.#group);
+    if (leader === undefined) return false;
+    if (this.#needsCommand(leader) || this.#hasLoad) this.#propose(leader);
+    return !this.#needsCommand(leader) && this.#laggard(leader) === undefined;
+  }
+
+  /** The missing progress, as a clause. */
+  missing(): string {
+    const leader = leaderAmong(this.#group);
+    if (leader === undefined || leader.state === null) return 'there is still no leader';
+    const { until } = this.#options;
+    const leads = `the leader ${nameOf(leader.id)}`;
+    if (this.#needsCommand(leader)) return `${leads} still accepts no command`;
+    const { id, service, state } = this.#laggard(leader) ?? leader;
+    const [applied, index] = [service?.index ?? 0, this.#dueIndex(leader.state)];
+    if (applied >= index && until !== 'applied')
+      return `${nameOf(id)} still does not follow ${leads}`;
+    const has = `its log ends at ${state === null ? 0 : lastIndex(state)}, and it has applied up to ${applied}`;
+    return until === 'applied'
+      ? `${nameOf(id)} has not applied the command that ${leads} accepted at index ${index}: ${has}`
+      : `${nameOf(id)} has not applied entry ${index} of ${leads}: ${has}. It must catch up without a new command`;
+  }
+
+  get #hasLoad(): boolean {
+    return this.#options.until === 'applied' && this.#options.despite?.includes('load') === true;
+  }
+
+  #needsCommand({ state }: Machine): boolean {
+    return this.#options.until === 'applied' && this.#accepted.term !== state?.currentTerm;
+  }
+
+  #propose(leader: Machine): void {
+    const { now, events } = this.#cluster;
+    if (now < this.#nextCommandAt) return;
+    const effects = this.#cluster.input(leader, { type: 'clientRequest', command: `h${events}` });
+    const accepted = effects.find((effect) => effect.type === 'accepted');
+    if (accepted !== undefined && this.#needsCommand(leader)) this.#accepted = accepted;
+    if (this.#hasLoad) this.#nextCommandAt = now + LOAD_MS * 1000;
+    else if (accepted === undefined) this.#nextCommandAt = now + RETRY;
+  }
+
+  /** The index up to which all members must apply. Entries of older terms may stay uncommitted (§5.4.2). */
+  #dueIndex(leader: ServerState): number {
+    if (this.#options.until !== 'caught-up') return this.#accepted.index;
+    return lastTerm(leader) === leader.currentTerm ? lastIndex(leader) : leader.commitIndex;
+  }
+
+  /** The first member of the leader's configuration that has not caught up. */
+  #laggard({ state: leader }: Machine): Machine | undefined {
+    if (leader === null) return undefined;
+    const index = this.#dueIndex(leader);
+    const isBehind = ({ state, service }: Machine): boolean =>
+      state?.currentTerm !== leader.currentTerm ||
+      state.role === 'candidate' ||
+      (service?.index ?? 0) < index;
+    const servers = this.#membersOf(leader);
+    return this.#group.find((machine) => servers.includes(machine.id) && isBehind(machine));
+  }
+
+  #membersOf(leader: ServerState): readonly ServerId[] {
+    const { log, snapshot } = leader;
+    if (this.#known?.log !== log || this.#known.snapshot !== snapshot) {
+      const { servers } = configurationAt(leader, lastIndex(leader), this.#options.initial);
+      this.#known = { log, snapshot, servers };
+    }
+    return this.#known.servers;
+  }
+}
+
+/** The running leader with the highest term. */
+export function leaderAmong(machines: readonly Machine[]): Machine | undefined {
+  let [leader, term]: [Machine | undefined, number] = [undefined, -1];
+  for (const machine of machines) {
+    const { booted, state } = machine;
+    if (booted === null || state?.role !== 'leader' || state.currentTerm <= term) continue;
+    leader = machine;
+    term = state.currentTerm;
+  }
+  return leader;
+}
