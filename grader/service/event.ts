@@ -100,7 +100,7 @@ export interface SurroundingsEvent extends EventHead {
     | LinkAction
     | RunAction
     | { readonly does: 'pause' | 'resume'; readonly server: ServerId };
-  /** All links that are now cut, among the servers and the clients that have started. */
+  /** All links that are now cut, among the servers and the clients that run. */
   readonly cut: readonly Link[];
 }
 

@@ -64,6 +64,8 @@ export interface ServiceView extends NodeView {
 
 export interface ClientView extends NodeView {
   readonly open: CallRecord | null;
+  /** The state of the client after its last step. */
+  readonly state: Json;
 }
 
 /** The servers, the clients and the network of one run. */

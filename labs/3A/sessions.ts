@@ -15,12 +15,21 @@ export const sessions = serviceScenarios(defaults, {
     name: 'lost-reply',
     title: 'A retry is not executed again',
     story: `An append is executed, and its reply is lost. The client cannot tell this from a lost request, so it
-      retries. The service must recognize the request by its client and its number, and must still reply.`,
-    play(stage) {
+      retries. The service must recognize the request by its client and its number, and must still reply. Then a retry
+      arrives before its first copy is applied, so both enter the log. The second reply comes during the next call.`,
+    play(stage, world) {
       const client = stage.regular();
       client.missesReplyTo(append('x', 'a'));
       stage.heal();
       client.does(get('x'));
+      const [server, since] = [stage.leader(), world.packets.length];
+      world.take({ does: 'pause', server });
+      client.asks(server, append('x', 'b'));
+      client.retriesAt(server);
+      world.run(MOMENT_MS);
+      world.take({ does: 'resume', server });
+      client.finishes().calls(get('x'));
+      stage.echoTo([client.id], world.packets.slice(since));
     },
   },
   '3A.9': {
@@ -45,11 +54,19 @@ export const sessions = serviceScenarios(defaults, {
       be computed again: the session must save it, also if it is false or 0, and also if the write changed nothing.`,
     play(stage, world) {
       const [client, other] = [stage.regular(), stage.regular()];
-      for (const operation of [append('x', ''), append('x', 'a'), cas('x', null, 'a')]) {
-        client.missesReplyTo(operation);
-        other.does(get('x'), put('x', 'long'));
-        stage.heal();
-        other.does(remove('x'));
+      const writes = [append('x', ''), append('x', 'a'), cas('x', null, 'a'), remove('x')];
+      // Each write runs on a key without a value and on one with a value, so it has both of its outputs.
+      for (const [before, after] of [
+        [remove('x'), put('x', 'long')],
+        [put('x', 'long'), remove('x')],
+      ] as const) {
+        for (const operation of writes) {
+          other.does(before);
+          client.missesReplyTo(operation);
+          other.does(get('x'), after);
+          stage.heal();
+          other.does(get('x'));
+        }
       }
       for (const operation of [cas('x', 'b', 'c'), remove('x')]) {
         client.replies('held');

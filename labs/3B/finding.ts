@@ -81,7 +81,8 @@ export const finding = serviceScenarios(defaults, {
     name: 'stable-leader',
     title: 'Writes under a stable leader are quick and cheap',
     story: `One client writes ${WRITES} times, and nothing fails. On average, a write may take ${MS_PER_WRITE} ms and
-      ${PACKETS_PER_WRITE} packets. So the client remembers the leader, and the service replies as soon as it applies.`,
+      ${PACKETS_PER_WRITE} packets. A client that waits for a timeout in each call is too slow, and so is a service
+      that does not reply as soon as it applies.`,
     kind: 'efficiency',
     setup: serviceCluster([3], { weather: { delay: [1, 3] } }),
     play(stage, world) {

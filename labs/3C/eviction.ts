@@ -2,48 +2,10 @@
 import { Operations } from '../../grader/service/index.ts';
 import { take } from '../clusters.ts';
 import { LIMITS, serviceCluster, serviceScenarios } from '../service-scenarios.ts';
-import { append, get, MOMENT_MS, put, remove } from '../service-stage.ts';
-import {
-  defaults,
-  evictAll,
-  fillLog,
-  mustNotGiveUp,
-  STATE_MAX,
-  statesMustBeSmall,
-  writeAgain,
-} from './stage.ts';
+import { append, get, MOMENT_MS, put } from '../service-stage.ts';
+import { defaults, evictAll, fillLog, mustNotGiveUp } from './stage.ts';
 
 export const eviction = serviceScenarios(defaults, {
-  '3C.7': {
-    name: 'many-operations',
-    title: 'The state does not grow with the number of operations',
-    story: `One client puts, reads and deletes 150 keys, one after the other. The store ends empty, so the state must
-      stay below ${STATE_MAX} characters of JSON. Old outputs, answered requests and deleted keys must not pile up.`,
-    kind: 'efficiency',
-    points: 4,
-    play(stage, world) {
-      const client = stage.client();
-      for (let count = 1; count <= 150; count++) {
-        const key = `a-key-that-is-soon-deleted-${count}`;
-        client.does(put(key, 'a'), get(key), remove(key));
-      }
-      statesMustBeSmall(world, '450 operations');
-    },
-  },
-  '3C.8': {
-    name: 'many-clients',
-    title: 'The state does not grow with the number of clients',
-    story: `150 clients write once and never come back. A service keeps at most env.limits.sessions sessions, which is
-      ${LIMITS.sessions} here. A list of the evicted clients would grow just as the sessions did.`,
-    kind: 'efficiency',
-    points: 20, // A service that never evicts passes all other scenarios.
-    play(stage, world) {
-      for (let count = 1; count <= 150; count++) {
-        stage.client(`visitor-who-writes-once-${count}`).does(put('x', `${count}`));
-      }
-      statesMustBeSmall(world, '150 clients');
-    },
-  },
   '3C.9': {
     name: 'evicted-retry',
     title: 'The retry of an evicted client is not executed again',
@@ -87,17 +49,23 @@ export const eviction = serviceScenarios(defaults, {
     name: 'new-session',
     title: 'An evicted client can work again',
     story: `A client is evicted while it is idle. It may have to give up its next write. After that it must open a new
-      session, and its writes must return again, also when copies of its old packets arrive.`,
+      session, and its writes must return again, also when copies of its old packets arrive. A late reply must
+      not give it the old session back, and a late registration must not end the new one.`,
     kind: 'liveness',
     points: 4,
     play(stage, world) {
       const client = stage.regular();
       const old = [...world.packets];
       evictAll(stage);
-      writeAgain(world, client);
-      client.missesReplyTo(append('x', 'a'));
+      client.does(put('again', 'a'));
+      const since = world.calls.length;
+      client.calls(append('again', 'b'));
+      stage.echoTo([client.id], old);
+      client.finishes().missesReplyTo(append('x', 'a'));
       client.reaches(world.servers);
       stage.echoTo([...world.servers, client.id], old);
+      client.does(append('x', 'b'));
+      mustNotGiveUp(world, since, 'no other client had come since it learned of its eviction');
     },
   },
   '3C.12': {

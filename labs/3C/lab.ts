@@ -3,6 +3,7 @@ import type { Lab } from '../../grader/index.ts';
 import { SERVICE_LAB } from '../service-scenarios.ts';
 import { serviceSearch } from '../service-search.ts';
 import { eviction } from './eviction.ts';
+import { growth } from './growth.ts';
 import { snapshots } from './snapshots.ts';
 
 export const lab: Lab = {
@@ -12,11 +13,16 @@ export const lab: Lab = {
   steps: [
     '3C.1 and 3C.2: every server takes snapshots, and restarts from them.',
     '3C.3 to 3C.6: a snapshot has the whole replicated state, and replaces it.',
-    '3C.7 and 3C.8: the state stays small.',
+    '3C.7, 3C.8, 3C.16 and 3C.17: the state stays small.',
     '3C.9 to 3C.11: clients register, and an evicted client gives up.',
     '3C.12 and 3C.13: the log decides which session is evicted.',
     '3C.14 and 3C.15: random runs find nothing.',
   ],
   basis: ['3A.1', '3B.1'],
-  scenarios: [...snapshots, ...eviction, ...serviceSearch('3C.15', ['replication', 'limits'])],
+  scenarios: [
+    ...snapshots,
+    ...growth,
+    ...eviction,
+    ...serviceSearch('3C.15', ['replication', 'limits']),
+  ],
 };

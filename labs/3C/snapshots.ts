@@ -10,7 +10,7 @@ export const snapshots = serviceScenarios(defaults, {
     title: 'Every server keeps its log short',
     story: `A client writes 50 times, and then reads 50 times. Each server must take a snapshot after
       env.limits.logEntries entries, which is ${LIMITS.logEntries} here. Followers too: no log may ever have more than
-      ${ENTRIES_MAX} entries. Every tenth entry or so is the no-op of a new leader.`,
+      ${ENTRIES_MAX} entries. Every entry counts, so the run ends with many copies of one request, and many no-ops.`,
     kind: 'efficiency',
     points: 4,
     setup: serviceCluster([3], { limits: LIMITS, hasNoops: true }),
@@ -21,6 +21,18 @@ export const snapshots = serviceScenarios(defaults, {
         client.does(count <= 50 ? put('x', `${count}`) : get('x'));
         if (world.random.chance(0.1)) stage.elect(world.random.pick(stage.byRank()));
         logsMustBeShort(world);
+      }
+      const since = world.packets.length;
+      client.does(put('x', 'last'));
+      const request = world.packets.slice(since).filter(({ origin }) => origin.from === client.id);
+      const repeatRequest = (): void => stage.echoTo(world.servers, request.slice(-1));
+      const appendNoop = (): boolean => world.take({ does: 'noop', leader: stage.leader() });
+      for (const addEntry of [repeatRequest, appendNoop]) {
+        for (let count = 0; count <= ENTRIES_MAX; count++) {
+          addEntry();
+          world.run(MOMENT_MS / 3);
+          logsMustBeShort(world);
+        }
       }
     },
   },

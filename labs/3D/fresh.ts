@@ -2,6 +2,7 @@
 import type { ServiceWorld } from '../../grader/service/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { take } from '../clusters.ts';
+import { compactingCluster, lostLeadsMustLeaveNothing } from '../service-growth.ts';
 import {
   LIMITS,
   type ServiceDefaults,
@@ -49,17 +50,46 @@ function reconnectServices(world: ServiceWorld): void {
   world.take({ does: 'partition', groups: [world.servers] });
 }
 
+/** Takes steps of the ideal log and of the network until the call has ended, or for a few rounds. No time passes. */
+function rush(stage: ServiceStage, client: Caller, leader: ServerId): void {
+  const { world } = stage;
+  for (let round = 1; round <= 40 && client.isWaiting; round++) {
+    const flying = world.packets.filter(({ fate }) => fate === 'flying');
+    stage.echoTo([...world.servers, client.id], flying);
+    for (const follower of stage.others(leader)) world.take({ does: 'copy', leader, follower });
+    world.take({ does: 'commit', leader });
+    if (round % 4 === 0) world.take({ does: 'timeout', node: client.id });
+  }
+}
+
+/** A read, an election, a write and a second read at the old leader happen at one moment, so no lease can end. */
+function outrunLease(stage: ServiceStage): void {
+  const { old, reader, writer } = prepare(stage);
+  const [next] = take(1, stage.others(old));
+  reader.calls(get('x'));
+  rush(stage, reader, old);
+  stage.isolate(old);
+  stage.elect(next);
+  writer.calls(put('x', 'new'));
+  rush(stage, writer, next);
+  reader.calls(get('x'));
+  rush(stage, reader, old);
+}
+
 export const fresh = serviceScenarios(defaults, {
   '3D.6': {
     name: 'replaced-leader',
     title: 'A leader asks a majority before it reads',
     story: `The leader is partitioned, and the others overwrite a value. The old leader's Raft still says "leader",
-      and its last read was confirmed a moment ago. It must not answer the next one.`,
-    play(stage) {
+      and its last read was confirmed a moment ago. It must not answer the next one, however little time has passed.`,
+    points: 5,
+    play(stage, world) {
       const { old, reader, writer } = prepare(stage);
       overwriteWithout(stage, writer, [old]);
       reader.asks(old, get('x'));
       reader.waits(2_000);
+      stage.heal();
+      if (world.isIdeal) outrunLease(stage);
     },
   },
   '3D.7': {
@@ -68,6 +98,7 @@ export const fresh = serviceScenarios(defaults, {
     story: `A replaced leader reaches the others again, before its Raft has learned the new term. They all answer its
       question. Only a server that is still in the leader's term may count. One of them has voted, but its statusChanged
       still waits in the queue: only env.raft has its new term.`,
+    points: 5,
     needsIdealLog: true,
     play(stage, world) {
       const { old, reader, writer } = prepare(stage);
@@ -87,6 +118,7 @@ export const fresh = serviceScenarios(defaults, {
     title: 'Each server counts once',
     story: `The leader and one follower are partitioned from three others, which overwrite a value. The network repeats
       every packet, so the follower confirms many times. These are still only two servers of five.`,
+    points: 5,
     setup: cluster(5),
     play(stage, world) {
       const { old, reader, writer } = prepare(stage);
@@ -95,6 +127,17 @@ export const fresh = serviceScenarios(defaults, {
       reader.asks(old, get('x'));
       reader.waits(1_000);
     },
+  },
+  '3D.16': {
+    name: 'dropped-rounds',
+    title: 'A replaced leader drops its rounds',
+    story: `Again and again, a leader is replaced while reads wait for their confirmations. Some of their clients crash,
+      and never retry. These rounds can never end. They must not stay in the state, or block the reads of a later term.`,
+    kind: 'efficiency',
+    points: 3,
+    setup: compactingCluster,
+    needsIdealLog: true,
+    play: (stage) => lostLeadsMustLeaveNothing(stage, get('x')),
   },
   '3D.9': {
     name: 'old-confirmations',

@@ -12,7 +12,7 @@ export const lab: Lab = {
   steps: [
     '3D.1 to 3D.3: the leader answers reads from its store.',
     '3D.4 and 3D.5: a read returns on an idle cluster, and after lost packets.',
-    '3D.6 to 3D.8: a majority confirms the leader.',
+    '3D.6 to 3D.8, and 3D.16: a majority confirms the leader.',
     '3D.9 and 3D.10: each read has a round that began after it arrived.',
     '3D.11 to 3D.13: the store has caught up before a read uses it.',
     '3D.14 and 3D.15: restarts and the search find nothing.',

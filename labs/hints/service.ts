@@ -40,6 +40,7 @@ const oneServer: readonly Hint[] = [
     mistakes: [
       'A retry gets a new number, or a new call keeps the old one.',
       'The service has one last number for all clients, instead of one for each.',
+      'The check for duplicates is only in receive, and both copies are in the log before either is applied.',
       'A duplicate gets no reply, or one that is computed from the current value.',
       'The session is updated only if the store has changed, so a failed cas can run again.',
       'A saved output of false, 0 or null is taken for a missing one.',
@@ -116,12 +117,14 @@ const replication: readonly Hint[] = [
 
 const memory: readonly Hint[] = [
   {
-    about: ['3C.1', '3C.7', '3C.8', 'bounded'],
+    about: ['3C.1', '3C.7', '3C.8', '3C.16', '3C.17', 'bounded'],
     read: '"What is required" in the handout of lab 3C',
-    lookAt: ['apply', 'execute'],
+    lookAt: ['apply', 'execute', 'statusChanged', 'restore'],
     mistakes: [
       'Only the leader takes snapshots, or the path for a no-op or a duplicate skips the check.',
       'A session keeps all outputs, or a table keeps requests that are answered.',
+      'A request waits until its own entry is applied, but that entry was replaced, or a snapshot covers it.',
+      'A list or a map gains an item for each term, timeout or retry.',
       'A deleted key or an evicted client stays in its map with an empty value.',
       'The service never evicts a session, or does not take the limit from env.limits.sessions.',
     ],
@@ -172,13 +175,14 @@ const reads: readonly Hint[] = [
     ],
   },
   {
-    about: ['3D.6', '3D.7', '3D.8', '3D.9', '3D.10', '3D.14'],
+    about: ['3D.6', '3D.7', '3D.8', '3D.9', '3D.10', '3D.14', '3D.16'],
     read: 'dissertation §6.4, step 3',
     lookAt: ['receiveRead', 'receive', 'statusChanged'],
     mistakes: [
       'An answer does not name its round and its term, so a copy of an old one counts.',
       'A read joins a round whose questions were sent before it arrived.',
       'The leader counts answers instead of servers.',
+      'The rounds and the reads of an earlier term stay in the state.',
       'A server confirms although its Raft has a later term. Read env.raft: statusChanged may come late.',
     ],
   },

@@ -101,6 +101,35 @@ export const services = variantsOf({
     lastLab: '3D',
     edits: everyServerReplies,
   },
+  'cleans-up-late': {
+    story: `A server notes its last 200 terms, and a leader notes its proposals. A timer drops the proposals every 50 s.
+      The state grows for a long time, but has a bound.`,
+    lastLab: '3D',
+    edits: [
+      inService.server(
+        '...noWork }, effects: [] };',
+        "...noWork, terms: [], notes: [] }, effects: [{ type: 'setTimer', ms: 50_000 }] };",
+      ),
+      inService.server(
+        LINES.ignoresAccepted,
+        'if (result.accepted) return { state: { ...s, notes: [...s.notes, { result, command }] }, effects: [] };',
+      ),
+      inService.server(
+        'const { state } = applied;',
+        `const notes = s.notes.filter(({ result }) => result.index !== index || result.term !== entry.term);
+        const state = { ...applied.state, notes };`,
+      ),
+      inService.server(
+        'ServerStep {\n  return dropWork(s, env);',
+        'ServerStep {\n  return dropWork({ ...s, terms: [...s.terms, env.raft.currentTerm].slice(-200) }, env);',
+      ),
+      inService.kv(
+        'restore, statusChanged };',
+        `restore, statusChanged, timeout: (s) =>
+          ({ state: { ...s, notes: [] }, effects: [{ type: 'setTimer', ms: 50_000 }] }) };`,
+      ),
+    ],
+  },
   'reads-through-the-log': {
     story: `A read has a log entry, like a write. The wrong services of lab 3C are edits of this one.`,
     lastLab: '3C',

@@ -154,4 +154,20 @@ export const mutants3A = mutantsOf('3A', {
       inService.client('armTimer(RETRY_MS)', 'armTimer(RETRY_MS * 2 ** s.silences)'),
     ],
   },
+  'repeated-cas-says-true': {
+    story: `The service answers each duplicate of a cas with true. The retry of a cas that has failed reports a success.`,
+    source: '§8',
+    edits: inService.sessions(
+      'output: session.output',
+      "output: operation.type === 'cas' || session.output",
+    ),
+  },
+  'missing-value-is-undefined': {
+    story: `A write takes a missing value as undefined, and compares it with null. A cas that expects null fails.`,
+    source: 'the contract, `Operation`',
+    edits: inService.store(
+      'old !== operation.expected',
+      'lookup(store, operation.key) !== operation.expected',
+    ),
+  },
 });

@@ -1,8 +1,26 @@
 /** Wrong services of lab 3C: snapshots, and the eviction of sessions. */
+import type { Edit } from '../../grade/sandbox/bundle.ts';
 import { mutantsOf } from '../mutant.ts';
 import { inService, LINES, serverImports } from '../service-edits.ts';
 
 const saves = 'saveSnapshot(index, state.replicated)';
+const receives = 'const body = packet.body as ToServer;';
+const changesStatus = 'ServerStep {\n  return dropWork(s, env);';
+const applies = 'const { state } = applied;';
+
+/** A leader notes each accepted proposal in `waiters`. After an apply, it keeps those for which the condition holds. */
+const keepsWaiters = (condition: string): readonly Edit[] => [
+  inService.server(
+    LINES.ignoresAccepted,
+    `if (result.accepted) {
+      return { state: { ...s, waiters: [...(s.waiters ?? []), { index: result.index, term: result.term }] }, effects: [] };
+    }`,
+  ),
+  inService.server(
+    applies,
+    `const state = { ...applied.state, waiters: (s.waiters ?? []).filter((waiter) => ${condition}) };`,
+  ),
+];
 
 export const mutants3C = mutantsOf('3C', {
   'snapshot-without-sessions': {
@@ -70,8 +88,8 @@ export const mutants3C = mutantsOf('3C', {
     source: 'dissertation §6.3',
     edits: [
       inService.server(
-        'const body = packet.body as ToServer;',
-        `const body = packet.body as ToServer;
+        receives,
+        `${receives}
         s = { ...s, heard: [...(s.heard ?? []).filter((one) => one !== packet.from), packet.from].slice(-50) };`,
       ),
       inService.batches('env.limits.sessions)', 'env.limits.sessions, s.heard ?? [])'),
@@ -164,5 +182,98 @@ export const mutants3C = mutantsOf('3C', {
         ${LINES.takesRequest}`,
       ),
     ],
+  },
+  'waiter-outlives-its-entry': {
+    story: `A leader forgets a waiting request only when it applies that request, or restores a snapshot. If the entry
+      is replaced, the request stays for as long as the server keeps up with the log.`,
+    source: 'dissertation §6.3',
+    edits: [
+      ...keepsWaiters('waiter.index !== index || waiter.term !== entry.term'),
+      inService.server('replicated: data as Replicated', 'replicated: data, waiters: []'),
+    ],
+  },
+  'waiter-outlives-a-snapshot': {
+    story: `A leader forgets a waiting request only when it applies that index. If a snapshot covers the index, the
+      request stays forever.`,
+    source: '§7',
+    edits: keepsWaiters('waiter.index !== index'),
+  },
+  'remembers-every-term': {
+    story: `A server lists the terms that it has seen. Its state gains a few characters with each leader change.`,
+    source: 'dissertation §6.3',
+    edits: inService.server(
+      changesStatus,
+      'ServerStep {\n  return dropWork({ ...s, terms: [...(s.terms ?? []), env.raft.currentTerm] }, env);',
+    ),
+  },
+  'remembers-every-session-id': {
+    story: `The service lists the ids of all sessions that it has opened. The list is short after 150 clients, but has no
+      bound.`,
+    source: 'dissertation §6.3',
+    edits: [
+      inService.sessions(
+        '{ ...r, sessions, clock }',
+        '{ ...r, sessions, clock, ids: [...(r.ids ?? []), clock] }',
+      ),
+      inService.sessions('{ store, sessions, clock }', '{ ...r, store, sessions, clock }'),
+    ],
+  },
+  'remembers-every-reader': {
+    story: `A server notes the number of each client's last read. A client that only reads has no session, so no eviction
+      removes its note.`,
+    source: 'dissertation §6.3',
+    edits: inService.server(
+      receives,
+      `${receives}
+      if (body.type === 'read') s = { ...s, readers: { ...s.readers, [body.client]: body.number } };`,
+    ),
+  },
+  'remembers-every-timeout': {
+    story: `A server notes its lastApplied once an hour, and keeps all notes. Its state grows while nobody calls.`,
+    source: 'dissertation §6.3',
+    edits: [
+      inService.server(
+        '...noWork }, effects: [] };',
+        "...noWork, notes: [] }, effects: [{ type: 'setTimer', ms: 3_600_000 }] };",
+      ),
+      inService.kv(
+        'restore, statusChanged };',
+        `restore, statusChanged, timeout: (s) =>
+          ({ state: { ...s, notes: [...s.notes, s.lastApplied] }, effects: [{ type: 'setTimer', ms: 3_600_000 }] }) };`,
+      ),
+    ],
+  },
+  'client-remembers-every-retry': {
+    story: `A client lists the requests that it has retried, and never shortens the list.`,
+    source: 'dissertation §6.3',
+    edits: inService.client(
+      'return attempt(s, env);',
+      'return attempt(s.operation === null ? s : { ...s, retried: [...(s.retried ?? []), { number: s.number }] }, env);',
+    ),
+  },
+  'no-op-takes-no-snapshot': {
+    story: `A server takes a snapshot only after a command. While leaders change and nobody writes, their no-ops fill the
+      log.`,
+    source: '§7',
+    edits: inService.server(
+      'const isDue = index % env.limits.logEntries === 0;',
+      `const isDue = entry.payload.kind === 'command' && index - (s.savedAt ?? 0) >= env.limits.logEntries;
+      if (isDue) state.savedAt = index;`,
+    ),
+  },
+  'registration-replaces-the-session': {
+    story: `Each copy of a registration opens a new session. A late copy ends the session that the client uses, and the
+      client gives up although it was not evicted.`,
+    source: 'dissertation §6.3',
+    edits: inService.sessions('if (known !== undefined) {', 'if (known?.number === 0) {'),
+  },
+  'takes-an-old-registration': {
+    story: `A client without a session takes any reply to a registration. A late one gives it the evicted session back,
+      and it gives up a second write.`,
+    source: 'dissertation §6.3',
+    edits: inService.client(
+      'reply.number === s.number',
+      "(reply.number === s.number || reply.type === 'registered')",
+    ),
   },
 });

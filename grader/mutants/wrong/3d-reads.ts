@@ -162,4 +162,12 @@ export const mutants3D = mutantsOf('3D', {
     source: 'dissertation §6.4, step 4',
     edits: inService.reads('s.lastApplied >= round.readIndex', 's.lastApplied === round.readIndex'),
   },
+  'keeps-the-rounds-of-old-terms': {
+    story: `A replaced leader puts its open round aside, and never drops it. Its state grows with each lost leadership.`,
+    source: 'dissertation §6.4',
+    edits: inService.server(
+      '{ ...s, ...noWork }',
+      '{ ...s, ...noWork, old: [...(s.old ?? []), ...(s.round === null ? [] : [s.round])] }',
+    ),
+  },
 });

@@ -29,7 +29,7 @@ export const serviceProperties: readonly ServiceProperty[] = [
 
 export const BOUNDED: Rule = {
   id: 'bounded',
-  sentence: 'The log and the state do not grow with the number of operations or clients.',
+  sentence: 'The log and the state do not grow with operations, clients, leader changes or time.',
   paper: '§7; dissertation §6.3',
 };
 

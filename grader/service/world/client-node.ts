@@ -1,4 +1,5 @@
 /** The simulated machine of a client. */
+import type { Json } from '../../../skeleton/contract/index.ts';
 import type { ClientEffect, Operation } from '../../../skeleton/contract/service.ts';
 import { freezeJson } from '../../sim/json.ts';
 import type { ClientInput } from '../event.ts';
@@ -16,6 +17,10 @@ export class ClientNode extends SimulatedNode implements ClientView {
     super('client', id, parts);
     const booted = parts.options.subject.boot(id);
     this.#host = new ClientHost({ booted, env: this.newEnvironment(), outlet: this });
+  }
+
+  get state(): Json {
+    return this.#host.state;
   }
 
   start(): void {

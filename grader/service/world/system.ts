@@ -122,7 +122,7 @@ export class ServiceSystem implements NodeParts {
     const { eventLog } = this;
     const n = eventLog.nextNumber();
     if (!eventLog.isRecording) return;
-    const ids = [...this.nodes.keys()];
+    const ids = [...this.servers, ...this.clients.filter(({ isUp }) => isUp)].map(({ id }) => id);
     const cut = ids.flatMap((from) =>
       ids.filter((to) => this.isCut(from, to)).map((to): Link => [from, to]),
     );

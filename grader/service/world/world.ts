@@ -129,7 +129,7 @@ export class SimulatedWorld implements ServiceWorld {
   }
 
   client(id: string): ClientView | undefined {
-    return this.clients.find((client) => client.id === id);
+    return this.clients.findLast((client) => client.id === id);
   }
 
   leader(): ServerId | undefined {

@@ -1,0 +1,149 @@
+/**
+ * The limit on the size of a state, which labs 3C and 3D measure.
+ *
+ * A short run cannot tell a slow leak from a table that is cleaned up late. So growth is never a failure: it only makes
+ * a scenario go on, until the state stops growing or exceeds the limit of the handout.
+ */
+import { BOUNDED, type ServiceWorld } from '../grader/service/index.ts';
+import type { Operation } from '../skeleton/contract/service.ts';
+import { take } from './clusters.ts';
+import { LIMITS, serviceCluster } from './service-scenarios.ts';
+import { type Caller, get, MOMENT_MS, put, type ServiceStage } from './service-stage.ts';
+
+/** The most characters in the JSON of a state whose store has a few short values. */
+export const STATE_MAX = 4_000;
+/** The least number of rounds without growth after which a state counts as bounded. */
+const PATIENCE = 8;
+/** A run that has made this many handler calls begins no further round. */
+const CALLS_MAX = 250_000;
+/** The time and the writes that a service gets to forget the requests of crashed clients. */
+const GRACE = { ms: 60_000, writes: 100 };
+const LOG_ENTRIES = 5;
+
+/** Three servers that take snapshots often. */
+export const compactingCluster = serviceCluster([3], {
+  limits: { ...LIMITS, logEntries: LOG_ENTRIES },
+});
+
+interface Repetition {
+  /** Completes "after 30 …" in a verdict. */
+  readonly rounds: string;
+  /** The number of rounds to play even if nothing grows. */
+  readonly least?: number;
+  /** A client whose state counts too. */
+  readonly client?: Caller;
+  /** Plays one round, counted from 1. It must leave the store as small as it was. */
+  play(round: number): void;
+  /** Runs before a state is called too large. */
+  settle?(): void;
+}
+
+/** Rule: no state exceeds its limit, however often a round is repeated. */
+export function statesMustStaySmall(world: ServiceWorld, repetition: Repetition): void {
+  const { rounds, least = 0, client, play, settle } = repetition;
+  const nodes = [...world.servers, ...(client === undefined ? [] : [client.id])];
+  const stateOf = (id: string): unknown =>
+    (world.servers.includes(id) ? world.server(id) : world.client(id))?.state ?? null;
+  const isTooLarge = (id: string): boolean => sizeOf(stateOf(id)) > STATE_MAX;
+  const peaks = new Map<string, number>();
+  for (let round = 1, last = least; round <= Math.max(last, 1); round++) {
+    play(round);
+    if (nodes.some(isTooLarge)) settle?.();
+    for (const id of nodes) {
+      if (isTooLarge(id)) world.wrong(BOUNDED, excessText(id, stateOf(id), `${round} ${rounds}`));
+      // A counter that gains a digit is no leak.
+      const size = JSON.stringify(stateOf(id)).replace(/\d{1,9}/g, '0').length;
+      if (size <= (peaks.get(id) ?? 0)) continue;
+      peaks.set(id, size);
+      last = Math.max(last, round + Math.max(PATIENCE, round >> 1));
+    }
+    if (round >= least && world.handlerCalls > CALLS_MAX) return;
+  }
+}
+
+/** The fates of the entries that a replaced leader has accepted. */
+const FATES = ['overwritten', 'covered by a snapshot', 'committed later'] as const;
+
+/**
+ * Rule: nothing stays behind when a leader is replaced while this operation waits. It needs the ideal log, and
+ * {@link compactingCluster}.
+ *
+ * A restart or a `restore` can erase a leak outside `replicated`. So no server restarts, each fate has rounds of its own,
+ * and the old leader falls behind only if the fate needs it.
+ */
+export function lostLeadsMustLeaveNothing(stage: ServiceStage, operation: Operation): void {
+  const client = stage.regular();
+  for (const fate of FATES) {
+    statesMustStaySmall(stage.world, {
+      rounds: `lost leaderships whose entries were ${fate}`,
+      client,
+      play: (round) => loseLead(stage, { client, operation, fate, isEven: round % 2 === 0 }),
+      settle() {
+        stage.world.run(GRACE.ms);
+        stage.elect(...take(1, stage.world.servers));
+        write(client, GRACE.writes);
+      },
+    });
+  }
+}
+
+interface LostLead {
+  /** It retries its operation until it returns. The other clients crash. */
+  readonly client: Caller;
+  readonly operation: Operation;
+  readonly fate: (typeof FATES)[number];
+  /** In every second round, the old leader has no entry of its term yet, and the next one appends a no-op. */
+  readonly isEven: boolean;
+}
+
+/** The first server leads, accepts requests, and is replaced. */
+function loseLead(stage: ServiceStage, { client, operation, fate, isEven }: LostLead): void {
+  const { world } = stage;
+  const [old, next, third] = take(3, world.servers);
+  world.run(MOMENT_MS);
+  stage.elect(old);
+  const visitors = [stage.regular(), stage.client()];
+  client.does(get('x'));
+  world.run(MOMENT_MS);
+  if (isEven) stage.elect(old);
+  world.autopilot(false);
+  stage.isolate(old);
+  for (const caller of world.random.shuffle([client, ...visitors])) caller.calls(operation);
+  world.run(MOMENT_MS);
+  for (const { id } of visitors) world.take({ does: 'crash', node: id });
+  if (fate === 'committed later') {
+    stage.isolate(third);
+    world.take({ does: 'copy', leader: old, follower: next });
+  }
+  stage.elect(next);
+  if (isEven) world.take({ does: 'noop', leader: next });
+  world.autopilot(true);
+  if (fate === 'covered by a snapshot') write(client, LOG_ENTRIES + 1);
+  stage.isolate(third);
+  write(client, 1);
+  stage.rejoin();
+}
+
+function write(client: Caller, count: number): void {
+  for (let left = count; left > 0; left--) client.does(put('y', 'a'));
+}
+
+function excessText(id: string, state: unknown, after: string): string {
+  const size = sizeOf(state);
+  const bulk = bulkOf(state, size).join('.');
+  const where = bulk === '' ? '' : `. Most of them are in ${bulk}`;
+  return `the state of ${id} has ${size} characters of JSON after ${after}; the limit is ${STATE_MAX}${where}`;
+}
+
+/** The path of the innermost field that has more than half of the characters. */
+function bulkOf(value: unknown, total: number): readonly string[] {
+  // A large map of the skeleton has the field `parts`, which the student has not named.
+  if (typeof value !== 'object' || value === null || Array.isArray(value) || 'parts' in value)
+    return [];
+  const [name, field] = Object.entries(value).find(([, one]) => 2 * sizeOf(one) > total) ?? [];
+  return name === undefined ? [] : [name, ...bulkOf(field, total)];
+}
+
+function sizeOf(value: unknown): number {
+  return JSON.stringify(value).length;
+}
