@@ -1,6 +1,11 @@
 /** Chooses the step of a failed run of lab 3 to look at, and the part of its result that the broken rule is about. */
-import type { ClientStepEvent, ServiceRecording } from '../../service/event.ts';
+import type { ServiceRecording } from '../../service/event.ts';
 import { isNodeCall, type NodeCallEvent } from '../../service/replay.ts';
+import { callText } from '../../service/report/call-words.ts';
+import { callsIn, failedCallOf } from '../../service/report/calls.ts';
+import { replyStepOf } from '../../service/report/cause.ts';
+import { momentsIn, packetOf } from '../../service/report/moments.ts';
+import { stallIn } from '../../service/report/stall.ts';
 import { sameJson } from '../../trace/json.ts';
 import type { StepToExplain } from './step-lines.ts';
 import { invalidPartIn } from './suspect.ts';
@@ -9,16 +14,15 @@ export interface SuspectCall extends Pick<StepToExplain, 'path' | 'effect' | 're
   readonly event: NodeCallEvent;
 }
 
-/** Returns `null` if no step stands out, as in most runs without progress. */
-export function suspectCallOf({ events, ended }: ServiceRecording): SuspectCall | null {
-  const calls = events.filter(isNodeCall);
-  if (ended.verdict === 'no progress') return sleepingClient(calls);
-  const event = calls.at(-1);
+/** Returns `null` if no step stands out. */
+export function suspectCallOf(recording: ServiceRecording): SuspectCall | null {
+  const { events, ended } = recording;
+  if (ended.verdict === 'no progress' || ended.rule?.id === 'linearizability')
+    return behindFailedCall(recording);
+  const event = events.findLast(isNodeCall);
   if (event === undefined || !['wrong', 'crashed'].includes(ended.verdict)) return null;
   if (event.kind === 'fault') return { event, path: invalidPartIn(ended.text) };
   switch (ended.rule?.id) {
-    case 'linearizability':
-      return replyOf(event, calls) ?? returnOf(event);
     case 'one-return':
       return returnOf(event);
     case 'replicas-agree':
@@ -30,20 +34,27 @@ export function suspectCallOf({ events, ended }: ServiceRecording): SuspectCall 
   }
 }
 
-/** The step of a service that sent the packet on which a client returned. */
-function replyOf(
-  { node, input, sentAt }: NodeCallEvent,
-  calls: readonly NodeCallEvent[],
-): SuspectCall | null {
-  const event = calls.find(({ n }) => n === sentAt);
-  if (input.type !== 'receive' || event?.kind !== 'service') return null;
-  // A packet from before the call cannot answer it, so the client should not have taken it.
-  const call = calls.findLast((one) => one.node === node && one.input.type === 'call');
-  if (call !== undefined && event.n < call.n) return null;
-  const at = event.effects.findIndex(
-    (one) => one.type === 'send' && sameJson(one.packet, input.packet),
-  );
-  return at < 0 ? null : { event, path: ['effects', `${at}`], effect: 'the reply' };
+/** The step at which a call got stuck, or the step that caused its impossible reply. */
+function behindFailedCall({ events, ended }: ServiceRecording): SuspectCall | null {
+  const moments = momentsIn(events);
+  const failed = failedCallOf(moments, callsIn(events), ended);
+  if (failed === null) return null;
+  if (failed.explanation === null) {
+    const stall = stallIn(moments, failed.call);
+    if (!stall?.remark || !isNodeCall(stall.moment.event)) return null;
+    return { event: stall.moment.event, path: null, remark: stall.remark };
+  }
+  const { cause } = failed.explanation;
+  const call = cause?.kind === 'lost' || cause?.kind === 'misreported' ? cause.call : failed.call;
+  const again = cause?.kind === 'repeated' ? cause.moments.at(-1)?.event : undefined;
+  const event = replyStepOf(call, moments)?.event;
+  if (again?.kind === 'service' && again !== event)
+    return { event: again, path: ['state', 'replicated'] };
+  if (event?.kind !== 'service') return event?.kind === 'client' ? returnOf(event) : null;
+  const returned = events.find(({ n }) => n === call.answer?.at);
+  const packet = returned && packetOf(returned);
+  const at = event.effects.findIndex((one) => one.type === 'send' && sameJson(one.packet, packet));
+  return { event, path: ['effects', `${at}`], effect: `the reply to ${callText(call)}` };
 }
 
 function returnOf(event: NodeCallEvent): SuspectCall {
@@ -52,26 +63,4 @@ function returnOf(event: NodeCallEvent): SuspectCall {
   return at < 0
     ? { event, path: null }
     : { event, path: ['effects', `${at}`], effect: `its \`${effects[at]?.type}\`` };
-}
-
-/** The step since which a client with an open call has had no timer. */
-function sleepingClient(calls: readonly NodeCallEvent[]): SuspectCall | null {
-  const asleep = new Map<string, ClientStepEvent>();
-  const armed = new Set<string>();
-  const open = new Set<string>();
-  for (const event of calls) {
-    if (event.kind !== 'client') continue;
-    const { node, input, effects } = event;
-    if (input.type === 'call') open.add(node);
-    if (input.type === 'timeout') armed.delete(node);
-    for (const { type } of effects) {
-      if (type === 'setTimer') armed.add(node);
-      if (type === 'return' || type === 'giveUp') open.delete(node);
-    }
-    if (armed.has(node) || !open.has(node)) asleep.delete(node);
-    else if (!asleep.has(node)) asleep.set(node, event);
-  }
-  const [event] = asleep.values();
-  const remark = 'left its client with an open call, and without a timer';
-  return event === undefined ? null : { event, path: null, remark };
 }

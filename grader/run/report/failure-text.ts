@@ -10,10 +10,15 @@ import { nameOf } from '../../trace/server-name.ts';
 import { earnedBy, type LabGrade, type ScenarioGrade } from '../points.ts';
 import type { RunVerdict } from '../verdict.ts';
 
+export interface ReportedVerdict extends RunVerdict {
+  /** Set if `text` describes a shorter run than the other fields. That run can fail on another server. */
+  readonly isOfShorterRun?: true;
+}
+
 /** A failed scenario, and everything that a report shows about one of its runs. */
 export interface FailureDetails {
   readonly scenario: ScenarioGrade;
-  readonly run: RunVerdict;
+  readonly run: ReportedVerdict;
   /** Up to three sentences with files and lines of the submission, see `debug/code-lines.ts`. */
   readonly code?: readonly string[];
   /** See `grade/worker/describe-run.ts`. */
@@ -67,10 +72,12 @@ function section(heading: string, lines: readonly string[]): string[] {
 }
 
 /** `Seed 3 failed after 1.235 s of virtual time, in clientRequest on s1.` Other verdicts name the handler themselves. */
-function seedText({ seed, verdict, virtualMs, rule, server, handler }: RunVerdict): string {
+function seedText(run: ReportedVerdict): string {
+  const { seed, verdict, virtualMs, rule, server, handler } = run;
   // The virtual time of a killed process is unknown.
   if (verdict === 'out of budget' && virtualMs === 0) return `Seed ${seed} failed.`;
   const time = `Seed ${seed} failed after ${(virtualMs / 1000).toFixed(3)} s of virtual time`;
+  if (run.isOfShorterRun) return `${time}. This report shows a shorter run with the same failure.`;
   if (rule === null || server === null) return `${time}.`;
   return `${time}, ${handler === null ? '' : `in ${handler} `}on ${nameOf(server)}.`;
 }

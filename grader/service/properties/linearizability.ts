@@ -68,7 +68,7 @@ function firstFault(
   const event = returns[most] as ClientStepEvent;
   const history = historyAt(calls, event);
   const call = history.find(({ answer }) => answer?.at === event.n) as ClientCall;
-  return { verdict: 'wrong', event, text: impossibleReply(storeModel, history, call) };
+  return { verdict: 'wrong', event, text: impossibleReply(history, call) };
 }
 
 /** The calls as they were right after an event. */

@@ -1,13 +1,22 @@
 /** The calls of a run, and those that its failure is about. */
+import type { Json } from '../../../skeleton/contract/index.ts';
 import type { RunEnding } from '../../trace/event.ts';
 import type { ServiceEvent } from '../event.ts';
-import { storeModel } from '../model.ts';
 import type { ClientCall } from './call-words.ts';
-import { explainReply, type ReplyExplanation } from './impossible-reply.ts';
+import { causeOf, type ReplyCause } from './cause.ts';
+import { possibleOutputs } from './impossible-reply.ts';
+import type { ServiceMoment } from './moments.ts';
 
 export interface RecordedCall extends ClientCall {
   /** The number of the event in which the client gave up or crashed. */
   readonly abandonedAt?: number;
+}
+
+interface ReplyExplanation {
+  /** The outputs that the call could have returned. */
+  readonly possible: readonly Json[];
+  /** `null` if the run supports no guess. */
+  readonly cause: ReplyCause | null;
 }
 
 /** A call that returned an impossible reply, or never returned. */
@@ -44,10 +53,14 @@ export function callsIn(events: readonly ServiceEvent[]): readonly RecordedCall[
 }
 
 /** `null` if the failure is not about one call. A run ends with its impossible reply. */
-export function failedCallOf(calls: readonly RecordedCall[], ended: RunEnding): FailedCall | null {
+export function failedCallOf(
+  moments: readonly ServiceMoment[],
+  calls: readonly RecordedCall[],
+  ended: RunEnding,
+): FailedCall | null {
   if (ended.verdict === 'no progress') {
     // A run can also stall for another reason while a call is open.
-    const named = ended.text.split(/\W+/);
+    const named = ended.text.split(/[^\w-]+/);
     const open = calls.filter(({ answer, abandonedAt }) => !answer && abandonedAt === undefined);
     const call = open.find(({ client }) => named.includes(client));
     return call === undefined ? null : { call, explanation: null };
@@ -55,7 +68,9 @@ export function failedCallOf(calls: readonly RecordedCall[], ended: RunEnding): 
   if (ended.rule?.id !== 'linearizability') return null;
   const last = Math.max(...calls.map(({ answer }) => answer?.at ?? 0));
   const call = calls.find(({ answer }) => answer?.at === last);
-  return call === undefined ? null : { call, explanation: explainReply(storeModel, calls, call) };
+  if (call === undefined) return null;
+  const cause = causeOf(call, calls, moments);
+  return { call, explanation: { possible: possibleOutputs(calls, call), cause } };
 }
 
 /** The calls on the key of the failed call, since no others decide its reply, and the call whose reply it got. */
@@ -63,5 +78,7 @@ export function relatedCalls(
   calls: readonly RecordedCall[],
   { call, explanation }: FailedCall,
 ): readonly RecordedCall[] {
-  return calls.filter((one) => one.input.key === call.input.key || one === explanation?.confused);
+  return calls.filter(
+    (one) => one.input.key === call.input.key || one === explanation?.cause?.call,
+  );
 }

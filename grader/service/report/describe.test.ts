@@ -32,8 +32,9 @@ it('tells a stale read: the steps, the impossible reply, the lanes and the serve
           packet: {output: null}
           state: get("x") → null
           returns null
-      wrong: c1's get("x") returned null, but it must return "a". The reply fits a store that
-              missed c2's put("x", "a"), which returned before this call began.
+      wrong: c1's get("x") returned null, but it must return "a".
+      In step #24, s1 replies with lastApplied 0. It misses c2's put("x", "a") at index 1,
+              which returned before this call began.
     The calls on the key "x":
       c1                            ├─ get() → null ─┤ ✗
       c2    ├─ put("a") → null ─┤
@@ -69,9 +70,7 @@ it('names the two steps that execute an operation, also if they are not among th
     (e) => e.kind === 'service' && e.input.type === 'apply',
   );
   const text = describeServiceRun(run).join('\n');
-  expect(text).toContain(
-    `Steps #${first?.n} and #${second?.n} both apply an entry with append("x", "a").`,
-  );
+  expect(text).toContain(`Steps #${first?.n} and #${second?.n} both apply c1's append("x", "a").`);
   expect(text).toContain(`  #${first?.n}: `);
 });
 

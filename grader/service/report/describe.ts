@@ -13,7 +13,7 @@ import {
   type RecordedCall,
   relatedCalls,
 } from './calls.ts';
-import { twoExecutionsOf } from './executions.ts';
+import { replyStepOf } from './cause.ts';
 import { rangeText } from './log-words.ts';
 import { wordsOf } from './moment-words.ts';
 import { lastIndexOf, momentsIn, type ServiceMoment } from './moments.ts';
@@ -38,11 +38,10 @@ export function describeServiceRun(
 ): string[] {
   if (events.length === 0) return [];
   const [all, calls] = [momentsIn(events), callsIn(events)];
-  const failed = failedCallOf(calls, ended);
+  const failed = failedCallOf(all, calls, ended);
   const stall = failed?.explanation === null ? stallIn(all, failed.call) : null;
-  const repeated = failed?.explanation?.repeated;
-  const twice = repeated ? twoExecutionsOf(repeated, all) : null;
-  const named = [stall?.moment, ...(twice?.moments ?? [])];
+  const cause = failed?.explanation?.cause;
+  const named = [stall?.moment, failed && replyStepOf(failed.call, all), ...(cause?.moments ?? [])];
   const steps = all.filter(({ isQuiet, event }) => !isQuiet || output.has(event.n));
   const news = steps.filter((moment) => !stall?.repetitions.has(moment));
   const latest = news.slice(-SHOWN[name === undefined ? 'last' : 'shortest']);
@@ -69,7 +68,7 @@ export function describeServiceRun(
     ...withGaps(steps, isKept, stall?.repetitions).flatMap((part) =>
       typeof part === 'string' ? [part] : describe(part),
     ),
-    ...[...verdict, ...[stall, twice].flatMap((note) => note?.text ?? [])].flatMap(hanging),
+    ...[...verdict, ...(stall?.sentences ?? []), ...(cause ? [cause.text] : [])].flatMap(hanging),
   ];
   return [
     name === undefined ? 'Last steps:' : `${name} that ${what}: ${counted(news.length, 'step')}`,
@@ -119,8 +118,7 @@ function stepLines(moment: ServiceMoment, hasTimers: boolean, isKnown: boolean):
 }
 
 function lanesOf(calls: readonly RecordedCall[], failed: FailedCall): string[] {
-  const { missed, repeated, confused } = failed.explanation ?? {};
-  const marks = { failed: failed.call, needed: [missed, repeated, confused] };
+  const marks = { failed: failed.call, needed: [failed.explanation?.cause?.call] };
   return textLanes(relatedCalls(calls, failed), marks);
 }
 

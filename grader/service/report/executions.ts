@@ -1,35 +1,89 @@
-/** The steps in which an operation may have been executed twice. In a long run, they can be far apart. */
-import { sameJson } from '../../trace/json.ts';
-import { type ClientCall, operationText } from './call-words.ts';
-import { operationsIn, stateChanges } from './json-words.ts';
+/** The entries that hold the operations of calls. A command can have any shape, so a run may not show them. */
+import type { Operation } from '../../../skeleton/contract/service.ts';
+import { isRecord, sameJson } from '../../trace/json.ts';
+import type { ClientCall } from './call-words.ts';
 import type { ServiceMoment } from './moments.ts';
 
-export interface TwoExecutions {
-  readonly moments: readonly ServiceMoment[];
-  /** A sentence that names the steps. */
-  readonly text: string;
+/** The first step of any server that applies one copy of a call. */
+export interface CallExecution {
+  readonly call: ClientCall;
+  readonly moment: ServiceMoment;
+  readonly index: number;
+  /** True if the step changes `replicated`. */
+  readonly hasEffect: boolean;
+}
+
+/** The number of objects inside a value that have all fields of the operation. */
+export function copiesIn(value: unknown, operation: Operation): number {
+  if (typeof value !== 'object' || value === null) return 0;
+  const isCopy =
+    isRecord(value) && Object.entries(operation).every(([name, field]) => value[name] === field);
+  if (isCopy) return 1;
+  return Object.values(value).reduce<number>((sum, one) => sum + copiesIn(one, operation), 0);
+}
+
+/** True if some server proposes a command in which the operation can be recognized. */
+export function isProposed({ input }: ClientCall, moments: readonly ServiceMoment[]): boolean {
+  return moments.some(
+    ({ event }) =>
+      event.kind === 'service' &&
+      event.effects.some(
+        (effect) => effect.type === 'propose' && copiesIn(effect.command, input) > 0,
+      ),
+  );
+}
+
+/** For commands of an unknown shape: true unless each entry that is applied during the call names only other clients. */
+export function mayBeExecuted(
+  { client, calledAt, answer }: ClientCall,
+  calls: readonly ClientCall[],
+  moments: readonly ServiceMoment[],
+): boolean {
+  return moments.some(({ event }) => {
+    if (event.kind !== 'service' || event.input.type !== 'apply') return false;
+    const { payload } = event.input.entry;
+    if (payload.kind !== 'command' || event.n < calledAt || event.n > (answer?.at ?? event.n))
+      return false;
+    const text = JSON.stringify(payload.command);
+    const isNamed = (id: string): boolean => text.includes(JSON.stringify(id));
+    return isNamed(client) || !calls.some((call) => isNamed(call.client));
+  });
 }
 
 /**
- * Finds the two entries that have the call's operation and change the replicated state. Returns `null` if there are
- * more or fewer: another call has an equal operation, or the commands have it in another form.
+ * The executions of these calls, in the order of the log. If several calls have equal operations, an entry belongs to
+ * an open one that has none yet, and otherwise to the latest.
  */
-export function twoExecutionsOf(
-  call: ClientCall,
-  all: readonly ServiceMoment[],
-): TwoExecutions | null {
-  const byIndex = new Map<number, ServiceMoment>();
-  for (const moment of all) {
+export function executionsOf(
+  calls: readonly ClientCall[],
+  moments: readonly ServiceMoment[],
+): readonly CallExecution[] {
+  const executions: CallExecution[] = [];
+  const executed = new Set<ClientCall>();
+  let index = 0;
+  for (const moment of moments) {
     const { event, before } = moment;
-    if (event.kind !== 'service' || event.input.type !== 'apply') continue;
-    const { index, entry } = event.input;
-    if (event.n < call.calledAt || byIndex.has(index)) continue;
-    if (!operationsIn(entry.payload).some((one) => sameJson(one, call.input))) continue;
-    const changes = stateChanges(before, event.state);
-    if (changes.some((text) => text.startsWith('replicated'))) byIndex.set(index, moment);
+    if (event.kind !== 'service' || event.input.type !== 'apply' || event.input.index <= index)
+      continue;
+    const { payload } = event.input.entry;
+    index = event.input.index;
+    const held = calls.filter(
+      (call) => call.calledAt < event.n && copiesIn(payload, call.input) > 0,
+    );
+    const hasEffect = isRecord(before) && !sameJson(before['replicated'], event.state.replicated);
+    for (const { input } of new Map(
+      held.map((call) => [JSON.stringify(call.input), call]),
+    ).values()) {
+      const equal = held.filter((call) => sameJson(call.input, input));
+      const isWaiting = (call: ClientCall): boolean =>
+        !executed.has(call) && (call.answer?.at ?? event.n) >= event.n;
+      for (let left = copiesIn(payload, input); left > 0; left--) {
+        const call = equal.find(isWaiting) ?? equal.at(-1);
+        if (call === undefined) continue;
+        executed.add(call);
+        executions.push({ call, moment, index, hasEffect });
+      }
+    }
   }
-  if (byIndex.size !== 2) return null;
-  const moments = [...byIndex.values()];
-  const steps = moments.map(({ event }) => `#${event.n}`).join(' and ');
-  return { moments, text: `Steps ${steps} both apply an entry with ${operationText(call.input)}.` };
+  return executions;
 }

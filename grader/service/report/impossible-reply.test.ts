@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../skeleton/contract/index.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';
-import { storeModel } from '../model.ts';
 import type { ClientCall } from './call-words.ts';
 import { impossibleReply } from './impossible-reply.ts';
 import { textLanes } from './text-lanes.ts';
 
-const get = (key = 'x'): Operation => ({ type: 'get', key });
-const put = (value: string, key = 'x'): Operation => ({ type: 'put', key, value });
+const get = (): Operation => ({ type: 'get', key: 'x' });
+const put = (value: string): Operation => ({ type: 'put', key: 'x', value });
 const append = (value: string): Operation => ({ type: 'append', key: 'x', value });
 
 /** A call from one event to another, or without a reply. */
@@ -18,55 +17,17 @@ function call(client: string, input: Operation, [calledAt, at, output]: Timing):
 type Timing = readonly [calledAt: number, returnedAt?: number, output?: Json];
 
 function sentence(...calls: readonly ClientCall[]): string {
-  return impossibleReply(storeModel, calls, calls.at(-1) as ClientCall);
+  return impossibleReply(calls, calls.at(-1) as ClientCall);
 }
 
 describe('the sentence about an impossible reply', () => {
-  it('names a write that ran twice', () => {
-    expect(sentence(call('c1', append('a'), [1, 2, 1]), call('c2', get(), [3, 4, 'aa']))).toBe(
-      `c2's get("x") returned "aa", but it must return "a". The reply fits a store that ran c1's append("x", "a") twice.`,
-    );
+  it('names the possible outputs, and no cause', () => {
     expect(sentence(call('c1', append('a'), [1, 2, 2]))).toBe(
-      `c1's append("x", "a") returned 2, but it must return 1. The reply fits a store that ran this call twice.`,
+      `c1's append("x", "a") returned 2, but it must return 1.`,
     );
-  });
-
-  it('names the first write that a stale reply misses', () => {
-    const writes = [call('c1', append('a'), [1, 2, 1]), call('c1', append('b'), [3, 4, 2])];
-    expect(sentence(...writes, call('c2', get(), [5, 6, null]))).toBe(
-      `c2's get("x") returned null, but it must return "ab". The reply fits a store that missed c1's append("x", "a"), which returned before this call began.`,
-    );
-  });
-
-  it('names a lost write, although a later one is there', () => {
-    const lost = call('c1', put('a'), [1, 2]);
-    const later = call('c2', append('b'), [3]);
-    expect(sentence(lost, later, call('c1', get(), [4, 5, 'b']))).toBe(
-      `c1's get("x") returned "b", but it must return "ab" or "a". The reply fits a store that missed c1's put("x", "a"), which returned before this call began.`,
-    );
-  });
-
-  it('names both causes if the history cannot tell them apart', () => {
-    const writes = [call('c1', put('a'), [1, 2]), call('c1', put('b'), [3, 4])];
-    expect(sentence(...writes, call('c2', get(), [5, 6, 'a']))).toContain(
-      `missed c1's put("x", "b"), which returned before this call began, or that ran c1's put("x", "a") twice.`,
-    );
-  });
-
-  it('names a read that has already seen an open write', () => {
-    const calls = [call('c1', put('a'), [1]), call('c2', get(), [2, 3, 'a'])];
-    expect(sentence(...calls, call('c3', get(), [4, 5, null]))).toContain(
-      `is older than c2's get("x"), which returned "a" before this call began.`,
-    );
-  });
-
-  it('names the call whose reply it may be, and guesses nothing else', () => {
-    const calls = [call('c1', put('a', 'y'), [1, 2]), call('c1', get('y'), [3, 4, 'a'])];
-    expect(sentence(...calls, call('c1', get(), [5, 6, 'a']))).toBe(
-      `c1's get("x") returned "a", but it must return null. The reply fits another call: c1's get("y").`,
-    );
-    expect(sentence(...calls, call('c1', get(), [5, 6, { value: null }]))).toBe(
-      `c1's get("x") returned {"value":null}, but it must return null.`,
+    const writes = [call('c1', put('a'), [1, 2]), call('c2', append('b'), [3])];
+    expect(sentence(...writes, call('c1', get(), [4, 5, 'b']))).toBe(
+      `c1's get("x") returned "b", but it must return "ab" or "a".`,
     );
   });
 

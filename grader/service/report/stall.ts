@@ -3,6 +3,7 @@ import { counted } from '../../run/report/words.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { RecordedCall } from './calls.ts';
 import { packetOf, type ServiceMoment } from './moments.ts';
+import { serversAt } from './servers.ts';
 
 /** The number of times that each kind of step is shown, so that the reader sees the repetition. */
 const ROUNDS_SHOWN = 2;
@@ -10,8 +11,10 @@ const ROUNDS_SHOWN = 2;
 export interface ServiceStall {
   /** The step to look at first. */
   readonly moment: ServiceMoment;
-  /** The reason to look at it, in a sentence. */
-  readonly text: string;
+  /** The oddity of that step, if it has one. Completes "Step #7 …". */
+  readonly remark: string | null;
+  /** The observations for a report. */
+  readonly sentences: readonly string[];
   /** The steps after the call that only repeat earlier ones. */
   readonly repetitions: ReadonlySet<ServiceMoment>;
 }
@@ -28,16 +31,70 @@ export function stallIn(
     ({ event }) => event.kind === 'world' && event.action.does === 'heal',
   );
   const from = Math.max(call.calledAt, healed?.event.n ?? 0);
-  const repetitions = repetitionsIn(moments.filter(({ event }) => event.n > from));
+  const calm = moments.filter(({ event }) => event.n > from);
+  const repetitions = repetitionsIn(calm);
   const waiting = own.filter(({ event }) => event.n >= call.calledAt);
   if (!hasTimer(own)) {
     const asleep = waiting.findLast(({ event }) => isTimeout(event)) ?? waiting[0] ?? moment;
     repetitions.delete(asleep);
     const text = `After #${asleep.event.n}, ${name} has no timer, so it never retries on its own.`;
-    return { moment: asleep, text, repetitions };
+    const remark = 'left its client with an open call, and without a timer';
+    return { moment: asleep, remark, sentences: [text], repetitions };
   }
   const shown = waiting.findLast((one) => !repetitions.has(one)) ?? moment;
-  return { moment: shown, text: trafficText(waiting, call), repetitions };
+  const traffic = trafficText(waiting, call);
+  const end = deadEndOf(calm, call.client, leaderAfter(moments), repetitions);
+  if (end === null) return { moment: shown, remark: null, sentences: [traffic], repetitions };
+  repetitions.delete(end.moment);
+  const sentences = [traffic, `Step #${end.moment.event.n} ${end.remark}.`];
+  return { ...end, sentences, repetitions };
+}
+
+/** The running leader of the highest term. */
+function leaderAfter(moments: readonly ServiceMoment[]): string | undefined {
+  const servers = serversAt(moments, moments.length).filter(({ state }) => state !== null);
+  const term = Math.max(...servers.map(({ log }) => log.currentTerm));
+  return servers.find(({ log }) => log.role === 'leader' && log.currentTerm === term)?.id;
+}
+
+/** Follows one retry from the leader on, through the packets and entries that it causes, to its last step. */
+function deadEndOf(
+  calm: readonly ServiceMoment[],
+  client: string,
+  leader: string | undefined,
+  repetitions: ReadonlySet<ServiceMoment>,
+): { readonly moment: ServiceMoment; readonly remark: string } | null {
+  if (leader === undefined) return null;
+  const [name, leaderName] = [nameOf(client), `the leader ${nameOf(leader)}`];
+  const arrivals = calm.filter(
+    ({ node, event }) => node === leader && packetOf(event)?.from === client,
+  );
+  if (arrivals.length === 0) {
+    const moment = calm.findLast(
+      (one) => one.node === client && isTimeout(one.event) && !repetitions.has(one),
+    );
+    if (moment === undefined) return null;
+    return {
+      moment,
+      remark: `is one of ${name}'s timeouts, but its retries do not reach ${leaderName}`,
+    };
+  }
+  // The end of the run may cut the last retry short.
+  const start = arrivals.at(-2);
+  if (start === undefined) return null;
+  const caused = new Map<number | undefined, ServiceMoment>([[start.event.n, start]]);
+  for (const moment of calm) if (caused.has(moment.origin)) caused.set(moment.event.n, moment);
+  const answer = [...caused.values()].findLast(({ node }) => node === client);
+  if (answer !== undefined)
+    return {
+      moment: answer,
+      remark: `gave ${name} the answer to a retry, and the call stayed open`,
+    };
+  const moment = [...caused.values()].findLast(({ node }) => node === leader) ?? start;
+  return {
+    moment,
+    remark: `was the last step of ${leaderName} for a retry, and ${name} got no answer to it`,
+  };
 }
 
 function isTimeout(event: ServiceMoment['event']): boolean {

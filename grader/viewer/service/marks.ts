@@ -3,6 +3,7 @@
 import { shortened } from '../../run/shortened.ts';
 import { operationText, valueText } from '../../service/report/call-words.ts';
 import type { RecordedCall } from '../../service/report/calls.ts';
+import type { ReplyCause } from '../../service/report/cause.ts';
 import { possibleText } from '../../service/report/impossible-reply.ts';
 import { wordsOf } from '../../service/report/moment-words.ts';
 import { lastIndexOf, packetOf, type ServiceMoment } from '../../service/report/moments.ts';
@@ -80,6 +81,14 @@ export interface BarRemark {
   readonly text: string;
 }
 
+const SUSPICIONS: Readonly<Record<ReplyCause['kind'], string>> = {
+  confused: 'its reply?',
+  lost: 'lost?',
+  repeated: 'ran twice?',
+  misreported: 'wrong reply?',
+  stale: 'missed?',
+};
+
 /** The remark above the failed call, and above the calls that would explain its reply. */
 export function remarkOn(call: RecordedCall, { failed }: ServiceFilm): BarRemark | null {
   if (failed === null) return null;
@@ -90,7 +99,6 @@ export function remarkOn(call: RecordedCall, { failed }: ServiceFilm): BarRemark
       : 'never returns';
     return { kind: 'failed', text };
   }
-  if (call === explanation?.missed) return { kind: 'suspect', text: 'missed?' };
-  if (call === explanation?.repeated) return { kind: 'suspect', text: 'ran twice?' };
-  return call === explanation?.confused ? { kind: 'suspect', text: 'its reply?' } : null;
+  const cause = explanation?.cause;
+  return call === cause?.call ? { kind: 'suspect', text: SUSPICIONS[cause.kind] } : null;
 }

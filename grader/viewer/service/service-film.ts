@@ -33,7 +33,7 @@ export interface ServiceCut {
 
 export function serviceFilmOf({ run, events, ended }: ServiceRecording): ServiceFilm {
   const [moments, calls] = [momentsIn(events), callsIn(events)];
-  const failed = failedCallOf(calls, ended);
+  const failed = failedCallOf(moments, calls, ended);
   const stall = failed?.explanation === null ? stallIn(moments, failed.call) : null;
   const fault = ended.verdict === 'passed' ? undefined : (stall?.moment ?? moments.at(-1));
   return { ended, moments, servers: run.servers, calls, failed, stall, fault };

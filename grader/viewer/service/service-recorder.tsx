@@ -27,7 +27,7 @@ const KEYS = [
 const SIGNS = [
   ['box', 'a call, from its start to its return; dashed if it has no reply'],
   ['red box', 'the call whose reply is impossible, or never comes'],
-  ['yellow box', 'a call that would explain this reply if it was missed or ran twice'],
+  ['yellow box', 'the call that probably explains this reply'],
   ['filled dot', 'a step of your client or service'],
   ['hollow dot', 'a step of the log'],
   ['arrow', 'a packet; it ends in ✕ if it is lost, and is dashed if it has arrived before'],

@@ -1,0 +1,80 @@
+/** The steps of lab 3 catch the mistakes that they warn of, and the reports lead to them. */
+import { expect, it } from 'vitest';
+import { allLabs } from '../../labs/optional.ts';
+import { asDescribed } from '../grade/jobs.ts';
+import { loadService } from '../grade/sandbox/load-service.ts';
+import { describeService } from '../grade/worker/describe-service.ts';
+import { playServiceRun, serviceScenarioIn } from '../grade/worker/play-service.ts';
+import { gradeScenario } from '../run/points.ts';
+import { failureText } from '../run/report/failure-text.ts';
+import { codeOf } from './mutation-test.ts';
+import { testedServices } from './services.ts';
+
+async function runOf(id: string, scenario: string) {
+  const tested = testedServices.find((one) => one.id === id);
+  if (tested === undefined) throw new Error(`there is no service ${id}`);
+  const subject = loadService(await codeOf(tested));
+  return { subject, scenario: serviceScenarioIn(allLabs, scenario), seed: 1 };
+}
+
+async function reportOn(id: string, scenario: string): Promise<string> {
+  const choice = await runOf(id, scenario);
+  const result = playServiceRun(choice, false);
+  const described = describeService(choice, { traceUpTo: 0, alive() {} });
+  const { code, steps } = described;
+  const run = asDescribed(result, described);
+  const grade = gradeScenario(choice.scenario, [result]);
+  return failureText({ scenario: grade, run, code, steps, replay: '' })
+    .join(' ')
+    .replace(/\s+/g, ' ');
+}
+
+it.each([
+  ['checks-only-on-arrival', '3A.8', 'wrong'],
+  ['accepts-a-late-reply', '3A.8', 'wrong'],
+  ['repeated-cas-says-true', '3A.10', 'wrong'],
+  ['no-op-takes-no-snapshot', '3C.1', 'wrong'],
+  ['takes-an-old-registration', '3C.11', 'no progress'],
+  ['waiter-outlives-its-entry', '3C.16', 'wrong'],
+  ['cleans-up-late', '3C.16', 'passed'],
+  ['trusts-a-lease', '3D.6', 'wrong'],
+])('%s in %s: %s', async (id, scenario, verdict) => {
+  expect(playServiceRun(await runOf(id, scenario), false).verdict).toBe(verdict);
+});
+
+it.each([
+  [
+    'replies-when-accepted',
+    '3B.6',
+    /(#\d+) made the reply to c1's put.* at service.server.ts:\d+.* \1: .*Step \1 answers/,
+  ],
+  [
+    'replies-to-the-index',
+    '3B.8',
+    /(#\d+) made the reply .* Step \1 makes this reply while it handles another call/,
+  ],
+  [
+    'saved-null-is-no-output',
+    '3A.9',
+    /(#\d+) set `replicated` at service.sessions.ts:\d+.* and \1 both apply c1's put/,
+  ],
+  [
+    'accepts-a-late-reply',
+    '3A.12',
+    /made its `return` at service.client.ts.* before the call began/,
+  ],
+  [
+    'duplicate-gets-no-reply',
+    '3A.8',
+    /(#\d+) was the last step of the leader .* service.\w+.ts:\d+.* \1: /,
+  ],
+  ['snapshot-without-sessions', '3C.4', /of virtual time. This report shows a shorter run/],
+])('the report on %s in %s names the step behind the failure', async (id, scenario, text) => {
+  expect(await reportOn(id, scenario)).toMatch(text);
+});
+
+it('a report does not guess that a call ran twice if the log has it once', async () => {
+  const report = await reportOn('missing-value-is-undefined', '3A.2');
+  expect(report).toContain('returned false, but it must return true.');
+  expect(report).not.toContain('twice');
+});

@@ -1,0 +1,193 @@
+/**
+ * The likely cause of an impossible reply.
+ *
+ * A cause needs two supports. Steps of the run show that it happened, and the calls are linearizable once it is taken
+ * into account. Without both, the report does not guess.
+ */
+import type { Json } from '../../../skeleton/contract/index.ts';
+import { sameJson } from '../../trace/json.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { storeModel } from '../model.ts';
+import { type ClientCall, callText, valueText } from './call-words.ts';
+import {
+  type CallExecution,
+  copiesIn,
+  executionsOf,
+  isProposed,
+  mayBeExecuted,
+} from './executions.ts';
+import { hasOrder, returnOf } from './impossible-reply.ts';
+import { type ServiceMoment, senderOf } from './moments.ts';
+
+/** The number of latest calls that are tried for each cause. */
+const SUSPECTS_MAX = 16;
+
+export interface ReplyCause {
+  readonly kind: 'confused' | 'lost' | 'repeated' | 'misreported' | 'stale';
+  /** The call that explains the impossible reply. */
+  readonly call: ClientCall;
+  /** The steps that show the cause. */
+  readonly moments: readonly ServiceMoment[];
+  /** Sentences that name these steps. */
+  readonly text: string;
+}
+
+interface ReplyEvidence {
+  readonly moments: readonly ServiceMoment[];
+  readonly calls: readonly ClientCall[];
+  /** The call with the impossible reply, and the other calls on its key. */
+  readonly last: ClientCall;
+  readonly others: readonly ClientCall[];
+  /** The executions of the writes on that key. */
+  readonly executions: readonly CallExecution[];
+}
+
+/** @param calls - All calls of the run. They are linearizable without the reply of `last`, which is one of them. */
+export function causeOf(
+  last: ClientCall,
+  calls: readonly ClientCall[],
+  moments: readonly ServiceMoment[],
+): ReplyCause | null {
+  const onKey = calls.filter(({ input }) => input.key === last.input.key);
+  const others = onKey.filter((call) => call !== last);
+  const run = {
+    moments,
+    calls,
+    last,
+    others,
+    executions: executionsOf(onKey.filter(isWrite), moments),
+  };
+  return confused(run) ?? lost(run) ?? repeated(run) ?? misreported(run) ?? stale(run);
+}
+
+/**
+ * The step of a server that sent the packet on which the call returned. A packet from before the call cannot answer it,
+ * so the result is then the client's step that took it.
+ */
+export function replyStepOf(
+  call: ClientCall,
+  moments: readonly ServiceMoment[],
+): ServiceMoment | undefined {
+  const returned = moments.find(({ event }) => event.n === call.answer?.at);
+  const sentAt = returned && senderOf(returned.event);
+  return moments.find(({ event }) => event.n === sentAt && event.n > call.calledAt) ?? returned;
+}
+
+/** The reply is older than its call, or was made for an entry or a packet with another call's operation. */
+function confused({ moments, calls, last }: ReplyEvidence): ReplyCause | null {
+  const returned = moments.find(({ event }) => event.n === last.answer?.at);
+  const moment = moments.find(({ event }) => event.n === returned?.origin);
+  if (moment?.event.kind !== 'service') return null;
+  const { n, input } = moment.event;
+  const isOld = n < last.calledAt;
+  if (!isOld && (copiesIn(input, last.input) > 0 || !isProposed(last, moments))) return null;
+  const call = calls.findLast(
+    (one) =>
+      one.calledAt < n && (isOld ? one.client === last.client : copiesIn(input, one.input) > 0),
+  );
+  if (call === undefined) return null;
+  const text = isOld
+    ? `Step #${n} sent this reply before the call began. The last call was then ${callText(call)}.`
+    : `Step #${n} makes this reply while it handles another call: ${callText(call)}.`;
+  return { kind: 'confused', call, moments: [moment], text };
+}
+
+/** A write returned, although no entry had executed it. */
+function lost({ moments, calls, last, others, executions }: ReplyEvidence): ReplyCause | null {
+  const writes = [...others, last].filter(isWrite);
+  const isLegible = calls
+    .filter(isWrite)
+    .slice(-SUSPECTS_MAX)
+    .some((call) => isProposed(call, moments));
+  const isExecuted = (call: ClientCall): boolean =>
+    isLegible
+      ? executions.some(
+          (one) =>
+            one.call === call &&
+            one.moment.event.n < returnOf(call) &&
+            (one.hasEffect || call.answer?.output === false),
+        )
+      : mayBeExecuted(call, calls, moments);
+  const call = writes
+    .filter(({ answer }) => answer !== null)
+    .slice(-SUSPECTS_MAX)
+    .find(
+      (one) => !isExecuted(one) && hasOrder([...others, last].filter((other) => other !== one)),
+    );
+  const moment = call && replyStepOf(call, moments);
+  if (call === undefined || moment === undefined) return null;
+  const text = `Step #${moment.event.n} answers ${callText(call)}, but no entry has executed that write.`;
+  return { kind: 'lost', call, moments: [moment], text };
+}
+
+/** A second copy of a write changed the replicated state. */
+function repeated({ last, others, executions }: ReplyEvidence): ReplyCause | null {
+  const pairs = executions.flatMap((second) => {
+    const first = executions.find(({ call }) => call === second.call);
+    return first !== undefined && first !== second && second.hasEffect ? [{ first, second }] : [];
+  });
+  const pair = pairs.slice(-SUSPECTS_MAX).findLast(({ second: { call } }) => {
+    const again = { ...call, answer: null };
+    return hasOrder([...others, last, again]);
+  });
+  if (pair === undefined) return null;
+  const { call } = pair.second;
+  const moments = [...new Set([pair.first.moment, pair.second.moment])];
+  const [one, other] = moments.map(({ event }) => `#${event.n}`);
+  const steps =
+    other === undefined
+      ? `Step ${one} applies two copies of`
+      : `Steps ${one} and ${other} both apply`;
+  const text = `${steps} ${callText(call)}. The reply fits a store that ran it twice.`;
+  return { kind: 'repeated', call, moments, text };
+}
+
+/** An earlier write returned another output than it has at its place in the log. */
+function misreported({ moments, last, others, executions }: ReplyEvidence): ReplyCause | null {
+  let value: Json = storeModel.init;
+  const done = new Set<ClientCall>();
+  for (const { call, moment: applied, hasEffect } of executions) {
+    if (done.has(call) || (!hasEffect && call.answer === null)) continue;
+    done.add(call);
+    const { state, output } = storeModel.step(value, call.input);
+    value = state;
+    if (call.answer === null || sameJson(output, call.answer.output)) continue;
+    const corrected = { ...call, answer: { ...call.answer, output } };
+    const moment = replyStepOf(call, moments);
+    if (call === last || moment === undefined) return null;
+    if (!hasOrder([...others.filter((one) => one !== call), corrected, last])) return null;
+    const answer = `Step #${moment.event.n} answers ${callText(call)} with ${valueText(call.answer.output)}.`;
+    const text = `${answer} At its place in the log (#${applied.event.n}), its output is ${valueText(output)}.`;
+    return { kind: 'misreported', call, moments: [applied, moment], text };
+  }
+  return null;
+}
+
+/** The server that replied had not applied as much as an earlier call has seen. */
+function stale({ moments, last, others, executions }: ReplyEvidence): ReplyCause | null {
+  const moment = replyStepOf(last, moments);
+  if (moment?.event.kind !== 'service') return null;
+  const { n, node, state } = moment.event;
+  const indexOf = (call: ClientCall): number => {
+    const replied = replyStepOf(call, moments)?.event;
+    const seen = replied?.kind === 'service' ? replied.state.lastApplied : 0;
+    return executions.find((one) => one.call === call)?.index ?? seen;
+  };
+  const call = others
+    .filter((one) => returnOf(one) < last.calledAt)
+    .sort((one, other) => returnOf(other) - returnOf(one))
+    .slice(0, SUSPECTS_MAX)
+    .find(
+      (one) =>
+        indexOf(one) > state.lastApplied &&
+        hasOrder([...others, { ...last, calledAt: returnOf(one) }]),
+    );
+  if (call === undefined) return null;
+  const behind = `In step #${n}, ${nameOf(node)} replies with lastApplied ${state.lastApplied}.`;
+  const text = `${behind} It misses ${callText(call)} at index ${indexOf(call)}, which returned before this call began.`;
+  return { kind: 'stale', call, moments: [moment], text };
+}
+
+function isWrite({ input }: ClientCall): boolean {
+  return input.type !== 'get';
+}
