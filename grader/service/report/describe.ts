@@ -4,6 +4,7 @@ import { aligned, SERVERS_HEADING } from '../../run/report/server-table.ts';
 import { joinShort, wrap } from '../../run/report/story.ts';
 import { wrapText } from '../../run/report/terminal.ts';
 import { counted } from '../../run/report/words.ts';
+import { sameJson } from '../../trace/json.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { ServiceRecording } from '../event.ts';
 import {
@@ -41,7 +42,12 @@ export function describeServiceRun(
   const failed = failedCallOf(all, calls, ended);
   const stall = failed?.explanation === null ? stallIn(all, failed.call) : null;
   const cause = failed?.explanation?.cause;
-  const named = [stall?.moment, failed && replyStepOf(failed.call, all), ...(cause?.moments ?? [])];
+  const named = [
+    stall?.moment,
+    failed && replyStepOf(failed.call, all),
+    ...(cause?.moments ?? []),
+    sourceOfRestore(all),
+  ];
   const steps = all.filter(({ isQuiet, event }) => !isQuiet || output.has(event.n));
   const news = steps.filter((moment) => !stall?.repetitions.has(moment));
   const latest = news.slice(-SHOWN[name === undefined ? 'last' : 'shortest']);
@@ -76,6 +82,20 @@ export function describeServiceRun(
     ...(failed === null ? [] : lanesOf(calls, failed)),
     ...serverTable(serversAt(all, all.length)),
   ];
+}
+
+/** If a run ends in `restore`, the step that took the snapshot. The mistake can be in either. */
+function sourceOfRestore(all: readonly ServiceMoment[]): ServiceMoment | undefined {
+  const last = all.at(-1)?.event;
+  if (last === undefined || !('input' in last) || last.input.type !== 'restore') return undefined;
+  const { index, data } = last.input;
+  return all.find(
+    ({ event }) =>
+      event.kind === 'service' &&
+      event.effects.some(
+        (one) => one.type === 'snapshot' && one.index === index && sameJson(one.data, data),
+      ),
+  );
 }
 
 /** Breaks a sentence as `wrap` breaks a step, but at any space. */
