@@ -243,7 +243,7 @@ describe('an unreached set-up', () => {
     const scenario = scenarioOf((world) => world.reach('somebody leads', () => world.leader()));
     expect(playOn(subjectOf(chatter), scenario)).toMatchObject({
       verdict: 'no progress',
-      text: '10 tries never reached "somebody leads", which this scenario needs',
+      text: 'expected that somebody leads, but it happened in none of 10 tries',
       tries: 10,
     });
   });
@@ -254,7 +254,7 @@ describe('a milestone', () => {
     const result = playOn(subjectOf(chatter), { ...quiet, sometimes: ['elected', 'committed'] });
     expect(result).toMatchObject({
       verdict: 'no progress',
-      text: '10 tries never reached "some server becomes leader and a leader commits", which this scenario needs',
+      text: 'expected that some server becomes leader and a leader commits, but it happened in none of 10 tries',
     });
   });
 
@@ -274,7 +274,7 @@ describe('a milestone', () => {
     expect(playOn(subjectOf(chatter), rough)).toMatchObject({ verdict: 'passed', tries: 1 });
     const calm = { ...rough, setup: () => ({ servers: ['s1', 's2'] }) };
     expect(playOn(subjectOf(chatter), calm).text).toBe(
-      '10 tries never reached "the network loses a message and the network duplicates a message", which this scenario needs',
+      'expected that the network loses a message and the network duplicates a message, but it happened in none of 10 tries',
     );
   });
 });

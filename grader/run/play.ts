@@ -37,7 +37,7 @@ export function play(options: PlayOptions): RunResult {
     const missed = run.play();
     if (missed === null) return run.result();
     if (attempt === TRIES) {
-      const text = `${TRIES} tries never reached "${missed}", which this scenario needs`;
+      const text = `expected that ${missed}, but it happened in none of ${TRIES} tries`;
       return run.result(new RunEnded('no progress', text));
     }
   }

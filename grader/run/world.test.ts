@@ -277,7 +277,7 @@ describe('proposals', () => {
     const setup = () => ({ servers: ['s1'], service: { machine } });
     expect(chat((world) => world.takeSnapshot('s1', 7), { setup })).toMatchObject({
       verdict: 'no progress',
-      text: '10 tries never reached "the state machine of s1 reaches index 7", which this scenario needs',
+      text: 'expected that the state machine of s1 reaches index 7, but it happened in none of 10 tries',
     });
   });
 

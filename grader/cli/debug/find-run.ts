@@ -46,7 +46,7 @@ export function debuggedRaft(
     title,
     ended,
     calls: raftCalls(found),
-    failing: hasFailed ? (suspectOf(events, ended)?.event ?? steps.at(-1))?.n : undefined,
+    failing: hasFailed ? (suspectOf(found, ended)?.event ?? steps.at(-1))?.n : undefined,
     divergence: divergence && { n: divergence.event.n, seen: divergence.seen },
     describe(n) {
       const event = steps.find((step) => step.n === n);

@@ -29,8 +29,8 @@ export function explanation(
 }
 
 /**
- * Like {@link explanation}, for a run that has failed. Any step that the specification does not have may be the cause,
- * so none is called harmless.
+ * Like {@link explanation}, for a run that has failed. A step that the specification does not have is called neither
+ * harmless nor the cause, because right Rafts have such steps too.
  */
 export function failureExplanation(
   findings: TraceFindings,
@@ -42,7 +42,7 @@ export function failureExplanation(
   const why = broken === null ? null : unspecified(broken);
   const reasons = isStalled ? [STALLED] : why === null ? [] : [why];
   if (last === null || isStalled) {
-    const heading = 'These steps differ from the specification, and may be the cause:';
+    const heading = 'These steps differ from the specification:';
     return [allowedText(steps), ...reasons, ...beyondLines(heading, beyond)];
   }
   const earlier = new Map([...beyond].filter(([, { first }]) => first < last.event.n));

@@ -73,7 +73,7 @@ Cause: s3 treats this as true, but it is false:
     );
     expect(told(false)).not.toMatch(/not wrong|forbids none/);
     expect(told(true)).toContain('So it allows a run without progress.');
-    expect(told(true)).toContain('may be the cause:\n  it ignores its input');
+    expect(told(true)).toContain('differ from the specification:\n  it ignores its input');
     expect(told(true)).not.toContain('not wrong');
   });
 });

@@ -71,17 +71,17 @@ describe('the lines of a report', () => {
 
   it('name the step that ignores an input, and the one that loses a timer', async () => {
     const ignored = await codeOf('typo', '2A.7');
-    expect(ignored[0]).toMatch(
-      /^Step #\d+ ignored a granted vote, as did all \d+ steps that got one\.$/,
-    );
-    expect(ignored[1]).toBe('It returned at election.ts:45.');
+    expect(ignored[0]).toMatch(/^Step #\d+ on \w+ had 2 of 2 votes, but did not become leader\.$/);
+    expect(ignored[1]).toBe('It kept `role` after the condition at election.ts:45.');
     expect((await codeOf('notimer', '2A.24'))[1]).toBe(
       'It made its `cancelTimer` at term.ts:8 (checkTerm).',
     );
   });
 
-  it('are missing if no step of a stalled run stands out', async () => {
-    expect(await codeOf('slice', '2B.42')).toEqual([]);
+  it('name the function that leaves entries out', async () => {
+    expect((await codeOf('slice', '2B.42'))[1]).toBe(
+      'It made its AppendEntriesRequest at replication.ts:12 (sendTo).',
+    );
   });
 
   /** The scenario that `lab` reports. A Raft that does not load needs none. */

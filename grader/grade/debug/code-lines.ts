@@ -24,7 +24,7 @@ export function codeLines(
 ): readonly string[] {
   const { events, ended } = recorded;
   if (!isLoaded(subject) || !ended || !EXPLAINED_VERDICTS.includes(ended.verdict)) return [];
-  const suspect = suspectOf(events, ended);
+  const suspect = suspectOf(recorded, ended);
   const last = suspect?.event ?? events.findLast(isHandlerEvent);
   if (last === undefined) return [];
   const calls = raftCalls(recorded, ({ server, n }) => server === last.server && n <= last.n);
@@ -54,10 +54,10 @@ export function raftCalls(
     });
 }
 
-function told({ event, path, remark }: SuspectStep): StepToExplain {
+function told({ event, path, ...others }: SuspectStep): StepToExplain {
   const made = event.kind === 'step' && path?.[0] === 'effects' && event.effects[Number(path[1])];
   const effect = made
     ? `its ${made.type === 'send' ? kindOfEffect(made) : `\`${made.type}\``}`
     : undefined;
-  return { n: event.n, handler: handlerOf(event.input), path, effect, remark };
+  return { n: event.n, handler: handlerOf(event.input), path, effect, ...others };
 }

@@ -35,21 +35,26 @@ export function originOf(hits: readonly ProbeHit[], path: StepPath): ValueOrigin
 }
 
 /** Reads a field without calling a getter. */
-function fieldOf(owner: unknown, key: string): unknown {
+export function fieldOf(owner: unknown, key: string): unknown {
   if (typeof owner !== 'object' || owner === null) return undefined;
   return Object.getOwnPropertyDescriptor(owner, key)?.value;
 }
 
-/** The first hit that gave this value to a field of this name. `log: state.log` only copies. */
+/** The first hit that gave this value to a field of this name. */
 function firstSetting(hits: readonly ProbeHit[], name: string, wanted: unknown): number {
   return hits.findIndex(({ site: { use, node }, value }) => {
-    const isCopy = node.type === 'MemberExpression' && isNamed(node.property, name);
-    return use.kind === 'field' && use.name === name && Object.is(value, wanted) && !isCopy;
+    const isField = use.kind === 'field' && use.name === name;
+    return isField && Object.is(value, wanted) && !isCopy(node, name);
   });
 }
 
+/** True for the value in `log: state.log`. */
+export function isCopy(node: AnyNode, name: string): boolean {
+  return node.type === 'MemberExpression' && isNamed(node.property, name);
+}
+
 /** The hit that set a field in the literal that made this object. */
-function settingIn(hits: readonly ProbeHit[], owner: unknown, name: string): number {
+export function settingIn(hits: readonly ProbeHit[], owner: unknown, name: string): number {
   const made = hits.findIndex(({ value }) => value === owner);
   const literal = hits[made]?.site.node;
   return lastBefore(hits, made, ({ site: { use }, value }) => {
@@ -100,7 +105,7 @@ function previous(hits: readonly ProbeHit[], at: number): number {
 }
 
 /** True if a site gives a value to the variable or parameter that `reader` reads. */
-function binds({ use, within }: ProbeSite, name: string, reader: ProbeSite): boolean {
+export function binds({ use, within }: ProbeSite, name: string, reader: ProbeSite): boolean {
   if (use.kind === 'variable') return use.name === name && within?.node === reader.within?.node;
   if (use.kind !== 'argument' || use.callee !== reader.within?.id.name) return false;
   return isNamed(reader.within.node.params[use.position], name);
@@ -119,7 +124,7 @@ function isNamed(node: AnyNode | undefined, name: string): boolean {
   return node?.type === 'Identifier' && node.name === name;
 }
 
-function lastBefore(
+export function lastBefore(
   hits: readonly ProbeHit[],
   end: number,
   test: (hit: ProbeHit) => boolean,

@@ -10,7 +10,9 @@ import type { CodePlace, ParsedBundle } from './program.ts';
 
 /** The use that the code makes of a value. */
 export type ValueUse =
-  | { readonly kind: 'statement' | 'return' | 'branch' | 'element' }
+  | { readonly kind: 'statement' | 'return' | 'branch' | 'element' | 'operand' }
+  /** The condition of `owner`, an `if` or a `?:`. */
+  | { readonly kind: 'test'; readonly owner: Node }
   | { readonly kind: 'variable'; readonly name: string }
   /** `owner` is the object literal; `null` for an assignment. */
   | { readonly kind: 'field'; readonly name: string; readonly owner: Node | null }
@@ -139,8 +141,16 @@ function innerValues(node: AnyNode): readonly ProbedChild[] {
       return node.argument ? [[node.argument, { kind: 'return' }]] : [];
     case 'ArrowFunctionExpression':
       return node.expression ? [[node.body, { kind: 'return' }]] : [];
+    case 'IfStatement':
+      return [[node.test, { kind: 'test', owner: node }]];
     case 'ConditionalExpression':
-      return [node.consequent, node.alternate].map((one) => [one, { kind: 'branch' }]);
+      return [
+        [node.test, { kind: 'test', owner: node }],
+        [node.consequent, { kind: 'branch' }],
+        [node.alternate, { kind: 'branch' }],
+      ];
+    case 'LogicalExpression':
+      return [node.left, node.right].map((one) => [one, { kind: 'operand' }]);
     case 'ArrayExpression':
       return node.elements.flatMap((one): ProbedChild[] =>
         one ? [[one, { kind: 'element' }]] : [],

@@ -1,6 +1,6 @@
 /** Names the lines of the student's code behind a step. Each sentence says what the code did, not that it is wrong. */
-import { full } from 'acorn-walk';
 import type { LoadedCode } from '../sandbox/load.ts';
+import { type CodeDecision, choiceOf, keeperOf, mentions, returnOf } from './decision.ts';
 import { originOf, type StepPath } from './origin.ts';
 import { ProbedCode, type ProbeHit } from './probed-code.ts';
 import type { ModuleVariable, ProbeSite } from './probes.ts';
@@ -27,6 +27,8 @@ export interface StepToExplain {
   readonly effect?: string | undefined;
   /** The oddity of the step, if the verdict does not name it. Completes "Step #7 …". */
   readonly remark?: string | undefined;
+  /** True if the step has left something undone. The lines then name the conditions behind that. */
+  readonly isOmission?: boolean | undefined;
 }
 
 interface NodeHistory<Handlers> {
@@ -77,11 +79,7 @@ function outsideLines(code: ProbedCode, { n, hits, changed }: OutsideState): rea
 }
 
 function reads({ node }: ProbeSite, { id }: ModuleVariable): boolean {
-  let isFound = false;
-  full(node, (inner) => {
-    isFound ||= inner.type === 'Identifier' && inner.name === id.name;
-  });
-  return isFound;
+  return mentions(node, [id.name]);
 }
 
 function stepLines(
@@ -110,10 +108,10 @@ function originLines(
 ): readonly string[] {
   const { handler, path, remark, effect } = suspect;
   const text = (site: ProbeSite): string => siteText(code, site, handler);
-  const origin = path === null ? null : originOf(hits, path);
+  const isChoice = suspect.isOmission === true && path?.[0] === 'effects';
+  const origin = path === null || isChoice ? null : originOf(hits, path);
   if (path === null || origin === null) {
-    const end = hits.findLast(({ site }) => site.use.kind === 'return');
-    return remark === undefined || end === undefined ? [] : [`returned at ${text(end.site)}.`];
+    return remark === undefined ? [] : decisionLines(code, suspect, hits);
   }
   // The nearest source, and the last one, which computed the value.
   const sources = origin.sources.filter((_, at, all) => at === 0 || at === all.length - 1);
@@ -124,6 +122,30 @@ function originLines(
     `${deed} at ${text(origin.made)}.`,
     ...(sources.length === 0 ? [] : [`${value} comes from ${sources.map(text).join(' and ')}.`]),
   ];
+}
+
+/** Names the place at which a step left something undone, and the places that this depends on. */
+function decisionLines(
+  code: ProbedCode,
+  { handler, path, effect, isOmission }: StepToExplain,
+  hits: readonly ProbeHit[],
+): readonly string[] {
+  const text = (site: ProbeSite): string => siteText(code, site, handler);
+  const lines = (deed: string, decision: CodeDecision | null): readonly string[] | null => {
+    if (decision === null) return null;
+    const reasons = decision.reasons.map(text).join(' and ');
+    const first = `${deed} at ${text(decision.site)}.`;
+    return reasons === '' ? [first] : [first, `That depends on ${reasons}.`];
+  };
+  const [part, field = ''] = (isOmission && path) || [];
+  const chosen = path && part === 'effects' ? choiceOf(hits, path) : null;
+  const kept = part === 'state' ? keeperOf(hits, code.sites, field) : null;
+  return (
+    lines(`made ${effect}`, chosen) ??
+    lines(`kept \`${field}\` after the condition`, kept) ??
+    lines('returned', returnOf(hits, isOmission === true && path === null)) ??
+    []
+  );
 }
 
 /** `log.ts:6 (entryAt)`. The report has already named the handler. */

@@ -2,15 +2,17 @@
 
 import type { Effect } from '../../../skeleton/contract/index.ts';
 import { wholeRuleOf } from '../../checkers/index.ts';
-import { sleepers } from '../../run/report/timers.ts';
-import type { RunEnding, StepEvent, TraceEvent } from '../../trace/event.ts';
+import type { RunEvents } from '../../run/report/timers.ts';
+import { firstLapse, type Lapse } from '../../run/stall/lapses.ts';
+import type { RunEnding, StepEvent } from '../../trace/event.ts';
 import { sameJson } from '../../trace/json.ts';
 import { diskAfter, emptyDisk } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
 import type { StepPath } from './origin.ts';
 import { type HandlerEvent, isHandlerEvent } from './repeat-step.ts';
 import type { StepToExplain } from './step-lines.ts';
 
-export interface SuspectStep extends Pick<StepToExplain, 'path' | 'remark'> {
+export interface SuspectStep extends Pick<StepToExplain, 'path' | 'remark' | 'isOmission'> {
   readonly event: HandlerEvent;
 }
 
@@ -53,10 +55,11 @@ export const PARTS: Readonly<Record<string, readonly string[]>> = {
   'up-to-date-votes': VOTE,
 };
 
-/** Returns `null` if no step stands out, as in most runs without progress. */
-export function suspectOf(events: readonly TraceEvent[], ended: RunEnding): SuspectStep | null {
+/** Returns `null` if no step stands out. */
+export function suspectOf(recording: RunEvents, ended: RunEnding): SuspectStep | null {
+  if (ended.verdict === 'no progress') return lapseIn(recording);
+  const { events } = recording;
   const steps = events.filter((event) => event.kind === 'step');
-  if (ended.verdict === 'no progress') return sleeperIn(events) ?? ignoredIn(steps);
   const event = events.findLast(isHandlerEvent);
   if (event === undefined || !['wrong', 'crashed'].includes(ended.verdict)) return null;
   if (event.kind === 'fault') return { event, path: invalidPartIn(ended.text) };
@@ -133,48 +136,20 @@ function unpersistedIn(all: readonly StepEvent[], last: StepEvent): SuspectStep 
   return { event: last, path: sent < 0 ? null : ['effects', `${sent}`] };
 }
 
-function sleeperIn(events: readonly TraceEvent[]): SuspectStep | null {
-  const event = sleepers(events)[0]?.since;
-  if (event === undefined) return null;
-  const remark = 'left its server without the timer that it needs';
-  return { event, path: pathOf('cancelTimer.type', event), remark };
+function lapseIn(recording: RunEvents): SuspectStep | null {
+  const lapse = firstLapse(recording);
+  if (lapse === null) return null;
+  const { step: event, text } = lapse;
+  const remark = `on ${nameOf(event.server)} ${text}`;
+  const path = pathOfLapse(lapse);
+  // No condition is known to have cost a timer, or one message of several.
+  const isPartial = path === null && event.effects.some(({ type }) => type === 'send');
+  return { event, path, remark, isOmission: !lapse.isAsleep && !isPartial };
 }
 
-/** Inputs on which a server must act. */
-const URGENT: Readonly<Record<string, (step: StepEvent) => boolean>> = {
-  'a granted vote': ({ input, before }) =>
-    input.type === 'deliver' &&
-    input.message.type === 'RequestVoteResponse' &&
-    input.message.voteGranted &&
-    input.message.term === before?.currentTerm &&
-    before.role === 'candidate',
-  'a rejected AppendEntriesRequest': ({ input, before }) =>
-    input.type === 'deliver' &&
-    input.message.type === 'AppendEntriesResponse' &&
-    !input.message.success &&
-    input.message.term === before?.currentTerm &&
-    before.role === 'leader',
-  'a request': ({ input, before }) =>
-    input.type === 'deliver' &&
-    input.message.type.endsWith('Request') &&
-    input.message.term >= (before?.currentTerm ?? 0),
-};
-
-/** The last input of a kind that the servers have ignored each time. */
-function ignoredIn(steps: readonly StepEvent[]): SuspectStep | null {
-  for (const [what, isUrgent] of Object.entries(URGENT)) {
-    const urgent = steps.filter(isUrgent);
-    const event = urgent.at(-1);
-    if (event === undefined || !urgent.every(doesNothing)) continue;
-    return {
-      event,
-      path: null,
-      remark: `ignored ${what}${urgent.length === 1 ? '' : `, as did all ${urgent.length} steps that got one`}`,
-    };
-  }
-  return null;
-}
-
-function doesNothing({ before, state, effects }: StepEvent): boolean {
-  return effects.every(({ type }) => type === 'note') && sameJson(before, state);
+function pathOfLapse({ step, effect, field }: Lapse): StepPath | null {
+  if (effect === undefined) return field === undefined ? null : ['state', field];
+  const path = ['effects', `${step.effects.indexOf(effect)}`];
+  if (field === undefined) return path;
+  return [...path, ...(effect.type === 'send' ? ['message'] : []), field];
 }

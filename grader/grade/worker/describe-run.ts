@@ -50,7 +50,7 @@ export function describeFailedRun(
   const codeOf = (run: Recorded): readonly string[] =>
     isDebugged ? [] : shortLines(quietly(() => codeLines(judged.subject, run, alive)));
   if (shortest === null) {
-    const last = describeLastSteps(result.verdict, all, output);
+    const last = recording === null ? [] : describeLastSteps(result.verdict, recording, output);
     const code = recording === null ? [] : codeOf({ ...recording, ended: result });
     return { steps: shortLines([...last, ...serverTable(all)]), code, shorter: null };
   }
@@ -73,7 +73,7 @@ export function describeSchedule(
     playSchedule(schedule, { ...judged, properties: [listener, ...judged.properties] }),
   );
   if (ended === null) return { steps: [], events, ended };
-  const run = { steps: schedule.steps.length, events, untimed, ended };
+  const run = { steps: schedule.steps.length, run: schedule, events, untimed, ended };
   const shown = describeShortRun(name === undefined ? run : { ...run, name }, output);
   return { steps: [...shown, ...serverTable(events)], events, ended };
 }

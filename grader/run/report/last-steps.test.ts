@@ -5,6 +5,8 @@ import { appendEntries, freshState, step } from '../../trace/events.test-helper.
 import { describeLastSteps } from './last-steps.ts';
 import { describeEvent, lastSteps } from './story.ts';
 
+const run = { servers: ['n1', 'n2', 'n3'], initial: ['n1', 'n2', 'n3'] };
+
 describe('lastSteps', () => {
   const idle = (n: number, server: ServerId = 'n2'): TraceEvent =>
     step({
@@ -84,7 +86,10 @@ describe('a report without progress', () => {
       const servers = at % 10 === 3 ? ['n2', 'n1'] : ['n1', 'n2'];
       return servers.map((server, place) => vote(3 + 2 * at + place, server));
     });
-    const lines = describeLastSteps('no progress', [sleeps, crash, ...again.flat()]);
+    const lines = describeLastSteps('no progress', {
+      run,
+      events: [sleeps, crash, ...again.flat()],
+    });
     expect(`\n${lines.join('\n')}\n`).toMatchInlineSnapshot(`
       "
       Last steps:
@@ -108,7 +113,8 @@ describe('a report without progress', () => {
     const events = Array.from({ length: 9 }, (_, round) =>
       servers.map((server, at) => vote(round * 20 + at + 1, server)),
     );
-    const heads = describeLastSteps('no progress', events.flat()).filter(
+    const run = { servers, initial: [] };
+    const heads = describeLastSteps('no progress', { run, events: events.flat() }).filter(
       (line) => !/^ {4}/.test(line),
     );
     expect(heads).toEqual([
@@ -120,14 +126,14 @@ describe('a report without progress', () => {
 
   it('has no repeated steps if each of them is new', () => {
     const events = [vote(1, 'n1'), vote(2, 'n2'), vote(3, 'n1')];
-    expect(describeLastSteps('no progress', events).join()).not.toContain('The same');
+    expect(describeLastSteps('no progress', { run, events }).join()).not.toContain('The same');
   });
 });
 
 it('the output of a submission appears under its step', () => {
   const events = [step({ n: 1 }), step({ n: 2 })];
   const output = new Map([[2, ['votes: 2', ...Array.from({ length: 12 }, () => 'x')]]]);
-  const lines = describeLastSteps('wrong', events, output);
+  const lines = describeLastSteps('wrong', { run, events }, output);
   expect(lines.slice(4, 7)).toEqual([
     '      nothing changes',
     '      console: votes: 2',

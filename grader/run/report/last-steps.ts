@@ -2,14 +2,14 @@
  * The last steps of a failed run. In a stalled run, servers repeat the same few steps for seconds, so a report shows
  * the cycle only once.
  */
-import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { nameOf } from '../../trace/server-name.ts';
+import { firstLapse } from '../stall/lapses.ts';
 import type { Verdict } from '../verdict.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
 import { type Cycle, cycleAtEnd, newestOf, shapeOf, shapeOfAny } from './cycle.ts';
 import { describeEvent, isIdle, lastSteps } from './story.ts';
-import { sleepers } from './timers.ts';
+import { type RunEvents, sleepers } from './timers.ts';
 
 const STEPS_SHOWN = 12;
 /** The steps before the cycle, if the report has already shown the steps that caused it. */
@@ -20,14 +20,15 @@ const CYCLE_SHOWN = 8;
 /**
  * A heading and the last steps of a failed run.
  *
- * @param from - The number of events at the start that are not shown, except to say where a timer was lost.
+ * @param from - The number of events at the start that are not shown, except for the step that goes wrong.
  */
 export function describeLastSteps(
   verdict: Verdict,
-  events: readonly TraceEvent[],
+  recording: RunEvents,
   output: ConsoleLines = new Map(),
   from = 0,
 ): string[] {
+  const { events } = recording;
   if (events.length === 0) return [];
   const describe = (event: TraceEvent): readonly string[] => [
     ...describeEvent(event),
@@ -35,7 +36,7 @@ export function describeLastSteps(
   ];
   const lines =
     verdict === 'no progress'
-      ? withoutRepetitions(events, from, describe)
+      ? withoutRepetitions(recording, from, describe)
       : lastSteps(events.slice(from)).flatMap((event) =>
           event.kind === 'skipped' ? describeEvent(event) : describe(event),
         );
@@ -69,22 +70,24 @@ function stalledEnd(all: readonly TraceEvent[], from: number): StalledEnd {
   return { events, before, cycle, shown };
 }
 
-/** Describes the steps that led to the final cycle, one round of that cycle, and the servers that have no timer. */
+/** Describes the steps that led to the final cycle, one round of it, the servers without a timer, and the first lapse. */
 function withoutRepetitions(
-  all: readonly TraceEvent[],
+  recording: RunEvents,
   from: number,
   describe: Describe,
 ): readonly string[] {
-  const { events, before, cycle, shown } = stalledEnd(all, from);
+  const { events, before, cycle, shown } = stalledEnd(recording.events, from);
   const isShown = (event: TraceEvent): boolean => [...before, ...shown].includes(event);
+  const asleep = sleepers(recording);
+  const first = firstLapse(recording)?.step;
+  const isTold =
+    first === undefined || isShown(first) || asleep.some(({ since }) => since === first);
   return [
     ...before.flatMap(describe),
     ...(cycle === null ? [] : [cycleText(cycle, events)]),
     ...shown.flatMap(describe),
-    ...sleepers(all).flatMap(({ text, since }) => [
-      text,
-      ...(isShown(since) ? [] : describe(since)),
-    ]),
+    ...asleep.flatMap(({ text, since }) => [text, ...(isShown(since) ? [] : describe(since))]),
+    ...(isTold ? [] : ['The first step that goes wrong:', ...describe(first)]),
   ];
 }
 
@@ -96,23 +99,17 @@ export interface Stall {
 }
 
 /**
- * Picks the step to look at first, from those that {@link describeLastSteps} shows: the one that left a server without
- * its timer, or else the last one before the run repeats itself.
+ * Picks the step to look at first, from those that {@link describeLastSteps} shows: the first that goes wrong, or else
+ * the last one before the run repeats itself.
  *
- * @param members - The servers that need a timer.
  * @returns `null` if the run has no events.
  */
-export function stallOf(all: readonly TraceEvent[], members: readonly ServerId[]): Stall | null {
-  const [asleep] = sleepers(all)
-    .map(({ since }) => since)
-    .filter(({ server }) => members.includes(server))
-    .sort((one, other) => one.n - other.n);
-  if (asleep !== undefined) {
-    const timer = asleep.state.role === 'leader' ? 'timer' : 'election timer';
-    const text = `After this step, ${nameOf(asleep.server)} has no ${timer}, and never acts on its own again.`;
-    return { step: asleep, text };
+export function stallOf(recording: RunEvents): Stall | null {
+  const lapse = firstLapse(recording);
+  if (lapse !== null) {
+    return { step: lapse.step, text: `This step on ${nameOf(lapse.step.server)} ${lapse.text}.` };
   }
-  const { events, before, cycle, shown } = stalledEnd(all, 0);
+  const { events, before, cycle, shown } = stalledEnd(recording.events, 0);
   const step =
     before.findLast((event) => event.kind !== 'puppet' && !isIdle(event)) ??
     before.at(-1) ??

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { durability } from '../../checkers/index.ts';
-import { entry, step } from '../../trace/events.test-helper.ts';
+import { entry, servers, step } from '../../trace/events.test-helper.ts';
 import { RunEnded } from '../verdict.ts';
 import { describeShortRun } from './short-run.ts';
 
+const run = { servers, initial: servers };
 const log = [entry(1)];
 const events = [
   step({ n: 1, from: null, input: { type: 'restart' } }),
@@ -14,7 +15,7 @@ const events = [
 /** The lines of a report after the last step. */
 function endOf(text: string, rule = { id: 'a-rule', sentence: '', paper: '' }): readonly string[] {
   const ended = new RunEnded('wrong', text, { rule, since: 2 });
-  const lines = describeShortRun({ steps: 2, events, ended });
+  const lines = describeShortRun({ steps: 2, run, events, ended });
   return lines.slice(lines.findIndex((line) => line.startsWith('  wrong')));
 }
 
@@ -33,6 +34,6 @@ it('a report names no step twice', () => {
 
 it('a run that fails at the first start has no steps to count', () => {
   const ended = new RunEnded('crashed', 'restart threw an error');
-  const [heading] = describeShortRun({ steps: 0, events: events.slice(0, 1), ended });
+  const [heading] = describeShortRun({ steps: 0, run, events: events.slice(0, 1), ended });
   expect(heading).toBe('The shortest run that fails like this: only the start');
 });

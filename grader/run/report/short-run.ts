@@ -7,6 +7,7 @@ import { foldBursts } from './bursts.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
 import { describeLastSteps } from './last-steps.ts';
 import { describeUntimed, lastSteps, wrap } from './story.ts';
+import type { RunEvents } from './timers.ts';
 import { unpersisted } from './unpersisted.ts';
 import { counted } from './words.ts';
 
@@ -17,12 +18,11 @@ import { counted } from './words.ts';
 const EVENTS_SHOWN = 40;
 
 /** A run whose steps have no times. */
-export interface ShortRun {
+export interface ShortRun extends RunEvents {
   /** `The shortest run`, or another name for it. */
   readonly name?: string;
   /** The number of steps after the start of all servers. */
   readonly steps: number;
-  readonly events: readonly TraceEvent[];
   /** The number of events before time began to pass. By default, it never did. */
   readonly untimed?: number;
   readonly ended: RunEnded;
@@ -30,7 +30,7 @@ export interface ShortRun {
 
 /** A heading and the run from its first step. */
 export function describeShortRun(
-  { name = 'The shortest run', steps, events: all, untimed = all.length, ended }: ShortRun,
+  { name = 'The shortest run', steps, run, events: all, untimed = all.length, ended }: ShortRun,
   output: ConsoleLines = new Map(),
 ): string[] {
   const events = all.slice(0, untimed);
@@ -38,7 +38,9 @@ export function describeShortRun(
   const fails = ended.verdict === 'no progress' ? 'stalls' : 'fails like this';
   const what = ended.blame.rule === undefined ? fails : 'breaks this rule';
   const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
-  const [, ...healing] = isTimed ? describeLastSteps(ended.verdict, all, output, untimed) : [];
+  const [, ...healing] = isTimed
+    ? describeLastSteps(ended.verdict, { run, events: all }, output, untimed)
+    : [];
   const length = steps === 0 ? 'only the start' : counted(steps, 'step');
   return [
     `${name} that ${what}: ${length}`,

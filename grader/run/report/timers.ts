@@ -1,21 +1,33 @@
 /** The timers that are armed at the end of a run. */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
-import type { StepEvent, TraceEvent } from '../../trace/event.ts';
+import type { RunInfo, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { handlerOf } from '../../trace/handler.ts';
-import { lastIndex } from '../../trace/log.ts';
+import { entriesBetween, lastIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { Timers, willAct } from '../../trace/timers.ts';
+
+/** The longest election timeout that the handouts allow. */
+export const TIMEOUT_MAX_MS = 1_000;
+
+/** The events of a run, and the servers that it begins with. */
+export interface RunEvents {
+  readonly run: Pick<RunInfo, 'servers' | 'initial'>;
+  readonly events: readonly TraceEvent[];
+}
 
 interface ArmedTimers {
   readonly armed: readonly string[];
   /** The last step of the server. */
   readonly last: StepEvent;
-  /** The step after which the server never acts on its own again; `null` if it still does. */
+  /** The step since which the server lacks a timer that it needs; `null` if it lacks none. */
   readonly asleepSince: StepEvent | null;
 }
 
-export function timersAfter(events: readonly TraceEvent[]): ReadonlyMap<ServerId, ArmedTimers> {
+export function timersAfter(
+  events: readonly TraceEvent[],
+  needsTimer: (step: StepEvent) => boolean = () => true,
+): ReadonlyMap<ServerId, ArmedTimers> {
   const servers = new Map<ServerId, ArmedTimers>();
   const timers = new Timers();
   for (const event of events) {
@@ -24,7 +36,8 @@ export function timersAfter(events: readonly TraceEvent[]): ReadonlyMap<ServerId
     if (event.kind !== 'step') continue;
     const before = servers.get(event.server);
     const armed = timers.of(event.server);
-    const asleepSince = willAct(event.state, armed) ? null : (before?.asleepSince ?? event);
+    const isAsleep = !willAct(event.state, armed) && needsTimer(event);
+    const asleepSince = isAsleep ? (before?.asleepSince ?? event) : null;
     servers.set(event.server, { armed: Object.keys(armed), last: event, asleepSince });
   }
   return servers;
@@ -39,9 +52,11 @@ interface Sleeper {
 }
 
 /** The servers that never act again on their own, which is a common reason for a stalled run. */
-export function sleepers(events: readonly TraceEvent[]): readonly Sleeper[] {
-  return [...timersAfter(events)].flatMap(([server, { last, asleepSince: since }]) => {
-    if (since === null || wasRemoved(server, last)) return [];
+export function sleepers({ run, events }: RunEvents): readonly Sleeper[] {
+  const timers = timersAfter(events, (step) => needsTimer(step, run.initial));
+  return [...timers].flatMap(([server, { armed, last, asleepSince: since }]) => {
+    // A follower may use its heartbeat timer to put off an election.
+    if (since === null || (armed.length > 0 && last.at - since.at <= TIMEOUT_MAX_MS)) return [];
     const { role, currentTerm } = last.state;
     const missing = role === 'leader' ? 'no timer' : 'no election timer';
     const step = `#${since.n} (${handlerOf(since.input)})`;
@@ -51,7 +66,20 @@ export function sleepers(events: readonly TraceEvent[]): readonly Sleeper[] {
   });
 }
 
-/** True if the newest configuration in the server's log excludes the server, which then must not start an election. */
-function wasRemoved(server: ServerId, { state }: StepEvent): boolean {
-  return !configurationAt(state, lastIndex(state), [server]).servers.includes(server);
+/** A server needs no timer if it waits to be added, has been removed, or leads alone. */
+function needsTimer(step: StepEvent, initial: readonly ServerId[]): boolean {
+  const { state } = step;
+  if (state.role !== 'leader') return mayBeNeeded(step, initial);
+  return configurationAt(state, lastIndex(state), initial).servers.length > 1;
+}
+
+/** True for a member, and for a server whose removal is not committed (dissertation §4.2.2). */
+export function mayBeNeeded({ server, state }: StepEvent, initial: readonly ServerId[]): boolean {
+  const { commitIndex } = state;
+  return (
+    configurationAt(state, commitIndex, initial).servers.includes(server) ||
+    entriesBetween(state, commitIndex + 1).some(
+      ({ payload }) => payload.kind === 'config' && payload.servers.includes(server),
+    )
+  );
 }

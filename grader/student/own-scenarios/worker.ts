@@ -59,8 +59,10 @@ function playAll(scenario: Scenario, subject: Subject): ScenarioResult {
     const options = { scenario, seed, subject, properties: [], calling, record: isDetailed };
     const { verdict, rule, text, recording } = play(options);
     if (verdict === 'passed' || verdict === 'inconclusive') continue;
-    const events = recording?.events ?? [];
-    const steps = [...describeLastSteps(verdict, events), ...serverTable(events)];
+    const steps =
+      recording === null
+        ? []
+        : [...describeLastSteps(verdict, recording), ...serverTable(recording.events)];
     return { kind: 'rejects', seed, verdict, rule: rule?.id ?? null, text, steps };
   }
   return { kind: 'accepts' };

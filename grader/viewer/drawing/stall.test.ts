@@ -18,7 +18,7 @@ describe('the picture of a run without progress', () => {
     const { length } = runView.selection.value.moments;
     expect(runView.find('(candidate, term 20) has')).toBe(true);
     expect(runView.current.value?.event.n).toBe(102);
-    expect(runView.selection.value.moments).toHaveLength(length + 23);
+    expect(runView.selection.value.moments).toHaveLength(length + 83);
     runView.toggle(runView.fold ?? expect.fail('the step must be in a fold'));
     expect(runView.current.value?.event.n).toBe(110);
     expect(runView.selection.value.moments).toHaveLength(length);

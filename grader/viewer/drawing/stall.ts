@@ -2,7 +2,7 @@
 import { stallOf } from '../../run/report/last-steps.ts';
 import { isIdle } from '../../run/report/story.ts';
 import { foldsOf } from './folds.ts';
-import { type Picture, serverAt } from './picture.ts';
+import type { Picture } from './picture.ts';
 import type { ShownRun } from './run-view.ts';
 import { withoutStarts } from './views.ts';
 
@@ -10,15 +10,7 @@ import { withoutStarts } from './views.ts';
 const LEAD_IN = 4;
 
 export function stalledRun(picture: Picture): ShownRun {
-  const { lanes } = picture;
-  // A server that waits to be added needs no timer.
-  const sleepers = lanes.filter(
-    (lane) => serverAt(lane, picture.moments.length).asleepSince !== null,
-  );
-  const stall = stallOf(
-    picture.moments.map(({ event }) => event),
-    sleepers.map(({ server }) => server),
-  );
+  const stall = stallOf({ run: picture.run, events: picture.moments.map(({ event }) => event) });
   const opening = picture.moments.find(({ event }) => event === stall?.step);
   if (stall === null || opening === undefined) return { picture, moments: picture.moments };
   // Random losses would interrupt every repetition.

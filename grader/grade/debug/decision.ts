@@ -1,0 +1,203 @@
+/**
+ * Finds the place at which a handler call decided to leave something undone, and follows its condition back through
+ * variables, arguments and results.
+ */
+import type { AnyNode, Node } from 'acorn';
+import { full } from 'acorn-walk';
+import { binds, fieldOf, isCopy, lastBefore, type StepPath, settingIn } from './origin.ts';
+import type { ProbeHit } from './probed-code.ts';
+import type { ProbeSite } from './probes.ts';
+
+/** The number of places that a decision is traced to. More would lead nowhere. */
+const REASONS_MAX = 2;
+
+export interface CodeDecision {
+  /** The `return`, the place that made an effect, or the condition that kept a field from being set. */
+  readonly site: ProbeSite;
+  /** The places on which it depends, one for each function, the nearest first. */
+  readonly reasons: readonly ProbeSite[];
+}
+
+/**
+ * The `return` that ended a step: in the function that built the result, not in those that passed it on.
+ *
+ * @param isEarly - True to follow its condition.
+ */
+export function returnOf(hits: readonly ProbeHit[], isEarly: boolean): CodeDecision | null {
+  const step = resultOf(hits);
+  const returns = placesOf(hits, ({ site, value }) => site.use.kind === 'return' && value === step);
+  const at = returns.find((one) => !isOneLiner(hits[one]?.site)) ?? returns.at(-1);
+  return at === undefined ? null : decisionAt(hits, at, isEarly ? guardOf(hits, at) : -1);
+}
+
+/** The place that chose an effect. A function without a condition, such as one that arms a timer, chooses nothing. */
+export function choiceOf(hits: readonly ProbeHit[], path: StepPath): CodeDecision | null {
+  const valueAt = (length: number): unknown =>
+    path.slice(0, length).reduce(fieldOf, resultOf(hits));
+  const effect = valueAt(2);
+  const deciding = new Set(hits.filter(isTest).map(({ site }) => site.within?.node));
+  const holders = placesOf(
+    hits,
+    ({ value }) => value === effect || (Array.isArray(value) && value.includes(effect)),
+  );
+  const at = holders.find((one) => deciding.has(hits[one]?.site.within?.node)) ?? holders.at(-1);
+  if (effect === undefined || at === undefined) return null;
+  const owner = valueAt(Math.max(2, path.length - 1));
+  const field = path.length > 2 ? settingIn(hits, owner, path.at(-1) ?? '') : -1;
+  // A constant such as `success: false` follows from the outermost condition that chose its message.
+  if (field >= 0 && !isGiven(hits, field)) return decisionAt(hits, at, field);
+  const chosen = path.length > 2 ? placesOf(hits, ({ value }) => value === owner) : [at];
+  const guards = chosen.map((one) => guardOf(hits, one));
+  return decisionAt(hits, at, guards.findLast((one) => one >= 0) ?? -1);
+}
+
+/**
+ * The last condition in a function that could have set a field of the state, by itself or by one call.
+ *
+ * @returns `null` if there is none, or if the field was set and the result then dropped.
+ */
+export function keeperOf(
+  hits: readonly ProbeHit[],
+  sites: readonly ProbeSite[],
+  field: string,
+): CodeDecision | null {
+  const setters = sites.filter(
+    ({ use, node }) => use.kind === 'field' && use.name === field && !isCopy(node, field),
+  );
+  if (hits.some(({ site }) => setters.includes(site))) return null;
+  const entered = new Set(hits.map(({ site }) => site.within?.id.name));
+  const setting = setters.map(({ within }) => within?.id.name);
+  const skipped = setting.filter((name) => !entered.has(name));
+  const at = hits.findLastIndex((hit) => {
+    const { within } = hit.site;
+    if (!isTest(hit) || within === null) return false;
+    return setting.includes(within.id.name) || mentions(within.node, skipped);
+  });
+  return at < 0 ? null : decisionAt(hits, at, at);
+}
+
+function decisionAt(hits: readonly ProbeHit[], at: number, cause: number): CodeDecision {
+  const { site } = hits[at] as ProbeHit;
+  const trail = trailFrom(hits, cause).map((one) => hits[one] as ProbeHit);
+  // A function that only passes an argument on is no reason.
+  const steps = trail.filter((hit) => hit.site.use.kind !== 'argument' || hit === trail.at(-1));
+  const functions = [...new Set(steps.map((hit) => hit.site.within?.node))];
+  const places = functions.flatMap((node) => {
+    const own = steps.filter((hit) => hit.site.within?.node === node);
+    return (own.findLast(({ value }) => typeof value === 'boolean') ?? own.at(-1))?.site ?? [];
+  });
+  const isNew = ({ place }: ProbeSite): boolean =>
+    place.file !== site.place.file || place.line !== site.place.line;
+  const reasons = places.slice(0, REASONS_MAX + 1).filter(isNew);
+  return { site, reasons: reasons.slice(-REASONS_MAX) };
+}
+
+/** A hit, and the hits from which its value came. */
+function trailFrom(hits: readonly ProbeHit[], start: number): readonly number[] {
+  const trail: number[] = [];
+  for (let at = start; at >= 0; ) {
+    trail.push(at);
+    const { node } = (hits[at] as ProbeHit).site;
+    at = node.type === 'Literal' ? guardOf(hits, at) : sourceOf(hits, at, node);
+  }
+  return trail;
+}
+
+/** The earlier hit that decided the value of a part of a hit's expression; -1 if there is none. */
+function sourceOf(hits: readonly ProbeHit[], at: number, node: AnyNode): number {
+  const { site, value } = hits[at] as ProbeHit;
+  const before = (test: (one: ProbeSite) => boolean): number =>
+    lastBefore(hits, at, (hit) => test(hit.site));
+  const firstOf = (parts: readonly AnyNode[]): number =>
+    parts.map((part) => sourceOf(hits, at, part)).find((one) => leadsOut(hits, one)) ?? -1;
+  switch (node.type) {
+    case 'Identifier':
+      return before((one) => binds(one, node.name, site));
+    case 'UnaryExpression':
+      return sourceOf(hits, at, node.argument);
+    case 'LogicalExpression':
+      return before((one) => one.node === node.left || one.node === node.right);
+    case 'ConditionalExpression':
+      return before((one) => one.node === node.test);
+    case 'BinaryExpression':
+      return /[<>=]/.test(node.operator) ? firstOf([node.left, node.right]) : -1;
+    case 'MemberExpression': {
+      // Only options such as `{ restart: true }`. The state has passed through too many places.
+      const owner = sourceOf(hits, at, node.object);
+      const from = hits[owner]?.site;
+      const isOptions = from?.use.kind === 'argument' && from.node.type === 'ObjectExpression';
+      return isOptions ? owner : -1;
+    }
+    case 'CallExpression': {
+      const { callee } = node;
+      // Of the arguments of `Math.min` or `Math.max`, only the chosen one counts.
+      if (isMath(callee)) {
+        return lastBefore(
+          hits,
+          at,
+          (hit) => hit.value === value && node.arguments.some((one) => one === hit.site.node),
+        );
+      }
+      if (callee.type !== 'Identifier') return -1;
+      const result = before(
+        (one) => one.use.kind === 'return' && one.within?.id.name === callee.name,
+      );
+      // A function such as `lastIndex` only looks a value up.
+      const isLookup = isOneLiner(hits[result]?.site) && typeof hits[result]?.value !== 'boolean';
+      return isLookup ? -1 : result;
+    }
+    default:
+      return -1;
+  }
+}
+
+/** True if the trail from a hit reaches the result of another function. */
+function leadsOut(hits: readonly ProbeHit[], start: number): boolean {
+  return trailFrom(hits, start).some((at) => hits[at]?.site.use.kind === 'return');
+}
+
+/** The innermost condition around a hit; -1 if it has none in its function. */
+function guardOf(hits: readonly ProbeHit[], at: number): number {
+  const { node } = (hits[at] as ProbeHit).site;
+  return lastBefore(hits, at, ({ site: { use, node: test } }) => {
+    if (use.kind !== 'test') return false;
+    return use.owner === node || (test.end <= node.start && node.end <= use.owner.end);
+  });
+}
+
+/** True for a constant, and for a name whose source the probes do not know. */
+function isGiven(hits: readonly ProbeHit[], at: number): boolean {
+  const { node } = (hits[trailFrom(hits, at).at(-1) ?? at] as ProbeHit).site;
+  return node.type === 'Literal' || (node.type === 'Identifier' && sourceOf(hits, at, node) < 0);
+}
+
+function resultOf(hits: readonly ProbeHit[]): unknown {
+  return hits.findLast(({ site }) => site.use.kind === 'return')?.value;
+}
+
+function placesOf(hits: readonly ProbeHit[], test: (hit: ProbeHit) => boolean): readonly number[] {
+  return hits.flatMap((hit, at) => (test(hit) ? [at] : []));
+}
+
+function isTest({ site }: ProbeHit): boolean {
+  return site.use.kind === 'test';
+}
+
+function isOneLiner(site: ProbeSite | undefined): boolean {
+  const body = site?.within?.node.body;
+  return body?.type !== 'BlockStatement' || body.body.length === 1;
+}
+
+function isMath(callee: AnyNode): boolean {
+  const owner = callee.type === 'MemberExpression' ? callee.object : null;
+  return owner?.type === 'Identifier' && owner.name === 'Math';
+}
+
+/** True if some code uses one of these names. */
+export function mentions(code: Node, names: readonly (string | undefined)[]): boolean {
+  let isFound = false;
+  full(code, (inner) => {
+    isFound ||= inner.type === 'Identifier' && names.includes(inner.name);
+  });
+  return isFound;
+}

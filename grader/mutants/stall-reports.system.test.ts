@@ -1,0 +1,112 @@
+import { expect, it } from 'vitest';
+import { change, type Mutant, mutantsOf } from './mutant.ts';
+import { stallReportOf } from './stall-reports.test-helper.ts';
+
+/** The report of the reference with some edits. Its sentences have no numbers of steps or lines. */
+async function reportOf(id: string, ...edits: Mutant['edits']) {
+  const [mutant = expect.fail()] = mutantsOf(id.slice(0, 2), {
+    id: { story: '', source: '', edits },
+  });
+  const report = await stallReportOf(mutant, id);
+  const [, n] = /^Step (#\d+) /.exec(report.code[0] ?? '') ?? [];
+  if (n !== undefined) expect(report.steps.join('\n')).toContain(`  ${n} at `);
+  return { ...report, code: report.code.map((line) => line.replace(/ #\d+|(?<=\.ts):\d+/g, '')) };
+}
+
+it('names the vote of a server that waits to be added, and not its timer', async () => {
+  const { code, steps, named } = await reportOf(
+    '2E.32',
+    change.election(
+      'thisTerm && voteFree && logOk',
+      'thisTerm && voteFree && logOk && configuration(s, env).includes(env.id)',
+    ),
+  );
+  expect(code[0]).toBe('Step on s3 did not give its free vote to s1, whose log is up to date.');
+  expect(named).toEqual(['handleRequestVoteRequest']);
+  expect(steps.join()).not.toContain('no election timer');
+  // The server may ignore the request that comes before its election timeout.
+  expect(steps.join()).toMatch(/#15 at [^#]+ denied/);
+});
+
+it('names the condition that rejects a matching request', async () => {
+  const { code, named } = await reportOf(
+    '2D.13',
+    change.replication(
+      'const logOk = agreesAt(',
+      `const atEdge = m.prevLogIndex > 0 && m.prevLogIndex === baseIndex(follower);
+      const logOk = !(atEdge && follower.log.length > 0) && agreesAt(`,
+    ),
+  );
+  expect(code[0]).toMatch(/^Step on \w+ rejected a request that matches its log at index \d+\.$/);
+  expect(named).toEqual(['handleAppendEntriesRequest']);
+});
+
+it('says what the server failed to do for a missed milestone', async () => {
+  const { text, code } = await reportOf(
+    '2A.20',
+    change.election(
+      'const mayStart =',
+      `const gaveUp = state.role === 'follower' && state.votedFor === env.id && state.leaderId !== null;
+      if (gaveUp) return { state, effects: [armElectionTimer(env)] };
+      const mayStart =`,
+    ),
+  );
+  expect([text, ...code]).toEqual([
+    'expected that s1 starts an election in a term above 1, but it happened in none of 10 tries',
+    'Step on s1 had an election timeout, but started no election.',
+    'It returned at election.ts.',
+    'That depends on election.ts.',
+  ]);
+});
+
+it('names the function that sends a heartbeat instead of a snapshot', async () => {
+  const { code, named } = await reportOf(
+    '2D.24',
+    change.replication(
+      'return { state: s, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };',
+      `const sent = peers(s, env).filter((peer) => nextIndexOf(s, peer) <= baseIndex(s));
+      return { state: { ...s, sent }, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };`,
+    ),
+    change.replication(
+      'if (snapshot !== null && isGone) {',
+      `if (snapshot !== null && isGone && s.sent?.includes(to)) {
+        const { lastIncludedIndex: prevLogIndex, lastIncludedTerm: prevLogTerm } = snapshot;
+        const rest = { prevLogIndex, prevLogTerm, entries: [], leaderCommit: s.commitIndex };
+        return send({ type: 'AppendEntriesRequest', from: env.id, to, term, ...rest });
+      }
+      if (snapshot !== null && isGone) {`,
+    ),
+  );
+  expect(code[0]).toMatch(/^Step on \w+ sent \w+ no snapshot, although the log no longer has /);
+  expect(named).toEqual(['replicate']);
+});
+
+it('names the function that returned early, and not its caller', async () => {
+  const { code, named } = await reportOf(
+    '2B.46',
+    change.replication(
+      'const matched = hasChangedServers(s)',
+      `if (oldNext > lastIndex(s)) return { state: s, effects: [] };
+      const matched = hasChangedServers(s)`,
+    ),
+  );
+  expect(code[0]).toMatch(/^Step on \w+ got a rejection from \w+, but left nextIndex/);
+  expect(named).toEqual(['goBack']);
+});
+
+it('follows a missing commit to the function that computes the index', async () => {
+  const { code } = await reportOf(
+    '2B.32',
+    change.commit('N > s.commitIndex;', 'N > s.commitIndex && N === lastIndex(s);'),
+  );
+  expect(code).toEqual([
+    'Step on s2 did not commit index 2, which is of its term and on a majority.',
+    'It kept `commitIndex` after the condition at commit.ts (commitTo).',
+    'That depends on commit.ts (commitIndexOfLeader) and quorum.ts (indexOfMajority).',
+  ]);
+});
+
+it('makes no guess if no step neglects a duty', async () => {
+  const sameTimeouts = change.timing('Math.floor(env.random() * spreadMs)', '0');
+  expect((await reportOf('2A.1', sameTimeouts)).code).toEqual([]);
+});

@@ -1,0 +1,65 @@
+/** For tests: the report of a mutant that stalls, and the functions that it names. */
+import { judged } from '../formal/conformance/judged-scenario.ts';
+import { ParsedBundle } from '../grade/debug/program.ts';
+import type { Bundle } from '../grade/sandbox/bundle.ts';
+import { load } from '../grade/sandbox/load.ts';
+import { type DescribedRun, describeFailedRun } from '../grade/worker/describe-run.ts';
+import { scenarioIn } from '../run/lab.ts';
+import { play } from '../run/play.ts';
+import { recordedKills } from './killers.ts';
+import { labOf } from './labs.ts';
+import type { Mutant } from './mutant.ts';
+import { codeOf } from './mutation-test.ts';
+
+export interface StallReport extends Pick<DescribedRun, 'code' | 'steps'> {
+  readonly text: string;
+  /** The functions in which the report names a single line. The list of lines that ran does not count. */
+  readonly named: readonly string[];
+  /** True if the mutant changes one of them. */
+  readonly isFound: boolean;
+}
+
+interface BundledFunction {
+  readonly name: string;
+  readonly text: string;
+  has(file: string, line: number): boolean;
+}
+
+/** The report of the first seed that stalls, by default in the cheapest scenario that kills the mutant. */
+export async function stallReportOf(
+  mutant: Mutant,
+  id = recordedKills(mutant).killers[0] ?? '',
+): Promise<StallReport> {
+  const lab = labOf(mutant);
+  const bundle = await codeOf(mutant);
+  const run = { ...judged(lab, scenarioIn([lab], id), () => null), subject: load(bundle) };
+  for (let seed = 1; seed <= run.scenario.seeds; seed++) {
+    const result = play({ ...run, seed, record: true });
+    if (result.verdict !== 'no progress') continue;
+    const { code, steps } = describeFailedRun(result, run);
+    const lines = code.filter((line) => !/^(The step|Step #\d+) ran /.test(line));
+    const places = [...lines.join().matchAll(/(\w+\.ts):(\d+)/g)];
+    const named = functionsIn(bundle).filter((one) =>
+      places.some(([, file = '', line]) => one.has(file, Number(line))),
+    );
+    const right = functionsIn(await codeOf({ ...mutant, edits: [] })).map(({ text }) => text);
+    const isFound = named.some(({ text }) => !right.includes(text));
+    return { text: result.text, code, steps, named: named.map(({ name }) => name), isFound };
+  }
+  throw new Error(`${mutant.id} does not stall in ${id}`);
+}
+
+function functionsIn(bundle: Bundle): readonly BundledFunction[] {
+  const parsed = new ParsedBundle(bundle);
+  return parsed.statements.flatMap((node) => {
+    const place = parsed.placeOf(node);
+    if (node.type !== 'FunctionDeclaration' || place === null) return [];
+    const last = parsed.lastLineOf(node) ?? place.line;
+    return {
+      name: parsed.nameOf(node.id),
+      // The bundler numbers names that two files use, and an edit can shift the numbers.
+      text: parsed.script.slice(node.start, node.end).replace(/(?<=\b[a-zA-Z]+)\d+\b/g, ''),
+      has: (file, line) => file === place.file && place.line <= line && line <= last,
+    };
+  });
+}

@@ -1,0 +1,72 @@
+/** A duty is something that a server must do so that its cluster makes progress. Duties explain stalls and give no verdict. */
+import type { Effect, Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+
+/** The time for which a right Raft may put off its work on the log, for example to send batches. */
+export const DELAY_MAX_MS = 500;
+
+/** The way in which a step neglects a duty. */
+export interface Shortfall {
+  /** Completes "Step #7 on s1 …". */
+  readonly text: string;
+  /** The effect that falls short. */
+  readonly effect?: Effect | undefined;
+  /** A field of that effect or its message. Without an effect, a field of the state. */
+  readonly field?: string;
+  /** The time for which a right Raft may do the same. The shortfall counts only if steps repeat it for longer. */
+  readonly waitMs?: number;
+  /** A shortfall of another kind starts the wait again. */
+  readonly kind?: string | number;
+}
+
+/** `met` also if the duty has ended; `null` if the step says nothing about the duty. */
+export type DutyOutcome = Shortfall | 'met' | null;
+
+export type Duty = (step: DutyStep) => DutyOutcome;
+
+/** A duty towards each other member. */
+export type PeerDuty = (step: DutyStep, peer: ServerId) => DutyOutcome;
+
+/** The last response of a peer to its leader. */
+export interface PeerResponse {
+  readonly at: number;
+  readonly isPositive: boolean;
+  /** The highest index that the peer has acknowledged since its last rejection. */
+  readonly acknowledged: number;
+  /** The highest index that it has acknowledged at all. */
+  readonly highest: number;
+}
+
+/** A step with all that its server has been told. Duties rely on messages, because the state may be wrong. */
+export interface DutyStep extends StepEvent {
+  readonly before: ServerState;
+  /** The delivered message. */
+  readonly got: Message | null;
+  /** The servers of the first configuration. */
+  readonly initial: readonly ServerId[];
+  /** The newest configuration in the server's log. */
+  readonly members: readonly ServerId[];
+  /** True if the step got a request from a leader whose term is not outdated. */
+  readonly hearsLeader: boolean;
+  /** The time of the last such request, or of the server's start. */
+  readonly heardAt: number;
+  /** True if the election timer has fired since then. */
+  readonly hasTimedOut: boolean;
+  /** The votes of this term: granted or denied. */
+  readonly votes: ReadonlyMap<ServerId, boolean>;
+  readonly acks: ReadonlyMap<ServerId, PeerResponse>;
+}
+
+/** The last message of a type that a step sends, with its effect. */
+export function sentIn<Type extends Message['type']>(
+  { effects }: StepEvent,
+  type: Type,
+  to?: ServerId,
+): (Extract<Message, { type: Type }> & { readonly effect: Effect }) | null {
+  for (const effect of effects.toReversed()) {
+    if (effect.type !== 'send' || effect.message.type !== type) continue;
+    if (to !== undefined && effect.message.to !== to) continue;
+    return { ...(effect.message as Extract<Message, { type: Type }>), effect };
+  }
+  return null;
+}

@@ -1,0 +1,126 @@
+/** The duties that give a cluster a leader (Figure 2, §5.2). */
+import type { Effect, ServerId, SetTimer } from '../../../skeleton/contract/index.ts';
+import { majority } from '../../checkers/servers.ts';
+import { handlerOf } from '../../trace/handler.ts';
+import { lastIndex, lastTerm } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { mayBeNeeded, TIMEOUT_MAX_MS } from '../report/timers.ts';
+import { type Duty, type DutyOutcome, type DutyStep, type PeerDuty, sentIn } from './duty.ts';
+
+export const electionDuties: readonly Duty[] = [
+  adoptsTerm,
+  startsElection,
+  grantsVote,
+  staysCandidate,
+  takesOffice,
+  letsTimerFire,
+  timesOutInTime,
+];
+
+export const candidateDuties: readonly PeerDuty[] = [asksForVote];
+
+/** True if the server needs no election. */
+function hasLeader({ hearsLeader, state }: DutyStep): boolean {
+  return hearsLeader || state.role === 'leader';
+}
+
+/**
+ * The time for which a server may still ignore candidates, because it has heard a leader (dissertation §4.2.3).
+ *
+ * @returns `null` if its election timer has not even fired.
+ */
+function loyaltyMs({ at, heardAt, hasTimedOut, before }: DutyStep): number | null {
+  const left = Math.max(0, heardAt + TIMEOUT_MAX_MS - at);
+  return before.role === 'leader' || (left > 0 && !hasTimedOut) ? null : left;
+}
+
+function hasGranted(step: DutyStep): boolean {
+  return sentIn(step, 'RequestVoteResponse')?.voteGranted === true;
+}
+
+function electionTimerOf({ effects }: DutyStep): SetTimer | undefined {
+  return effects.findLast(
+    (effect): effect is SetTimer => effect.type === 'setTimer' && effect.timer === 'election',
+  );
+}
+
+/** Other duties cover a request that gets no response. */
+function adoptsTerm(step: DutyStep): DutyOutcome {
+  const { got, before, state, effects, hearsLeader } = step;
+  if (state.currentTerm > before.currentTerm && got !== null) return 'met';
+  if (got === null || got.term <= state.currentTerm) return hearsLeader ? 'met' : null;
+  const isDue = hearsLeader || (got.type === 'RequestVoteRequest' && loyaltyMs(step) === 0);
+  if (!isDue || !effects.some(({ type }) => type === 'send')) return null;
+  const text = `stayed in term ${state.currentTerm} after a request of term ${got.term}`;
+  return { text, field: 'currentTerm' };
+}
+
+function startsElection(step: DutyStep): DutyOutcome {
+  const { input, got, before, state, effects } = step;
+  const has = (wanted: Effect['type']): boolean => effects.some(({ type }) => type === wanted);
+  const asks = got === null && (state.currentTerm > before.currentTerm || has('send'));
+  if (asks || hasLeader(step) || hasGranted(step)) return 'met';
+  if (input.type !== 'electionTimeout' || before.role === 'leader') return null;
+  if (!mayBeNeeded(step, step.initial)) return 'met';
+  // A Raft may count several timeouts as one.
+  const waitMs = has('setTimer') ? TIMEOUT_MAX_MS : 0;
+  return { text: 'had an election timeout, but started no election', waitMs };
+}
+
+function asksForVote(step: DutyStep, peer: ServerId): DutyOutcome {
+  const { before, state } = step;
+  if (hasLeader(step) || sentIn(step, 'RequestVoteRequest', peer) !== null) return 'met';
+  if (state.role !== 'candidate' || state.currentTerm === before.currentTerm) return null;
+  return { text: `started an election, but did not ask ${nameOf(peer)} for its vote` };
+}
+
+function grantsVote(step: DutyStep): DutyOutcome {
+  const { got, before } = step;
+  if (hasLeader(step) || hasGranted(step)) return 'met';
+  if (got?.type !== 'RequestVoteRequest' || got.term < before.currentTerm) return null;
+  const isFree = got.term > before.currentTerm || (before.votedFor ?? got.from) === got.from;
+  const lead = got.lastLogTerm - lastTerm(before) || got.lastLogIndex - lastIndex(before);
+  const waitMs = loyaltyMs(step);
+  if (!isFree || lead < 0 || waitMs === null) return null;
+  const effect = sentIn(step, 'RequestVoteResponse')?.effect;
+  const text = `did not give its free vote to ${nameOf(got.from)}, whose log is up to date`;
+  return effect === undefined ? { text, waitMs } : { text, waitMs, effect, field: 'voteGranted' };
+}
+
+function staysCandidate(step: DutyStep): DutyOutcome {
+  const { got, before, state, members, votes } = step;
+  if (hasLeader(step)) return 'met';
+  if (got === null || before.role !== 'candidate' || state.role !== 'follower') return null;
+  const open = members.filter((member) => votes.get(member) !== false);
+  if (state.currentTerm > before.currentTerm || open.length < majority(members)) return null;
+  return { text: 'gave up an election that it could still win', field: 'role' };
+}
+
+function takesOffice(step: DutyStep): DutyOutcome {
+  const { server, state, members, votes } = step;
+  if (hasLeader(step)) return 'met';
+  if (state.role !== 'candidate') return null;
+  const voters = members.filter((member) => member === server || votes.get(member));
+  if (voters.length < majority(members)) return null;
+  const text = `had ${voters.length} of ${members.length} votes, but did not become leader`;
+  return { text, field: 'role' };
+}
+
+function letsTimerFire(step: DutyStep): DutyOutcome {
+  const { input, before } = step;
+  const hasFired = input.type === 'electionTimeout' || input.type === 'heartbeatTimeout';
+  if (hasFired || hasLeader(step) || hasGranted(step) || before.role === 'leader') return 'met';
+  const effect = electionTimerOf(step);
+  if (effect === undefined) return null;
+  const text = 'put off its election timeout, but had granted no vote and heard no current leader';
+  return { text, effect, waitMs: TIMEOUT_MAX_MS, kind: handlerOf(input) };
+}
+
+function timesOutInTime(step: DutyStep): DutyOutcome {
+  const effect = electionTimerOf(step);
+  if (hasLeader(step)) return 'met';
+  if (effect === undefined) return null;
+  if (effect.ms <= TIMEOUT_MAX_MS) return 'met';
+  const text = `set an election timeout of ${Math.ceil(effect.ms)} ms; the labs allow ${TIMEOUT_MAX_MS} ms`;
+  return { text, effect, field: 'ms' };
+}

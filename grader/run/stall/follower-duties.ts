@@ -1,0 +1,76 @@
+/** The duties of a server that gets entries and snapshots (Figures 2 and 13). */
+import { configurationAt } from '../../checkers/servers.ts';
+import { matches, snapshotIndex } from '../../trace/log.ts';
+import { DELAY_MAX_MS, type Duty, type DutyOutcome, type DutyStep, sentIn } from './duty.ts';
+
+export const followerDuties: readonly Duty[] = [
+  acceptsEntries,
+  pointsBack,
+  acceptsSnapshot,
+  followsCommit,
+  applies,
+  takesSnapshot,
+];
+
+function acceptsEntries(step: DutyStep): DutyOutcome {
+  const { got, before, hearsLeader } = step;
+  const response = sentIn(step, 'AppendEntriesResponse');
+  if (response?.success === true) return 'met';
+  if (got?.type !== 'AppendEntriesRequest' || !hearsLeader) return null;
+  if (response === null) return { text: "did not respond to its leader's AppendEntriesRequest" };
+  if (!matches(before, got.prevLogIndex, got.prevLogTerm)) return null;
+  const text = `rejected a request that matches its log at index ${got.prevLogIndex}`;
+  return { text, effect: response.effect, field: 'success' };
+}
+
+function pointsBack(step: DutyStep): DutyOutcome {
+  const { got, hearsLeader } = step;
+  const response = sentIn(step, 'AppendEntriesResponse');
+  if (got?.type !== 'AppendEntriesRequest' || !hearsLeader || response === null) return null;
+  const { success, conflictIndex = 0, effect } = response;
+  if (success || conflictIndex <= got.prevLogIndex) return 'met';
+  const text = `rejected prevLogIndex ${got.prevLogIndex} with the higher conflictIndex ${conflictIndex}`;
+  return { text, effect, field: 'conflictIndex', waitMs: DELAY_MAX_MS };
+}
+
+function acceptsSnapshot(step: DutyStep): DutyOutcome {
+  const { got, hearsLeader } = step;
+  if (sentIn(step, 'AppendEntriesResponse')?.success === true) return 'met';
+  if (got?.type !== 'InstallSnapshotRequest' || !hearsLeader) return null;
+  const response = sentIn(step, 'InstallSnapshotResponse');
+  if (response === null) return { text: "did not respond to its leader's InstallSnapshotRequest" };
+  const { matchIndex, effect } = response;
+  const index = got.snapshot.lastIncludedIndex;
+  if (matchIndex >= index) return 'met';
+  const text = `acknowledged only index ${matchIndex} for a snapshot up to index ${index}`;
+  return { text, effect, field: 'matchIndex' };
+}
+
+function followsCommit(step: DutyStep): DutyOutcome {
+  const { got, state } = step;
+  if (state.role === 'leader') return 'met';
+  if (got?.type !== 'AppendEntriesRequest') return null;
+  if (sentIn(step, 'AppendEntriesResponse')?.success !== true) return null;
+  const due = Math.min(got.leaderCommit, got.prevLogIndex + got.entries.length);
+  if (state.commitIndex >= due) return 'met';
+  const text = `learned that index ${due} is committed, but left commitIndex at ${state.commitIndex}`;
+  return { text, field: 'commitIndex', waitMs: DELAY_MAX_MS, kind: state.commitIndex };
+}
+
+function applies({ state: { commitIndex, lastApplied } }: DutyStep): DutyOutcome {
+  if (lastApplied >= commitIndex) return 'met';
+  const text = `left lastApplied at ${lastApplied}, below commitIndex ${commitIndex}`;
+  return { text, field: 'lastApplied', waitMs: DELAY_MAX_MS, kind: lastApplied };
+}
+
+function takesSnapshot({ server, input, before, state, initial }: DutyStep): DutyOutcome {
+  if (snapshotIndex(state) > snapshotIndex(before)) return 'met';
+  if (input.type !== 'takeSnapshot') return null;
+  const { index } = input;
+  if (index <= snapshotIndex(before) || index > before.lastApplied) return null;
+  // A server that joins cannot know the first configuration, which a snapshot would need.
+  const known = configurationAt(before, index, initial.includes(server) ? initial : []);
+  return known.servers.length === 0
+    ? null
+    : { text: `took no snapshot at the applied index ${index}` };
+}

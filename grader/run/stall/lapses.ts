@@ -1,0 +1,116 @@
+/**
+ * Finds the first step that goes wrong in a run without progress.
+ *
+ * No rule is broken in such a run: some server has neglected a duty. Only a shortfall that lasts until the end of the run
+ * counts, because the stall cannot come from one that a later step made up for.
+ */
+import type { Message, ServerId } from '../../../skeleton/contract/index.ts';
+import { watchMembers } from '../../checkers/servers.ts';
+import type { RunInfo, StepEvent } from '../../trace/event.ts';
+import { type RunEvents, sleepers } from '../report/timers.ts';
+import type { DutyOutcome, DutyStep, PeerResponse, Shortfall } from './duty.ts';
+import { candidateDuties, electionDuties } from './election-duties.ts';
+import { followerDuties } from './follower-duties.ts';
+import { leaderDuties, replicationDuties } from './leader-duties.ts';
+
+/** A shortfall, and the step with which it began. */
+export interface Lapse extends Shortfall {
+  readonly step: StepEvent;
+  /** True if the step left its server without a timer. */
+  readonly isAsleep?: boolean;
+}
+
+const PEER_DUTIES = [...candidateDuties, ...replicationDuties];
+const OWN_DUTIES = [...electionDuties, ...followerDuties, ...leaderDuties];
+
+/** Returns `null` if the run supports no guess. */
+export function firstLapse(recording: RunEvents): Lapse | null {
+  const asleep = sleepers(recording).map(({ since: step }) => ({
+    step,
+    isAsleep: true,
+    text: `left the server without the ${step.state.role === 'leader' ? 'heartbeat' : 'election'} timer that it needs`,
+    effect: step.effects.find(({ type }) => type === 'cancelTimer'),
+  }));
+  const all = [...lastingLapses(recording), ...asleep];
+  return all.sort((one, other) => one.step.n - other.step.n)[0] ?? null;
+}
+
+function lastingLapses({ run, events }: RunEvents): readonly Lapse[] {
+  const servers = new Map<ServerId, ServerDuties>();
+  const members = watchMembers(run);
+  for (const event of events) {
+    if (event.kind === 'crash') servers.delete(event.server);
+    if (event.kind !== 'step') continue;
+    members.see(event);
+    const server = servers.get(event.server) ?? new ServerDuties(run.initial, event.at);
+    servers.set(event.server, server);
+    server.judge(event, members.of(event.state));
+  }
+  return [...servers.values()].flatMap((server) => server.lapses());
+}
+
+/** The duties of one server, from its start to its crash. */
+class ServerDuties {
+  readonly #initial: RunInfo['initial'];
+  readonly #votes = new Map<ServerId, boolean>();
+  readonly #acks = new Map<ServerId, PeerResponse>();
+  /** By duty and peer, with the time of the latest shortfall. */
+  readonly #open = new Map<string, { readonly lapse: Lapse; until: number }>();
+  #heardAt: number;
+  #hasTimedOut = false;
+
+  constructor(initial: RunInfo['initial'], startedAt: number) {
+    this.#initial = initial;
+    this.#heardAt = startedAt;
+  }
+
+  judge(event: StepEvent, members: readonly ServerId[]): void {
+    const { server, input, before, state, at } = event;
+    if (before === null) return;
+    const got = input.type === 'deliver' ? input.message : null;
+    const isRequest =
+      got?.type === 'AppendEntriesRequest' || got?.type === 'InstallSnapshotRequest';
+    const hearsLeader = isRequest && got.from !== server && got.term >= before.currentTerm;
+    if (hearsLeader) this.#heardAt = at;
+    this.#hasTimedOut = !hearsLeader && (this.#hasTimedOut || input.type === 'electionTimeout');
+    if (state.currentTerm !== before.currentTerm) this.#votes.clear();
+    if (got?.term === state.currentTerm) this.#remember(got, at);
+    for (const peer of this.#acks.keys()) {
+      if (state.role !== 'leader' || !members.includes(peer)) this.#acks.delete(peer);
+    }
+    const leader = { hearsLeader, heardAt: this.#heardAt, hasTimedOut: this.#hasTimedOut };
+    const told = { got, ...leader, votes: this.#votes, acks: this.#acks };
+    const step: DutyStep = { ...event, ...told, before, members, initial: this.#initial };
+    for (const peer of new Set([...members, ...Object.keys(before.nextIndex)])) {
+      const isPeer = peer !== server && members.includes(peer);
+      for (const [place, duty] of PEER_DUTIES.entries()) {
+        this.#note(`${place} ${peer}`, isPeer ? duty(step, peer) : 'met', event);
+      }
+    }
+    for (const [place, duty] of OWN_DUTIES.entries()) this.#note(`${place}`, duty(step), event);
+  }
+
+  lapses(): readonly Lapse[] {
+    return [...this.#open.values()]
+      .filter(({ lapse, until }) => until - lapse.step.at >= (lapse.waitMs ?? 0))
+      .map(({ lapse }) => lapse);
+  }
+
+  #remember(got: Message, at: number): void {
+    if (got.type === 'RequestVoteResponse') this.#votes.set(got.from, got.voteGranted);
+    if (got.type !== 'AppendEntriesResponse' && got.type !== 'InstallSnapshotResponse') return;
+    const isPositive = got.type === 'AppendEntriesResponse' ? got.success : got.matchIndex > 0;
+    const last = this.#acks.get(got.from);
+    const acknowledged = isPositive ? Math.max(got.matchIndex, last?.acknowledged ?? 0) : 0;
+    const highest = Math.max(acknowledged, last?.highest ?? 0);
+    this.#acks.set(got.from, { at, isPositive, acknowledged, highest });
+  }
+
+  #note(key: string, outcome: DutyOutcome, step: StepEvent): void {
+    if (outcome === null) return;
+    const open = this.#open.get(key);
+    if (outcome === 'met') this.#open.delete(key);
+    else if (open !== undefined && open.lapse.kind === outcome.kind) open.until = step.at;
+    else this.#open.set(key, { lapse: { ...outcome, step }, until: step.at });
+  }
+}

@@ -1,0 +1,135 @@
+/** The duties of a leader (Figure 2, §5.3, dissertation §4). They end with its term. */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { configurationAt, majority } from '../../checkers/servers.ts';
+import { lastIndex, lastTerm, snapshotIndex, termAt } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import {
+  DELAY_MAX_MS,
+  type Duty,
+  type DutyOutcome,
+  type DutyStep,
+  type PeerDuty,
+  sentIn,
+} from './duty.ts';
+
+export const replicationDuties: readonly PeerDuty[] = [recordsAck, goesBack, sendsWhatIsDue].map(
+  whileLeader,
+);
+
+export const leaderDuties: readonly Duty[] = [commits, acceptsCommand, acceptsChange, leaves].map(
+  whileLeader<[]>,
+);
+
+/** A leader may put off each of its duties. */
+function whileLeader<Rest extends readonly unknown[]>(
+  duty: (step: DutyStep, ...rest: Rest) => DutyOutcome,
+): typeof duty {
+  return (step, ...rest) => {
+    const outcome = step.state.role === 'leader' ? duty(step, ...rest) : 'met';
+    return outcome === null || outcome === 'met' ? outcome : { ...outcome, waitMs: DELAY_MAX_MS };
+  };
+}
+
+function recordsAck({ state, acks }: DutyStep, peer: ServerId): DutyOutcome {
+  const { acknowledged = 0, highest = 0 } = acks.get(peer) ?? {};
+  const index = Math.min(acknowledged, lastIndex(state));
+  const [match = index, next = index + 1] = [state.matchIndex[peer], state.nextIndex[peer]];
+  const left = (field: string, value: number, reason: string): DutyOutcome => {
+    const text = `left ${field}[${nameOf(peer)}] at ${value}, although ${nameOf(peer)} ${reason}`;
+    return { text, field, kind: `${field} ${value}` };
+  };
+  if (match > highest) return left('matchIndex', match, 'has not acknowledged that index');
+  if (match < index) return left('matchIndex', match, `has acknowledged index ${index}`);
+  return next <= match ? left('nextIndex', next, `has matchIndex ${match}`) : 'met';
+}
+
+function goesBack({ got, before, state, acks }: DutyStep, peer: ServerId): DutyOutcome {
+  const [was = 0, next = 0] = [before.nextIndex[peer], state.nextIndex[peer]];
+  if (next < was || next <= snapshotIndex(state) || acks.get(peer)?.isPositive) return 'met';
+  if (got?.type !== 'AppendEntriesResponse' || got.from !== peer) return null;
+  if (got.term !== state.currentTerm || next <= 1) return null;
+  const text = `got a rejection from ${nameOf(peer)}, but left nextIndex[${nameOf(peer)}] at ${next}`;
+  return { text, field: 'nextIndex' };
+}
+
+function sendsWhatIsDue(step: DutyStep, peer: ServerId): DutyOutcome {
+  const { at, input, state, acks } = step;
+  if (sentIn(step, 'InstallSnapshotRequest', peer) !== null) return 'met';
+  const request = sentIn(step, 'AppendEntriesRequest', peer);
+  const name = nameOf(peer);
+  if (request === null) {
+    const text = `had a heartbeat timeout, but sent nothing to ${name}`;
+    return input.type === 'heartbeatTimeout' ? { text, kind: 'nothing' } : null;
+  }
+  const { prevLogIndex, entries, leaderCommit, effect } = request;
+  const about = (field: string, text: string): DutyOutcome => ({
+    text,
+    effect,
+    field,
+    kind: field,
+  });
+  const response = acks.get(peer);
+  // A leader may only probe a peer that is silent.
+  if (response === undefined || at - response.at > DELAY_MAX_MS) return 'met';
+  const next = state.nextIndex[peer] ?? prevLogIndex + 1;
+  if (!response.isPositive && next <= snapshotIndex(state)) {
+    const text = `sent ${name} no snapshot, although the log no longer has nextIndex ${next}`;
+    return { text, effect, kind: 'snapshot' };
+  }
+  if (!response.isPositive && prevLogIndex >= next) {
+    return about('prevLogIndex', `sent ${name} prevLogIndex ${prevLogIndex} for nextIndex ${next}`);
+  }
+  if (!response.isPositive) return 'met';
+  if (entries.length === 0 && response.acknowledged < lastIndex(state)) {
+    const text = `sent ${name} no entries, although ${name} has acknowledged only ${response.acknowledged} of ${lastIndex(state)}`;
+    return about('entries', text);
+  }
+  if (leaderCommit >= Math.min(state.commitIndex, prevLogIndex + entries.length)) return 'met';
+  const text = `sent ${name} leaderCommit ${leaderCommit}, although commitIndex is ${state.commitIndex}`;
+  return about('leaderCommit', text);
+}
+
+function commits({ server, state, members, acks }: DutyStep): DutyOutcome {
+  const reached = members
+    .map((member) => (member === server ? lastIndex(state) : (acks.get(member)?.acknowledged ?? 0)))
+    .sort((one, other) => other - one);
+  const index = reached[majority(members) - 1] ?? 0;
+  if (index <= state.commitIndex || termAt(state, index) !== state.currentTerm) return 'met';
+  const text = `did not commit index ${index}, which is of its term and on a majority`;
+  return { text, field: 'commitIndex', kind: state.commitIndex };
+}
+
+function isAccepted({ effects }: DutyStep): boolean {
+  return effects.some(({ type }) => type === 'accepted');
+}
+
+/** True while a leader waits for its first commit, or for that of a change. It may then reject what a client asks for. */
+function isWaiting({ state, initial }: DutyStep): boolean {
+  const { currentTerm, commitIndex } = state;
+  if (lastTerm(state) !== currentTerm) return false;
+  const isChanging = configurationAt(state, lastIndex(state), initial).at > commitIndex;
+  return isChanging || termAt(state, commitIndex) !== currentTerm;
+}
+
+function acceptsCommand(step: DutyStep): DutyOutcome {
+  if (step.input.type !== 'clientRequest') return null;
+  return isAccepted(step) || isWaiting(step) ? 'met' : { text: 'rejected a command as leader' };
+}
+
+function acceptsChange(step: DutyStep): DutyOutcome {
+  const { input, members } = step;
+  if (input.type !== 'changeServers') return null;
+  if (isAccepted(step) || isWaiting(step)) return 'met';
+  const { servers } = input;
+  const changed = [...servers, ...members].filter(
+    (one) => servers.includes(one) !== members.includes(one),
+  );
+  if (changed.length !== 1 || servers.length === 0) return null;
+  return { text: 'rejected a change of one server as leader' };
+}
+
+function leaves({ server, state, members, initial }: DutyStep): DutyOutcome {
+  if (members.includes(server)) return 'met';
+  if (configurationAt(state, lastIndex(state), initial).at > state.commitIndex) return 'met';
+  return { text: 'stayed leader, although its removal is committed', field: 'role' };
+}
