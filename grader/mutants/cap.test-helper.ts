@@ -47,6 +47,19 @@ export const safeHabits = variantsOf({
       ),
     ],
   },
+  'keeps-its-term-for-an-older-log': {
+    story: 'A server denies a candidate with an older log without adopting its term (openraft).',
+    edits: change.election(
+      `m: RequestVoteRequest,
+  env: Environment,
+): Step {`,
+      `m: RequestVoteRequest,
+  env: Environment,
+): Step {
+  const isOlder = !isUpToDate({ term: m.lastLogTerm, index: m.lastLogIndex }, state);
+  if (isOlder) m = { ...m, term: Math.min(m.term, state.currentTerm) };`,
+    ),
+  },
   'resumes-as-leader': {
     story:
       'A restarted server whose disk says that it has won its term leads that term again (openraft).',
@@ -76,6 +89,26 @@ export const safeHabits = variantsOf({
       'const logOk = agreesAt(',
       'const logOk = m.prevLogIndex >= baseIndex(s) && agreesAt(',
     ),
+  },
+  'sends-trailing-entries': {
+    story:
+      'A server keeps 20 discarded entries in memory, and sends them instead of its snapshot (all three).',
+    edits: [
+      change.snapshot(
+        '{ ...s, snapshot, log: entriesAfter(s, index) };',
+        '{ ...s, snapshot, log: entriesAfter(s, index), trailing: s.log.slice(0, index - baseIndex(s)).slice(-20) };',
+      ),
+      change.snapshot('lastApplied: commitIndex };', 'lastApplied: commitIndex, trailing: [] };'),
+      change.replication(
+        '  const { snapshot, currentTerm: term } = s;\n',
+        `  const [edge, ...kept] = s.trailing ?? [];
+  const lastIncludedIndex = baseIndex(s) - kept.length;
+  if (nextIndexOf(s, to) <= baseIndex(s) && nextIndexOf(s, to) > lastIncludedIndex) {
+    s = { ...s, log: [...kept, ...s.log], snapshot: { lastIncludedIndex, lastIncludedTerm: edge.term } };
+  }
+  const { snapshot, currentTerm: term } = s;\n`,
+      ),
+    ],
   },
   'denies-strangers': {
     story: 'A server never votes for a candidate outside its configuration (hashicorp/raft).',

@@ -126,9 +126,9 @@ function retryIndex(s: ServerState, m: AppendEntriesResponse): number {
       ),
     ],
   },
-  'bare-heartbeats-and-trailing-entries': {
-    story: `A leader as in hashicorp/raft. Heartbeats have no log position and no commitIndex, and every second one comes
-      with a real request. A server keeps a few discarded entries in memory, and sends them instead of its snapshot.`,
+  'bare-heartbeats': {
+    story: `A leader as in hashicorp/raft. Heartbeats have no log position and no commitIndex, and only every second
+      one comes with a real request.`,
     edits: [
       change.replication(
         '  return { state: s, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };',
@@ -137,45 +137,21 @@ function retryIndex(s: ServerState, m: AppendEntriesResponse): number {
   const requests = s.isDue ? replicateToAll(s, env) : [];
   return { state: { ...s, isDue: !s.isDue }, effects: [...beats, ...requests, armHeartbeatTimer()] };`,
       ),
-      change.snapshot(
-        '{ ...s, snapshot, log: entriesAfter(s, index) };',
-        '{ ...s, snapshot, log: entriesAfter(s, index), trailing: s.log.slice(0, index - baseIndex(s)).slice(-4) };',
-      ),
-      change.snapshot('lastApplied: commitIndex };', 'lastApplied: commitIndex, trailing: [] };'),
-      change.replication(
-        '  const { snapshot, currentTerm: term } = s;\n',
-        `  const [edge, ...kept] = s.trailing ?? [];
-  const lastIncludedIndex = baseIndex(s) - kept.length;
-  if (nextIndexOf(s, to) <= baseIndex(s) && nextIndexOf(s, to) > lastIncludedIndex) {
-    s = { ...s, log: [...kept, ...s.log], snapshot: { lastIncludedIndex, lastIncludedTerm: edge.term } };
-  }
-  const { snapshot, currentTerm: term } = s;\n`,
-      ),
     ],
   },
   'halves-and-holds-back': {
-    story: `Three habits of openraft. After a rejection, a leader halves the distance from nextIndex to matchIndex. A
-      server denies a candidate with an older log without adopting its term. A denied candidate waits longer.`,
+    story: `Two habits of openraft. After a rejection, a leader halves the distance from nextIndex to matchIndex, and
+      needs no hint. A candidate that is denied a vote waits longer for its next election.`,
     edits: [
       change.replication(
         'Math.max(matched + 1, retryIndex(s, m));',
         'Math.max(matched + 1, Math.min(oldNext - 1, Math.max(baseIndex(s) + 1, (matched + 1 + oldNext) >> 1)));',
       ),
       change.election(
-        `m: RequestVoteRequest,
-  env: Environment,
-): Step {`,
-        `m: RequestVoteRequest,
-  env: Environment,
-): Step {
-  const isOlder = !isUpToDate({ term: m.lastLogTerm, index: m.lastLogIndex }, state);
-  if (isOlder) m = { ...m, term: Math.min(m.term, state.currentTerm) };`,
-      ),
-      change.election(
         '  if (!counts) {',
-        `  if (s.role === 'candidate' && thisTerm && !m.voteGranted) {
+        `  if (s.role === 'candidate' && thisTerm && !m.voteGranted && s.deniedIn !== m.term) {
     const timer = armElectionTimer(env);
-    return { state: s, effects: [{ ...timer, ms: timer.ms + 300 }] };
+    return { state: { ...s, deniedIn: m.term }, effects: [{ ...timer, ms: timer.ms + 300 }] };
   }
   if (!counts) {`,
       ),

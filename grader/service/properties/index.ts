@@ -102,7 +102,10 @@ function broken(
   event: ServiceStepEvent | ClientStepEvent,
   fault: Fault,
 ): RunEnded {
-  const { text, since } = typeof fault === 'string' ? { text: fault, since: event.n } : fault;
+  const { text, since } = {
+    since: event.n,
+    ...(typeof fault === 'string' ? { text: fault } : fault),
+  };
   return new RunEnded('wrong', text, {
     rule: { id, sentence, paper },
     server: event.node,
