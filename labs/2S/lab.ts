@@ -32,8 +32,8 @@ const invariants: readonly ExerciseRow[] = [
 function storyOf(row: ExerciseRow): string {
   const [definition] = row;
   return rules.includes(row)
-    ? `Your ${definition} must have the same value as the specification's, on inputs from runs of Raft and on small inputs that are listed one by one.`
-    : `Your ${definition} must be TRUE in runs of the right Raft, and FALSE in runs of weakened Rafts that violate it.`;
+    ? `Your ${definition} must have the same value as the specification's, on inputs from runs of Raft and on made-up inputs, small and large.`
+    : `Your ${definition} must be TRUE in runs of the right Raft, and FALSE in runs of weakened Rafts that violate it. In made-up states, it must have the value of its sentence.`;
 }
 
 function scenarioOf(row: ExerciseRow, place: number): Scenario {

@@ -11,6 +11,7 @@ export const hints: readonly Hint[] = [
       'Exactly half counts as a majority. Try two of four servers.',
       'The majority is one of `Server`, which also has servers that are not in the cluster.',
       'A division rounds down, and the comparison does not allow for that. Try one of three, and two of three.',
+      'The formula lists the majorities of small clusters. It must be right for any number of servers.',
     ],
   },
   {
@@ -140,6 +141,7 @@ export const hints: readonly Hint[] = [
       'Two quantified servers can be the same server, so a single leader violates the formula.',
       'The formula forbids two leaders of different terms. An old leader may not know yet that it was replaced.',
       'The conditions are joined with "and" where "implies" is meant, so the formula demands leaders.',
+      'The terms come from a fixed range, or only the highest term is tested.',
     ],
   },
   {
@@ -151,6 +153,7 @@ export const hints: readonly Hint[] = [
       'A field of a vote is read from a message of another type.',
       'The voter may not move on to a later term, or a denied vote must be kept, too.',
       'The formula is satisfied by any vote, or by a voter that has fallen back to an earlier term.',
+      'The formula also demands something of other messages. The sentence is only about granted votes.',
     ],
   },
   {
@@ -161,6 +164,7 @@ export const hints: readonly Hint[] = [
       'Only one of the two halves of the sentence is stated.',
       'The formula reads the entry before the first one, or after the last one.',
       'Terms must increase strictly, although a leader appends many entries in its term.',
+      'Each term is compared only with the last one, so a decrease in the middle of the log passes.',
     ],
   },
   {
@@ -172,6 +176,7 @@ export const hints: readonly Hint[] = [
       'Only terms are compared. Identical entries also have the same payload.',
       'The same place in two values of `log` is taken for the same index, although their snapshots differ.',
       'The index runs to the end of one log, and the other is shorter.',
+      'Only the last common index is tested. The sentence is about every index at which the terms are equal.',
     ],
   },
   {
@@ -183,6 +188,7 @@ export const hints: readonly Hint[] = [
       'A missing entry is skipped or read. It must make the formula false.',
       'A server in a later term must have the entries, too. A newer leader may have replaced them.',
       'The two keys of matchIndex are swapped. The first is the leader.',
+      'Only the entry at matchIndex is compared, or only terms. That relies on another invariant.',
     ],
   },
   {
@@ -193,7 +199,8 @@ export const hints: readonly Hint[] = [
       'Every leader must have the entry, even one of an earlier term that has not stepped down yet.',
       "The entry's own term stands in place of the term in which it was committed. Figure 8 shows the difference.",
       'A missing entry is skipped or read. It must make the formula false.',
-      'Only the length of the log is tested, and not its entries.',
+      'Only the length of the log is tested, or only terms. The same entry also has the same payload.',
+      'The leader of the term in which the entry was committed must have it, too. The sentence says "later".',
     ],
   },
   {

@@ -3,9 +3,10 @@ import type { Recording, Verdict } from '../../run/verdict.ts';
 import { placeText } from '../tla/error.ts';
 import type { Answers } from './answers.ts';
 import type { Evidence } from './evidence.ts';
-import type { StudentFormula } from './formula.ts';
+import { StudentFormula } from './formula.ts';
 import type { Refusal } from './refusal.ts';
 import { quoted } from './shown.ts';
+import { type TrialSize, USUAL } from './sizes.ts';
 
 /** One definition of a student's module, ready to be judged. */
 export interface ExerciseAttempt {
@@ -24,6 +25,13 @@ export interface ExerciseFailure {
   readonly text: string;
   readonly lines: readonly string[];
   readonly recording?: Recording | null;
+}
+
+/** The attempt at another size, with a budget of its own. */
+export function atSize(attempt: ExerciseAttempt, size: TrialSize): ExerciseAttempt {
+  if (size === USUAL) return attempt;
+  const { name, answers, evidence } = attempt;
+  return { ...attempt, formula: new StudentFormula(name, answers, evidence, size) };
 }
 
 export function refused(

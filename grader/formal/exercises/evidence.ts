@@ -1,14 +1,28 @@
-/** The runs and inputs on which answers are judged. They depend on the specification alone, and are made on first use. */
+/** The runs, inputs and states on which answers are judged. They depend on no answer, and are made on first use. */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { compilerFor } from '../tla/semantics/compile.ts';
+import { Memory } from '../tla/semantics/memory.ts';
 import type { Scope } from '../tla/semantics/scope.ts';
 import type { Definition, Module } from '../tla/syntax/ast.ts';
 import { tupleOf } from '../tla/values/sets.ts';
 import type { Func, Value } from '../tla/values/value.ts';
-import { largeInputs, smallInputs } from './inputs.ts';
+import { listedInputs, randomInputs } from './inputs.ts';
 import { allStories } from './invariants.ts';
+import { madeUpState, type StateFamily } from './made-up.ts';
 import type { MoveScript } from './moves.ts';
-import { rules } from './rules.ts';
+import { type RuleExercise, rules } from './rules.ts';
+import type { ShownState } from './shown.ts';
+import { type TrialSize, USUAL } from './sizes.ts';
 import { SpecRun } from './spec-run.ts';
-import { type Callable, type Replacements, SpecStage, scopeOf } from './stage.ts';
+import {
+  type Callable,
+  callableOf,
+  operatorNamed,
+  type Replacements,
+  SpecStage,
+  type StageState,
+  scopeOf,
+} from './stage.ts';
 import { walks } from './walks.ts';
 
 /** A row of `spec/weakenings/weakenings.json`. */
@@ -32,6 +46,10 @@ interface RuleCase {
   readonly right: Value;
 }
 
+interface MadeUpCase extends ShownState {
+  readonly values: StageState;
+}
+
 interface RightRuns {
   readonly told: readonly SpecRun[];
   readonly walked: readonly SpecRun[];
@@ -51,6 +69,7 @@ export class Evidence {
   readonly stage: SpecStage;
   readonly #source: JudgeSource;
   readonly #inputs = new Map<string, readonly RuleCase[]>();
+  readonly #madeUp = new Map<string, MadeUpCase>();
   readonly #weakened = new Map<string, Replacements>();
   #right: RightRuns | null = null;
 
@@ -61,8 +80,8 @@ export class Evidence {
   }
 
   /** The names of `Raft.tla`. Compiled code is cached by scope, so each compiler needs its own. */
-  freshScope(): Scope {
-    return scopeOf(this.#source.modules, 'Raft', []);
+  freshScope(servers: readonly ServerId[]): Scope {
+    return scopeOf(this.#source.modules, 'Raft', [], servers);
   }
 
   /** Runs of the right Raft: the stories, and random walks. */
@@ -74,18 +93,28 @@ export class Evidence {
     return this.#played().walked;
   }
 
-  /** The inputs of a rule: all small ones, those of the right runs, and large ones. */
-  casesOf(name: string): readonly RuleCase[] {
-    const known = this.#inputs.get(name);
-    const recipe = rules[name]?.recipe;
-    if (known !== undefined || recipe === undefined) return known ?? [];
-    const calls = this.#played().calls.get(name) ?? [];
-    const listed = (inputs: (readonly Value[])[]) => inputs.map(tupleOf);
-    const all = [...listed(smallInputs(recipe)), ...calls, ...listed(largeInputs(recipe))];
-    const rule = this.stage.right(name);
+  /** The inputs of a rule: listed ones, those of the right runs, and random ones. */
+  casesOf(name: string, { recipe, isListed }: RuleExercise, size: TrialSize): readonly RuleCase[] {
+    const key = JSON.stringify([name, size]);
+    const known = this.#inputs.get(key);
+    if (known !== undefined) return known;
+    const listed = size === USUAL || isListed ? listedInputs(recipe, size) : [];
+    const calls = (size === USUAL && this.#played().calls.get(name)) || [];
+    const all = [...listed.map(tupleOf), ...calls, ...randomInputs(recipe, size).map(tupleOf)];
+    const rule = this.#rightRule(name, size);
     const inputs = [...new Set(all)].map(({ values }) => ({ args: values, right: rule(values) }));
-    this.#inputs.set(name, inputs);
+    this.#inputs.set(key, inputs);
     return inputs;
+  }
+
+  madeUp(family: StateFamily, number: number): MadeUpCase {
+    const key = `${family.name} ${number}`;
+    const known = this.#madeUp.get(key);
+    if (known !== undefined) return known;
+    const state = madeUpState(family, number);
+    const made = { ...state, values: this.stage.variables.map(state.variable) };
+    this.#madeUp.set(key, made);
+    return made;
   }
 
   weakening(name: string): WeakeningRow & { readonly replaced: Replacements } {
@@ -106,6 +135,12 @@ export class Evidence {
 
   play({ initial, moves }: MoveScript, replaced: Replacements = {}): SpecRun {
     return new SpecRun(this.stage, initial, replaced).play(moves);
+  }
+
+  #rightRule(name: string, { servers }: TrialSize): Callable {
+    if (servers === USUAL.servers) return this.stage.right(name);
+    const compiler = compilerFor(new Memory(this.stage.variables), []);
+    return callableOf(compiler, operatorNamed(this.freshScope(servers), name));
   }
 
   #played(): RightRuns {

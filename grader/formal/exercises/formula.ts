@@ -16,10 +16,11 @@ import { listingAtMost, NOWHERE } from '../tla/values/sets.ts';
 import type { Value } from '../tla/values/value.ts';
 import type { Answers } from './answers.ts';
 import type { Evidence } from './evidence.ts';
-import { FORMULA_LIMITS, Meter } from './meter.ts';
+import { FORMULA_LIMITS, LARGE_LIMITS, Meter } from './meter.ts';
 import { type Needs, needsOf } from './needs.ts';
 import { Refusal } from './refusal.ts';
 import { rules } from './rules.ts';
+import { type TrialSize, USUAL } from './sizes.ts';
 import { MODULE_FILE } from './slips.ts';
 import {
   type Callable,
@@ -50,14 +51,15 @@ export class StudentFormula {
   /** The names, variables and fields that the formula mentions. */
   readonly words: ReadonlySet<string>;
   readonly #answers: Answers;
-  readonly #meter = new Meter();
+  readonly #meter: Meter;
   readonly #compiler: Compiler;
   readonly #operator: Operator;
   readonly #run: Callable;
 
   /** @throws Refusal */
-  constructor(name: string, answers: Answers, evidence: Evidence) {
-    const raft = evidence.freshScope();
+  constructor(name: string, answers: Answers, evidence: Evidence, size: TrialSize = USUAL) {
+    const { servers } = size;
+    const raft = evidence.freshScope(servers);
     const all = Object.keys(rules);
     const isRule = all.includes(name);
     const given = isRule ? all.slice(0, all.indexOf(name)) : all;
@@ -67,13 +69,14 @@ export class StudentFormula {
     this.params = isRule ? operatorNamed(raft, name).params.map((param) => param.name) : [];
     this.words = needs.words;
     this.#answers = answers;
+    this.#meter = new Meter(size === USUAL ? FORMULA_LIMITS : LARGE_LIMITS);
     checkHead(needs, this.params);
     const base = standardScope();
     for (const rule of given) base.bind(rule, operatorNamed(raft, rule));
     const elaboration = new Elaboration(
       { library: () => null, complaints, base },
       {
-        constant: (param) => constantNamed(param.name),
+        constant: (param) => constantNamed(param.name, servers),
         variable: (variable) => variableNamed(variable, isRule ? null : variables),
       },
     );
@@ -189,7 +192,8 @@ function guarded<Returned>(work: () => Returned): Returned {
         'it is nested too deeply, or its recursion never ends',
       );
     }
-    const verdict = /has more than \d+ elements$/.test(reason) ? 'out of budget' : 'crashed';
+    const isTooLarge = /has more than \d+ elements$|integers go from/.test(reason);
+    const verdict = isTooLarge ? 'out of budget' : 'crashed';
     if (at.file === MODULE_FILE) throw new Refusal(verdict, at, reason);
     throw new Refusal(
       verdict,

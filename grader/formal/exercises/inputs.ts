@@ -9,9 +9,9 @@ import { indexesValue } from '../conformance/server.ts';
 import { record, sequence } from '../conformance/values.ts';
 import { modelValueOf, textOf } from '../tla/values/table.ts';
 import type { Value } from '../tla/values/value.ts';
-import { SERVERS } from './moves.ts';
+import { type TrialSize, USUAL } from './sizes.ts';
 
-export interface Chooser {
+export interface Chooser extends TrialSize {
   /** 1 for small inputs, and more for large ones. */
   readonly scale: number;
   /** A number that matters: small inputs have each one. Both bounds are included. */
@@ -24,7 +24,7 @@ export interface Chooser {
 export type Recipe = (choose: Chooser) => readonly Value[] | null;
 
 /** The inputs for all combinations of small choices, the lowest first. */
-export function smallInputs(recipe: Recipe): (readonly Value[])[] {
+export function listedInputs(recipe: Recipe, size: TrialSize): (readonly Value[])[] {
   const random = new Stream('small inputs', 'scenario');
   const inputs: (readonly Value[])[] = [];
   const path: { value: number; readonly most: number }[] = [];
@@ -35,7 +35,12 @@ export function smallInputs(recipe: Recipe): (readonly Value[])[] {
       path[depth++] = choice;
       return choice.value;
     };
-    const input = recipe({ scale: 1, each, any: (least, most) => random.int(least, most) });
+    const input = recipe({
+      ...size,
+      scale: 1,
+      each,
+      any: (least, most) => random.int(least, most),
+    });
     if (input !== null) inputs.push(input);
     path.length = path.findLastIndex(({ value, most }) => value < most) + 1;
     const last = path.at(-1);
@@ -44,36 +49,57 @@ export function smallInputs(recipe: Recipe): (readonly Value[])[] {
   return inputs;
 }
 
-const DRAWS = 600;
+/** The number of random inputs of a rule. */
+const DRAWS = { usual: 400, large: 120, long: 50 } as const;
 
 /** Random inputs with longer logs and higher terms. */
-export function largeInputs(recipe: Recipe): (readonly Value[])[] {
+export function randomInputs(recipe: Recipe, size: TrialSize): (readonly Value[])[] {
   const random = new Stream('large inputs', 'scenario');
   const any = (least: number, most: number): number => random.int(least, most);
-  return Array.from({ length: DRAWS }, (_, draw) =>
-    recipe({ scale: 1 + (draw % 4), each: any, any }),
-  ).filter((input) => input !== null);
+  // In a wide range, a plain draw would rarely hit a bound.
+  const each = (least: number, most: number): number =>
+    size !== USUAL && random.chance(0.4) ? random.pick([least, most]) : any(least, most);
+  const count = size === USUAL ? DRAWS.usual : DRAWS[size.padding > 0 ? 'long' : 'large'];
+  const inputs: (readonly Value[])[] = [];
+  while (inputs.length < count) {
+    const scale = size === USUAL ? 1 + (inputs.length % 4) : 2;
+    const input = recipe({ ...size, scale, each, any });
+    if (input !== null) inputs.push(input);
+  }
+  return inputs;
 }
 
-/** The terms of up to `most` entries that follow an entry of the term `after`. */
-export function termsOf({ scale, each }: Chooser, most: number, after = 1): number[] {
+/** The largest difference between two terms that are drawn one after the other. */
+export function gapOf({ leap, any }: Chooser): number {
+  return leap > 0 && any(0, 1) === 0 ? leap : 2;
+}
+
+/** The terms of the entries that follow an entry of the term `after`. Small inputs have up to `most`. */
+export function termsOf(choose: Chooser, most: number, after = 1): number[] {
+  const { scale, padding, each, any } = choose;
   let term = after;
-  return Array.from({ length: each(0, most * scale) }, () => {
-    const highest = scale === 1 ? 3 : term + 2;
-    term = each(term, highest);
+  const terms = Array.from({ length: each(0, most * scale) }, () => {
+    term = each(term, scale === 1 ? 3 : term + gapOf(choose));
     return term;
   });
+  if (padding === 0 || any(0, 2) === 0) return terms;
+  const repeated = any(0, terms.length - 1);
+  return terms.flatMap((one, at) => Array<number>(at === repeated ? 1 + padding : 1).fill(one));
 }
 
 /** The entries with these terms, from index 1 on. As in Raft, index and term determine an entry. */
 export function entriesWith(terms: readonly number[]): Value[] {
+  let entry: Value = NIL;
   return terms.map((term, place) => {
+    // The entries of a long term repeat, so that a report can abbreviate them.
+    if (terms[place - 4] === term) return entry;
     const command = {
       kind: textOf('command'),
       command: modelValueOf(`${String.fromCharCode(97 + (place % 26))}${term}`),
     };
     const isNoop = term === 2 && terms[place - 1] !== term;
-    return record({ term, payload: record(isNoop ? { kind: textOf('noop') } : command) });
+    entry = record({ term, payload: record(isNoop ? { kind: textOf('noop') } : command) });
+    return entry;
   });
 }
 
@@ -99,7 +125,7 @@ export interface ServerSketch {
 
 export const ROLES = ['follower', 'candidate', 'leader'];
 
-export function snapshotWith(terms: readonly number[], servers = SERVERS): Value {
+export function snapshotWith(terms: readonly number[], servers: readonly ServerId[]): Value {
   return record({
     lastIncludedIndex: terms.length,
     lastIncludedTerm: terms.at(-1) ?? 0,
@@ -109,10 +135,10 @@ export function snapshotWith(terms: readonly number[], servers = SERVERS): Value
 }
 
 /** A server's state. The parts that the sketch leaves open are random. */
-export function serverWith({ any }: Chooser, sketch: ServerSketch): Value {
+export function serverWith({ any, servers: all }: Chooser, sketch: ServerSketch): Value {
   const { terms, base, currentTerm, id = SELF, role = 'follower', changesTo } = sketch;
   const { commitIndex = any(base, terms.length), matchIndex = () => any(0, commitIndex) } = sketch;
-  const votes = [NIL, ...SERVERS.map(modelValueOf)];
+  const votes = [NIL, ...all.map(modelValueOf)];
   const { votedFor = currentTerm === 0 ? NIL : (votes[any(0, 3)] ?? NIL) } = sketch;
   const entries = entriesWith(terms);
   if (changesTo !== undefined) {
@@ -120,20 +146,20 @@ export function serverWith({ any }: Chooser, sketch: ServerSketch): Value {
     entries.splice(-1, 1, record({ term: terms.at(-1) ?? 0, payload }));
   }
   const leads = role === 'leader';
-  const matches = SERVERS.map((server) => (leads && server !== id ? matchIndex(server) : 0));
-  const matchOf = (server: ServerId): number => matches[SERVERS.indexOf(server)] ?? 0;
-  const voters = [id, ...SERVERS.slice(2, any(2, 3))];
+  const matches = all.map((server) => (leads && server !== id ? matchIndex(server) : 0));
+  const matchOf = (server: ServerId): number => matches[all.indexOf(server)] ?? 0;
+  const voters = [id, ...all.slice(2, any(2, 3))];
   return record({
     currentTerm,
     role: textOf(role),
     votedFor: role === 'follower' ? votedFor : modelValueOf(id),
     log: sequence(entries.slice(base)),
-    snapshot: snapshotWith(terms.slice(0, base), sketch.servers),
+    snapshot: snapshotWith(terms.slice(0, base), sketch.servers ?? all),
     commitIndex,
     applied: sequence(entries.slice(0, commitIndex)),
     votesGranted: serversValue(role === 'candidate' ? voters : []),
-    matchIndex: indexesValue(SERVERS, matchOf),
-    nextIndex: indexesValue(SERVERS, (j) => (leads ? any(matchOf(j), terms.length) + 1 : 0)),
+    matchIndex: indexesValue(all, matchOf),
+    nextIndex: indexesValue(all, (j) => (leads ? any(matchOf(j), terms.length) + 1 : 0)),
   });
 }
 

@@ -1,11 +1,17 @@
-/** Judges a student's invariant: it must hold in all runs of the right Raft, and catch each of its weakenings. */
+/**
+ * Judges a student's invariant: it must hold in all runs of the right Raft, catch each of its weakenings, and have the
+ * value of its sentence in made-up states.
+ */
 import { brief } from '../tla/values/print.ts';
 import { idOf } from '../tla/values/table.ts';
-import { type ExerciseAttempt, type ExerciseFailure, refused } from './attempt.ts';
+import { atSize, type ExerciseAttempt, type ExerciseFailure, refused } from './attempt.ts';
+import type { StudentFormula } from './formula.ts';
 import { type InvariantExercise, invariants, tellingsOf } from './invariants.ts';
+import recorded from './made-up.json' with { type: 'json' };
+import { FAMILIES, type StateFamily } from './made-up.ts';
 import type { MoveScript } from './moves.ts';
 import { Refusal } from './refusal.ts';
-import { stateLines } from './shown.ts';
+import { type ShownState, serverLines, stateLines } from './shown.ts';
 import { type SpecRun, shrunk } from './spec-run.ts';
 import type { StageState } from './stage.ts';
 
@@ -14,7 +20,9 @@ export function judgeInvariant(
   exercise: InvariantExercise,
 ): ExerciseFailure | null {
   const watch = new InvariantWatch(attempt);
-  return tooStrong(attempt, watch) ?? tooWeak(attempt, watch, exercise);
+  let failure = tooStrong(attempt, watch) ?? tooWeak(attempt, watch, exercise);
+  for (const family of FAMILIES) failure ??= unlikeSentence(atSize(attempt, family.size), family);
+  return failure;
 }
 
 /** The first state of a run in which the invariant is not TRUE. */
@@ -43,27 +51,27 @@ class InvariantWatch {
   alarmIn({ initial, moves, states }: SpecRun): InvariantAlarm | null {
     for (const [steps, state] of states.entries()) {
       const key = this.#read.map((at) => idOf(state[at] ?? false)).join();
-      const value = this.#holding.has(key) || this.#valueIn(state);
+      const value = this.#holding.has(key) || truthIn(this.#attempt.formula, state);
       if (value === true) this.#holding.add(key);
       else
         return { script: { initial, moves: moves.slice(0, steps) }, state, refusal: value || null };
     }
     return null;
   }
+}
 
-  #valueIn(state: StageState): boolean | Refusal {
-    try {
-      const value = this.#attempt.formula.valueIn(state);
-      if (typeof value === 'boolean') return value;
-      return new Refusal(
-        'crashed',
-        null,
-        `an invariant must be TRUE or FALSE, but it is ${brief(value)}`,
-      );
-    } catch (error) {
-      if (error instanceof Refusal) return error;
-      throw error;
-    }
+function truthIn(formula: StudentFormula, state: StageState): boolean | Refusal {
+  try {
+    const value = formula.valueIn(state);
+    if (typeof value === 'boolean') return value;
+    return new Refusal(
+      'crashed',
+      null,
+      `an invariant must be TRUE or FALSE, but it is ${brief(value)}`,
+    );
+  } catch (error) {
+    if (error instanceof Refusal) return error;
+    throw error;
   }
 }
 
@@ -144,21 +152,68 @@ function tooWeak(
 const GUARD =
   'An error is not FALSE. A weakened Raft keeps fewer promises, so check that an index exists before you use it.';
 
+/**
+ * The value of each sentence in the states of each family: T, F, or a dot for a state that does not count. The values
+ * are recorded, because students get this code and must not get the formulas. `made-up.exam.test.ts` writes them.
+ */
+const VERDICTS: Readonly<Record<string, Readonly<Record<string, string>>>> = recorded;
+
+function unlikeSentence(attempt: ExerciseAttempt, family: StateFamily): ExerciseFailure | null {
+  const { name, formula, evidence } = attempt;
+  for (const [number, verdict] of [...(VERDICTS[name]?.[family.name] ?? '')].entries()) {
+    if (verdict === '.') continue;
+    const state = evidence.madeUp(family, number);
+    const value = truthIn(formula, state.values);
+    if (value === (verdict === 'T')) continue;
+    // A right formula can be too costly for large states.
+    if (value instanceof Refusal && value.verdict === 'out of budget') continue;
+    const failure = differenceIn(attempt, state.values, value);
+    const lines = [
+      ...failure.lines,
+      'Raft need not reach this state. Your formula must agree with the sentence in it all the same.',
+      ...serverLines(family.size),
+      'The made-up state, without the servers that are in their initial state:',
+      ...linesOf(attempt, state),
+    ];
+    return { ...failure, lines };
+  }
+  return null;
+}
+
+/** @param value - The formula's value, which is not that of the sentence. */
+function differenceIn(
+  attempt: ExerciseAttempt,
+  state: StageState,
+  value: boolean | Refusal,
+): ExerciseFailure {
+  if (value instanceof Refusal) return refused(attempt, value);
+  const finding = value
+    ? 'less than its sentence: it is TRUE in a state that violates the sentence'
+    : 'more than its sentence: it is FALSE in a state that satisfies the sentence';
+  const lines = value ? [] : reasonLines(attempt, state);
+  return { verdict: 'wrong', text: `${attempt.name} says ${finding}`, lines };
+}
+
+function linesOf({ name, formula, evidence }: ExerciseAttempt, state: ShownState): string[] {
+  const words = new Set([...formula.words, ...(invariants[name]?.shown ?? [])]);
+  if (words.has('log')) words.add('snapshot');
+  return stateLines(state, evidence.stage.variables, words);
+}
+
 /** Adds the last state of a run, and the run itself. */
 function withRun(
-  { id, name, formula, evidence, record }: ExerciseAttempt,
+  attempt: ExerciseAttempt,
   failure: ExerciseFailure,
   { run, raft }: { readonly run: SpecRun; readonly raft: string },
 ): ExerciseFailure {
   const steps = run.moves.length;
-  const words = new Set([...formula.words, ...(invariants[name]?.shown ?? [])]);
   const heading =
     steps === 0
       ? `The initial state of ${raft}:`
       : `The state of ${raft} after ${steps} step${steps === 1 ? '' : 's'}:`;
   return {
     ...failure,
-    lines: [...failure.lines, heading, ...stateLines(run, evidence.stage.variables, words)],
-    recording: record && steps > 0 ? run.recording(id) : null,
+    lines: [...failure.lines, heading, ...linesOf(attempt, run)],
+    recording: attempt.record && steps > 0 ? run.recording(attempt.id) : null,
   };
 }

@@ -2,42 +2,56 @@
 import { field } from '../conformance/values.ts';
 import { show } from '../tla/values/print.ts';
 import type { Value } from '../tla/values/value.ts';
-import { type ExerciseAttempt, type ExerciseFailure, refused } from './attempt.ts';
+import { atSize, type ExerciseAttempt, type ExerciseFailure, refused } from './attempt.ts';
 import { breakingRun } from './breaking-run.ts';
 import { Refusal } from './refusal.ts';
 import type { RuleExercise } from './rules.ts';
-import { fieldNames, isRecord, sketched, table } from './shown.ts';
+import { fieldNames, isRecord, serverLines, sketched, table } from './shown.ts';
+import { LARGE, type TrialSize, USUAL } from './sizes.ts';
 
 /** Returns the failure on the first input that has one. */
 export function judgeRule(
   attempt: ExerciseAttempt,
   exercise: RuleExercise,
 ): ExerciseFailure | null {
-  const { name, formula, evidence } = attempt;
+  for (const size of [USUAL, ...Object.values(LARGE)]) {
+    const failure = failureAt(size, attempt, exercise);
+    if (failure !== null) return failure;
+  }
+  return null;
+}
+
+function failureAt(
+  size: TrialSize,
+  attempt: ExerciseAttempt,
+  exercise: RuleExercise,
+): ExerciseFailure | null {
+  const { name, formula, evidence } = atSize(attempt, size);
   const { effect = (value) => value, shown = [] } = exercise;
   const words = new Set([...shown, ...formula.words]);
-  for (const { args, right } of evidence.casesOf(name)) {
+  for (const { args, right } of evidence.casesOf(name, exercise, size)) {
     const expected = effect(right, args);
-    const input = () => inputLines(formula.params, args, words);
+    const input = () => [
+      ...serverLines(size),
+      'The input:',
+      ...inputLines(formula.params, args, words),
+    ];
     let value: Value;
     try {
       value = formula.call(args);
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
+      // A right formula can be too costly for large inputs.
+      if (error.verdict === 'out of budget' && size !== USUAL) continue;
       const failure = refused(attempt, error);
-      return { ...failure, lines: [...failure.lines, 'The input:', ...input()] };
+      return { ...failure, lines: [...failure.lines, ...input()] };
     }
     if (effect(value, args) === expected) continue;
-    const run = attempt.record ? breakingRun(attempt) : null;
+    const run = attempt.record && size === USUAL ? breakingRun(attempt) : null;
     return {
       verdict: 'wrong',
       text: `${name} differs from the specification: ${differenceOf(value, expected)}`,
-      lines: [
-        'The input:',
-        ...input(),
-        ...valueLines(value, expected, words),
-        ...(run?.lines ?? []),
-      ],
+      lines: [...input(), ...valueLines(value, expected, words), ...(run?.lines ?? [])],
       recording: run?.recording ?? null,
     };
   }

@@ -6,6 +6,7 @@ import { share } from '../../testing/exam.test-helper.ts';
 import { readAnswers } from './answers.ts';
 import { specifiedProperties } from './breaking-run.ts';
 import { evidenceOf } from './evidence.ts';
+import { INEXACT_ANSWERS, solutionBeside } from './inexact-answers.test-helper.ts';
 import { judgeExercise } from './judge.ts';
 import {
   failuresOf,
@@ -18,7 +19,6 @@ import {
 } from './judged.test-helper.ts';
 import { changesOf } from './mutants.test-helper.ts';
 import { REWRITINGS } from './rewritings.test-helper.ts';
-import { rules } from './rules.ts';
 import { solutionWith, WRONG_INVARIANTS, WRONG_RULES } from './wrong-answers.test-helper.ts';
 
 const tla = String.raw;
@@ -26,12 +26,13 @@ const SLOW = { timeout: 300_000 };
 
 describe('right answers', SLOW, () => {
   // labs/2S/lab.test.ts grades the model solution.
-  // Each module mixes the five rewritings. RAFT_LAB_REWRITINGS=all grades all five modules, and so every formula.
-  const shifts = process.env['RAFT_LAB_REWRITINGS'] === 'all' ? [0, 1, 2, 3, 4] : [0];
+  // Each module mixes the rewritings. RAFT_LAB_REWRITINGS=all grades enough modules to have every formula.
+  const most = Math.max(...Object.values(REWRITINGS).map((all) => all.length));
+  const shifts = process.env['RAFT_LAB_REWRITINGS'] === 'all' ? [...Array(most).keys()] : [0];
   test.each(shifts)('rewritten module %i passes every exercise', (shift) => {
     const bodies = Object.entries(REWRITINGS).map(([name, all], at) => [
       name,
-      all[(at + shift) % 5],
+      all[(at + shift) % all.length],
     ]);
     expect(failuresOf(moduleWith(Object.fromEntries(bodies)))).toEqual({});
   });
@@ -66,6 +67,14 @@ describe('wrong answers', SLOW, () => {
     expect(lines.join('\n')).toMatch(/^The state of .+:\n {2}.+ = /m);
   });
 
+  test.each(share(INEXACT_ANSWERS).map((row) => [row]))('%j is not the sentence', (row) => {
+    const { verdict, text, lines } = judged(row[0], solutionBeside(row));
+    const report = [text, ...lines].join('\n');
+    expect(verdict).not.toBe('passed');
+    expect(report).toContain(row[2]);
+    expect(report).toMatch(/^The (made-up state.*|input):\n {2}.+ = /m);
+  });
+
   test.each([
     ['TRUE', 'catches none of'],
     ['FALSE', 'is not an invariant'],
@@ -90,14 +99,14 @@ describe('wrong answers', SLOW, () => {
     expect(recording?.events.length).toBeLessThan(20);
   });
 
-  test('every small change of a rule is wrong, unless it is equivalent', () => {
+  test('every small change of an answer is wrong, unless it is equivalent', () => {
     const answers = readAnswers(SOLUTION, parse);
     const passing = lab.scenarios.flatMap((scenario) => {
       const at = answers.units.findIndex(
         (unit) => 'body' in unit && 'name' in unit && unit.name === scenario.definition,
       );
       const unit = answers.units[at];
-      if (unit?.type !== 'definition' || !(unit.name in rules)) return [];
+      if (unit?.type !== 'definition') return [];
       const passes = changesOf(unit.body).filter(({ expr }) => {
         const units = answers.units.with(at, { ...unit, body: expr });
         return (
@@ -111,6 +120,14 @@ describe('wrong answers', SLOW, () => {
       'VoteCounts: = to >=', // After UpdateTerm, no message has a higher term.
       'StoreEntries: operand 1 - 1', // The maximum is at least 0 anyway.
       'Committable: = to >=', // No entry is of a later term than its leader.
+      'VotesAreKept: = to >=', // The other disjunct covers higher terms.
+      'MatchIndexIsTrue: without part 1', // Only a leader has a matchIndex above 0,
+      'MatchIndexIsTrue: without part 2', // and only for other servers.
+      // These four loosen the test that a matchIndex is within the leader's own log, which it always is.
+      'MatchIndexIsTrue: without part 1',
+      'MatchIndexIsTrue: operand 1 - 1',
+      'MatchIndexIsTrue: operand 2 + 1',
+      'MatchIndexIsTrue: i to j',
     ]);
   });
 });

@@ -22,6 +22,11 @@ export const FORMULA_LIMITS = {
   stored: 3_000_000,
 } as const;
 
+type StepLimits = Readonly<Record<'stepsPerInput' | 'steps', number>>;
+
+/** The limits at each large size. Each use of a long log counts as many steps, but the whole must stay quick. */
+export const LARGE_LIMITS: StepLimits = { stepsPerInput: 4_000_000, steps: 20_000_000 };
+
 /** A stored value needs about as much memory as this many elements, even if it is empty. */
 const OVERHEAD = 16;
 
@@ -41,10 +46,16 @@ export class Meter extends Reach {
   #stepsMax: number = FORMULA_LIMITS.stepsPerInput;
   #stored = 0;
   readonly #parts = new Map<Value, number>();
+  readonly #limits: StepLimits;
+
+  constructor(limits: StepLimits) {
+    super();
+    this.#limits = limits;
+  }
 
   /** Starts the evaluation for the next input. */
   begin(): void {
-    this.#stepsMax = Math.min(this.#steps + FORMULA_LIMITS.stepsPerInput, FORMULA_LIMITS.steps);
+    this.#stepsMax = Math.min(this.#steps + this.#limits.stepsPerInput, this.#limits.steps);
   }
 
   override counted(program: Program, expr: Expr, text: string): string {
@@ -82,9 +93,9 @@ export class Meter extends Reach {
   #spend(steps: number): void {
     this.#steps += steps;
     if (this.#steps <= this.#stepsMax) return;
-    throw this.#steps > FORMULA_LIMITS.steps
-      ? exceeded('it takes', FORMULA_LIMITS.steps, 'steps for all inputs together')
-      : exceeded('it takes', FORMULA_LIMITS.stepsPerInput, 'steps for one input');
+    throw this.#steps > this.#limits.steps
+      ? exceeded('it takes', this.#limits.steps, 'steps for all inputs together')
+      : exceeded('it takes', this.#limits.stepsPerInput, 'steps for one input');
   }
 
   /** A lazy set does its work when it is used. */

@@ -1,4 +1,7 @@
-/** Five more right answers to each exercise, in the format of `moduleWith`. */
+/**
+ * More right answers to each exercise, in the format of `moduleWith`. Those of an invariant include every fair reading
+ * of its sentence: a made-up state counts only if they all agree on it.
+ */
 const tla = String.raw;
 
 // biome-ignore format: TLA+ is laid out by hand
@@ -135,6 +138,8 @@ Store(s, m.prevLogIndex + 1, m.entries)`,
     tla`\A t \in 1..Max({currentTerm[i] : i \in Server}) : Cardinality({i \in Server : role[i] = Leader /\ currentTerm[i] = t}) <= 1`,
     tla`\A <<i, j>> \in Server \X Server : {role[i], role[j]} = {Leader} /\ i # j => currentTerm[i] # currentTerm[j]`,
     '∀ i ∈ Server : role[i] = Leader ⇒ ∀ j ∈ Server \\ {i} : currentTerm[j] = currentTerm[i] ⇒ role[j] ≠ Leader',
+    tla`\A i, j \in {k \in Server : role[k] \notin {Follower, Candidate}} : currentTerm[i] < currentTerm[j] \/ currentTerm[j] < currentTerm[i] \/ i = j`,
+    tla`\A some \in SUBSET {i \in Server : role[i] = Leader} : Cardinality(some) = 2 => Cardinality({currentTerm[i] : i \in some}) = 2`,
   ],
   VotesAreKept: [
     tla`\A m \in {v \in messages : v.type = "RequestVoteResponse"} : m.voteGranted /\ currentTerm[m.from] <= m.term => currentTerm[m.from] = m.term /\ votedFor[m.from] = m.to`,
@@ -144,6 +149,8 @@ Store(s, m.prevLogIndex + 1, m.entries)`,
 ---
 {m \in messages : m.type = "RequestVoteResponse" /\ m.voteGranted /\ ~Kept(m)} = {}`,
     tla`\A m \in messages : m.type # "RequestVoteResponse" \/ ~m.voteGranted \/ (m.term <= currentTerm[m.from] /\ (m.term = currentTerm[m.from] => m.to = votedFor[m.from]))`,
+    tla`\A i, j \in Server : \A t \in 1..Max({0} \cup {m.term : m \in messages}) :
+        [type |-> "RequestVoteResponse", from |-> i, to |-> j, term |-> t, voteGranted |-> TRUE] \in messages => t < currentTerm[i] \/ (t = currentTerm[i] /\ votedFor[i] = j)`,
   ],
   TermsRise: [
     tla`\A i \in Server : \A a, b \in DOMAIN log[i] : (a <= b => log[i][a].term <= log[i][b].term) /\ log[i][a].term <= currentTerm[i]`,
@@ -155,6 +162,8 @@ Rises(from, rest, to) == IF rest = <<>> THEN from <= to ELSE from <= Head(rest).
     tla`\A i \in Server : LET s == [log |-> log[i], snapshot |-> snapshot[i]]
                       IN LastTerm(s) <= currentTerm[i] /\ \A n \in BaseIndex(s) + 1..LastIndex(s) : TermAt(s, n - 1) <= TermAt(s, n)`,
     tla`\A i \in Server : \A n \in DOMAIN WholeLog(i) : WholeLog(i)[n].term = Min({currentTerm[i]} \cup {WholeLog(i)[k].term : k \in n..Len(WholeLog(i))})`,
+    // The snapshot counts for the current term, but not for the order.
+    tla`\A i \in Server : snapshot[i].lastIncludedTerm <= currentTerm[i] /\ \A k \in DOMAIN log[i] : log[i][k].term <= (IF k = Len(log[i]) THEN currentTerm[i] ELSE log[i][k + 1].term)`,
   ],
   LogMatching: [
     tla`\A i, j \in Server : \A n \in DOMAIN WholeLog(i) \cap DOMAIN WholeLog(j) : WholeLog(i)[n].term = WholeLog(j)[n].term => \A k \in 1..n : WholeLog(i)[k] = WholeLog(j)[k]`,
@@ -165,6 +174,8 @@ Rises(from, rest, to) == IF rest = <<>> THEN from <= to ELSE from <= Head(rest).
     tla`LET starts == UNION {{SubSeq(WholeLog(i), 1, n) : n \in 1..Len(WholeLog(i))} : i \in Server}
     IN Cardinality({<<Len(p), p[Len(p)].term>> : p \in starts}) = Cardinality(starts)`,
     tla`~\E i, j \in Server : \E n \in 1..Len(WholeLog(i)), k \in 1..Len(WholeLog(j)) : k <= n /\ n <= Len(WholeLog(j)) /\ WholeLog(i)[n].term = WholeLog(j)[n].term /\ WholeLog(i)[k] # WholeLog(j)[k]`,
+    tla`\A i, j \in Server : i # j => \A n \in 1..Min({Len(WholeLog(i)), Len(WholeLog(j))}), t \in 1..Max({currentTerm[k] : k \in Server}) : WholeLog(i)[n].term = t /\ WholeLog(j)[n].term = t => SubSeq(WholeLog(i), 1, n) = SubSeq(WholeLog(j), 1, n)`,
+    tla`\A a, b \in {WholeLog(i) : i \in Server} : LET n == Max({0} \cup {k \in DOMAIN a \cap DOMAIN b : a[k].term = b[k].term}) IN SubSeq(a, 1, n) = SubSeq(b, 1, n)`,
   ],
   MatchIndexIsTrue: [
     tla`\A i \in Server : role[i] = Leader => \A j \in Server \ {i} : currentTerm[j] > currentTerm[i] \/ (matchIndex[i][j] <= Len(WholeLog(j)) /\ SubSeq(WholeLog(j), 1, matchIndex[i][j]) = SubSeq(WholeLog(i), 1, matchIndex[i][j]))`,
@@ -173,19 +184,30 @@ Rises(from, rest, to) == IF rest = <<>> THEN from <= to ELSE from <= Head(rest).
 ---
 \A i, j \in Server : role[i] = Leader /\ currentTerm[j] <= currentTerm[i] => matchIndex[i][j] <= Shared(WholeLog(i), WholeLog(j))`,
     tla`\A i, j \in Server : role[i] = Leader /\ currentTerm[i] >= currentTerm[j] =>
-        \A n \in 1..matchIndex[i][j] : AgreesAt([log |-> log[j], snapshot |-> snapshot[j]], n, WholeLog(i)[n].term)`,
+        \A n \in 1..matchIndex[i][j] : LET s == [log |-> log[j], snapshot |-> snapshot[j]]
+                                       IN n <= BaseIndex(s) \/ (n <= LastIndex(s) /\ EntryAt(s, n) = WholeLog(i)[n])`,
     tla`\A i \in {k \in Server : role[k] = Leader} : \A n \in DOMAIN WholeLog(i) : \A j \in Holders(i, [matchIndex |-> matchIndex[i]], n) :
         currentTerm[j] > currentTerm[i] \/ (Len(WholeLog(j)) >= n /\ WholeLog(j)[n] = WholeLog(i)[n])`,
+    // A server has an entry at any index.
+    tla`\A i, j \in Server : role[i] = Leader /\ currentTerm[j] <= currentTerm[i] => \A n \in 1..matchIndex[i][j] : \E k \in DOMAIN WholeLog(j) : WholeLog(j)[k] = WholeLog(i)[n]`,
+    // The leader's entries are those after its snapshot.
+    tla`\A i, j \in Server : role[i] = Leader /\ currentTerm[j] <= currentTerm[i] => \A n \in snapshot[i].lastIncludedIndex + 1..matchIndex[i][j] : n <= Len(WholeLog(j)) /\ WholeLog(j)[n] = WholeLog(i)[n]`,
+    // A leader keeps a matchIndex only for the servers of its configuration.
+    tla`\A i \in Server : role[i] = Leader => \A j \in Configuration([log |-> log[i], snapshot |-> snapshot[i]]) \ {i} : currentTerm[j] <= currentTerm[i] => \A n \in 1..matchIndex[i][j] : n <= Len(WholeLog(j)) /\ WholeLog(j)[n] = WholeLog(i)[n]`,
   ],
   LeaderCompleteness: [
     tla`\A n \in DOMAIN committed : \A i \in Server : role[i] # Leader \/ currentTerm[i] <= committedIn[n] \/ (n \in DOMAIN WholeLog(i) /\ committed[n] = WholeLog(i)[n])`,
     tla`\A i \in Server : role[i] = Leader => \A n \in DOMAIN committed : committedIn[n] < currentTerm[i] => \E k \in DOMAIN WholeLog(i) : k = n /\ WholeLog(i)[k] = committed[n]`,
     tla`\A i \in Server : role[i] = Leader => LET n == Max({0} \cup {k \in DOMAIN committedIn : committedIn[k] < currentTerm[i]})
                                           IN n <= Len(WholeLog(i)) /\ SubSeq(WholeLog(i), 1, n) = SubSeq(committed, 1, n)`,
-    tla`\A i \in Server, n \in DOMAIN committed : role[i] = Leader /\ committedIn[n] <= currentTerm[i] => AgreesAt([log |-> log[i], snapshot |-> snapshot[i]], n, committed[n].term)`,
+    tla`\A i \in Server, n \in DOMAIN committed : role[i] = Leader /\ committedIn[n] < currentTerm[i] =>
+        LET s == [log |-> log[i], snapshot |-> snapshot[i]] IN n <= BaseIndex(s) \/ (n <= LastIndex(s) /\ EntryAt(s, n) = committed[n])`,
     tla`Pairs(list) == {<<n, list[n]>> : n \in DOMAIN list}
 ---
 \A i \in Server : role[i] = Leader => {p \in Pairs(committed) : committedIn[p[1]] < currentTerm[i]} \subseteq Pairs(WholeLog(i))`,
+    // An entry is in a log at any index.
+    tla`\A i \in Server, n \in DOMAIN committed : role[i] = Leader /\ committedIn[n] < currentTerm[i] => committed[n] \in {WholeLog(i)[k] : k \in DOMAIN WholeLog(i)}`,
+    tla`\A n \in DOMAIN committed : \A t \in committedIn[n] + 1..Max({currentTerm[i] : i \in Server}) : \A i \in Server : role[i] = Leader /\ currentTerm[i] = t => n <= Len(WholeLog(i)) /\ WholeLog(i)[n] = committed[n]`,
   ],
   StateMachineSafety: [
     tla`\A i \in Server : Len(applied[i]) <= Len(committed) /\ applied[i] = SubSeq(committed, 1, Len(applied[i]))`,
@@ -193,5 +215,8 @@ Rises(from, rest, to) == IF rest = <<>> THEN from <= to ELSE from <= Head(rest).
     tla`\A i, j \in Server : Len(applied[i]) <= Len(applied[j]) => SubSeq(applied[j], 1, Len(applied[i])) = applied[i]`,
     tla`\A n \in 1..Max({commitIndex[i] : i \in Server}) : Cardinality({applied[i][n] : i \in {j \in Server : commitIndex[j] >= n}}) = 1`,
     tla`\E i \in Server : \A j \in Server : \A n \in DOMAIN applied[j] : n <= Len(applied[i]) /\ applied[i][n] = applied[j][n]`,
+    tla`\A i, j \in Server : \A n \in DOMAIN committed : n <= Len(applied[i]) /\ n <= Len(applied[j]) => applied[i][n] = applied[j][n]`,
+    // A server has applied its log up to its commitIndex.
+    tla`\A i, j \in Server : \A n \in 1..Min({commitIndex[i], commitIndex[j]}) : WholeLog(i)[n] = WholeLog(j)[n]`,
   ],
 };

@@ -9,6 +9,7 @@ import type { Value } from '../tla/values/value.ts';
 import {
   type Chooser,
   entriesWith,
+  gapOf,
   messageWith,
   type Recipe,
   ROLES,
@@ -17,11 +18,12 @@ import {
   snapshotWith,
   termsOf,
 } from './inputs.ts';
-import { SERVERS } from './moves.ts';
 
 export interface RuleExercise {
   readonly paper: string;
   readonly recipe: Recipe;
+  /** The recipe has so few choices that large sizes get all combinations, too. */
+  readonly isListed?: boolean;
   /** The fields of `s` that a report shows, beside those that the student's formula names. */
   readonly shown?: readonly string[];
   /** Maps values that have the same effect to one. */
@@ -31,7 +33,7 @@ export interface RuleExercise {
 const LOG = ['snapshot', 'log'];
 
 export const rules: Readonly<Record<string, RuleExercise>> = {
-  IsQuorum: { paper: '§5.2', recipe: (choose) => twoSets(choose, 0) },
+  IsQuorum: { paper: '§5.2', recipe: (choose) => twoSets(choose, 0), isListed: true },
   VoteFree: { paper: '§5.2', recipe: voteFree, shown: ['votedFor'] },
   LogUpToDate: { paper: '§5.4.1', recipe: logUpToDate, shown: LOG },
   UpdateTerm: { paper: '§5.1', recipe: updateTerm, shown: ['currentTerm', 'role', 'votedFor'] },
@@ -56,14 +58,24 @@ export const rules: Readonly<Record<string, RuleExercise>> = {
     recipe: installSnapshot,
     shown: [...LOG, 'commitIndex'],
   },
-  DiffersByOne: { paper: 'dissertation §4.1', recipe: (choose) => twoSets(choose, 1) },
+  DiffersByOne: {
+    paper: 'dissertation §4.1',
+    recipe: (choose) => twoSets(choose, 1),
+    isListed: true,
+  },
 };
 
 /** Two sets of servers. The second is not empty, and the first has at least `least` members. */
-function twoSets({ each }: Chooser, least: number): Value[] {
-  const subset = (bits: number) => serversValue(SERVERS.filter((_, at) => (bits >> at) & 1));
-  const all = 2 ** SERVERS.length - 1;
-  return [subset(each(least, all)), subset(each(1, all))];
+function twoSets({ each, any, scale, servers }: Chooser, least: number): Value[] {
+  const rest = [...servers];
+  const some = (fewest: number) =>
+    Array.from({ length: each(fewest, rest.length) }).flatMap(() =>
+      rest.splice(scale === 1 ? 0 : any(0, rest.length - 1), 1),
+    );
+  const second = some(1);
+  const both = second.slice(0, each(least > 0 && rest.length === 0 ? 1 : 0, second.length));
+  const first = [...both, ...some(Math.max(0, least - both.length))];
+  return [serversValue(first), serversValue(second)];
 }
 
 /** A server in any role, whose log does not matter much. */
@@ -77,25 +89,26 @@ function anyServer(choose: Chooser, least: number): ServerSketch {
 }
 
 /** A vote request of this term. Its last entry is from an earlier term. */
-function voteRequest({ any }: Chooser, term: number): Value {
+function voteRequest({ any, servers }: Chooser, term: number): Value {
   const lastLogTerm = any(0, Math.max(0, term - 1));
   const lastLogIndex = lastLogTerm === 0 ? 0 : any(1, 3);
-  const from = modelValueOf(SERVERS[any(1, 2)] ?? '');
+  const from = modelValueOf(servers[any(1, 2)] ?? '');
   return messageWith('RequestVoteRequest', { from, term, lastLogTerm, lastLogIndex });
 }
 
 function voteFree(choose: Chooser): Value[] {
-  const votedFor = [NIL, ...SERVERS.map(modelValueOf)][choose.each(0, 4)] ?? NIL;
+  const votedFor =
+    [NIL, ...choose.servers.map(modelValueOf)][choose.each(0, choose.servers.length)] ?? NIL;
   const sketch = { ...anyServer(choose, 1), votedFor };
   return [serverWith(choose, sketch), voteRequest(choose, sketch.currentTerm)];
 }
 
 function logUpToDate(choose: Chooser): Value[] {
-  const { each, any, scale } = choose;
-  const terms = termsOf(choose, 3);
+  const { each, any, scale, leap } = choose;
+  const [terms, gap] = [termsOf(choose, 3), gapOf(choose)];
   const [base, last] = [each(0, terms.length), terms.at(-1) ?? 0];
-  const lastLogTerm = each(Math.max(0, last - 2), last + 2);
-  const far = scale > 1 && any(0, 9) === 0 ? 1200 : 0;
+  const lastLogTerm = each(Math.max(0, last - gap), last + gap);
+  const far = scale > 1 && any(0, leap > 0 ? 1 : 9) === 0 ? 1200 + 1000 * leap : 0;
   const lastLogIndex = lastLogTerm === 0 ? 0 : each(1, terms.length + 2) + far;
   const term = Math.max(last, lastLogTerm + 1) + any(0, 1);
   return [
@@ -106,15 +119,16 @@ function logUpToDate(choose: Chooser): Value[] {
 
 function updateTerm(choose: Chooser): Value[] {
   const { each, any, scale } = choose;
-  const sketch = anyServer(choose, 0);
-  const term = each(Math.max(1, sketch.currentTerm - 2), sketch.currentTerm + 2 * scale);
+  const [sketch, gap] = [anyServer(choose, 0), gapOf(choose)];
+  const term = each(Math.max(1, sketch.currentTerm - gap), sketch.currentTerm + gap * scale);
   const empty = { prevLogIndex: 0, prevLogTerm: 0, entries: sequence([]), leaderCommit: 0 };
   const messages = [
     () => voteRequest(choose, term),
     () => messageWith('RequestVoteResponse', { term, voteGranted: false }),
     () => messageWith('AppendEntriesRequest', { term, ...empty }),
     () => messageWith('AppendEntriesResponse', { term, success: false, matchIndex: 0 }),
-    () => messageWith('InstallSnapshotRequest', { term, snapshot: snapshotWith([1]) }),
+    () =>
+      messageWith('InstallSnapshotRequest', { term, snapshot: snapshotWith([1], choose.servers) }),
     () => messageWith('InstallSnapshotResponse', { term, matchIndex: 0 }),
   ];
   return [serverWith(choose, sketch), messages[any(0, 5)]?.() ?? NIL];
@@ -122,7 +136,7 @@ function updateTerm(choose: Chooser): Value[] {
 
 function voteCounts(choose: Chooser): Value[] {
   const sketch = anyServer(choose, 1);
-  const term = choose.each(Math.max(1, sketch.currentTerm - 2), sketch.currentTerm);
+  const term = choose.each(Math.max(1, sketch.currentTerm - gapOf(choose)), sketch.currentTerm);
   const voteGranted = choose.each(0, 1) === 0;
   return [serverWith(choose, sketch), messageWith('RequestVoteResponse', { term, voteGranted })];
 }
@@ -177,23 +191,27 @@ function installSnapshot(choose: Chooser): Value[] | null {
   const { follower, common, leading } = logs;
   const commitIndex = choose.each(follower.base, common);
   if (commitIndex === leading.length) return null;
-  const snapshot = snapshotWith(leading.slice(0, choose.each(commitIndex + 1, leading.length)));
+  const snapshot = snapshotWith(
+    leading.slice(0, choose.each(commitIndex + 1, leading.length)),
+    choose.servers,
+  );
   return [
     serverWith(choose, { ...follower, commitIndex }),
     messageWith('InstallSnapshotRequest', { term: follower.currentTerm, snapshot }),
   ];
 }
 
-/** A leader of one to five servers. Its last entry may add or remove a server, even the leader. */
+/** A leader of any number of servers. Its last entry may add or remove a server, even the leader. */
 function leader(choose: Chooser) {
-  const { each, any } = choose;
+  const { each, any, servers: all } = choose;
   const terms = termsOf(choose, 3);
   const currentTerm = (terms.at(-1) ?? 1) + each(0, 1);
   const commitIndex = each(0, terms.length);
-  const servers = SERVERS.slice(0, [3, 4, 5, 2, 1][each(0, 4)]);
+  const place = each(0, all.length - 1);
+  const servers = all.slice(0, [3, 4, 5, 2, 1][place] ?? place + 1);
   const id = servers[any(0, servers.length - 1)] ?? '';
-  const other = [null, null, id, SERVERS[any(0, SERVERS.length - 1)]][each(0, 3)] ?? null;
-  const changesTo = SERVERS.filter((server) => servers.includes(server) !== (server === other));
+  const other = [null, null, id, all[any(0, all.length - 1)]][each(0, 3)] ?? null;
+  const changesTo = all.filter((server) => servers.includes(server) !== (server === other));
   const mayChange = terms[commitIndex - 1] === currentTerm && commitIndex < terms.length;
   if (other !== null && (!mayChange || changesTo.length === 0)) return null;
   const s = serverWith(choose, {

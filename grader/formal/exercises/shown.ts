@@ -1,5 +1,6 @@
 /** Prints inputs, values and states for a report. Lines that start with a space keep their layout. */
 
+import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { shortened } from '../../run/shortened.ts';
 import { at, field, nameOf } from '../conformance/values.ts';
 import type { Place } from '../tla/error.ts';
@@ -7,9 +8,19 @@ import { inOrder } from '../tla/values/order.ts';
 import { show } from '../tla/values/print.ts';
 import { modelValueOf, textOf } from '../tla/values/table.ts';
 import { FiniteSet, Func, isTuple, type Value } from '../tla/values/value.ts';
-import type { SpecRun } from './spec-run.ts';
+import { type TrialSize, USUAL } from './sizes.ts';
+
+/** A state of the cluster, such as the last one of a run. */
+export interface ShownState {
+  /** The servers that matter. */
+  readonly cast: readonly ServerId[];
+  readonly network: readonly Value[];
+  variable(name: string): Value;
+}
 
 const LINE_MAX = 300;
+/** This many equal items in a row are abbreviated. */
+const REPEATS_MIN = 8;
 
 /** Fields of a snapshot that are long and rarely matter. */
 const DETAILS = ['data', 'servers'];
@@ -26,12 +37,22 @@ export function fieldNames(value: Func): string[] {
 export function sketched(value: Value, words: ReadonlySet<string>): string {
   const all = (values: readonly Value[]) => values.map((one) => sketched(one, words)).join(', ');
   if (value instanceof FiniteSet) return `{${all(inOrder(value))}}`;
-  if (isTuple(value)) return `<<${all(value.values)}>>`;
+  if (isTuple(value)) return `<<${abbreviated(value.values, words).join(', ')}>>`;
   if (!isRecord(value)) return show(value);
   const names = fieldNames(value).filter((name) => !DETAILS.includes(name) || words.has(name));
   const fields = names.map((name) => `${name} |-> ${sketched(field(value, name), words)}`);
   const rest = names.length < value.values.length ? ['...'] : [];
   return entryText(value) ?? `[${[...fields, ...rest].join(', ')}]`;
+}
+
+/** The items of a sequence, with `9 times x` for a row of equal ones. */
+function abbreviated(values: readonly Value[], words: ReadonlySet<string>): string[] {
+  const starts = values.flatMap((value, at) => (value === values[at - 1] ? [] : [{ value, at }]));
+  return starts.flatMap(({ value, at }, row) => {
+    const count = (starts[row + 1]?.at ?? values.length) - at;
+    const text = sketched(value, words);
+    return count < REPEATS_MIN ? Array<string>(count).fill(text) : [`${count} times ${text}`];
+  });
 }
 
 /** `(term 2: v1)` for an entry; `null` for any other record. */
@@ -50,25 +71,33 @@ export function table(rows: readonly (readonly [name: string, value: string])[])
   return rows.map(([name, value]) => shortened(`  ${name.padEnd(width)} = ${value}`, LINE_MAX));
 }
 
-/** The variables of a run's last state that a formula names. */
+/** Names the value of `Server` if it differs from that in runs. */
+export function serverLines({ servers }: TrialSize): string[] {
+  return servers === USUAL.servers ? [] : [`Here, Server has ${servers.length} members.`];
+}
+
+/** The variables of a state that a formula names. */
 export function stateLines(
-  run: SpecRun,
+  state: ShownState,
   variables: readonly string[],
   words: ReadonlySet<string>,
 ): string[] {
   const named = variables.filter((name) => words.has(name));
   const printed = (value: Value): string => sketched(value, words);
   const rows = named.flatMap((name): [string, string][] => {
-    const value = run.variable(name);
+    const value = state.variable(name);
     if (name === 'messages') {
-      return run.network.length === 0
+      return state.network.length === 0
         ? [[name, '{}']]
-        : run.network.map((m) => ['a message', printed(m)]);
+        : state.network.map((m) => ['a message', printed(m)]);
     }
-    if (name === 'snapshot' && run.cast.every((id) => isEmptySnapshot(at(value, modelValueOf(id)))))
+    if (
+      name === 'snapshot' &&
+      state.cast.every((id) => isEmptySnapshot(at(value, modelValueOf(id))))
+    )
       return [];
     if (isTuple(value)) return [[name, printed(value)]];
-    return run.cast.map((id) => [`${name}[${id}]`, printed(at(value, modelValueOf(id)))]);
+    return state.cast.map((id) => [`${name}[${id}]`, printed(at(value, modelValueOf(id)))]);
   });
   return rows.length === 0 ? [] : table(rows);
 }

@@ -2,6 +2,7 @@
  * `Raft.tla`, compiled once so that operators can be exchanged between runs: for a weakening, for a student's rule, or
  * to record their inputs.
  */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { NIL, serversValue } from '../conformance/messages.ts';
 import { record } from '../conformance/values.ts';
 import { type Complaint, SpecError } from '../tla/error.ts';
@@ -24,12 +25,6 @@ export type Replacements = Readonly<Record<string, Callable>>;
 /** The values of all variables, in the order of {@link SpecStage.variables}. */
 export type StageState = readonly Value[];
 
-/** The constants that a student's module shares with the specification. */
-const CONSTANTS: ReadonlyMap<string, Value> = new Map([
-  ['Server', serversValue(SERVERS)],
-  ['Nil', NIL],
-]);
-
 /** Compiles an operator to a function. */
 export function callableOf(compiler: Compiler, { params, body, scope }: Operator): Callable {
   const { machine } = compiler;
@@ -48,7 +43,12 @@ export function callableOf(compiler: Compiler, { params, body, scope }: Operator
 }
 
 /** Binds the names of a module. Each variable is appended to `variables`. */
-export function scopeOf(modules: readonly Module[], root: string, variables: string[]): Scope {
+export function scopeOf(
+  modules: readonly Module[],
+  root: string,
+  variables: string[],
+  servers = SERVERS,
+): Scope {
   const library = (name: string) => modules.find((module) => module.name === name) ?? null;
   const module = library(root);
   if (module === null) throw new Error(`the specification has no module ${root}`);
@@ -56,7 +56,7 @@ export function scopeOf(modules: readonly Module[], root: string, variables: str
   const scope = new Elaboration(
     { library, complaints, base: baseScope() },
     {
-      constant: ({ name }) => constantNamed(name),
+      constant: ({ name }) => constantNamed(name, servers),
       variable: (name) => ({ kind: 'variable', index: variables.push(name) - 1 }),
     },
   ).scopeOf(module);
@@ -64,9 +64,10 @@ export function scopeOf(modules: readonly Module[], root: string, variables: str
   return scope;
 }
 
-export function constantNamed(name: string): Binding {
-  const value = CONSTANTS.get(name);
-  if (value !== undefined) return { kind: 'value', value };
+/** The constants that a student's module shares with the specification. */
+export function constantNamed(name: string, servers: readonly ServerId[]): Binding {
+  if (name === 'Server') return { kind: 'value', value: serversValue(servers) };
+  if (name === 'Nil') return { kind: 'value', value: NIL };
   return { kind: 'missing', why: `${name} has no value: the only constants are Server and Nil` };
 }
 

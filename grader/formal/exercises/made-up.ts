@@ -1,0 +1,172 @@
+/**
+ * Turns drafts into states of the specification. Raft need not reach such a state, but each variable keeps its meaning:
+ * the handout lists what a formula may rely on.
+ */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { Stream } from '../../sim/random.ts';
+import { NIL, serversValue } from '../conformance/messages.ts';
+import { items, nameOf, record, sequence, set } from '../conformance/values.ts';
+import { funcOf, modelValueOf, textOf } from '../tla/values/table.ts';
+import type { Value } from '../tla/values/value.ts';
+import {
+  type ClusterDraft,
+  type DraftEntry,
+  type DraftMessage,
+  type DraftServer,
+  draftOf,
+} from './drafts.ts';
+import { messageWith } from './inputs.ts';
+import type { ShownState } from './shown.ts';
+import { LARGE, type TrialSize, USUAL } from './sizes.ts';
+
+export interface StateFamily {
+  readonly name: string;
+  readonly size: TrialSize;
+  /** The number of servers that have left their initial state. */
+  readonly active: number;
+}
+
+/** The smallest first, so that a report shows a small state. */
+export const FAMILIES: readonly StateFamily[] = [
+  { name: 'two', size: USUAL, active: 2 },
+  { name: 'three', size: USUAL, active: 3 },
+  { name: 'five', size: USUAL, active: 5 },
+  { name: 'manyServers', size: LARGE.manyServers, active: 7 },
+  { name: 'longLogs', size: LARGE.longLogs, active: 2 },
+  { name: 'highTerms', size: LARGE.highTerms, active: 2 },
+];
+
+/** The state of a family with this number. It is the same in every grading. */
+export function madeUpState({ name, size, active }: StateFamily, number: number): ShownState {
+  const random = new Stream(`${name} ${number}`, 'scenario');
+  const chosen = random.shuffle(size.servers).slice(0, active);
+  const cast = size.servers.filter((id) => chosen.includes(id));
+  const draft = enlarged(draftOf(random, cast), size, random);
+  const all = set(size.servers.map(modelValueOf));
+  const byServer = (value: (id: ServerId) => Value): Value =>
+    funcOf(all, all.elements.map(nameOf).map(value));
+  const idle = fieldsOf(IDLE, { draft, random, byServer, members: serversValue([]) });
+  const setting = { draft, random, byServer, members: serversValue(cast) };
+  const servers = new Map(draft.servers.map((one) => [one.id, fieldsOf(one, setting)]));
+  const messages = set(draft.messages.map((message) => messageValue(message, random)));
+  const shared: Readonly<Record<string, Value>> = {
+    messages,
+    committed: entriesValue(draft.committed),
+    committedIn: sequence(draft.committedIn),
+  };
+  const variable = (name: string): Value =>
+    shared[name] ?? byServer((id) => (servers.get(id) ?? idle)[name] ?? NIL);
+  return { cast, network: items(messages), variable };
+}
+
+/** Repeats the entries at one index, and raises all terms from one on. */
+function enlarged(draft: ClusterDraft, { padding, leap }: TrialSize, random: Stream): ClusterDraft {
+  if (padding === 0 && leap === 0) return draft;
+  const [repeated, lowest] = [random.int(1, 2), random.int(1, 2)];
+  const raised = (term: number): number => (term < lowest ? term : term + leap);
+  const padded = <Item>(list: readonly Item[]): Item[] =>
+    list.flatMap((item, at) => Array<Item>(at + 1 === repeated ? 1 + padding : 1).fill(item));
+  const logOf = (entries: readonly DraftEntry[]): DraftEntry[] =>
+    padded(entries.map((entry) => ({ ...entry, term: raised(entry.term) })));
+  return {
+    servers: draft.servers.map((server) => ({
+      ...server,
+      term: raised(server.term),
+      entries: logOf(server.entries),
+      matchIndex: new Map(
+        [...server.matchIndex].map(([id, index]) => [id, index + (index < repeated ? 0 : padding)]),
+      ),
+    })),
+    messages: draft.messages.map((message) => ({ ...message, term: raised(message.term) })),
+    committed: logOf(draft.committed),
+    committedIn: padded(draft.committedIn.map(raised)),
+  };
+}
+
+const IDLE: DraftServer = {
+  id: '',
+  role: 'follower',
+  term: 0,
+  votedFor: null,
+  entries: [],
+  matchIndex: new Map(),
+};
+
+interface DraftSetting {
+  readonly draft: ClusterDraft;
+  readonly random: Stream;
+  readonly byServer: (value: (id: ServerId) => Value) => Value;
+  readonly members: Value;
+}
+
+function fieldsOf(
+  { id, role, term, votedFor, entries, matchIndex }: DraftServer,
+  { draft, random, byServer, members }: DraftSetting,
+): Readonly<Record<string, Value>> {
+  const most = Math.min(entries.length, draft.committed.length);
+  const commitIndex = random.chance(0.6) ? most : random.int(0, most);
+  const base = random.chance(0.2) ? random.int(0, undisputed(draft, commitIndex)) : 0;
+  const step = random.pick([1, 1, 0, 2]);
+  const matchOf = (other: ServerId): number =>
+    role === 'leader' && other !== id ? Math.min(matchIndex.get(other) ?? 0, entries.length) : 0;
+  return {
+    currentTerm: term,
+    role: textOf(role),
+    votedFor: votedFor === null ? NIL : modelValueOf(votedFor),
+    log: entriesValue(entries.slice(base)),
+    snapshot: record({
+      lastIncludedIndex: base,
+      lastIncludedTerm: entries[base - 1]?.term ?? 0,
+      servers: members,
+      data: entriesValue(entries.slice(0, base)),
+    }),
+    commitIndex,
+    applied: entriesValue(entries.slice(0, commitIndex)),
+    votesGranted: serversValue(role === 'candidate' ? [id] : []),
+    matchIndex: byServer(matchOf),
+    nextIndex: byServer((other) => (role === 'leader' ? Math.max(1, matchOf(other) + step) : 0)),
+  };
+}
+
+/** The index, at most `limit`, up to which no log differs from the committed entries. Only those go into a snapshot. */
+function undisputed({ servers, committed }: ClusterDraft, limit: number): number {
+  const disputed = committed.findIndex((entry, at) =>
+    servers.some(({ entries }) => entryValue(entries[at] ?? entry) !== entryValue(entry)),
+  );
+  return disputed < 0 ? limit : Math.min(limit, disputed);
+}
+
+const entryValues = new WeakMap<DraftEntry, Value>();
+
+function entryValue(entry: DraftEntry): Value {
+  const known = entryValues.get(entry);
+  if (known !== undefined) return known;
+  const { term, command } = entry;
+  const payload =
+    command === null
+      ? record({ kind: textOf('noop') })
+      : record({ kind: textOf('command'), command: modelValueOf(command) });
+  const value = record({ term, payload });
+  entryValues.set(entry, value);
+  return value;
+}
+
+function entriesValue(entries: readonly DraftEntry[]): Value {
+  return sequence(entries.map(entryValue));
+}
+
+function messageValue({ from, to, term, isVote }: DraftMessage, random: Stream): Value {
+  const head = { from: modelValueOf(from), to: modelValueOf(to), term };
+  const index = random.int(0, 2);
+  const heartbeat = { prevLogIndex: 0, prevLogTerm: 0, entries: sequence([]), leaderCommit: index };
+  const others: readonly (readonly [string, Record<string, Value>])[] = [
+    ['RequestVoteRequest', { lastLogIndex: 0, lastLogTerm: 0 }],
+    ['RequestVoteResponse', { voteGranted: false }],
+    ['AppendEntriesRequest', heartbeat],
+    ['AppendEntriesResponse', { success: true, matchIndex: index }],
+  ];
+  const [type, body] = isVote
+    ? ['RequestVoteResponse', { voteGranted: true }]
+    : random.pick(others);
+  return messageWith(type, { ...head, ...body });
+}
