@@ -25,7 +25,7 @@ export const FORMULA_LIMITS = {
 type StepLimits = Readonly<Record<'stepsPerInput' | 'steps', number>>;
 
 /** The limits at each large size. Each use of a long log counts as many steps, but the whole must stay quick. */
-export const LARGE_LIMITS: StepLimits = { stepsPerInput: 4_000_000, steps: 20_000_000 };
+export const LARGE_LIMITS: StepLimits = { stepsPerInput: 4_000_000, steps: 10_000_000 };
 
 /** A stored value needs about as much memory as this many elements, even if it is empty. */
 const OVERHEAD = 16;

@@ -104,11 +104,12 @@ function voteFree(choose: Chooser): Value[] {
 }
 
 function logUpToDate(choose: Chooser): Value[] {
-  const { each, any, scale, leap } = choose;
+  const { each, any, scale, padding } = choose;
   const [terms, gap] = [termsOf(choose, 3), gapOf(choose)];
   const [base, last] = [each(0, terms.length), terms.at(-1) ?? 0];
   const lastLogTerm = each(Math.max(0, last - gap), last + gap);
-  const far = scale > 1 && any(0, leap > 0 ? 1 : 9) === 0 ? 1200 + 1000 * leap : 0;
+  const [odds, distance] = padding > 0 ? [1, 1_000_000_000] : [9, 1200];
+  const far = scale > 1 && any(0, odds) === 0 ? distance : 0;
   const lastLogIndex = lastLogTerm === 0 ? 0 : each(1, terms.length + 2) + far;
   const term = Math.max(last, lastLogTerm + 1) + any(0, 1);
   return [
@@ -144,9 +145,12 @@ function voteCounts(choose: Chooser): Value[] {
 function agreesAt(choose: Chooser): Value[] {
   const { each, any } = choose;
   const terms = termsOf(choose, 3);
-  const [base, index] = [each(0, terms.length), each(0, terms.length + 2)];
+  const base = each(0, terms.length);
+  // In a long log, few random pairs of an index and a term would agree.
+  const isClose = choose.padding > 0 && any(0, 1) === 0;
+  const index = isClose ? each(base, terms.length) : each(0, terms.length + 2);
   const near = terms[index - 1] ?? terms.at(-1) ?? 1;
-  const term = index === 0 ? 0 : each(Math.max(1, near - 2), near + 1);
+  const term = index === 0 ? 0 : each(isClose ? near : Math.max(1, near - 2), near + 1);
   const currentTerm = Math.max(1, term, ...terms) + any(0, 1);
   return [serverWith(choose, { terms, base, currentTerm }), index, term];
 }
