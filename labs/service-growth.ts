@@ -121,6 +121,8 @@ function loseLead(stage: ServiceStage, { client, operation, fate, isEven }: Lost
   if (fate === 'covered by a snapshot') write(client, LOG_ENTRIES + 1);
   stage.isolate(third);
   write(client, 1);
+  // Most new clients ask the first server, which is a follower now.
+  world.take({ does: 'crash', node: stage.client().does(get('x')).id });
   stage.rejoin();
 }
 

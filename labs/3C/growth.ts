@@ -34,9 +34,9 @@ export const growth = serviceScenarios(
     '3C.8': {
       name: 'many-clients',
       title: 'The state does not grow with the number of clients',
-      story: `At least 150 clients write once and never come back, and others only read. A service keeps at most
-        env.limits.sessions sessions, which is ${LIMITS.sessions} here. A list of the evicted clients would grow just as
-        the sessions did.`,
+      story: `At least 150 clients write once and never come back. Others only read, or return after their eviction. A
+        service keeps at most env.limits.sessions sessions, which is ${LIMITS.sessions} here. A list of the evicted
+        clients would grow just as the sessions did.`,
       points: 14, // A service that never evicts fails only this scenario and 3C.16.
       play(stage, world) {
         statesMustStaySmall(world, {
@@ -47,6 +47,15 @@ export const growth = serviceScenarios(
         statesMustStaySmall(world, {
           rounds: 'clients that only read',
           play: (round) => stage.client(`visitor-who-reads-once-${round}`).does(get('x')),
+        });
+        statesMustStaySmall(world, {
+          rounds: 'clients that wrote after their eviction',
+          least: 3 * LIMITS.sessions,
+          play(round) {
+            for (const number of [round + LIMITS.sessions + 1, round]) {
+              stage.client(`visitor-who-returns-${number}`).does(put('x', 'a'));
+            }
+          },
         });
       },
     },
