@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../../skeleton/contract/index.ts';
 import { safetyProperties } from '../../checkers/index.ts';
+import { change } from '../../mutants/mutant.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import type { Healing, Schedule } from '../schedule.ts';
 import { readSchedule, scheduleText } from './file.ts';
 import { type Judged, playSchedule } from './player.ts';
-import { scheduleWith } from './schedules.test-helper.ts';
+import { judgedReference, scheduleWith } from './schedules.test-helper.ts';
 import { shrink } from './shrink.ts';
 
 const PATIENCE_MS = 2_000;
@@ -29,8 +30,8 @@ const AHEAD = [
 /** s3 then asks for votes in terms 1 and 2, and s2 gets the second request. */
 const ASKED = [timeout('s3'), timeout('s3'), arrives(10, 'RequestVoteRequest', 's3', 's2')];
 
-function healed(change: Partial<Healing>): Schedule {
-  return { ...scheduleWith(...AHEAD, ...ASKED), healing: { ...PLAIN, ...change } };
+function healed(fields: Partial<Healing>): Schedule {
+  return { ...scheduleWith(...AHEAD, ...ASKED), healing: { ...PLAIN, ...fields } };
 }
 
 async function judgedWith(raft: string): Promise<Judged> {
@@ -42,21 +43,21 @@ describe.each<[Partial<Healing>, string, string]>([
   [{ despite: ['load'] }, 'commits-only-the-last-entry', 'gets another command every 10 ms'],
   [{ despite: ['slow-clock'] }, 'newer-term-restarts-the-timer', 'The newest log is on s2'],
   [{ despite: ['old-requests'] }, 'refused-vote-restarts-the-timer', 'Requests of older terms'],
-])('a healing with %j', (change, mutant, text) => {
+])('a healing with %j', (fields, mutant, text) => {
   it(`stalls ${mutant}, which passes a plain healing`, async () => {
     const judged = await judgedWith(mutant);
-    const { ended } = playSchedule(healed(change), judged, PATIENCE_MS);
+    const { ended } = playSchedule(healed(fields), judged, PATIENCE_MS);
     expect(ended).toMatchObject({ verdict: 'no progress', message: expect.stringContaining(text) });
     expect(playSchedule(healed({}), judged).ended).toBeNull();
   });
 
   it('does not stall the reference', async () => {
-    expect(playSchedule(healed(change), await judgedWith('reference')).ended).toBeNull();
+    expect(playSchedule(healed(fields), await judgedWith('reference')).ended).toBeNull();
   });
 
   it('is saved as version 3, and read without loss', () => {
-    const saved = scheduleText(healed(change));
-    expect([JSON.parse(saved).version, readSchedule(saved)]).toEqual([3, healed(change)]);
+    const saved = scheduleText(healed(fields));
+    expect([JSON.parse(saved).version, readSchedule(saved)]).toEqual([3, healed(fields)]);
   });
 });
 
@@ -77,6 +78,20 @@ it('a pre-vote makes it harmless that a newer term restarts the timer', async ()
     true,
   );
   expect(ended).toBeNull();
+});
+
+it('old requests bring no replies to a candidate that waits longer after each denial', async () => {
+  const waits = change.election(
+    '  if (!counts) {',
+    `  if (s.role === 'candidate' && thisTerm && !m.voteGranted) {
+    return { state: s, effects: [armElectionTimer(env)] };
+  }
+  if (!counts) {`,
+  );
+  const splitVotes = ['s2', 's3', 's2', 's3'].map(timeout);
+  const healing: Healing = { ...PLAIN, despite: ['old-requests'] };
+  const schedule = { ...scheduleWith(...splitVotes), healing };
+  expect(playSchedule(schedule, await judgedReference(waits)).ended).toBeNull();
 });
 
 it('the shortest run keeps only the hindrance that causes the stall', async () => {

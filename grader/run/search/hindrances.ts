@@ -103,7 +103,12 @@ export class Hindrances {
   #makeNoise(): void {
     const cluster = this.#cluster;
     this.#noiseAt = cluster.now + NOISE_MS * 1000;
-    for (const letter of this.#oldRequests()) cluster.deliver(letter);
+    for (const letter of this.#oldRequests()) {
+      // The replies are lost. A right server may rely on getting only as many replies as it sends requests.
+      const stopLosing = controlOf(cluster).lose((message) => message !== letter.message);
+      cluster.deliver(letter);
+      stopLosing();
+    }
     if (!this.#has('load')) return;
     for (const machine of this.#group)
       cluster.input(machine, { type: 'clientRequest', command: `h${cluster.events}` });
