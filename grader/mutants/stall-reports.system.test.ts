@@ -106,6 +106,16 @@ it('follows a missing commit to the function that computes the index', async () 
   ]);
 });
 
+it.each([
+  [
+    'storeEntries',
+    change.replication('m.leaderCommit,', 'm.entries.length > 0 ? m.leaderCommit : 0,'),
+  ],
+  ['entriesFrom', change.log('Math.min(s.log.length,', 'Math.min(s.log.length - 1,')],
+])('follows a wrong value back to %s', async (name, edit) => {
+  expect((await reportOf('2B.4', edit)).named).toContain(name);
+});
+
 it('makes no guess if no step neglects a duty', async () => {
   const sameTimeouts = change.timing('Math.floor(env.random() * spreadMs)', '0');
   expect((await reportOf('2A.1', sameTimeouts)).code).toEqual([]);

@@ -109,7 +109,7 @@ function sourceOf(hits: readonly ProbeHit[], at: number, node: AnyNode): number 
   const before = (test: (one: ProbeSite) => boolean): number =>
     lastBefore(hits, at, (hit) => test(hit.site));
   const firstOf = (parts: readonly AnyNode[]): number =>
-    parts.map((part) => sourceOf(hits, at, part)).find((one) => leadsOut(hits, one)) ?? -1;
+    parts.map((part) => sourceOf(hits, at, part)).find((one) => leadsOut(hits, one, site)) ?? -1;
   switch (node.type) {
     case 'Identifier':
       return before((one) => binds(one, node.name, site));
@@ -151,9 +151,12 @@ function sourceOf(hits: readonly ProbeHit[], at: number, node: AnyNode): number 
   }
 }
 
-/** True if the trail from a hit reaches the result of another function. */
-function leadsOut(hits: readonly ProbeHit[], start: number): boolean {
-  return trailFrom(hits, start).some((at) => hits[at]?.site.use.kind === 'return');
+/** True if the trail from a hit reaches a value that another function has computed. */
+function leadsOut(hits: readonly ProbeHit[], start: number, { within }: ProbeSite): boolean {
+  return trailFrom(hits, start).some((at) => {
+    const { site } = hits[at] as ProbeHit;
+    return site.within?.node !== within?.node && site.use.kind !== 'argument';
+  });
 }
 
 /** The innermost condition around a hit; -1 if it has none in its function. */
@@ -167,7 +170,9 @@ function guardOf(hits: readonly ProbeHit[], at: number): number {
 
 /** True for a constant, and for a name whose source the probes do not know. */
 function isGiven(hits: readonly ProbeHit[], at: number): boolean {
-  const { node } = (hits[trailFrom(hits, at).at(-1) ?? at] as ProbeHit).site;
+  const trail = trailFrom(hits, at);
+  if (trail.some((one) => hits[one]?.site.use.kind === 'return')) return false;
+  const { node } = (hits[trail.at(-1) ?? at] as ProbeHit).site;
   return node.type === 'Literal' || (node.type === 'Identifier' && sourceOf(hits, at, node) < 0);
 }
 

@@ -141,10 +141,7 @@ function lapseIn(recording: RunEvents): SuspectStep | null {
   if (lapse === null) return null;
   const { step: event, text } = lapse;
   const remark = `on ${nameOf(event.server)} ${text}`;
-  const path = pathOfLapse(lapse);
-  // No condition is known to have cost a timer, or one message of several.
-  const isPartial = path === null && event.effects.some(({ type }) => type === 'send');
-  return { event, path, remark, isOmission: !lapse.isAsleep && !isPartial };
+  return { event, path: pathOfLapse(lapse), remark, isOmission: !lapse.isPartial };
 }
 
 function pathOfLapse({ step, effect, field }: Lapse): StepPath | null {

@@ -15,6 +15,8 @@ export interface Shortfall {
   readonly field?: string;
   /** The time for which a right Raft may do the same. The shortfall counts only if steps repeat it for longer. */
   readonly waitMs?: number;
+  /** True if the step did its work but for one part. The condition of its `return` then explains nothing. */
+  readonly isPartial?: true;
   /** A shortfall of another kind starts the wait again. */
   readonly kind?: string | number;
 }

@@ -71,7 +71,8 @@ function asksForVote(step: DutyStep, peer: ServerId): DutyOutcome {
   const { before, state } = step;
   if (hasLeader(step) || sentIn(step, 'RequestVoteRequest', peer) !== null) return 'met';
   if (state.role !== 'candidate' || state.currentTerm === before.currentTerm) return null;
-  return { text: `started an election, but did not ask ${nameOf(peer)} for its vote` };
+  const text = `started an election, but did not ask ${nameOf(peer)} for its vote`;
+  return { text, isPartial: true };
 }
 
 function grantsVote(step: DutyStep): DutyOutcome {

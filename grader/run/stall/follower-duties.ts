@@ -5,6 +5,7 @@ import { DELAY_MAX_MS, type Duty, type DutyOutcome, type DutyStep, sentIn } from
 
 export const followerDuties: readonly Duty[] = [
   acceptsEntries,
+  acknowledgesAll,
   pointsBack,
   acceptsSnapshot,
   followsCommit,
@@ -21,6 +22,17 @@ function acceptsEntries(step: DutyStep): DutyOutcome {
   if (!matches(before, got.prevLogIndex, got.prevLogTerm)) return null;
   const text = `rejected a request that matches its log at index ${got.prevLogIndex}`;
   return { text, effect: response.effect, field: 'success' };
+}
+
+function acknowledgesAll(step: DutyStep): DutyOutcome {
+  const { got } = step;
+  const response = sentIn(step, 'AppendEntriesResponse');
+  if (response?.success !== true) return null;
+  const { matchIndex, effect } = response;
+  const end = got?.type === 'AppendEntriesRequest' ? got.prevLogIndex + got.entries.length : 0;
+  if (matchIndex >= end) return 'met';
+  const text = `accepted entries up to index ${end}, but acknowledged only index ${matchIndex}`;
+  return { text, effect, field: 'matchIndex', waitMs: DELAY_MAX_MS, kind: matchIndex };
 }
 
 function pointsBack(step: DutyStep): DutyOutcome {

@@ -16,8 +16,6 @@ import { leaderDuties, replicationDuties } from './leader-duties.ts';
 /** A shortfall, and the step with which it began. */
 export interface Lapse extends Shortfall {
   readonly step: StepEvent;
-  /** True if the step left its server without a timer. */
-  readonly isAsleep?: boolean;
 }
 
 const PEER_DUTIES = [...candidateDuties, ...replicationDuties];
@@ -27,7 +25,7 @@ const OWN_DUTIES = [...electionDuties, ...followerDuties, ...leaderDuties];
 export function firstLapse(recording: RunEvents): Lapse | null {
   const asleep = sleepers(recording).map(({ since: step }) => ({
     step,
-    isAsleep: true,
+    isPartial: true as const,
     text: `left the server without the ${step.state.role === 'leader' ? 'heartbeat' : 'election'} timer that it needs`,
     effect: step.effects.find(({ type }) => type === 'cancelTimer'),
   }));

@@ -59,7 +59,7 @@ function sendsWhatIsDue(step: DutyStep, peer: ServerId): DutyOutcome {
   const name = nameOf(peer);
   if (request === null) {
     const text = `had a heartbeat timeout, but sent nothing to ${name}`;
-    return input.type === 'heartbeatTimeout' ? { text, kind: 'nothing' } : null;
+    return input.type === 'heartbeatTimeout' ? { text, kind: 'nothing', isPartial: true } : null;
   }
   const { prevLogIndex, entries, leaderCommit, effect } = request;
   const about = (field: string, text: string): DutyOutcome => ({
