@@ -100,11 +100,9 @@ function playIn(
   } catch (error) {
     for (const node of nodes.values()) node.recordFault(error);
     if (error instanceof NotReached) {
-      const tries = run.attempt === 1 ? 'the run' : `${run.attempt} tries`;
-      ended = new RunEnded(
-        'no progress',
-        `${tries} never reached "${error.message}", which this scenario needs`,
-      );
+      const never =
+        run.attempt === 1 ? 'never happened' : `happened in none of ${run.attempt} tries`;
+      ended = new RunEnded('no progress', `expected that ${error.message}, but it ${never}`);
       wasReached = false;
     } else {
       ended = verdictOfError(error, (thrown) => options.subject.explain(thrown));

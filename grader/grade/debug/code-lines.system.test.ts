@@ -123,7 +123,7 @@ describe('the lines of a report', () => {
   it('are in the function with the mistake for 16 of 18 mistakes', async () => {
     const missed: MistakeName[] = [];
     for (const name of MISTAKE_NAMES) if (!(await isFound(name))) missed.push(name);
-    // The message about a default export names raft.ts without a line. `slice` stalls, and no step stands out.
+    // The message about a default export names raft.ts without a line. For `slice`, the report names the caller.
     expect(missed).toEqual(['default', 'slice']);
     expect(MISTAKE_NAMES).toHaveLength(18);
   });
