@@ -209,7 +209,9 @@ export const mutants2CRestart = mutantsOf('2C', {
       an entry that the next leader may replace.`,
     source: 'the contract, `PersistentState`',
     edits: [
-      storesCommit('Math.min(s.commitIndex + 1, (s.snapshot?.lastIncludedIndex ?? 0) + s.log.length)'),
+      storesCommit(
+        'Math.min(s.commitIndex + 1, (s.snapshot?.lastIncludedIndex ?? 0) + s.log.length)',
+      ),
       ...appliesStoredCommit,
     ],
   },

@@ -35,7 +35,9 @@ export function ServiceStepText({ cursor }: { readonly cursor: ServiceCursor }) 
         {lines.map((line, at) => (
           <p key={at}>{line}</p>
         ))}
-        {moment === film.fault && <p class="fault">✗ {film.stall?.text ?? film.ended.text}</p>}
+        {moment === film.fault && (
+          <p class="fault">✗ {film.stall?.sentences.join(' ') ?? film.ended.text}</p>
+        )}
       </div>
       {'input' in event && <WholeValue name="The whole input" value={event.input} />}
       {isStep && <WholeValue name="All effects" value={event.effects} />}
