@@ -105,9 +105,17 @@ describe('the search of a lab', () => {
 
   it('crashes a server between two writes', async () => {
     const { run } = await searchIn('2C', 'clears-the-disk-before-it-writes');
-    const { rule, recording } = play({ ...run, sampledRule: undefined });
-    expect(rule?.id).toBe('leader-completeness');
-    expect(recording?.events.some((event) => event.kind === 'step' && event.crashed)).toBe(true);
+    const { verdict, text, recording } = play({ ...run, sampledRule: undefined });
+    expect([verdict, text]).toEqual(['no progress', expect.stringContaining('its log ends at 0')]);
+    const lastWrites = recording?.events.flatMap((event) =>
+      event.kind === 'step' && event.crashed && event.state.log.length > 0
+        ? [event.effects.at(-1)]
+        : [],
+    );
+    expect(lastWrites).toContainEqual({
+      type: 'persist',
+      state: expect.objectContaining({ log: [] }),
+    });
   });
 
   it('finds the same run with the same seed, and another one with another seed', async () => {
