@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { load } from '../grade/sandbox/load.ts';
 import { play } from '../run/play.ts';
-import { firstLapse } from '../run/stall/lapses.ts';
+import { firstLapse } from '../run/report/stall/lapses.ts';
 import { LONG_MS, share } from '../testing/exam.test-helper.ts';
 import { recordedKills } from './killers.ts';
 import { labsOf } from './labs.ts';

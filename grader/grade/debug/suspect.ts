@@ -2,8 +2,8 @@
 
 import type { Effect } from '../../../skeleton/contract/index.ts';
 import { wholeRuleOf } from '../../checkers/index.ts';
+import { firstLapse, type Lapse } from '../../run/report/stall/lapses.ts';
 import type { RunEvents } from '../../run/report/timers.ts';
-import { firstLapse, type Lapse } from '../../run/stall/lapses.ts';
 import type { RunEnding, StepEvent } from '../../trace/event.ts';
 import { sameJson } from '../../trace/json.ts';
 import { diskAfter, emptyDisk } from '../../trace/log.ts';

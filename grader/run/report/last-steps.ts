@@ -4,10 +4,10 @@
  */
 import type { TraceEvent } from '../../trace/event.ts';
 import { nameOf } from '../../trace/server-name.ts';
-import { firstLapse } from '../stall/lapses.ts';
 import type { Verdict } from '../verdict.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
 import { type Cycle, cycleAtEnd, newestOf, shapeOf, shapeOfAny } from './cycle.ts';
+import { firstLapse } from './stall/lapses.ts';
 import { describeEvent, isIdle, lastSteps } from './story.ts';
 import { type RunEvents, sleepers } from './timers.ts';
 

@@ -1,6 +1,6 @@
 /** The duties of a server that gets entries and snapshots (Figures 2 and 13). */
-import { configurationAt } from '../../checkers/servers.ts';
-import { matches, snapshotIndex } from '../../trace/log.ts';
+import { configurationAt } from '../../../checkers/servers.ts';
+import { matches, snapshotIndex } from '../../../trace/log.ts';
 import { DELAY_MAX_MS, type Duty, type DutyOutcome, type DutyStep, sentIn } from './duty.ts';
 
 export const followerDuties: readonly Duty[] = [

@@ -1,8 +1,8 @@
 /** The duties of a leader (Figure 2, §5.3, dissertation §4). They end with its term. */
-import type { ServerId } from '../../../skeleton/contract/index.ts';
-import { configurationAt, majority } from '../../checkers/servers.ts';
-import { lastIndex, lastTerm, snapshotIndex, termAt } from '../../trace/log.ts';
-import { nameOf } from '../../trace/server-name.ts';
+import type { ServerId } from '../../../../skeleton/contract/index.ts';
+import { configurationAt, majority } from '../../../checkers/servers.ts';
+import { lastIndex, lastTerm, snapshotIndex, termAt } from '../../../trace/log.ts';
+import { nameOf } from '../../../trace/server-name.ts';
 import {
   DELAY_MAX_MS,
   type Duty,

@@ -1,10 +1,10 @@
 /** The duties that give a cluster a leader (Figure 2, §5.2). */
-import type { Effect, ServerId, SetTimer } from '../../../skeleton/contract/index.ts';
-import { majority } from '../../checkers/servers.ts';
-import { handlerOf } from '../../trace/handler.ts';
-import { lastIndex, lastTerm } from '../../trace/log.ts';
-import { nameOf } from '../../trace/server-name.ts';
-import { mayBeNeeded, TIMEOUT_MAX_MS } from '../report/timers.ts';
+import type { Effect, ServerId, SetTimer } from '../../../../skeleton/contract/index.ts';
+import { majority } from '../../../checkers/servers.ts';
+import { handlerOf } from '../../../trace/handler.ts';
+import { lastIndex, lastTerm } from '../../../trace/log.ts';
+import { nameOf } from '../../../trace/server-name.ts';
+import { mayBeNeeded, TIMEOUT_MAX_MS } from '../timers.ts';
 import { type Duty, type DutyOutcome, type DutyStep, type PeerDuty, sentIn } from './duty.ts';
 
 export const electionDuties: readonly Duty[] = [

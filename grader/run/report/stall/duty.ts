@@ -1,6 +1,11 @@
 /** A duty is something that a server must do so that its cluster makes progress. Duties explain stalls and give no verdict. */
-import type { Effect, Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
-import type { StepEvent } from '../../trace/event.ts';
+import type {
+  Effect,
+  Message,
+  ServerId,
+  ServerState,
+} from '../../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../../trace/event.ts';
 
 /** The time for which a right Raft may put off its work on the log, for example to send batches. */
 export const DELAY_MAX_MS = 500;

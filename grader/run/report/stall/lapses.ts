@@ -4,10 +4,10 @@
  * No rule is broken in such a run: some server has neglected a duty. Only a shortfall that lasts until the end of the run
  * counts, because the stall cannot come from one that a later step made up for.
  */
-import type { Message, ServerId } from '../../../skeleton/contract/index.ts';
-import { watchMembers } from '../../checkers/servers.ts';
-import type { RunInfo, StepEvent } from '../../trace/event.ts';
-import { type RunEvents, sleepers } from '../report/timers.ts';
+import type { Message, ServerId } from '../../../../skeleton/contract/index.ts';
+import { watchMembers } from '../../../checkers/servers.ts';
+import type { RunInfo, StepEvent } from '../../../trace/event.ts';
+import { type RunEvents, sleepers } from '../timers.ts';
 import type { DutyOutcome, DutyStep, PeerResponse, Shortfall } from './duty.ts';
 import { candidateDuties, electionDuties } from './election-duties.ts';
 import { followerDuties } from './follower-duties.ts';
