@@ -70,7 +70,7 @@ export async function labFiles(course?: Course): Promise<FileMap> {
     [LAB_FILES.data, JSON.stringify(data)],
     [LAB_FILES.kvSkeleton, JSON.stringify(filesWhere(skeleton, isOfService))],
     [LAB_FILES.sections, JSON.stringify(sections)],
-    [LAB_FILES.specification, JSON.stringify(await specSource())],
+    [LAB_FILES.specification, JSON.stringify(await specSource(), withoutLength)],
     [LAB_FILES.stories, await recordedStories()],
     [LAB_FILES.libraries, JSON.stringify(await libraries())],
     [LICENSES, await licensesOf([...scripts.flatMap(({ inputs }) => inputs), ...TLA_PACKAGES])],
@@ -82,6 +82,11 @@ export async function labFiles(course?: Course): Promise<FileMap> {
 }
 
 const LICENSES = 'lab/LICENSES.txt';
+
+/** The length of a place only underlines the text of a module, and the page gets no such text. */
+function withoutLength(key: string, value: object): object {
+  return key === 'at' ? { ...value, length: undefined } : value;
+}
 
 /** Adds the worker that keeps these files in the browser. It changes with them, which is how a browser finds an update. */
 export async function withServiceWorker(files: FileMap): Promise<FileMap> {

@@ -76,6 +76,15 @@ export async function visitLab(browser: Browser, cores = 2, course?: Course): Pr
   return visit;
 }
 
+/** Reloads the page, whose worker for TypeScript then fails to start. */
+export async function withoutTypes(page: Page): Promise<void> {
+  await page.addInitScript(
+    "if (self === top) Worker = class extends Worker { constructor() { super('missing.js'); } }",
+  );
+  await page.reload();
+  await page.locator('[data-types="unavailable"]').waitFor();
+}
+
 /** Waits for the end of the round, and returns the lab's points. */
 export async function pointsOn(page: Page): Promise<number> {
   return Number(await page.locator('[data-points]').getAttribute('data-points'));

@@ -26,6 +26,7 @@ import {
   pointsOn,
   typeFile,
   visitLab,
+  withoutTypes,
 } from './lab-page.test-helper.ts';
 import { LAB_FILES } from './lab-site.ts';
 import { filesIn, SITE } from './site.test-helper.ts';
@@ -195,6 +196,8 @@ withBrowser('the labs in a browser', () => {
     it('loads at most 600 KB before types, and picks up a newer site', async () => {
       const visited = await visit();
       const { page, files } = visited;
+      // Without TypeScript, the page never asks for the parts of the editor that come with the types.
+      await withoutTypes(page);
       // The service worker fetches all files in the background. The page and its workers need only these.
       await pointsOn(page);
       const loaded = await page.evaluate(() =>

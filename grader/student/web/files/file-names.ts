@@ -43,3 +43,8 @@ export function moduleIn(path: string): string | undefined {
 export function filesWhere(files: SourceFiles, isWanted: (path: string) => boolean): SourceFiles {
   return Object.fromEntries(Object.entries(files).filter(([path]) => isWanted(path)));
 }
+
+/** The first few names. */
+export function listOf(names: readonly string[]): string {
+  return [...names.slice(0, 5), ...(names.length > 5 ? ['…'] : [])].join(', ');
+}

@@ -5,7 +5,7 @@ import { decodedText, originalName } from '../../../grade/sandbox/saved-files.ts
 import { FILE_MAX, tooLarge } from '../../../grade/sandbox/source-limits.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../../run/lab.ts';
 import type { SourceFiles } from '../lab-site.ts';
-import { isOfService, isSource, moduleIn, nameProblem } from './file-names.ts';
+import { isOfService, isSource, listOf, moduleIn, nameProblem } from './file-names.ts';
 import { WorkError } from './work-error.ts';
 
 /** The limits of a zip file. It may contain `node_modules`. The code must fit into the browser's storage. */
@@ -202,11 +202,6 @@ function textOf(path: string, bytes: Uint8Array): string {
   const text = decodedText(bytes);
   if (text === null || text.includes('\0')) refuse(`${path} is not text. Save the file as UTF-8.`);
   return text.replace(/\r\n?/g, '\n');
-}
-
-/** The first few names. */
-export function listOf(names: readonly string[]): string {
-  return [...names.slice(0, 5), ...(names.length > 5 ? ['…'] : [])].join(', ');
 }
 
 function refuse(reason: string): never {

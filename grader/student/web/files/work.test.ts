@@ -203,7 +203,7 @@ describe('loading', () => {
     const [from, work] = [new FakeBrowser().open(), new FakeBrowser().open()];
     from.write('votes.ts', 'é');
     work.write('log.ts', 'mine');
-    expect(await work.load([from.download()])).toContain('earlier versions');
+    expect(await work.load([await from.download()])).toContain('earlier versions');
     expect(work.files.value).toEqual(from.files.value);
     work.restore(work.earlier.value[0] ?? expect.fail());
     expect(work.files.value).toEqual({ ...SKELETON, 'log.ts': 'mine' });
@@ -272,7 +272,7 @@ describe('loading', () => {
       const [from, work] = [new FakeBrowser().open(), new FakeBrowser().open()];
       from.write('Specify.tla', 'module\n');
       from.write('Toy.tla', 'toy');
-      expect(await work.load([from.download()])).toBe('Loaded 4 files from raft.zip.');
+      expect(await work.load([await from.download()])).toBe('Loaded 4 files from raft.zip.');
       expect(work.files.value).toEqual({ ...SKELETON, ...MODULE });
     });
   });
@@ -340,7 +340,7 @@ describe('the service of lab 3', () => {
 
   it('comes back from a download, also before the lab is opened', async () => {
     const work = new FakeBrowser().open();
-    await work.load([begun().download()]);
+    await work.load([await begun().download()]);
     work.addService(SERVICE);
     expect([work.files.value, work.notice.value]).toEqual([MINE, null]);
   });

@@ -3,13 +3,11 @@
  * version.
  */
 import { batch, type ReadonlySignal, signal } from '@preact/signals';
-import { strToU8, zipSync } from 'fflate';
 import { RAFT_FILE, SERVICE_FILE } from '../../../run/lab.ts';
 import { counted } from '../../../run/report/words.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
-import { filesWhere, isOfService, isTla, moduleIn, nameProblem } from './file-names.ts';
+import { filesWhere, isOfService, isTla, listOf, moduleIn, nameProblem } from './file-names.ts';
 import { changedPaths, merged } from './merge.ts';
-import { listOf, looseFiles, raftInZip } from './picked-files.ts';
 import { WorkError } from './work-error.ts';
 import { type EarlierWork, NewerFormat, WorkStore } from './work-store.ts';
 
@@ -142,6 +140,7 @@ export class Work {
   async load(picked: readonly File[], shown: SourceFiles = {}): Promise<string> {
     const [first] = picked;
     if (first === undefined) throw new WorkError('Nothing was loaded: no file was picked.');
+    const { looseFiles, raftInZip } = await loadTransfer();
     const isZip = picked.length === 1 && /\.zip$/i.test(first.name);
     const { files, leftOut } = isZip
       ? await raftInZip(first, this.#skeleton)
@@ -158,12 +157,15 @@ export class Work {
     ].join(' ');
   }
 
-  /** The zip file to hand in. It has the contract, so that an editor finds the types, and no examples of a handout. */
-  download(): File {
+  /**
+   * The zip file to hand in. It has the contract, so that an editor finds the types, and no examples of a handout.
+   *
+   * @throws WorkError
+   */
+  async download(): Promise<File> {
+    const { zipFile } = await loadTransfer();
     const mine = filesWhere(this.#files.peek(), (path) => !isTla(path) || moduleIn(path) === path);
-    const all = Object.entries({ ...mine, ...this.#site.contract });
-    const zip = zipSync(Object.fromEntries(all.map(([path, text]) => [path, strToU8(text)])));
-    return new File([zip], 'raft.zip', { type: 'application/zip' });
+    return zipFile('raft.zip', { ...mine, ...this.#site.contract });
   }
 
   /** The files that the work has besides those of a zip file. */
@@ -260,6 +262,15 @@ export class Work {
     ].join(' ');
     return skeleton;
   }
+}
+
+/** @throws WorkError */
+export function loadTransfer(): Promise<typeof import('./transfer.ts')> {
+  return import('./transfer.ts').catch(() => {
+    throw new WorkError(
+      'The part of the page for zip files cannot be loaded. Check your connection, and reload the page.',
+    );
+  });
 }
 
 /** The first versions, each only once. */

@@ -3,8 +3,7 @@ import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirro
 import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
-import { diagnosticCount, lintKeymap, nextDiagnostic } from '@codemirror/lint';
-import { EditorState, type Extension, StateEffect } from '@codemirror/state';
+import { Compartment, EditorState, type Extension, type StateEffect } from '@codemirror/state';
 import {
   EditorView,
   highlightActiveLine,
@@ -16,7 +15,6 @@ import {
 import { classHighlighter } from '@lezer/highlight';
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { SourceFiles } from '../lab-site.ts';
-import { checkAgain, EditorTypes } from '../types/editor-types.ts';
 import type { TypesClient } from '../types/types-client.ts';
 
 /** The files that an editor works on. */
@@ -47,9 +45,11 @@ const SHARED: Extension = [
     ...closeBracketsKeymap,
     ...defaultKeymap,
     ...historyKeymap,
-    ...lintKeymap,
   ]),
 ];
+
+/** The place of the extensions from `editor-tools.ts`. */
+const TOOLS = new Compartment();
 
 export class CodeEditor {
   readonly view = new EditorView();
@@ -60,17 +60,14 @@ export class CodeEditor {
   /** The files that were open earlier. */
   readonly #left = new Map<string, { state: EditorState; scroll: StateEffect<unknown> }>();
   #path: string | null = null;
-  /** Empty until it is loaded. */
-  #search: Extension = [];
+  /** They load when the editor gets the focus, or when there can be errors to show. */
+  #tools: typeof import('./editor-tools.ts') | null = null;
 
   constructor(edited: EditedFiles, types: TypesClient) {
     this.#edited = edited;
     this.#types = types;
-    types.status.subscribe(() => this.view.dispatch({ effects: checkAgain.of(null) }));
-    // If the download fails, the browser's own search remains.
-    this.view.dom.addEventListener('focusin', () => void this.#loadSearch().catch(() => {}), {
-      once: true,
-    });
+    types.status.subscribe((status) => status === 'ready' && this.#loadTools());
+    this.view.dom.addEventListener('focusin', () => this.#loadTools(), { once: true });
   }
 
   /** Shows a file. If something else has changed its text, such as a reset, the user can undo that change. */
@@ -83,13 +80,9 @@ export class CodeEditor {
       this.#path = path;
       const earlier = this.#left.get(path);
       view.setState(earlier?.state ?? this.#newState(path, text));
-      view.dispatch({
-        effects: [
-          checkAgain.of(null),
-          StateEffect.appendConfig.of(this.#search),
-          earlier?.scroll ?? EditorView.scrollIntoView(0),
-        ],
-      });
+      view.dispatch({ effects: earlier?.scroll ?? EditorView.scrollIntoView(0) });
+      if (this.#tools === null && this.#edited.languageOf(path) !== undefined) this.#loadTools();
+      this.#applyTools();
     }
     const { doc } = view.state;
     const insert = view.state.toText(text);
@@ -114,12 +107,29 @@ export class CodeEditor {
 
   showNextError(): void {
     this.view.focus();
-    nextDiagnostic(this.view);
+    this.#tools?.nextDiagnostic(this.view);
   }
 
-  async #loadSearch(): Promise<void> {
-    this.#search = (await import('./editor-search.ts')).editorSearch;
-    this.view.dispatch({ effects: StateEffect.appendConfig.of(this.#search) });
+  #loadTools(): void {
+    import('./editor-tools.ts').then(
+      (tools) => {
+        this.#tools = tools;
+        this.#applyTools();
+      },
+      // The editor works without them, and the browser's own search remains.
+      () => {},
+    );
+  }
+
+  /** It also checks the types again, because another file may have changed. */
+  #applyTools(): void {
+    const [tools, path, edited] = [this.#tools, this.#path, this.#edited];
+    if (tools === null || path === null) return;
+    const types =
+      edited.languageOf(path) === undefined
+        ? new tools.EditorTypes(this.#types, path, () => edited.importable.peek()).extension
+        : [];
+    this.view.dispatch({ effects: TOOLS.reconfigure([tools.searchAndErrors(this.errors), types]) });
   }
 
   #newState(path: string, doc: string): EditorState {
@@ -128,14 +138,11 @@ export class CodeEditor {
       doc,
       extensions: [
         SHARED,
-        edited.languageOf(path) ?? [
-          typescriptLanguage,
-          new EditorTypes(this.#types, path, () => edited.importable.peek()).extension,
-        ],
+        edited.languageOf(path) ?? typescriptLanguage,
+        TOOLS.of([]),
         EditorState.readOnly.of(edited.isReadOnly(path)),
         EditorView.contentAttributes.of({ 'aria-label': path, tabindex: '0' }),
         EditorView.updateListener.of(({ docChanged, state }) => {
-          this.errors.value = diagnosticCount(state);
           if (docChanged) edited.write(path, state.doc.toString());
         }),
       ],

@@ -8,7 +8,13 @@ import {
   withBrowser,
 } from '../../../testing/browser.test-helper.ts';
 import { LONG_MS } from '../../../testing/exam.test-helper.ts';
-import { type LabVisit, pointsOn, typeFile, visitLab } from '../lab-page.test-helper.ts';
+import {
+  type LabVisit,
+  pointsOn,
+  typeFile,
+  visitLab,
+  withoutTypes,
+} from '../lab-page.test-helper.ts';
 
 import { SITE } from '../site.test-helper.ts';
 
@@ -147,11 +153,7 @@ withBrowser('the editor and the reports of the lab page', () => {
     });
 
     it('resets only after a confirmation, also without TypeScript', async () => {
-      await page.addInitScript(
-        "if (self === top) Worker = class extends Worker { constructor() { super('missing.js'); } }",
-      );
-      await page.reload();
-      await page.locator('[data-types="unavailable"]').waitFor();
+      await withoutTypes(page);
       for (const answer of ['Cancel', 'Reset']) {
         await tab('term.ts').click();
         await line('export const won').waitFor();

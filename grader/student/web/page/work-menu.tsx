@@ -16,6 +16,9 @@ export function WorkMenu({ bench }: BenchProps) {
   const ask = (value: boolean) => (): void => {
     isAsking.value = value;
   };
+  const complain = (error: unknown): void => {
+    bench.message.value = complaintOf(error);
+  };
   /** Plays the files that a change has brought, and shows the sentence that it returns. */
   const replace = async (change: () => string | Promise<string>): Promise<void> => {
     try {
@@ -23,7 +26,7 @@ export function WorkMenu({ bench }: BenchProps) {
       await bench.begin(bench.lab.value);
       bench.message.value = visible(sentence);
     } catch (error) {
-      bench.message.value = complaintOf(error);
+      complain(error);
     }
   };
   const load = (input: HTMLInputElement): void => {
@@ -44,7 +47,9 @@ export function WorkMenu({ bench }: BenchProps) {
     <>
       <PopoverMenu label="My work">
         <p>Your work is kept in this browser only. Download it to hand it in, or to have a copy.</p>
-        <MenuChoice onChoose={() => download(work.download())}>Download as a zip</MenuChoice>
+        <MenuChoice onChoose={() => work.download().then(download, complain)}>
+          Download as a zip
+        </MenuChoice>
         <MenuChoice onChoose={() => picker.current?.click()}>Load a zip or files…</MenuChoice>
         <MenuChoice onChoose={ask(true)}>Reset to the skeleton…</MenuChoice>
         {work.earlier.value.length > 0 && [

@@ -9,7 +9,7 @@ import type { LabResults } from '../../round/results.ts';
 import { WebGrader } from '../engine/web-grader.ts';
 import { filesWhere, isOfService, isTla } from '../files/file-names.ts';
 import { changedPaths } from '../files/merge.ts';
-import { Work } from '../files/work.ts';
+import { loadTransfer, Work } from '../files/work.ts';
 import type { LabSiteData, OfferedLab, SourceFiles, WebLabData } from '../lab-site.ts';
 import type { ExampleReport } from '../tla/protocol.ts';
 import type { TlaLab } from '../tla/tla-lab.ts';
@@ -184,6 +184,8 @@ export class Workbench {
     if (text === this.files.value[path]) return;
     this.#isFollowing = false;
     this.work.write(path, text);
+    // New work must be ready for a download, also if the connection is lost later.
+    loadTransfer().catch(() => {});
   }
 
   /** @param part - The name of a part of the page that loads late. */

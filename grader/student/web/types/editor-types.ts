@@ -8,14 +8,11 @@ import {
   pickedCompletion,
 } from '@codemirror/autocomplete';
 import { type Diagnostic, linter } from '@codemirror/lint';
-import { type EditorState, type Extension, StateEffect } from '@codemirror/state';
+import type { EditorState, Extension } from '@codemirror/state';
 import { type EditorView, hoverTooltip, type Tooltip } from '@codemirror/view';
 import type { SourceFiles } from '../lab-site.ts';
 import type { NameDescription, NameSuggestion, SourcePosition } from './protocol.ts';
 import type { TypesClient } from './types-client.ts';
-
-/** Makes an editor ask for its type errors again, although its own text is the same. */
-export const checkAgain = StateEffect.define<null>();
 
 /** The rank of a local variable. Fields that an object lacks come before it, and globals after it. */
 const LOCAL_RANK = 11;
@@ -36,10 +33,7 @@ export class EditorTypes {
     return [
       autocompletion({ override: [(context) => this.#complete(context)], icons: false }),
       hoverTooltip((view, at) => this.#describe(view.state, at)),
-      linter((view) => this.#check(view.state), {
-        needsRefresh: ({ transactions }) =>
-          transactions.some(({ effects }) => effects.some((effect) => effect.is(checkAgain))),
-      }),
+      linter((view) => this.#check(view.state)),
     ];
   }
 

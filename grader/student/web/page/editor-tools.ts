@@ -1,0 +1,20 @@
+/** The parts of the editor that the first screen does not need: search, the list of errors, and the link to the types. */
+import { diagnosticCount, lintKeymap } from '@codemirror/lint';
+import { search, searchKeymap } from '@codemirror/search';
+import type { Extension } from '@codemirror/state';
+import { EditorView, keymap } from '@codemirror/view';
+import type { Signal } from '@preact/signals';
+
+export { nextDiagnostic } from '@codemirror/lint';
+export { EditorTypes } from '../types/editor-types.ts';
+
+/** @param errors - Gets the number of errors in the open file. */
+export function searchAndErrors(errors: Signal<number>): Extension {
+  return [
+    search({ top: true }),
+    keymap.of([...lintKeymap, ...searchKeymap]),
+    EditorView.updateListener.of(({ state }) => {
+      errors.value = diagnosticCount(state);
+    }),
+  ];
+}
