@@ -1,7 +1,14 @@
 # Publishes the site on GitHub Pages: in the repository's settings, choose Pages, then the source "GitHub Actions".
-# The site contains the reference. For a site that students may read, add `--for students`.
+# Then start this workflow under "Actions". See docs/handing-out.md.
 name: site
-on: workflow_dispatch # Only by hand, because it publishes the solution of the labs.
+on:
+  workflow_dispatch:
+    inputs:
+      audience:
+        description: Who reads the site? "everybody" publishes the solution of the labs.
+        type: choice
+        options: [students, everybody]
+        default: students
 permissions:
   contents: read
   pages: write
@@ -15,13 +22,18 @@ jobs:
       url: ${{ steps.publish.outputs.page_url }}
     steps:
       - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
       - uses: actions/setup-node@v6
         with:
           node-version: 24
       - run: npm ci
       - id: pages
         uses: actions/configure-pages@v5
-      - run: node grader/cli/raft-lab.mjs site --url "${{ steps.pages.outputs.base_url }}"
+      - run: node grader/cli/raft-lab.mjs site --for "$AUDIENCE" --url "$ADDRESS"
+        env:
+          AUDIENCE: ${{ inputs.audience }}
+          ADDRESS: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: out/site
