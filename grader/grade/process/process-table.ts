@@ -16,11 +16,13 @@ export interface Usage {
 
 interface Process extends Usage {
   readonly parent: number;
+  /** The time of its creation, in any unit; 0 if the table has none. */
+  readonly created: number;
 }
 
 /**
- * Commands that print a line for each process: its id, its parent, its memory in kilobytes and its processor time. An
- * empty line ends a table.
+ * Commands that print a line for each process: its id, its parent, its memory in kilobytes and its processor time.
+ * Windows adds the time of its creation, which some processes of the system lack. An empty line ends a table.
  */
 export const TABLE_COMMANDS = {
   unix: ['/bin/sh', '-c', 'while ps -axo pid=,ppid=,rss=,time= && echo; do sleep 1; done'],
@@ -31,7 +33,8 @@ export const TABLE_COMMANDS = {
     `while ($true) {
       Get-CimInstance Win32_Process | ForEach-Object {
         $seconds = [long](($_.KernelModeTime + $_.UserModeTime) / 1e7)
-        "$($_.ProcessId) $($_.ParentProcessId) $([long]($_.WorkingSetSize / 1024)) $seconds"
+        $created = if ($_.CreationDate) { $_.CreationDate.ToFileTimeUtc() } else { 0 }
+        $_.ProcessId, $_.ParentProcessId, [long]($_.WorkingSetSize / 1024), $seconds, $created -join ' '
       }
       ''
       Start-Sleep 1
@@ -59,28 +62,32 @@ export class ProcessTable {
   constructor(output: Readable) {
     let next = new Map<number, Process>();
     createInterface({ input: output }).on('line', (line) => {
-      const [pid = '', parent, kilobytes, time = ''] = line.trim().split(/\s+/);
+      const [pid = '', parent, kilobytes, time = '', created = 0] = line.trim().split(/\s+/);
       if (pid === '') {
         this.#processes = next;
         next = new Map();
       } else {
         const usage = { memoryMb: Number(kilobytes) / 1_024, processorMs: millisecondsOf(time) };
-        next.set(Number(pid), { parent: Number(parent), ...usage });
+        next.set(Number(pid), { parent: Number(parent), created: Number(created), ...usage });
       }
     });
   }
 
   /** Returns the usage of a process and its descendants; `null` if it is not in the table. */
   usageOf(pid: number): Usage | null {
-    if (!this.#processes.has(pid)) return null;
+    const first = this.#processes.get(pid);
+    if (first === undefined) return null;
     let [memoryMb, processorMs] = [0, 0];
-    // The set grows in the loop. Windows reuses ids, so a process can seem to be its own grandparent.
-    const family = new Set([pid]);
-    for (const member of family) {
-      const own = this.#processes.get(member);
-      memoryMb += own?.memoryMb ?? 0;
-      processorMs += own?.processorMs ?? 0;
-      for (const [child, { parent }] of this.#processes) if (parent === member) family.add(child);
+    // The map grows in the loop.
+    const family = new Map([[pid, first]]);
+    for (const [id, member] of family) {
+      memoryMb += member.memoryMb;
+      processorMs += member.processorMs;
+      // Windows keeps the id of a parent that has ended, and gives that id to a new process. No child is older than its
+      // real parent: see ParentProcessId in Microsoft's documentation of Win32_Process.
+      for (const [childId, child] of this.#processes) {
+        if (child.parent === id && child.created >= member.created) family.set(childId, child);
+      }
     }
     return { memoryMb, processorMs };
   }
