@@ -5,11 +5,11 @@ FROM node:24.19.0-bookworm-slim@sha256:a9f5f7c91a432850b2a8a7797adf5eadb6c733cee
 FROM base AS pack
 WORKDIR /kit
 COPY . .
-RUN npm ci && mkdir /package && npm pack --pack-destination /package
+RUN npm ci --ignore-scripts && mkdir /package && npm pack --pack-destination /package
 
 FROM base
 COPY --from=pack /package /package
-RUN npm install --global /package/raft-lab-kit-*.tgz && npm cache clean --force
+RUN npm install --global --ignore-scripts /package/raft-lab-kit-*.tgz && npm cache clean --force
 # The user "node" of the base image. Kubernetes can verify runAsNonRoot only for a number.
 USER 1000:1000
 WORKDIR /home/node

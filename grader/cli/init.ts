@@ -81,7 +81,9 @@ async function makeStudentsFolder(
   const later = 'Lab 2T is not in it; to add it later, use --update --with 2T.';
   print([
     `The students' folder is ${out}. ${contents}${lab2T || IS_PACKAGE ? '' : ` ${later}`}`,
-    `In that folder, start with: npm ci && npx raft-lab lab ${course?.labs[0]?.id ?? '2A'}`,
+    'In that folder, start with:',
+    '  npm ci',
+    `  npx raft-lab lab ${course?.labs[0]?.id ?? '2A'}`,
   ]);
 }
 

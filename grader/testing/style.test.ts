@@ -13,6 +13,8 @@ const MADE = /^(node_modules|dist|out|results|coverage|docs\/api|\.git|package-l
 const TEXT = /\.(ts|cjs|mjs|json|md|tla|cfg|sh|txt|yml)$|^\.ci\//;
 const FOLDER_LEVELS_MAX = 4;
 const SOURCES_MAX = 35;
+/** The only package that is a folder of the kit, beside the workspace. */
+const STAND_IN = 'file:grader/formal/tla/no-native-build';
 
 /** Patterns that no file may contain, and what to do instead. */
 const forbidden: readonly { readonly what: string; readonly text: RegExp }[] = [
@@ -27,6 +29,10 @@ const forbidden: readonly { readonly what: string; readonly text: RegExp }[] = [
     text: /@ts-(ignore|nocheck|expect-error)/,
   },
   { what: 'switched-off lint rule without a reason', text: /biome-ignore [^:]*:\s*$/m },
+  {
+    what: 'commands joined by &&, which Windows PowerShell 5.1 lacks: write one command a line',
+    text: /^(?! *"[\w:]+": ).*&& (cd|npm|npx|pnpm|raft-lab) /,
+  },
   { what: 'test that keeps others from running', text: /\b(it|test|describe)\.only\b/ },
   { what: 'tab or space at the end of a line', text: /[ \t]$/m },
 ];
@@ -97,10 +103,20 @@ describe('the files are tidy', () => {
   });
 
   it('every package has one exact version', () => {
-    const loose = Object.entries(dependencies()).filter(
-      ([, range]) => !/^(npm:[@\w/]+@)?\d+\.\d+\.\d+$/.test(range),
+    const loose = Object.values(dependencies()).filter(
+      (range) => !/^(npm:[@\w/]+@)?\d+\.\d+\.\d+$/.test(range),
     );
-    expect(loose).toEqual([]);
+    expect(loose).toEqual([STAND_IN]);
+  });
+
+  it('package.json denies the installation script of every package', () => {
+    const { packages }: { packages: Record<string, { hasInstallScript?: true }> } = JSON.parse(
+      readFileSync(join(ROOT, 'package-lock.json'), 'utf8'),
+    );
+    const denied = Object.entries(packages)
+      .filter(([, { hasInstallScript }]) => hasInstallScript)
+      .map(([path]) => [path.split('node_modules/').at(-1), false]);
+    expect(packageFile()).toMatchObject({ allowScripts: Object.fromEntries(denied) });
   });
 
   it('the lock file names what every platform needs, and no registry', () => {
@@ -115,7 +131,7 @@ describe('the files are tidy', () => {
     );
     expect(missing, '`npm ci` refuses a lock file that leaves one out').toEqual([]);
     const resolved = [...text.matchAll(/"resolved": "(.*?)"/g)].map(([, to]) => to);
-    expect(resolved, 'only the workspace').toEqual(['grader/cli']);
+    expect(resolved, 'only folders of the kit').toEqual([STAND_IN, 'grader/cli']);
   });
 
   it('every package has its reason in docs/decisions', () => {

@@ -7,7 +7,7 @@ export function needsClone(what: string): UsageError {
   return new UsageError(
     `${what} needs the reference and the sources of the kit. The package leaves them out, so that students may have it.\n` +
       'Get the clone from the repository that this package came from, and run the command there:\n' +
-      '  git clone <repository> raft-lab-kit && cd raft-lab-kit && npm ci',
+      '  git clone <repository> raft-lab-kit\n  cd raft-lab-kit\n  npm ci',
   );
 }
 

@@ -90,7 +90,7 @@ async function execute(
 describe("the students' folder", () => {
   it('contains the reference only as minified code for lab 2T', () => {
     expect(printed.replaceAll('<folder>', out)).toBe(
-      `The students' folder is ${out}. For lab 2T, it contains right and wrong Rafts as minified code. The reference service is in it as minified code, too.\nIn that folder, start with: npm ci && npx raft-lab lab 2A\n`,
+      `The students' folder is ${out}. For lab 2T, it contains right and wrong Rafts as minified code. The reference service is in it as minified code, too.\nIn that folder, start with:\n  npm ci\n  npx raft-lab lab 2A\n`,
     );
   });
 
@@ -158,6 +158,7 @@ describe("the students' folder", () => {
     const { '': root, ...packages } = json('package-lock.json').packages;
     const { dependencies } = json('package.json');
     expect(root).toMatchObject({ dependencies });
+    expect(json('package.json')).toMatchObject({ allowScripts: { esbuild: false } });
     const installed = Object.entries(packages).filter(([place]) => !place.endsWith('/raft-lab'));
     for (const [place, entry] of installed) {
       expect(entry).toEqual({ ...kit.packages[place], dev: entry.dev });

@@ -28,6 +28,7 @@ interface PackageFile {
   readonly engines: Readonly<Record<string, string>>;
   readonly dependencies: Readonly<Record<string, string>>;
   readonly devDependencies: Readonly<Record<string, string>>;
+  readonly allowScripts: Readonly<Record<string, boolean>>;
 }
 
 export interface FolderPackage {
@@ -69,8 +70,13 @@ export async function packageFiles(folder: FolderPackage): Promise<FileMap> {
   const sorted = [...places].sort(([a], [b]) => a.localeCompare(b, 'en'));
   const entries = { '': root, ...Object.fromEntries(sorted) };
   const { lockfileVersion } = lock;
+  // npm warns of each installation script that this field does not name.
+  const allowScripts = Object.fromEntries(
+    Object.entries(kit.allowScripts).filter(([one]) => places.has(`node_modules/${one}`)),
+  );
+  const manifest = { ...root, private: true, type: 'module', scripts: commands, allowScripts };
   return new Map<string, string | Uint8Array>([
-    ['package.json', jsonText({ ...root, private: true, type: 'module', scripts: commands })],
+    ['package.json', jsonText(manifest)],
     [
       'package-lock.json',
       jsonText({ name, version, lockfileVersion, requires: true, packages: entries }),
