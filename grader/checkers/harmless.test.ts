@@ -81,9 +81,18 @@ test.each<[string, TraceBuilder, string, TraceBuilder]>([
   ],
   [
     'starts-as-follower',
-    leader().boot('n2', leading(2, 'n2')),
+    leader().boot('n2', { ...leading(2, 'n2'), log: log(1) }),
     'leader-has-quorum',
     leader().boot('n2', leading(3, 'n2')),
+  ],
+  [
+    'starts-as-follower',
+    leader().boot('n2', { ...leading(2, 'n2'), log: log(1) }),
+    'leader-has-quorum',
+    follower()
+      .deliver(vote('n3>n2@2'), { ...leading(2, 'n2'), log: log(1, 2) })
+      .crash('n2')
+      .boot('n2', { ...leading(2, 'n2'), log: log(1) }),
   ],
   [
     'old-leader-installs-nothing',

@@ -8,7 +8,9 @@
 /** Ids by the reason why the labs demand these rules. */
 const HARMLESS: Readonly<Record<string, readonly string[]>> = {
   'Figure 2 demands that a follower handles the whole request, even if it begins below commitIndex. The scripted leaders of the labs rely on that, and do not send the rest again.':
-    ['handles-whole-request', 'match-index-as-shown'],
+    ['handles-whole-request'],
+  'A reply must acknowledge every request up to its end, above or below commitIndex, because the scripted leaders of the labs do not send the rest again.':
+    ['match-index-as-shown'],
   'The labs demand it because a server that refuses or ignores too much can stall the cluster.': [
     'answers-every-proposal',
     'candidate-recognizes-leader',

@@ -21,7 +21,7 @@ import {
 import { nameOf } from '../trace/server-name.ts';
 import { isRefusal, sameEntry, showEntry, showLast, showTerm, showType } from './entry.ts';
 import { needs, needsAnySend } from './event-mask.ts';
-import { type Fault, harmless, type Property } from './property.ts';
+import { type Fault, harmless, type Property, type Rule } from './property.ts';
 
 /**
  * Paper §5.1, Figure 2. Terms tell a server that it is out of date. If a follower rejects a request with the old
@@ -63,6 +63,13 @@ export const messageTerm: Property = {
   },
 };
 
+export const requestNamesLastEntry: Rule = {
+  id: 'request-names-last-entry',
+  sentence:
+    'A vote request contains the index and the term of the candidate’s last log entry, committed or not.',
+  paper: 'Figure 2, RequestVote RPC, arguments',
+};
+
 /**
  * Paper Figure 2, the arguments of the RPCs. If a candidate sends its commitIndex as lastLogIndex, or a leader sends a
  * wrong prevLogTerm, the receiver's checks are useless. A candidate that understates its log only loses votes.
@@ -71,12 +78,7 @@ export const honestRequests: Property = {
   id: 'honest-requests',
   sentence: "Every request describes its sender's log, commitIndex and snapshot correctly.",
   paper: 'Figure 2, Figure 13, the arguments of the RPCs',
-  harmless: {
-    id: 'request-names-last-entry',
-    sentence:
-      'A vote request contains the index and the term of the candidate’s last log entry, committed or not.',
-    paper: 'Figure 2, RequestVote RPC, arguments',
-  },
+  harmless: requestNamesLastEntry,
   needs: needs.sendVoteRequest | needs.sendAppend | needs.sendInstall,
   watch: () => (event) => {
     if (event.kind !== 'step') return null;

@@ -15,7 +15,7 @@ import { type Fault, harmless, type Property, type Rule } from './property.ts';
 import { configurationAt, perServer } from './servers.ts';
 
 /** A breach is harmless, because the snapshot of any leader has only committed entries. */
-const oldLeaderInstallsNothing: Rule = {
+export const oldLeaderInstallsNothing: Rule = {
   id: 'old-leader-installs-nothing',
   sentence:
     'A server rejects a snapshot from a leader of an older term, and replies with its own term.',

@@ -68,6 +68,8 @@ it.each([
     '3A.8',
     /(#\d+) was the last step of the leader .* service.\w+.ts:\d+.* \1: /,
   ],
+  ['snapshot-without-sessions', '3C.1', /made the snapshot that the last step restores at service/],
+  ['restore-merges', '3C.3', /set `replicated` at service/],
   ['replies-to-the-index', '3B.8', /of virtual time. This report shows a shorter run/],
 ])('the report on %s in %s names the step behind the failure', async (id, scenario, text) => {
   expect(await reportOn(id, scenario)).toMatch(text);

@@ -4,6 +4,8 @@
  */
 import type { Rule } from '../../grader/index.ts';
 
+export { requestNamesLastEntry } from '../../grader/index.ts';
+
 export const majorityCommits: Rule = {
   id: 'majority-commits',
   sentence:
@@ -28,13 +30,6 @@ export const onlyLeadersAccept: Rule = {
   id: 'only-leaders-accept',
   sentence: 'Only a leader accepts commands from clients. All other servers reject them.',
   paper: '§5.1, §5.3',
-};
-
-export const requestNamesLastEntry: Rule = {
-  id: 'request-names-last-entry',
-  sentence:
-    'A vote request contains the index and the term of the candidate’s last log entry, committed or not.',
-  paper: 'Figure 2, RequestVote RPC, arguments',
 };
 
 export const idleClusterRests: Rule = {

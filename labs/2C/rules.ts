@@ -4,11 +4,7 @@
  */
 import type { Rule } from '../../grader/index.ts';
 
-export const startsAsFollower: Rule = {
-  id: 'starts-as-follower',
-  sentence: 'A server restarts as a follower, whatever role it had before the crash.',
-  paper: '§5.2, Figure 2, State',
-};
+export { startsAsFollower } from '../../grader/index.ts';
 
 export const promisesSurvive: Rule = {
   id: 'promises-survive',

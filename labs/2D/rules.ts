@@ -4,6 +4,8 @@
  */
 import type { Rule } from '../../grader/index.ts';
 
+export { oldLeaderInstallsNothing } from '../../grader/index.ts';
+
 export const sameState: Rule = {
   id: 'same-state',
   sentence:
@@ -29,13 +31,6 @@ export const logIsShort: Rule = {
   id: 'log-is-short',
   sentence: 'A server deletes the log entries up to its snapshot, so that the log does not grow.',
   paper: '§7',
-};
-
-export const oldLeaderInstallsNothing: Rule = {
-  id: 'old-leader-installs-nothing',
-  sentence:
-    'A server rejects a snapshot from a leader of an older term, and replies with its own term.',
-  paper: '§5.1, Figure 13, receiver 1',
 };
 
 export const snapshotIsHeartbeat: Rule = {

@@ -4,9 +4,10 @@ import { isNodeCall, type NodeCallEvent } from '../../service/replay.ts';
 import { callText } from '../../service/report/call-words.ts';
 import { callsIn, failedCallOf } from '../../service/report/calls.ts';
 import { replyStepOf } from '../../service/report/cause.ts';
+import { sourceOfRestore } from '../../service/report/describe.ts';
 import { momentsIn, packetOf } from '../../service/report/moments.ts';
 import { stallIn } from '../../service/report/stall.ts';
-import { sameJson } from '../../trace/json.ts';
+import { canonical, sameJson } from '../../trace/json.ts';
 import type { StepToExplain } from './step-lines.ts';
 import { invalidPartIn } from './suspect.ts';
 
@@ -27,7 +28,7 @@ export function suspectCallOf(recording: ServiceRecording): SuspectCall | null {
       return returnOf(event);
     case 'replicas-agree':
     case 'only-the-log-writes':
-      return { event, path: ['state', 'replicated'] };
+      return snapshotBehind(events) ?? { event, path: ['state', 'replicated'] };
     default:
       // The rules about costs are about no single step.
       return ended.verdict === 'crashed' ? { event, path: null } : null;
@@ -55,6 +56,15 @@ function behindFailedCall({ events, ended }: ServiceRecording): SuspectCall | nu
   const packet = returned && packetOf(returned);
   const at = event.effects.findIndex((one) => one.type === 'send' && sameJson(one.packet, packet));
   return { event, path: ['effects', `${at}`], effect: `the reply to ${callText(call)}` };
+}
+
+/** If the run ends in `restore`, the step that took the snapshot, unless its data has the whole state. */
+function snapshotBehind(events: ServiceRecording['events']): SuspectCall | null {
+  const event = sourceOfRestore(momentsIn(events))?.event;
+  if (event?.kind !== 'service') return null;
+  const at = event.effects.findIndex(({ type }) => type === 'snapshot');
+  if (canonical(event.effects[at]).includes(canonical(event.state.replicated))) return null;
+  return { event, path: ['effects', `${at}`], effect: 'the snapshot that the last step restores' };
 }
 
 function returnOf(event: NodeCallEvent): SuspectCall {

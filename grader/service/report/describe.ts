@@ -85,7 +85,7 @@ export function describeServiceRun(
 }
 
 /** If a run ends in `restore`, the step that took the snapshot. The mistake can be in either. */
-function sourceOfRestore(all: readonly ServiceMoment[]): ServiceMoment | undefined {
+export function sourceOfRestore(all: readonly ServiceMoment[]): ServiceMoment | undefined {
   const last = all.at(-1)?.event;
   if (last === undefined || !('input' in last) || last.input.type !== 'restore') return undefined;
   const { index, data } = last.input;

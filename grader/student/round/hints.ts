@@ -111,21 +111,17 @@ function checksOf(
   const [first, ...others] = named;
   const [rule] = namedRules;
   const sentences = [...new Set(namedRules.map(({ sentence, paper }) => `${sentence} (${paper})`))];
+  const harmless = (rule && harmlessText(rule.id)) ?? [];
   if (first === undefined) {
     if (rule === undefined) return [];
-    const harmless = harmlessText(rule.id);
-    return [
-      `${rule.id}: a rule that the grader checks`,
-      ...sentences,
-      ...(harmless === null ? [] : [harmless]),
-    ];
+    return [`${rule.id}: a rule that the grader checks`, ...sentences].concat(harmless);
   }
   return [
     ...(others.length === 0
       ? scenarioText(first, handoutOf(first.lab.id))
       : namesakesText(first.scenario, named)),
     ...sentences.map((sentence) => `A rule has the same name: ${sentence}`),
-  ];
+  ].concat(harmless);
 }
 
 function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly string[] {
