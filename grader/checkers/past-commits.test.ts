@@ -20,6 +20,18 @@ describe('a stored commitIndex', () => {
     expect(trace.verdict(followerCommit)).toBeNull();
   });
 
+  test('allows an entry whose index a lost commit of a single server had', () => {
+    const leads = (term: number) =>
+      ({ role: 'leader', currentTerm: term, log: log(term), commitIndex: 1 }) as const;
+    const trace = new TraceBuilder(['n1'])
+      .dies('n1', { type: 'electionTimeout' }, leads(1))
+      .boot('n1')
+      .timeout('n1', leads(2))
+      .crash('n1')
+      .boot('n1', { log: log(2), commitIndex: 1 });
+    expect(trace.verdict(followerCommit)).toBeNull();
+  });
+
   test('finds an entry that the committed one had replaced', () => {
     const trace = crashed().boot('n2', { log: log(1, 1), commitIndex: 2 });
     expect(trace.verdict(followerCommit)).toBe(

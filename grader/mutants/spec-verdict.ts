@@ -2,6 +2,7 @@
  * The specification's verdict on mutants. For the cheapest run of each mutant that breaks a rule, it names the step
  * that `Raft.tla` does not allow.
  */
+import { wholeRuleOf } from '../checkers/index.ts';
 import type { Specification } from '../formal/conformance/spec-query.ts';
 import { checkTrace, type TraceFindings } from '../formal/conformance/trace-check.ts';
 import { unspecified } from '../formal/conformance/unspecified.ts';
@@ -54,7 +55,7 @@ function chosenRun(failures: readonly ScenarioFailure[], labs: readonly Lab[]) {
     }),
   );
   const broken = runs.find(({ failure, properties }) =>
-    properties.some(({ id }) => id === failure.rule),
+    properties.some(({ id }) => id === wholeRuleOf(failure.rule ?? '')),
   );
   return broken ?? runs[0];
 }

@@ -1,4 +1,5 @@
 /** Finds the shortest run that fails like a recorded one, for its report. */
+import { wholeRuleOf } from '../../checkers/index.ts';
 import type { RunResult } from '../verdict.ts';
 import { type Judged, judgeOf } from './player.ts';
 import { scheduleOf } from './recorded.ts';
@@ -19,7 +20,7 @@ export function shortestRun(
   alive?: () => void,
 ): FailedSchedule | null {
   const { recording, rule, verdict } = result;
-  const isProperty = judged.properties.some(({ id }) => id === rule?.id);
+  const isProperty = judged.properties.some(({ id }) => id === wholeRuleOf(rule?.id ?? ''));
   if (recording === null) return null;
   const isUntimed = (isProperty || verdict === 'crashed') && recording.events.length <= EVENTS_MAX;
   const schedule = recording.schedule ?? (isUntimed ? scheduleOf(recording) : null);
