@@ -13,15 +13,20 @@
  *     base.txt                            the released solutions, see remembered-folders.ts
  *     grades.csv, report.html, similar/   summaries, rewritten after each grading
  *     scenarios-<n>.html                  further pages of the report's heat map, for a large class
+ *     .lock-<random>                      only while a command writes, see folder-lock.ts
+ *
+ * A few ids get a folder with another name, see folder-names.ts.
  *
  * The folder of a submission is written under a temporary name and then renamed. So an interrupted grading never leaves
  * it half written. The folder never changes afterwards.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { appendFile, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { writeWhole } from '../grade/process/whole-file.ts';
-import { ClassError } from './class-error.ts';
+import { ClassError, refuseFolder } from './class-error.ts';
+import { CLAIM } from './folder-lock.ts';
+import { folderNameOf, idInFolder, storedNameOf } from './folder-names.ts';
 import type { Person } from './formats/person.ts';
 import { readResults } from './formats/read-results.ts';
 import { type Results, ResultsError } from './formats/results.ts';
@@ -55,6 +60,8 @@ export interface SubmissionRecord {
 /** The facts about a submission that do not depend on the labs. */
 export interface StoredCode extends SubmissionRecord {
   readonly id: string;
+  /** The name of its folder, if that is not the id. */
+  readonly folder?: string;
   /** The hashes of the fingerprints, see fingerprints.ts. */
   readonly fingerprints: Uint32Array;
   /** Set if version 0.1.0 graded it. That version stored no code, and had other fingerprints and hashes, see old-hash.ts. */
@@ -88,6 +95,7 @@ const UNFINISHED = '.unfinished-';
 export class ResultsDirectory {
   readonly path: string;
   readonly manifest: Manifest;
+  #checkOwner = (): void => {};
 
   protected constructor(path: string, manifest: Manifest) {
     this.path = path;
@@ -97,14 +105,16 @@ export class ResultsDirectory {
   /**
    * Creates a results folder, or opens one to resume a grading.
    *
+   * @param options - `checkOwner` comes from `owning`.
    * @throws ClassError if the folder contains anything other than this grading.
    */
   static async begin(
     path: string,
     manifest: Manifest,
-    { resume }: { readonly resume: boolean },
+    options: { readonly resume: boolean; readonly checkOwner?: () => void },
   ): Promise<ResultsDirectory> {
-    const names = await namesIn(path);
+    const { resume, checkOwner } = options;
+    const names = (await namesIn(path)).filter((name) => !name.startsWith(CLAIM));
     if (names.includes(MANIFEST)) {
       if (!resume) {
         throw new ClassError(
@@ -122,11 +132,12 @@ export class ResultsDirectory {
     } else if (names.some((name) => !name.startsWith(UNFINISHED))) {
       throw new ClassError(`${path} contains other files; name another folder`);
     } else {
-      await mkdir(path, { recursive: true }).catch(refuse(path));
+      await mkdir(path, { recursive: true }).catch(refuseFolder(path));
       // The manifest comes first, so that an interrupted grading can be resumed.
       writeDurably(path, MANIFEST, manifestText(manifest));
     }
     const directory = new ResultsDirectory(path, manifest);
+    if (checkOwner !== undefined) directory.#checkOwner = checkOwner;
     await directory.#removeUnfinished();
     return directory;
   }
@@ -143,8 +154,12 @@ export class ResultsDirectory {
 
   /** Returns the sorted names of the graded submissions. */
   async ids(): Promise<readonly string[]> {
-    const names = await readdir(join(this.path, SUBMISSIONS));
-    return names.filter((name) => !name.startsWith('.')).sort();
+    const parent = join(this.path, SUBMISSIONS);
+    const ids: string[] = [];
+    for (const name of await readdir(parent)) {
+      if (!name.startsWith('.')) ids.push(await idInFolder(parent, name));
+    }
+    return ids.sort();
   }
 
   async read(id: string): Promise<StoredSubmission> {
@@ -166,7 +181,8 @@ export class ResultsDirectory {
       );
       const syntax = await readFile(this.#pathOf(id, 'syntax.txt'), 'utf8');
       const fingerprints = readHashes(syntax);
-      const code = { ...UNKNOWN, ...record, id, fingerprints };
+      const folder = basename(this.#pathOf(id));
+      const code = { ...UNKNOWN, ...record, id, fingerprints, ...(folder !== id && { folder }) };
       return 'unreadable' in record ? code : { ...code, isOld: true };
     } catch (error) {
       throw this.#unreadable(id, error);
@@ -197,12 +213,19 @@ export class ResultsDirectory {
       const path = join(entry.parentPath, entry.name);
       files.set(path.slice(folder.length + 1), await readFile(path));
     }
+    // A copy gets the name of today, and the commands in it follow.
+    const [before, now] = [basename(folder), folderNameOf(id)];
+    for (const name of before === now ? [] : ['staff.txt', 'failures.html']) {
+      const text = files.get(name)?.toString().split(`${SUBMISSIONS}/${before}/`);
+      if (text !== undefined) files.set(name, Buffer.from(text.join(`${SUBMISSIONS}/${now}/`)));
+    }
     return files;
   }
 
   /** Stores all files of a submission, or none of them. */
   async store(id: string, files: SubmissionFiles): Promise<void> {
-    const unfinished = join(this.path, SUBMISSIONS, `${UNFINISHED}${id}`);
+    this.#checkOwner();
+    const unfinished = this.#draftOf(id);
     await rm(unfinished, { recursive: true, force: true });
     await mkdir(unfinished, { recursive: true });
     for (const [name, content] of files) {
@@ -213,17 +236,20 @@ export class ResultsDirectory {
   }
 
   async remove(id: string): Promise<void> {
-    const unfinished = join(this.path, SUBMISSIONS, `${UNFINISHED}${id}`);
+    const unfinished = this.#draftOf(id);
     await rename(this.#pathOf(id), unfinished);
     await rm(unfinished, { recursive: true });
   }
 
   /** Appends lines to timings.csv. An interrupted grading may lose them. */
   async addTimings(lines: string): Promise<void> {
-    await appendFile(join(this.path, 'timings.csv'), lines);
+    this.#checkOwner();
+    const file = join(this.path, 'timings.csv');
+    await appendFile(file, lines).catch((error: unknown) => refuseOpenFile(file, error));
   }
 
   async writeSummary(name: string, content: string): Promise<void> {
+    this.#checkOwner();
     writeDurably(this.path, name, content);
   }
 
@@ -245,6 +271,10 @@ export class ResultsDirectory {
 
   #pathOf(id: string, ...names: readonly string[]): string {
     return join(submissionFolder(this.path, id), ...names);
+  }
+
+  #draftOf(id: string): string {
+    return join(this.path, SUBMISSIONS, `${UNFINISHED}${folderNameOf(id)}`);
   }
 
   /** Removes the temporary files of an interrupted grading. */
@@ -272,25 +302,33 @@ function begunByOtherVersion({ path, manifest }: ResultsDirectory): ClassError {
 
 /** @param results - The path of a results folder. */
 export function submissionFolder(results: string, id: string): string {
-  return join(results, SUBMISSIONS, id);
+  const parent = join(results, SUBMISSIONS);
+  return join(parent, storedNameOf(parent, id));
 }
 
 /** Returns the names in a results folder; none if it does not exist. */
 export async function namesIn(path: string): Promise<readonly string[]> {
   return readdir(path).catch((error: NodeJS.ErrnoException) =>
-    error.code === 'ENOENT' ? [] : refuse(path)(error),
+    error.code === 'ENOENT' ? [] : refuseFolder(path)(error),
   );
 }
 
-function refuse(path: string): (error: NodeJS.ErrnoException) => never {
-  return ({ code }) => {
-    throw new ClassError(`cannot write results to ${path} (${code}); name another folder`);
-  };
+function writeDurably(folder: string, name: string, content: string): void {
+  const draft = join(folder, `${UNFINISHED}file`);
+  try {
+    writeWhole(join(folder, name), content, { draft, flush: true });
+  } catch (error) {
+    rmSync(draft, { force: true });
+    refuseOpenFile(join(folder, name), error);
+  }
 }
 
-function writeDurably(folder: string, name: string, content: string): void {
-  writeWhole(join(folder, name), content, {
-    draft: join(folder, `${UNFINISHED}file`),
-    flush: true,
-  });
+/** Windows neither changes nor replaces a file that a spreadsheet has open. Other errors pass through. */
+function refuseOpenFile(file: string, error: unknown): never {
+  const { code, syscall }: Partial<NodeJS.ErrnoException> = error instanceof Error ? error : {};
+  const isOpen = code === 'EBUSY' || (syscall === 'rename' && /^(EPERM|EACCES)$/.test(`${code}`));
+  if (!isOpen) throw error;
+  throw new ClassError(
+    `cannot write ${file} (${code}); it may be open in a spreadsheet or another program. Close it, and run the command again, with --resume if it grades. No grade is lost`,
+  );
 }

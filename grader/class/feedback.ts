@@ -26,6 +26,7 @@ import type { RunVerdict } from '../run/verdict.ts';
 import { recorderPage } from '../viewer/bundles/viewer-files.ts';
 import { flightOf, PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
 import type { SubmissionFiles } from './directory.ts';
+import { folderNameOf } from './folder-names.ts';
 import { AUDIENCES, type Audience } from './formats/audience.ts';
 import { redactFor } from './formats/redact.ts';
 import { unplayable, unplayableLabs } from './formats/test-result.ts';
@@ -158,7 +159,7 @@ function pictureName({ scenario, seed }: RunVerdict): string {
  * be renamed, moved or merged.
  */
 function storedCode({ submission }: Grade): string {
-  return `submissions/${submission}/code`;
+  return `submissions/${folderNameOf(submission)}/code`;
 }
 
 /** Students replay a run on their own code, and the staff on the stored code. Only the staff has private scenarios. */

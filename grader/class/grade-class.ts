@@ -11,6 +11,7 @@ import { visible } from '../run/report/visible.ts';
 import { ClassError } from './class-error.ts';
 import { ResultsDirectory, type SubmissionFiles, type SubmissionRecord } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
+import { owning } from './folder-lock.ts';
 import { csv } from './formats/csv.ts';
 import { type GradingSettings, gradeOne, type KnownCode } from './grade-one.ts';
 import { isMachineFault, MAIN_FILES } from './intake/code-files.ts';
@@ -83,13 +84,17 @@ export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
   const kept = earlier === null || earlier.isWholeClass ? [] : await submissionsOf(earlier.from);
   const found = await findCohort(grading, kept);
   try {
-    return await gradeCohort(grading, found);
+    return await owning(out, (checkOwner) => gradeCohort(grading, found, checkOwner));
   } finally {
     found.close();
   }
 }
 
-async function gradeCohort(grading: ClassGrading, found: Cohort): Promise<ClassOutcome> {
+async function gradeCohort(
+  grading: ClassGrading,
+  found: Cohort,
+  checkOwner: () => void,
+): Promise<ClassOutcome> {
   const { out, print, shard, earlier } = grading;
   const submissions = shard === null ? found.submissions : shardOf(found.submissions, shard);
   const manifest = manifestOf({
@@ -106,7 +111,7 @@ async function gradeCohort(grading: ClassGrading, found: Cohort): Promise<ClassO
     runs: new Set(given.flatMap((runs) => [...runs])),
     reference: new Set(grading.reference),
   };
-  const directory = await ResultsDirectory.begin(out, manifest, grading);
+  const directory = await ResultsDirectory.begin(out, manifest, { ...grading, checkOwner });
   // Windows and macOS ignore case in names, unless a disk is set up otherwise.
   if (existsSync(join(out, 'MANIFEST.JSON'))) refuseCaseTwins(submissions, out);
   // `--resume` needs these folders if this grading is interrupted.
@@ -276,8 +281,8 @@ async function gradeAll(
     const seconds = ((now() - started) / 1000).toFixed(1);
     const left = ((now() - begun) / gradedNow) * (work.total - done);
     const line = `${progressText(done, work.total)} ${id}  ${text}  ${seconds} s${leftText(left)}`;
-    print(visible(line));
     await directory.addTimings(csv([[id, seconds]]));
+    print(visible(line));
   };
   const queue = new WorkQueue({ size, open: () => null });
   await queue.all(work.waiting, gradeNext);

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import type { AppliedCourse } from '../grade/course/applied-course.ts';
 import { ClassError } from './class-error.ts';
 import { namesIn, ResultsDirectory } from './directory.ts';
+import { CLAIM, owning } from './folder-lock.ts';
 import { differences, type Manifest } from './manifest.ts';
 import { BASE_FILE, rememberedFolders, rememberFolders } from './remembered-folders.ts';
 import { asScoredBy } from './rescored.ts';
@@ -57,25 +58,32 @@ async function writeAll(
     throw new ClassError(`${out} is not empty; name another folder`);
   }
   const unfinished = `${out.replace(/[\\/]+$/, '')}.unfinished`;
-  await rm(unfinished, { recursive: true, force: true });
   const manifest = { ...first.manifest, shard: null };
-  const merged = await ResultsDirectory.begin(unfinished, manifest, { resume: false });
-  try {
-    for (const part of parts) {
-      for (const id of await part.ids()) await merged.store(id, await part.filesOf(id));
-      const timings = await readFile(join(part.path, 'timings.csv'), 'utf8').catch(() => '');
-      await merged.addTimings(timings);
+  const count = await owning(unfinished, async (checkOwner) => {
+    const left = (await namesIn(unfinished)).filter((name) => !name.startsWith(CLAIM));
+    for (const name of left) await rm(join(unfinished, name), { recursive: true });
+    const merged = await ResultsDirectory.begin(unfinished, manifest, {
+      resume: false,
+      checkOwner,
+    });
+    try {
+      for (const part of parts) {
+        for (const id of await part.ids()) await merged.store(id, await part.filesOf(id));
+        const timings = await readFile(join(part.path, 'timings.csv'), 'utf8').catch(() => '');
+        await merged.addTimings(timings);
+      }
+      const paths = parts.map(({ path }) => path);
+      await rememberFolders(merged, BASE_FILE, await rememberedFolders(paths, BASE_FILE));
+      await writeSummaries(merged, others);
+    } catch (error) {
+      checkOwner();
+      await rm(unfinished, { recursive: true, force: true });
+      throw error;
     }
-    const paths = parts.map(({ path }) => path);
-    await rememberFolders(merged, BASE_FILE, await rememberedFolders(paths, BASE_FILE));
-    await writeSummaries(merged, others);
-  } catch (error) {
-    await rm(unfinished, { recursive: true, force: true });
-    throw error;
-  }
-  const { length } = await merged.ids();
+    return (await merged.ids()).length;
+  });
   await rename(unfinished, out);
-  return length;
+  return count;
 }
 
 function checkShards(shards: readonly ResultsDirectory[]): void {

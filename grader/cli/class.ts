@@ -361,7 +361,9 @@ Examples:
       const last = directories.at(-1);
       if (last === undefined) return;
       const earlierClasses = await openEarlier(earlier, [last.path]);
-      await writeSummaries(last, { before: directories.slice(0, -1), earlierClasses });
+      const { owning } = await import('../class/folder-lock.ts');
+      const others = { before: directories.slice(0, -1), earlierClasses };
+      await owning(last.path, () => writeSummaries(last, others));
       print([`See ${last.path}/report.html.`]);
       if (!isRescored(last)) return;
       const command = `npx raft-lab class rescore ${last.path} --out <folder>`;

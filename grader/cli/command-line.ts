@@ -121,6 +121,7 @@ const DISK: ReadonlyMap<unknown, string> = new Map([
 const PATH: ReadonlyMap<unknown, string> = new Map([
   ['EACCES', 'permission denied. Change its permissions, or work in another folder.'],
   ['EPERM', 'permission denied. Change its permissions, or work in another folder.'],
+  ['EBUSY', 'another program, such as a spreadsheet, has it open. Close it, and try again.'],
   ['ENOTDIR', 'a part of this path is a file. Name another folder.'],
   ['EEXIST', 'a file of this name is in the way. Move it, or work in another folder.'],
 ]);

@@ -21,7 +21,10 @@ interface SubmissionLinkProps {
 /** A link to a file of a submission, for a page in the results folder. */
 export function SubmissionLink({ to, file = FAILURES_PAGE, title, children }: SubmissionLinkProps) {
   return (
-    <a title={title} href={`submissions/${encodeURIComponent(wellFormed(to.id))}/${file}`}>
+    <a
+      title={title}
+      href={`submissions/${encodeURIComponent(wellFormed(to.folder ?? to.id))}/${file}`}
+    >
       {children ?? nameOf(to)}
     </a>
   );
