@@ -58,7 +58,7 @@ Points Possible,,,,,20
 
   it('Moodle', () => {
     expect(fill([ada], MOODLE, { outOf: 20 }).file).toBe(
-      'Last name,First name,Email address,Assignment: Lab 2A (Real)\nLovelace,Ada,ada@example.edu,12.5',
+      'Last name,First name,Email address,Assignment: Lab 2A (Real),Last downloaded from this course\nLovelace,Ada,ada@example.edu,12.5,1790000000',
     );
     expect(() => fill([ada], MOODLE)).toThrow('add --out-of');
   });
@@ -141,5 +141,82 @@ describe('an import', () => {
     [CANVAS.replace(',al,', ',zz,'), {}, 'nobody in export.csv has results'],
   ])('is refused if in doubt: %#', (text, options, says) => {
     expect(() => fill([ada], text, options)).toThrow(says);
+  });
+});
+
+describe('the points of a column', () => {
+  const canvas = (points: string): string => CANVAS.replace('20.00', `"${points}"`);
+  const whole = (points: string): string => canvas(points).replaceAll('.00,', ',');
+
+  it.each(['1,000', '1.000', '1 000', '1\u202F000', "1'000", '1,000.00'])('can be %s', (points) => {
+    for (const heading of [
+      `Lab 2A [Total Pts: ${points} Score] |8`,
+      `Lab 2A Points Grade <Numeric MaxPoints:${points} Weight:10>`,
+    ]) {
+      const text = `Username\t${heading}\nal\t`;
+      expect(fill([ada], text).file).toMatch(/\nal,625$/);
+      expect(fill([ada], text, { outOf: 1000 }).file).toMatch(/\nal,625$/);
+    }
+  });
+
+  it('have the decimal mark of the other numbers, or need --out-of', () => {
+    expect(fill([ada], canvas('1,000')).file).toMatch(/,1000\n.*,625$/);
+    expect(() => fill([ada], whole('1,000'))).toThrow(
+      '"Raft lab 2A" has "1,000" points in export.csv, which can mean 1000 or 1; add --out-of 1000 or --out-of 1',
+    );
+    expect(fill([ada], whole('1,000'), { outOf: 1000 }).file).toMatch(/,625$/);
+    expect(() => fill([ada], whole('20 pts'))).toThrow(
+      '"20 pts" points in export.csv, which is not',
+    );
+  });
+});
+
+describe('an earlier entry', () => {
+  const withMark = (mark: string): string => CANVAS.replace('al,A,9,', `al,A,9,"${mark}"`);
+
+  it.each(['B+', 'absent', '85%', 'TBD', '1,000'])('%s is named when it is replaced', (mark) => {
+    expect(fill([ada], withMark(mark)).lines).toContain(
+      `  Replaced: Lovelace, Ada (al) ${mark} → 12.5`,
+    );
+  });
+
+  it.each(['-', '12,50', 'Needs Grading'])('%s is not another grade', (mark) => {
+    expect(fill([ada], withMark(mark)).lines.join()).not.toContain('Replaced');
+  });
+
+  it.each(['N/A', 'EX', 'entschuldigt'])('%s stays', (mark) => {
+    const { file, lines } = fill([ada], withMark(mark));
+    expect(file).not.toContain('Lovelace');
+    expect(lines[1]).toContain(`Kept as in the export: Lovelace, Ada (al) ${mark}`);
+  });
+
+  it('keeps its value beside a new grade', () => {
+    const all = [student({ login: 'al' }, 50), student({ login: 'bl' }, 50, 50)];
+    const wanted = [into('Quiz', '2A'), into('98', '2B')];
+    expect(fill(all, withMark('1,000'), { wanted }).file).toContain('al,A,5,1000\n');
+    expect(fill(all, withMark('N/A'), { wanted }).file).toContain('al,A,5,N/A\n');
+    expect(() => fill(all, withMark('1,000').replaceAll('.00,', ','), { wanted })).toThrow(
+      'export.csv, line 4, column 7: "1,000" can mean 1000 or 1',
+    );
+  });
+});
+
+describe('the time of a Moodle export', () => {
+  const filled = (text: string) => fill([ada], text, { outOf: 20 });
+
+  it('stays in any language, and loses the separators of a spreadsheet', () => {
+    const text = MOODLE.replace(/Last downloaded.*/, 'Zuletzt aus diesem Kurs geladen');
+    expect(filled(text.replace('1790000000', '1.790.000.000')).file).toMatch(
+      /,Zuletzt aus diesem Kurs geladen\n.*,12\.5,1790000000$/,
+    );
+  });
+
+  it('is missed aloud', () => {
+    expect(() => filled(MOODLE.replace('1790000000', '1.79E+09'))).toThrow(
+      'line 2, column 9: "1.79E+09" is not the exact time of the export',
+    );
+    expect(filled(MOODLE.replace(/,[^,\n]*$/gm, '')).lines.at(-1)).toContain(
+      'has no column "Last downloaded from this course"',
+    );
   });
 });

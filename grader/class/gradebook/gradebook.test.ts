@@ -189,6 +189,41 @@ describe('the grading worksheet of Moodle', () => {
     expect(fillWorksheet(all, table)).toBe(`${head}\r\n${filled}\r\n`);
   });
 
+  const sheetOf = (grade: string, maximum: string) =>
+    readTable(
+      Buffer.from(`Identifier;Grade;Maximum\nParticipant 101;${grade};${maximum}`),
+      'w.csv',
+    );
+
+  it.each([
+    ['1.000,00', null, 384.62],
+    ['1 000', null, 384.62],
+    ['100.000', null, 38.46],
+    ['1,000', 1000, 384.62],
+  ])('reads the maximum grade %s', (maximum, outOf, grade) => {
+    expect(fillWorksheet(all, sheetOf('', maximum), () => {}, outOf)).toContain(`101,${grade},`);
+  });
+
+  it('does not guess the maximum grade', () => {
+    expect(() => fillWorksheet(all, sheetOf('', '1,000'))).toThrow('can mean 1000 or 1');
+  });
+
+  it('names the grades that it replaces, and keeps one of a student who handed in nothing', () => {
+    const lines: string[] = [];
+    const warn = (line: string): void => void lines.push(line);
+    const ann = all.slice(0, 1);
+    const absent = ann.map((one) => ({
+      ...one,
+      labs: one.labs.map((lab) => ({ ...lab, isMissing: true })),
+    }));
+    fillWorksheet(ann, sheetOf('12,00', '20'), warn);
+    expect(fillWorksheet(absent, sheetOf('12,00', '20'), warn)).toContain('101,12,20');
+    expect(lines).toEqual([
+      'Replaced: Ada Lovelace_101 12,00 → 7.69.',
+      'Kept as in the worksheet: Ada Lovelace_101 12,00.',
+    ]);
+  });
+
   it('names the students who have no row', () => {
     const warnings: string[] = [];
     fillWorksheet(all, null, (line) => warnings.push(line));

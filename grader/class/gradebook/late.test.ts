@@ -148,3 +148,64 @@ describe('late days', () => {
     expect(() => afterPolicy(dated, { ...rules, due: null })).toThrow('lab 2A has no due date');
   });
 });
+
+describe('the days after a due date', () => {
+  const students = studentsOf([[stored('ada', { ...sample(), labs: sample().labs.slice(0, 1) })]]);
+
+  function count(due: string, submitted: string, change: Partial<LatePolicy> = {}) {
+    const lines: string[] = [];
+    const [ada] = afterPolicy(students, {
+      policy: { ...policy, ...change },
+      due,
+      submittedBy: () => submitted,
+      warn: (line) => lines.push(line),
+    });
+    return { days: ada?.labs[0]?.days, lines };
+  }
+
+  it.each([
+    ['2026-10-24 23:59 Europe/Berlin', '2026-10-25T23:30:00+01:00', 1],
+    ['2026-10-24 23:59 Europe/Berlin', '2026-10-25 23:59', 1],
+    ['2026-10-24 23:59 Europe/Berlin', '2026-10-25T22:59:01Z', 2],
+    ['2026-03-28 23:59 Europe/Berlin', '2026-03-30 00:30', 2],
+    ['2026-03-29 01:59 Europe/Berlin', '2026-03-29 03:10', 0],
+    ['2026-10-24 02:30 Europe/Berlin', '2026-10-25T02:20:00+01:00', 1],
+    ['2026-10-31 23:59 America/New_York', '2026-11-02T04:30Z', 1],
+    ['2026-04-04 12:00 Australia/Lord_Howe', '2026-04-05 12:00', 1],
+    ['2026-11-30 23:59 Europe/London', '2026-12-01T00:15Z', 1],
+  ])('are calendar days after %s: %s', (due, submitted, days) => {
+    expect(count(due, submitted)).toEqual({ days, lines: [] });
+  });
+
+  it('are calendar days in an extension', () => {
+    const extensions = { ada: 2 };
+    const due = '2026-10-24 23:59 Europe/Berlin';
+    expect(count(due, '2026-10-26T23:59+01:00', { extensions }).days).toBe(0);
+  });
+
+  it('have 24 hours without a named zone, and a line says where that decides', () => {
+    const due = '2026-10-24T23:59:00+02:00';
+    expect(count(due, '2026-10-25T23:30:00+01:00')).toEqual({
+      days: 2,
+      lines: [expect.stringMatching(/change of the clocks .*: ada \(lab 2A: 2 or 1 days late\)/)],
+    });
+    expect(count(due, '2026-10-25 23:30')).toEqual({ days: 1, lines: [] });
+  });
+
+  it('name the students for whom a missing time of day decides', () => {
+    const noon = '2026-11-30T12:00:00+01:00';
+    expect(count(noon, '2026-11-30')).toEqual({
+      days: 0,
+      lines: [expect.stringMatching(/missing time .*: ada \(lab 2A: 0 or 1 days late\)/)],
+    });
+    expect(count(noon, '2026-11-29').lines).toEqual([]);
+    expect(count('2026-11-30T23:59Z', '2026-12-01', { graceMinutes: 0 }).lines).toEqual([]);
+    expect(count('2026-11-30 Asia/Tokyo', noon).lines).toEqual([
+      'A due date without a time of day counts as 00:00; add the time for: lab 2A.',
+    ]);
+  });
+
+  it('need a due date that occurs once', () => {
+    expect(() => count('2026-10-25 02:30 Europe/Berlin', '2026-10-25')).toThrow('occurs twice');
+  });
+});

@@ -3,12 +3,15 @@
  * again.
  */
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
+import { DAY_MS } from '../../grade/course/zones.ts';
 import { counted } from '../../run/report/words.ts';
 import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import { ClassError } from '../class-error.ts';
 import { findPerson } from '../intake/people.ts';
-import { readTime, zoneOf } from '../intake/times.ts';
+import { clockOf, hasClock, readTime, zoneOf } from '../intake/times.ts';
+import { printable } from '../intake/unreadable.ts';
+import { type Deadline, deadlineOf } from './deadline.ts';
 import type { Student, StudentLab } from './students.ts';
 
 const DAYS = { type: 'number', minimum: 0 } as const;
@@ -82,11 +85,19 @@ function problemOf({ instancePath, message, propertyName, params }: ErrorObject)
 }
 
 const MINUTE = 60_000;
-const DAY = 24 * 60 * MINUTE;
 
-/** Returns the number of started late days, free days included. */
-export function daysLate(policy: LatePolicy, lateMs: number): number {
-  return lateMs <= policy.graceMinutes * MINUTE ? 0 : Math.ceil(lateMs / DAY);
+/** Returns the number of started late days, free days included. By default, the time counts from the due date. */
+export function daysLate(
+  policy: LatePolicy,
+  time: number,
+  deadline: Deadline = (days) => days * DAY_MS,
+): number {
+  const lateMs = time - deadline(0);
+  if (lateMs <= policy.graceMinutes * MINUTE) return 0;
+  // A change of the clocks moves the end of a day by less than a day.
+  let days = Math.max(1, Math.ceil(lateMs / DAY_MS) - 1);
+  while (deadline(days) < time) days += 1;
+  return days;
 }
 
 /**
@@ -124,6 +135,8 @@ export interface LateRules {
   readonly unknownRows?: readonly string[];
   /** The time of a submission, if a list has it. */
   submittedBy(student: Student, lab: StudentLab): string | null;
+  /** Gets the lines about late days that are in doubt. */
+  readonly warn?: ((line: string) => void) | undefined;
 }
 
 /**
@@ -135,17 +148,34 @@ export function afterPolicy(all: readonly Student[], rules: LateRules): readonly
   const { policy } = rules;
   const extensions = extensionsOf(all, policy);
   const missing: string[] = [];
+  const doubts: (readonly [doubt: string, about: string])[] = [];
   const kept = all.map((student) => {
     const extended = extensions.get(student);
     const labs = student.labs.map((lab) => {
-      const due = dueOf(lab.grade.id, rules);
-      const late = lateMs(lab, due, rules.submittedBy(student, lab));
-      if (late === null) missing.push(student.id);
-      const days = typeof extended === 'number' ? extended : (extended?.[lab.grade.id] ?? 0);
-      return { lab, due: readTime(due), days: daysLate(policy, (late ?? 0) - days * DAY) };
+      const { id } = lab.grade;
+      const due = dueOf(id, rules);
+      const deadline = deadlineOf(due);
+      if (!hasClock(due)) doubts.push([DUE_WITHOUT_CLOCK, `lab ${id}`]);
+      const submitted = rules.submittedBy(student, lab) ?? lab.submitted;
+      if (submitted === null && lab.isLate !== false) missing.push(student.id);
+      if (submitted === null) return { lab, due: deadline(0), days: 0 };
+      const extra = typeof extended === 'number' ? extended : (extended?.[id] ?? 0);
+      const daysAt = (time: number): number =>
+        daysLate(policy, time, (days) => deadline(extra + days));
+      const days = daysAt(readTime(submitted, zoneOf(due)));
+      const [doubt, time] = otherReading(submitted, due) ?? [];
+      if (doubt !== undefined && time !== undefined && daysAt(time) !== days) {
+        const count = `${days} or ${daysAt(time)} days late`;
+        doubts.push([doubt, `${printable(student.id)} (lab ${id}: ${count})`]);
+      }
+      return { lab, due: deadline(0), days };
     });
     return { ...student, labs: withBudget(labs, policy) };
   });
+  for (const kind of new Set(doubts.map(([doubt]) => doubt))) {
+    const names = new Set(doubts.flatMap(([doubt, about]) => (doubt === kind ? about : [])));
+    rules.warn?.(`${kind}: ${[...names].join(', ')}.`);
+  }
   if (missing.length === 0) return kept;
   const { unknownRows = [] } = rules;
   const advice =
@@ -188,12 +218,21 @@ function dueOf(lab: string, { policy, due }: LateRules): string {
   );
 }
 
-/** Returns the milliseconds after the due date; `null` if the time is not known. */
-function lateMs({ submitted, isLate }: StudentLab, due: string, listed: string | null) {
-  const time = listed ?? submitted;
-  if (time === null) return isLate === false ? 0 : null;
-  const dueTime = readTime(due);
-  return readTime(time, zoneOf(due)) - dueTime;
+const DUE_WITHOUT_CLOCK = 'A due date without a time of day counts as 00:00; add the time for';
+const WITHOUT_CLOCK =
+  'A date without a time of day counts as 00:00. The missing time decides for these students';
+const CLOCKS_CHANGED =
+  'A late day has 24 hours, unless the due date names a zone such as Europe/Berlin. A change of the clocks may decide for these students';
+
+/** Returns a doubt about the time of a submission, and the time that would count if the doubt is right. */
+function otherReading(submitted: string, due: string): readonly [string, number] | null {
+  const zone = zoneOf(due);
+  const time = readTime(submitted, zone);
+  if (!hasClock(submitted)) return [WITHOUT_CLOCK, time + DAY_MS - MINUTE];
+  // Times in UTC say nothing about the local clocks.
+  if (zone?.includes('/') || /^(Z|UTC|GMT)$/.test(zoneOf(submitted) ?? '')) return null;
+  const byClock = readTime(due) + clockOf(submitted) - clockOf(due);
+  return Math.abs(byClock - time) === 60 * MINUTE ? [CLOCKS_CHANGED, byClock] : null;
 }
 
 /** Spends the budget of late days on the labs in order of due date. A lab that earns no points uses none. */

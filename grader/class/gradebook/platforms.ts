@@ -1,10 +1,10 @@
 /** The gradebook exports of course platforms: their columns of grades, and the parts that an import needs. */
 import { ClassError } from '../class-error.ts';
-import { allMatch, isPointsRow } from '../lists/cells.ts';
+import { isPointsRow } from '../lists/cells.ts';
 import type { ClassList } from '../lists/class-list.ts';
 import { columnsOf, isCanvas, type ListColumn } from '../lists/columns.ts';
 import { folded, type ListField } from '../lists/headings.ts';
-import { numberIn } from '../lists/table.ts';
+import { type DecimalMark, decimalMarkOf, NUMBER_IN_TEXT, numbersIn } from '../lists/numbers.ts';
 import { findWorksheet } from '../lists/worksheet.ts';
 
 /** A column into which a platform imports grades. */
@@ -13,8 +13,15 @@ export interface GradeColumn extends ListColumn {
   readonly title: string;
   /** The platform's id for the column, if the heading has one. */
   readonly id: string | null;
-  /** The points for a full score; `null` if the export does not state them. */
-  readonly points: number | null;
+  readonly points: StatedPoints;
+}
+
+/** The points for a full score, as a file states them. */
+export interface StatedPoints {
+  /** Empty if the file does not state them. */
+  readonly text: string;
+  /** See `numbersIn`. */
+  readonly values: readonly number[];
 }
 
 export interface Platform {
@@ -63,8 +70,10 @@ const CANVAS_OWN = [
 /** `Raft lab 2A Points Grade <Numeric MaxPoints:20 Weight:10>` */
 const BRIGHTSPACE: Platform = {
   name: 'brightspace',
-  heading:
-    /^(?<title>.+?)(?: Points Grade(?: <[^<>:]*>)?$|(?: Points Grade)? <[^<>:]+: ?(?<points>\d[\d.,]*)[^<>]*>$)/s,
+  heading: new RegExp(
+    `^(?<title>.+?)(?: Points Grade(?: <[^<>:]*>)?$|(?: Points Grade)? <[^<>:]+: ?(?<points>${NUMBER_IN_TEXT})[^<>]*>$)`,
+    's',
+  ),
   notPoints: / (Weighted Grade|Scheme Symbol|Grade Symbol|Text Grade) </,
   isSource: (all) =>
     all.some(isLineEnd) || all.some(({ heading }) => / Points Grade\b/.test(heading)),
@@ -80,7 +89,10 @@ function isLineEnd({ heading }: ListColumn): boolean {
 /** `Raft lab 2A [Total Pts: 20 Score] |98765`. A calculated column has `up to` before its points. */
 const BLACKBOARD: Platform = {
   name: 'blackboard',
-  heading: /^(?<title>.+?) ?\[[^[\]:]+: ?(?<points>\d[\d.,]*)[^[\]]*\](?: ?\|(?<id>\d+))?$/s,
+  heading: new RegExp(
+    String.raw`^(?<title>.+?) ?\[[^[\]:]+:\s?(?<points>${NUMBER_IN_TEXT})[^[\]]*\](?: ?\|(?<id>\d+))?$`,
+    's',
+  ),
   notPoints: /\d (Percentage|Porcentaje|Pourcentage|Prozent\w*|Letter|Text|Complete\/Incomplete)\]/,
   isSource: (all) => all.some(({ heading }) => /\[Total Pts:|\] ?\|\d+$/.test(heading)),
   frame: (list, all) => [columnsFor(PERSON, list, all), []],
@@ -94,10 +106,28 @@ const MOODLE: Platform = {
     /\((Percentage|Prozent\w*|Pourcentage|Porcentaje|Letter|Note|Lettre|Letra|Feedback|Retroalimentación)\)$|^Course total/,
   isSource: (all) =>
     all.some(({ heading }) => /\((Real|Punkte|Brut)\)$/.test(heading)) ||
-    // The last column has the time of the export, in seconds.
-    allMatch(all.at(-1)?.values ?? [], /^[12]\d{9}$/),
-  frame: (list, all) => [columnsFor(PERSON, list, all), []],
+    all.slice(-1).some(hasSeconds),
+  frame(list, all) {
+    const people = columnsFor(PERSON, list, all);
+    const others = all.filter((column) => !people.includes(column));
+    const guard =
+      others.find(({ heading }) => folded(heading) === folded(MOODLE_GUARD)) ??
+      // The heading is in the language of the site. A phone number would stand before the grades.
+      others
+        .slice(others.findLastIndex(({ heading }) => heading.endsWith(')')) + 1)
+        .find(hasSeconds);
+    return [people, guard === undefined ? [] : [guard]];
+  },
 };
+
+/** The column with the time of the export. With it, Moodle refuses to overwrite a grade that has changed since. */
+export const MOODLE_GUARD = 'Last downloaded from this course';
+
+/** True for a column of times in seconds since 1970. */
+function hasSeconds({ values }: ListColumn): boolean {
+  const isTime = (value: string): boolean => /^[12]\d{9}$/.test(`${numbersIn(value)}`);
+  return values.length > 0 && values.every(isTime);
+}
 
 const PERSON: readonly ListField[] = ['name', 'last', 'first', 'login', 'student', 'email'];
 
@@ -145,11 +175,27 @@ export function gradeColumnsOf(list: ClassList, platform: Platform): readonly Gr
   const all = columnsOf(list.layout);
   const own = platform.frame(list, all).flat();
   const possible = list.layout.notes.find(isPointsRow);
+  const mark = decimalMarkOfExport(list);
   return all.flatMap((column) => {
     const { title, id = null, points } = platform.heading.exec(column.heading)?.groups ?? {};
     const stated = points ?? possible?.cells[column.at] ?? '';
     const isReadOnly = /read\s+only/.test(stated) || platform.notPoints.test(column.heading);
     if (title === undefined || isReadOnly || own.includes(column)) return [];
-    return { ...column, title, id, points: numberIn(stated) || null };
+    const values = points === undefined ? numbersIn(stated, mark) : pointsInHeading(points);
+    return { ...column, title, id, points: { text: stated, values } };
   });
+}
+
+/** Returns the decimal mark of an export's grades. A section such as `2.1` says nothing about it. */
+export function decimalMarkOfExport({ layout }: ClassList): DecimalMark | null {
+  const possible = layout.notes.find(isPointsRow);
+  const cells = columnsOf(layout)
+    .filter(({ heading }) => PLATFORMS.some((one) => one.heading.test(heading)))
+    .flatMap(({ at, values }) => [possible?.cells[at] ?? '', ...values]);
+  return decimalMarkOf(cells);
+}
+
+/** A heading pads no decimals with zeros, so its `1,000` is a thousand. */
+function pointsInHeading(text: string): readonly number[] {
+  return numbersIn(text).slice(0, text.endsWith('0') ? 1 : 2);
 }

@@ -3,7 +3,7 @@ import { ClassError } from '../class-error.ts';
 import { contains } from '../intake/people.ts';
 import { folded } from '../lists/headings.ts';
 import { inQuotes } from '../lists/table.ts';
-import type { GradeColumn } from './platforms.ts';
+import type { GradeColumn, StatedPoints } from './platforms.ts';
 
 /** A column as `--into` or the course file names it. */
 export interface WantedColumn {
@@ -122,17 +122,37 @@ function findColumn(text: string, { file, columns }: TargetSource): GradeColumn 
   );
 }
 
-function scaleOf({ title, points }: GradeColumn, named: number | null, file: string): number {
-  if (named !== null && points !== null && named !== points) {
+/**
+ * Returns the points of a column for a full score.
+ *
+ * @param named - The points that the user named, if any.
+ * @throws ClassError if they are unknown or ambiguous, or if the user and the file disagree.
+ */
+export function scaleOf(
+  { title, points }: { readonly title: string; readonly points: StatedPoints },
+  named: number | null,
+  file: string,
+): number {
+  const values = points.values.filter((value) => value > 0);
+  const [stated, other] = values;
+  if (named !== null) {
+    if (stated === undefined || values.includes(named)) return named;
     throw new ClassError(
-      `${inQuotes(title)} has ${points} points in ${file}, not ${named}; change them on the platform and export again, or leave out your number`,
+      `${inQuotes(title)} has ${values.join(' or ')} points in ${file}, not ${named}; change them on the platform and export again, or leave out your number`,
     );
   }
-  const scale = named ?? points;
-  if (scale !== null) return scale;
-  throw new ClassError(
-    `${file} does not state the points of ${inQuotes(title)}; add --out-of <points>`,
-  );
+  if (stated !== undefined && other === undefined) return stated;
+  const has = `${inQuotes(title)} has ${inQuotes(points.text)} points in ${file}`;
+  if (other !== undefined) {
+    throw new ClassError(
+      `${has}, which can mean ${stated} or ${other}; add --out-of ${stated} or --out-of ${other}`,
+    );
+  }
+  const problem =
+    points.text === ''
+      ? `${file} does not state the points of ${inQuotes(title)}`
+      : `${has}, which is not a number above 0`;
+  throw new ClassError(`${problem}; add --out-of <points>`);
 }
 
 function titlesOf(columns: readonly GradeColumn[]): string {

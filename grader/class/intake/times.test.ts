@@ -8,6 +8,9 @@ it.each([
   '2026-11-30 14:15:00.000000000 -08:00',
   '2026-11-30 17:15 EST',
   '2026-11-30 23:15 CET',
+  '2026-11-30 17:15 America/New_York',
+  '30.11.2026 19:15 (America/Argentina/Buenos_Aires)',
+  '2026-12-01T03:45:00+05:30[Asia/Kolkata]',
   '2026-12-01 07:15 JST',
   '30.11.2026, 23.15 Uhr',
   '30/11/2026 23h15',
@@ -34,6 +37,7 @@ it.each([
   '2026年 11月 30日(月曜日) 23:15',
 ])('reads %s', (text) => {
   expect(readTime(text, '+01:00')).toBe(Date.UTC(2026, 10, 30, 22, 15));
+  expect(readTime(text, 'Europe/Berlin')).toBe(Date.UTC(2026, 10, 30, 22, 15));
 });
 
 it.each('en-GB ca cs da de el es fi fr hr hu id it ja ko nb nl pl pt ro ru sv tr uk zh'.split(' '))(
@@ -58,6 +62,7 @@ it.each([
   ['2026-11-30 10:00 IST', 'the time zone IST, which is unknown or has several meanings'],
   ['2026年11月30日 下午 11:15', 'unknown notation or language'],
   ['30. listopada 2026., 10:00', 'unknown notation or language'],
+  ['2026-11-30 10:00 Europe/Bonn', 'the unknown time zone Europe/Bonn'],
   ['yesterday Z', 'unknown notation or language'],
 ])('does not guess what %s means', (text, says) => {
   expect(() => readTime(text, '+01:00')).toThrow(says);
@@ -65,4 +70,9 @@ it.each([
 
 it('does not use the time zone of the machine', () => {
   expect(() => readTime('2026-11-30T23:15:00')).toThrow('has no time zone');
+});
+
+it('takes CST for the time of China only if the due date is there', () => {
+  const hourIn = (zone: string) => new Date(readTime('2026-11-30 12:00 CST', zone)).getUTCHours();
+  expect(['+08:00', 'Asia/Shanghai', 'America/Chicago'].map(hourIn)).toEqual([4, 4, 18]);
 });

@@ -1,4 +1,5 @@
 /** Reads the times of submissions. Platforms write them in the notation and language of the instructor. */
+import { dueProblem, offsetIn, splitZone, timesOf, unknownZone } from '../../grade/course/zones.ts';
 import { ClassError } from '../class-error.ts';
 import { printable } from './unreadable.ts';
 
@@ -49,18 +50,45 @@ const UNKNOWN = 'is in an unknown notation or language';
 /**
  * Returns the milliseconds since 1970.
  *
- * @param zone - The time zone to assume if the text has none, such as `+01:00`. It keeps the result the same on every
- * machine.
+ * @param zone - The time zone to assume if the text has none, such as `+01:00` or `Europe/Berlin`. It keeps the
+ * result the same on every machine.
  * @throws ClassError if the text is not a time, or is ambiguous.
  */
 export function readTime(text: string, zone?: string): number {
-  const { date, clock, zone: own } = partsOf(text);
+  const { zone: own, name } = partsOf(text);
+  const clock = clockOf(text);
+  const assumed = zone?.includes('/') ? offsetIn(zone, clock) : zone;
+  // CST is also China Standard Time.
+  const isChinese = own === 'CST' && /\+0?8/.test(assumed ?? '');
+  const written = isChinese ? zone : (OFFSETS.get(own ?? '') ?? own);
+  const used = written ?? name ?? zone ?? refuse(text, 'has no time zone');
+  // In the hour that occurs twice, the earlier time counts.
+  if (used.includes('/')) return Math.min(...timesOf(used, clock));
+  const time = clock + Date.parse(`1970/1/1 00:00 ${used}`);
+  return Number.isNaN(time) ? refuse(text, 'does not exist') : time;
+}
+
+/** Like `readTime`, but also refuses a time that its named zone skips or repeats, or that contradicts this zone. */
+export function readDue(text: string): number {
+  const { zone, name } = partsOf(text);
+  const time = readTime(text, name);
+  const stated = zone === undefined ? undefined : time;
+  const problem = name === undefined ? null : dueProblem(name, clockOf(text), stated);
+  return problem === null ? time : refuse(text, problem);
+}
+
+/** Returns the date and the time of day of a text, as if they were in UTC. */
+export function clockOf(text: string): number {
+  const { date, clock = '00:00' } = partsOf(text);
   const [day, other] = new Set(readingsOf(date, text).values());
   if (other !== undefined) refuse(text, ambiguityOf(date));
-  // CST is also China Standard Time.
-  const offset = own === 'CST' && /\+0?8/.test(zone ?? '') ? zone : (zoneOf(text) ?? zone);
-  const time = Date.parse(`${day} ${clock} ${offset ?? refuse(text, 'has no time zone')}`);
+  const time = Date.parse(`${day} ${clock} Z`);
   return Number.isNaN(time) ? refuse(text, 'does not exist') : time;
+}
+
+/** False for a date without a time of day, which counts as 00:00. */
+export function hasClock(text: string): boolean {
+  return partsOf(text).clock !== undefined;
 }
 
 /**
@@ -69,7 +97,7 @@ export function readTime(text: string, zone?: string): number {
  * @throws ClassError if the text is not a time, is ambiguous, or contradicts the order.
  */
 export function plainTime(text: string, order?: DateOrder): string {
-  const { date, clock, zone = '' } = partsOf(text);
+  const { date, clock, zone, name } = partsOf(text);
   const readings = readingsOf(date, text);
   const [day, other] = order === undefined ? new Set(readings.values()) : [readings.get(order)];
   if (other !== undefined) {
@@ -77,8 +105,10 @@ export function plainTime(text: string, order?: DateOrder): string {
     refuse(text, ambiguityOf(date), `add ${options.join(' or ')}`);
   }
   if (day === undefined) refuse(text, `does not have the order ${order} of the other dates`);
-  if (Number.isNaN(Date.parse(`${day} ${clock} Z`))) refuse(text, 'does not exist');
-  return `${day} ${clock} ${zone}`.trim();
+  if (Number.isNaN(Date.parse(`${day} ${clock ?? '00:00'} Z`))) refuse(text, 'does not exist');
+  // A zone can follow a date without a time of day only in this notation.
+  const padded = day.replace(/\/(\d+)/g, (_, digits: string) => `-${digits.padStart(2, '0')}`);
+  return [padded, clock, zone, name].filter(Boolean).join(' ');
 }
 
 /** Returns the orders in which a text is a date: all three if the order does not matter, and none if it is no date. */
@@ -100,27 +130,32 @@ function possibleReadings(text: string): DateReadings {
   }
 }
 
-/** Returns the time zone of a time, with an offset in place of an abbreviation. */
+/** Returns the time zone of a time: its name, or else its offset, also in place of an abbreviation. */
 export function zoneOf(time: string): string | undefined {
-  const { zone } = partsOf(time);
-  return OFFSETS.get(zone ?? '') ?? zone;
+  const { zone, name } = partsOf(time);
+  return name ?? OFFSETS.get(zone ?? '') ?? zone;
 }
 
 function refuse(
   text: string,
   problem: string,
-  advice = 'write it like 2026-11-30T23:59:00+01:00',
+  advice = 'write it like 2026-11-30T23:59:00+01:00 or "2026-11-30 23:59 Europe/Berlin"',
 ): never {
   throw new ClassError(`the time "${printable(text)}" ${problem}; ${advice}`);
 }
 
 function partsOf(text: string): {
   readonly date: string;
-  readonly clock: string;
+  readonly clock: string | undefined;
+  /** An offset or an abbreviation. */
   readonly zone: string | undefined;
+  /** A zone such as `Europe/Berlin`. */
+  readonly name: string | undefined;
 } {
   if (text.length > TIME_LENGTH_MAX) refuse(text, UNKNOWN);
-  const usual = text.replace(
+  const { time, name } = splitZone(text);
+  if (name !== undefined && offsetIn(name, 0) === null) refuse(text, unknownZone(name));
+  const usual = time.replace(
     OTHER_CLOCK,
     (_, hour, minute, second = '00') => `${hour}:${minute}:${second}`,
   );
@@ -129,11 +164,12 @@ function partsOf(text: string): {
     refuse(text, `has the time zone ${zone}, which is unknown or has several meanings`);
   }
   const local = usual.replace(ZONE, '');
-  const [, clock = '00:00', half] = CLOCK.exec(local) ?? [];
+  const [, clock, half] = CLOCK.exec(local) ?? [];
   return {
     date: local.replace(CLOCK, ' '),
     clock: half === undefined ? clock : `${clock} ${half}m`,
     zone,
+    name,
   };
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { numberIn, readTable } from './table.ts';
+import { readTable } from './table.ts';
 
 const cellsOf = (content: string | Buffer) =>
   readTable(Buffer.from(content), 'list.csv').rows.map(({ cells }) => cells);
@@ -42,9 +42,4 @@ it.each<readonly [string | Buffer, string]>([
   [Buffer.alloc(20_000_001), 'is larger than 20 MB'],
 ])('names the cause if a file is no table: %#', (content, says) => {
   expect(() => cellsOf(content)).toThrow(says);
-});
-
-it('reads numbers with either decimal sign', () => {
-  const texts = ['20', '12,5', '1,000.00', '1.000,00', '', 'EX'];
-  expect(texts.map(numberIn)).toEqual([20, 12.5, 1000, 1000, null, null]);
 });

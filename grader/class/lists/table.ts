@@ -121,10 +121,3 @@ export function cellName(file: string, { line }: TableRow, column: number): stri
 export function inQuotes(text: string): string {
   return `"${printable(text)}"`;
 }
-
-/** Reads `20`, `20.00` and `20,00`. Returns `null` for any other text. */
-export function numberIn(text: string): number | null {
-  if (!/^-?\d+([.,]\d+)*$/.test(text)) return null;
-  // In `1,000.00` and `1.000,00`, only the last sign is the decimal point.
-  return Number(text.replace(/[.,](?=.*[.,])/g, '').replace(',', '.'));
-}

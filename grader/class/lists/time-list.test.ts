@@ -43,3 +43,10 @@ it.each([
 ])('does not guess the times in %j', (text, says) => {
   expect(() => timesIn(text)).toThrow(says);
 });
+
+it('keeps the zone of a date without a time of day', () => {
+  expect(timesIn('al,2026-12-01-05:00\nbl,2026-12-01 Asia/Tokyo')).toEqual([
+    '2026-12-01T05:00',
+    '2026-11-30T15:00',
+  ]);
+});

@@ -1,7 +1,8 @@
 /** The columns of Moodle's grading worksheet. Its headings depend on the language of the site, but its cells do not. */
 import { ClassError } from '../class-error.ts';
 import { areParticipants, filledCells, isSummary, mostMatch, widthOf } from './cells.ts';
-import { type CsvTable, cellName, inQuotes, numberIn, type TableRow } from './table.ts';
+import { numbersIn } from './numbers.ts';
+import { type CsvTable, cellName, inQuotes, type TableRow } from './table.ts';
 
 /** The parts of a worksheet. Columns count from 0. */
 export interface Worksheet {
@@ -34,7 +35,7 @@ export function findWorksheet(table: CsvTable): Worksheet | null {
 const GRADE = /^(grade|bewertung|note|calificación|nota|valutazione|cijfer)$/i;
 const MAXIMUM = /m[aá]xim|bestwertung|massima/i;
 
-const GRADE_CELL = /^[\d.,]*$/;
+const GRADE_CELL = /^[\d.,'’\s-]*$/;
 
 /** Returns the worksheet, or the reason why the table is none. */
 function examine({ file, rows: all }: CsvTable): Worksheet | string {
@@ -57,7 +58,7 @@ function examine({ file, rows: all }: CsvTable): Worksheet | string {
     return `${cellName(file, stray, identifier)}: ${inQuotes(stray.cells[identifier] ?? '')} is not an identifier such as "Participant 1234501"`;
   }
   // Spreadsheets save `100.00` as `100`.
-  const numbers = columns.map((cells) => cells.map(numberIn));
+  const numbers = columns.map((cells) => cells.map((cell) => numbersIn(cell)[0]));
   const filled = numbers.flatMap((cells, at) =>
     cells.filter(Boolean).length >= cells.length / 2 ? at : [],
   );
@@ -70,8 +71,10 @@ function examine({ file, rows: all }: CsvTable): Worksheet | string {
   if (maximum === -1 || !mostMatch(columns[grade] ?? [], GRADE_CELL)) {
     return `${file}, line ${head.line}: no column has the maximum grade, directly right of the grades`;
   }
-  const most = numbers[maximum]?.find(Boolean);
-  const odd = rows.find((_, at) => numbers[maximum]?.[at] !== most);
+  const most = columns[maximum]?.find((cell) => numbersIn(cell).some(Boolean)) ?? '';
+  const isMost = (cell: string): boolean =>
+    numbersIn(cell).some((value) => numbersIn(most).includes(value));
+  const odd = rows.find(({ cells }) => !isMost(cells[maximum] ?? ''));
   if (odd !== undefined) {
     return `${cellName(file, odd, maximum)}: ${inQuotes(odd.cells[maximum] ?? '')} is not the maximum grade ${most}`;
   }

@@ -21,7 +21,7 @@ A policy for late submissions is a file such as
 The course file can have the policy and the due dates; the options win over it.
 A policy can also contain
   budgetDays     additional late days without penalty, for all labs together
-  due            due dates, such as {"2A": "2026-11-30T23:59:00+01:00"}
+  due            due dates, such as {"2A": "2026-11-30 23:59 Europe/Berlin"}
   extensions     additional days for a student, such as {"ada": 3, "bob": {"2A": 7}}
 
 Examples:
@@ -31,7 +31,8 @@ Examples:
   npx raft-lab class gradebook results --to canvas --out canvas.csv
   npx raft-lab class gradebook results --to moodle-worksheet --worksheet grades.csv \\
     --out import.csv
-  npx raft-lab class gradebook results --late policy.json --due 2026-11-30T23:59:00+01:00`;
+  npx raft-lab class gradebook results --late policy.json \\
+    --due "2026-11-30 23:59 Europe/Berlin"`;
 
 const gradebookCommand = (group: CommandUnknownOpts) =>
   group
@@ -60,7 +61,7 @@ const gradebookCommand = (group: CommandUnknownOpts) =>
     .option('--out-of <points>', 'points of the column, if the export does not state them')
     .optionsGroup('Late days:')
     .option('--late <file>', 'policy for late submissions')
-    .option('--due <time>', 'due date, such as 2026-11-30T23:59:00+01:00')
+    .option('--due <time>', 'due date, such as "2026-11-30 23:59 Europe/Berlin"')
     .option(
       '--submitted <csv...>',
       'submission times, if the export had none; one list for each folder of results',
@@ -80,7 +81,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
     const { checkOutput, read } = await import('../common/files.ts');
     const { readTimeList } = await import('../../class/lists/time-list.ts');
     const { readTable } = await import('../../class/lists/table.ts');
-    const { inOwnColumns } = await import('../common/grade-columns.ts');
+    const { inOwnColumns, pointsOf } = await import('../common/grade-columns.ts');
     const { openWholeCourse } = await import('../common/course.ts');
     const { openResults } = await import('../common/stored-results.ts');
     const { policyOf } = await import('../../class/gradebook/course-policy.ts');
@@ -107,6 +108,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
       safetyCap,
       policy,
       due: due ?? null,
+      warn: console.error,
       times: await Promise.all(
         listsOfTimes(lateOptions, results).map(async (path) =>
           readTimeList(await read(path), path, reading),
@@ -123,7 +125,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
       if (to === WORKSHEET) {
         const { fillWorksheet } = await import('../../class/gradebook/moodle.ts');
         const rows = worksheet === undefined ? null : readTable(await read(worksheet), worksheet);
-        return fillWorksheet(all, rows, console.error);
+        return fillWorksheet(all, rows, console.error, pointsOf(options.outOf));
       }
       if (to === FEEDBACK) {
         const { feedbackZip } = await import('../../class/gradebook/moodle.ts');

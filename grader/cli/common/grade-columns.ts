@@ -6,7 +6,8 @@ import { withOwnColumns } from '../../class/gradebook/own-columns.ts';
 import type { WantedColumn } from '../../class/gradebook/targets.ts';
 import { classListOf } from '../../class/lists/class-list.ts';
 import { describeList } from '../../class/lists/description.ts';
-import { numberIn, readTable } from '../../class/lists/table.ts';
+import { numbersIn } from '../../class/lists/numbers.ts';
+import { readTable } from '../../class/lists/table.ts';
 import type { Course } from '../../grade/course/course.ts';
 import { UsageError } from '../command-line.ts';
 import { read } from './files.ts';
@@ -46,6 +47,7 @@ export async function inOwnColumns(
   }
   if ((to === 'canvas' || to === 'moodle') && choice.wanted.length > 0)
     return withOwnColumns(all, to, choice);
+  if (to === 'moodle-worksheet' && into === undefined) return null;
   if (to !== 'blackboard' && to !== 'brightspace' && (into ?? outOf) === undefined) return null;
   throw new UsageError(
     "This needs the platform's own columns. Export the gradebook there as CSV, and add --export <csv>",
@@ -58,9 +60,16 @@ function wantedColumn(word: string): WantedColumn {
   return { column, points: null, labs: [...new Set(labs?.toUpperCase().split(/[+,]/))] };
 }
 
-function pointsOf(text: string | undefined): number | null {
+/** Reads `--out-of`. */
+export function pointsOf(text: string | undefined): number | null {
   if (text === undefined) return null;
-  const points = numberIn(text) ?? 0;
+  const [points = 0, other] = numbersIn(text);
+  if (other !== undefined) {
+    const exact = Number.isInteger(other) ? other : other.toFixed(4);
+    throw new UsageError(
+      `--out-of ${text} can mean ${points} or ${other}. Write ${points} or ${exact}.`,
+    );
+  }
   if (points > 0) return points;
   throw new UsageError(`--out-of must be a number above 0, not "${text}".`);
 }

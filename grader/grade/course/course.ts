@@ -22,7 +22,7 @@ export interface CourseLab {
   readonly title: string | null;
   /** Multiplies the points of the lab. Grades already include it, so a sum of labs needs no weights. */
   readonly weight: number;
-  /** An ISO 8601 time with its zone; `null` if the file has none. */
+  /** An ISO 8601 time with its offset, the name of its zone, or both; `null` if the file has none. */
   readonly due: string | null;
   /** The weights of scenarios, by id. All others have the weight 1. */
   readonly weights: Readonly<Record<string, number>>;

@@ -36,7 +36,7 @@ labs:
     # weight: 2
 
     ## The due date, with its time zone.
-    # due: 2026-11-30T23:59:00+01:00
+    # due: 2026-11-30 23:59 Europe/Berlin
 
     ## Multiplies the points of scenarios. The others shrink, so the lab keeps its points.
     ## With 0, a scenario is still played, and a broken safety rule still caps the lab.

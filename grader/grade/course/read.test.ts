@@ -29,7 +29,7 @@ describe('the example', () => {
     expect(counting[0]).toMatchObject({
       title: 'Project 1',
       weight: 2,
-      due: '2026-11-30T23:59:00+01:00',
+      due: '2026-11-30T23:59:00 Europe/Berlin',
       weights: { '2A.3': 2 },
       drop: ['2A.5'],
       privateFiles: [{ path: expect.stringMatching(/private.2A\.ts$/) }],
@@ -83,6 +83,8 @@ describe('a course file', () => {
     ['2026-11-30 23:59 +0100', '2026-11-30T23:59:00+01:00'],
     ['2026-11-30T23:59:59-05', '2026-11-30T23:59:59-05:00'],
     ['"2026-11-30T23:59:00.000Z"', '2026-11-30T23:59:00Z'],
+    ['2026-10-24T23:59:00 Europe/Berlin', '2026-10-24T23:59:00 Europe/Berlin'],
+    ['2026-10-25T02:30+01:00[Europe/Berlin]', '2026-10-25T02:30:00+01:00 Europe/Berlin'],
   ])('can have the due date %s', (written, due) => {
     expect(read(in2A(`due: ${written}`)).labs[0]?.due).toBe(due);
   });
@@ -123,6 +125,12 @@ describe('a course file', () => {
     [in2A('due: 2026-11-30'), 4, 'no time zone'],
     [in2A('due: 2026-11-30T23:59:00'), 4, 'has no time zone'],
     [in2A('due: 2026-02-30T23:59:00Z'), 4, 'does not exist'],
+    [in2A('due: 2026-11-30 Asia/Tokyo'), 4, 'has no time of day.'],
+    [in2A('due: 2026-11-30 23:59 Europe/Bonn'), 4, 'the unknown time zone Europe/Bonn'],
+    [in2A('due: 2026-03-29 02:30 Europe/Berlin'), 4, 'the clocks skip that hour'],
+    [in2A('due: 2026-10-25 02:30 Europe/Berlin'), 4, 'needs the offset +02:00 or +01:00'],
+    [in2A('due: 2026-07-01 12:00+01:00 Europe/Berlin'), 4, 'has then, +02:00'],
+    ['version: 1\ngradebook:\n  - column: P\n    points: 1.000', 4, 'can mean 1000 or 1'],
     [in2A('due: 01/12/2026'), 4, 'another notation'],
     [in2A('drop:\n      - 2A.5\n      - 2A.99'), 6, 'no scenario "2A.99". Scenarios: 2A.1 to'],
     [in2A('drop: [2B.5]'), 4, 'lab 2A has no scenario "2B.5"'],

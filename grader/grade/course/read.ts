@@ -12,6 +12,7 @@ import {
 } from './course.ts';
 import { shapeOf, type WrittenCourse, type WrittenLab, type WrittenList } from './shape.ts';
 import { CourseSource, type KeyPath } from './source.ts';
+import { dueProblem, splitZone } from './zones.ts';
 
 /** A text in the file, and where it stands. */
 type Written = readonly [text: string, path: KeyPath];
@@ -86,19 +87,27 @@ function labIn(source: CourseSource, path: KeyPath, lab: WrittenLab): Omit<Cours
 const TIME =
   /^(\d{4}-\d\d-\d\d)(?:[T ]+(\d\d:\d\d)(:\d\d)?(?:\.0+)?)? *(?:(Z|UTC)|([+-]\d\d)(?::?(\d\d))?)?$/i;
 
-/** Returns the time in the form `2026-11-30T23:59:00+01:00`. */
+/** Returns the time in the form `2026-11-30T23:59:00+01:00` or `2026-11-30T23:59:00 Europe/Berlin`. */
 function dueIn(source: CourseSource, [text, path]: Written): string {
+  const advice = 'Write it like 2026-11-30 23:59 Europe/Berlin or 2026-11-30T23:59:00+01:00';
   const refuse = (cause: string): never =>
-    source.refuse(path, `the due date "${text}" ${cause}. Write it like 2026-11-30T23:59:00+01:00`);
+    source.refuse(path, `the due date "${text}" ${cause}. ${advice}`);
+  const { time: written, name } = splitZone(text);
   const [, day, clock, seconds = ':00', utc, hours, minutes = '00'] =
-    TIME.exec(text) ?? refuse('is in another notation');
-  if (clock === undefined) refuse('has no time of day and no time zone');
-  if ((utc ?? hours) === undefined) refuse('has no time zone');
-  const time = `${day}T${clock}${seconds}${utc === undefined ? `${hours}:${minutes}` : 'Z'}`;
+    TIME.exec(written) ?? refuse('is in another notation');
+  const hasZone = (utc ?? hours ?? name) !== undefined;
+  if (clock === undefined) refuse(`has no time of day${hasZone ? '' : ' and no time zone'}`);
+  if (!hasZone) refuse('has no time zone');
+  const local = `${day}T${clock}${seconds}`;
+  const offset = hours === undefined ? utc && 'Z' : `${hours}:${minutes}`;
+  const time = Date.parse(`${local}${offset ?? 'Z'}`);
   // `Date` moves February 30 into March.
-  const exists =
-    !Number.isNaN(Date.parse(time)) && new Date(`${day}`).toJSON().startsWith(`${day}`);
-  return exists ? time : refuse('does not exist');
+  if (Number.isNaN(time) || !new Date(`${day}`).toJSON().startsWith(`${day}`)) {
+    refuse('does not exist');
+  }
+  if (name === undefined) return `${local}${offset}`;
+  const problem = dueProblem(name, Date.parse(`${local}Z`), offset ? time : undefined);
+  return problem === null ? `${local}${offset ?? ''} ${name}` : refuse(problem);
 }
 
 function lateIn(

@@ -5,7 +5,7 @@ import { isRecord } from '../../trace/json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import schema from './course.schema.json' with { type: 'json' };
 import type { CourseLatePolicy } from './course.ts';
-import type { CourseSource } from './source.ts';
+import type { CourseSource, KeyPath } from './source.ts';
 
 /** A list, or its only item. */
 export type WrittenList = readonly string[] | string | null;
@@ -54,6 +54,7 @@ export function shapeOf(source: CourseSource): WrittenCourse {
   if (Number(data['version']) !== 1) {
     source.refuse(['version'], 'this kit reads only course files with "version: 1".');
   }
+  refuseThousands(source, data, []);
   // Ajv compiles a schema only once.
   const fits = ajv.compile<WrittenCourse>(schema);
   if (fits(data)) return data;
@@ -74,6 +75,20 @@ export function shapeOf(source: CourseSource): WrittenCourse {
   }
   const name = path.findLast((key) => !/^\d+$/.test(key));
   return source.refuse(path, `"${name}" ${complaintOf(error)}.`);
+}
+
+/** Refuses `1.000` under the keys that can have a thousand. YAML would read it as 1. */
+function refuseThousands(source: CourseSource, value: unknown, path: KeyPath): void {
+  if (typeof value === 'object') {
+    for (const [key, one] of Object.entries(value ?? {}))
+      refuseThousands(source, one, [...path, key]);
+  } else if (
+    /^(points|graceMinutes)$/.test(`${path.at(-1)}`) &&
+    /^[1-9]\d?\.\d\d0$/.test(`${value}`)
+  ) {
+    const readings = `${`${value}`.replace('.', '')} or ${Number(value)}`;
+    source.refuse(path, `"${value}" can mean ${readings}. Write one of these.`);
+  }
 }
 
 function unknownKey(key: string, { parentSchema }: ErrorObject): string {

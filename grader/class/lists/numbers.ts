@@ -1,0 +1,45 @@
+/** Reads numbers as platforms and spreadsheets write them in any country. It never guesses what `1,000` means. */
+
+const DECIMAL_MARKS = ['.', ','] as const;
+
+export type DecimalMark = (typeof DECIMAL_MARKS)[number];
+
+/** Finds a number in a longer text, with all its separators. */
+export const NUMBER_IN_TEXT = String.raw`\d(?:[.,'’\s]?\d)*`;
+
+/** Thousands have one separator throughout. India groups the digits above them in pairs. */
+const WHOLE = /^(\d*|[1-9]\d{0,2}([., '])(\d{3}\2)*\d{3}|[1-9]\d?(,\d\d)+,\d{3})$/;
+
+/** Returns the value of a text with this decimal mark; `null` if it has none. */
+function valueWith(mark: DecimalMark, text: string): number | null {
+  // NFKC turns narrow and no-break spaces into spaces, and full-width digits into digits.
+  const plain = text.normalize('NFKC').replaceAll('’', "'").replace('−', '-');
+  const [, sign, digits = '', exponent = ''] =
+    /^'?([+-]?)([\d.,][\d., ']{0,30}?)(E[+-]\d\d?)?$/i.exec(plain) ?? [];
+  const [whole = '', fraction = '', other] = digits.split(mark);
+  const isNumber = /\d/.test(digits) && WHOLE.test(whole) && /^\d*$/.test(fraction);
+  if (!isNumber || other !== undefined) return null;
+  return Number(`${sign}0${whole.replace(/\D/g, '')}.${fraction}0${exponent}`);
+}
+
+/**
+ * Returns the values that a text can have, the larger one first: none for `B+`, one for `1 000` and `12,5`, and two for
+ * `1,000`.
+ *
+ * @param mark - The decimal mark of the file, which decides between two values. See `decimalMarkOf`.
+ */
+export function numbersIn(text: string, mark: DecimalMark | null = null): readonly number[] {
+  const values = [...new Set(DECIMAL_MARKS.flatMap((one) => valueWith(one, text) ?? []))];
+  const decided = values.length > 1 && mark !== null ? valueWith(mark, text) : null;
+  return decided === null ? values.sort((one, other) => other - one) : [decided];
+}
+
+/** Returns the decimal mark of some cells; `null` if no number shows it, or if they disagree. */
+export function decimalMarkOf(cells: readonly string[]): DecimalMark | null {
+  const shown = [...new Set(cells)].flatMap((cell) => {
+    const possible = DECIMAL_MARKS.filter((mark) => valueWith(mark, cell) !== null);
+    return possible.length === 1 ? possible : [];
+  });
+  const [mark = null, other] = new Set(shown);
+  return other === undefined ? mark : null;
+}

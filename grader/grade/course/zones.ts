@@ -1,0 +1,66 @@
+/**
+ * Named time zones such as `Europe/Berlin`, with the rules that `Intl` has for them.
+ *
+ * A "clock" is a local date and time of day, as the milliseconds that it would have in UTC.
+ */
+
+export const DAY_MS = 24 * 60 * 60_000;
+
+const NAME_AT_END = /[\s[(]([a-z]+(?:\/[a-z][\w+-]*){1,2})[\])]?$/i;
+
+/** Splits the name of a zone from the end of a time. The name can stand in brackets, as in RFC 9557. */
+export function splitZone(text: string): { readonly time: string; readonly name?: string } {
+  const [end = '', name] = NAME_AT_END.exec(text) ?? [];
+  return name === undefined ? { time: text } : { time: text.slice(0, -end.length).trim(), name };
+}
+
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+/** Returns the offset of a zone at a time, such as `+01:00`; `null` if the zone is unknown. */
+export function offsetIn(name: string, time: number): string | null {
+  try {
+    const options = { timeZone: name, timeZoneName: 'longOffset' } as const;
+    const format = formats.get(name) ?? new Intl.DateTimeFormat('en', options);
+    formats.set(name, format);
+    return /[+-]\d\d:\d\d/.exec(format.format(time))?.[0] ?? '+00:00';
+  } catch (error) {
+    if (error instanceof RangeError) return null;
+    throw error;
+  }
+}
+
+/** Returns the clock of a zone at a time. */
+export function clockIn(name: string, time: number): number {
+  return time - Date.parse(`1970-01-01T00:00${offsetIn(name, time)}`);
+}
+
+/**
+ * Returns the times that a clock can stand for, the earlier one first. There are two in the hour that a change of the
+ * clocks repeats or skips.
+ */
+export function timesOf(name: string, clock: number): readonly number[] {
+  const near = [clock - DAY_MS, clock + DAY_MS].map((time) => clock - (clockIn(name, time) - time));
+  const all = [...new Set(near)].sort((one, other) => one - other);
+  const exact = all.filter((time) => clockIn(name, time) === clock);
+  return exact.length > 0 ? exact : all;
+}
+
+/**
+ * Says why a due date in a named zone is not one certain time; `null` if it is.
+ *
+ * @param time - The time that the date states with an offset of its own, if it has one.
+ */
+export function dueProblem(name: string, clock: number, time?: number): string | null {
+  if (offsetIn(name, clock) === null) return unknownZone(name);
+  const times = timesOf(name, clock).filter((one) => clockIn(name, one) === clock);
+  const offsets = times.map((one) => offsetIn(name, one)).join(' or ');
+  if (times.length === 0) return `does not exist in ${name}, where the clocks skip that hour`;
+  if (time !== undefined) {
+    return times.includes(time) ? null : `has another offset than ${name} has then, ${offsets}`;
+  }
+  return times.length === 1 ? null : `occurs twice in ${name}, so it needs the offset ${offsets}`;
+}
+
+export function unknownZone(name: string): string {
+  return `has the unknown time zone ${name}`;
+}
