@@ -12,7 +12,7 @@ import {
   type Failure,
   failuresOf,
 } from '../run/report/failures.ts';
-import { replayHint } from '../run/report/replay-hint.ts';
+import { replayHint, shellWord } from '../run/report/replay-hint.ts';
 import {
   failureReport,
   labHeading,
@@ -29,7 +29,7 @@ import type { SubmissionFiles } from './directory.ts';
 import { folderNameOf } from './folder-names.ts';
 import { AUDIENCES, type Audience } from './formats/audience.ts';
 import { redactFor } from './formats/redact.ts';
-import { unplayable, unplayableLabs } from './formats/test-result.ts';
+import { hasReplay, loadingErrorTexts, unplayable } from './formats/test-result.ts';
 import { failuresPage, WHERE_TO_REPLAY } from './report/failures-page.tsx';
 import { FAILURES_PAGE } from './report/report-data.ts';
 
@@ -42,6 +42,8 @@ interface GradedSubmission {
   readonly grade: Grade;
   readonly session: Session;
   readonly labs: readonly Lab[];
+  /** See `GradingSettings`. */
+  readonly courseFile?: string | undefined;
   /** The maximum number of traces. */
   readonly traces: number;
   /** Remarks for every audience. */
@@ -165,12 +167,12 @@ function storedCode({ submission }: Grade): string {
 /** Students replay a run on their own code, and the staff on the stored code. Only the staff has private scenarios. */
 function replayFor(
   audience: Audience,
-  { grade, labs }: Pick<GradedSubmission, 'grade' | 'labs'>,
+  { grade, labs, courseFile = '../course.yaml' }: GradedSubmission,
   { scenario, result }: Failure,
 ): string | null {
-  if (scenarioIn(labs, scenario.id)?.definition !== undefined) return null;
+  if (!hasReplay(result) || scenarioIn(labs, scenario.id)?.definition !== undefined) return null;
   if (audience !== 'staff') return scenario.isPrivate ? null : replayHint('skeleton', result);
-  const course = scenario.isPrivate ? ' --course ../course.yaml' : '';
+  const course = scenario.isPrivate ? ` --course ${shellWord(courseFile)}` : '';
   return replayHint(storedCode(grade), result) + course;
 }
 
@@ -186,11 +188,8 @@ function scenarioIn(labs: readonly Lab[], wanted: string): Scenario | undefined 
  * Returns a line for each scenario, the first failures, the notes and the points. If the Raft cannot run, gives the
  * reason instead of the scenarios.
  */
-function textFor(
-  audience: Audience,
-  { grade, labs, notes }: GradedSubmission,
-  descriptions: Descriptions,
-): string {
+function textFor(audience: Audience, graded: GradedSubmission, descriptions: Descriptions): string {
+  const { grade, labs, notes } = graded;
   const shown = redactFor(audience, grade);
   const problem = unplayable(shown);
   const tables = shown.labs.flatMap(({ id, title, scenarios }) => [
@@ -198,19 +197,18 @@ function textFor(
     ...scenarios.map((scenario) => scenarioLine(scenario, plain)),
     '',
   ]);
-  const lines =
-    problem === null ? tables : [plainly(`This submission cannot be graded: ${problem}`), ''];
-  const failures = problem === null ? failuresIn(shown).slice(0, DESCRIBED) : [];
+  const errors = loadingErrorTexts(shown).flatMap((text) => [plainly(text), '']);
+  const lines = [...(problem === null ? tables : []), ...errors];
+  // The error says everything about a lab whose file does not load.
+  const loaded = shown.labs.filter((lab) => unplayable({ labs: [lab] }) === null);
+  const failures = failuresIn({ ...shown, labs: loaded }).slice(0, DESCRIBED);
   for (const { scenario, result: run, others } of failures) {
     const about = storyOf(labs, scenario.id);
-    const replay = replayFor(audience, { grade, labs }, { scenario, result: run });
+    const replay = replayFor(audience, graded, { scenario, result: run });
     const failure = { scenario, ...withSteps(run, descriptions), about, replay, others };
     lines.push(...failureReport(failure, plain), '');
   }
   if (audience === 'staff' && problem === null) lines.push(...seedLines(shown));
-  for (const [lab, error] of unplayableLabs(shown)) {
-    lines.push(plainly(`Lab ${lab} cannot be graded: ${error}`));
-  }
   lines.push(...notes.map((note) => plainly(`Note: ${note}`)));
   return `${[...lines, ...totals(shown, plain)].join('\n')}\n`;
 }

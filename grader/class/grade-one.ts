@@ -26,6 +26,8 @@ export interface GradingSettings {
   readonly sandbox: SandboxLevel;
   /** The maximum number of traces that are stored for a submission. */
   readonly traces: number;
+  /** The path from the results folder to the course file, for the commands that replay private scenarios. */
+  readonly courseFile?: string | undefined;
 }
 
 /** Code that students can have without writing it. */
@@ -100,7 +102,7 @@ async function gradeAttempt(
     readonly known: KnownCode;
   },
 ): Promise<Omit<GradedAttempt, 'submitted' | 'isLate'>> {
-  const { labs, programs, seedChoice, sandbox, traces } = settings;
+  const { labs, programs, seedChoice, sandbox, traces, courseFile } = settings;
   const { id, open, jobs, known } = one;
   const { path: folder, reader, hash, problem, code, hasUnusedFiles } = open;
   const session = await Session.open({
@@ -124,7 +126,7 @@ async function gradeAttempt(
       ['result.json', resultsText(grade)],
       ['syntax.txt', syntax],
       ...[...code].map(([name, content]) => [`code/${name}`, content] as const),
-      ...(await feedbackFiles({ grade, session, labs, traces, notes })),
+      ...(await feedbackFiles({ grade, session, labs, traces, notes, courseFile })),
     ]);
     const prints = new Set(readFingerprints(syntax).map((print) => print.hash));
     const fromReference = percentShared(prints, known.reference);

@@ -99,7 +99,11 @@ function rewritten(text: string, audience: Audience, { before, after }: GradeCha
   // A block is a line, and the indented or empty lines after it.
   const kept = text
     .split(/(?<=\n)(?=\S)/)
-    .filter((block) => !/^(Lab \w+ |ok {3}|FAIL |Total: )/.test(block) && counts(block))
+    .filter(
+      (block) =>
+        !/^(Lab \w+ (?!cannot be graded: |has an error: )|ok {3}|FAIL |Total: )/.test(block) &&
+        counts(block),
+    )
     .map((block) =>
       block.startsWith('All failures') ? block.split('\n').filter(counts).join('\n') : block,
     );

@@ -6,6 +6,7 @@ import type { ResultsDirectory } from '../class/directory.ts';
 import type { ClassGrading } from '../class/grade-class.ts';
 import { defaultJobs } from '../grade/process/capacity.ts';
 import { CLASS_LEVEL } from '../grade/sandbox/level.ts';
+import { shellWord } from '../run/report/replay-hint.ts';
 import { plainly } from '../run/report/terminal.ts';
 import { addGradebook } from './class/gradebook.ts';
 import { UsageError } from './command-line.ts';
@@ -111,9 +112,9 @@ that some cannot run and will get 0 points.`,
       const { isSubmission } = await import('../class/grade-class.ts');
       const { readShard } = await import('../class/shard.ts');
       const { selectLabs } = await import('./common/selection.ts');
-      const { openWholeCourse, refuseDropped } = await import('./common/course.ts');
+      const { courseFileFrom, openWholeCourse, refuseDropped } = await import('./common/course.ts');
       if (isSubmission(folder)) {
-        const command = `npx raft-lab grade ${folder}`;
+        const command = `npx raft-lab grade ${shellWord(folder)}`;
         throw new UsageError(`${folder} is a single submission. To grade it: ${command}`);
       }
       const course = await openWholeCourse(selection.course);
@@ -141,6 +142,7 @@ that some cannot run and will get 0 points.`,
         seedChoice: seedChoice(selection),
         shard: shard === undefined ? null : readShard(shard),
         earlier: null,
+        courseFile: courseFileFrom(out, course),
         base: options.base,
         earlierClasses: await openEarlier(earlier, resume ? [out] : []),
       });
@@ -199,7 +201,7 @@ Examples:
       } = all;
       const { ResultsDirectory } = await import('../class/directory.ts');
       const { asScoredBy, requireCourse } = await import('../class/rescored.ts');
-      const { openWholeCourse } = await import('./common/course.ts');
+      const { courseFileFrom, openWholeCourse } = await import('./common/course.ts');
       const { classListOf, labsOf, seedChoiceOf } = await import('../class/regrade.ts');
       const { allLabs } = await import('../../labs/optional.ts');
       const course = await openWholeCourse(named);
@@ -217,6 +219,7 @@ Examples:
         labs: await labsOf(from, course?.labs ?? allLabs),
         seedChoice: seedChoiceOf(from, salt),
         shard: null,
+        courseFile: courseFileFrom(out, course),
         earlier: { from, only, isWholeClass: wholeClass },
         earlierClasses: await openEarlier(earlier, [results]),
       });
@@ -366,7 +369,7 @@ Examples:
       await owning(last.path, () => writeSummaries(last, others));
       print([`See ${last.path}/report.html.`]);
       if (!isRescored(last)) return;
-      const command = `npx raft-lab class rescore ${last.path} --out <folder>`;
+      const command = `npx raft-lab class rescore ${shellWord(last.path)} --out <folder>`;
       print([`The files of each submission have the earlier points. To rewrite them: ${command}`]);
     });
 }

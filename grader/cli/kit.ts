@@ -1,8 +1,10 @@
 /** `raft-lab kit`: makes the folders and files that go to students and course platforms. */
+
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
+import { shellWord } from '../run/report/replay-hint.ts';
 import { needsClone } from './common/clone-only.ts';
 import { courseOption, labOption, saltOption, seedsOption, upTo } from './common/options.ts';
 import { print } from './common/terminal.ts';
@@ -110,7 +112,7 @@ function addSubjects(group: CommandUnknownOpts): void {
       await mkdir(dirname(file), { recursive: true });
       await writeFile(file, subjectsText(subjects));
       print([
-        `Wrote ${subjects.rafts.length} Rafts to ${file}. To use them: npx raft-lab lab 2T --subjects ${file}`,
+        `Wrote ${subjects.rafts.length} Rafts to ${file}. To use them: npx raft-lab lab 2T --subjects ${shellWord(file)}`,
       ]);
     });
 }

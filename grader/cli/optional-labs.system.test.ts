@@ -130,6 +130,7 @@ describe('with the judge', () => {
     expect(await pointsIn(first)).toEqual(['alone 4', 'broken 0', 'none 0']);
     const told = readFileSync(join(first, 'submissions/broken/student.txt'), 'utf8');
     expect(told).toContain('Lab 2A cannot be graded: raft.ts:1');
+    expect(told).not.toContain('npx raft-lab grade');
     const feedback = readFileSync(join(first, 'submissions/alone/staff.txt'), 'utf8');
     expect(feedback).toMatch(/Verdict: wrong: .*IsQuorum/);
 

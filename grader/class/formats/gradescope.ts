@@ -4,8 +4,8 @@
  * A leaderboard shows students' points to all others, so it appears only with `LEADERBOARD=1`.
  *
  * Students and staff get the same document, and each test has a visibility. Hidden tests become visible after the due
- * date, or never. The top-level output is always visible. It shows each lab's points, and the error if the submission
- * cannot be graded.
+ * date, or never. The top-level output is always visible. It shows each lab's points, and each error that keeps a
+ * file from loading.
  */
 import { capText } from '../../run/report/failure-text.ts';
 import { type Audience, isHidden } from './audience.ts';
@@ -14,10 +14,10 @@ import type { Results } from './results.ts';
 import {
   type FormatContext,
   interruptionText,
+  loadingErrorTexts,
   type TestResult,
   testResults,
   titleOf,
-  unplayable,
 } from './test-result.ts';
 import { jsonDocument, withoutEscapes } from './text.ts';
 
@@ -26,7 +26,7 @@ export function gradescope(results: Results, context: FormatContext): string {
     score: results.earned,
     output: [
       ...sums(redactFor('student', results)),
-      ...problemOf(results),
+      ...loadingErrorTexts(results),
       interruptionText(results),
       withoutEscapes(context.notes?.get(results.submission) ?? ''),
       ...before(context),
@@ -65,12 +65,6 @@ function sums({ earned, points, labs }: Results): string[] {
       return [sum, ...hidden, ...(cap === '' ? [] : [`  ${cap}`])];
     }),
   ];
-}
-
-/** An error that prevented every run. It reveals nothing about hidden tests, and students can fix it right away. */
-function problemOf(results: Results): string[] {
-  const problem = unplayable(results);
-  return problem === null ? [] : [`This submission cannot be graded: ${problem}`];
 }
 
 /** The best earlier score, because students can choose on the platform which submission counts. */

@@ -8,6 +8,7 @@ import type { Results } from './results.ts';
 import {
   type FormatContext,
   interruptionText,
+  loadingErrorTexts,
   testResults,
   titleOf,
   unplayable,
@@ -32,6 +33,7 @@ export function prairielearn(results: Results, context: FormatContext): string {
     score: results.points === 0 ? 0 : results.earned / results.points,
     message: [
       `${results.earned} of ${results.points} points`,
+      ...loadingErrorTexts(results).map((text) => atMost(ERROR_LENGTH_MAX, text)),
       interruptionText(results),
       ...results.labs.map(capText),
     ]

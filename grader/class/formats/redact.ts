@@ -11,7 +11,7 @@ import { earnedBy, type LabGrade, type ScenarioGrade } from '../../run/points.ts
 import type { RunVerdict } from '../../run/verdict.ts';
 import { type Audience, isHidden } from './audience.ts';
 import type { Results } from './results.ts';
-import { isUnplayed, unplayable } from './test-result.ts';
+import { isUnplayed, loadingErrorOf } from './test-result.ts';
 
 export function redactFor(audience: Audience, results: Results): Results {
   if (audience === 'staff') return results;
@@ -20,29 +20,24 @@ export function redactFor(audience: Audience, results: Results): Results {
   }
   const open = withPrivateSums(results);
   if (!isHidden(open)) return open;
-  return {
-    ...open,
-    labs: open.labs.map((lab) =>
-      asOneScenario(lab, loadingError(results) ?? loadingError({ labs: [lab] })),
-    ),
-  };
+  return { ...open, labs: open.labs.map(asOneScenario) };
 }
 
 /** Hides only the private scenarios. */
 export function withPrivateSums(results: Results): Results {
   if (!results.labs.some(({ scenarios }) => scenarios.some((one) => one.isPrivate))) return results;
-  const unloaded = loadingError(results);
-  return { ...results, labs: results.labs.map((lab) => withPrivateSum(lab, unloaded)) };
+  return { ...results, labs: results.labs.map(withPrivateSum) };
 }
 
 /**
  * Replaces the private scenarios of a lab by their sum. It has no runs, and its verdict says only whether points were
  * lost.
  */
-function withPrivateSum(lab: LabGrade, unloaded: RunVerdict | null): LabGrade {
+function withPrivateSum(lab: LabGrade): LabGrade {
   const hidden = lab.scenarios.filter(({ isPrivate }) => isPrivate);
   if (hidden.length === 0) return lab;
   const id = `${lab.id}.private`;
+  const unloaded = loadingErrorOf(lab);
   const failed = hidden.filter(({ verdict }) => verdict !== 'passed');
   const verdict = failed.every((one) => one.verdict === 'not judged') ? 'not judged' : 'wrong';
   const whole: ScenarioGrade = {
@@ -84,11 +79,6 @@ function harmlessFailure(
   return shown === null ? null : { ...shown, scenario: id, seed: 1 };
 }
 
-function loadingError(results: Pick<Results, 'labs'>): RunVerdict | null {
-  if (unplayable(results) === null) return null;
-  return results.labs.flatMap(({ scenarios }) => scenarios)[0]?.failure ?? null;
-}
-
 /** Keeps one failed seed for each scenario. The other seeds stay hidden, so they can be used again. */
 function withOneSeed(lab: LabGrade): LabGrade {
   const scenarios = lab.scenarios.map((scenario) => {
@@ -98,12 +88,9 @@ function withOneSeed(lab: LabGrade): LabGrade {
   return { ...lab, scenarios };
 }
 
-/**
- * Summarizes a lab as one scenario.
- *
- * @param unloaded - The error that kept the submission from loading, if any. It reveals nothing about the tests.
- */
-function asOneScenario(lab: LabGrade, unloaded: RunVerdict | null): LabGrade {
+/** Summarizes a lab as one scenario. */
+function asOneScenario(lab: LabGrade): LabGrade {
+  const unloaded = loadingErrorOf(lab);
   const { id, points, cap, scenarios } = lab;
   // A forfeit names a hidden scenario and its rule, so the summary shows only the points that remain.
   const { forfeit, ...shown } = lab;

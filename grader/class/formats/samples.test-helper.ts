@@ -85,6 +85,27 @@ export function unloaded(text = 'raft.ts:1: unexpected end of file'): Results {
   return stored([gradeLab(lab('2A', 'Leader election'), [first, second])]);
 }
 
+/** Results in which only lab 2S has points. Its module has an error too. Lab 2A has a private scenario. */
+export function partlyLoaded(
+  errors: Readonly<Record<'raft' | 'module' | 'service', string>>,
+): Results {
+  const one = (id: string, verdict: Verdict, text = ''): ScenarioGrade =>
+    graded({ ...election, id }, verdict, { text });
+  const module = [
+    one('2S.1', 'passed'),
+    one('2S.2', 'not written yet', 'VoteFree'),
+    one('2S.3', 'out of budget', 'too many states'),
+    one('2S.4', 'crashed', errors.module),
+  ];
+  const hidden = { ...one('2A.P1', 'crashed', errors.raft), isPrivate: true } as const;
+  return stored([
+    gradeLab(lab('2A', 'Leader election'), [one('2A.1', 'crashed', errors.raft), hidden]),
+    gradeLab(lab('2B', 'Log replication'), [one('2B.1', 'crashed', errors.raft)]),
+    gradeLab(lab('2S', 'Specify it'), module),
+    gradeLab(lab('3A', 'Exactly once'), [one('3A.1', 'crashed', errors.service)]),
+  ]);
+}
+
 /** Results of a grading that was stopped after one scenario, which passed. */
 export function interrupted(points: number = again.points): Results {
   const unplayed = graded({ ...again, points }, 'not judged', { text: NOT_PLAYED });

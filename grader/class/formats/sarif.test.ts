@@ -66,7 +66,7 @@ function refused(verdict: Verdict, reason: string): Results {
       handler: null,
     };
     const counts = { tries: 1, virtualMs: 0, events: 0, messages: 0, elections: 0 };
-    return { ...scenario, verdict, failure: { ...run, ...counts }, violation: null };
+    return { ...scenario, verdict, passed: 0, failure: { ...run, ...counts }, violation: null };
   };
   const labs = results.labs.map((lab) => ({ ...lab, scenarios: lab.scenarios.map(refusal) }));
   return { ...results, labs };

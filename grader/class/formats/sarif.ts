@@ -5,7 +5,7 @@
  * `raft.ts:12: message`.
  */
 import type { Results } from './results.ts';
-import { type FormatContext, interruptionText, unplayable } from './test-result.ts';
+import { type FormatContext, interruptionText, loadingErrorOf } from './test-result.ts';
 import { jsonDocument, withoutEscapes } from './text.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/os/schemas/sarif-schema-2.1.0.json';
@@ -36,12 +36,13 @@ function invocationOf(results: Results): object {
 }
 
 function findingsOf(results: Results, folder: string): readonly object[] {
-  const text = unplayable(results);
-  if (text === null) return [];
-  const verdict = results.labs[0]?.scenarios[0]?.failure?.verdict;
-  const ruleId = verdict === 'forbidden' ? 'forbidden' : 'crashed';
-  return found(text).map(({ file, line, message }) => ({
-    ruleId,
+  const errors = results.labs.flatMap((lab) => loadingErrorOf(lab) ?? []);
+  const verdicts = new Map(errors.map(({ text, verdict }) => [withoutEscapes(text), verdict]));
+  const findings = [...verdicts].flatMap(([text, verdict]) =>
+    found(text).map((finding) => ({ ...finding, verdict })),
+  );
+  return findings.map(({ file, line, message, verdict }) => ({
+    ruleId: verdict === 'forbidden' ? 'forbidden' : 'crashed',
     level: 'error',
     message: { text: message },
     locations: [
@@ -62,18 +63,21 @@ interface SarifFinding {
 }
 
 /**
- * Parses the loader's text. A line without a file belongs to the finding before it, or to `raft.ts` if there is none.
+ * Parses the loader's text. A line without a file belongs to the finding before it, or else to the main file that it is about.
  */
 function found(text: string): readonly SarifFinding[] {
   const findings: SarifFinding[] = [];
   for (const line of text.split('\n')) {
-    const place = /^(\S+\.(?:[mc]?[jt]s|json)):(\d+): (.*)$/.exec(line);
+    const place = /^(\S+\.(?:[mc]?[jt]s|json|tla)):(\d+): (.*)$/.exec(line);
     const last = findings.at(-1);
     if (place !== null) {
       const [, file = '', number = '1', message = ''] = place;
       findings.push({ file, line: Math.max(Number(number), 1), message });
-    } else if (last === undefined) findings.push({ file: 'raft.ts', line: 1, message: line });
-    else findings.splice(-1, 1, { ...last, message: `${last.message}\n${line}` });
+    } else if (last === undefined) {
+      const [, file = 'raft.ts', number = '1'] =
+        /(^kv\.ts|\w+\.tla(?=, line))(?:, line (\d+))?/.exec(line) ?? [];
+      findings.push({ file, line: Number(number), message: line });
+    } else findings.splice(-1, 1, { ...last, message: `${last.message}\n${line}` });
   }
   return findings;
 }

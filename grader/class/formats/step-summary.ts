@@ -6,14 +6,16 @@ import {
   type FormatContext,
   interruptionText,
   isUnplayed,
+  loadingErrorTexts,
   type TestResult,
   testResultsOfLab,
   titleOf,
 } from './test-result.ts';
-import { withoutEscapes } from './text.ts';
+import { atMost, withoutEscapes } from './text.ts';
 
 /** The text also serves as the body of a release, which GitHub limits to 125,000 characters. */
 const LENGTH_MAX = 120_000;
+const ERROR_LENGTH_MAX = 2_000;
 
 const SIGN = { passed: '✅', failed: '❌', 'not judged': '⏭️' } as const;
 
@@ -22,6 +24,9 @@ export function stepSummary(results: Results, context: FormatContext): string {
   const head = [
     `## ${inline(results.submission)}: ${results.earned} of ${results.points} points`,
     ...(interruption === '' ? [] : ['', `**${interruption}**`]),
+    ...loadingErrorTexts(results).map(
+      (text) => `\n<pre>${html(atMost(ERROR_LENGTH_MAX, text))}</pre>`,
+    ),
     ...results.labs.flatMap((lab) => tableLines(lab, context)),
   ].join('\n');
   let text = `${head}\n`;

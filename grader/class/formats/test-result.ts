@@ -4,7 +4,7 @@
  */
 import type { LabGrade, ScenarioGrade } from '../../run/points.ts';
 import { failureText, seedsText } from '../../run/report/failure-text.ts';
-import { replayHint } from '../../run/report/replay-hint.ts';
+import { gradeCommand, replayHint } from '../../run/report/replay-hint.ts';
 import { NOT_PLAYED, type RunVerdict } from '../../run/verdict.ts';
 import type { Audience } from './audience.ts';
 import type { Person } from './person.ts';
@@ -62,11 +62,10 @@ export function testResultsOfLab(lab: LabGrade, { folder, audience }: FormatCont
   return lab.scenarios.map((scenario) => {
     const status = statusOf(scenario);
     const run = scenario.violation ?? scenario.failure;
-    const isVisible =
-      run !== null && run.verdict !== 'not judged' && !isUnloaded(run) && !isOfModule(run);
     // Students do not have the file of a private scenario.
     const canPlay = audience === 'staff' || !scenario.isPrivate;
-    const replay = isVisible && canPlay ? withoutEscapes(replayHint(folder, run)) : null;
+    const replay =
+      run !== null && hasReplay(run) && canPlay ? withoutEscapes(replayOf(folder, run)) : null;
     return {
       lab,
       scenario,
@@ -102,7 +101,9 @@ export function dataOf({ scenario, run, replay }: TestResult) {
  * Some platforms show it in a special place, and do not count the submission as an attempt.
  */
 export function unplayable(results: Pick<Results, 'labs'>): string | null {
-  const failures = results.labs.flatMap(({ scenarios }) => scenarios.map(({ failure }) => failure));
+  const all = results.labs.flatMap(({ scenarios }) => scenarios);
+  if (all.some(({ passed }) => passed > 0)) return null;
+  const failures = all.map(({ failure }) => failure);
   const [first] = failures;
   if (first === undefined || first === null || !isUnloaded(first)) return null;
   const same = failures.every((failure) => {
@@ -123,6 +124,39 @@ export function unplayableLabs(
   });
 }
 
+/**
+ * The error that keeps the file of a lab from loading, or one definition of a TLA+ module. It reveals nothing about
+ * hidden tests, so every audience sees it.
+ */
+export function loadingErrorOf(lab: LabGrade): RunVerdict | null {
+  const unloaded = lab.scenarios.flatMap(({ failure }) => failure ?? []).filter(isUnloaded);
+  const isWhole = unplayable({ labs: [lab] }) !== null;
+  return unloaded.find(({ text }) => isWhole || /\.tla\b/.test(text)) ?? null;
+}
+
+/** A sentence for each different {@link loadingErrorOf} of a submission. */
+export function loadingErrorTexts(results: Results): readonly string[] {
+  const whole = unplayable(results);
+  if (whole !== null) return [`This submission cannot be graded: ${whole}`];
+  const labsByText = new Map<string, readonly string[]>();
+  for (const lab of results.labs) {
+    const error = loadingErrorOf(lab);
+    if (error === null) continue;
+    const effect = unplayable({ labs: [lab] }) === null ? 'has an error' : 'cannot be graded';
+    const text = `${effect}: ${withoutEscapes(error.text)}`;
+    labsByText.set(text, [...(labsByText.get(text) ?? []), lab.id]);
+  }
+  return [...labsByText].map(
+    ([text, ids]) => `${ids.length === 1 ? 'Lab' : 'Labs'} ${ids.join(', ')} ${text}`,
+  );
+}
+
+/** False if no run has started, so that a replay would show nothing. */
+export function hasReplay(run: RunVerdict): boolean {
+  const isMissing = run.verdict === 'not written yet' && hasNoEvents(run);
+  return run.verdict !== 'not judged' && !isMissing && !isUnloaded(run) && !isOfModule(run);
+}
+
 /** A sentence for the top of a document if the grading was interrupted; otherwise empty. */
 export function interruptionText({ labs }: Results): string {
   const isInterrupted = labs.some(({ scenarios }) => scenarios.some(isUnplayed));
@@ -134,6 +168,11 @@ export function interruptionText({ labs }: Results): string {
 /** True if the grading was interrupted before this scenario. */
 export function isUnplayed({ failure }: ScenarioGrade): boolean {
   return failure?.verdict === 'not judged' && failure.text === NOT_PLAYED;
+}
+
+/** A TLA+ module can be out of budget too, and has no trace. */
+function replayOf(folder: string, run: RunVerdict): string {
+  return hasNoEvents(run) ? gradeCommand(folder, run) : replayHint(folder, run);
 }
 
 function isUnloaded(run: RunVerdict): boolean {

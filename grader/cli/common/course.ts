@@ -1,12 +1,13 @@
 /** The course that a command obeys. */
 import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
 import { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { isSameId } from '../../grade/course/apply.ts';
 import { COURSE_FILES, type Course, CourseError } from '../../grade/course/course.ts';
 import { ROOT } from '../../grade/root.ts';
 import type { Lab } from '../../run/lab.ts';
+import { shellWord } from '../../run/report/replay-hint.ts';
 import { plainly } from '../../run/report/terminal.ts';
 import { inProject } from '../places.ts';
 import { isNamed, type Selection, usualLabs } from './selection.ts';
@@ -84,6 +85,11 @@ export function courseFileIn(folder: string): string | undefined {
   throw new CourseError(`There are two course files, ${found.join(' and ')}. Remove one.`);
 }
 
+/** The path from a folder to the file of a course, with `/` on every system. */
+export function courseFileFrom(folder: string, applied: AppliedCourse | null): string | undefined {
+  return applied === null ? undefined : relative(folder, applied.course.file).replaceAll(sep, '/');
+}
+
 /** Private scenarios are trusted code, and a course file beside a Raft may come from a student. */
 function refuseHandedInCode({ file, labs: counting }: Course): void {
   const folder = resolve(dirname(file));
@@ -91,6 +97,6 @@ function refuseHandedInCode({ file, labs: counting }: Course): void {
   const [first] = counting.flatMap(({ privateFiles }) => privateFiles);
   if (first === undefined || !hasRaft || folder === resolve(ROOT)) return;
   throw new CourseError(
-    `${first.place}: this course file lies beside a Raft, and names code to run. If it is your own, add --course ${file}`,
+    `${first.place}: this course file lies beside a Raft, and names code to run. If it is your own, add --course ${shellWord(file)}`,
   );
 }

@@ -4,6 +4,7 @@ import { open, rm } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import type { Audience } from '../../class/formats/audience.ts';
 import { redactFor, withPrivateSums } from '../../class/formats/redact.ts';
+import { hasReplay } from '../../class/formats/test-result.ts';
 import { buildPrograms, type Programs } from '../../grade/build.ts';
 import { bundleIn, readerOf } from '../../grade/bundle-task.ts';
 import { asDescribed } from '../../grade/jobs.ts';
@@ -206,7 +207,9 @@ async function explainFailures(graded: Graded, grade: Grade): Promise<void> {
     const named = course === undefined ? '' : ` --course ${shellWord(course)}`;
     const { story: about = '', definition } = scenarioOf(labs, scenario.id) ?? {};
     const replay =
-      definition === undefined ? replayHint(folder, result, options.beside) + named : null;
+      definition === undefined && hasReplay(result)
+        ? replayHint(folder, result, options.beside) + named
+        : null;
     const told: FailureDetails = {
       scenario,
       run: asDescribed(result, described),

@@ -60,7 +60,7 @@ export function failureText(failed: FailureDetails): string[] {
     ...steps,
     ...section('In terms of the specification:', specification),
     ...(harmless === null ? [] : [harmless]),
-    ...(about === undefined ? [] : [`About this scenario: ${about}`]),
+    ...(about === undefined || about === '' ? [] : [`About this scenario: ${about}`]),
     ...section('Play it again:', replay === null ? [] : [replay]),
     ...(picture === undefined ? [] : [`See it in your browser: ${picture}`]),
     ...(others.length === 0 ? [] : [othersText(others, run)]),

@@ -7,12 +7,19 @@ import type { RunVerdict } from '../verdict.ts';
  */
 export function replayHint(
   folder: string,
-  { scenario, seed }: Pick<RunVerdict, 'scenario' | 'seed'>,
+  run: Pick<RunVerdict, 'scenario' | 'seed'>,
   beside?: string,
 ): string {
   const other = beside === undefined ? '' : ` --beside ${shellWord(beside)}`;
-  const run = `--scenario ${scenario} --seed ${seed} --seeds 1`;
-  return `npx raft-lab grade ${shellWord(folder)} ${run}${other} --trace trace.jsonl`;
+  return `${gradeCommand(folder, run)}${other} --trace trace.jsonl`;
+}
+
+/** The command that grades one run. Unlike `--trace`, it works in every kind of lab. */
+export function gradeCommand(
+  folder: string,
+  { scenario, seed }: Pick<RunVerdict, 'scenario' | 'seed'>,
+): string {
+  return `npx raft-lab grade ${shellWord(folder)} --scenario ${scenario} --seed ${seed} --seeds 1`;
 }
 
 /** Quotes a string as a single shell argument, if necessary. */
