@@ -1,7 +1,7 @@
 /** Folders that a results folder records, so that later commands need not name them again. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { join, relative, resolve } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import { ClassError } from './class-error.ts';
 import type { ResultsDirectory } from './directory.ts';
 
@@ -15,7 +15,9 @@ export async function rememberFolders(
   paths: readonly string[],
 ): Promise<void> {
   if (paths.length === 0) return;
-  const lines = paths.map((path) => `${relative(resolve(directory.path), resolve(path))}\n`);
+  const lines = paths.map(
+    (path) => `${relative(resolve(directory.path), resolve(path)).replaceAll(sep, '/')}\n`,
+  );
   await directory.writeSummary(file, lines.join(''));
 }
 

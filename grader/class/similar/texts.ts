@@ -1,6 +1,6 @@
 /** Reads the code of a submission as texts. */
 import { readdir } from 'node:fs/promises';
-import { join, relative } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { readSource } from '../../grade/sandbox/source.ts';
 import { isText } from '../intake/code-files.ts';
 
@@ -17,7 +17,7 @@ export async function textsIn(folder: string): Promise<readonly CodeText[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = entries
     .filter((entry) => entry.isFile() && isText(entry.name))
-    .map((entry) => relative(folder, join(entry.parentPath, entry.name)));
+    .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll(sep, '/'));
   const texts: CodeText[] = [];
   let linesBefore = 0;
   for (const path of paths.sort()) {
