@@ -14,13 +14,13 @@ import {
   expected,
   expectToWork,
   graded,
+  type Installation,
   inClone,
   install,
   must,
-  repository,
+  packed,
   right,
   run,
-  tarball,
   top,
   wrong,
 } from './package.test-helper.ts';
@@ -29,17 +29,20 @@ import {
 const PNPM = 'pnpm@10.20.0';
 
 describe('the package', () => {
-  let local: Awaited<ReturnType<typeof install>>;
+  let tarball: string;
+  let local: Installation;
 
   beforeAll(async () => {
-    await must(repository, ['npm', 'ci']);
-    await must(repository, ['npm', 'pack']);
-    local = await install('project', tarball, 'local');
+    ({ tarball } = await packed('clone'));
+    local = await install('project', ['npm', 'install', tarball]);
   }, LONG_MS);
 
   it.each(['local', 'global'] as const)(
     'from a tarball, %s: grades as the clone does, and writes nothing into itself',
-    (place) => expectToWork(tarball, place),
+    async (place) => {
+      const where = place === 'global' ? ['-g'] : [];
+      await expectToWork(await install(`tarball ${place}`, ['npm', 'install', ...where, tarball]));
+    },
     LONG_MS,
   );
 

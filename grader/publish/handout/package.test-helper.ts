@@ -14,26 +14,38 @@ export const top = mkdtempSync(join(tmpdir(), 'raft-package-'));
 export const [repository, right, wrong] = ['kit', 'right', 'wrong'].map((name) =>
   join(top, name),
 ) as [string, string, string];
-export const tarball = join(repository, `raft-lab-kit-${kit.version}.tgz`);
 export const inClone = [process.execPath, join(ROOT, 'grader/cli/raft-lab.mjs')];
 /** The environment of a user: without the variables of the npm and the vitest that run this test. */
 const env = Object.fromEntries(
   Object.entries(process.env).filter(
-    ([name]) => !/^(RAFT_LAB_|npm_(config_local_prefix|package|lifecycle|command))/.test(name),
+    ([name]) =>
+      !/^(RAFT_LAB_|npm_(config_(local_prefix|install_links)|package|lifecycle|command))/.test(
+        name,
+      ),
   ),
 );
 
-export async function run(cwd: string, [program = '', ...args]: readonly string[]) {
+export type MoreVariables = Readonly<Record<string, string>>;
+
+export async function run(
+  cwd: string,
+  [program = '', ...args]: readonly string[],
+  more: MoreVariables = {},
+) {
   const options = { cwd, reject: false, all: true, extendEnv: false } as const;
   const { exitCode, all } = await execa(program, args, {
     ...options,
-    env: { ...env, NO_COLOR: '1' },
+    env: { ...env, NO_COLOR: '1', ...more },
   });
   return { code: exitCode, text: all };
 }
 
-export async function must(cwd: string, command: readonly string[]): Promise<string> {
-  const { code, text } = await run(cwd, command);
+export async function must(
+  cwd: string,
+  command: readonly string[],
+  more: MoreVariables = {},
+): Promise<string> {
+  const { code, text } = await run(cwd, command, more);
   expect(code, `${command.join(' ')}\n${text}`).toBe(0);
   return text;
 }
@@ -51,15 +63,34 @@ async function hashOf(folder: string): Promise<string> {
   return hash.digest('hex');
 }
 
-/** Installs into a new folder. */
-export async function install(name: string, from: string, place: 'local' | 'global') {
-  const folder = join(top, name);
-  mkdirSync(folder);
-  const where = place === 'global' ? ['-g', '--prefix', join(folder, 'prefix')] : [];
-  if (place === 'local') writeFileSync(join(folder, 'package.json'), '{}');
-  await must(folder, ['npm', 'install', ...where, from]);
-  const modules = join(folder, place === 'global' ? 'prefix/lib/node_modules' : 'node_modules');
-  const bin = place === 'global' ? join(folder, 'prefix/bin') : join(modules, '.bin');
+/** Clones the repository, and packs it there. Returns the tarball, and what `npm ci` has printed. */
+export async function packed(name: string, more: MoreVariables = {}) {
+  const clone = join(top, name);
+  await must(top, ['git', 'clone', '-q', repository, clone]);
+  const printed = await must(clone, ['npm', 'ci'], more);
+  await must(clone, ['npm', 'pack'], more);
+  return { tarball: join(clone, `raft-lab-kit-${kit.version}.tgz`), printed };
+}
+
+export interface Installation {
+  readonly folder: string;
+  readonly modules: string;
+  readonly installed: string;
+  readonly bin: string;
+}
+
+/** Runs a command of npm that installs the kit. With `-g`, the global packages are in the folder, too. */
+export async function install(
+  name: string,
+  command: readonly string[],
+  more: MoreVariables = {},
+): Promise<Installation> {
+  const [folder, isGlobal] = [join(top, name), command.includes('-g')];
+  mkdirSync(folder, { recursive: true });
+  if (!isGlobal) writeFileSync(join(folder, 'package.json'), '{}');
+  await must(folder, command, { ...more, npm_config_prefix: join(folder, 'prefix') });
+  const modules = join(folder, isGlobal ? 'prefix/lib/node_modules' : 'node_modules');
+  const bin = isGlobal ? join(folder, 'prefix/bin') : join(modules, '.bin');
   return { folder, modules, installed: join(modules, 'raft-lab-kit'), bin: join(bin, 'raft-lab') };
 }
 
@@ -86,13 +117,8 @@ async function prepare() {
 
 export const expected = await prepare();
 
-/** Installs the kit. It must grade as the clone does, and write nothing into itself. */
-export async function expectToWork(from: string, place: 'local' | 'global'): Promise<void> {
-  const { folder, installed, bin } = await install(
-    `${from === tarball ? 'tarball' : 'git'} ${place}`,
-    from,
-    place,
-  );
+/** The installed kit must grade as the clone does, and write nothing into itself. */
+export async function expectToWork({ folder, installed, bin }: Installation): Promise<void> {
   const before = await hashOf(installed);
   expect(await must(folder, [bin, '--version'])).toBe(kit.version);
   await must(folder, [bin, 'doctor']);

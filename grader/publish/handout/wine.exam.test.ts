@@ -1,0 +1,85 @@
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { execa } from 'execa';
+import { expect, it } from 'vitest';
+import { ROOT } from '../../grade/root.ts';
+import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
+import { readFiles } from './files.ts';
+import { kitText } from './kit-files.ts';
+
+const WINE = join(ROOT, 'grader/testing/wine.sh');
+const KIT = 'node_modules/raft-lab-kit/grader/cli/raft-lab.mjs';
+
+/** Commands that write into the folder `made`, with their exit codes. */
+const COMMANDS = [
+  [
+    'grade class/right --scenario 2A.1 2A.3 2S.13 3A.14 --seeds 2 --jobs 1 --json made/right.json',
+    0,
+  ],
+  ['grade class/wrong --scenario 2A.11 --seeds 1 --trace made/raft.jsonl', 1],
+  ['grade class/right --scenario 3A.14 --seeds 1 --trace made/service.jsonl', 0],
+  ['class grade class --scenario 2A.11 2S.1 3A.1 --seeds 1 --jobs 1 --out made/results', 0],
+] as const;
+
+/** Downloads Wine and starts it. If that fails, prints a warning so that nobody assumes a pass. */
+async function hasWine(): Promise<boolean> {
+  const { failed, stderr, message } = await execa('bash', [WINE, 'install'], { reject: false });
+  if (failed) console.warn(`NOT CHECKED: THE PACKAGE ON WINDOWS: no Wine\n${stderr || message}`);
+  return !failed;
+}
+
+/** Installs the tarball for a system, and runs the commands. Returns the files that they have made. */
+async function madeOn(os: 'linux' | 'win32', tarball: string): Promise<Record<string, string>> {
+  const { install, right, run, top, wrong } = await import('./package.test-helper.ts');
+  const command = ['npm', 'install', '--ignore-scripts', `--os=${os}`, tarball];
+  const { folder } = await install(`${os}/drive_c/users/Ada Müller`, command);
+  const module = await kitText('labs/solutions/2S/Specify.tla');
+  const halfIsAQuorum = module.replace('> Cardinality(servers)', '>= Cardinality(servers)');
+  for (const [name, raft, text] of [
+    ['right', right, module],
+    ['wrong', wrong, halfIsAQuorum],
+  ] as const) {
+    cpSync(raft, join(folder, 'class', name), { recursive: true });
+    writeFileSync(join(folder, 'class', name, 'Specify.tla'), text);
+  }
+  mkdirSync(join(folder, 'made'));
+  const node = os === 'win32' ? ['bash', WINE, 'node'] : [process.execPath];
+  const variables = { WINEPREFIX: join(top, os) };
+  expect((await run(folder, [...node, '-p', 'process.platform'], variables)).text).toBe(os);
+  for (const [line, code] of COMMANDS) {
+    const ending = await run(folder, [...node, KIT, ...line.split(' ')], variables);
+    expect(ending.code, `${os}: ${line}\n${ending.text}`).toBe(code);
+  }
+  const files = [...(await readFiles(join(folder, 'made')))];
+  const untimed = files.filter(([path]) => path !== 'results/timings.csv');
+  return Object.fromEntries(
+    untimed.map(([path, bytes]) => [path, comparable(path, Buffer.from(bytes))]),
+  );
+}
+
+/** Leaves out the version of Node.js, and unpacks traces, also those in pages: the header of gzip names the system. */
+function comparable(path: string, bytes: Buffer): string {
+  return String(path.endsWith('.gz') ? gunzipSync(bytes) : bytes)
+    .replaceAll(/H4sI[\w+/=]+/g, (text) => String(gunzipSync(Buffer.from(text, 'base64'))))
+    .replaceAll(/\bv\d+\.\d+\.\d+/g, '<version>');
+}
+
+const labs = share(['2A, 2S and 3A']);
+
+it.each(labs.length > 0 && (await hasWine()) ? labs : [])(
+  'the package on Windows writes the results and traces of Linux, in labs %s',
+  async () => {
+    const { packed } = await import('./package.test-helper.ts');
+    const { tarball } = await packed('clone for Wine');
+    const linux = await madeOn('linux', tarball);
+    expect(JSON.parse(linux['right.json'] ?? '')).toMatchObject({
+      labs: [{ id: '2A' }, { id: '2S' }, { id: '3A' }],
+    });
+    expect(Object.keys(linux)).toEqual(
+      expect.arrayContaining(['raft.jsonl', 'service.jsonl', 'results/grades.csv']),
+    );
+    expect(await madeOn('win32', tarball)).toEqual(linux);
+  },
+  LONG_MS,
+);
