@@ -1,7 +1,10 @@
 /** `raft-lab site`: the annotated reference as a website. */
 import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { courseOption, jobsOption } from './common/options.ts';
+import { courseOption, jobsOption, upTo } from './common/options.ts';
 import { inKit } from './places.ts';
+
+/** It spells RAFT on the keys of a phone. */
+const PORT = 7238;
 
 export function addSite(program: CommandUnknownOpts): void {
   const folder = inKit('out/site');
@@ -18,6 +21,14 @@ export function addSite(program: CommandUnknownOpts): void {
       '--serve',
       'serve the site on this machine at once; without --out, slow parts are made only on demand',
     )
+    .addOption(
+      new Option(
+        '--port <port>',
+        `serve on this port; a browser keeps the work of the lab page for each port (default: ${PORT})`,
+      )
+        .argParser(upTo(65_535))
+        .implies({ serve: true }),
+    )
     .option('--url <address>', 'where the site is published, for link previews', siteUrl)
     .addOption(courseOption())
     .addOption(jobsOption())
@@ -30,7 +41,7 @@ Examples:
     )
     .action(async (options) => {
       const { runSite } = await import('./servers/run-site.ts');
-      process.exitCode = await runSite(folder, options);
+      process.exitCode = await runSite({ folder, port: PORT }, options);
     });
 }
 

@@ -3,14 +3,22 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { isFromHere } from '../../student/cluster/from-here.ts';
 import { HttpError } from '../../student/cluster/http-error.ts';
+import { UsageError } from '../command-line.ts';
 
 /** The longest text that a page can send, in characters. */
 const BODY_MAX = 10_000_000;
+
+/** The reasons why a port cannot be used, by error code. Windows reserves some ports, and Unix those below 1024. */
+const PORT_PROBLEMS: ReadonlyMap<unknown, string> = new Map([
+  ['EADDRINUSE', 'is in use. Stop the program that uses it, or name another port with --port.'],
+  ['EACCES', 'is reserved on this machine. Name another port with --port.'],
+]);
 
 /**
  * Starts a server.
  *
  * @param port - 0 means any free port.
+ * @throws UsageError if the port is not free.
  */
 export async function startPageServer(
   port: number,
@@ -28,13 +36,19 @@ export async function startPageServer(
   });
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject).listen(port, '127.0.0.1', resolve);
+  }).catch((error: NodeJS.ErrnoException) => {
+    const problem = PORT_PROBLEMS.get(error.code);
+    throw problem === undefined ? error : new UsageError(`Port ${port} ${problem}`);
   });
   return server;
 }
 
 /** The address for a browser. */
 export function addressOf(server: Server): string {
-  const { port } = server.address() as AddressInfo;
+  return addressAt((server.address() as AddressInfo).port);
+}
+
+export function addressAt(port: number): string {
   return `http://127.0.0.1:${port}/`;
 }
 

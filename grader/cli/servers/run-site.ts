@@ -10,38 +10,47 @@ import { checkNewFolder } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { print } from '../common/terminal.ts';
 import { addressOf } from './page-server.ts';
+import { sitePort } from './site-port.ts';
 import { startSiteServer } from './site-server.ts';
 
 interface SiteFlags {
   readonly out?: string;
   readonly for: SiteAudience;
   readonly serve?: boolean;
+  readonly port?: number;
   readonly url?: string;
   readonly course?: string;
   readonly jobs?: number;
 }
 
-/** @param usual - The folder without `--out`, which is replaced. */
-export async function runSite(usual: string, flags: SiteFlags): Promise<0 | 1> {
+/** The values without `--out` and `--port`. That folder is replaced. */
+interface SiteDefaults {
+  readonly folder: string;
+  readonly port: number;
+}
+
+export async function runSite(usual: SiteDefaults, flags: SiteFlags): Promise<0 | 1> {
   const { out, for: audience, serve = false, url, jobs } = flags;
   const applied = await openCourse(flags.course);
   const course = applied === null ? undefined : publicCourse(applied);
-  if (out === undefined) await rm(usual, { recursive: true, force: true });
+  // A refused port must leave the folder as it is, because another server may show it.
+  const { port = 0, warning = [] } = serve ? await sitePort(usual.port, flags.port) : {};
+  if (out === undefined) await rm(usual.folder, { recursive: true, force: true });
   else checkNewFolder(out);
-  const folder = out ?? usual;
+  const folder = out ?? usual.folder;
   // Each mutant is new code that runs only briefly, so inlining costs V8 more time than it saves.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   const maker = await SiteMaker.open(folder, audience, { url, course, jobs });
   // A site for students is served only after its leak check.
   if (!serve || audience === 'students') {
     const code = await finish(maker, folder);
-    if (serve && code === 0) announce(await startSiteServer(folder));
+    if (serve && code === 0) announce(await startSiteServer(folder, undefined, port), warning);
     return code;
   }
   print(['Making the home page…']);
   await maker.draft();
-  const server = await startSiteServer(folder, maker);
-  announce(server);
+  const server = await startSiteServer(folder, maker, port);
+  announce(server, warning);
   if (out === undefined) {
     print(['Recorded runs are made when you open them. To publish the site, leave out --serve.']);
     return 0;
@@ -67,6 +76,7 @@ async function finish(maker: SiteMaker, folder: string): Promise<0 | 1> {
   return 0;
 }
 
-function announce(server: Server): void {
+function announce(server: Server, warning: readonly string[]): void {
+  for (const line of warning) console.error(line);
   print([`It is at ${addressOf(server)} — to stop, press Ctrl-C.`]);
 }

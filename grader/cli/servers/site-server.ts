@@ -24,12 +24,14 @@ const MISSING = 'There is no such page.';
  * Serves the files of a folder.
  *
  * @param maker - Makes the files that the folder still lacks, if it is a draft.
+ * @param port - 0 means any free port.
  */
 export function startSiteServer(
   folder: string,
   maker?: Pick<SiteMaker, 'demand'>,
+  port = 0,
 ): Promise<Server> {
-  return startPageServer(0, async (request, response) => {
+  return startPageServer(port, async (request, response) => {
     const path = pathOf(request);
     const type = TYPES.get(extname(path));
     if (type === undefined) throw new HttpError(404, MISSING);

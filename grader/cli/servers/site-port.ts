@@ -1,0 +1,38 @@
+/** The port of `site --serve`. A browser keeps the work of the lab page by its address, so the port must not change. */
+import { UsageError } from '../command-line.ts';
+import { addressAt, startPageServer } from './page-server.ts';
+
+/** The number of ports to try, from the usual one on. */
+const PORTS_MAX = 10;
+
+export interface SitePort {
+  readonly port: number;
+  /** The lines for the user if it is not the usual port. */
+  readonly warning: readonly string[];
+}
+
+/**
+ * Returns the wanted port, or else the first free one from the usual port on.
+ *
+ * @throws UsageError if there is none.
+ */
+export async function sitePort(usual: number, wanted?: number): Promise<SitePort> {
+  const last = wanted ?? usual + PORTS_MAX - 1;
+  for (let port = wanted ?? usual; ; port += 1) {
+    try {
+      const server = await startPageServer(port, async (_, response) => void response.end());
+      await new Promise((resolve) => server.close(resolve).closeAllConnections());
+      return { port, warning: port === (wanted ?? usual) ? [] : warningOf(usual) };
+    } catch (error) {
+      if (!(error instanceof UsageError) || port === last) throw error;
+    }
+  }
+}
+
+function warningOf(usual: number): readonly string[] {
+  return [
+    `warning: Port ${usual} is not free, so the site gets another address.`,
+    `Your browser keeps your work on the lab page under the old address, ${addressAt(usual)}`,
+    'To get it back, stop the program that uses that port, and run this command again.',
+  ];
+}
