@@ -106,14 +106,14 @@ describe('a debugger', () => {
     ]);
     expect(await evaluate(mended, await mended.pauseAfter(START), 'm.from')).toBe('s3');
     expect((await mended.finish()).text).toContain(
-      'no longer does what was recorded, from step #6 on',
+      'no longer does what was recorded, from event #6 on',
     );
   });
 
   it.each([
     [['2Z.1'], 2, 'There is no scenario or file 2Z.1. Scenarios: 2A.1 to'],
     [['swarm'], 2, 'Several labs have a scenario swarm. Name one of them: 2A.33, '],
-    [['2A.11', '--step', '3'], 2, 'no handler runs in step #3. Try --step 2 or 6.'],
+    [['2A.11', '--step', '3'], 2, 'no handler runs in event #3. Try --step 2 or 6.'],
     [['raft.ts'], 2, 'raft.ts: trace line 1: not valid JSON'],
     [['raft.ts', '--seed', '2'], 2, 'holds one run. Leave out --seed.'],
   ])('is not needed for %j', async (args, code, text) => {

@@ -37,7 +37,7 @@ export async function stallReportOf(
     const result = play({ ...run, seed, record: true });
     if (result.verdict !== 'no progress') continue;
     const { code, steps } = describeFailedRun(result, run);
-    const lines = code.filter((line) => !/^(The step|Step #\d+) ran /.test(line));
+    const lines = code.filter((line) => !/^(The event|Event #\d+) ran /.test(line));
     const places = [...lines.join().matchAll(/(\w+\.ts):(\d+)/g)];
     const named = functionsIn(bundle).filter((one) =>
       places.some(([, file = '', line]) => one.has(file, Number(line))),

@@ -50,13 +50,13 @@ function checkedStep<Handlers>(
 ): number {
   if (divergence?.seen instanceof Error && divergence.n < step) {
     const reason = plainly(divergence.seen.message);
-    throw new UsageError(`Your code does not get past step #${divergence.n}: ${reason}`);
+    throw new UsageError(`Your code does not get past event #${divergence.n}: ${reason}`);
   }
   if (calls.some(({ n }) => n === step)) return step;
   const near = [calls.findLast(({ n }) => n < step), calls.find(({ n }) => n > step)];
   const numbers = near.flatMap((one) => (one === undefined ? [] : [one.n]));
   throw new UsageError(
-    `${title}: no handler runs in step #${step}. Try --step ${numbers.join(' or ')}.`,
+    `${title}: no handler runs in event #${step}. Try --step ${numbers.join(' or ')}.`,
   );
 }
 
@@ -70,7 +70,7 @@ function introduction<Handlers>(run: DebuggedRun<Handlers>, stop: number): reado
     ...(hasFailed ? [`Verdict: ${ended.verdict}: ${ended.text}`] : []),
     ...(divergence === null
       ? []
-      : [`Your code no longer does what was recorded, from step #${divergence.n} on.`]),
+      : [`Your code no longer does what was recorded, from event #${divergence.n} on.`]),
     ...(now?.verdict === 'endless loop'
       ? ['Nothing ends the endless loop here. Pause it in the debugger.']
       : []),

@@ -27,11 +27,11 @@ describe('a lab', () => {
         (§5.4.1, Figure 2 "RequestVote RPC, receiver 2"; up-to-date-votes)
         Verdict: wrong: s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1
         (index 3, term 1).
-        Step #5 made its RequestVoteResponse at election.ts:101.
+        Event #5 made its RequestVoteResponse at election.ts:101.
         Its field \`voteGranted\` comes from election.ts:93.
-        The step ran election.ts:86-106 term.ts:32-91 …
+        The event ran election.ts:86-106 term.ts:32-91 …
         Seed 1 failed after 0.003 s of virtual time, in handleRequestVoteRequest on s1.
-        Passed with 0 of 3 seeds; failed with 1, 2, 3.
+        Failed with all 3 seeds.
         The shortest run that breaks this rule: 4 steps
           #1: s1 starts
           #2: s5 (played by the test) sends AppendEntriesRequest to s1 (term 1, prev 0, entries 1–3 of term 1,
@@ -173,9 +173,9 @@ describe('saved schedules', () => {
         Rule broken: Each server votes for at most one candidate in a given term. (§5.2;
         one-vote-per-term)
         Verdict: wrong: s1 voted for s3 in term 1, but had already voted for s2 in that term
-        Step #5 made its RequestVoteResponse at election.ts:101.
+        Event #5 made its RequestVoteResponse at election.ts:101.
         Its field \`voteGranted\` comes from election.ts:93.
-        The step ran election.ts:86-106 term.ts:32,59-91 …
+        The event ran election.ts:86-106 term.ts:32,59-91 …
         The saved run that breaks this rule: 4 steps
           #1: s1 starts
           #2: s2 (played by the test) sends RequestVoteRequest to s1 (term 1, last entry 0)

@@ -35,16 +35,16 @@ it('follows a wrong value into another file, and prints that after the verdict',
   const lines = failureText(await failureOf(await studentRaft('offby1'), '2B.11', 1));
   expect(lines[1]).toMatch(/^Verdict: /);
   expect(lines.slice(2, 4)).toEqual([
-    'Step #3 made its `apply` at commit.ts:14 (commitTo).',
+    'Event #3 made its `apply` at commit.ts:14 (commitTo).',
     'Its field `entry` comes from log.ts:6 (entryAt).',
   ]);
-  expect(lines[4]).toMatch(/^The step ran replication.ts:30-39,44-53 term.ts:5-9 /);
+  expect(lines[4]).toMatch(/^The event ran replication.ts:30-39,44-53 term.ts:5-9 /);
 });
 
 it('names a variable that holds state outside the state', async () => {
   expect((await codeOf('global', '2A.23')).slice(0, 2)).toEqual([
     'State outside the state: `seen` (election.ts:50) changes. Move it into the state.',
-    'Step #11 uses it at election.ts:46 (handleRequestVoteResponse).',
+    'Event #11 uses it at election.ts:46 (handleRequestVoteResponse).',
   ]);
 });
 
@@ -59,19 +59,19 @@ describe('the lines of a report', () => {
       'const seen = (() => { const all = new Set<string>(); return { add: (one: string) => all.add(one), [Symbol.iterator]: () => all.values() }; })();';
     const [first] = await codeOf({ ...MISTAKES.global, append }, '2A.23');
     expect(first).toBe(
-      'State outside the state: with freshly loaded code, step #11 ends differently.',
+      'State outside the state: with freshly loaded code, event #11 ends differently.',
     );
   });
 
   it('do not blame a counter that only goes into a note', async () => {
     const replace = "fx.push({ type: 'note', text: String(++calls) }); if (false) {";
     const code = await codeOf({ ...MISTAKES.log, replace, append: 'let calls = 0;' }, '2A.11');
-    expect(code[0]).toBe('Step #8 made its RequestVoteResponse at election.ts:39.');
+    expect(code[0]).toBe('Event #8 made its RequestVoteResponse at election.ts:39.');
   });
 
   it('name the step that ignores an input, and the one that loses a timer', async () => {
     const ignored = await codeOf('typo', '2A.7');
-    expect(ignored[0]).toMatch(/^Step #\d+ on \w+ had 2 of 2 votes, but did not become leader\.$/);
+    expect(ignored[0]).toMatch(/^Event #\d+ on \w+ had 2 of 2 votes, but did not become leader\.$/);
     expect(ignored[1]).toBe('It kept `role` after the condition at election.ts:45.');
     expect((await codeOf('notimer', '2A.24'))[1]).toBe(
       'It made its `cancelTimer` at term.ts:8 (checkTerm).',

@@ -25,7 +25,7 @@ export interface StepToExplain {
   readonly path: StepPath | null;
   /** The effect that the path leads to, such as `its AppendEntriesRequest`. */
   readonly effect?: string | undefined;
-  /** The oddity of the step, if the verdict does not name it. Completes "Step #7 …". */
+  /** The oddity of the step, if the verdict does not name it. Completes "Event #7 …". */
   readonly remark?: string | undefined;
   /** True if the step has left something undone. The lines then name the conditions behind that. */
   readonly isOmission?: boolean | undefined;
@@ -69,11 +69,11 @@ function outsideLines(code: ProbedCode, { n, hits, changed }: OutsideState): rea
     const name = `\`${code.parsed.nameOf(variable.id)}\` (${placeText(variable.place)})`;
     return [
       `State outside the state: ${name} changes. Move it into the state.`,
-      `Step #${n} uses it at ${siteText(code, site)}.`,
+      `Event #${n} uses it at ${siteText(code, site)}.`,
     ];
   }
   return [
-    `State outside the state: with freshly loaded code, step #${n} ends differently.`,
+    `State outside the state: with freshly loaded code, event #${n} ends differently.`,
     'Keep all data of a server in its state.',
   ];
 }
@@ -93,11 +93,11 @@ function stepLines(
     ...(remark === undefined ? [] : [`${remark}.`]),
     ...originLines(code, suspect, hits),
   ];
-  const step = `Step #${n}`;
+  const step = `Event #${n}`;
   const lines = facts.map((fact, at) =>
     /^[A-Z]/.test(fact) ? fact : `${at === 0 ? step : 'It'} ${fact}`,
   );
-  return [...lines, ranLine(`${lines.length === 0 ? step : 'The step'} ran`, code, hits)];
+  return [...lines, ranLine(`${lines.length === 0 ? step : 'The event'} ran`, code, hits)];
 }
 
 /** The first sentence has no subject yet. */
@@ -154,7 +154,7 @@ function siteText({ parsed }: ProbedCode, { place, within }: ProbeSite, handler 
   return name === handler ? placeText(place) : `${placeText(place)} (${name})`;
 }
 
-/** `Step #7 ran election.ts:32-35,39-40 term.ts:5 …`, with the files in the order in which it entered them. */
+/** `Event #7 ran election.ts:32-35,39-40 term.ts:5 …`, with the files in the order in which it entered them. */
 function ranLine(head: string, { sites }: ProbedCode, hits: readonly ProbeHit[]): string {
   const ran = [...new Set(hits.map(({ site }) => site))];
   let text = head;

@@ -94,8 +94,10 @@ function othersText(others: readonly string[], { rule, verdict }: RunVerdict): s
 
 const SEEDS_SHOWN = 6;
 
-/** `Passed with 1 of 4 seeds; failed with 2, 3, 4.` */
+/** `Passed with 1 of 4 seeds; failed with 2, 3, 4.`, or `Failed with all 4 seeds.` */
 export function seedsText({ seeds, passed, failedSeeds }: ScenarioGrade): string {
+  if (passed === 0 && seeds > 1)
+    return `Failed with ${seeds === 2 ? 'both' : `all ${seeds}`} seeds.`;
   const shown = failedSeeds.slice(0, SEEDS_SHOWN);
   const rest = seeds - passed - shown.length;
   const failed = shown.length === 0 ? '' : `; failed with ${shown.join(', ')}`;

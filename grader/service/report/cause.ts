@@ -87,8 +87,8 @@ function confused({ moments, calls, last }: ReplyEvidence): ReplyCause | null {
   );
   if (call === undefined) return null;
   const text = isOld
-    ? `Step #${n} sent this reply before the call began. The last call was then ${callText(call)}.`
-    : `Step #${n} makes this reply while it handles another call: ${callText(call)}.`;
+    ? `Event #${n} sent this reply before the call began. The last call was then ${callText(call)}.`
+    : `Event #${n} makes this reply while it handles another call: ${callText(call)}.`;
   return { kind: 'confused', call, moments: [moment], text };
 }
 
@@ -116,7 +116,7 @@ function lost({ moments, calls, last, others, executions }: ReplyEvidence): Repl
     );
   const moment = call && replyStepOf(call, moments);
   if (call === undefined || moment === undefined) return null;
-  const text = `Step #${moment.event.n} answers ${callText(call)}, but no entry has executed that write.`;
+  const text = `Event #${moment.event.n} answers ${callText(call)}, but no entry has executed that write.`;
   return { kind: 'lost', call, moments: [moment], text };
 }
 
@@ -136,8 +136,8 @@ function repeated({ last, others, executions }: ReplyEvidence): ReplyCause | nul
   const [one, other] = moments.map(({ event }) => `#${event.n}`);
   const steps =
     other === undefined
-      ? `Step ${one} applies two copies of`
-      : `Steps ${one} and ${other} both apply`;
+      ? `Event ${one} applies two copies of`
+      : `Events ${one} and ${other} both apply`;
   const text = `${steps} ${callText(call)}. The reply fits a store that ran it twice.`;
   return { kind: 'repeated', call, moments, text };
 }
@@ -156,7 +156,7 @@ function misreported({ moments, last, others, executions }: ReplyEvidence): Repl
     const moment = replyStepOf(call, moments);
     if (call === last || moment === undefined) return null;
     if (!hasOrder([...others.filter((one) => one !== call), corrected, last])) return null;
-    const answer = `Step #${moment.event.n} answers ${callText(call)} with ${valueText(call.answer.output)}.`;
+    const answer = `Event #${moment.event.n} answers ${callText(call)} with ${valueText(call.answer.output)}.`;
     const text = `${answer} At its place in the log (#${applied.event.n}), its output is ${valueText(output)}.`;
     return { kind: 'misreported', call, moments: [applied, moment], text };
   }
@@ -183,7 +183,7 @@ function stale({ moments, last, others, executions }: ReplyEvidence): ReplyCause
         hasOrder([...others, { ...last, calledAt: returnOf(one) }]),
     );
   if (call === undefined) return null;
-  const behind = `In step #${n}, ${nameOf(node)} replies with lastApplied ${state.lastApplied}.`;
+  const behind = `In event #${n}, ${nameOf(node)} replies with lastApplied ${state.lastApplied}.`;
   const text = `${behind} It misses ${callText(call)} at index ${indexOf(call)}, which returned before this call began.`;
   return { kind: 'stale', call, moments: [moment], text };
 }

@@ -33,7 +33,7 @@ it('tells a stale read: the steps, the impossible reply, the lanes and the serve
           state: get("x") → null
           returns null
       wrong: c1's get("x") returned null, but it must return "a".
-      In step #24, s1 replies with lastApplied 0. It misses c2's put("x", "a") at index 1,
+      In event #24, s1 replies with lastApplied 0. It misses c2's put("x", "a") at index 1,
               which returned before this call began.
     The calls on the key "x":
       c1                            ├─ get() → null ─┤ ✗
@@ -70,7 +70,7 @@ it('names the two steps that execute an operation, also if they are not among th
     (e) => e.kind === 'service' && e.input.type === 'apply',
   );
   const text = describeServiceRun(run).join('\n');
-  expect(text).toContain(`Steps #${first?.n} and #${second?.n} both apply c1's append("x", "a").`);
+  expect(text).toContain(`Events #${first?.n} and #${second?.n} both apply c1's append("x", "a").`);
   expect(text).toContain(`  #${first?.n}: `);
 });
 

@@ -11,7 +11,7 @@ const ROUNDS_SHOWN = 2;
 export interface ServiceStall {
   /** The step to look at first. */
   readonly moment: ServiceMoment;
-  /** The oddity of that step, if it has one. Completes "Step #7 …". */
+  /** The oddity of that step, if it has one. Completes "Event #7 …". */
   readonly remark: string | null;
   /** The observations for a report. */
   readonly sentences: readonly string[];
@@ -46,7 +46,7 @@ export function stallIn(
   const end = deadEndOf(calm, call.client, leaderAfter(moments), repetitions);
   if (end === null) return { moment: shown, remark: null, sentences: [traffic], repetitions };
   repetitions.delete(end.moment);
-  const sentences = [traffic, `Step #${end.moment.event.n} ${end.remark}.`];
+  const sentences = [traffic, `Event #${end.moment.event.n} ${end.remark}.`];
   return { ...end, sentences, repetitions };
 }
 

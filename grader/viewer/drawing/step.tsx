@@ -33,7 +33,7 @@ export function Step({
         <h2>
           <small>
             {runView.place + 1} of {moments.length} ·{' '}
-            {closed === null ? `#${moment.event.n}` : foldRange(closed)}
+            {closed === null ? `event #${moment.event.n}` : `events ${foldRange(closed)}`}
           </small>{' '}
           {heading.replace(/^#\d+: /, '')}
         </h2>

@@ -72,7 +72,7 @@ withBrowser('the flight recorder', () => {
         /^Rule: A leader advances commitIndex only to an entry of its own term/,
       );
       expect(await step()).toMatch(
-        /^(\d+) of \1 · #\d+ s\d \(leader, term \d\) gets AppendEntriesResponse/,
+        /^(\d+) of \1 · event #\d+ s\d \(leader, term \d\) gets AppendEntriesResponse/,
       );
     });
 
@@ -186,7 +186,7 @@ withBrowser('the flight recorder', () => {
         /gets AppendEntriesRequest from s\d|sends AppendEntriesResponse to/,
       );
       await page.keyboard.press('Home');
-      expect(await step()).toMatch(/^1 of \d+ · #\d+ s\d /);
+      expect(await step()).toMatch(/^1 of \d+ · event #\d+ s\d /);
     });
 
     it('has four views, each with fewer or more events', async () => {

@@ -28,7 +28,7 @@ export function ServiceStepText({ cursor }: { readonly cursor: ServiceCursor }) 
       <div aria-live="polite">
         <h2>
           <small>
-            {cursor.place + 1} of {moments.length} · #{event.n}
+            {cursor.place + 1} of {moments.length} · event #{event.n}
           </small>{' '}
           {head}
         </h2>

@@ -103,7 +103,7 @@ withBrowser('the playground of the specification', () => {
         'The invariant VotesForItself does not hold',
       );
       await page
-        .getByRole('heading', { name: /^\d of \d · #\d+ s\d \(candidate.* gets Request/ })
+        .getByRole('heading', { name: /^\d of \d · event #\d+ s\d \(candidate.* gets Request/ })
         .waitFor();
       const rules = page.getByRole('region', { name: 'The rules of this step' });
       expect(await rules.textContent()).toMatch(/VoteFree.*\\\/ TRUE.*HandleRequestVoteRequest\(/s);

@@ -12,7 +12,7 @@ export const DELAY_MAX_MS = 500;
 
 /** The way in which a step neglects a duty. */
 export interface Shortfall {
-  /** Completes "Step #7 on s1 …". */
+  /** Completes "Event #7 on s1 …". */
   readonly text: string;
   /** The effect that falls short. */
   readonly effect?: Effect | undefined;
