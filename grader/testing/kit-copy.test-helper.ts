@@ -5,7 +5,14 @@ import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 
 const FOLDERS = ['.vscode', 'docs', 'grader', 'labs', 'reference', 'skeleton', 'spec'];
-const FILES = ['package.json', 'package-lock.json', 'tsconfig.json', 'LICENSE', '.gitattributes'];
+const FILES = [
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  'README.md',
+  'LICENSE',
+  '.gitattributes',
+];
 
 export interface KitCopy {
   readonly kit: string;

@@ -4,11 +4,12 @@ import { kindOf, type Lab, supports } from '../../run/lab.ts';
 import { folded, type TerminalSize } from '../../run/report/columns.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
-import { fittingReport, passedText, pointsText, stubLines } from '../../run/report/lab-screen.ts';
+import { fittingReport, passedText, stubLines } from '../../run/report/lab-screen.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import { type Painter, plainly } from '../../run/report/terminal.ts';
 import { visible } from '../../run/report/visible.ts';
 import { counted } from '../../run/report/words.ts';
+import { summaryText } from '../../student/round/first-steps.ts';
 import {
   brokenLabLines,
   choiceOptions,
@@ -17,7 +18,6 @@ import {
   intactLabLines,
   isPassed,
   type LabResults,
-  labGradeOf,
   type NextThing,
   otherFailureLines,
   sameRuleCount,
@@ -115,9 +115,7 @@ function reportLines(
 
 function pointsLines(lab: Lab, results: LabResults, output: PlainOutput): readonly string[] {
   const name = results.labs.length === 1 ? '' : `${lab.id}: `;
-  const text = results.isWhole
-    ? pointsText(labGradeOf(lab, results))
-    : passedText(gradesOf(lab, results));
+  const text = results.isWhole ? summaryText(lab, results) : passedText(gradesOf(lab, results));
   return rowsOf([name + text], output, isPassed(lab, results) ? 'green' : 'yellow');
 }
 

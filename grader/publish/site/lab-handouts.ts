@@ -4,6 +4,7 @@ import { join, posix } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { allLabs } from '../../../labs/optional.ts';
 import { ROOT } from '../../grade/root.ts';
+import { goalOf } from '../../student/round/path.ts';
 import type { HandoutRest, HandoutSection, WebHandout } from '../../student/web/lab-site.ts';
 import type { FileMap } from '../handout/files.ts';
 import { kitText } from '../handout/kit-files.ts';
@@ -51,9 +52,14 @@ function partsOf(text: string): Pick<WebHandout, 'steps'> & HandoutRest {
     section.split(/^### /m).filter((part) => STEP.test(part));
   return {
     introduction: markdown.render(introduction),
-    steps: sections.flatMap(stepsIn).map(sectionOf),
+    steps: sections.flatMap(stepsIn).map(withGoalFirst).map(sectionOf),
     sections: sections.filter((section) => stepsIn(section).length === 0).map(sectionOf),
   };
+}
+
+/** The page lists the scenarios of a step below its text, so the text need not begin with their numbers. */
+function withGoalFirst(step: string): string {
+  return step.replace(/(?<=\n\n).+/, goalOf);
 }
 
 /** @param text - It begins with the text of its heading. */

@@ -30,8 +30,8 @@ export function pathOf(lab: Lab, isWhole: boolean): readonly PathStep[] {
     .filter((step) => step.scenarios.length > 0);
 }
 
-/** The text of a step without its list of scenarios, so that a screen names only the one that it is about. */
-function goalOf(text: string): string {
+/** The text of a step without its list of scenarios, so that it begins with its goal. */
+export function goalOf(text: string): string {
   return capitalized(text.replace(/^(?:[0-9A-Z]+\.\d+(?:, | to | and )?)+: /, ''));
 }
 

@@ -7,6 +7,7 @@ import type { Course } from '../../grade/course/course.ts';
 import { type FileMap, zipped } from '../../publish/handout/files.ts';
 import { labFiles, withServiceWorker } from '../../publish/site/labs.ts';
 import type { SourceFiles } from './lab-site.ts';
+import { SITE } from './site.test-helper.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html',
@@ -105,6 +106,43 @@ export async function typeFile(page: Page, path: string, text: string): Promise<
   await page.locator('.cm-content').click();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(text);
+}
+
+/** A solution of step 1 of lab 2A: the body of each stub, by its file and its name. */
+const STEP_1 = [
+  [
+    'restart.ts',
+    'restart',
+    `return {
+      state: {
+        currentTerm: 0, votedFor: null, log: [], snapshot: null, role: 'follower', leaderId: null,
+        commitIndex: 0, lastApplied: 0, votesGranted: [], nextIndex: {}, matchIndex: {},
+      },
+      effects: [{ type: 'setTimer', timer: 'election', ms: 150 + 150 * _env.random() }],
+    };`,
+  ],
+  [
+    'election.ts',
+    'electionTimeout',
+    `const { id, servers } = _env;
+    if (servers.length > 1) return notWrittenYet('electionTimeout', '2A');
+    return {
+      state: { ..._state, currentTerm: _state.currentTerm + 1, votedFor: id, role: 'leader', leaderId: id },
+      effects: [{ type: 'setTimer', timer: 'heartbeat', ms: 50 }],
+    };`,
+  ],
+  [
+    'replication.ts',
+    'heartbeatTimeout',
+    "return { state: _state, effects: [{ type: 'setTimer', timer: 'heartbeat', ms: 50 }] };",
+  ],
+] as const;
+
+export async function typeFirstStep(page: Page): Promise<void> {
+  for (const [path, name, body] of STEP_1) {
+    const stub = `return notWrittenYet('${name}', '2A');`;
+    await typeFile(page, path, SITE.skeleton[path]?.replace(stub, body) ?? '');
+  }
 }
 
 export async function downloadWork(page: Page, path: string): Promise<void> {

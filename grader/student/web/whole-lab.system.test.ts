@@ -25,41 +25,13 @@ import {
   loadRaft,
   pointsOn,
   typeFile,
+  typeFirstStep,
   visitLab,
   withoutTypes,
 } from './lab-page.test-helper.ts';
 import { LAB_FILES } from './lab-site.ts';
 import { filesIn, SITE } from './site.test-helper.ts';
 import { gradeOfDownload, hashBatch, outputsOfWorker } from './whole-lab.test-helper.ts';
-
-/** A solution of step 1 of lab 2A: the body of each stub, by its file and its name. */
-const STEP_1 = [
-  [
-    'restart.ts',
-    'restart',
-    `return {
-      state: {
-        currentTerm: 0, votedFor: null, log: [], snapshot: null, role: 'follower', leaderId: null,
-        commitIndex: 0, lastApplied: 0, votesGranted: [], nextIndex: {}, matchIndex: {},
-      },
-      effects: [{ type: 'setTimer', timer: 'election', ms: 150 + 150 * _env.random() }],
-    };`,
-  ],
-  [
-    'election.ts',
-    'electionTimeout',
-    `const { id } = _env;
-    return {
-      state: { ..._state, currentTerm: _state.currentTerm + 1, votedFor: id, role: 'leader', leaderId: id },
-      effects: [{ type: 'setTimer', timer: 'heartbeat', ms: 50 }],
-    };`,
-  ],
-  [
-    'replication.ts',
-    'heartbeatTimeout',
-    "return { state: _state, effects: [{ type: 'setTimer', timer: 'heartbeat', ms: 50 }] };",
-  ],
-] as const;
 
 withBrowser('the labs in a browser', () => {
   describe('the lab page', () => {
@@ -84,10 +56,7 @@ withBrowser('the labs in a browser', () => {
       goOffline();
       await page.reload();
       expect(await pointsOn(page)).toBe(0);
-      for (const [path, name, body] of STEP_1) {
-        const stub = `return notWrittenYet('${name}', '2A');`;
-        await typeFile(page, path, SITE.skeleton[path]?.replace(stub, body) ?? '');
-      }
+      await typeFirstStep(page);
       await page.keyboard.press('Control+Enter');
       const passed = page.locator('[data-scenario="2A.6"][data-verdict="passed"]');
       await passed.waitFor();

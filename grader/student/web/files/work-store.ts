@@ -20,6 +20,9 @@ export interface EarlierWork {
   readonly files: SourceFiles;
 }
 
+/** The work at its last download. */
+export type DownloadedWork = Omit<EarlierWork, 'reason'>;
+
 export type BrowserStorage = Pick<Storage, 'getItem' | 'setItem'>;
 
 /** Thrown for data that a newer page has stored. */
@@ -49,6 +52,17 @@ export class WorkStore {
       Array.isArray(versions) && versions.every((one) => isFiles(one?.files)) ? versions : null,
     );
     return list ?? [];
+  }
+
+  /** It is only a reminder, so one that cannot be read counts as none. */
+  downloaded(): DownloadedWork | null {
+    const { time, files } = recordIn(this.#storage().getItem(`${this.#prefix}:downloaded`) ?? '');
+    const isTime = typeof time === 'number' && !Number.isNaN(new Date(time).getTime());
+    return isTime && isFiles(files) ? { time, files } : null;
+  }
+
+  saveDownloaded(downloaded: DownloadedWork): void {
+    this.#write('downloaded', downloaded);
   }
 
   /** The id of the lab that was open last. */

@@ -199,6 +199,32 @@ describe('loading', () => {
     expect(work.files.value).toEqual(MINE);
   });
 
+  it('knows whether the last download is up to date, also in another tab and at the next visit', async () => {
+    const browser = new FakeBrowser();
+    const [work, other] = [browser.open(), browser.open()];
+    expect([work.downloaded.value, work.needsDownload.value]).toEqual([null, false]);
+    work.write('log.ts', 'mine');
+    expect(work.needsDownload.value).toBe(true);
+    await work.download();
+    browser.send('storage');
+    for (const one of [work, other, browser.open()]) {
+      expect(one.downloaded.value?.time).toEqual(expect.any(Number));
+      expect(one.needsDownload.value).toBe(false);
+    }
+    work.write('log.ts', 'more');
+    expect(browser.open().needsDownload.value).toBe(true);
+  });
+
+  it('downloads with a full storage, and ignores a damaged record of a download', async () => {
+    const browser = new FakeBrowser();
+    browser.items.set('raft-lab:/course/:downloaded', '{"version":1,"time":1e99,"files":{}}');
+    const work = browser.open();
+    expect([work.downloaded.value, work.notice.value]).toEqual([null, null]);
+    browser.room = 0;
+    work.write('log.ts', 'mine');
+    expect((await work.download()).name).toBe('raft.zip');
+  });
+
   it('gives back a download, and keeps the work that it replaces', async () => {
     const [from, work] = [new FakeBrowser().open(), new FakeBrowser().open()];
     from.write('votes.ts', 'é');

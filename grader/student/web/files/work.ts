@@ -2,14 +2,14 @@
  * The student's files. Each change is stored at once. Work that a change replaces as a whole is kept as an earlier
  * version.
  */
-import { batch, type ReadonlySignal, signal } from '@preact/signals';
+import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import { RAFT_FILE, SERVICE_FILE } from '../../../run/lab.ts';
 import { counted } from '../../../run/report/words.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
 import { filesWhere, isOfService, isTla, listOf, moduleIn, nameProblem } from './file-names.ts';
 import { changedPaths, merged } from './merge.ts';
 import { WorkError } from './work-error.ts';
-import { type EarlierWork, NewerFormat, WorkStore } from './work-store.ts';
+import { type DownloadedWork, type EarlierWork, NewerFormat, WorkStore } from './work-store.ts';
 
 /** The number of earlier versions. A browser stores about 5 MB for a site. */
 const EARLIER_MAX = 20;
@@ -34,12 +34,21 @@ export class Work {
   readonly #files = signal<SourceFiles>({});
   readonly #notice = signal<string | null>(null);
   readonly #earlier = signal<readonly EarlierWork[]>([]);
+  readonly #downloaded = signal<DownloadedWork | null>(null);
   /** It also changes when another tab changes the work. */
   readonly files: ReadonlySignal<SourceFiles> = this.#files;
   /** A warning that stays as long as it applies. */
   readonly notice: ReadonlySignal<string | null> = this.#notice;
   /** The newest one is the first. */
   readonly earlier: ReadonlySignal<readonly EarlierWork[]> = this.#earlier;
+  readonly downloaded: ReadonlySignal<DownloadedWork | null> = this.#downloaded;
+  /** True if a file has a text that neither the last download nor the skeleton has. */
+  readonly needsDownload = computed(() => {
+    const copies = [this.#downloaded.value?.files ?? {}, this.#skeleton];
+    return Object.entries(this.#files.value).some(([path, text]) =>
+      copies.every((copy) => copy[path] !== text),
+    );
+  });
 
   readonly #site: Pick<LabSiteData, 'skeleton' | 'contract'>;
   readonly #store: WorkStore;
@@ -164,6 +173,13 @@ export class Work {
    */
   async download(): Promise<File> {
     const { zipFile } = await loadTransfer();
+    const downloaded = { time: Date.now(), files: this.#files.peek() };
+    this.#downloaded.value = downloaded;
+    try {
+      this.#store.saveDownloaded(downloaded);
+    } catch {
+      // A full storage must not prevent the download.
+    }
     const mine = filesWhere(this.#files.peek(), (path) => !isTla(path) || moduleIn(path) === path);
     return zipFile('raft.zip', { ...mine, ...this.#site.contract });
   }
@@ -234,6 +250,7 @@ export class Work {
       if (this.#replaced.length > 0) this.#store.saveEarlier(this.#earlier.peek());
       this.#replaced = [];
     }
+    if (readsEarlier) this.#downloaded.value = this.#store.downloaded() ?? this.#downloaded.peek();
     const work = { files: this.#files.peek(), skeleton };
     const isNew = stored === null || changedPaths(stored.skeleton, skeleton).length > 0;
     if (isNew || changedPaths(theirs, work.files).length > 0) this.#store.saveWork(work);

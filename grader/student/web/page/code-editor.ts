@@ -16,6 +16,7 @@ import { classHighlighter } from '@lezer/highlight';
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { SourceFiles } from '../lab-site.ts';
 import type { TypesClient } from '../types/types-client.ts';
+import { hangingIndent } from './hanging-indent.ts';
 
 /** The files that an editor works on. */
 export interface EditedFiles {
@@ -40,6 +41,7 @@ const SHARED: Extension = [
   closeBrackets(),
   syntaxHighlighting(classHighlighter),
   EditorView.lineWrapping,
+  hangingIndent,
   keymap.of([
     { key: 'Tab', run: acceptCompletion },
     ...closeBracketsKeymap,

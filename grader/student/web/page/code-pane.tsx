@@ -9,12 +9,14 @@ import type { TypesClient } from '../types/types-client.ts';
 import { CodeEditor } from './code-editor.ts';
 import { MenuChoice, PopoverMenu, QuestionDialog } from './dialogs.tsx';
 import { Tabs } from './tabs.tsx';
+import { WorkStatus } from './work-status.tsx';
 import type { BenchProps } from './workbench.ts';
 
 export function CodePane({ bench, types }: BenchProps & { readonly types: TypesClient }) {
   const editor = useMemo(() => new CodeEditor(bench, types), [bench, types]);
   const panel = useRef<HTMLDivElement>(null);
   const [path, files, wanted] = [bench.path.value, bench.files.value, bench.wanted.value];
+  const ofStep = bench.stepPaths.value.filter((name) => Object.hasOwn(files, name));
   useLayoutEffect(() => panel.current?.append(editor.view.dom), [editor]);
   useLayoutEffect(() => editor.show(path), [editor, path, files]);
   useLayoutEffect(() => {
@@ -32,10 +34,16 @@ export function CodePane({ bench, types }: BenchProps & { readonly types: TypesC
         <Tabs
           label="Files"
           panel="editor"
-          names={Object.keys(files)}
+          names={[...new Set([...ofStep, ...Object.keys(files)])]}
           chosen={path}
           onChoose={(name) => bench.open({ path: name, line: null }, false)}
-          draw={visible}
+          draw={(name) =>
+            ofStep.includes(name) ? (
+              <b title="This step needs this file.">{visible(name)}</b>
+            ) : (
+              visible(name)
+            )
+          }
         />
         {isTla(path) ? <ResetButton bench={bench} /> : <FileMenu bench={bench} />}
       </div>
@@ -45,11 +53,14 @@ export function CodePane({ bench, types }: BenchProps & { readonly types: TypesC
         </p>
       )}
       <div id="editor" role="tabpanel" aria-label="Editor" ref={panel} />
-      {isTla(path) ? (
-        <SyntaxStatus editor={editor} />
-      ) : (
-        <TypeStatus bench={bench} editor={editor} types={types} />
-      )}
+      <div class="status-line">
+        <WorkStatus bench={bench} />
+        {isTla(path) ? (
+          <SyntaxStatus editor={editor} />
+        ) : (
+          <TypeStatus bench={bench} editor={editor} types={types} />
+        )}
+      </div>
     </section>
   );
 }

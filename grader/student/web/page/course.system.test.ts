@@ -14,7 +14,8 @@ withBrowser('the lab page of a course', () => {
     try {
       const { page } = visit;
       await page.locator('[data-points]').waitFor();
-      expect(await page.locator('[data-points]').textContent()).toContain('200');
+      await page.getByRole('tab', { name: 'Scenarios' }).click();
+      expect(await page.locator('#guide').textContent()).toContain('0 of 200 points');
       const options = page.getByRole('combobox', { name: 'Lab' }).getByRole('option');
       expect(await options.allTextContents()).toEqual(['2A: <b>Votes</b>', '2C: Persistence']);
       expect(visit.errors).toEqual([]);

@@ -39,6 +39,13 @@ describe('the steps of the handouts', () => {
     expect(steps).not.toEqual([]);
     expect(steps.filter(({ html }) => /\bnp[mx] /.test(html))).toEqual([]);
   });
+
+  it('begin with their goal', async () => {
+    const { handouts } = await webHandouts();
+    const steps = Object.values(handouts).flatMap(({ steps }) => steps);
+    expect(handouts['2A']?.steps[2]?.html).toMatch(/^<p>Your server votes\./);
+    expect(steps.filter(({ html }) => !/^<p>[A-Z<]/.test(html))).toEqual([]);
+  });
 });
 
 withBrowser('the editor and the reports of the lab page', () => {
@@ -85,6 +92,20 @@ withBrowser('the editor and the reports of the lab page', () => {
       expect(await brokenRulesInLightAndDark(page)).toEqual([]);
     });
 
+    it("puts the step's files first, and wraps a comment below its text", async () => {
+      const tabs = page.getByRole('tablist', { name: 'Files' }).getByRole('tab');
+      const first = ['restart.ts', 'election.ts', 'replication.ts', 'timing.ts', 'quorum.ts'];
+      expect((await tabs.allTextContents()).slice(0, first.length)).toEqual(first);
+      expect(await tabs.locator('b').allTextContents()).toEqual(first);
+      await page.setViewportSize({ width: 1000, height: 768 });
+      const [start = 0, rest = 0] = await line('A server starts for the first time')
+        .locator('span')
+        .first()
+        .evaluate((span) => [...span.getClientRects()].map(({ left }) => left));
+      expect(rest - start).toBeGreaterThan(15);
+      await page.setViewportSize({ width: 1366, height: 768 });
+    });
+
     it("opens the handout and the step's story", async () => {
       await page.getByRole('link', { name: 'Read how to start' }).click();
       await page.getByText('One handler, worked through').click();
@@ -119,6 +140,8 @@ withBrowser('the editor and the reports of the lab page', () => {
       await page.keyboard.insertText('([], []);');
       await line('won').getByText('won').hover();
       await page.locator('.description', { hasText: 'const won: string' }).waitFor();
+      await line('won').getByText('isQuorum').hover();
+      await page.locator('.description p code', { hasText: 'supporters' }).waitFor();
       await page.keyboard.press('Control+Shift+M');
       await page
         .getByRole('option', { name: "Type 'boolean' is not assignable to type 'string'" })

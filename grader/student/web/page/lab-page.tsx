@@ -34,7 +34,15 @@ function labInAddress(): string {
   return location.hash.slice(1).toUpperCase();
 }
 
+/** Firefox asks the user, so the page asks only once, and only when there is work to keep. */
+let hasAskedToKeep = false;
+
 function run(): void {
+  if (!hasAskedToKeep && bench.work.needsDownload.value) {
+    hasAskedToKeep = true;
+    // A page without HTTPS has no `storage`.
+    navigator.storage?.persist().catch(() => {});
+  }
   bench.run();
   bench.pane.value = 'result';
 }

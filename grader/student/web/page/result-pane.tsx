@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../run/report/words.ts';
+import { promisedText } from '../../round/first-steps.ts';
 import {
   brokenLabLines,
   isPassed,
@@ -133,10 +134,12 @@ function NextFailure({ bench, results }: ResultsProps) {
       // This button disappears, and would take the focus with it.
       requestAnimationFrame(() => document.getElementById('guide')?.focus());
     };
+    const goal = shown.step?.text.replace(/(?<=[.]) .*/, '') ?? '';
+    const promised = promisedText(bench.lab.value, shown, results);
     return (
       <GoodNews
         title={`Step ${bench.step.value} passes`}
-        text={shown.step?.text.replace(/(?<=[.]) .*/, '') ?? ''}
+        text={promised === null ? goal : `${goal} You get ${promised}.`}
       >
         <button type="button" class="primary" onClick={goOn}>
           Go on to step {number}: {bench.handout.value?.steps[number - 1]?.title}

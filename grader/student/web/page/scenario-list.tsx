@@ -3,6 +3,7 @@
 import type { Lab } from '../../../run/lab.ts';
 import { briefly } from '../../../run/report/terminal.ts';
 import { visible } from '../../../run/report/visible.ts';
+import { promisedText } from '../../round/first-steps.ts';
 import { gradesOf, isPassed, type LabResults, labGradeOf } from '../../round/results.ts';
 import type { BenchProps } from './workbench.ts';
 
@@ -30,7 +31,9 @@ export function ScenarioList({ bench, scenarios }: BenchProps & Pick<Lab, 'scena
         const { id, title, points } = scenario;
         const grade = results?.grades.get(id);
         const earned = counted.find((one) => one.id === id)?.earned ?? 0;
-        const standing = standingOf({ scenarios: [scenario] }, results);
+        const part = { scenarios: [scenario] };
+        const standing = standingOf(part, results);
+        const promised = results && promisedText(bench.lab.value, part, results);
         return (
           <li key={id} data-scenario={id} data-verdict={grade?.verdict}>
             <button
@@ -46,10 +49,13 @@ export function ScenarioList({ bench, scenarios }: BenchProps & Pick<Lab, 'scena
                 {grade !== undefined && standing === 'failed' && (
                   <small class="failed">{visible(briefly(grade))}</small>
                 )}
+                {promised !== null && <small class="passed">{promised}</small>}
               </span>
-              <small title="Points">
-                {earned}/{points}
-              </small>
+              {promised === null && (
+                <small title="Points">
+                  {earned}/{points}
+                </small>
+              )}
             </button>
           </li>
         );

@@ -3,11 +3,8 @@ import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { visible } from '../../../run/report/visible.ts';
 import { complaintOf, MenuChoice, PopoverMenu, QuestionDialog } from './dialogs.tsx';
+import { download, lastDownloadText, TIME } from './work-status.tsx';
 import type { BenchProps } from './workbench.ts';
-
-const TIME = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
-/** The time that a browser gets to begin a download, in milliseconds. */
-const DOWNLOAD_MAX = 60_000;
 
 export function WorkMenu({ bench }: BenchProps) {
   const { work } = bench;
@@ -16,9 +13,6 @@ export function WorkMenu({ bench }: BenchProps) {
   const ask = (value: boolean) => (): void => {
     isAsking.value = value;
   };
-  const complain = (error: unknown): void => {
-    bench.message.value = complaintOf(error);
-  };
   /** Plays the files that a change has brought, and shows the sentence that it returns. */
   const replace = async (change: () => string | Promise<string>): Promise<void> => {
     try {
@@ -26,7 +20,7 @@ export function WorkMenu({ bench }: BenchProps) {
       await bench.begin(bench.lab.value);
       bench.message.value = visible(sentence);
     } catch (error) {
-      complain(error);
+      bench.message.value = complaintOf(error);
     }
   };
   const load = (input: HTMLInputElement): void => {
@@ -46,10 +40,13 @@ export function WorkMenu({ bench }: BenchProps) {
   return (
     <>
       <PopoverMenu label="My work">
-        <p>Your work is kept in this browser only. Download it to hand it in, or to have a copy.</p>
-        <MenuChoice onChoose={() => work.download().then(download, complain)}>
-          Download as a zip
-        </MenuChoice>
+        <p>
+          Your work is only in this browser, under the address <b>{location.host}</b>. A browser can
+          delete it: Safari does after seven days without a visit. Download it to have a copy, and
+          to hand it in.
+        </p>
+        <p>{lastDownloadText(bench)}</p>
+        <MenuChoice onChoose={() => download(bench)}>Download as a zip</MenuChoice>
         <MenuChoice onChoose={() => picker.current?.click()}>Load a zip or files…</MenuChoice>
         <MenuChoice onChoose={ask(true)}>Reset to the skeleton…</MenuChoice>
         {work.earlier.value.length > 0 && [
@@ -85,10 +82,4 @@ export function WorkMenu({ bench }: BenchProps) {
       )}
     </>
   );
-}
-
-function download(file: File): void {
-  const href = URL.createObjectURL(file);
-  Object.assign(document.createElement('a'), { href, download: file.name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MAX);
 }

@@ -40,6 +40,8 @@ export class Workbench {
   readonly checked = signal<ExampleCheck | null>(null);
   /** The number of the handout's step that is shown. */
   readonly step = signal(1);
+  /** The files that the step names, in its order. They stay while the student types, so that no tab jumps. */
+  readonly stepPaths = signal<readonly string[]>([]);
   /** The id of the scenario that the student has chosen in place of the next thing. */
   readonly picked = signal<string | null>(null);
   /** The part of the page that a narrow screen shows. */
@@ -163,7 +165,9 @@ export class Workbench {
     const html = this.handout.value?.steps[number - 1]?.html ?? '';
     const names = new DOMParser().parseFromString(html, 'text/html').querySelectorAll('code');
     const mine = filesWhere(this.files.value, (path) => !this.isReadOnly(path));
-    const [place] = [...names].flatMap((name) => placeOf(name.textContent, mine) ?? []);
+    const places = [...names].flatMap((name) => placeOf(name.textContent, mine) ?? []);
+    this.stepPaths.value = places.map(({ path }) => path);
+    const [place] = places;
     if (place !== undefined) this.wanted.value = { ...place, takesFocus: false };
   }
 

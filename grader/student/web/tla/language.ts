@@ -3,7 +3,6 @@ import { autocompletion, type CompletionContext } from '@codemirror/autocomplete
 import { indentUnit } from '@codemirror/language';
 import { linter } from '@codemirror/lint';
 import { EditorState, type Extension } from '@codemirror/state';
-import { Decoration, EditorView } from '@codemirror/view';
 import type { Complaint } from '../../../formal/tla/error.ts';
 import { diagnosticsOf, tlaHighlighting } from '../../../viewer/spec/tla-marks.ts';
 
@@ -19,21 +18,9 @@ const STANDARD = ['Append(seq, item)', 'Cardinality(set)', 'Len(seq)', 'SubSeq(s
 /** The head of a definition at the start of a line: `TermAt(s, index)`. */
 const HEAD = /^\w+(?:\([^)\n]*\))?(?= *==)/gm;
 
-/** Indentation has a meaning, so the rest of a wrapped line must not look like an outer item of a list. */
-const hangingIndent = EditorView.decorations.compute(['doc'], ({ doc }) =>
-  Decoration.set(
-    [...doc.toString().matchAll(/^ *(?=\S)/gm)].map(({ 0: indent, index }) => {
-      const width = `min(${indent.length + 3}ch, 50vw)`;
-      const style = `padding-left: calc(${width} + 6px); text-indent: calc(-1 * ${width})`;
-      return Decoration.line({ attributes: { style } }).range(index);
-    }),
-  ),
-);
-
 export function tlaLanguage(lint: (text: string) => Promise<readonly Complaint[]>): Extension {
   return [
     tlaHighlighting,
-    hangingIndent,
     indentUnit.of('    '),
     EditorState.languageData.of(() => [SYNTAX]),
     autocompletion({ override: [completeName], icons: false }),

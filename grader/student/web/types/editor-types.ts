@@ -116,10 +116,20 @@ export class EditorTypes {
 }
 
 function elementOf({ signature, comment }: NameDescription): HTMLElement {
-  const element = (tag: string, textContent: string): HTMLElement =>
-    Object.assign(document.createElement(tag), { textContent });
-  const description = Object.assign(document.createElement('div'), { className: 'description' });
   const paragraphs = comment.split('\n\n').filter((text) => text !== '');
-  description.append(element('code', signature), ...paragraphs.map((text) => element('p', text)));
+  const description = element('div', element('code', signature), ...paragraphs.map(paragraphOf));
+  description.className = 'description';
   return description;
+}
+
+/** Text between backticks is code. */
+function paragraphOf(text: string): HTMLElement {
+  const parts = text.split(/`([^`]+)`/);
+  return element('p', ...parts.map((part, at) => (at % 2 === 0 ? part : element('code', part))));
+}
+
+function element(tag: string, ...children: readonly (Node | string)[]): HTMLElement {
+  const made = document.createElement(tag);
+  made.append(...children);
+  return made;
 }
