@@ -20,7 +20,7 @@
  * The folder of a submission is written under a temporary name and then renamed. So an interrupted grading never leaves
  * it half written. The folder never changes afterwards.
  */
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { writeWhole } from '../grade/process/whole-file.ts';
@@ -318,7 +318,6 @@ function writeDurably(folder: string, name: string, content: string): void {
   try {
     writeWhole(join(folder, name), content, { draft, flush: true });
   } catch (error) {
-    rmSync(draft, { force: true });
     refuseOpenFile(join(folder, name), error);
   }
 }
