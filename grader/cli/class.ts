@@ -10,7 +10,7 @@ import { shellWord } from '../run/report/replay-hint.ts';
 import { plainly } from '../run/report/terminal.ts';
 import { addGradebook } from './class/gradebook.ts';
 import { UsageError } from './command-line.ts';
-import { columnsOption, readRoster } from './common/list-options.ts';
+import { columnsOption, encodingOption, listOption, readRoster } from './common/list-options.ts';
 import {
   courseOption,
   jobsOption,
@@ -44,9 +44,6 @@ export function addClass(program: CommandUnknownOpts): void {
 
 const resumeOption = () => new Option('--resume', 'continue an interrupted grading');
 
-const listOption = () =>
-  new Option('--roster <csv>', 'class list from any platform; adds students who handed in nothing');
-
 const attemptOption = () =>
   new Option('--attempt <which>', 'the attempt that counts, if there are several').choices([
     'last',
@@ -77,6 +74,7 @@ function addGrade(group: CommandUnknownOpts): void {
     .option('--check', 'only find and build the Raft of each submission, which takes seconds')
     .addOption(listOption())
     .addOption(columnsOption())
+    .addOption(encodingOption())
     .addOption(attemptOption().default('last' as const))
     .addOption(earlierOption())
     .addOption(baseOption())
@@ -108,7 +106,7 @@ that some cannot run and will get 0 points.`,
     )
     .action(async (folder, all) => {
       const { out, resume = false, shard, sandbox, jobs, traces, open, ...options } = all;
-      const { check = false, roster, columns, attempt, earlier, ...selection } = options;
+      const { check = false, roster, columns, encoding, attempt, earlier, ...selection } = options;
       const { isSubmission } = await import('../class/grade-class.ts');
       const { readShard } = await import('../class/shard.ts');
       const { selectLabs } = await import('./common/selection.ts');
@@ -120,7 +118,8 @@ that some cannot run and will get 0 points.`,
       const course = await openWholeCourse(selection.course);
       if (course !== null) refuseDropped(course.course, selection);
       const labs = selectLabs({ ...selection, ...(course && { from: course.labs }) });
-      const source = { folder, attempt, list: await readRoster(roster, columns) };
+      const list = await readRoster({ roster, columns, encoding }, folder);
+      const source = { folder, attempt, list };
       if (check) {
         const { checkClass } = await import('../class/check-class.ts');
         const { buildPrograms } = await import('../grade/build.ts');
@@ -170,6 +169,7 @@ function addRegrade(group: CommandUnknownOpts): void {
     .addOption(courseOption())
     .addOption(listOption())
     .addOption(columnsOption())
+    .addOption(encodingOption())
     .addOption(attemptOption())
     .addOption(earlierOption())
     .addOption(baseOption())
@@ -194,6 +194,7 @@ Examples:
         salt,
         roster,
         columns,
+        encoding,
         earlier,
         wholeClass = false,
         course: named,
@@ -207,15 +208,15 @@ Examples:
       const course = await openWholeCourse(named);
       const from = asScoredBy(course, await ResultsDirectory.open(results));
       requireCourse(course, from);
-      const { sandbox } = from.manifest;
+      const list = await readRoster({ roster, columns, encoding }, folder, from);
       await gradeAll({
         folder,
         out,
         resume,
-        sandbox,
+        sandbox: from.manifest.sandbox,
         ...options,
         attempt: options.attempt ?? from.manifest.attempt ?? 'last',
-        list: (await readRoster(roster, columns)) ?? (await classListOf(from)),
+        list: list ?? (await classListOf(from)),
         labs: await labsOf(from, course?.labs ?? allLabs),
         seedChoice: seedChoiceOf(from, salt),
         shard: null,

@@ -2,6 +2,7 @@
 
 import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
+import { skeletonFiles } from './find-raft.ts';
 import { isKnownTime } from './folder-times.ts';
 import {
   GROUP_MAX,
@@ -13,7 +14,12 @@ import {
 } from './list-match.ts';
 import { ID_FIELDS, isSamePerson, namesakesOf } from './people.ts';
 import { PeopleIndex } from './people-index.ts';
-import { type Attempt, type ClassSubmission, findSubmissions } from './submissions.ts';
+import {
+  type Attempt,
+  type ClassSubmission,
+  findSubmissions,
+  type HandedInClass,
+} from './submissions.ts';
 import { printable } from './unreadable.ts';
 
 /** The location of a class, and the settings for finding its submissions. */
@@ -24,6 +30,8 @@ export interface ClassSource {
   readonly list: readonly Person[] | null;
   /** The attempt that counts, if an export has more than one. */
   readonly attempt: 'last' | 'best';
+  /** The folder of the skeleton. */
+  readonly skeleton?: string;
 }
 
 export interface Cohort {
@@ -45,7 +53,8 @@ export async function findCohort(
 ): Promise<Cohort> {
   const { folder, attempt } = source;
   const list = source.list === null ? null : tidied(source.list);
-  const handedIn = await findSubmissions(folder, earlier);
+  const skeleton = source.skeleton === undefined ? undefined : await skeletonFiles(source.skeleton);
+  const handedIn = await findSubmissions(folder, earlier, skeleton);
   const { ignored, close } = handedIn;
   const found = handedIn.submissions.map((one) => withListedLogin(one, list ?? []));
   const current = new Map(found.flatMap((one) => idsOf(one, earlier).map((id) => [id, one])));
@@ -78,11 +87,7 @@ export async function findCohort(
     .filter(({ match }) => match === 'partial')
     .map(({ id, people }) => `${id} → ${people.map((one) => one.name ?? idFor(one)).join(' + ')}`);
   const remarks = [
-    ...remark('Found the submissions in this folder', [handedIn.guessedPlace].filter(Boolean)),
-    ...remark(
-      'Counted as one submission, but may hold several students; if so, move them up',
-      handedIn.nested,
-    ),
+    ...layoutRemarks(handedIn),
     ...remark(
       'Times that cannot be read, so the last attempt is unknown; use --attempt best, or export in English',
       untimed,
@@ -106,6 +111,31 @@ export async function findCohort(
     ...remark('Several submissions from the same student; keep only one', doublesIn(submissions)),
   ];
   return { submissions: graded, remarks, close };
+}
+
+/** The lines about the places of the submissions in the export, and about their owners. */
+function layoutRemarks({
+  guessedPlace,
+  nested,
+  ownerList,
+  submissions,
+}: HandedInClass): readonly string[] {
+  const repeated = submissions.filter(
+    ({ people, attempts }) =>
+      ownerList !== '' && attempts.length > 1 && people.flatMap(keysOf).length === 0,
+  );
+  return [
+    ...remark('Found the submissions in this folder', [guessedPlace].filter(Boolean)),
+    ...remark('Took the owners of the files from this list', [ownerList].filter(Boolean)),
+    ...remark(
+      'Several uploads count as attempts of one student; if they are from namesakes, rename each file to the login of its student',
+      repeated.map(({ id }) => id),
+    ),
+    ...remark(
+      'Counted as one submission, but may hold several students; if so, move them up',
+      nested,
+    ),
+  ];
 }
 
 /** Returns the submissions without an id that match nobody, although their name is on the class list. */

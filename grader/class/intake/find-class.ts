@@ -1,12 +1,15 @@
 /** Finds the level of an export that has a file or folder for each student. It can lie several folders deep. */
-import { basename } from 'node:path';
+import { basename, posix } from 'node:path';
+import { checksumOf } from '../../grade/sandbox/contract.ts';
 import { isIgnored } from '../../grade/sandbox/import-rules.ts';
+import { FILE_MAX } from '../../grade/sandbox/source-limits.ts';
 import { ClassError } from '../class-error.ts';
-import { isArchive, withoutEnding } from './archives.ts';
+import { filesInArchive, isArchive, withoutEnding } from './archives.ts';
 import { type ClassEntries, type ClassEntry, entryAt } from './class-entries.ts';
-import { MAIN_FILES } from './code-files.ts';
+import { isModule, isText, MAIN_FILES } from './code-files.ts';
 import { isExportName, readExportNames } from './export-names.ts';
 import { GRADESCOPE_METADATA } from './gradescope.ts';
+import { type OwnedFiles, ownedFilesIn } from './owner-list.ts';
 import { UnreadableError } from './unreadable.ts';
 
 export interface FoundClass extends ClassEntries {
@@ -14,6 +17,8 @@ export interface FoundClass extends ClassEntries {
   readonly way: readonly string[];
   /** The paths of the files and folders beside that way. */
   readonly beside: readonly string[];
+  /** Set if a list in the export names the owners of the entries. */
+  readonly owned?: OwnedFiles;
 }
 
 /** The maximum number of folders and archives above a class. */
@@ -46,15 +51,51 @@ async function hasSeveralRafts(entries: readonly ClassEntry[]): Promise<boolean>
   );
 }
 
-/** True if a folder that counts as one submission looks like a class itself. */
-export async function holdsClass(entry: ClassEntry): Promise<boolean> {
+/**
+ * True if a folder that counts as one submission looks like a class itself.
+ *
+ * @param skeleton - See `skeletonFiles`. A copy of the skeleton is no student.
+ */
+export async function holdsClass(
+  entry: ClassEntry,
+  skeleton: ReadonlySet<string>,
+): Promise<boolean> {
   const inner = entry.isFolder ? await opened(entry) : null;
-  return inner !== null && !isProject(inner.entries) && areStudents(await holdersIn(inner.entries));
+  const holders = inner === null || isProject(inner.entries) ? [] : await holdersIn(inner.entries);
+  if (!areStudents(holders)) return false;
+  const changed: ClassEntry[] = [];
+  for (const holder of holders) {
+    if (!(await isSkeleton(holder, skeleton).catch(() => false))) changed.push(holder);
+  }
+  return areStudents(changed);
+}
+
+/** True if all code in the folders with a `raft.ts` is from the skeleton. */
+async function isSkeleton(holder: ClassEntry, skeleton: ReadonlySet<string>): Promise<boolean> {
+  const outer = await holder.files();
+  const files = holder.isFolder || outer[0] === undefined ? outer : await filesInArchive(outer[0]);
+  const roots = files
+    .filter(({ path }) => posix.basename(path) === 'raft.ts')
+    .map(({ path }) => path.slice(0, -'raft.ts'.length));
+  const code = files.filter(
+    ({ path }) =>
+      (isText(path) || isModule(path)) &&
+      !path.includes('.test') &&
+      roots.some((root) => path.startsWith(root)),
+  );
+  if (code.length === 0 || code.length > 2 * skeleton.size) return false;
+  for (const { size, read } of code) {
+    if (size > FILE_MAX || !skeleton.has(checksumOf(`${await read()}`))) return false;
+  }
+  return true;
 }
 
 /** @returns `null` if there is no class. The level stays open then. */
 async function classIn(level: ClassEntries, depth: number): Promise<FoundClass | null> {
   const here: FoundClass = { ...level, way: [], beside: [] };
+  const isPlain = !isExport(level.entries) && !isProject(level.entries);
+  const owned = await ownedFilesIn(level.entries, { isPlain, isTop: depth === 0 });
+  if (owned !== null) return { ...here, entries: owned.entries, owned };
   if (isExport(level.entries)) return here;
   if (isProject(level.entries) || depth > DEPTH_MAX) return null;
   const holders = await holdersIn(level.entries);

@@ -32,14 +32,16 @@ export function keysOf(person: Person): PersonKeys {
   const known = knownKeys.get(person);
   if (known !== undefined) return known;
   const { name = '', login = '', email = '', student = '' } = person;
-  const [last = '', ...others] = wordsOf(name).reverse();
+  const words = wordsOf(name);
+  // The last name can come first: `Vries Jan de` or `de Vries Jan`.
+  const turned = [-1, 1].map((at) => [...words.slice(at), ...words.slice(0, at)].join(' '));
   const phrasesOf = (...texts: string[]): string[] =>
     texts.map(phraseOf).filter((one) => one.trim() !== '');
   const idPhrases = phrasesOf(login, email, email.replace(/@.*/, ''), student);
   const keys = {
     ids: ID_FIELDS.map((field) => person[field]?.trim().toLowerCase()),
     names: nameKeys(name),
-    phrases: [...phrasesOf(name, `${last} ${others.reverse().join(' ')}`), ...idPhrases],
+    phrases: [...phrasesOf(name, ...new Set(turned)), ...idPhrases],
     idPhrases,
   };
   knownKeys.set(person, keys);

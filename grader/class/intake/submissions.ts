@@ -11,6 +11,7 @@ import { type ExportName, readExportNames } from './export-names.ts';
 import { holdsClass, isExport, openClass } from './find-class.ts';
 import { GRADESCOPE_METADATA, type GradescopeSubmission, readGradescope } from './gradescope.ts';
 import type { HandedInFile } from './handed-in.ts';
+import type { FileOwner } from './owner-list.ts';
 
 export interface ClassSubmission {
   /** The name of the submission in all results. */
@@ -50,6 +51,8 @@ export interface HandedInClass {
   readonly guessedPlace: string;
   /** The names of the folders that count as one submission, but look like several. */
   readonly nested: readonly string[];
+  /** The name of the list in the export that says who handed in each file; empty if there is none. */
+  readonly ownerList: string;
   /** Closes the archive with the submissions. */
   close(): void;
 }
@@ -58,12 +61,14 @@ export interface HandedInClass {
  * Finds the submissions in a folder or archive. Several files from one person form one submission.
  *
  * @param earlier - The submissions of an earlier grading of this class.
+ * @param skeleton - See `skeletonFiles`.
  */
 export async function findSubmissions(
   path: string,
   earlier: readonly ClassSubmission[] = [],
+  skeleton: ReadonlySet<string> = new Set(),
 ): Promise<HandedInClass> {
-  const { entries, way, beside, close } = await openClass(path);
+  const { entries, way, beside, owned, close } = await openClass(path);
   const metadata = await metadataIn(entries);
   // The other platforms put a number into the names.
   const mayBeBlackboard = !earlier.some(
@@ -80,12 +85,16 @@ export async function findSubmissions(
   const isGuessed = !isExport(entries);
   for (const entry of entries) {
     if (entry.name === GRADESCOPE_METADATA) continue;
-    const upload = describe(entry, { metadata, names, blackboard });
+    const owner = owned?.owners.get(entry);
+    const upload =
+      owner !== undefined
+        ? uploadOf(entry, owner)
+        : describe(entry, { metadata, names, blackboard });
     if (upload === null) {
       ignored.push(entry.name);
       continue;
     }
-    if (isGuessed && (await holdsClass(entry))) nested.push(entry.name);
+    if (isGuessed && (await holdsClass(entry, skeleton))) nested.push(entry.name);
     const same = found.get(upload.owner);
     if (same === undefined) found.set(upload.owner, { ...upload, parts: [upload.part] });
     else same.parts.push(upload.part);
@@ -105,7 +114,8 @@ export async function findSubmissions(
     };
   });
   submissions.sort((one, other) => (one.id < other.id ? -1 : 1));
-  return { submissions, ignored, guessedPlace: isGuessed ? way.join('/') : '', nested, close };
+  const guessedPlace = isGuessed ? way.join('/') : '';
+  return { submissions, ignored, guessedPlace, nested, ownerList: owned?.list ?? '', close };
 }
 
 /** Numbers the ids that repeat. Different names can give the same id, such as `a:b` and `a-b`. */
@@ -227,6 +237,12 @@ function describe(entry: ClassEntry, { metadata, names, blackboard }: ExportFact
   const part = { entry, file: isFolder ? '' : name, submitted, isLate: null };
   // Namesakes can share a placeholder as their student number.
   return { owner: [id, ...people.map(({ email }) => email)].join('/'), name: id, people, part };
+}
+
+function uploadOf(entry: ClassEntry, { person, submitted, file }: FileOwner): Upload {
+  const { name = '', login = person.email ?? person.student ?? name } = person;
+  const part = { entry, file, submitted, isLate: null };
+  return { owner: JSON.stringify(person), name: login, people: [person], part };
 }
 
 /** Returns `ada` for `ada`, `ada.zip` and `ada.ts`. */

@@ -9,6 +9,10 @@ export const DATE_OR_TIME = /\d{1,4}([-./])\d\d?\1\d{2,4}|\d:\d\d/;
 /** One or more words of a name, of which one has a capital letter or is in a script without capitals. */
 export const NAME_WORDS = /^(?=.*[\p{Lu}\p{Lo}])[\p{L}\p{M}\s'’.-]+$/u;
 
+/** The words before a last name, as in `van der Berg`. */
+export const PARTICLES =
+  /^((van|v[./]d\.?|von|vom|zu[mr]?|te[nr]?|de[lnr]?|het|['’]t|in|op|aan|d[aio]s?|du|l[ae]|el|al)( |$))+$/i;
+
 /** Texts that stand for an empty cell. Two students with the address `n/a` are not the same person. */
 const PLACEHOLDER = /^([-–—?]*|#?n\/a|none|tbd|unknown)$/i;
 

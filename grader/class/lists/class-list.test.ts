@@ -118,3 +118,14 @@ it('says how it read a list', () => {
     '  First student: Lovelace, Ada | al | 7',
   ]);
 });
+
+it.each([
+  ['Roepnaam;Tussenvoegsel;Achternaam\nJan;de;Vries\nJo;;Smit', 'Jan de Vries'],
+  ['Achternaam;Voorvoegsels;Voornaam\nde Vries;de;Jan\nSmit;;Jo', 'Jan de Vries'],
+  ['First name,Prefix,Last name\nJan,de,Vries\nJo,,Smit', 'Jan de Vries'],
+  ['Zoe,van der,Berg\nJo,,Smit', 'Zoe van der Berg'],
+  ['First name,Last name,Prefix,Language\nJan,Vries,Dr.,de\nJo,Smit,,de', 'Jan Vries'],
+  ['Nombre;Primer apellido;Segundo apellido\nAna;Ruiz;Gil\nEva;Paz;', 'Ana Ruiz Gil'],
+])('keeps all parts of the name in %j', (text, name) => {
+  expect(read(text)[0]).toEqual({ name });
+});

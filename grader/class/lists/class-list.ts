@@ -70,7 +70,9 @@ const NO_GROUP =
 function studentIn(row: TableRow, fields: FieldColumns): ListedRow | null {
   const cell = (field: ListField): string | undefined =>
     valueAt(row, fields.get(field)?.at ?? -1) || undefined;
-  const parts = [cell('first'), cell('last')].filter(Boolean).join(' ') || undefined;
+  const particle = cell('last')?.startsWith(`${cell('particle')} `) ? undefined : cell('particle');
+  const parts =
+    [cell('first'), particle, cell('last'), cell('last2')].filter(Boolean).join(' ') || undefined;
   const ids = defined({
     name: cell('name') ?? parts,
     login: cell('login'),

@@ -7,6 +7,7 @@ import {
   EMAIL,
   mostMatch,
   NAME_WORDS,
+  PARTICLES,
   valueAt,
   valuesAt,
   widthOf,
@@ -52,10 +53,11 @@ export function fieldsOf(layout: ListLayout, choice: ColumnChoice): FieldColumns
     .filter(([, text]) => text !== 'none')
     .map(([field, text]): Claim => [field, namedColumn(text, all, layout.file)]);
   const free = all.filter((one) => one.values.length > 0 && !chosen.some(([, its]) => its === one));
+  const particles = free.filter(hasParticles).map((column): Claim => ['particle', column]);
   const found =
     layout.head === null
-      ? claimsByContent(free)
-      : [...claimsByHeading(free, all), ...claimsOfWorksheet(layout, free)];
+      ? [...particles, ...claimsByContent(free.filter((one) => !hasParticles(one)))]
+      : [...claimsByHeading(free, all), ...claimsOfWorksheet(layout, free), ...particles];
   const fields = new Map(chosen);
   for (const [field, column] of found) {
     if (choice.has(field) || [...fields.values()].includes(column)) continue;
@@ -66,6 +68,12 @@ export function fieldsOf(layout: ListLayout, choice: ColumnChoice): FieldColumns
   if (!choice.has('name')) completeName(fields, layout);
   if (!choice.has('name') && !choice.has('last')) refuseHalfName(fields, free, layout.file);
   return fields;
+}
+
+/** `de` in every row is a language, and `al` can be a login. */
+function hasParticles({ heading, values }: ListColumn): boolean {
+  const isCertain = /prefix/i.test(heading) || values.some((value) => /^v[ao]n\b/.test(value));
+  return isCertain && allMatch(values, PARTICLES);
 }
 
 function namedColumn(text: string, all: readonly ListColumn[], file: string): ListColumn {
@@ -150,7 +158,7 @@ function claimsOfWorksheet(
   });
 }
 
-function areDistinct(values: readonly string[]): boolean {
+export function areDistinct(values: readonly string[]): boolean {
   return new Set(values).size > 0.6 * values.length;
 }
 
@@ -158,7 +166,8 @@ function claimsByContent(free: readonly ListColumn[]): readonly Claim[] {
   const [first, last] = free.filter(({ values }) => allMatch(values, NAME_WORDS));
   const isSplit =
     first !== undefined &&
-    last?.at === first.at + 1 &&
+    last !== undefined &&
+    last === free[free.indexOf(first) + 1] &&
     areDistinct(last.values) &&
     [first, last].every(({ values }) => values.some((value) => !value.includes(' '))) &&
     !mostMatch(first.values, / /);

@@ -2,7 +2,15 @@
 import { PERSON_FIELDS } from '../formats/person.ts';
 
 /** The fields of a list: those of a person, the parts of a name, the role, and the time of the submission. */
-export const LIST_FIELDS = [...PERSON_FIELDS, 'first', 'last', 'role', 'submitted'] as const;
+export const LIST_FIELDS = [
+  ...PERSON_FIELDS,
+  'first',
+  'particle',
+  'last',
+  'last2',
+  'role',
+  'submitted',
+] as const;
 
 export type ListField = (typeof LIST_FIELDS)[number];
 
@@ -29,12 +37,16 @@ const HEADINGS: Readonly<Record<HeadingKind, string>> = {
   first: `first name, first names, given name, given names, forename, first, Vorname, Vornamen, prénom, prénoms,
     nombres, primer nombre, primeiro nome, nome próprio, voornaam, roepnaam, förnamn, fornavn, etunimi, etunimet,
     imię, imiona, křestní jméno, keresztnév, utónév, prenume, ad, adı, nama depan, tên, 名, 名字, الاسم الأول,
-    שם פרטי, ime, eesnimi, vardas, vārds`,
+    שם פרטי, ime, eesnimi, vardas, vārds, voorletters`,
+  particle: `tussenvoegsel, tussenvoegsels, voorvoegsel, voorvoegsels, particle, name particle, infix, surname prefix,
+    last name prefix, Namenszusatz, Vorsatzwort, particule`,
   last: `last name, surname, family name, last, Nachname, Familienname, nom de famille, apellidos, apellido,
     cognoms, sobrenome, apelido, último nome, cognome, achternaam, efternamn, efternavn, etternavn, sukunimi,
     nazwisko, příjmení, priezvisko, vezetéknév, nume de familie, soyad, soyadı, nama belakang, nama akhir, họ,
     фамилия, прізвище, επώνυμο, επίθετο, 姓, 姓氏, 성, اسم العائلة, الاسم الأخير, שם משפחה,
-    prezime, priimek, perekonnanimi, pavardė, uzvārds`,
+    prezime, priimek, perekonnanimi, pavardė, uzvārds, primer apellido, apellido paterno, apellido 1, primer cognom`,
+  last2:
+    'second last name, second surname, segundo apellido, apellido materno, apellido 2, segon cognom',
   login: `username, login, login id, login name, SIS login id, net id, account, Benutzername, Anmeldename,
     Nutzername, Benutzerkennung, Nutzerkennung, nom d'utilisateur, nombre de usuario, usuario, nom d'usuari,
     nome de usuário, nome de utilizador, identificação de usuário, usuário, nome utente, gebruikersnaam,

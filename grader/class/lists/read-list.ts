@@ -1,7 +1,9 @@
 /** Reads the file of a class list, and says how. */
-import { classListOf, type ListedPerson } from './class-list.ts';
+import type { ClassSubmission } from '../intake/submissions.ts';
+import { type ClassList, classListOf, type ListedPerson } from './class-list.ts';
 import type { ColumnChoice } from './columns.ts';
 import { describeList } from './description.ts';
+import { listMatching } from './matching-column.ts';
 import { readTable } from './table.ts';
 
 export interface ListOptions {
@@ -19,7 +21,20 @@ export function readClassList(
   file: string,
   options: ListOptions = {},
 ): readonly ListedPerson[] {
-  const list = classListOf(readTable(bytes, file), options.columns);
-  for (const line of describeList(list)) options.print?.(line);
+  return peopleOn(classListOf(readTable(bytes, file), options.columns), options);
+}
+
+/** Like {@link readClassList}, but also finds the column that has the names of the submissions. */
+export async function readListOfClass(
+  bytes: Buffer,
+  file: string,
+  options: ListOptions & { submissions(): Promise<readonly ClassSubmission[]> },
+): Promise<readonly ListedPerson[]> {
+  const { columns = new Map(), submissions } = options;
+  return peopleOn(await listMatching(readTable(bytes, file), columns, submissions), options);
+}
+
+function peopleOn(list: ClassList, { print }: ListOptions): readonly ListedPerson[] {
+  for (const line of describeList(list)) print?.(line);
   return list.students.map(({ person, submitted }) => ({ person, submitted }));
 }

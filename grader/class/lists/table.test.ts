@@ -33,7 +33,7 @@ it('counts the lines of the file', () => {
 });
 
 it.each<readonly [string | Buffer, string]>([
-  ['PK\x03\x04', 'list.csv is a workbook (.xlsx'],
+  ['PK\x03\x04', 'list.csv is a workbook or a zip file'],
   [Buffer.from('d0cf11e0a1b1', 'hex'), 'is an Excel workbook (.xls)'],
   ['<html><table>', 'is HTML or XML'],
   ['name\0\0', 'is not a text file'],

@@ -24,7 +24,7 @@ export interface CsvTable {
 export const TITLE_ROWS_MAX = 30;
 
 /** The maximum size of a file, in bytes. */
-const TABLE_BYTES_MAX = 20_000_000;
+export const TABLE_BYTES_MAX = 20_000_000;
 
 /** In order of preference: a comma also occurs in names and numbers. */
 const SEPARATORS = ['\t', ';', ',', '|'];
@@ -43,8 +43,8 @@ export function readTable(bytes: Buffer, file: string): CsvTable {
 
 /** The first bytes of files that people mistake for CSV files. */
 const OTHER_FORMATS: readonly (readonly [start: RegExp, name: string])[] = [
-  [/^504b0304/, 'a workbook (.xlsx, .ods, .numbers) or a zip file'],
-  [/^d0cf11e0/, 'an Excel workbook (.xls)'],
+  [/^504b0304/, 'a workbook or a zip file'],
+  [/^d0cf11e0/, 'an Excel workbook (.xls), or one with a password'],
   [/^25504446/, 'a PDF file'],
   [/^7b5c7274/, 'a rich text file (.rtf)'],
 ];
@@ -68,11 +68,16 @@ function textOf(bytes: Buffer, file: string): string {
   const text = jsonTextOf(bytes);
   if (text.includes('\0')) refuse('is not a text file');
   if (/^\s*<(!doctype|\?xml|html|table)/i.test(text)) refuse('is HTML or XML, not a CSV file');
-  const isUtf16 = bytes.includes(0) || (bytes[0] ?? 0) >= 0xfe;
-  if (!isUtf16 && !isUtf8(bytes) && GARBLED.test(bytes.toString('latin1'))) {
-    refuse('is not text in UTF-8, UTF-16 or Windows-1252');
+  if (!isUtf16(bytes) && !isUtf8(bytes) && GARBLED.test(bytes.toString('latin1'))) {
+    throw new ClassError(
+      `${file} is not text in UTF-8, UTF-16 or Windows-1252; name its encoding, such as --encoding gbk or --encoding windows-1251, or save it as "CSV UTF-8"`,
+    );
   }
   return text;
+}
+
+export function isUtf16(bytes: Buffer): boolean {
+  return bytes.includes(0) || /^(fffe|feff)/.test(bytes.toString('hex', 0, 2));
 }
 
 /** Returns the separator that gives the most known headings, or else splits the most rows. */

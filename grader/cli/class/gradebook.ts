@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { formatsOfMany } from '../../class/formats/index.ts';
 import { UsageError } from '../command-line.ts';
-import { columnChoice, columnsOption } from '../common/list-options.ts';
+import { columnChoice, columnsOption, encodingOption, readList } from '../common/list-options.ts';
 import { audienceOption, courseOption, labOption, safetyCapOption } from '../common/options.ts';
 
 const WORKSHEET = 'moodle-worksheet';
@@ -55,6 +55,7 @@ const gradebookCommand = (group: CommandUnknownOpts) =>
     .addOption(courseOption())
     .addOption(safetyCapOption())
     .addOption(columnsOption())
+    .addOption(encodingOption())
     .optionsGroup('Your own columns:')
     .option('--export <csv>', 'gradebook that the platform exported, to be filled in')
     .option('--into <column...>', 'name or id of the column; for single labs: 2A=<column>')
@@ -77,7 +78,7 @@ const gradebookCommand = (group: CommandUnknownOpts) =>
 
 export function addGradebook(group: CommandUnknownOpts): void {
   gradebookCommand(group).action(async (results, options) => {
-    const { to, out, worksheet, lab, audience, safetyCap = null, late, due } = options;
+    const { to, out, worksheet, lab, audience, safetyCap = null, late, due, encoding } = options;
     const { checkOutput, read } = await import('../common/files.ts');
     const { readTimeList } = await import('../../class/lists/time-list.ts');
     const { readTable } = await import('../../class/lists/table.ts');
@@ -111,7 +112,7 @@ export function addGradebook(group: CommandUnknownOpts): void {
       warn: console.error,
       times: await Promise.all(
         listsOfTimes(lateOptions, results).map(async (path) =>
-          readTimeList(await read(path), path, reading),
+          readTimeList(await readList(path, encoding), path, reading),
         ),
       ),
     };
@@ -124,7 +125,10 @@ export function addGradebook(group: CommandUnknownOpts): void {
       if (to === undefined) return gradebooks.gradebookCsv(all);
       if (to === WORKSHEET) {
         const { fillWorksheet } = await import('../../class/gradebook/moodle.ts');
-        const rows = worksheet === undefined ? null : readTable(await read(worksheet), worksheet);
+        const rows =
+          worksheet === undefined
+            ? null
+            : readTable(await readList(worksheet, encoding), worksheet);
         return fillWorksheet(all, rows, console.error, pointsOf(options.outOf));
       }
       if (to === FEEDBACK) {

@@ -10,8 +10,7 @@ import { numbersIn } from '../../class/lists/numbers.ts';
 import { readTable } from '../../class/lists/table.ts';
 import type { Course } from '../../grade/course/course.ts';
 import { UsageError } from '../command-line.ts';
-import { read } from './files.ts';
-import { columnChoice } from './list-options.ts';
+import { columnChoice, readList } from './list-options.ts';
 
 export interface ColumnOptions {
   readonly to?: string;
@@ -20,6 +19,7 @@ export interface ColumnOptions {
   readonly into?: readonly string[];
   readonly outOf?: string;
   readonly columns?: readonly string[];
+  readonly encoding?: string;
   readonly submitted?: readonly string[];
 }
 
@@ -41,7 +41,7 @@ export async function inOwnColumns(
       );
     }
     const columns = columnChoice(options.submitted === undefined ? options.columns : []);
-    const list = classListOf(readTable(await read(file), file), columns);
+    const list = classListOf(readTable(await readList(file, options.encoding), file), columns);
     for (const line of describeList(list, true)) console.error(line);
     return fillExport(all, list, { ...choice, to, print: console.error });
   }

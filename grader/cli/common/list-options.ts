@@ -1,9 +1,16 @@
 /** The options that say how to read a list of students. */
 import { Option } from '@commander-js/extra-typings';
+import type { ResultsDirectory } from '../../class/directory.ts';
 import type { Person } from '../../class/formats/person.ts';
 import type { ColumnChoice } from '../../class/lists/columns.ts';
 import { LIST_FIELDS, type ListField } from '../../class/lists/headings.ts';
 import { UsageError } from '../command-line.ts';
+
+export const listOption = () =>
+  new Option('--roster <csv>', 'class list (CSV or .xlsx); adds students who handed in nothing');
+
+export const encodingOption = () =>
+  new Option('--encoding <name>', 'encoding of a list that is not in Unicode, such as gbk');
 
 export const columnsOption = () =>
   new Option('--columns <field=column...>', 'columns of the list, such as name=Alumno login=3');
@@ -24,17 +31,43 @@ export function columnChoice(words: readonly string[] = []): ColumnChoice {
   return choice;
 }
 
-/** Reads the list of `--roster`, and prints how it was read. */
-export async function readRoster(
-  path: string | undefined,
-  columns: readonly string[] | undefined,
-): Promise<readonly Person[] | null> {
-  if (path === undefined && columns !== undefined) {
-    throw new UsageError('--columns needs a class list. Add --roster <csv>');
-  }
-  if (path === undefined) return null;
-  const { readClassList } = await import('../../class/lists/read-list.ts');
+/** Reads the file of a list as CSV, see `asCsv`. */
+export async function readList(path: string, encoding: string | undefined): Promise<Buffer> {
+  const { asCsv } = await import('../../class/lists/list-file.ts');
   const { read } = await import('./files.ts');
-  const options = { columns: columnChoice(columns), print: console.log };
-  return readClassList(await read(path), path, options).map(({ person }) => person);
+  return asCsv(await read(path), path, { encoding, print: console.error });
+}
+
+interface RosterOptions {
+  readonly roster: string | undefined;
+  readonly columns: readonly string[] | undefined;
+  readonly encoding: string | undefined;
+}
+
+/**
+ * Reads the list of `--roster` for the submissions in a folder or archive, and prints how it was read.
+ *
+ * @param from - The earlier results, in a regrade.
+ */
+export async function readRoster(
+  { roster, columns, encoding }: RosterOptions,
+  folder: string,
+  from?: ResultsDirectory,
+): Promise<readonly Person[] | null> {
+  if (roster === undefined) {
+    if ((columns ?? encoding) === undefined) return null;
+    const option = columns === undefined ? '--encoding' : '--columns';
+    throw new UsageError(`${option} needs a class list. Add --roster <csv>`);
+  }
+  const { readListOfClass } = await import('../../class/lists/read-list.ts');
+  const { findSubmissions } = await import('../../class/intake/submissions.ts');
+  const { submissionsOf } = await import('../../class/regrade.ts');
+  const submissions = async () => {
+    const found = await findSubmissions(folder);
+    found.close();
+    return [...found.submissions, ...(from === undefined ? [] : await submissionsOf(from))];
+  };
+  const options = { columns: columnChoice(columns), print: console.log, submissions };
+  const listed = await readListOfClass(await readList(roster, encoding), roster, options);
+  return listed.map(({ person }) => person);
 }

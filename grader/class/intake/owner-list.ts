@@ -1,0 +1,162 @@
+/** Reads a list inside an export that names the owner of each file, such as `archive_filelist.csv` of Stud.IP. */
+import { posix } from 'node:path';
+import { isIgnored } from '../../grade/sandbox/import-rules.ts';
+import { ClassError } from '../class-error.ts';
+import type { Person } from '../formats/person.ts';
+import { mostMatch } from '../lists/cells.ts';
+import { classListOf, type ListedPerson } from '../lists/class-list.ts';
+import { type CsvTable, readTable, TABLE_BYTES_MAX } from '../lists/table.ts';
+import { isArchive } from './archives.ts';
+import type { ClassEntry } from './class-entries.ts';
+import { isModule, isText } from './code-files.ts';
+import { folderDateOrder, folderTime } from './folder-times.ts';
+import { UnreadableError } from './unreadable.ts';
+
+export interface FileOwner {
+  readonly person: Person;
+  readonly submitted: string | null;
+  /** The name that the student gave the file. */
+  readonly file: string;
+}
+
+export interface OwnedFiles {
+  /** The name of the list. */
+  readonly list: string;
+  /** The files on the list, and the files and folders beside them. */
+  readonly entries: readonly ClassEntry[];
+  /** The owners of the code and of the archives. */
+  readonly owners: ReadonlyMap<ClassEntry, FileOwner>;
+}
+
+const STUD_IP = 'archive_filelist.csv';
+
+/** The maximum number of CSV files to try. */
+const LISTS_MAX = 5;
+
+/**
+ * Returns `null` unless one of the entries is a list that names the owners of most submissions. A student can upload
+ * a list too, so only that of Stud.IP at the top of an export always counts.
+ *
+ * @param place - `isPlain` is false for a student's project, and if a platform has named the entries.
+ * @throws ClassError if the list of Stud.IP cannot be read.
+ */
+export async function ownedFilesIn(
+  level: readonly ClassEntry[],
+  place: { readonly isPlain: boolean; readonly isTop: boolean },
+): Promise<OwnedFiles | null> {
+  const lists = level.filter(({ name, isFolder }) => !isFolder && /^[^.].*\.csv$/i.test(name));
+  const own = lists.filter(({ name }) => place.isTop && name === STUD_IP);
+  for (const list of own.length > 0 || !place.isPlain ? own : lists.slice(0, LISTS_MAX)) {
+    const listed = await peopleByPath(list).catch((error: unknown) => {
+      if (error instanceof ClassError && own.length > 0) throw error;
+      if (error instanceof ClassError || error instanceof UnreadableError) return null;
+      throw error;
+    });
+    if (listed === null) continue;
+    const paths = await entriesOnTheWay(level, '', foldersOf([...listed.keys()]));
+    const work = [...paths].filter(([, { name, isFolder }]) => isFolder || isWork(name));
+    const owned = work.flatMap(([path, entry]) => {
+      const owner = listed.get(path);
+      return owner === undefined ? [] : [[entry, owner] as const];
+    });
+    if (owned.length <= (own.length > 0 ? 0 : work.length / 2)) continue;
+    const owners = withWholeAttempts(owned);
+    const hasOwner = new Set(owned.map(([entry]) => entry));
+    const entries = [...paths].flatMap(([path, entry]) => {
+      if (owners.has(entry)) return entry;
+      // Files without an owner can have the same name in two folders.
+      return entry === list || hasOwner.has(entry) ? [] : { ...entry, name: path };
+    });
+    return { list: list.name, entries, owners };
+  }
+  return null;
+}
+
+function isWork(name: string): boolean {
+  return isArchive(name) || isText(name) || isModule(name);
+}
+
+/** Returns `null` if no column has the names of files. */
+async function peopleByPath(list: ClassEntry): Promise<ReadonlyMap<string, ListedPerson> | null> {
+  const [file] = await list.files();
+  if (file === undefined || file.size > TABLE_BYTES_MAX) return null;
+  const table = readTable(await file.read(), list.name);
+  const columnAt = (at: number): readonly string[] =>
+    table.rows.map(({ cells }) => cells[at] ?? '');
+  const columns = [...(table.rows.at(-1)?.cells.keys() ?? [])].filter((at) =>
+    columnAt(at).some((cell) => isWork(cell) && !cell.includes('@')),
+  );
+  // Stud.IP has the name of each file, and its longer path.
+  const [path] = columns.sort(
+    (one, other) => `${columnAt(other)}`.length - `${columnAt(one)}`.length,
+  );
+  if (path === undefined) return null;
+  const paths = new Map(table.rows.map(({ line, cells }) => [line, cells[path] ?? '']));
+  const { students } = classListOf(withoutColumns(table, columns));
+  const times = students.flatMap(({ submitted }) => submitted ?? []);
+  const order = mostMatch(times, /^\d\d?\.\d/) ? 'dmy' : folderDateOrder(times);
+  const timeOf = (text: string): string =>
+    /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/.test(text)
+      ? text.replace(' ', 'T')
+      : folderTime(text.replace(/(?<=\d:\d\d):\d\d/, ''), order);
+  return new Map(
+    students.map(({ row, person, submitted }) => [
+      `${paths.get(row.line)}`.replaceAll('\\', '/').replace(/^\.?\//, ''),
+      { person, submitted: submitted === null ? null : timeOf(submitted) },
+    ]),
+  );
+}
+
+function withoutColumns({ file, rows }: CsvTable, columns: readonly number[]): CsvTable {
+  const blanked = rows.map(({ line, cells }) => ({
+    line,
+    cells: cells.map((cell, at) => (columns.includes(at) ? '' : cell)),
+  }));
+  return { file, rows: blanked };
+}
+
+function foldersOf(paths: readonly string[]): ReadonlySet<string> {
+  const folders = new Set(paths.map((path) => posix.dirname(path)));
+  for (const folder of folders) folders.add(posix.dirname(folder));
+  return folders;
+}
+
+/** Returns the entries by their paths, with the content of these folders in place of the folders. */
+async function entriesOnTheWay(
+  level: readonly ClassEntry[],
+  above: string,
+  folders: ReadonlySet<string>,
+): Promise<ReadonlyMap<string, ClassEntry>> {
+  const paths = new Map<string, ClassEntry>();
+  for (const entry of level.filter(({ name }) => !isIgnored(name))) {
+    const path = `${above}${entry.name.normalize('NFC')}`;
+    const inner = entry.isFolder && folders.has(path) ? await entry.open().catch(() => null) : null;
+    if (inner === null) paths.set(path, entry);
+    for (const one of await entriesOnTheWay(inner?.entries ?? [], `${path}/`, folders))
+      paths.set(...one);
+  }
+  return paths;
+}
+
+/** Students upload loose files one by one. So the newest version of each counts, at the time of the last upload. */
+function withWholeAttempts(
+  owned: readonly (readonly [ClassEntry, ListedPerson])[],
+): ReadonlyMap<ClassEntry, FileOwner> {
+  const files = new Map<string, readonly [ClassEntry, FileOwner]>();
+  const lastTimes = new Map<string, string | null>();
+  const timeOf = ([, { submitted }]: (typeof owned)[number]): string => submitted ?? '';
+  const sorted = [...owned].sort((one, other) => timeOf(one).localeCompare(timeOf(other), 'en'));
+  for (const [at, [entry, { person, submitted }]] of sorted.entries()) {
+    // Stud.IP numbers a name that is taken, as in `raft[1].ts`.
+    const file = entry.name.replace(/\[\d+\](?=\.)/, '');
+    const key = JSON.stringify(person);
+    files.set(isArchive(file) ? `${at}` : `${key}${file}`, [entry, { person, submitted, file }]);
+    if (!isArchive(file)) lastTimes.set(key, submitted);
+  }
+  return new Map(
+    [...files.values()].map(([entry, owner]) => {
+      const last = isArchive(owner.file) ? null : lastTimes.get(JSON.stringify(owner.person));
+      return [entry, { ...owner, submitted: last ?? owner.submitted }];
+    }),
+  );
+}

@@ -1,0 +1,61 @@
+/** Converts workbooks, and texts in the encoding of a region, to the CSV that `readTable` reads. */
+import { isUtf8 } from 'node:buffer';
+import papa from 'papaparse';
+import { ClassError } from '../class-error.ts';
+import { inQuotes, isUtf16, TABLE_BYTES_MAX } from './table.ts';
+
+export interface ListFileOptions {
+  /** The encoding of a text that is not in Unicode, by a name of the WHATWG Encoding Standard. */
+  readonly encoding?: string | undefined;
+  /** Gets a line about the sheets that are not read. */
+  readonly print?: (line: string) => void;
+}
+
+/** @throws ClassError if a workbook cannot be read, or a text is not in the encoding. */
+export async function asCsv(
+  bytes: Buffer,
+  file: string,
+  { encoding, print }: ListFileOptions = {},
+): Promise<Buffer> {
+  if (bytes.length > TABLE_BYTES_MAX) return bytes;
+  if (bytes.toString('hex', 0, 4) !== '504b0304') {
+    return encoding === undefined ? bytes : decoded(bytes, file, encoding);
+  }
+  const { readWorkbook } = await import('./workbook.ts');
+  const { rows, names } = await readWorkbook(bytes, file);
+  const [first, ...others] = names.map(inQuotes);
+  if (others.length > 0) {
+    print?.(`Read only the sheet ${first} of ${file}. Ignored sheets: ${others.join(', ')}`);
+  }
+  // Each row stays one line, so that a message names the row of the sheet.
+  const lines = rows.map((cells) => cells.map((cell) => cell.replace(/\s*[\r\n\t]/g, ' ').trim()));
+  return Buffer.from(papa.unparse(lines, { delimiter: '\t', quotes: true }));
+}
+
+function decoded(bytes: Buffer, file: string, encoding: string): Buffer {
+  const decoder = decoderOf(encoding);
+  // One command can read several lists, of which some are in Unicode.
+  if (isUtf8(bytes) || isUtf16(bytes)) return bytes;
+  try {
+    // Without `stream`, some versions of Node.js decode Windows-1252 as Latin-1.
+    return Buffer.from(decoder.decode(bytes, { stream: true }) + decoder.decode());
+  } catch {
+    throw new ClassError(`${file} is not text in ${decoder.encoding}; give another --encoding`);
+  }
+}
+
+/** The names of Windows that the standard lacks. */
+const CODE_PAGES: ReadonlyMap<string, string> = new Map(
+  Object.entries({ 874: 'windows-874', 932: 'sjis', 936: 'gbk', 949: 'euc-kr', 950: 'big5' }),
+);
+
+function decoderOf(encoding: string): InstanceType<typeof TextDecoder> {
+  try {
+    const name = CODE_PAGES.get(encoding.replace(/^(cp|windows)-?/i, '')) ?? encoding;
+    return new TextDecoder(name, { fatal: true });
+  } catch {
+    throw new ClassError(
+      `--encoding ${inQuotes(encoding)} is unknown; give a name such as gbk, big5, shift_jis, euc-kr, windows-1250, windows-1251 or macintosh`,
+    );
+  }
+}

@@ -1,0 +1,73 @@
+/** Finds the column of a class list that has the names of the submissions, whatever its heading. */
+import { ClassError } from '../class-error.ts';
+import { tidied, withClassList } from '../intake/list-match.ts';
+import type { ClassSubmission } from '../intake/submissions.ts';
+import { allMatch, DATE_OR_TIME, EMAIL, mostMatch } from './cells.ts';
+import { type ClassList, classListOf } from './class-list.ts';
+import { areDistinct, type ColumnChoice, columnsOf, type ListColumn } from './columns.ts';
+import type { ListField } from './headings.ts';
+import { layoutOf } from './layout.ts';
+import type { CsvTable } from './table.ts';
+
+/** The maximum number of columns to try. Each trial matches the whole class. */
+const TRIALS_MAX = 10;
+
+/**
+ * Reads a list as `classListOf` does, but also uses an ignored column if more submissions then have a student.
+ *
+ * @param submissions - Is called only if the list has such a column to try.
+ */
+export async function listMatching(
+  table: CsvTable,
+  choice: ColumnChoice,
+  submissions: () => Promise<readonly ClassSubmission[]>,
+): Promise<ClassList> {
+  const plain = attempt(table, choice);
+  const used = new Set([...(plain?.fields.values() ?? [])].map(({ at }) => at));
+  // A list can be refused only because all its headings are unknown.
+  const columns = columnsOf(plain?.layout ?? layoutOf(table, [...choice.values(), '1']))
+    .filter(({ at, heading }) => (plain === null ? heading !== '' : !used.has(at)))
+    .filter(canIdentify)
+    .slice(0, TRIALS_MAX);
+  const all = columns.length === 0 ? [] : await submissions();
+  const isTaken = (field: ListField): number => Number(plain?.fields.has(field) ?? false);
+  let best = { list: plain, count: matchCount(all, plain) };
+  for (const column of columns) {
+    const fields = fieldsFor(column).filter((field) => !choice.has(field));
+    for (const field of fields.sort((one, other) => isTaken(one) - isTaken(other))) {
+      if (best.count === all.length) break;
+      const list = attempt(table, new Map([...choice, [field, `${column.at + 1}`]]));
+      const count = matchCount(all, list);
+      if (count > best.count) best = { list, count };
+    }
+  }
+  return best.list ?? classListOf(table, choice);
+}
+
+function attempt(table: CsvTable, choice: ColumnChoice): ClassList | null {
+  try {
+    return classListOf(table, choice);
+  } catch (error) {
+    if (error instanceof ClassError) return null;
+    throw error;
+  }
+}
+
+/** False for points and row numbers, which occur in the names of files by chance. */
+function canIdentify({ values }: ListColumn): boolean {
+  const hasSmall = values.some((value) => /^(.|\d\d|\d+[.,]\d*[1-9]\d*)$/.test(value));
+  return !hasSmall && areDistinct(values) && !mostMatch(values, DATE_OR_TIME);
+}
+
+function fieldsFor({ values }: ListColumn): readonly ListField[] {
+  if (allMatch(values, EMAIL)) return ['email'];
+  if (mostMatch(values, /\d{4}/)) return ['student', 'login'];
+  return mostMatch(values, /[\s\p{Lo}]/u) ? ['name'] : ['login', 'student'];
+}
+
+function matchCount(all: readonly ClassSubmission[], list: ClassList | null): number {
+  if (list === null || all.length === 0) return 0;
+  const { submissions } = withClassList(all, tidied(list.students.map(({ person }) => person)));
+  return submissions.filter(({ match, attempts }) => match !== 'none' && attempts.length > 0)
+    .length;
+}
