@@ -22,11 +22,10 @@ const COMMANDS = [
   ['class grade class --scenario 2A.11 2S.1 3A.1 --seeds 1 --jobs 1 --out made/results', 0],
 ] as const;
 
-/** Downloads Wine and starts it. If that fails, prints a warning so that nobody assumes a pass. */
-async function hasWine(): Promise<boolean> {
-  const { failed, stderr, message } = await execa('bash', [WINE, 'install'], { reject: false });
-  if (failed) console.warn(`NOT CHECKED: THE PACKAGE ON WINDOWS: no Wine\n${stderr || message}`);
-  return !failed;
+/** Downloads Wine and starts it. If that fails, returns a warning, so that nobody assumes a pass. */
+async function installWine(env: Readonly<Record<string, string>> = {}): Promise<string> {
+  const { failed, stderr } = await execa('bash', [WINE, 'install'], { reject: false, env });
+  return failed ? `\nNOT CHECKED: THE PACKAGE ON WINDOWS: Wine cannot start.\n${stderr}\n\n` : '';
 }
 
 /** Installs the tarball for a system, and runs the commands. Returns the files that they have made. */
@@ -65,9 +64,16 @@ function comparable(path: string, bytes: Buffer): string {
     .replaceAll(/\bv\d+\.\d+\.\d+/g, '<version>');
 }
 
-const labs = share(['2A, 2S and 3A']);
+it('warns with the reason if Wine cannot be installed', async () => {
+  const cacheIsAFile = { XDG_CACHE_HOME: WINE };
+  expect(await installWine(cacheIsAFile)).toMatch(/^NOT CHECKED: .*\n.+/m);
+});
 
-it.each(labs.length > 0 && (await hasWine()) ? labs : [])(
+const labs = share(['2A, 2S and 3A']);
+const warning = labs.length > 0 ? await installWine() : '';
+process.stderr.write(warning);
+
+it.each(warning === '' ? labs : [])(
   'the package on Windows writes the results and traces of Linux, in labs %s',
   async () => {
     const { packed } = await import('./package.test-helper.ts');
