@@ -11,7 +11,7 @@ import { watchSaves } from '../watch/saves.ts';
 import { answer, bodyOf, openStream, startPageServer } from './page-server.ts';
 
 /** The worker runs the student's code, so this policy allows nothing but computation. */
-const WORKER_POLICY = "default-src 'none'; script-src 'self' 'unsafe-eval'";
+const WORKER_POLICY = "default-src 'none'; script-src 'self' 'unsafe-eval' blob:";
 
 export interface PlayServerOptions {
   /** The folder of another Raft that gets the same steps. */

@@ -33,7 +33,8 @@ const NATIVE: Readonly<Record<string, string>> = {
   Boolean: CONSTRUCTOR,
   'Boolean.prototype': 'constructor toString valueOf',
   Error: `${CONSTRUCTOR} captureStackTrace prepareStackTrace stackTraceLimit`,
-  'Error.prototype': 'constructor message name toString',
+  // Node.js has `stack` on each error. Firefox has it only here.
+  'Error.prototype': 'constructor message name stack toString',
   'Function.prototype':
     'apply arguments bind call caller constructor length name toString Symbol.hasInstance',
   Map: `${CONSTRUCTOR} Symbol.species`,

@@ -13,9 +13,19 @@ import { Refused } from './refused-error.ts';
 /** The name of the bundled code in stack traces. */
 export const SCRIPT_NAME = 'submission.bundle.js';
 
-/** V8's messages for changes to a frozen object or array. */
-const MUTATION_TEXT =
-  /^Cannot (assign to read only property|add property|define property|delete property|redefine property)|object is not extensible/;
+/** Its other names: the addresses from which a browser has loaded it. */
+const scriptAddresses: string[] = [];
+
+export function addScriptAddress(address: string): void {
+  scriptAddresses.push(address);
+}
+
+/** The messages for changes to a frozen object or array: in V8, in Firefox, and in WebKit. */
+const MUTATION_TEXTS = [
+  /^Cannot (assign to read only property|add property|define property|delete property|redefine property)|object is not extensible/,
+  / is read-only$|^can't (re)?define .*property| is non-configurable and can't be deleted$/,
+  /^Attempt.* (readonly property|not extensible)|^Unable to delete property|^Array length is not writable/,
+];
 
 const NOT_WRITTEN_TEXT = /`([^`]*)` \(lab ([^)]*)\)/;
 
@@ -35,8 +45,10 @@ export function explainError(error: unknown, bundle: Bundle): Explanation {
     }
     case 'EndlessLoop':
       return { kind: 'endless-loop', ...text };
-    case 'TypeError':
-      return { kind: MUTATION_TEXT.test(text.message) ? 'mutation' : 'exception', ...text };
+    case 'TypeError': {
+      const isMutation = MUTATION_TEXTS.some((pattern) => pattern.test(text.message));
+      return { kind: isMutation ? 'mutation' : 'exception', ...text };
+    }
     default:
       return { kind: 'exception', ...text };
   }
@@ -82,7 +94,8 @@ function display(value: unknown): string {
  * file follows, if there is one: `assert.ts:4, called in log.ts:57`.
  */
 function placeOf(stack: string, bundle: Bundle): string | null {
-  const positions = stack.matchAll(/submission\.bundle\.js:(\d+):(\d+)/g);
+  const named = scriptAddresses.reduce((text, one) => text.replaceAll(one, SCRIPT_NAME), stack);
+  const positions = named.matchAll(/submission\.bundle\.js:(\d+):(\d+)/g);
   let map: TraceMap | null = null;
   let first: { readonly file: string; readonly line: number | null } | null = null;
   for (const [, line, column] of positions) {

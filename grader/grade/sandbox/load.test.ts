@@ -257,6 +257,25 @@ describe('explainError', () => {
     expect(thrown(code, disk)).toMatchObject({ kind: 'mutation', where: 'raft.ts:4' });
   });
 
+  it.each([
+    ['Firefox', '"term" is read-only'],
+    ['Firefox', `can't define property "x": Object is not extensible`],
+    ['Firefox', `can't redefine non-configurable property "term"`],
+    ['Firefox', "property 1 is non-configurable and can't be deleted"],
+    [
+      'Firefox',
+      "can't define array index property past the end of an array with non-writable length",
+    ],
+    ['WebKit', 'Attempted to assign to readonly property.'],
+    ['WebKit', 'Attempting to change value of a readonly property.'],
+    ['WebKit', 'Attempting to define property on object that is not extensible.'],
+    ['WebKit', 'Unable to delete property.'],
+    ['WebKit', 'Array length is not writable'],
+  ])('knows a mutation in the words of %s: %s', async (_, message) => {
+    const restart = `throw new TypeError(${JSON.stringify(message)});`;
+    expect(thrown(await bundled(raftText({ restart })))).toMatchObject({ kind: 'mutation' });
+  });
+
   it('calls everything else an exception', async () => {
     const code = await bundled(raftText({ restart: 'return disk.log.length;' }));
     expect(thrown(code)).toMatchObject({

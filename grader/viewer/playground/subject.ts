@@ -6,6 +6,7 @@ import { explainError } from '../../grade/sandbox/explain.ts';
 import { checkedRaft } from '../../grade/sandbox/exports/handlers.ts';
 import type { Guarded } from '../../grade/sandbox/instrument.ts';
 import type { Subject } from '../../run/subject.ts';
+import { evaluateScript } from './evaluate.ts';
 
 /**
  * Compiles a submission. Its code can do whatever the calling page or worker may do. So load a student's code only in a
@@ -15,8 +16,7 @@ import type { Subject } from '../../run/subject.ts';
  */
 export function subjectOf(submission: Bundle): Subject {
   const { source, globals, bundle } = unconfined(submission);
-  // biome-ignore lint/security/noGlobalEval: this runs the student's own code in the student's own browser
-  const factory: () => Guarded = globalThis.eval(source).call(globals);
+  const factory = (evaluateScript(source) as () => () => Guarded).call(globals);
   const boot = () => {
     const { exports, beginCall, endCall } = factory();
     endCall();

@@ -4,8 +4,9 @@
  * `site/lab-scripts.ts` puts this file in the place of their modules. Any other import from Node.js fails the build.
  */
 import { format } from 'node-inspect-extracted';
+import { evaluateScript } from '../../../viewer/playground/evaluate.ts';
 
-/** From `node:vm`. The source names itself in a comment, so its stack traces are those of Node.js. */
+/** From `node:vm`. */
 export class Script {
   readonly #source: string;
 
@@ -14,8 +15,7 @@ export class Script {
   }
 
   runInThisContext(): unknown {
-    // biome-ignore lint/security/noGlobalEval: this runs the student's own code, in an isolated worker
-    return globalThis.eval(this.#source);
+    return evaluateScript(this.#source);
   }
 }
 
