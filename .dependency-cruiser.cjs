@@ -203,7 +203,7 @@ module.exports = {
       severity: 'error',
       from: { path: '(?<![.](smoke|system|exam))[.]test[.]ts$' },
       to: {
-        path: '^(child_process$|node_modules/(execa|playwright-core|zx)/)|/(run|browser|fixtures)[.]test-helper',
+        path: '^(child_process$|node_modules/(execa|playwright-core|zx)/)|/(run|browser|other-browsers|fixtures)[.]test-helper',
       },
     },
     {

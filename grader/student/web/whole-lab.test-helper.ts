@@ -5,6 +5,7 @@ import type { Page } from 'playwright-core';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { ROOT } from '../../grade/root.ts';
 import type { Grade } from '../../run/points.ts';
+import type { BrowserTab } from '../../testing/other-browsers.test-helper.ts';
 import type { JobBatch } from '../round/batch.ts';
 import type { WebAnswer, WebRequest } from './engine/protocol.ts';
 import { downloadWork } from './lab-page.test-helper.ts';
@@ -25,17 +26,21 @@ export async function gradeOfDownload(page: Page, options: readonly string[]): P
 
 /** Gives jobs to the worker that the page has, and returns their outputs. */
 export function outputsOfWorker(
-  page: Page,
+  page: Pick<BrowserTab, 'evaluate'>,
   files: SourceFiles,
   jobs: readonly JobBatch[],
+  program: string = LAB_FILES.jobWorker,
 ): Promise<unknown[]> {
   const input = {
     files: { ...files, ...SITE.contract },
     jobs: jobs as object[],
-    addresses: LAB_FILES,
+    addresses: { ...LAB_FILES, program },
   };
   return page.evaluate(async ({ files, jobs, addresses }) => {
-    const worker = new Worker(addresses.jobWorker, { type: 'module' });
+    // A classic worker, as in `frame-script.ts`.
+    const start = `import('${new URL(addresses.program, location.href)}').then(() => postMessage(null), reportError)`;
+    const worker = new Worker(URL.createObjectURL(new Blob([start], { type: 'text/javascript' })));
+    await new Promise((onmessage, onerror) => Object.assign(worker, { onmessage, onerror }));
     const ask = (request: WebRequest): Promise<never> =>
       new Promise((resolve, reject) => {
         worker.onmessage = ({ data }: MessageEvent<WebAnswer>) => {
@@ -52,11 +57,12 @@ export function outputsOfWorker(
     const outputs: unknown[] = [];
     for (const batch of jobs as JobBatch[])
       outputs.push(await ask({ kind: 'jobs', batch, ...(outputs.length === 0 ? { bundle } : {}) }));
+    worker.terminate();
     return outputs;
   }, input);
 }
 
 /** A description of the first run, which has its hash. */
-export function hashBatch(lab: string, scenario: string): JobBatch {
-  return { lab, jobs: [{ kind: 'describe', scenario, seed: 1, traceUpTo: 0 }] };
+export function hashBatch(lab: string, scenario: string, traceUpTo = 0): JobBatch {
+  return { lab, jobs: [{ kind: 'describe', scenario, seed: 1, traceUpTo }] };
 }
