@@ -22,13 +22,12 @@ export function addExam(program: CommandUnknownOpts): void {
           `No catalogue matches "${unknown}". They are:\n  ${names.join('\n  ')}`,
         );
       }
-      const args = ['run', '--mode', 'exam', ...words];
+      // A catalogue can have no case: in a share, or on a machine that lacks its browser.
+      const args = ['run', '--mode', 'exam', '--passWithNoTests', ...words];
       if (share !== undefined) {
         console.log(
           `Only a share. To repeat it: npm run exam -- ${[...words, '--share', share].join(' ')}`,
         );
-        // A share can have no case of a short catalogue.
-        args.push('--passWithNoTests');
       }
       process.exitCode = runVitest(args, { RAFT_LAB_SHARE: share });
     });
