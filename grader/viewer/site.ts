@@ -19,6 +19,18 @@ for (const box of document.querySelectorAll<HTMLElement>('main :is(pre, table)')
   if (box.scrollWidth > box.clientWidth) box.tabIndex = 0;
 }
 
+/** Passes a presenter's keys to the story, so that they work without a click into its frame. */
+document.addEventListener('keydown', (event) => {
+  const { key, target, ctrlKey, metaKey, altKey } = event;
+  // A reader who has opened the whole text wants to scroll.
+  const story = document.querySelector<HTMLIFrameElement>('.story-page:not(:has([open])) iframe');
+  const isTaken = target instanceof Element && target.closest('dialog, nav, select') !== null;
+  if (isTaken || ctrlKey || metaKey || altKey || !/^(Page.*|Arrow(Left|Right)|f)$/i.test(key))
+    return;
+  const copy = new KeyboardEvent('keydown', { key, cancelable: true });
+  if (story?.contentWindow?.dispatchEvent(copy) === false) event.preventDefault();
+});
+
 /** Under `site --serve`, fetches the finding of a mistake when its place comes into view. */
 const awaited = new IntersectionObserver((entries) => {
   for (const { isIntersecting, target } of entries) if (isIntersecting) void fetchFinding(target);

@@ -72,6 +72,7 @@ withBrowser('the site', () => {
       await story.getByRole('button', { name: 'Next' }).click();
       await story.getByRole('button', { name: 'Next' }).click();
       await story.getByText('The timer of s1 runs out first.').waitFor();
+      await story.getByRole('button', { name: 'More' }).click();
       await story.getByRole('button', { name: 'Continue by hand' }).click();
       for (const name of ['s1 → s3 vote?', 's3 → s1 vote']) {
         await story.getByRole('button', { name, exact: true }).press('Enter');

@@ -18,6 +18,7 @@ import { storiesFor } from './stories.tsx';
 const AUDIENCES = ['everybody', 'students'] as const;
 const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 800 };
+const PROJECTOR = { width: 1920, height: 1080 };
 const URL_OF_SITE = 'https://example.org/raft/';
 const PRIMER = `stories/${tenMinutes.id}`;
 /** Each page with its number of servers. */
@@ -37,6 +38,25 @@ function countOnScreen(elements: Locator): Promise<number> {
       return width > 0 && top >= 0 && left >= 0 && bottom <= end && right <= innerWidth;
     }).length;
   });
+}
+
+/** The texts in an element that are drawn with fewer pixels than `least`, or outside the window. */
+function unreadable(root: Locator, least: number): Promise<readonly string[]> {
+  return root.evaluate(async (element, least) => {
+    // A new size of the picture takes effect in the next frame.
+    for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
+    return [...element.querySelectorAll(':not(title, option, h1)')].flatMap((one) => {
+      const hasText = [...one.childNodes].some((node) => node instanceof Text && node.data.trim());
+      if (!(hasText || one.matches('select')) || !one.checkVisibility()) return [];
+      const { a = 1, b = 0 } = (one instanceof SVGGraphicsElement && one.getScreenCTM()) || {};
+      const size = Number.parseFloat(getComputedStyle(one).fontSize) * Math.hypot(a, b);
+      const { left, right, bottom } = one.getBoundingClientRect();
+      const isInside = left >= 0 && right <= innerWidth && bottom <= innerHeight;
+      return size >= least && isInside
+        ? []
+        : `${one.textContent}: ${size} px at ${left}, ${bottom}`;
+    });
+  }, least);
 }
 
 withBrowser('the first screens of the site', () => {
@@ -106,20 +126,65 @@ withBrowser('the first screens of the site', () => {
       const button = inFrame('button.main').first();
       await button.focus();
       const defined: string[] = [];
-      while ((await button.textContent()) !== 'More stories') {
+      while ((await button.textContent()) !== 'Build it yourself') {
         defined.push(...(await inFrame('dfn').allTextContents()).map((word) => `*${word}*`));
         const drawn = (await inFrame('.ring-view').textContent()) ?? '';
         expect(undefinedWords(drawn, defined), defined.at(-1)).toEqual([]);
         await page.keyboard.press('Enter');
       }
       expect(defined).toContain('*replicated state machine*');
+      await page.keyboard.press('Tab');
       await page.keyboard.press('Enter');
       await inFrame('button:text("A split vote")').click();
       await page.waitForURL(/stories\/split-vote/);
     });
 
+    /** Presses PageDown up to the last scene, which has this button. Returns the number of scenes. */
+    async function present(last: string, least: number): Promise<number> {
+      for (let scenes = 1; ; scenes++) {
+        expect(await unreadable(inFrame('main'), least), `${page.url()}, ${scenes}`).toEqual([]);
+        if (await inFrame(`button:text-is("${last}")`).isVisible()) return scenes;
+        await page.keyboard.press('PageDown');
+      }
+    }
+
+    it('take PageDown without a click, and lead from a full screen of large text to the lab', async () => {
+      await page.setViewportSize(PROJECTOR);
+      await open(`students/${PRIMER}`);
+      await page.keyboard.press('PageDown');
+      await inFrame('text=We start with one').waitFor();
+      await page.keyboard.press('PageUp');
+      await page.keyboard.press('f');
+      await inFrame('[aria-label="Exit full screen"]').waitFor();
+      expect(await present('Build it yourself', 20)).toBe(await page.locator('.scenes li').count());
+      await page.route('**/lab.html', (route) => route.fulfill({ contentType: 'text/html' }));
+      await inFrame('button.main').click();
+      await page.waitForURL(/students\/lab\.html$/);
+    });
+
+    it('have large text in the full screen of the story with the most servers', async () => {
+      await page.setViewportSize(PROJECTOR);
+      await open('students/stories/figure-7');
+      await inFrame('[aria-label="Full screen"]').click();
+      await inFrame('[aria-label="Exit full screen"]').waitFor();
+      expect(await present('End', 20)).toBe(6);
+      await page.keyboard.press('f');
+      await inFrame('[aria-label="Full screen"]').waitFor();
+    });
+
+    it('have no text under 11 px in any scene on a phone', async () => {
+      await page.setViewportSize(PHONE);
+      for (const { id, scenes } of stories) {
+        await open(`students/stories/${id}`);
+        expect(await present('End', 11)).toBe(scenes.length);
+      }
+      await open(`students/${PRIMER}`);
+      await present('Build it yourself', 11);
+    });
+
     it('let a student crash the leader on the home page, and watch a command get lost', async () => {
       await open('students/index');
+      expect(await inFrame('[data-server][role=button]').count()).toBe(1);
       await inFrame('[data-role=leader][data-server]').click();
       await inFrame('text=/s1 is down, but s[2-5] leads/').waitFor();
       expect(await page.locator('del').allTextContents()).toEqual(['x + 1']);

@@ -62,7 +62,11 @@ export function Frame({ title, main, aside, isWide, path, toRoot, parts, url }: 
           <button type="button" id="tsd-search-trigger">
             Search <kbd>/</kbd>
           </button>
-          <label>
+          <label class="colours">
+            <svg viewBox="0 0 16 16" aria-hidden="true">
+              <circle cx="8" cy="8" r="7" fill="none" stroke="currentColor" stroke-width="1.5" />
+              <path d="M8 1a7 7 0 0 1 0 14z" fill="currentColor" />
+            </svg>
             <span class="hidden">Colours</span>
             <select id="tsd-theme">
               <option value="os">Auto</option>

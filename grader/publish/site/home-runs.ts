@@ -19,6 +19,7 @@ import { type Primer, recordPrimer } from '../../viewer/primer/narrator.ts';
 import type { RecordedPrimer } from '../../viewer/primer/primer.ts';
 import { RING_DETAILS } from '../../viewer/ring/details.ts';
 import { recordStory } from '../../viewer/stories/record.ts';
+import { VOTE_REPLIES } from '../../viewer/stories/spotlight.ts';
 import {
   crashes,
   elects,
@@ -76,7 +77,7 @@ const recordedCluster: Primer = {
         tell.say('Click the leader to crash it, and watch the others carry on.', () => {
           for (const command of ['x + 1', 'x * 2']) stage.take(proposes('s1', command)).wait(100);
         });
-        const victim = crashByClick(stage, tell, FIVE);
+        const victim = crashByClick(stage, tell, [stage.leader]);
         electSuccessor(stage, victim);
         submit(stage, 'x + 2');
         const { leader } = stage;
@@ -107,6 +108,7 @@ const lostCommand: Primer = {
         tell.say('s3 lacks the committed entry, and asks s2 for its vote.', () =>
           electSuccessor(stage.take(timesOut('s3')), 's1'),
         );
+        tell.about({ ...VOTE_REPLIES, to: stage.leader });
         const { leader } = stage;
         tell.say(`${leader} has won, and a client sends it “x * 2”.`, () => submit(stage, 'x * 2'));
         const fate = stage.logOf(leader).includes('x + 1') ? 'is still there' : 'is gone';

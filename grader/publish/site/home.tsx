@@ -45,7 +45,7 @@ const DOORS: Readonly<Record<SiteAudience, readonly Door[]>> = {
     LEARN,
     BUILD,
     {
-      title: 'Check',
+      title: 'Run locally',
       text: 'Run the labs on your own machine, read a failure, and hand in.',
       to: 'labs/student-guide',
     },

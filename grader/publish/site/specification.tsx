@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { SPEC } from '../../formal/spec-folder.ts';
 import type { Weakening } from '../../formal/tla/tlc/models.ts';
 import { type Definitions, definitionsIn } from '../../viewer/spec/definitions.ts';
+import { colouredTokens } from '../../viewer/spec/tla-tokens.ts';
 import { markdownPage } from './guides.ts';
 import type { MadePage, SitePart } from './page.ts';
 import { awaitedFinding } from './slow/awaited.tsx';
@@ -89,6 +90,21 @@ async function moduleOf(name: string): Promise<TlaModule> {
   return { name, text: await readFile(join(SPEC, `${name}.tla`), 'utf8') };
 }
 
+function Coloured({ text }: { readonly text: string }) {
+  const tokens = colouredTokens(text);
+  return (
+    <>
+      {tokens.map(({ name, from, to }, at) => [
+        text.slice(tokens[at - 1]?.to ?? 0, from),
+        <span key={from} class={name}>
+          {text.slice(from, to)}
+        </span>,
+      ])}
+      {text.slice(tokens.at(-1)?.to)}
+    </>
+  );
+}
+
 function modulePage({ name, text }: TlaModule): MadePage {
   return {
     // `specification/service` is the guide to the service.
@@ -98,7 +114,9 @@ function modulePage({ name, text }: TlaModule): MadePage {
     render: () => (
       <>
         <h1>{name}.tla</h1>
-        <pre class="module">{text}</pre>
+        <pre class="module">
+          <Coloured text={text} />
+        </pre>
       </>
     ),
   };

@@ -39,16 +39,24 @@ function pageOf(story: AnyStory, next: AnyStory | undefined): MadePage {
     isWide: true,
     render: ({ toRoot }) => (
       <div class="story-page">
-        <div class="story-head">
-          <h1>{title}</h1>
-          {'paper' in story && <p>{story.paper}</p>}
-          {next !== undefined && (
-            <a href={`${next.id}.html`} title={next.title}>
-              Next story
-            </a>
-          )}
+        <div class="story-screen">
+          <div class="story-head">
+            <h1>{title}</h1>
+            {'paper' in story && <p>{story.paper}</p>}
+            {'chapters' in story && <a href={`${toRoot}lab.html`}>Build it yourself</a>}
+            {next !== undefined && (
+              <a href={`${next.id}.html`} title={next.title}>
+                Next story
+              </a>
+            )}
+          </div>
+          <iframe
+            class="viewer"
+            title={`${title}, played`}
+            src={`${toRoot}play.html#${id}`}
+            allowFullScreen
+          />
         </div>
-        <iframe class="viewer" title={`${title}, played`} src={`${toRoot}play.html#${id}`} />
         <details>
           <summary>The whole text</summary>
           <ol class="scenes">

@@ -42,10 +42,11 @@ export function onKey(act: (event: KeyboardEvent) => boolean): () => void {
   const listener = (event: KeyboardEvent): void => {
     const { target, ctrlKey, metaKey, altKey, key } = event;
     const isSlider = target instanceof HTMLInputElement && target.type === 'range';
+    // A remote's keys still turn the page after the presenter has chosen from a menu.
+    const fields = key.startsWith('Page') ? 'input, textarea' : 'input, textarea, select';
     const isTyped = isSlider
       ? /^(Arrow|Page|Home|End)/.test(key)
-      : target instanceof HTMLElement &&
-        (target.isContentEditable || target.matches('input, textarea, select'));
+      : target instanceof HTMLElement && (target.isContentEditable || target.matches(fields));
     if (!isTyped && !ctrlKey && !metaKey && !altKey && act(event)) event.preventDefault();
   };
   addEventListener('keydown', listener);

@@ -1,6 +1,6 @@
-/** The colours of terms. Neighbouring terms differ clearly. */
+/** The colours of terms. Neighbouring terms differ clearly. None is purple, which is the colour of elections. */
 
-const HUES = [205, 70, 300, 140, 40, 250, 110, 340, 180];
+const HUES = [205, 70, 0, 140, 250, 40, 175, 105];
 
 /** A CSS colour. Term 0 is grey. */
 export function termColour(term: number): string {

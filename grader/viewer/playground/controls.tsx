@@ -1,7 +1,7 @@
 /** The playground's controls for the whole cluster. The rarer ones are in a menu. */
 import type { ComponentChildren } from 'preact';
-import { useId, useRef } from 'preact/hooks';
 import { leaderOf } from '../drawing/picture.ts';
+import { MoreButton } from '../ring/more.tsx';
 import { pastEventOf, presentOf } from './play-actions.ts';
 import { type PlaygroundState, SERVERS, scheduleFor } from './playground-state.ts';
 
@@ -79,66 +79,36 @@ export function MoreMenu({
   playground,
   children,
 }: ControlProps & { readonly children: ComponentChildren }) {
-  const id = useId();
-  const card = useRef<HTMLDivElement>(null);
   const { length } = playground.schedule.value.servers;
   const isolated = [...playground.isolated.value];
   const heal = (): void => {
     for (const server of isolated) playground.take({ does: 'partition', server });
   };
-  const place = (button: Element): void => {
-    const { bottom, right } = button.getBoundingClientRect();
-    card.current?.style.setProperty(
-      'inset',
-      `${bottom + 6}px ${Math.min(innerWidth - right, innerWidth - 260)}px auto auto`,
-    );
-  };
   return (
-    <>
+    <MoreButton>
+      <button type="button" disabled={!playground.canRedo.value} onClick={() => playground.redo()}>
+        Redo
+      </button>
+      <button type="button" disabled={isolated.length === 0} onClick={heal}>
+        Connect all
+      </button>
       <button
         type="button"
-        popovertarget={id}
-        onClick={({ currentTarget }) => place(currentTarget)}
+        disabled={length >= SERVERS.length}
+        onClick={() => playground.addServer()}
       >
-        More
+        New server
       </button>
-      <div
-        ref={card}
-        id={id}
-        class="ring-menu"
-        popover="auto"
-        onClickCapture={({ target }) =>
-          target instanceof HTMLButtonElement && card.current?.hidePopover()
-        }
+      <ClusterSize playground={playground} />
+      <button
+        type="button"
+        disabled={playground.isSearching.value}
+        onClick={() => playground.search()}
       >
-        <button
-          type="button"
-          disabled={!playground.canRedo.value}
-          onClick={() => playground.redo()}
-        >
-          Redo
-        </button>
-        <button type="button" disabled={isolated.length === 0} onClick={heal}>
-          Connect all
-        </button>
-        <button
-          type="button"
-          disabled={length >= SERVERS.length}
-          onClick={() => playground.addServer()}
-        >
-          New server
-        </button>
-        <ClusterSize playground={playground} />
-        <button
-          type="button"
-          disabled={playground.isSearching.value}
-          onClick={() => playground.search()}
-        >
-          Find a way to break it
-        </button>
-        {children}
-      </div>
-    </>
+        Find a way to break it
+      </button>
+      {children}
+    </MoreButton>
   );
 }
 

@@ -34,6 +34,8 @@ export interface PlaygroundProps {
   loadStories(): Promise<readonly AnyStory[]>;
   /** Opens a story that the user has chosen. By default, it replaces the list. */
   readonly openStory?: ((story: AnyStory) => void) | undefined;
+  /** Opens the lab page, in which the primer ends. By default, it ends in the playground with the user's own Raft. */
+  readonly openLab?: () => void;
   /** Saves a schedule as a test, and returns what happened. */
   readonly save: ((schedule: TimedSchedule) => Promise<string>) | null;
 }
@@ -45,6 +47,7 @@ export function Playground({
   first = { does: 'play' },
   loadStories,
   openStory,
+  openLab,
   save,
 }: PlaygroundProps) {
   const view = useRef(signal(first)).current;
@@ -79,7 +82,15 @@ export function Playground({
         />
       );
     case 'guide':
-      return <PrimerView reading={value.reading} onEnd={choose} />;
+      return (
+        <PrimerView
+          reading={value.reading}
+          exits={[
+            { name: 'Build it yourself', run: openLab ?? play },
+            { name: 'More stories', run: choose },
+          ]}
+        />
+      );
     case 'tell':
       return (
         <TourView

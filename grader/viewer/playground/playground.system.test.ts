@@ -131,7 +131,7 @@ withBrowser('the playground', () => {
       await choose('s1 → s2 heartbeat', 'Deliver');
       await choose('s2 → s1 match 0', 'Deliver');
       await choose('client', 'Send a command to s1, a leader');
-      await page.getByTitle('"x = 1", uncommitted').waitFor();
+      await page.getByTitle('"x = 1", not known yet').waitFor();
       const carrier = page.getByRole('button', { name: 's1 → s2 append 1' });
       await carrier.waitFor();
       expect(await carrier.evaluate((one) => getComputedStyle(one).transitionProperty)).toBe(

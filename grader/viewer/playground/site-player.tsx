@@ -36,7 +36,7 @@ async function loadStories(): Promise<readonly AnyStory[]> {
 
 async function app(): Promise<VNode> {
   const primer = primers.find(({ id }) => id === wanted);
-  if (primer !== undefined) return <PrimerView reading={new Reading(primer)} onEnd={null} />;
+  if (primer !== undefined) return <PrimerView reading={new Reading(primer)} exits={[]} />;
   const playground = code === null ? null : newPlayground('assets/worker.js');
   if (code !== null) playground?.load(code);
   if (wanted === 'home' && playground !== null) {
@@ -56,6 +56,7 @@ async function app(): Promise<VNode> {
       first={await firstView(playground)}
       loadStories={loadStories}
       openStory={self === top ? undefined : ({ id }) => top?.location.assign(pageOf(id))}
+      openLab={() => top?.location.assign(new URL('lab.html', location.href))}
       save={null}
     />
   );

@@ -1,4 +1,5 @@
 /** The first chapters of "Raft in ten minutes": the problem that Raft solves. */
+import { APPENDS } from '../stories/spotlight.ts';
 import { proposes } from '../stories/story.ts';
 import { copier } from './copier.ts';
 import { begin, commandByClick, crashByClick, FIVE, submit, THREE, yesIf } from './moves.ts';
@@ -40,10 +41,12 @@ export const copies: PrimerChapter = {
   play(stage, tell) {
     tell.say('So let us keep a copy of x on three servers, which together are a *cluster*.');
     tell.say(
-      'Our first idea is simple: a server carries out a command at once, and passes it on to the others in a *message*.',
+      'Our first idea is simple: a server carries out a command at once, and passes it on to the others.',
     );
     tell.say('Click the client to try it.');
     stage.take(proposes('s1', commandByClick(tell, 'x = 3'))).settle();
+    tell.say('s1 has passed the command on to each of the others in a *message*.');
+    tell.about(APPENDS);
     tell.say('Now click any server to crash it.');
     const victim = crashByClick(stage, tell, THREE);
     const values = stage.running.map((server) => `${server} has ${stage.valueOn(server)}`);
@@ -61,6 +64,7 @@ export const disagreement: PrimerChapter = {
   play(stage, tell) {
     stage.take(proposes('s1', 'x = 3')).settle();
     tell.say('Messages travel over a *network*, which can delay them or lose them.');
+    tell.about(APPENDS);
     tell.say('Two commands arrive at the same moment: s1 adds 1 to x, and s3 doubles x.', () =>
       stage.take(...RACE),
     );

@@ -3,6 +3,7 @@ import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Judged } from '../../run/search/player.ts';
 import { traceText } from '../../trace/file.ts';
 import type { RingDetail } from '../ring/details.ts';
+import type { Spotlight } from '../stories/spotlight.ts';
 import {
   type PrimerBranch,
   type PrimerScene,
@@ -67,6 +68,11 @@ export class Narrator {
     const words = splitAtDefinitions(text).filter((_, at) => at % 2 === 1);
     this.#shows = [...this.#shows, ...words.flatMap((word) => EXPLAINS[word] ?? [])];
     this.scenes.push({ text, textAt, events: this.#stage.events.length, shows: this.#shows });
+  }
+
+  /** Keeps the messages that the last sentence is about in the picture. */
+  about(about: Spotlight): void {
+    this.#amend({ about });
   }
 
   /** Ends the last scene with a click on one of the targets, and returns that target. */

@@ -4,21 +4,24 @@ import { everyFrame } from '../drawing/frames.ts';
 import { onKey } from '../drawing/keys.ts';
 import type { RingAction } from '../ring/actions.ts';
 import { RingView } from '../ring/ring-view.tsx';
+import { FullScreen, sceneStepOf } from '../stories/presenter.tsx';
 import { SceneText } from '../stories/scene-text.tsx';
 import type { Reading } from './reading.ts';
 
 interface PrimerProps {
   readonly reading: Reading;
-  /** Leads to other stories. Without it, the primer offers to start again. */
-  readonly onEnd: (() => void) | null;
+  /** The ways on from the last scene, the best one first. Without any, the primer offers to start again. */
+  readonly exits: readonly RingAction[];
 }
 
-export function PrimerView({ reading, onEnd }: PrimerProps) {
+export function PrimerView({ reading, exits }: PrimerProps) {
   useEffect(() => everyFrame((ms) => reading.pass(ms)), [reading]);
   useEffect(() => {
-    return onKey(({ key }) => {
-      if (key === 'ArrowRight' || key.toLowerCase() === 'n') reading.next();
-      else if (key === 'ArrowLeft') reading.back();
+    return onKey((event) => {
+      const [key, step] = [event.key.toLowerCase(), sceneStepOf(event)];
+      if (step > 0 || key === 'arrowright') reading.present();
+      else if (step < 0 || key === 'arrowleft') reading.back();
+      else if (key === 'n') reading.next();
       else return false;
       return true;
     });
@@ -30,18 +33,21 @@ export function PrimerView({ reading, onEnd }: PrimerProps) {
       .map((move) => ({ name: move.name, run: () => reading.make(move) }));
   // The words of a scene appear with the details that they explain.
   const { shows } = reading.scenes[reading.place.value - Number(reading.isBeforeText)] ?? {};
+  const { script } = reading;
   return (
     <main class="story primer" aria-label={reading.primer.title}>
       <h1>{reading.primer.title}</h1>
-      {reading.primer.chapters.length > 1 && <Chapters reading={reading} />}
       <div class="story-words">
+        {reading.primer.chapters.length > 1 && <Chapters reading={reading} />}
         <Sentence reading={reading} />
-        <Replies reading={reading} onEnd={onEnd} />
+        <Replies reading={reading} exits={exits} />
       </div>
       <RingView
         runView={reading.runView}
         now={reading.now}
         shows={shows}
+        longest={reading.longest.value}
+        script={() => script}
         actions={{ server: actionsOf, client: () => actionsOf('client') }}
         invites
       />
@@ -66,6 +72,7 @@ function Chapters({ reading }: Pick<PrimerProps, 'reading'>) {
         ))}
       </select>
       <progress aria-label="Progress" value={reading.progress} />
+      <FullScreen />
     </div>
   );
 }
@@ -93,9 +100,9 @@ function Outcome({ outcome, guess }: { readonly outcome: string; readonly guess:
 }
 
 /** The buttons. The first one after "Back" is always the same element, so that it keeps the focus. */
-function Replies({ reading, onEnd }: PrimerProps) {
+function Replies({ reading, exits }: PrimerProps) {
   const first = useRef<HTMLButtonElement>(null);
-  const replies = repliesOf(reading, onEnd);
+  const replies = repliesOf(reading, exits);
   return (
     <div class="story-buttons">
       <button
@@ -110,7 +117,7 @@ function Replies({ reading, onEnd }: PrimerProps) {
           key={at}
           ref={at === 0 ? first : null}
           type="button"
-          class={reading.isBeforeText ? undefined : 'main'}
+          class={reading.isBeforeText || (reading.isOver && at > 0) ? undefined : 'main'}
           onClick={() => {
             first.current?.focus();
             run();
@@ -123,7 +130,7 @@ function Replies({ reading, onEnd }: PrimerProps) {
   );
 }
 
-function repliesOf(reading: Reading, onEnd: PrimerProps['onEnd']): readonly RingAction[] {
+function repliesOf(reading: Reading, exits: PrimerProps['exits']): readonly RingAction[] {
   const [move] = reading.moves;
   const { answers } = reading.scene.value;
   if (move !== undefined) return [{ name: move.name, run: () => reading.make(move) }];
@@ -132,6 +139,5 @@ function repliesOf(reading: Reading, onEnd: PrimerProps['onEnd']): readonly Ring
     return answers.map((name) => ({ name, run: () => reading.answer(name) }));
   }
   if (!reading.isOver) return [{ name: 'Next', run: () => reading.next() }];
-  if (onEnd !== null) return [{ name: 'More stories', run: onEnd }];
-  return [{ name: 'Again', run: () => reading.open(0) }];
+  return exits.length > 0 ? exits : [{ name: 'Again', run: () => reading.open(0) }];
 }

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { judgedReference } from '../../run/search/schedules.test-helper.ts';
+import { messageTitle } from '../ring/texts.ts';
 import { valueAfter } from './calculator.ts';
 import { recordPrimer } from './narrator.ts';
 import type { PrimerScene, RecordedPrimer } from './primer.ts';
@@ -94,6 +95,19 @@ describe('a reader', () => {
       expect(reading.scene.value.text).toContain(`${move.target} is down`);
       reading.back();
     }
+  });
+
+  it('sees the messages of each sentence, and gets past the questions with a remote', () => {
+    const reading = new Reading(primer, true);
+    const stills = new Map<string, readonly string[]>();
+    for (; !reading.isOver; reading.present()) {
+      const { text, about } = reading.scene.value;
+      const drawn = reading.script?.journeys.map((one) => messageTitle(one)) ?? [];
+      if (about !== undefined) expect(drawn, text).not.toEqual([]);
+      stills.set(text, drawn);
+    }
+    const denial = 's3 did not get the vote, because its log is behind the voter’s.';
+    expect(stills.get(denial)).toEqual(['s2 → s3 no vote']);
   });
 
   it('must answer a question, and gets its outcome only after the steps that decide it', () => {

@@ -5,6 +5,7 @@
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { RingDetail } from '../ring/details.ts';
+import type { Spotlight } from '../stories/spotlight.ts';
 
 /** The time that each message takes, in milliseconds. */
 export const DELAY = 10;
@@ -35,6 +36,8 @@ export interface PrimerScene {
   /** The number of events up to the end of the scene. */
   readonly events: number;
   readonly shows: readonly RingDetail[];
+  /** The messages that the picture has at the end of the scene, in place of those on their way. */
+  readonly about?: Spotlight;
   /** The reader's move that ends the scene in this branch. */
   readonly move?: ReaderMove;
   /** The possible answers, if the text is a question. */

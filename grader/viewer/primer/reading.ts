@@ -5,6 +5,10 @@ import { readRecording } from '../../trace/lines.ts';
 import { prefersStill } from '../drawing/frames.ts';
 import { pictureOf } from '../drawing/picture.ts';
 import { RunView } from '../drawing/run-view.ts';
+import { journeysBetween } from '../ring/journeys.ts';
+import { longestLog } from '../ring/log-columns.ts';
+import type { MessageScript } from '../ring/traffic.ts';
+import { spotlitIn } from '../stories/spotlight.ts';
 import {
   DELAY,
   type PrimerBranch,
@@ -30,6 +34,8 @@ export class Reading {
   /** The reader's answer to the last question. */
   readonly guess = signal<string | null>(null);
   readonly scene = computed(() => this.#branch.value.scenes[this.place.value] as PrimerScene);
+  /** The length of the longest log in the chapter. */
+  readonly longest = computed(() => longestLog(this.#picture.value));
   readonly #branch = computed(() => this.#branches[this.#chosen.value] as PrimerBranch);
   readonly #picture = computed(() => pictureOf(readRecording(this.#branch.value.trace)));
   /** The index of the branch. */
@@ -83,6 +89,17 @@ export class Reading {
     return this.#openBranches().flatMap(({ scenes }) => scenes[this.place.value]?.move ?? []);
   }
 
+  /** The messages at the end of the scene: those that its sentence is about, or else those on their way. */
+  get script(): MessageScript | undefined {
+    if (this.isPlaying) return undefined;
+    const [scene, picture] = [this.scene.value, this.#picture.value];
+    const journeys =
+      scene.about === undefined
+        ? journeysBetween(picture, 1, scene.events).filter(({ end }) => end === null)
+        : spotlitIn(picture, this.scenes, scene);
+    return { journeys, isStill: true };
+  }
+
   /** Begins a chapter. */
   open(chapter: number): void {
     batch(() => {
@@ -113,6 +130,12 @@ export class Reading {
     else this.open(this.chapter.value + 1);
   }
 
+  /** Goes on, also past a question: a presenter's remote cannot answer. */
+  present(): void {
+    if (this.scene.value.answers === undefined || this.isBeforeText) this.next();
+    else this.answer(null);
+  }
+
   /** Goes back to the end of the previous scene. */
   back(): void {
     batch(() => {
@@ -139,7 +162,7 @@ export class Reading {
     });
   }
 
-  answer(guess: string): void {
+  answer(guess: string | null): void {
     batch(() => {
       this.#begin(this.place.value + 1);
       this.guess.value = guess;

@@ -1,4 +1,5 @@
 /** The later chapters of "Raft in ten minutes": Raft's rules, and their limits. */
+import { APPEND_REPLIES, APPENDS, VOTE_REPLIES } from '../stories/spotlight.ts';
 import { beats, crashes, partitions, proposes, restarts, timesOut } from '../stories/story.ts';
 import {
   begin,
@@ -30,6 +31,8 @@ export const majorities: PrimerChapter = {
     tell.say(
       's1 passed the entry on, counted the replies, and told the others that it is committed.',
     );
+    tell.about(APPEND_REPLIES);
+    tell.say('An entry gets a solid border when its server knows that it is committed.');
     tell.say('Now two servers crash.', () => stage.take(crashes('s4'), crashes('s5')));
     tell.ask(
       'Can the cluster still commit the command “x + 1”?',
@@ -61,8 +64,9 @@ export const aLeader: PrimerChapter = {
   servers: FIVE,
   play(stage, tell) {
     begin(stage, 'x = 3');
-    tell.say('To get one order, Raft lets only one server take commands: the *leader*.');
-    tell.say('The other servers are *followers*, which copy the leader’s log.');
+    tell.say(
+      'To get one order, only one server takes commands: the *leader*, whose log the others copy as its *followers*.',
+    );
     tell.ask(
       '“x + 1” and “x * 2” arrive at the same moment again: will all servers reach the same x?',
       {
@@ -78,6 +82,7 @@ export const aLeader: PrimerChapter = {
       'The leader regularly sends a *heartbeat*: a message that says “I am still here”.',
       () => stage.take(beats('s1')).settle(),
     );
+    tell.about(APPENDS);
     tell.say('Each follower has a *timer*, the arc around it, which every heartbeat refills.', () =>
       stage.wait(50),
     );
@@ -90,6 +95,7 @@ export const aLeader: PrimerChapter = {
     tell.say('This is an *election*, and the candidate wins it with the votes of a majority.', () =>
       electSuccessor(stage, 's1'),
     );
+    tell.about(VOTE_REPLIES);
     tell.say(`${stage.leader} has won, and the cluster works again without any help from you.`);
     tell.say('Each timer runs for a random time, so two candidates rarely start at once.');
   },
@@ -100,9 +106,11 @@ export const terms: PrimerChapter = {
   servers: FIVE,
   play(stage, tell) {
     begin(stage, 'x = 3');
-    tell.say('A broken network can split the cluster into groups, which is called a *partition*.');
-    tell.say('Click the leader to separate it from the others.');
+    tell.say(
+      'A broken network can split the cluster: click the leader to separate it from the others.',
+    );
     stage.take(partitions(tell.click(['s1'], () => 'Separate s1')));
+    tell.say('Such a split is a *partition*, and no message can cross it.');
     electSuccessor(stage, 's1');
     const { leader } = stage;
     tell.say(
@@ -160,11 +168,14 @@ export const whoMayLead: PrimerChapter = {
       },
       () => yesIf(stage.settle().withRole('leader').includes(candidate)),
     );
+    tell.about(VOTE_REPLIES);
     tell.say('A server never votes for a candidate whose log is behind its own.');
+    tell.about(VOTE_REPLIES);
     tell.say(
       'Every majority includes a server with the committed entry, so only a candidate that has it can win.',
       () => electSuccessor(stage, 's1'),
     );
+    tell.about({ ...VOTE_REPLIES, to: stage.leader });
     tell.say('This is Raft’s promise: a committed entry is never lost or replaced.');
     tell.say(
       'For this promise, a leader commits an entry of an earlier term only together with one of its own (§5.4.2).',
@@ -197,6 +208,10 @@ export const stillWrong: PrimerChapter = {
     const { leader } = stage;
     tell.say('The client sends another “x + 1”, but the leader crashes before it can reply.', () =>
       stage.take(proposes(leader, 'x + 1')).deliver().take(crashes(leader)).settle(),
+    );
+    tell.about(APPENDS);
+    tell.say(
+      'A majority has stored this entry, but no server knows that yet, so its border is dashed.',
     );
     tell.ask(
       'The client hears nothing, so it repeats the command to the next leader: what will x be?',

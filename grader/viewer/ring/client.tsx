@@ -27,7 +27,7 @@ export function ClientBox({ stage }: { readonly stage: RingStage }) {
         class="ring-client"
         data-client
         data-outcome={request?.outcome}
-        style={{ transform: moveTo(seating.client) }}
+        style={{ '--place': moveTo(seating.client) }}
         {...menuOwner({ kind: 'client' }, stage)}
       >
         <title>{title}</title>
@@ -72,7 +72,9 @@ function Exchange({
     <>
       {isFresh(asked, coming?.n) && (
         <g key={`asks ${asked.n}`} class="ring-flyer entries" style={flight(client, seat)}>
-          <Pill look="ring-request" text={command} />
+          <g class="ring-load">
+            <Pill look="ring-request" text={command} />
+          </g>
         </g>
       )}
       {answered !== null && outcome !== 'unknown' && isFresh(answered, n) && (
@@ -81,7 +83,9 @@ function Exchange({
           class={`ring-flyer ${isDone ? 'yes' : 'no'}${isLate ? ' is-late' : ''}`}
           style={flight(seat, client)}
         >
-          <Pill look="ring-reply" text={isDone ? 'done' : 'refused'} />
+          <g class="ring-load">
+            <Pill look="ring-reply" text={isDone ? 'done' : 'refused'} />
+          </g>
         </g>
       )}
     </>

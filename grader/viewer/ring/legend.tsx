@@ -2,23 +2,31 @@
 import { lastIndex, snapshotIndex } from '../../trace/log.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import type { RingStage } from './stage.ts';
+import { COMMIT_WORDS } from './texts.ts';
 import { transitsOf } from './traffic.ts';
 
-export function RingLegend({ stage: { frame, shows, timetable } }: { readonly stage: RingStage }) {
+export function RingLegend({
+  stage: { frame, shows, timetable, script },
+}: {
+  readonly stage: RingStage;
+}) {
   const { servers } = frame.cluster;
   const states = shows.includes('commits') ? servers.flatMap(({ state }) => state ?? []) : [];
   const hasTimers = shows.includes('timers');
   // While time runs, heartbeats come and go too quickly for a legend.
   const hasHeartbeats =
     frame.motion === 'steps'
-      ? transitsOf(frame, timetable).some(({ journey }) => journey.isIdle)
+      ? transitsOf(frame, timetable, script).some(
+          ({ journey, isStill }) => journey.isIdle && !isStill,
+        )
       : leaderOf(servers) !== null && servers.length > 1;
+  const hasDashed = states.some((state) => state.commitIndex < lastIndex(state));
   const signs = [
     ['timer', hasTimers && servers.some(({ countdown }) => countdown !== null)],
     ['heartbeat', hasTimers && hasHeartbeats],
     ['reply', hasTimers && hasHeartbeats],
-    ['committed', states.some((state) => state.commitIndex > snapshotIndex(state))],
-    ['uncommitted', states.some((state) => state.commitIndex < lastIndex(state))],
+    ['committed', hasDashed || states.some((state) => state.commitIndex > snapshotIndex(state))],
+    ['uncommitted', hasDashed],
   ] as const;
   return (
     <p class="ring-key">
@@ -26,7 +34,7 @@ export function RingLegend({ stage: { frame, shows, timetable } }: { readonly st
         ([sign, isShown]) =>
           isShown && (
             <span key={sign} data-sign={sign}>
-              {sign}
+              {sign === 'committed' || sign === 'uncommitted' ? COMMIT_WORDS[sign] : sign}
             </span>
           ),
       )}

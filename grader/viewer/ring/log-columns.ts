@@ -1,6 +1,7 @@
 /** Chooses the columns of the table of logs. */
 import { emptyDisk, type Log, lastIndex, snapshotIndex } from '../../trace/log.ts';
 import { firstDifference } from '../drawing/log-difference.ts';
+import type { Picture } from '../drawing/picture.ts';
 import type { RingDetail } from './details.ts';
 
 /** The columns of the table. Widths are in pixels, and 0 leaves a column out. */
@@ -18,21 +19,55 @@ const NARROW = { name: 40, entry: 46, machine: 62 };
 const DISK = 104;
 /** The least widths of the table for wide columns, and for the disks. */
 const [WIDE_MIN, DISK_MIN] = [400, 540];
+/** The width that the key below the table needs. */
+const KEY_WIDTH = 410;
 const DENSE_ENTRY = 22;
+/** In a run whose logs are known: the least number of columns, and the least and the greatest width of an entry. */
+const [COLUMNS_MIN, ENTRY_MIN, ENTRY_MAX] = [3, 40, 76];
 
-/** @param isWhole - True if the whole logs matter more than their commands. */
+export interface LogNeeds {
+  readonly shows: readonly RingDetail[];
+  /** True if the whole logs matter more than their commands. */
+  readonly isWhole: boolean;
+  /** The length of the longest log, if the whole run is known. */
+  readonly longest?: number | undefined;
+}
+
+/** The length of the longest log in a run. */
+export function longestLog({ moments }: Picture): number {
+  return Math.max(
+    0,
+    ...moments.map(({ event }) => (event.kind === 'step' ? lastIndex(event.state) : 0)),
+  );
+}
+
+/** The greatest width that logs of this length can use. */
+export function logsWidth(longest: number, shows: readonly RingDetail[]): number {
+  const machine = shows.includes('state machines') ? WIDE.machine : 0;
+  const disk = shows.includes('disks') ? DISK : 0;
+  return Math.max(
+    KEY_WIDTH,
+    WIDE.name + Math.max(COLUMNS_MIN, longest) * ENTRY_MAX + machine + disk,
+  );
+}
+
 export function logLayout(
   logs: readonly Log[],
   width: number,
-  { shows, isWhole }: { readonly shows: readonly RingDetail[]; readonly isWhole: boolean },
+  { shows, isWhole, longest }: LogNeeds,
 ): LogLayout {
   const { name, entry, ...beside } = width < WIDE_MIN ? NARROW : WIDE;
   const machine = shows.includes('state machines') ? beside.machine : 0;
-  const disk = shows.includes('disks') && width >= DISK_MIN ? DISK : 0;
-  const count = Math.max(2, Math.floor((width - name - machine - disk) / entry));
-  const last = Math.max(0, ...logs.map(lastIndex));
+  const disk = shows.includes('disks') && (width >= DISK_MIN || longest !== undefined) ? DISK : 0;
+  const fitting = (each: number): number =>
+    Math.max(2, Math.floor((width - name - machine - disk) / each));
+  const last = Math.max(longest ?? 0, ...logs.map(lastIndex));
   const spare = width - name - last * DENSE_ENTRY;
-  if (!isWhole || !shows.includes('terms') || last <= count || spare < 0) {
+  if (!isWhole || !shows.includes('terms') || last <= fitting(entry) || spare < 0) {
+    const count =
+      longest === undefined
+        ? fitting(entry)
+        : Math.min(fitting(ENTRY_MIN), Math.max(COLUMNS_MIN, longest));
     return { name, indexes: logColumns(logs, count), machine, disk, isDense: false };
   }
   const rest = spare >= machine + disk + last * 6 ? { machine, disk } : { machine: 0, disk: 0 };

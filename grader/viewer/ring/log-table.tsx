@@ -1,5 +1,5 @@
 /** The logs of all servers side by side, each with its state machine and its disk. */
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { payloadText, spanText } from '../../run/report/words.ts';
 import { shortened } from '../../run/shortened.ts';
 import { entryAt, lastIndex, snapshotIndex, termAt } from '../../trace/log.ts';
@@ -8,8 +8,9 @@ import type { Picture } from '../drawing/picture.ts';
 import { termColour } from '../drawing/terms.ts';
 import type { RingServer } from './cluster-at.ts';
 import type { RingDetail } from './details.ts';
-import { logLayout } from './log-columns.ts';
-import { diskText, entryText, machineText, roleText, voteText } from './texts.ts';
+import { type LogNeeds, logLayout } from './log-columns.ts';
+import { remOf, useSize } from './size.ts';
+import { COMMIT_WORDS, diskText, entryText, machineText, roleText, voteText } from './texts.ts';
 
 interface LogRowProps {
   readonly one: RingServer;
@@ -20,22 +21,12 @@ interface LogRowProps {
 export function LogTable({
   servers,
   picture,
-  shows: wanted,
-  isWhole,
-}: {
-  readonly servers: readonly RingServer[];
-  readonly picture: Picture;
-  readonly shows: readonly RingDetail[];
-  /** True if the whole logs matter more than their commands. */
-  readonly isWhole: boolean;
-}) {
-  const [box, width] = useWidth();
+  ...needs
+}: LogNeeds & { readonly servers: readonly RingServer[]; readonly picture: Picture }) {
+  const { shows: wanted } = needs;
+  const [box, width] = useSize<HTMLDivElement>();
   const logs = servers.map(({ state, disk }) => state ?? disk);
-  const {
-    indexes: columns,
-    isDense,
-    ...widths
-  } = logLayout(logs, width, { shows: wanted, isWhole });
+  const { indexes: columns, isDense, ...widths } = logLayout(logs, width, needs);
   const [hasMachines, hasDisks] = [widths.machine > 0, widths.disk > 0];
   const shows = wanted.filter(
     (detail) => (detail !== 'disks' || hasDisks) && (detail !== 'state machines' || hasMachines),
@@ -46,7 +37,7 @@ export function LogTable({
       <table aria-label="Logs">
         <thead>
           <tr>
-            <th scope="col" style={{ width: `${widths.name}px` }}>
+            <th scope="col" style={{ width: remOf(widths.name) }}>
               log
             </th>
             {columns.map((index, place) => (
@@ -55,12 +46,12 @@ export function LogTable({
               </th>
             ))}
             {hasMachines && (
-              <th scope="col" class="log-beside" style={{ width: `${widths.machine}px` }}>
+              <th scope="col" class="log-beside" style={{ width: remOf(widths.machine) }}>
                 state machine
               </th>
             )}
             {hasDisks && (
-              <th scope="col" class="log-beside" style={{ width: `${widths.disk}px` }}>
+              <th scope="col" class="log-beside" style={{ width: remOf(widths.disk) }}>
                 disk
               </th>
             )}
@@ -85,21 +76,6 @@ export function LogTable({
       ))}
     </div>
   );
-}
-
-/** A reference for an element, and its width in pixels. */
-function useWidth() {
-  const box = useRef<HTMLDivElement>(null);
-  const [width, setWidth] = useState(0);
-  useLayoutEffect(() => {
-    const element = box.current;
-    if (element === null) return;
-    const observer = new ResizeObserver(() => setWidth(element.clientWidth));
-    observer.observe(element);
-    setWidth(element.clientWidth);
-    return () => observer.disconnect();
-  }, []);
-  return [box, width] as const;
 }
 
 /** An event changes one server, so the other rows are not drawn again. */
@@ -177,7 +153,11 @@ function LogCell({ one, index, shows }: Omit<LogRowProps, 'columns'> & { readonl
       class={`log-entry is-${payload.kind}${isStored ? '' : ' log-unsaved'}`}
       data-status={status}
       style={{ '--term': hasTerms ? termColour(term) : undefined }}
-      title={[payloadText(entry), status, isStored ? undefined : 'not on disk']
+      title={[
+        payloadText(entry),
+        status && COMMIT_WORDS[status],
+        isStored ? undefined : 'not on disk',
+      ]
         .filter(Boolean)
         .join(', ')}
     >

@@ -10,13 +10,16 @@ import { entryText } from './texts.ts';
 export function MessageShape({
   journey: { message, isIdle },
   shows,
+  isStill,
 }: {
   readonly journey: Journey;
   readonly shows: readonly RingDetail[];
+  /** True if a heartbeat is the subject of the picture, and needs its name. */
+  readonly isStill: boolean;
 }) {
   const look = isReply(message) ? 'ring-reply' : 'ring-request';
-  if (isIdle) return <circle class={look} r={isReply(message) ? 4 : 5.5} />;
-  if (message.type === 'AppendEntriesRequest') {
+  if (isIdle && !isStill) return <circle class={look} r={isReply(message) ? 4 : 5.5} />;
+  if (message.type === 'AppendEntriesRequest' && !isIdle) {
     return <Entries entries={message.entries} hasTerms={shows.includes('terms')} />;
   }
   const isAck = 'matchIndex' in message && !('success' in message && !message.success);

@@ -13,14 +13,41 @@ import { messageTitle } from './texts.ts';
 import { lossOf, progressOf, samplesOf, type Transit, transitsOf, wayOf } from './traffic.ts';
 
 export function MessagesInFlight({ stage }: { readonly stage: RingStage }) {
-  const transits = transitsOf(stage.frame, stage.timetable).toReversed();
+  const transits = transitsOf(stage.frame, stage.timetable, stage.script).toReversed();
   return (
     <g>
+      {transits.map(
+        (transit) =>
+          transit.isStill && <Route key={transit.journey.key} transit={transit} stage={stage} />,
+      )}
       {transits.map((transit) => (
-        <MessageInFlight key={transit.journey.key} transit={transit} stage={stage} />
+        <MessageInFlight
+          key={`${transit.journey.key} ${transit.isStill}`}
+          transit={transit}
+          stage={stage}
+        />
       ))}
     </g>
   );
+}
+
+/** The way that a message in a still has behind it. It is an arrow if the message has arrived. */
+function Route({ transit, stage }: { readonly transit: Transit; readonly stage: RingStage }) {
+  const { journey, way } = transit;
+  const hasArrived = journey.end?.kind === 'step';
+  const part = hasArrived ? 1 : progressOf(transit, stage.frame, undefined).part;
+  const length = Math.hypot(way.to.x - way.from.x, way.to.y - way.from.y) * part;
+  return (
+    <path
+      class={`ring-route ${colourOf(journey)}`}
+      d={`M0 0H${length}${hasArrived ? 'm-7-4 7 4-7 4' : ''}`}
+      transform={`translate(${way.from.x} ${way.from.y}) rotate(${degreesOf(way)})`}
+    />
+  );
+}
+
+function degreesOf({ from, to }: RingWay): number {
+  return (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
 }
 
 function MessageInFlight({
@@ -31,13 +58,13 @@ function MessageInFlight({
   readonly stage: RingStage;
 }) {
   const { frame, now } = stage;
-  const { journey, way, expected } = transit;
+  const { journey, way, expected, isStill = false } = transit;
   const { part, isLost } = progressOf(transit, frame, now?.value);
   // A message that appeared while the clock ran must not set out again when the clock stops.
-  const setsOut = useRef(frame.motion === 'steps').current;
+  const setsOut = useRef(frame.motion === 'steps' && !isStill).current;
   const [owner, shape] = useMemo(() => {
     const body = (
-      <Body key="body" journey={journey} way={way} stage={stage}>
+      <Body key="body" journey={journey} way={way} stage={stage} isStill={isStill}>
         {expected?.isHeld && <text y={-19}>held</text>}
       </Body>
     );
@@ -45,11 +72,14 @@ function MessageInFlight({
   }, [transit]);
   const spot = along(
     way,
-    frame.motion === 'clock' && prefersStill() ? Math.min(0.3, transit.lostAfter ?? 1) : part,
+    frame.motion === 'clock' && prefersStill() && !isStill
+      ? Math.min(0.3, transit.lostAfter ?? 1)
+      : part,
   );
   return (
     <g
       class={`ring-message ${colourOf(journey)}${isLost ? ' is-lost' : ''}${setsOut ? ' sets-out' : ''}`}
+      data-still={isStill || undefined}
       style={{ transform: moveTo(spot), '--from': moveTo(way.from) }}
       {...owner}
     >
@@ -61,26 +91,27 @@ function MessageInFlight({
 
 function Body({
   journey,
-  way: { from, to },
+  way,
   stage,
+  isStill = false,
   children,
 }: {
   readonly journey: Journey;
   readonly way: RingWay;
   readonly stage: RingStage;
+  readonly isStill?: boolean;
   readonly children?: ComponentChildren;
 }) {
-  const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   return (
-    <g transform={`scale(${Math.max(0.85, stage.frame.seating.scale)})`}>
+    <g class="ring-load">
       <circle class="ring-halo" r={19} />
       <g class="ring-body">
         <path
           class="ring-tail"
           d={journey.isIdle ? 'M0-4-22 0 0 4Z' : 'M0-7-38 0 0 7Z'}
-          transform={`rotate(${degrees})`}
+          transform={`rotate(${degreesOf(way)})`}
         />
-        <MessageShape journey={journey} shows={stage.shows} />
+        <MessageShape journey={journey} shows={stage.shows} isStill={isStill} />
       </g>
       <path class="ring-cross" d="M-6-6 6 6M6-6-6 6" />
       {children}

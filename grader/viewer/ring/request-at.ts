@@ -2,6 +2,7 @@
 import type { Json, ServerId } from '../../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from '../../trace/event.ts';
 import { countWhile, type Picture } from '../drawing/picture.ts';
+import { membersText } from './texts.ts';
 
 export interface RequestThen {
   readonly command: Json;
@@ -18,8 +19,10 @@ export function requestAt({ moments }: Picture, n: number): RequestThen | null {
   const count = countWhile(moments, ({ event }) => event.n <= n);
   for (let place = count - 1; place >= 0; place--) {
     const asked = moments[place]?.event;
-    if (asked?.kind !== 'step' || asked.input.type !== 'clientRequest') continue;
-    const request = { command: asked.input.command, server: asked.server, asked };
+    if (asked?.kind !== 'step') continue;
+    const command = commandOf(asked);
+    if (command === undefined) continue;
+    const request = { command, server: asked.server, asked };
     for (const { event, server } of moments.slice(place, count)) {
       const outcome = server === asked.server ? outcomeIn(event, asked) : null;
       if (outcome !== null) return { ...request, outcome, answered: event };
@@ -27,6 +30,12 @@ export function requestAt({ moments }: Picture, n: number): RequestThen | null {
     return { ...request, outcome: 'waiting', answered: null };
   }
   return null;
+}
+
+/** The command, or the members that an administrator asks for. */
+function commandOf({ input }: StepEvent): Json | undefined {
+  if (input.type === 'changeServers') return membersText(input.servers);
+  return input.type === 'clientRequest' ? input.command : undefined;
 }
 
 function outcomeIn(event: TraceEvent, asked: StepEvent): RequestThen['outcome'] | null {

@@ -1,17 +1,19 @@
 /** The cluster at one moment: its servers in a ring, and their logs. */
 import type { ReadonlySignal } from '@preact/signals';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { RunView } from '../drawing/run-view.ts';
 import type { RingActions } from './actions.ts';
 import { RING_DETAILS, type RingDetail } from './details.ts';
 import { type RingMotion, useFrame } from './frame.ts';
 import { RingLegend } from './legend.tsx';
+import { logsWidth } from './log-columns.ts';
 import { LogTable } from './log-table.tsx';
 import { Menu } from './menu.tsx';
 import { menuOf } from './menu-content.ts';
 import { Ring } from './ring.tsx';
+import { remOf } from './size.ts';
 import type { MenuSubject, RingStage } from './stage.ts';
-import type { Timetable } from './traffic.ts';
+import type { MessageScript, Timetable } from './traffic.ts';
 
 export interface RingViewProps {
   /** The view shows the cluster after its current event. */
@@ -21,6 +23,10 @@ export interface RingViewProps {
   /** By default `clock` if there is a time, and `steps` otherwise. */
   readonly motion?: RingMotion | undefined;
   readonly timetable?: Timetable | undefined;
+  /** Chooses the messages to draw after an event. By default, these are all messages on their way. */
+  readonly script?: ((n: number) => MessageScript | undefined) | undefined;
+  /** The length of the longest log, if the whole run is known. The ring gets the room of further columns. */
+  readonly longest?: number | undefined;
   readonly actions?: RingActions | undefined;
   /** If true, the parts that have actions pulse, and a click on a part with one action runs it without a menu. */
   readonly invites?: boolean | undefined;
@@ -36,6 +42,8 @@ export function RingView({
   now,
   motion = now === undefined ? 'steps' : 'clock',
   timetable,
+  script: scriptAt,
+  longest,
   actions = {},
   invites = false,
   focus = 'ring',
@@ -43,7 +51,8 @@ export function RingView({
 }: RingViewProps) {
   const frame = useFrame(runView, motion);
   const [open, setOpen] = useState<{ owner: SVGElement; subject: MenuSubject } | null>(null);
-  const stage: RingStage = { frame, now, timetable, shows, actions, openMenu };
+  const script = useMemo(() => scriptAt?.(frame.n), [scriptAt, frame]);
+  const stage: RingStage = { frame, now, timetable, script, shows, actions, openMenu };
   function openMenu(owner: SVGElement, subject: MenuSubject): void {
     const [only, second] = menuOf(subject, stage).actions;
     if (invites && second === undefined) only?.run();
@@ -60,7 +69,10 @@ export function RingView({
       class="ring-view"
       data-motion={motion}
       data-invites={invites}
-      style={{ '--servers': Math.max(3, servers.length) }}
+      style={{
+        '--servers': Math.max(3, servers.length),
+        '--logs': longest === undefined ? undefined : remOf(logsWidth(longest, shows)),
+      }}
     >
       <div class="ring-parts" data-focus={hasTable ? focus : undefined}>
         {hasStarted && <Ring stage={stage} />}
@@ -70,6 +82,7 @@ export function RingView({
               servers={servers}
               picture={frame.picture}
               isWhole={focus === 'logs'}
+              longest={longest}
               shows={shows}
             />
             <RingLegend stage={stage} />

@@ -41,6 +41,7 @@ const send = (command: string, server = 's1'): NewStep => ({
   command,
 });
 const ELECTION = [on('electionTimeout', 's1'), 100];
+const REMOVAL = { does: 'changeServers', server: 's1', servers: ['s1', 's2'] } as const;
 const VOTE_REQUEST = { sentIn: 1, type: 'RequestVoteRequest', from: 's1', to: 's2' } as const;
 
 function frameOf(picture: Picture, n: number): RingFrame {
@@ -82,8 +83,7 @@ describe('the cluster after an event', () => {
   });
 
   it('has the members of the newest configuration', () => {
-    const change = { does: 'changeServers', server: 's1', servers: ['s1', 's2'] } as const;
-    expect(clusterAt(played(3, ...ELECTION, send('a'), 150, change), END).members).toEqual([
+    expect(clusterAt(played(3, ...ELECTION, send('a'), 150, REMOVAL), END).members).toEqual([
       's1',
       's2',
     ]);
@@ -94,6 +94,8 @@ describe('the cluster after an event', () => {
     ['done', [send('a'), 100]],
     ['refused', [send('a', 's2')]],
     ['unknown', [send('a'), on('crash', 's1')]],
+    ['done', [send('a'), 150, REMOVAL, 150]],
+    ['refused', [send('a'), 150, { ...REMOVAL, server: 's2' }]],
   ])('has a request that is %s', (outcome, steps) => {
     expect(requestAt(played(3, ...ELECTION, ...steps), END)?.outcome).toBe(outcome);
   });
@@ -215,6 +217,16 @@ describe('the columns of the logs', () => {
   ])('show the end, and the first difference, for lengths %j', (lengths, columns) => {
     const layout = logLayout(lengths.map(logOf), 320, { shows: ['logs'], isWhole: false });
     expect(layout.indexes).toEqual(columns);
+  });
+
+  it('end with the longest log of a story, and keep its disks on a phone', () => {
+    const needs = { shows: RING_DETAILS, isWhole: false, longest: 4 };
+    for (const width of [366, 900]) {
+      expect(logLayout([logOf(1)], width, needs)).toMatchObject({
+        indexes: [1, 2, 3, 4],
+        disk: 104,
+      });
+    }
   });
 
   it('show all 12 terms of Figure 7 on a phone, if the logs are in focus', () => {

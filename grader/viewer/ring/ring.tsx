@@ -5,13 +5,27 @@ import type { RingFrame } from './frame.ts';
 import { MessageSamples, MessagesInFlight } from './messages.tsx';
 import { RING_RADIUS } from './seating.ts';
 import { ServerDisc } from './server-disc.tsx';
+import { useSize } from './size.ts';
 import type { RingStage } from './stage.ts';
+
+/** The least size of a label in pixels, and its greatest size in the drawing, beyond which labels would collide. */
+const [LABEL_PIXELS, LABEL_MAX] = [11.2, 24];
 
 export function Ring({ stage }: { readonly stage: RingStage }) {
   const { frame, shows } = stage;
+  const { box, scale } = frame.seating;
+  const [svg, width, height] = useSize<SVGSVGElement>();
+  const label = Math.min(LABEL_MAX, LABEL_PIXELS * Math.max(box[2] / width, box[3] / height));
   return (
     // biome-ignore lint/a11y/useSemanticElements: a drawing cannot be a fieldset
-    <svg class="ring-drawing" viewBox={frame.seating.viewBox} role="group" aria-label="The cluster">
+    <svg
+      ref={svg}
+      class="ring-drawing"
+      viewBox={box.join(' ')}
+      style={{ '--scale': scale, '--label': label }}
+      role="group"
+      aria-label="The cluster"
+    >
       <Network frame={frame} />
       {frame.cluster.servers.map((one) => (
         <ServerDisc key={one.server} one={one} stage={stage} />

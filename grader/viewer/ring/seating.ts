@@ -16,7 +16,8 @@ export interface Seating {
   readonly scale: number;
   readonly fences: readonly Fence[];
   readonly client: RingPoint;
-  readonly viewBox: string;
+  /** The edges of the drawing. */
+  readonly box: readonly [left: number, top: number, width: number, height: number];
 }
 
 /** The straight way of a message. */
@@ -60,7 +61,7 @@ export function seatingOf(
   const lowest = Math.max(...[...seats.values()].map(({ y }) => y + LABEL * scale));
   const bottom = Math.max(RING_RADIUS + 10, lowest);
   const client = { x: -172, y: top + 34 };
-  return { seats, scale, fences, client, viewBox: `-215 ${top} 430 ${bottom - top}` };
+  return { seats, scale, fences, client, box: [-215, top, 430, bottom - top] };
 }
 
 /** The places at which a run of neighbours from a group begins. */

@@ -54,8 +54,15 @@ export function ServerDisc({
       <text class="ring-name" y={caption === null ? 0 : -7}>
         {shortened(server, 5)}
       </text>
-      {caption !== null && <text y={13}>{caption}</text>}
-      <g class="ring-role" transform={`translate(0 ${seat.y > 1 ? 60 : -60})`}>
+      {caption !== null && (
+        <text class="ring-caption" y={13}>
+          {caption}
+        </text>
+      )}
+      <g
+        class="ring-role"
+        style={{ '--side': seat.y > 1 ? 1 : -1, '--outward': seat.y > 1 ? 0 : seat.x / 10 }}
+      >
         <RoleTag role={isOutside ? 'not a member' : role} />
       </g>
       {role === 'candidate' && (

@@ -5,7 +5,7 @@ import type { RingActions } from './actions.ts';
 import type { RingDetail } from './details.ts';
 import type { RingFrame } from './frame.ts';
 import type { Journey } from './journeys.ts';
-import type { Timetable } from './traffic.ts';
+import type { MessageScript, Timetable } from './traffic.ts';
 
 /** A part of the ring that has a menu. */
 export type MenuSubject =
@@ -18,6 +18,8 @@ export interface RingStage {
   /** Changes before each frame of the screen. Only timers and messages read it, so nothing else is drawn that often. */
   readonly now: ReadonlySignal<number> | undefined;
   readonly timetable: Timetable | undefined;
+  /** The messages to draw, if a story chooses them. */
+  readonly script: MessageScript | undefined;
   readonly shows: readonly RingDetail[];
   readonly actions: RingActions;
   /** Opens a menu beside an element. */

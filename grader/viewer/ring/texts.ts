@@ -16,6 +16,9 @@ import type { ClickedMessage } from './actions.ts';
 import { type ClusterThen, groupsOf, type RingServer } from './cluster-at.ts';
 import { RING_DETAILS, type RingDetail } from './details.ts';
 
+/** The border of an entry shows what its server knows. An entry can be committed before any server knows that. */
+export const COMMIT_WORDS = { committed: 'known to be committed', uncommitted: 'not known yet' };
+
 /** The role of a server, or the reason why it has none. Empty if roles are hidden. */
 export function roleText(one: RingServer, shows: readonly RingDetail[]): string {
   if (one.isPuppet) return 'by test';

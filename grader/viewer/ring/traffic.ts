@@ -3,7 +3,7 @@ import { countWhile } from '../drawing/picture.ts';
 import { type ClickedMessage, isSameMessage } from './actions.ts';
 import { isCut } from './cluster-at.ts';
 import type { RingFrame } from './frame.ts';
-import { type Journey, journeysBetween } from './journeys.ts';
+import { isReply, type Journey, journeysBetween } from './journeys.ts';
 import { partBeforeFence, type RingWay, wayBetween } from './seating.ts';
 
 /** A message whose arrival the run does not record yet. */
@@ -15,6 +15,13 @@ export interface Expected extends ClickedMessage {
 
 export type Timetable = readonly Expected[];
 
+/** The messages that a story draws. */
+export interface MessageScript {
+  readonly journeys: readonly Journey[];
+  /** True at the end of a scene. Its messages then stay in the picture, even if they have arrived. */
+  readonly isStill: boolean;
+}
+
 /** A message on its way. */
 export interface Transit {
   readonly journey: Journey;
@@ -24,10 +31,13 @@ export interface Transit {
   readonly lostAfter: number | null;
   /** The number of newer messages on the same way. */
   readonly newer: number;
+  readonly isStill?: boolean;
 }
 
 /** The parts of a way at which the newest message waits for its step, and a held one for its release. */
 const [WAITING, HELD] = [0.32, 0.8];
+/** The parts of a way at which a request and a reply stay in a still: beside the server that is not common to all. */
+const STILL = { request: 0.66, reply: 0.34 };
 /** The distance between waiting messages, and their greatest number on one way. */
 const [GAP, QUEUE_MAX] = [0.27, 3];
 /** The number of events before and after the current one in which messages are followed. */
@@ -38,7 +48,12 @@ const FADING = 15;
 const DELAY_MIN = 20;
 
 /** The messages to draw in a frame, newest first. */
-export function transitsOf(frame: RingFrame, timetable: Timetable = []): readonly Transit[] {
+export function transitsOf(
+  frame: RingFrame,
+  timetable: Timetable = [],
+  script?: MessageScript,
+): readonly Transit[] {
+  if (script !== undefined) return scriptedTransits(frame, script);
   const { picture, n, coming } = frame;
   const counts = new Map<string, number>();
   const from = timetable.reduce((least, { sentAt }) => Math.min(least, sentAt), n - SEARCHED);
@@ -59,6 +74,24 @@ export function transitsOf(frame: RingFrame, timetable: Timetable = []): readonl
     if (way === null || isForgotten || (newer >= QUEUE_MAX && !isComing)) return [];
     counts.set(link, newer + 1);
     return [{ journey, way, expected, lostAfter: lossOf(journey, way, frame), newer }];
+  });
+}
+
+function scriptedTransits(
+  frame: RingFrame,
+  { journeys, isStill }: MessageScript,
+): readonly Transit[] {
+  return journeys.flatMap((journey) => {
+    const way = wayOf(journey, frame);
+    if (way === null) return [];
+    return {
+      journey,
+      way,
+      expected: undefined,
+      lostAfter: lossOf(journey, way, frame),
+      newer: 0,
+      isStill,
+    };
   });
 }
 
@@ -103,10 +136,14 @@ export function lossOf({ message, end }: Journey, way: RingWay, frame: RingFrame
  * @param now - The virtual time in milliseconds, if the run has a clock.
  */
 export function progressOf(
-  { journey: { start, end }, expected, lostAfter, newer }: Transit,
+  { journey: { start, end, message }, expected, lostAfter, newer, isStill }: Transit,
   { n, coming, motion }: RingFrame,
   now: number | undefined,
 ): { readonly part: number; readonly isLost: boolean } {
+  if (isStill) {
+    const part = lostAfter ?? STILL[isReply(message) ? 'reply' : 'request'];
+    return { part, isLost: lostAfter !== null };
+  }
   const last = lostAfter ?? 1;
   const isClock = motion === 'clock' && now !== undefined;
   if (!isClock && end !== null && end.n <= (coming?.n ?? n))

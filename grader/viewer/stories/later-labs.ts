@@ -1,4 +1,5 @@
 /** Stories about snapshots (§7) and membership changes (dissertation, chapter 4). */
+import { APPEND_REPLIES, APPENDS, VOTE_REPLIES } from './spotlight.ts';
 import {
   arrives,
   beats,
@@ -22,11 +23,13 @@ export const snapshotOvertakes: Story = {
   scenes: [
     {
       text: 's1 leads. It has sent the entry a to s3, but the network is slow, and the message is still on its way.',
+      about: { ...APPENDS, to: 's3' },
       steps: [...elects('s1', 's2', 's3'), proposes('s1', 'a'), ...replicates('s1', 's2')],
       isQuick: true,
     },
     {
       text: 's1 appends b and c, and s2 gets them.',
+      about: APPENDS,
       steps: [proposes('s1', 'b'), proposes('s1', 'c'), ...replicates('s1', 's2')],
       result: 'Both are committed.',
     },
@@ -36,6 +39,7 @@ export const snapshotOvertakes: Story = {
     },
     {
       text: 's3 needs entries that s1 no longer has. So the leader sends its snapshot instead.',
+      about: { type: 'InstallSnapshotRequest' },
       steps: [
         { does: 'getsLost', type: 'AppendEntriesRequest', from: 's1', to: 's3' },
         beats('s1'),
@@ -45,6 +49,7 @@ export const snapshotOvertakes: Story = {
     },
     {
       text: 'Now an older message with the entries a and b arrives. s3 has them in its snapshot already. It keeps the snapshot and loses nothing.',
+      about: APPENDS,
       steps: [arrives('AppendEntriesRequest', 's1', 's3')],
     },
   ],
@@ -65,19 +70,25 @@ export const oneServerAtATime: Story = {
       isQuick: true,
     },
     {
-      text: 'An administrator adds s4. The new configuration is an entry in the log, and takes effect on each server as soon as it is appended. From now on, s1 needs three of four servers.',
+      text: 'An administrator adds s4. The new configuration is an entry in the log, and takes effect on each server as soon as it is appended. s1 now needs three of four servers.',
+      about: APPENDS,
       steps: [{ does: 'changeServers', server: 's1', servers: ['s1', 's2', 's3', 's4'] }],
     },
     {
-      text: 's2 and s4 get the new configuration.',
-      result:
-        'Any majority of the old three servers and any majority of the new four have a server in common. So the old and the new configuration cannot elect two leaders.',
-      steps: replicates('s1', 's2', 's4', 's4'),
+      text: 's4 gets the log. Two servers have the new configuration, which is not a majority of four.',
+      about: APPENDS,
+      steps: replicates('s1', 's4', 's4'),
     },
     {
-      text: 's3 gets it, too.',
-      result: 'The entry is committed. Only now can the next change begin.',
-      steps: [...replicates('s1', 's3'), beats('s1'), ...replicates('s1', 's4')],
+      text: 's2 gets it, too.',
+      result:
+        'Three of four servers have the entry, so it is committed. Only now can the next change begin.',
+      about: APPEND_REPLIES,
+      steps: replicates('s1', 's2'),
+    },
+    {
+      text: 's3 still has the old configuration. That is safe: any majority of the old three servers and any majority of the new four have a server in common, so they cannot elect two leaders.',
+      steps: [],
     },
   ],
 };
@@ -87,7 +98,7 @@ export const bugOf2015: Story = {
   title: 'The bug of 2015',
   paper: 'raft-dev, July 2015',
   focus: 'logs',
-  alsoShows: ['commits'],
+  alsoShows: ['commits', 'client'],
   servers: ['s1', 's2', 's3', 's4', 's5'],
   initial: ['s1', 's2', 's3', 's4'],
   scenes: [
@@ -102,6 +113,7 @@ export const bugOf2015: Story = {
     },
     {
       text: 's1 adds s5. Only s5 gets the new configuration, and then s1 crashes.',
+      about: APPENDS,
       steps: [
         { does: 'changeServers', server: 's1', servers: ['s1', 's2', 's3', 's4', 's5'] },
         ...replicates('s1', 's5', 's5'),
@@ -110,6 +122,7 @@ export const bugOf2015: Story = {
     },
     {
       text: 's2 starts an election, and s3 and s4 vote for it.',
+      about: VOTE_REPLIES,
       steps: elects('s2', 's3', 's4'),
       result: 's2 leads term 2. It does not know that s1 added s5.',
     },
@@ -118,21 +131,22 @@ export const bugOf2015: Story = {
       steps: [{ does: 'changeServers', server: 's2', servers: ['s2', 's3', 's4'] }],
     },
     {
-      text: 'Until 2015, Raft allowed this change. s2 and s3 could commit the removal, while s1, s4 and s5 could elect s1 under the other configuration. These two majorities have no server in common, so s1 would replace committed entries.',
+      text: 'Until 2015, Raft allowed this. s2 and s3 could commit the removal, while s1, s4 and s5 could elect s1. These majorities have no server in common, so s1 would replace committed entries.',
       steps: [],
     },
     {
-      text: 'The fix is one rule: a leader must commit an entry from its own term before it changes the configuration. s2 has appended a no-op entry for this purpose.',
-      result:
-        's3 and s4 have it now, so their logs are newer than that of s1, and the change has begun.',
+      text: 'The fix is one rule: a leader must first commit an entry from its own term. s2 sends a no-op entry for this purpose.',
+      result: 's3 and s4 have it now, so s2 accepts the change.',
+      about: APPENDS,
       steps: [
         ...replicates('s2', 's3', 's4'),
         { does: 'changeServers', server: 's2', servers: ['s2', 's3', 's4'] },
       ],
     },
     {
-      text: 's1 restarts and starts an election.',
-      result: 's4 has denied its vote, because its own log is newer.',
+      text: 's1 restarts, and starts elections until it reaches term 3.',
+      result: 's5 has voted for it, but s4 has denied its vote, because its own log is newer.',
+      about: VOTE_REPLIES,
       steps: [
         restarts('s1'),
         timesOut('s1'),

@@ -4,8 +4,10 @@ import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { pictureOf, serverAt } from '../drawing/picture.ts';
 import { usedTooEarly } from '../primer/words.test-helper.ts';
+import { messageTitle } from '../ring/texts.ts';
 import { stories } from './index.ts';
 import { type RecordedStory, recordStory } from './record.ts';
+import { spotlitIn } from './spotlight.ts';
 
 let reference: Judged;
 beforeAll(async () => {
@@ -54,6 +56,27 @@ it('figure-8 replaces an entry that three of five servers have, figure-8-e keeps
   expect(logsAfter(told('figure-8'), 6)).toEqual(['12', '12', '12', '1', '13']);
   expect(logsAfter(told('figure-8'), -1)).toEqual(['12', '13', '13', '13', '13']);
   expect(logsAfter(told('figure-8-e'), -1)).toEqual(['124', '124', '124', '1', '13']);
+});
+
+/** The messages in the picture at the end of each scene. */
+function stillsOf({ trace, scenes }: RecordedStory): readonly (readonly string[])[] {
+  const picture = pictureOf(readRecording(trace));
+  return scenes.map((scene) => spotlitIn(picture, scenes, scene).map((one) => messageTitle(one)));
+}
+
+it('figure-8 stops on the denied vote, without other messages', () => {
+  expect(stillsOf(told('figure-8'))[4]).toEqual(['s3 → s1 no vote']);
+});
+
+it.each(stories.map(({ id }) => id))('each scene of %s shows the messages of its text', (id) => {
+  const story = told(id);
+  const stills = stillsOf(story);
+  for (const [at, { text, result = '', about }] of story.scenes.entries()) {
+    const drawn = stills[at]?.join() ?? '';
+    expect(drawn !== '', text).toBe(about !== undefined);
+    expect(drawn.includes('no vote'), text).toBe(/denied|cannot vote/.test(`${text} ${result}`));
+    expect(drawn.includes('rejects'), text).toBe(result.includes('rejected'));
+  }
 });
 
 it('a story that does not fit its Raft names the step', () => {

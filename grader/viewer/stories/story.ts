@@ -7,6 +7,7 @@ import type { Json, Message, ServerId } from '../../../skeleton/contract/index.t
 import type { InFlight } from '../../run/in-flight.ts';
 import type { NewStep } from '../playground/protocol.ts';
 import type { RingDetail } from '../ring/details.ts';
+import type { Spotlight } from './spotlight.ts';
 
 export interface Story {
   /** In kebab case. */
@@ -30,6 +31,8 @@ export interface Scene {
   readonly steps: readonly Gesture[];
   /** Describes the cluster after the steps, and appears after the last of them. */
   readonly result?: string;
+  /** The messages that the picture has after the steps. By default, it has none. */
+  readonly about?: Spotlight;
   /** True if the steps only prepare the next scene, and need no picture of their own. */
   readonly isQuick?: boolean;
 }

@@ -1,6 +1,7 @@
 /** A guided tour: the text of the scene above the picture. */
 import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
+import { useCallback, useEffect } from 'preact/hooks';
 import type { Schedule } from '../../run/schedule.ts';
 import { everyFrame } from '../drawing/frames.ts';
 import { moveByKey, onKey } from '../drawing/keys.ts';
@@ -8,8 +9,10 @@ import { Lanes } from '../drawing/lanes.tsx';
 import { Servers } from '../drawing/servers.tsx';
 import { Step } from '../drawing/step.tsx';
 import { Cited } from '../paper.tsx';
+import { MoreButton } from '../ring/more.tsx';
 import { RingView } from '../ring/ring-view.tsx';
 import { type PictureKind, ViewSwitch } from '../ring/view-switch.tsx';
+import { FullScreen, sceneStepOf } from './presenter.tsx';
 import { SceneText } from './scene-text.tsx';
 import type { Tour } from './tour.ts';
 
@@ -27,14 +30,20 @@ export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
   useEffect(() => {
     return onKey((event) => {
       const key = event.key.toLowerCase();
-      if (key === 'n') tour.next();
+      const step = sceneStepOf(event);
+      const isAtNewest = runView.current.value === (runView.selection.value.moments.at(-1) ?? null);
+      if (step > 0 || (key === 'arrowright' && isAtNewest)) tour.present();
+      else if (step < 0) {
+        tour.hold();
+        tour.back();
+      } else if (key === 'n') tour.next();
       else if (key === 'p') tour.toggle();
       else return moveByKey(runView, event);
       return true;
     });
   }, [tour]);
   return (
-    <main class="story" aria-label={story.title}>
+    <main class="story tour" aria-label={story.title}>
       <h1>
         {story.title}{' '}
         <small>
@@ -42,24 +51,22 @@ export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
         </small>
       </h1>
       <div class="story-words">
-        <Paragraph tour={tour} />
-        <div class="story-buttons">
-          <Pace tour={tour} onEnd={onEnd} />
-          <span class="story-more">
-            <ViewSwitch view={view} />
-            {onTakeOver !== null && (
-              <button type="button" onClick={() => onTakeOver(tour.soFar())}>
-                Continue by hand
-              </button>
-            )}
-            <button type="button" class="story-leave" onClick={onEnd}>
-              All stories
+        <Place tour={tour}>
+          <ViewSwitch view={view} />
+          {onTakeOver !== null && (
+            <button type="button" onClick={() => onTakeOver(tour.soFar())}>
+              Continue by hand
             </button>
-          </span>
-        </div>
+          )}
+          <button type="button" onClick={onEnd}>
+            All stories
+          </button>
+        </Place>
+        <Paragraph tour={tour} />
+        <Pace tour={tour} onEnd={onEnd} />
       </div>
       {view.value === 'ring' ? (
-        <RingView runView={runView} focus={story.focus} shows={story.shows} />
+        <TourRing tour={tour} />
       ) : (
         <div>
           <Lanes runView={runView} failure={null} />
@@ -70,6 +77,21 @@ export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
         </div>
       )}
     </main>
+  );
+}
+
+function TourRing({ tour }: Pick<TourProps, 'tour'>) {
+  const { runView, story, longest } = tour;
+  // A scene without steps changes the messages, but not the event.
+  const script = useCallback((n: number) => tour.scriptAt(n), [tour.scene.value]);
+  return (
+    <RingView
+      runView={runView}
+      focus={story.focus}
+      shows={story.shows}
+      longest={longest}
+      script={script}
+    />
   );
 }
 
@@ -86,22 +108,38 @@ function Paragraph({ tour }: Pick<TourProps, 'tour'>) {
   );
 }
 
+/** @param children - The items of the menu "More". */
+function Place({
+  tour,
+  children,
+}: Pick<TourProps, 'tour'> & { readonly children: ComponentChildren }) {
+  const isOver = tour.isOver.value;
+  const [place, { length }] = [tour.place.value + 1, tour.story.scenes];
+  return (
+    <div class="story-place">
+      <span>
+        {place} of {length}
+      </span>
+      <progress aria-label="Progress" value={place / length} />
+      <button type="button" disabled={isOver} onClick={() => tour.toggle()}>
+        {tour.isPlaying.value && !isOver ? 'Pause' : 'Play'}
+      </button>
+      <MoreButton>{children}</MoreButton>
+      <FullScreen onEnter={() => tour.hold()} />
+    </div>
+  );
+}
+
 function Pace({ tour, onEnd }: Omit<TourProps, 'onTakeOver'>) {
   const isOver = tour.isOver.value;
   return (
-    <>
+    <div class="story-buttons">
       <button type="button" disabled={tour.place.value === 0} onClick={() => tour.back()}>
         Back
       </button>
       <button type="button" class="main" onClick={() => (isOver ? onEnd() : tour.next())}>
         {isOver ? 'End' : 'Next'}
       </button>
-      <button type="button" disabled={isOver} onClick={() => tour.toggle()}>
-        {tour.isPlaying.value && !isOver ? 'Pause' : 'Play'}
-      </button>
-      <span>
-        {tour.place.value + 1} of {tour.story.scenes.length}
-      </span>
-    </>
+    </div>
   );
 }

@@ -61,9 +61,10 @@ withBrowser('stories', () => {
       const page = await openStory('A split vote');
       await click(page, 'Next');
       await page.getByText('2 of 5').waitFor();
+      await click(page, 'More');
       await click(page, 'Continue by hand');
       await page.clock.resume();
-      await control(page, 's3: follower, term 1').waitFor();
+      await control(page, 's2: follower, term 1').waitFor();
       await control(page, 's4: follower, term 0').waitFor();
     });
 
@@ -73,6 +74,7 @@ withBrowser('stories', () => {
       for (let scene = 2; scene <= 5; scene += 1) await click(page, 'Next');
       await page.getByText('5 of 7').waitFor();
       await page.keyboard.press('ArrowLeft');
+      await click(page, 'More');
       await click(page, 'Continue by hand');
       await page.clock.resume();
       await control(page, 's1: candidate, term 1').waitFor();
@@ -81,10 +83,21 @@ withBrowser('stories', () => {
     it('tells the result of a scene only after its steps', async () => {
       const page = await openStory('A split vote');
       await click(page, 'Next');
-      await page.getByText('s3 votes for s1').waitFor();
+      await page.getByText('s2 votes for s1').waitFor();
       expect(await page.getByText('nobody wins').count()).toBe(0);
       await click(page, 'Next');
       await page.getByText('nobody wins').waitFor();
+    });
+
+    it('plays one scene for each PageDown, and waits for the presenter', async () => {
+      const page = await openStory('A split vote');
+      await page.keyboard.press('PageDown');
+      expect(await page.getByText('nobody wins').count()).toBe(0);
+      await page.clock.runFor(LONG / 3);
+      await page.getByText('nobody wins').waitFor();
+      expect(await page.locator('[data-still] text').allTextContents()).toEqual(['vote', 'vote']);
+      await page.keyboard.press('PageUp');
+      await page.getByText('1 of 5').waitFor();
     });
 
     it('can be the primer, which is the first in the list', async () => {

@@ -3,9 +3,13 @@ import { computed, signal } from '@preact/signals';
 import type { Schedule } from '../../run/schedule.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { prefersStill } from '../drawing/frames.ts';
-import { countWhile, pictureOf } from '../drawing/picture.ts';
+import { countWhile, type Picture, pictureOf } from '../drawing/picture.ts';
 import { RunView } from '../drawing/run-view.ts';
+import { journeysBetween } from '../ring/journeys.ts';
+import { longestLog } from '../ring/log-columns.ts';
+import type { MessageScript } from '../ring/traffic.ts';
 import type { RecordedScene, RecordedStory } from './record.ts';
+import { spotlitIn } from './spotlight.ts';
 
 /** The shortest time between two events, in milliseconds. */
 const PACE = 750;
@@ -18,8 +22,9 @@ export class Tour {
   readonly runView: RunView;
   /** True while the tour goes on by itself. */
   readonly isPlaying = signal(!prefersStill());
-  /** The number of events of the whole story. */
-  readonly #length: number;
+  /** The length of the longest log in the story. */
+  readonly longest: number;
+  readonly #whole: Picture;
   /** The number of events on the screen. */
   readonly #shown = signal(0);
   /** The current scene, from 0. */
@@ -32,16 +37,21 @@ export class Tour {
   });
   /** True at the end of the last scene. */
   readonly isOver = computed(
-    () => this.#shown.value >= this.#length && this.place.value === this.story.scenes.length - 1,
+    () =>
+      this.#shown.value >= this.scene.value.events &&
+      this.place.value === this.story.scenes.length - 1,
   );
   /** The time between two events of this scene, chosen so that the user has time to read the scene's text. */
   #pace = PACE;
   #waited = 0;
+  /** True if the scene plays to its end, although the tour is paused. */
+  #isFinishing = false;
 
   constructor(story: RecordedStory) {
     this.story = story;
     const { run, events } = readRecording(story.trace);
-    this.#length = events.length;
+    this.#whole = pictureOf({ run, events });
+    this.longest = longestLog(this.#whole);
     // Hides the events of quick scenes, which only set up the story.
     const start = story.scenes.findLast(({ isQuick }) => isQuick === true)?.events;
     const first = start ?? run.servers.length;
@@ -56,8 +66,9 @@ export class Tour {
 
   /** Lets time pass, in milliseconds. The tour pauses when the user looks at an earlier event. */
   pass(ms: number): void {
-    if (this.#isBehind()) this.isPlaying.value = false;
-    if (!this.isPlaying.value) return;
+    if (this.#isBehind()) this.isPlaying.value = this.#isFinishing = false;
+    if (this.#shown.value >= this.scene.value.events) this.#isFinishing = false;
+    if (!this.isPlaying.value && !this.#isFinishing) return;
     this.#waited += ms;
     if (this.#waited < this.#pace + READING * (this.result.value?.length ?? 0)) return;
     if (this.#shown.value < this.scene.value.events) this.#show(this.#shown.value + 1);
@@ -75,6 +86,36 @@ export class Tour {
     const { events } = this.scene.value;
     if (this.#shown.value < events) this.#show(events);
     else this.#begin(this.place.value + 1, !this.isPlaying.value);
+  }
+
+  /** Pauses after the steps of the scene. */
+  hold(): void {
+    this.#isFinishing ||= this.isPlaying.value;
+    this.isPlaying.value = false;
+  }
+
+  /** Plays the next scene and pauses, for a presenter. While a scene plays, it shows the rest immediately. */
+  present(): void {
+    const { events } = this.scene.value;
+    this.isPlaying.value = false;
+    if (this.#shown.value < events) this.#show(events);
+    else this.#begin(this.place.value + 1, prefersStill());
+    this.#isFinishing = true;
+    this.#pace = PACE;
+  }
+
+  /** The messages after event `n`: those that its scene delivers, and at the scene's end those that its text is about. */
+  scriptAt(n: number): MessageScript {
+    const { scenes } = this.story;
+    const scene =
+      scenes.slice(0, this.place.value).find(({ events }) => n < events) ?? this.scene.value;
+    const spotlit = spotlitIn(this.#whole, scenes, scene);
+    if (n >= scene.events) return { journeys: spotlit, isStill: true };
+    const journeys = journeysBetween(this.#whole, n + 1, scene.events).filter(
+      ({ key, start, end }) =>
+        start.n <= n && (end !== null || spotlit.some((one) => one.key === key)),
+    );
+    return { journeys, isStill: false };
   }
 
   /** Goes back to the end of the previous scene. */

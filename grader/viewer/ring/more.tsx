@@ -1,0 +1,38 @@
+/** The button "More", and its menu. */
+import type { ComponentChildren } from 'preact';
+import { useId, useRef } from 'preact/hooks';
+
+/** @param children - The items. A click on a button among them closes the menu. */
+export function MoreButton({ children }: { readonly children: ComponentChildren }) {
+  const id = useId();
+  const card = useRef<HTMLDivElement>(null);
+  const place = (button: Element): void => {
+    const { bottom, right } = button.getBoundingClientRect();
+    card.current?.style.setProperty(
+      'inset',
+      `${bottom + 6}px ${Math.min(innerWidth - right, innerWidth - 260)}px auto auto`,
+    );
+  };
+  return (
+    <>
+      <button
+        type="button"
+        popovertarget={id}
+        onClick={({ currentTarget }) => place(currentTarget)}
+      >
+        More
+      </button>
+      <div
+        ref={card}
+        id={id}
+        class="ring-menu"
+        popover="auto"
+        onClickCapture={({ target }) =>
+          target instanceof HTMLButtonElement && card.current?.hidePopover()
+        }
+      >
+        {children}
+      </div>
+    </>
+  );
+}
