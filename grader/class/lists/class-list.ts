@@ -77,8 +77,7 @@ function studentIn(row: TableRow, fields: FieldColumns): ListedRow | null {
     name: cell('name') ?? parts,
     login: cell('login'),
     email: cell('email'),
-    // A spreadsheet may take an id for a number.
-    student: cell('student')?.replace(/(?<=^\d+)[.,]00?$/, ''),
+    student: plainId(cell('student')),
     canvas: cell('canvas')?.replace(/[.,]00?$/, ''),
     moodle: cell('moodle')?.replace(/^\D+/, ''),
   });
@@ -88,6 +87,12 @@ function studentIn(row: TableRow, fields: FieldColumns): ListedRow | null {
   if (isTest || isStaff || Object.keys(ids).length === 0) return null;
   const group = NO_GROUP.test(cell('group') ?? '') ? undefined : cell('group');
   return { row, person: defined({ ...ids, group }), submitted: cell('submitted') ?? null };
+}
+
+/** A spreadsheet may take an id for a number. Points between thousands stay, because real ids have them. */
+function plainId(id: string | undefined): string | undefined {
+  if (id !== undefined && /^\d{1,3}([ ,]\d{3})+$/.test(id)) return id.replace(/\D/g, '');
+  return id?.replace(/(?<=^\d+)[.,]00?$/, '');
 }
 
 /** Refuses a column of addresses that has none: the cells are not under their headings. */

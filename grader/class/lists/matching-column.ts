@@ -61,7 +61,7 @@ function canIdentify({ values }: ListColumn): boolean {
 
 function fieldsFor({ values }: ListColumn): readonly ListField[] {
   if (allMatch(values, EMAIL)) return ['email'];
-  if (mostMatch(values, /\d{4}/)) return ['student', 'login'];
+  if (mostMatch(values, /\d{4}|^\P{L}+$/u)) return ['student', 'login'];
   return mostMatch(values, /[\s\p{Lo}]/u) ? ['name'] : ['login', 'student'];
 }
 
