@@ -182,10 +182,15 @@ module.exports = {
       comment: 'Nothing imports this file and it imports nothing. Use it or delete it.',
       severity: 'error',
       // The skeleton has helpers ready that students need later.
-      // The pages of the site load their scripts by their names.
+      // The pages of the site load their scripts by their names, and npm runs the stand-in for a native build.
       from: {
         orphan: true,
-        pathNot: ['^skeleton/', '^grader/viewer/(site|colours)[.]ts$', '/service-worker[.]ts$'],
+        pathNot: [
+          '^skeleton/',
+          '/no-native-build/',
+          '^grader/viewer/(site|colours)[.]ts$',
+          '/service-worker[.]ts$',
+        ],
       },
       to: {},
     },

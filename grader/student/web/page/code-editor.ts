@@ -109,7 +109,10 @@ export class CodeEditor {
 
   showNextError(): void {
     this.view.focus();
-    this.#tools?.nextDiagnostic(this.view);
+    import('./editor-tools.ts').then(
+      ({ nextDiagnostic }) => nextDiagnostic(this.view),
+      () => {},
+    );
   }
 
   #loadTools(): void {
