@@ -236,6 +236,7 @@ export class ResultsDirectory {
   }
 
   async remove(id: string): Promise<void> {
+    this.#checkOwner();
     const unfinished = this.#draftOf(id);
     await rename(this.#pathOf(id), unfinished);
     await rm(unfinished, { recursive: true });
@@ -258,6 +259,7 @@ export class ResultsDirectory {
     name: string,
     files: readonly (readonly [name: string, content: () => Promise<string>])[],
   ): Promise<void> {
+    this.#checkOwner();
     const folder = join(this.path, name);
     await rm(folder, { recursive: true, force: true });
     if (files.length > 0) await mkdir(folder);

@@ -148,6 +148,15 @@ describe('the points of a column', () => {
   const canvas = (points: string): string => CANVAS.replace('20.00', `"${points}"`);
   const whole = (points: string): string => canvas(points).replaceAll('.00,', ',');
 
+  it.each([
+    ['20.000', '10.5'],
+    ['1, 000', ''],
+    ['1\u066C000', ''],
+  ])('are not guessed from %s beside the grade "%s"', (points, grade) => {
+    const text = `Username\tLab 2A [Total Pts: ${points} Score] |8\nal\t${grade}`;
+    expect(() => fill([ada], text)).toThrow('--out-of');
+  });
+
   it.each(['1,000', '1.000', '1 000', '1\u202F000', "1'000", '1,000.00'])('can be %s', (points) => {
     for (const heading of [
       `Lab 2A [Total Pts: ${points} Score] |8`,

@@ -181,7 +181,7 @@ export function gradeColumnsOf(list: ClassList, platform: Platform): readonly Gr
     const stated = points ?? possible?.cells[column.at] ?? '';
     const isReadOnly = /read\s+only/.test(stated) || platform.notPoints.test(column.heading);
     if (title === undefined || isReadOnly || own.includes(column)) return [];
-    const values = points === undefined ? numbersIn(stated, mark) : pointsInHeading(points);
+    const values = points === undefined ? numbersIn(stated, mark) : pointsInHeading(points, mark);
     return { ...column, title, id, points: { text: stated, values } };
   });
 }
@@ -195,7 +195,8 @@ export function decimalMarkOfExport({ layout }: ClassList): DecimalMark | null {
   return decimalMarkOf(cells);
 }
 
-/** A heading pads no decimals with zeros, so its `1,000` is a thousand. */
-function pointsInHeading(text: string): readonly number[] {
-  return numbersIn(text).slice(0, text.endsWith('0') ? 1 : 2);
+/** A heading pads no decimals with zeros, so its `1,000` is a thousand, unless the grades have a decimal comma. */
+function pointsInHeading(text: string, mark: DecimalMark | null): readonly number[] {
+  const isWhole = text.endsWith('0') && (mark === null || !text.includes(mark));
+  return numbersIn(text).slice(0, isWhole ? 1 : 2);
 }

@@ -2,7 +2,7 @@
 
 import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
-import { skeletonFiles } from './find-raft.ts';
+import { handedInClass } from './choose-owners.ts';
 import { isKnownTime } from './folder-times.ts';
 import {
   GROUP_MAX,
@@ -12,14 +12,9 @@ import {
   withClassList,
   withoutReplaced,
 } from './list-match.ts';
-import { ID_FIELDS, isSamePerson, namesakesOf } from './people.ts';
+import { ID_FIELDS, idKey, isSamePerson, namesakesOf } from './people.ts';
 import { PeopleIndex } from './people-index.ts';
-import {
-  type Attempt,
-  type ClassSubmission,
-  findSubmissions,
-  type HandedInClass,
-} from './submissions.ts';
+import type { Attempt, ClassSubmission, HandedInClass } from './submissions.ts';
 import { printable } from './unreadable.ts';
 
 /** The location of a class, and the settings for finding its submissions. */
@@ -53,8 +48,7 @@ export async function findCohort(
 ): Promise<Cohort> {
   const { folder, attempt } = source;
   const list = source.list === null ? null : tidied(source.list);
-  const skeleton = source.skeleton === undefined ? undefined : await skeletonFiles(source.skeleton);
-  const handedIn = await findSubmissions(folder, earlier, skeleton);
+  const handedIn = await handedInClass(source, list, earlier);
   const { ignored, close } = handedIn;
   const found = handedIn.submissions.map((one) => withListedLogin(one, list ?? []));
   const current = new Map(found.flatMap((one) => idsOf(one, earlier).map((id) => [id, one])));
@@ -118,11 +112,14 @@ function layoutRemarks({
   guessedPlace,
   nested,
   ownerList,
+  repeaters,
   submissions,
 }: HandedInClass): readonly string[] {
   const repeated = submissions.filter(
     ({ people, attempts }) =>
-      ownerList !== '' && attempts.length > 1 && people.flatMap(keysOf).length === 0,
+      ownerList !== '' &&
+      people.flatMap(keysOf).length === 0 &&
+      (attempts.length > 1 || repeaters.some(({ name }) => name === people[0]?.name)),
   );
   return [
     ...remark('Found the submissions in this folder', [guessedPlace].filter(Boolean)),
@@ -226,6 +223,6 @@ function doublesIn(all: readonly ClassSubmission[]): readonly string[] {
 /** Returns the fields that identify a person, as `isSamePerson` compares them. */
 function keysOf(person: Person): readonly string[] {
   return ID_FIELDS.flatMap((field) =>
-    person[field] === undefined ? [] : `${field} ${person[field].trim().toLowerCase()}`,
+    person[field] === undefined ? [] : `${field} ${idKey(person[field])}`,
   );
 }

@@ -29,14 +29,21 @@ const FEW = 10;
 /** A student's folder in ILIAS, such as `Lovelace_Ada_ada_7001`. It marks a class even if only one has a Raft. */
 const ILIAS = /^(?:[^_]+_){3,}(?!20\d\d$)\d{3,}$/;
 
+/** The progress of the search for a class. */
+interface Descent {
+  readonly depth: number;
+  /** Whether a list in the export may name the owners of the files. */
+  readonly readsOwners: boolean;
+}
+
 /** Lists the submissions in a folder or archive. */
-export async function openClass(path: string): Promise<FoundClass> {
+export async function openClass(path: string, readsOwners: boolean): Promise<FoundClass> {
   const named = await entryAt(path);
   const top = await named.open().catch((error: unknown) => {
     if (!(error instanceof UnreadableError)) throw error;
     throw new ClassError(`cannot read the submissions: ${error.message}`);
   });
-  const found = await classIn(top, 0);
+  const found = await classIn(top, { depth: 0, readsOwners });
   if (found !== null) return found;
   // A folder can be a class of one student. An archive with at most one Raft is a single submission.
   const isClass = named.isFolder || (await hasSeveralRafts(top.entries));
@@ -91,10 +98,12 @@ async function isSkeleton(holder: ClassEntry, skeleton: ReadonlySet<string>): Pr
 }
 
 /** @returns `null` if there is no class. The level stays open then. */
-async function classIn(level: ClassEntries, depth: number): Promise<FoundClass | null> {
+async function classIn(level: ClassEntries, descent: Descent): Promise<FoundClass | null> {
+  const { depth, readsOwners } = descent;
   const here: FoundClass = { ...level, way: [], beside: [] };
   const isPlain = !isExport(level.entries) && !isProject(level.entries);
-  const owned = await ownedFilesIn(level.entries, { isPlain, isTop: depth === 0 });
+  const place = { isPlain, isTop: depth === 0 };
+  const owned = readsOwners ? await ownedFilesIn(level.entries, place) : null;
   if (owned !== null) return { ...here, entries: owned.entries, owned };
   if (isExport(level.entries)) return here;
   if (isProject(level.entries) || depth > DEPTH_MAX) return null;
@@ -102,7 +111,7 @@ async function classIn(level: ClassEntries, depth: number): Promise<FoundClass |
   const [only, ...others] = holders;
   if (only === undefined) return null;
   const below =
-    others.length === 0 ? await classBelow(only, depth) : await joinedExports(holders, depth);
+    others.length === 0 ? await classBelow(only, descent) : await joinedExports(holders, descent);
   if (below === null) return areStudents(holders) || ILIAS.test(only.name) ? here : null;
   const rest = shown(level.entries).filter((entry) => !holders.includes(entry));
   // Among many students without a Raft, the only one with Rafts is still a student.
@@ -118,9 +127,10 @@ async function classIn(level: ClassEntries, depth: number): Promise<FoundClass |
   return { ...below, beside: [...rest.map(({ name }) => name), ...below.beside], close };
 }
 
-async function classBelow(entry: ClassEntry, depth: number): Promise<FoundClass | null> {
+async function classBelow(entry: ClassEntry, descent: Descent): Promise<FoundClass | null> {
   const inner = await opened(entry);
-  const found = inner === null ? null : await classIn(inner, depth + 1);
+  const found =
+    inner === null ? null : await classIn(inner, { ...descent, depth: descent.depth + 1 });
   if (found === null) {
     inner?.close();
     return null;
@@ -132,7 +142,7 @@ async function classBelow(entry: ClassEntry, depth: number): Promise<FoundClass 
 /** Joins the exports of several sections. Returns `null` unless all entries are exports with different students. */
 async function joinedExports(
   holders: readonly ClassEntry[],
-  depth: number,
+  descent: Descent,
 ): Promise<FoundClass | null> {
   if (holders.length > FEW) return null;
   const parts: FoundClass[] = [];
@@ -141,7 +151,7 @@ async function joinedExports(
   };
   const seen = new Set<string>();
   for (const holder of holders) {
-    const part = await classBelow(holder, depth);
+    const part = await classBelow(holder, descent);
     if (part !== null) parts.push(part);
     const names = readExportNames(part?.entries.map(({ name }) => name) ?? [], true);
     const ids = [...names.values()].map(({ id }) => id);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { fileOf, read, zipped } from './exports.test-helper.ts';
 import { type Files, onDisk, raft, under, zip } from './shapes.test-helper.ts';
+import { findSubmissions } from './submissions.ts';
 
 /** An export of Stud.IP. Each row has a file, a first name and a time of day. */
 function studIp(files: Files, ...rows: readonly (readonly [string, string, string])[]): Files {
@@ -51,11 +52,44 @@ it('the loose files of a student are one attempt, with their own names', async (
 
 it('any list with the names of most files names their owners', async () => {
   const list = fileOf('index.csv', 'Upload,Username\nraft.zip,al\nraft[1].zip,bo');
-  const { all } = await read(onDisk({ ...zips, ...list }));
+  const roster = [{ login: 'al' }, { login: 'bo' }];
+  const { all } = await read(onDisk({ ...zips, ...list }), { list: roster });
   expect(all).toMatchObject([
     { id: 'al', rafts: ['a'] },
     { id: 'bo', rafts: ['b'] },
   ]);
+});
+
+it.each([
+  ['reviewers', 'Username,File to review\nal,bo.zip\nbo,al.zip'],
+  ['graders', 'File,Name\nal.zip,Tom Tutor\nbo.zip,Tom Tutor'],
+  ['partners', 'File,Username\nal.zip,cy\nal.zip,al\nbo.zip,bo'],
+])('a list of %s changes no owner', async (_, text) => {
+  const files = { 'al.zip': zip(raft('a')), 'bo.zip': zip(raft('b')), ...fileOf('x.csv', text) };
+  for (const list of [null, [{ login: 'al' }, { login: 'bo' }]]) {
+    expect((await read(onDisk(files), { list })).all).toMatchObject([
+      { id: 'al', rafts: ['a'] },
+      { id: 'bo', rafts: ['b'] },
+    ]);
+  }
+});
+
+it('a remark warns of namesakes if a loose file replaces another', async () => {
+  const loose = { ...fileOf('raft.ts', `/* 'a' */`), ...fileOf('raft[1].ts', `/* 'b' */`) };
+  const files = studIp(loose, ['raft.ts', 'Al', '09:00'], ['raft[1].ts', 'Al', '22:15']);
+  expect((await read(onDisk(files))).remarks.at(-1)).toMatch(/namesakes.*: Al Li\.$/);
+});
+
+it('the listed files of a student keep their folders', async () => {
+  const files = {
+    ...under('17', { ...raft('a'), ...fileOf('old/raft.ts', `/* 'b' */`) }),
+    ...under('18', raft('c')),
+    ...fileOf('x.csv', 'File,Username\n17/raft.ts,al\n17/old/raft.ts,al\n18/raft.ts,bo'),
+  };
+  const { submissions, close } = await findSubmissions(onDisk(files));
+  const paths = (await submissions[0]?.attempts[0]?.files())?.map(({ path }) => path);
+  close();
+  expect(paths?.sort()).toEqual(['old/raft.ts', 'raft.ts']);
 });
 
 it("a student's list changes no owner", async () => {

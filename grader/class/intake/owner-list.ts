@@ -26,9 +26,11 @@ export interface OwnedFiles {
   readonly entries: readonly ClassEntry[];
   /** The owners of the code and of the archives. */
   readonly owners: ReadonlyMap<ClassEntry, FileOwner>;
+  /** The owners of the loose files that a newer version has replaced. */
+  readonly repeaters: readonly Person[];
 }
 
-const STUD_IP = 'archive_filelist.csv';
+export const STUD_IP = 'archive_filelist.csv';
 
 /** The maximum number of CSV files to try. */
 const LISTS_MAX = 5;
@@ -48,7 +50,10 @@ export async function ownedFilesIn(
   const own = lists.filter(({ name }) => place.isTop && name === STUD_IP);
   for (const list of own.length > 0 || !place.isPlain ? own : lists.slice(0, LISTS_MAX)) {
     const listed = await peopleByPath(list).catch((error: unknown) => {
-      if (error instanceof ClassError && own.length > 0) throw error;
+      if (error instanceof ClassError && own.length > 0) {
+        const [cause] = error.message.split('; ');
+        throw new ClassError(`${cause}; correct ${STUD_IP}, or remove it from the export`);
+      }
       if (error instanceof ClassError || error instanceof UnreadableError) return null;
       throw error;
     });
@@ -57,7 +62,9 @@ export async function ownedFilesIn(
     const work = [...paths].filter(([, { name, isFolder }]) => isFolder || isWork(name));
     const owned = work.flatMap(([path, entry]) => {
       const owner = listed.get(path);
-      return owner === undefined ? [] : [[entry, owner] as const];
+      return owner === undefined
+        ? []
+        : [[entry, owner, own.length > 0 ? entry.name : path] as const];
     });
     if (owned.length <= (own.length > 0 ? 0 : work.length / 2)) continue;
     const owners = withWholeAttempts(owned);
@@ -67,7 +74,8 @@ export async function ownedFilesIn(
       // Files without an owner can have the same name in two folders.
       return entry === list || hasOwner.has(entry) ? [] : { ...entry, name: path };
     });
-    return { list: list.name, entries, owners };
+    const repeaters = owned.flatMap(([entry, { person }]) => (owners.has(entry) ? [] : person));
+    return { list: list.name, entries, owners, repeaters };
   }
   return null;
 }
@@ -93,6 +101,9 @@ async function peopleByPath(list: ClassEntry): Promise<ReadonlyMap<string, Liste
   if (path === undefined) return null;
   const paths = new Map(table.rows.map(({ line, cells }) => [line, cells[path] ?? '']));
   const { students } = classListOf(withoutColumns(table, columns));
+  if (new Set(students.map(({ row }) => paths.get(row.line))).size < students.length) {
+    throw new ClassError(`${list.name} has several rows for one file`);
+  }
   const times = students.flatMap(({ submitted }) => submitted ?? []);
   const order = mostMatch(times, /^\d\d?\.\d/) ? 'dmy' : folderDateOrder(times);
   const timeOf = (text: string): string =>
@@ -138,18 +149,33 @@ async function entriesOnTheWay(
   return paths;
 }
 
+type OwnedEntry = readonly [entry: ClassEntry, owner: ListedPerson, path: string];
+
+/** Returns a path without the folders that all of the paths begin with. */
+function withoutCommonFolder(path: string, paths: readonly string[]): string {
+  let folder = posix.dirname(path);
+  while (folder !== '.' && !paths.every((one) => one.startsWith(`${folder}/`))) {
+    folder = posix.dirname(folder);
+  }
+  return folder === '.' ? path : path.slice(folder.length + 1);
+}
+
 /** Students upload loose files one by one. So the newest version of each counts, at the time of the last upload. */
-function withWholeAttempts(
-  owned: readonly (readonly [ClassEntry, ListedPerson])[],
-): ReadonlyMap<ClassEntry, FileOwner> {
+function withWholeAttempts(owned: readonly OwnedEntry[]): ReadonlyMap<ClassEntry, FileOwner> {
+  const loosePaths = new Map<string, string[]>();
+  for (const [, { person }, path] of owned.filter(([{ name }]) => !isArchive(name))) {
+    const key = JSON.stringify(person);
+    loosePaths.set(key, [...(loosePaths.get(key) ?? []), path]);
+  }
   const files = new Map<string, readonly [ClassEntry, FileOwner]>();
   const lastTimes = new Map<string, string | null>();
-  const timeOf = ([, { submitted }]: (typeof owned)[number]): string => submitted ?? '';
+  const timeOf = ([, { submitted }]: OwnedEntry): string => submitted ?? '';
   const sorted = [...owned].sort((one, other) => timeOf(one).localeCompare(timeOf(other), 'en'));
-  for (const [at, [entry, { person, submitted }]] of sorted.entries()) {
-    // Stud.IP numbers a name that is taken, as in `raft[1].ts`.
-    const file = entry.name.replace(/\[\d+\](?=\.)/, '');
+  for (const [at, [entry, { person, submitted }, path]] of sorted.entries()) {
     const key = JSON.stringify(person);
+    const siblings = isArchive(path) ? [] : (loosePaths.get(key) ?? []);
+    // Stud.IP numbers a name that is taken, as in `raft[1].ts`.
+    const file = withoutCommonFolder(path, siblings).replace(/\[\d+\](?=\.)/, '');
     files.set(isArchive(file) ? `${at}` : `${key}${file}`, [entry, { person, submitted, file }]);
     if (!isArchive(file)) lastTimes.set(key, submitted);
   }

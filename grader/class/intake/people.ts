@@ -25,6 +25,14 @@ export interface PersonKeys {
   readonly idPhrases: readonly string[];
 }
 
+/** Returns an id as it is compared. A spreadsheet may put spaces between the thousands of a number. */
+export function idKey(id: string): string {
+  return id
+    .trim()
+    .toLowerCase()
+    .replace(/(?<=^[\d ]+) (?=\d{3}\b)/g, '');
+}
+
 /** A person is compared with many others, so the keys are computed once. */
 const knownKeys = new WeakMap<Person, PersonKeys>();
 
@@ -37,9 +45,14 @@ export function keysOf(person: Person): PersonKeys {
   const turned = [-1, 1].map((at) => [...words.slice(at), ...words.slice(0, at)].join(' '));
   const phrasesOf = (...texts: string[]): string[] =>
     texts.map(phraseOf).filter((one) => one.trim() !== '');
-  const idPhrases = phrasesOf(login, email, email.replace(/@.*/, ''), student);
+  const idPhrases = phrasesOf(
+    login,
+    email,
+    email.replace(/@.*/, ''),
+    ...new Set([student, idKey(student)]),
+  );
   const keys = {
-    ids: ID_FIELDS.map((field) => person[field]?.trim().toLowerCase()),
+    ids: ID_FIELDS.map((field) => person[field] && idKey(person[field])),
     names: nameKeys(name),
     phrases: [...phrasesOf(name, ...new Set(turned)), ...idPhrases],
     idPhrases,

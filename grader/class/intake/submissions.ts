@@ -53,6 +53,8 @@ export interface HandedInClass {
   readonly nested: readonly string[];
   /** The name of the list in the export that says who handed in each file; empty if there is none. */
   readonly ownerList: string;
+  /** The owners on that list who have several versions of a loose file. */
+  readonly repeaters: readonly Person[];
   /** Closes the archive with the submissions. */
   close(): void;
 }
@@ -62,13 +64,15 @@ export interface HandedInClass {
  *
  * @param earlier - The submissions of an earlier grading of this class.
  * @param skeleton - See `skeletonFiles`.
+ * @param readsOwners - Whether a list in the export may name the owners of the files.
  */
 export async function findSubmissions(
   path: string,
   earlier: readonly ClassSubmission[] = [],
   skeleton: ReadonlySet<string> = new Set(),
+  readsOwners = true,
 ): Promise<HandedInClass> {
-  const { entries, way, beside, owned, close } = await openClass(path);
+  const { entries, way, beside, owned, close } = await openClass(path, readsOwners);
   const metadata = await metadataIn(entries);
   // The other platforms put a number into the names.
   const mayBeBlackboard = !earlier.some(
@@ -115,7 +119,8 @@ export async function findSubmissions(
   });
   submissions.sort((one, other) => (one.id < other.id ? -1 : 1));
   const guessedPlace = isGuessed ? way.join('/') : '';
-  return { submissions, ignored, guessedPlace, nested, ownerList: owned?.list ?? '', close };
+  const { list: ownerList = '', repeaters = [] } = owned ?? {};
+  return { submissions, ignored, guessedPlace, nested, ownerList, repeaters, close };
 }
 
 /** Numbers the ids that repeat. Different names can give the same id, such as `a:b` and `a-b`. */

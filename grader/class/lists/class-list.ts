@@ -89,9 +89,9 @@ function studentIn(row: TableRow, fields: FieldColumns): ListedRow | null {
   return { row, person: defined({ ...ids, group }), submitted: cell('submitted') ?? null };
 }
 
-/** A spreadsheet may take an id for a number. Points between thousands stay, because real ids have them. */
+/** A spreadsheet may take an id for a number. Points and spaces between thousands stay, because real ids have them. */
 function plainId(id: string | undefined): string | undefined {
-  if (id !== undefined && /^\d{1,3}([ ,]\d{3})+$/.test(id)) return id.replace(/\D/g, '');
+  if (id !== undefined && /^\d{1,3}(,\d{3})+$/.test(id)) return id.replace(/\D/g, '');
   return id?.replace(/(?<=^\d+)[.,]00?$/, '');
 }
 

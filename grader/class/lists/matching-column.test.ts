@@ -17,7 +17,7 @@ it.each([
   ['Login,Jina\nal,Ada Love\nbb,Bo Baker', 'Ada Love', { name: 'Ada Love', login: 'al' }],
   ['ID,Login,PUID\n11,al,6501\n12,bb,6502', '6501', { login: 'al', student: '6501' }],
   ['UIN\n6501\n6502', '6501', { student: '6501' }],
-  ['Name;UIN\nAda L;650 001\nBo B;650 002', '650001', { name: 'Ada L', student: '650001' }],
+  ['Name;UIN\nAda L;650 001\nBo B;650 002', '650001', { name: 'Ada L', student: '650 001' }],
 ])('finds the column of the submissions in %j', async (text, id, person) => {
   expect(await firstOf(text, id)).toEqual(person);
 });

@@ -4,8 +4,8 @@ const DECIMAL_MARKS = ['.', ','] as const;
 
 export type DecimalMark = (typeof DECIMAL_MARKS)[number];
 
-/** Finds a number in a longer text, with all its separators. */
-export const NUMBER_IN_TEXT = String.raw`\d(?:[.,'’\s]?\d)*`;
+/** Finds a number in a longer text, with all its separators, even unknown ones: half a number is a wrong one. */
+export const NUMBER_IN_TEXT = String.raw`\d(?:[^\w[\]<>]{0,2}\d)*`;
 
 /** Thousands have one separator throughout. India groups the digits above them in pairs. */
 const WHOLE = /^(\d*|[1-9]\d{0,2}([., '])(\d{3}\2)*\d{3}|[1-9]\d?(,\d\d)+,\d{3})$/;

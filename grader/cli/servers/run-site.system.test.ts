@@ -1,5 +1,4 @@
 import { rmSync } from 'node:fs';
-import type { AddressInfo } from 'node:net';
 import { execa } from 'execa';
 import { expect, it, onTestFinished } from 'vitest';
 import { downloadWork, typeFirstStep } from '../../student/web/lab-page.test-helper.ts';
@@ -7,7 +6,7 @@ import { withBrowser } from '../../testing/browser.test-helper.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import { copyOfKit } from '../../testing/kit-copy.test-helper.ts';
 import { openBrowser } from '../common/browser.ts';
-import { startPageServer } from './page-server.ts';
+import { sitePort } from './site-port.ts';
 
 interface ServedSite {
   readonly address: string;
@@ -33,11 +32,9 @@ async function serve(cwd: string, port: number): Promise<ServedSite> {
   return { address, stop };
 }
 
+/** The system gives other tests only ports above this one. */
 async function freePort(): Promise<number> {
-  const server = await startPageServer(0, async () => {});
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return port;
+  return (await sitePort(22_000)).port;
 }
 
 withBrowser('site --serve', () => {

@@ -12,8 +12,8 @@ async function takePort(): Promise<{ readonly port: number; release(): Promise<u
 }
 
 it('the site has the same port at each start', async () => {
-  const { port, release } = await takePort();
-  await release();
+  // The system gives other tests only ports above this one.
+  const { port } = await sitePort(21_000);
   expect(await sitePort(port)).toEqual({ port, warning: [] });
   expect(await sitePort(port)).toEqual({ port, warning: [] });
 });

@@ -22,17 +22,18 @@ export async function sitePort(usual: number, wanted?: number): Promise<SitePort
     try {
       const server = await startPageServer(port, async (_, response) => void response.end());
       await new Promise((resolve) => server.close(resolve).closeAllConnections());
-      return { port, warning: port === (wanted ?? usual) ? [] : warningOf(usual) };
+      return { port, warning: port === (wanted ?? usual) ? [] : warningOf(usual, port) };
     } catch (error) {
       if (!(error instanceof UsageError) || port === last) throw error;
     }
   }
 }
 
-function warningOf(usual: number): readonly string[] {
+function warningOf(usual: number, port: number): readonly string[] {
   return [
     `warning: Port ${usual} is not free, so the site gets another address.`,
     `Your browser keeps your work on the lab page under the old address, ${addressAt(usual)}`,
     'To get it back, stop the program that uses that port, and run this command again.',
+    `Work that you do now stays under the new address. Download it, or come back with --port ${port}.`,
   ];
 }

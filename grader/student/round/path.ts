@@ -32,7 +32,7 @@ export function pathOf(lab: Lab, isWhole: boolean): readonly PathStep[] {
 
 /** The text of a step without its list of scenarios, so that it begins with its goal. */
 export function goalOf(text: string): string {
-  return capitalized(text.replace(/^(?:[0-9A-Z]+\.\d+(?:, | to | and )?)+: /, ''));
+  return capitalized(text.replace(/^(?:[0-9A-Z]+\.\d+(?:,? and |, | to )?)+: /, ''));
 }
 
 /** The plainest failure among the scenarios of a step. Of equally plain ones, it is the first in the handout. */
