@@ -19,8 +19,15 @@ export async function licensesOf(inputs: readonly string[]): Promise<string> {
     const { folder, name } = PACKAGE.exec(input)?.groups ?? {};
     if (folder !== undefined && name !== undefined) names.set(folder, name);
   }
-  const texts = [...names].map(async ([folder, name]) => `${name}\n\n${await legalText(folder)}`);
-  return (await Promise.all(texts)).sort().join(`\n${'-'.repeat(80)}\n\n`);
+  const firstWith = new Map<string, string>();
+  const parts: string[] = [];
+  for (const [folder, name] of [...names].sort()) {
+    const text = await legalText(folder);
+    const first = firstWith.get(text);
+    if (first === undefined) firstWith.set(text, name);
+    parts.push(`${name}\n\n${first === undefined ? text : `The same text as for ${first}.\n`}`);
+  }
+  return parts.join(`\n${'-'.repeat(80)}\n\n`);
 }
 
 async function legalText(folder: string): Promise<string> {

@@ -98,10 +98,15 @@ withBrowser('the editor and the reports of the lab page', () => {
       expect((await tabs.allTextContents()).slice(0, first.length)).toEqual(first);
       expect(await tabs.locator('b').allTextContents()).toEqual(first);
       await page.setViewportSize({ width: 1000, height: 768 });
-      const [start = 0, rest = 0] = await line('A server starts for the first time')
-        .locator('span')
-        .first()
-        .evaluate((span) => [...span.getClientRects()].map(({ left }) => left));
+      const [start = 0, rest = 0] = await line('A server starts for the first time').evaluate(
+        (element) => {
+          const range = document.createRange();
+          range.selectNodeContents(element);
+          const boxes = [...range.getClientRects()];
+          const [first] = boxes;
+          return [first?.left, boxes.find(({ top }) => top > (first?.bottom ?? 0) - 2)?.left];
+        },
+      );
       expect(rest - start).toBeGreaterThan(15);
       await page.setViewportSize({ width: 1366, height: 768 });
     });
