@@ -143,7 +143,7 @@ withBrowser('the playground', () => {
       );
       await choose('s1 → s2 append 1', 'Deliver');
       await choose('s2 → s1 match 1', 'Deliver');
-      await page.getByTitle('"x = 1", committed').waitFor();
+      await page.getByTitle('"x = 1", known to be committed').waitFor();
       await disc('client: x = 1 ✓ done');
     });
 

@@ -1,7 +1,7 @@
 import { edited, read } from './default-check.test-helper.ts';
 
 const [, example = ''] =
-  /## Add an action\n[\s\S]*?```tla\n([\s\S]*?)```/.exec(read('README.md')) ?? [];
+  /## Add an action\n[\s\S]*?```text\n([\s\S]*?)```/.exec(read('README.md')) ?? [];
 
 /** `Raft.tla` with the example of `spec/README.md`. */
 export const RESIGNS = edited('Next ==\n', example.replace(/ {4}\\\/ \.\.\.\n$/, ''));
