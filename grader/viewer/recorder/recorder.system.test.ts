@@ -122,19 +122,19 @@ withBrowser('the flight recorder', () => {
       async (width, height) => {
         const other = await openPage(browser, { bypassCSP: true, viewport: { width, height } });
         await other.goto(await pageOfRun('believes-in-its-leader-for-ever', '2E.17'));
-        await other.getByRole('heading', { name: /#83 s4 .* gets RequestVoteRequest/ }).waitFor();
-        await other.getByText('From #84 on, the same 3 steps repeat 9 times').waitFor();
+        await other.getByRole('heading', { name: /#21 s4 .* gets RequestVoteRequest/ }).waitFor();
+        await other.getByText('did not give its free vote to s3').waitFor();
         await other.waitForFunction(`(({ left, right }) => left > 0 && right < innerWidth)(
         document.querySelector('.fault-column').getBoundingClientRect())`);
         await other.keyboard.press('End');
         await other
-          .getByRole('heading', { name: '#87–#110 3 steps from before, 8 more times' })
+          .getByRole('heading', { name: '#27–#110 5 steps from before, up to 18 more times' })
           .waitFor();
         expect(await brokenRulesInLightAndDark(other)).toEqual([]);
         await other.locator('.fold.current').click();
-        await other.getByRole('heading', { name: /#87 s4/ }).waitFor();
+        await other.getByRole('heading', { name: /#27 s3/ }).waitFor();
         await other.keyboard.press('u');
-        await other.getByRole('button', { name: 'Unfold 24 events' }).waitFor();
+        await other.getByRole('button', { name: 'Unfold 84 events' }).waitFor();
         await other.close();
       },
     );
