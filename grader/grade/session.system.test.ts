@@ -33,7 +33,7 @@ async function graded(text: string, change: { readonly jobs?: number } = {}): Pr
     labs: samples,
     seedChoice: { firstSeed: 5, seeds: 2 },
     jobs: 1,
-    memoryMb: 48,
+    memoryMb: 64,
     ...change,
   });
   try {
@@ -66,7 +66,7 @@ describe('a submission that cannot be loaded gets a grade:', () => {
     [
       'a memory bomb while it loads',
       `${bomb}`,
-      /^out of budget: the submission needs more than 48 MB of memory$/,
+      /^out of budget: the submission needs more than 64 MB of memory$/,
     ],
     ['a forbidden name', `${raftText()}Math.random();`, /^forbidden: raft\.ts:\d+: `Math\.random`/],
   ];
@@ -88,7 +88,7 @@ describe('a scenario that kills the worker does not affect the others:', () => {
     [
       'a memory bomb',
       bomb,
-      /^2A\.1 out of budget: the submission needs more than 48 MB of memory$/,
+      /^2A\.1 out of budget: the submission needs more than 64 MB of memory$/,
     ],
     ['an endless loop', 'for (;;);', /^2A\.1 endless loop: restart on \S+ never returns/],
     ['an exception', 'null.x;', /^2A\.1 crashed: restart on \S+ throws TypeError \(raft\.ts:\d+\)/],

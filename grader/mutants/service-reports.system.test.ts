@@ -46,12 +46,12 @@ it.each([
   [
     'replies-when-accepted',
     '3B.6',
-    /(#\d+) made the reply to c1's put.* at service.server.ts:\d+.* \1: .*Step \1 answers/,
+    /(#\d+) made the reply to c1's put.* at service.server.ts:\d+.* \1: .*Event \1 answers/,
   ],
   [
     'replies-to-the-index',
     '3B.8',
-    /(#\d+) made the reply .* Step \1 makes this reply while it handles another call/,
+    /(#\d+) made the reply .* Event \1 makes this reply while it handles another call/,
   ],
   [
     'saved-null-is-no-output',
