@@ -1,16 +1,14 @@
-import { cpSync, existsSync, readdirSync, renameSync } from 'node:fs';
+import fs, { cpSync, existsSync, readdirSync, renameSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { buildPrograms } from '../grade/build.ts';
-import { writeWhole } from '../grade/process/whole-file.ts';
 import { ResultsDirectory } from './directory.ts';
 import { owning } from './folder-lock.ts';
 import { folderNameOf } from './folder-names.ts';
 import { type ClassGrading, gradeClass } from './grade-class.ts';
 import { rescore } from './merge.ts';
 import { filesOf, gradingOf, newFolder, writeBroken } from './samples.test-helper.ts';
-
-vi.mock('../grade/process/whole-file.ts', { spy: true });
 
 async function newGrading(): Promise<ClassGrading> {
   const out = join(newFolder(), 'results');
@@ -57,16 +55,17 @@ it('names stay in the grades, and folders with the names of version 0.4.0 open',
 
 it('a spreadsheet that has grades.csv open costs no grade', async () => {
   const grading = await newGrading();
-  const real = await vi.importActual<{ writeWhole: typeof writeWhole }>(
-    '../grade/process/whole-file.ts',
-  );
-  vi.mocked(writeWhole).mockImplementation((path, ...rest) => {
-    if (!path.endsWith('grades.csv')) return real.writeWhole(path, ...rest);
+  const real = fs.renameSync;
+  const rename = vi.spyOn(fs, 'renameSync').mockImplementation((from, to) => {
+    if (!`${to}`.endsWith('grades.csv')) return real(from, to);
     // The error of Node.js on Windows.
     throw Object.assign(new Error('operation not permitted'), { code: 'EPERM', syscall: 'rename' });
   });
-  await expect(gradeClass(grading)).rejects.toThrow(/grades\.csv \(EPERM\).* Close it.* --resume/);
-  vi.mocked(writeWhole).mockReset();
+  syncBuiltinESMExports();
+  const refusal = await gradeClass(grading).catch(String);
+  rename.mockRestore();
+  syncBuiltinESMExports();
+  expect(refusal).toMatch(/grades\.csv \(EPERM\).* Close it.* --resume/);
   expect(await gradeClass(grading)).toMatchObject({ graded: 0, before: 2 });
   expect(existsSync(join(grading.out, 'grades.csv'))).toBe(true);
 });

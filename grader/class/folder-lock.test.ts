@@ -1,12 +1,21 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import timers from 'node:timers/promises';
+import { beforeAll, expect, it, vi } from 'vitest';
 import { CLAIM, owning } from './folder-lock.ts';
 import { newFolder } from './samples.test-helper.ts';
 
 /** Calls back in each pause of the lock, which then takes no time. */
 const pause = vi.hoisted(() => vi.fn());
-vi.mock('node:timers/promises', () => ({ setTimeout: async () => pause() }));
+beforeAll(() => {
+  const wait = vi.spyOn(timers, 'setTimeout').mockImplementation(async () => pause());
+  syncBuiltinESMExports();
+  return () => {
+    wait.mockRestore();
+    syncBuiltinESMExports();
+  };
+});
 
 const work = async (): Promise<string> => 'done';
 
