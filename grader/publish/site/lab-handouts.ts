@@ -4,6 +4,7 @@ import { join, posix } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { allLabs } from '../../../labs/optional.ts';
 import { ROOT } from '../../grade/root.ts';
+import { inLanguage } from '../../student/round/in-language.ts';
 import { goalOf } from '../../student/round/path.ts';
 import type { HandoutRest, HandoutSection, WebHandout } from '../../student/web/lab-site.ts';
 import type { FileMap } from '../handout/files.ts';
@@ -30,7 +31,8 @@ export async function webHandouts(): Promise<{
   const sources = new Map<string, string>();
   for (const { id } of allLabs) {
     const source = `labs/${id}/README.md`;
-    const text = (await kitText(source)).replace(LINK, (_, mark, label, to, anchor = '') => {
+    const page = inLanguage(await kitText(source), 'typescript');
+    const text = page.replace(LINK, (_, mark, label, to, anchor = '') => {
       const file = to === '' ? source : posix.join(posix.dirname(source), to);
       const address = mark === '' ? addressOf(file) : `lab/${posix.basename(file)}`;
       if (address === undefined) return label;

@@ -1,0 +1,47 @@
+import { describe, expect, it } from 'vitest';
+import { inLanguage } from './in-language.ts';
+
+describe('inLanguage', () => {
+  const page = [
+    'First.',
+    '<!-- TypeScript -->',
+    'Only TypeScript.',
+    '<!-- end -->',
+    '<details><summary>In Go</summary>',
+    'Folded.',
+    '</details>',
+    '<details><summary>Answer</summary>',
+    'Both.',
+    '</details>',
+    '<!-- Go -->',
+    'Only Go.',
+    '<!-- end -->',
+    'Last.',
+  ];
+  const paragraphs = (...at: readonly number[]): string => at.map((one) => page[one]).join('\n\n');
+
+  it('keeps the passages of one language, without their marks', () => {
+    expect(inLanguage(page.join('\n\n'), 'typescript')).toBe(paragraphs(0, 2, 7, 8, 9, 13));
+    expect(inLanguage(page.join('\n\n'), 'go')).toBe(paragraphs(0, 5, 7, 8, 9, 11, 13));
+  });
+
+  it.each([
+    ['`log.ts` and skeleton/contract/data.ts', '`log.go` and skeleton/contract/data.go'],
+    ['`electionTimeout` calls `env.random()`', '`ElectionTimeout` calls `env.Random()`'],
+    [
+      'Return a\n`persist`. It has returned `accepted`',
+      'Emit a\n`persist`. It has emitted `accepted`',
+    ],
+    ['a stub throws\n`notWrittenYet`', 'a stub panics with `contract.NotWrittenYet`'],
+    ['a\n    npx raft-lab debug 2A.11    stop\nb', 'a\nb'],
+  ])('changes %j only for Go', (text, go) => {
+    expect([inLanguage(text, 'typescript'), inLanguage(text, 'go')]).toEqual([text, go]);
+  });
+
+  it.each([
+    'kv.ts, service/effects.ts, contract/service.ts and my-log.ts',
+    '`restart` returns `electionTimeoutMinMs`',
+  ])('leaves %j as it is', (text) => {
+    expect(inLanguage(text, 'go')).toBe(text);
+  });
+});
