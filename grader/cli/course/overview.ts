@@ -19,6 +19,7 @@ export function overview(course: Course, labs: readonly Lab[]): readonly string[
       labs.filter(({ id }) => id === rules.id).flatMap((lab) => labLines(lab, rules)),
     ),
     `Total: ${pointsOf(all)}`,
+    ...(course.languages.length === 0 ? [] : [`Language: ${course.languages.join(' or ')}`]),
     `Safety cap: ${course.safetyCap ?? SAFETY_CAP}% of a lab's points`,
     `Late: ${lateText(course.late)}`,
     ...course.columns.map(columnLine),

@@ -3,11 +3,17 @@
 /** The names under which commands find a course file. They write the first. */
 export const COURSE_FILES = ['course.yaml', 'course.yml'] as const;
 
+/** The languages that have a skeleton. The first is the default. */
+export const SKELETON_LANGUAGES = ['typescript', 'go'] as const;
+export type SkeletonLanguage = (typeof SKELETON_LANGUAGES)[number];
+
 export interface Course {
   /** The path of the course file, as the user named it. */
   readonly file: string;
   /** The labs that count, in the kit's order. */
   readonly labs: readonly CourseLab[];
+  /** The languages among which students choose for their Raft. Empty if the course names none. */
+  readonly languages: readonly SkeletonLanguage[];
   /** The maximum for a lab in which a safety rule was broken, in percent of its points; `null` for the kit's. */
   readonly safetyCap: number | null;
   /** `null` if the course deducts nothing for late submissions. */

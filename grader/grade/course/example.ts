@@ -26,6 +26,9 @@ export function exampleCourse(known: readonly Lab[]): string {
 # Keep this file to yourself: "raft-lab kit students" hands out its public part.
 version: 1
 
+## The language of the Raft in the students' folder. With [typescript, go], each student chooses.
+# language: go
+
 # The labs that count. Remove the line of a lab that you do not teach.
 labs:
   ${first}: # ${labs[0]?.title}

@@ -33,7 +33,8 @@ export function publicCourseText(course: Course, known: readonly Lab[]): string 
     return [rules.id, written];
   });
   const safetyCap = course.safetyCap ?? undefined;
-  return `${COPY_HEADING}\n${stringify({ version: 1, labs: Object.fromEntries(labs), safetyCap })}`;
+  const language = course.languages.length > 1 ? course.languages : course.languages[0];
+  return `${COPY_HEADING}\n${stringify({ version: 1, language, labs: Object.fromEntries(labs), safetyCap })}`;
 }
 
 /** The course that a reader of {@link publicCourseText} gets. */

@@ -20,7 +20,7 @@ const EDITED = EXAMPLE.slice(EXAMPLE.indexOf('version: 1'))
 describe('the example', () => {
   it('changes nothing', () => {
     const course = read(EXAMPLE);
-    expect(course).toMatchObject({ safetyCap: null, late: null, columns: [] });
+    expect(course).toMatchObject({ languages: [], safetyCap: null, late: null, columns: [] });
     expect(applyCourse(course, labs).map((lab) => labs.indexOf(lab))).toEqual([...labs.keys()]);
   });
 
@@ -35,6 +35,7 @@ describe('the example', () => {
       privateFiles: [{ path: expect.stringMatching(/private.2A\.ts$/) }],
     });
     expect(course).toMatchObject({
+      languages: ['go'],
       safetyCap: 70,
       late: { daysMax: 5, extensions: { 'student-a': 3, 'student-b': { '2A': 7 } } },
       columns: [{ column: 'Project 1', points: 20, labs: ['2A', '2B'] }],
@@ -73,6 +74,10 @@ describe('a course file', () => {
     expect(course.columns).toEqual([{ column: '0123', points: null, labs: ['2A', '2E'] }]);
   });
 
+  it('can leave the language to each student', () => {
+    expect(read('version: 1\nlanguage: [TypeScript, Go]').languages).toEqual(['typescript', 'go']);
+  });
+
   it('can list its labs, and leave lists empty', () => {
     expect(read('version: 1\nlabs: [2B, 2a]').labs.map(({ id }) => id)).toEqual(['2A', '2B']);
     const [lab] = read(`${in2A('drop:\n    weights: ~\n    private: null')}late:\ngradebook:`).labs;
@@ -96,6 +101,8 @@ describe('a course file', () => {
     ['version: 1\nsafetyCap: 70%', 2, 'must be a number such as 2 or 0.5, not "70%"'],
     ['version: 1\nsafetyCap: 101', 2, 'must be at most 100'],
     ['version: 1\nsafetyCap:', 2, 'has no value'],
+    ['version: 1\nlanguage: golang', 2, 'no skeleton for "golang". Write typescript or go, or'],
+    ['version: 1\nlanguage:', 2, 'has no value'],
     ['version: 1\nlabs:', 2, 'has no value'],
     ['version: 1\nlabs:\n\t2A:', 3, 'tab'],
     ['version: 1\nlabs:\n  2A:\n  2A:', 4, 'appears twice'],

@@ -9,6 +9,8 @@ import {
   CourseError,
   type CourseLab,
   type CourseLatePolicy,
+  SKELETON_LANGUAGES,
+  type SkeletonLanguage,
 } from './course.ts';
 import { shapeOf, type WrittenCourse, type WrittenLab, type WrittenList } from './shape.ts';
 import { CourseSource, type KeyPath } from './source.ts';
@@ -39,6 +41,7 @@ export function parseCourse(content: FileContent, file: string, known: readonly 
   return {
     file,
     labs,
+    languages: languagesIn(source, written),
     safetyCap: written.safetyCap ?? null,
     late: lateIn(source, written, counting),
     columns: columnsIn(source, written, counting),
@@ -108,6 +111,17 @@ function dueIn(source: CourseSource, [text, path]: Written): string {
   if (name === undefined) return `${local}${offset}`;
   const problem = dueProblem(name, Date.parse(`${local}Z`), offset ? time : undefined);
   return problem === null ? `${local}${offset ?? ''} ${name}` : refuse(problem);
+}
+
+function languagesIn(source: CourseSource, written: WrittenCourse): readonly SkeletonLanguage[] {
+  const named = itemsOf(written.language, ['language']);
+  refuseTwice(source, named, 'Keep one.');
+  const advice = `Write ${SKELETON_LANGUAGES.join(' or ')}, or [${SKELETON_LANGUAGES.join(', ')}] if each student chooses.`;
+  return named.map(
+    ([text, path]) =>
+      SKELETON_LANGUAGES.find((id) => id === text.toLowerCase()) ??
+      source.refuse(path, `the kit has no skeleton for "${text}". ${advice}`),
+  );
 }
 
 function lateIn(

@@ -22,6 +22,7 @@ export interface WrittenLab {
 
 export interface WrittenCourse {
   readonly labs?: Readonly<Record<string, WrittenLab | null>> | readonly string[];
+  readonly language?: WrittenList;
   readonly safetyCap?: number;
   readonly late?: (Partial<CourseLatePolicy> & Pick<CourseLatePolicy, 'percentPerDay'>) | null;
   readonly gradebook?:
