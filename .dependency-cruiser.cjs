@@ -42,7 +42,7 @@ const TLA_WITH_FILES =
 /** The code of a reader, the process that parses a submission's files. */
 const READER_SIDE = '^grader/(grade/reader/|class/intake/reader-handlers[.]ts)';
 /** The code that runs in the same process as a submission, or as the parsers of its files. */
-const UNTRUSTED = ['^grader/grade/(worker/|local/|debug/|sandbox/load[.]ts)', READER_SIDE];
+const UNTRUSTED = ['^grader/grade/(worker/|local/|debug/|wasm/|sandbox/load[.]ts)', READER_SIDE];
 /** The code that starts those processes, checks their messages and assigns grades. */
 const TRUSTED = ['^grader/grade/[^/]+$', '^grader/(grade/process|class)/'];
 

@@ -5,11 +5,13 @@ import { kindOfFile, type MainFile } from '../run/lab-kinds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import { bundleIn } from './bundle-task.ts';
+import { type Code, wasmOf } from './code.ts';
 import { type JobReport, notBegun, type RunJob, reportOf } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
 import type { Pool } from './pool.ts';
 import type { Reader } from './reader-process.ts';
-import type { Bundle, Edit } from './sandbox/bundle.ts';
+import type { Edit } from './sandbox/bundle.ts';
+import type { SandboxLevel } from './sandbox/level.ts';
 
 export interface WorkSource<File extends string = string> {
   readonly folder: string;
@@ -60,13 +62,16 @@ export class PlayedCode implements GradedWork {
   static async open(
     reader: Reader,
     { folder, file: main, edits, unreadable }: WorkSource<MainFile>,
-    poolOf: (bundle: Bundle) => Pool,
+    sandbox: SandboxLevel,
+    poolOf: (code: Code) => Pool,
   ): Promise<PlayedCode> {
     // Other code that was found is graded, whatever is wrong with the Raft.
     if (kindOfFile(main).isRequired ? unreadable !== undefined : !existsSync(join(folder, main))) {
       return new PlayedCode(main, unreadable ?? null);
     }
     try {
+      const module = await wasmOf(folder, main, sandbox);
+      if (module !== null) return new PlayedCode(main, poolOf(module));
       const { bundle, notes } = await bundleIn(reader, folder, { main, edits });
       return new PlayedCode(main, poolOf(bundle), notes);
     } catch (error) {

@@ -29,6 +29,7 @@ import type { SubmissionError } from '../run/submission-error.ts';
 import type { RunResult } from '../run/verdict.ts';
 import type { Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
+import type { Code } from './code.ts';
 import type { ExplainedRun, JobReport, ReplayedRun, RunDescription, RunJob } from './jobs.ts';
 import { JudgedModule } from './judged-module.ts';
 import { type GradedWork, PlayedCode } from './played-code.ts';
@@ -36,7 +37,7 @@ import { Pool } from './pool.ts';
 import { blameScenario } from './private/places.ts';
 import { defaultJobs } from './process/capacity.ts';
 import type { Reader } from './reader-process.ts';
-import type { Bundle, Edit } from './sandbox/bundle.ts';
+import type { Edit } from './sandbox/bundle.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from './sandbox/level.ts';
 import { verifyPass } from './verify-pass.ts';
 
@@ -50,7 +51,7 @@ export interface SessionOptions {
   /** Changes to its files, for mutants. The labs must then all judge the same file. */
   readonly edits?: readonly Edit[];
   /** Another Raft that runs on every second server, see `mixed.ts`. */
-  readonly beside?: Bundle;
+  readonly beside?: Code;
   /** {@link DEFAULT_LEVEL} by default. */
   readonly sandbox?: SandboxLevel;
   readonly programs: Programs;
@@ -113,8 +114,8 @@ export class Session {
         const { specification } = programs;
         if (supports({ file }, 'explain') && specification !== null)
           checkSpecification(specification);
-        const pool = (bundle: Bundle): Pool => poolOf(options, file, bundle);
-        work.set(file, await PlayedCode.open(reader, { ...source, file }, pool));
+        const pool = (bundle: Code): Pool => poolOf(options, file, bundle);
+        work.set(file, await PlayedCode.open(reader, { ...source, file }, sandbox, pool));
       }
       for (const file of modulesOf(labs)) {
         work.set(file, new JudgedModule({ ...source, file }, labs, sandbox));
@@ -251,7 +252,7 @@ export class Session {
   }
 }
 
-function poolOf(options: SessionOptions, main: MainFile, bundle: Bundle): Pool {
+function poolOf(options: SessionOptions, main: MainFile, bundle: Code): Pool {
   const { programs, beside = null, sandbox = DEFAULT_LEVEL, memoryMb, seedChoice } = options;
   const labs = options.labs.filter((lab) => fileOf(lab) === main);
   const scenarios = labs.flatMap((lab) => lab.scenarios);

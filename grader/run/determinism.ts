@@ -19,11 +19,13 @@ export function checkDeterminism(
   subject: Subject,
   listener: ReplayListener = {},
 ): RunResult {
-  const divergence = recording === null ? null : firstDivergence(recording, subject, listener);
+  const apart = subject.apart?.();
+  const divergence = recording && firstDivergence(recording, apart ?? subject, listener);
   if (divergence === null) return { ...result, recording: null };
   const { event, seen } = divergence;
   const call = { n: event.n, server: event.server, handler: handlerOf(event.input), seen };
-  return nondeterministic({ ...result, recording: null }, call);
+  const failed = nondeterministic({ ...result, recording: null }, call);
+  return apart === undefined ? failed : { ...failed, text: `${failed.text}. ${apart.cause()}` };
 }
 
 /** A call of a handler that went differently the second time. */

@@ -28,7 +28,8 @@ export const TRIES = 10;
 const EVENTS_PER_RUN = 2_000_000;
 
 /** Plays a scenario. The submission cannot make this function throw an error. */
-export function play(options: PlayOptions): RunResult {
+export function play(given: PlayOptions): RunResult {
+  const options = given.subject.forRun ? { ...given, subject: given.subject.forRun() } : given;
   const { search } = options.scenario;
   const found = search?.find(options, search.steps) ?? null;
   if (found !== null) return found;

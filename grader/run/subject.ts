@@ -6,6 +6,15 @@ export interface Subject {
   boot(server: number): Booted;
   /** Explains an exception that a handler has thrown. */
   explain(thrown: unknown): Explanation;
+  /** Only for a module, whose servers share their variables. Returns it without the leftovers of earlier runs. */
+  forRun?(): Subject;
+  /** Only for a module. Returns it with variables for each start of a server, which is slower. */
+  apart?(): ApartSubject;
+}
+
+export interface ApartSubject extends Subject {
+  /** Says why its last step differs from that of servers which share their variables. */
+  cause(): string;
 }
 
 export interface ErrorText {
@@ -26,6 +35,8 @@ export type Explanation = ErrorText &
       }
     /** The handler was stopped by the loop guard, modified its frozen arguments, or did not return plain data. */
     | { readonly kind: 'endless-loop' | 'mutation' | 'bad-return' }
+    /** A module returned no step. `name` says what it did instead, such as `panics`. */
+    | { readonly kind: 'abort' }
     /** Any other exception. */
     | { readonly kind: 'exception' }
   );

@@ -55,6 +55,8 @@ function verdictOfThrow({ handler, server }: HandlerThrew, explained: Explanatio
     }
     case 'bad-return':
       return new RunEnded('crashed', `${who} returned invalid data: ${message}`, blame);
+    case 'abort':
+      return new RunEnded('crashed', `${who} ${name}${place}: ${message}`, blame);
     case 'exception':
       return new RunEnded('crashed', `${who} throws ${name}${place}: ${message}`, blame);
   }

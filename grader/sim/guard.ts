@@ -16,9 +16,10 @@ export class Guard {
 
   /** @param checked - A state whose fields are already frozen. */
   constructor(checked: ServerState) {
-    const ownFields = hasOwnFields(checked);
-    this.state = ownFields ? Object.freeze(checked) : copy(checked);
-    this.#kept = ownFields ? this.state : copy(checked);
+    // A state that comes frozen keeps its identity, by which the host of a module knows it.
+    const isKept = !Object.isExtensible(checked) || hasOwnFields(checked);
+    this.state = isKept ? Object.freeze(checked) : copy(checked);
+    this.#kept = isKept ? this.state : copy(checked);
   }
 
   /** The field that a handler changed, or `null`. */

@@ -100,13 +100,13 @@ export class ProcessorTime {
 }
 
 /** The time between two measurements of memory and processor time, in milliseconds. */
-const LOOK_MS = 200;
+export const LOOK_MS = 200;
 /**
  * At least this share of the elapsed time counts as processor time. So a process that waits forever also reaches a
  * limit, and so does one whose processor time cannot be measured. The share is small, because a busy machine runs each
  * process only part of the time.
  */
-const IDLE_SHARE = 0.1;
+export const IDLE_SHARE = 0.1;
 /** The processor time in which a process must become ready, in milliseconds. It needs a few hundred. */
 const START_MS = 10_000;
 /** Memory growth that resets the silence timer, in megabytes. A growing process hits the memory limit instead. */

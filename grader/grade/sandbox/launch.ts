@@ -134,29 +134,53 @@ function librariesOfNode(): readonly string[] {
   return libraries;
 }
 
-/**
- * Adds bubblewrap, which hides the network, other processes, and all files but the system's libraries, Node and
- * `files`.
- */
+/** Hides all files from Node but its own and `files`, and lets it write none. */
 function confined(
-  { command, args, env }: Launch,
+  node: Launch,
   { files, memoryMb }: { readonly files: readonly string[]; readonly memoryMb: number },
 ): Launch {
-  const readOnly = (path: string): string[] => ['--ro-bind', path, path];
-  const ifThere = (path: string): string[] => ['--ro-bind-try', path, path];
-  const bytes = (memoryMb + RESERVED_MB) * 1_048_576;
+  const command = realpathSync(node.command);
+  const limits = [`--as=${(memoryMb + RESERVED_MB) * 1_048_576}`, '--fsize=0'];
+  return wrapped(
+    { ...node, command },
+    { reads: [command, ...librariesOfNode(), ...files], writes: [] },
+    limits,
+  );
+}
+
+interface Visible {
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+}
+
+/** The maximum size of a file that a build writes, in bytes. */
+const BUILT_FILE_MAX = 100_000_000;
+
+/** Confines a compiler that must write files. */
+export function confinedBuild(compiler: Launch, visible: Visible): Launch {
+  return wrapped(compiler, visible, [`--fsize=${BUILT_FILE_MAX}`]);
+}
+
+/** Adds bubblewrap, which hides the network, other processes, and all files but the system's libraries and these. */
+function wrapped(
+  { command, args, env }: Launch,
+  { reads, writes }: Visible,
+  limits: readonly string[],
+): Launch {
+  const bind = (option: string, paths: readonly string[]): string[] =>
+    paths.flatMap((path) => [option, path, path]);
   return {
     command: 'bwrap',
     args: [
       ...['--unshare-all', '--die-with-parent', '--new-session', '--clearenv', '--cap-drop', 'ALL'],
-      ...SYSTEM_FOLDERS.flatMap(ifThere),
+      ...bind('--ro-bind-try', SYSTEM_FOLDERS),
       ...['--proc', '/proc', '--dev', '/dev', '--tmpfs', '/tmp', '--chdir', '/'],
-      ...readOnly(realpathSync(command)),
-      ...[...librariesOfNode(), ...files].flatMap(readOnly),
+      ...bind('--ro-bind', reads),
+      ...bind('--bind', writes),
       ...Object.entries(env).flatMap(([name, value = '']) => ['--setenv', name, value]),
       '--',
-      ...['prlimit', `--as=${bytes}`, '--fsize=0', '--core=0', '--'],
-      realpathSync(command),
+      ...['prlimit', ...limits, '--core=0', '--'],
+      command,
       ...args,
     ],
     env: { PATH: process.env['PATH'] },

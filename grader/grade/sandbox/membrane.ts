@@ -33,7 +33,7 @@ const ARGUMENTS: Readonly<Record<keyof Raft, 2 | 3 | 4>> = {
   handleCustom: 3,
 };
 
-const HANDLERS = Object.entries(ARGUMENTS).map(([name, count]) => ({ name, count }));
+export const HANDLERS = Object.entries(ARGUMENTS).map(([name, count]) => ({ name, count }));
 
 /** Wraps the handlers of a submission. */
 export function membraneAround(raft: Raft, guarded: Guarded): Raft {

@@ -2,8 +2,8 @@
 import type { OpenSpecification } from '../../formal/conformance/spec-query.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { Subject } from '../../run/subject.ts';
+import type { Code } from '../code.ts';
 import type { JobReport, RunJob } from '../jobs.ts';
-import type { Bundle } from '../sandbox/bundle.ts';
 import type { LoadOptions } from '../sandbox/load.ts';
 
 /** Callbacks that report a worker's activity during a job. */
@@ -33,12 +33,12 @@ export interface JobSetting {
 export type LoadedWork = (setting: JobSetting) => JobDoer;
 
 /** @throws SubmissionError if the code cannot be loaded. */
-export type Loader = (bundle: Bundle, options: LoadOptions) => LoadedWork;
+export type Loader<Given = Code> = (bundle: Given, options: LoadOptions) => LoadedWork;
 
-export function loaderOf<Code>(
-  load: (bundle: Bundle, options: LoadOptions) => Code,
-  jobs: (code: Code, setting: JobSetting) => JobDoer,
-): Loader {
+export function loaderOf<Given, Loaded>(
+  load: (bundle: Given, options: LoadOptions) => Loaded,
+  jobs: (code: Loaded, setting: JobSetting) => JobDoer,
+): Loader<Given> {
   return (bundle, options) => {
     const code = load(bundle, options);
     return (setting) => jobs(code, setting);

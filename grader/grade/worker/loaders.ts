@@ -1,12 +1,16 @@
 /** The half of each row of `run/lab-kinds.ts` that runs a submission: how to load its file, and how to do jobs on it. */
 import type { MainFile } from '../../run/lab-kinds.ts';
-import { load } from '../sandbox/load.ts';
+import { isWasm } from '../code.ts';
 import { loadService } from '../sandbox/load-service.ts';
+import { loadRaft } from '../wasm/load-raft.ts';
 import { type Loader, loaderOf } from './job-doer.ts';
 import { raftJobs } from './raft-jobs.ts';
 import { serviceJobs } from './service-jobs.ts';
 
 export const LOADERS: Readonly<Record<MainFile, Loader>> = {
-  'raft.ts': loaderOf(load, raftJobs),
-  'kv.ts': loaderOf(loadService, serviceJobs),
+  'raft.ts': loaderOf(loadRaft, raftJobs),
+  'kv.ts': loaderOf((code, options) => {
+    if (isWasm(code)) throw new Error('a service is never a module');
+    return loadService(code, options);
+  }, serviceJobs),
 };

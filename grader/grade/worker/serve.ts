@@ -23,7 +23,7 @@ import {
 import { type ScenarioLibrary, withScripts } from '../private/load.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../process/frames.ts';
 import { completeStack, lockDown } from '../sandbox/compartment.ts';
-import { load } from '../sandbox/load.ts';
+import { loadRaft } from '../wasm/load-raft.ts';
 import type { JobDoer, JobWatch } from './job-doer.ts';
 import { LOADERS } from './loaders.ts';
 
@@ -76,7 +76,7 @@ async function openContext(
     const doJob = LOADERS[main](bundle, { confined })({
       labs: withScripts(own, privateScripts, library),
       specification: compiledOnce(specification),
-      raft: beside === null ? undefined : load(beside, { confined }),
+      raft: beside === null ? undefined : loadRaft(beside, { confined }),
     });
     return { doJob, send, pieces: piecesOf([]) };
   } catch (error) {

@@ -6,6 +6,7 @@ import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { checkSpecification, SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
 import { PARSER_FILES, packedName } from '../../formal/tla/parser-files.ts';
 import { builtName, OPTIONS } from '../../grade/build.ts';
+import { GO_LIBRARY_FILE, goLibrary } from '../../grade/go/library.ts';
 import { JUDGE_FILE, readableJudgeSource } from '../../grade/judge-source.ts';
 import { KIT_FILE, thisKit } from '../../grade/kit.ts';
 import { MODULE_WORKER } from '../../grade/module-judge.ts';
@@ -87,6 +88,7 @@ export async function engineFiles({ command, programs, more }: EngineParts): Pro
     [STORIES_FILE, gzipSync(await recordedStories())],
     [SPEC_FILE, gzipSync(JSON.stringify(specification))],
     [JUDGE_FILE, gzipSync(JSON.stringify(await readableJudgeSource()))],
+    [GO_LIBRARY_FILE, gzipSync(JSON.stringify(goLibrary()))],
     [KIT_FILE, JSON.stringify({ version, hash })],
     ['LICENSES.txt', await licensesOf(bundles.flatMap(({ inputs }) => inputs))],
   ]);

@@ -28,7 +28,7 @@ const SCRIPTS = {
   worker: 'playground/playground-worker.ts',
 };
 /** The languages in the code blocks of the kit. */
-const LANGUAGES = ['bash', 'css', 'html', 'json', 'jsonl', 'sh', 'ts', 'tsx', 'yaml'];
+const LANGUAGES = ['bash', 'css', 'go', 'html', 'json', 'jsonl', 'sh', 'ts', 'tsx', 'yaml'];
 
 /** The pages to write: only the home page, all but the API reference, or all. */
 export type PagesExtent = 'home' | 'draft' | 'all';

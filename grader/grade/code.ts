@@ -1,0 +1,70 @@
+/** A submission's code as plain data, in any language, and the way to it for the languages that become a module. */
+import { existsSync } from 'node:fs';
+import { readFile, stat } from 'node:fs/promises';
+import { basename, join, resolve } from 'node:path';
+import { RAFT_FILE } from '../run/lab.ts';
+import type { MainFile } from '../run/lab-kinds.ts';
+import { LANGUAGES, type RaftLanguage } from '../run/languages.ts';
+import { SubmissionError } from '../run/submission-error.ts';
+import { buildGo } from './go/build.ts';
+import { goSources } from './go/sources.ts';
+import type { Bundle } from './sandbox/bundle.ts';
+import type { SandboxLevel } from './sandbox/level.ts';
+
+/** A Raft as a WebAssembly module. */
+export interface WasmBundle {
+  /** The name of the folder. */
+  readonly name: string;
+  /** The module, in base 64. */
+  readonly wasm: string;
+}
+
+export type Code = Bundle | WasmBundle;
+
+/** The maximum size of a module, in megabytes. With etcd's library, a module has 10. */
+const MODULE_MAX_MB = 20;
+
+export function isWasm(code: Code): code is WasmBundle {
+  return 'wasm' in code;
+}
+
+/** The language of the Raft in a folder. The path of a module can take the place of the folder. */
+export function languageIn(folder: string): RaftLanguage | undefined {
+  return LANGUAGES.find((language) => existsSync(mainFileIn(folder, language)));
+}
+
+function mainFileIn(folder: string, { id, file }: RaftLanguage): string {
+  const path = join(folder, file);
+  return id === 'wasm' && folder.endsWith('.wasm') && !existsSync(path) ? folder : path;
+}
+
+/**
+ * Builds or reads the module of a folder. Returns `null` if the main file is TypeScript.
+ *
+ * @param sandbox - The level of a grading. Without it, the build has no limits.
+ * @throws {@link SubmissionError} if the code is refused or does not compile.
+ * @throws InstallationError if Go is needed and does not work.
+ */
+export async function wasmOf(
+  folder: string,
+  main: MainFile = RAFT_FILE,
+  sandbox?: SandboxLevel,
+): Promise<WasmBundle | null> {
+  const language = main === RAFT_FILE ? languageIn(folder) : undefined;
+  if (language === undefined || language.id === 'typescript') return null;
+  const bytes =
+    language.id === 'go'
+      ? await buildGo(await goSources(folder), sandbox, readModule)
+      : await readModule(mainFileIn(folder, language));
+  return { name: basename(resolve(folder)), wasm: bytes.toString('base64') };
+}
+
+async function readModule(path: string): Promise<Buffer> {
+  const found = await stat(path);
+  if (!found.isFile()) throw new SubmissionError(`${basename(path)} is not a file.`);
+  const megabytes = Math.ceil(found.size / 2 ** 20);
+  if (megabytes <= MODULE_MAX_MB) return readFile(path);
+  throw new SubmissionError(
+    `the module has ${megabytes} MB, but only ${MODULE_MAX_MB} MB are allowed. Remove large data and debug information.`,
+  );
+}

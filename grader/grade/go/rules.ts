@@ -1,0 +1,61 @@
+/** The rules for a file of Go: the packages that it may import, and no directives or goroutines. */
+import { SubmissionError } from '../../run/submission-error.ts';
+import { type GoToken, goTokens, lineAt } from './tokens.ts';
+
+export const STANDARD_PACKAGES: readonly string[] = [
+  ...['bytes', 'cmp', 'container/heap', 'container/list', 'encoding/json', 'errors', 'fmt', 'iter'],
+  ...['log', 'maps', 'math', 'math/bits', 'reflect', 'slices', 'sort', 'strconv', 'strings'],
+  ...['unicode', 'unicode/utf8'],
+];
+
+const NO_THREADS = 'The grader calls one handler at a time, and a handler never waits.';
+const REASONS: readonly (readonly [RegExp, string])[] = [
+  [/^C$/, 'The build has no cgo.'],
+  [/^net(\/|$)/, 'A server has no network. Send messages as effects.'],
+  [/^(time|context)$/, 'A server has no clock. Arm its timers with effects.'],
+  [/\/rand(\/|$)/, 'Use `env.Random()`, so that a run can be replayed.'],
+  [/^sync(\/|$)/, `You need no locks. ${NO_THREADS}`],
+  [/^os$/, 'A server has no files. To print, use `fmt.Println`.'],
+  [
+    /^[^/]*\./,
+    'The build has no network, and downloads no module. To test a library, build raft.wasm yourself, in a folder without raft.go.',
+  ],
+  [/^/, `Import only "raft/contract", your own folders, and ${STANDARD_PACKAGES.join(', ')}.`],
+];
+
+/** A package in a folder of the submission. */
+const OWN_PACKAGE = /^raft\/(\w[\w-]*(?:\/\w[\w-]*)*)$/;
+/** The comments that the compiler obeys. They could embed files, export functions, or name other lines. */
+const DIRECTIVE = /^\/\/go:\w*|^\/[/*]line(?= .*:\d+(\*\/|\s*$))/s;
+
+/**
+ * Returns the submission's folders that a file imports.
+ *
+ * @throws {@link SubmissionError} with the verdict "forbidden" if the file breaks a rule.
+ */
+export function checkedImports(file: string, source: string): readonly string[] {
+  const refuse = ({ at }: GoToken, what: string, reason: string): never => {
+    const where = `${file}:${lineAt(source, at)}`;
+    throw new SubmissionError(`${what} is not allowed in a server. ${reason}`, where, 'forbidden');
+  };
+  const folders: string[] = [];
+  let within: 'import' | 'list' | null = null;
+  for (const token of goTokens(source)) {
+    const { kind, text } = token;
+    const [directive] = (kind === 'comment' && DIRECTIVE.exec(text)) || [];
+    if (directive) refuse(token, `the directive \`${directive}\``, 'Remove it.');
+    else if (text === 'go') refuse(token, 'a goroutine', NO_THREADS);
+    else if (text === 'import') within = 'import';
+    else if (text === '(' && within === 'import') within = 'list';
+    else if (text === ')') within = null;
+    else if (kind === 'text' && within !== null) {
+      if (within === 'import') within = null;
+      const path = text.slice(1, -1);
+      const [, folder] = OWN_PACKAGE.exec(path) ?? [];
+      const [, reason = ''] = REASONS.find(([pattern]) => pattern.test(path)) ?? [];
+      if (folder !== undefined) folders.push(folder);
+      else if (!STANDARD_PACKAGES.includes(path)) refuse(token, `the package "${path}"`, reason);
+    }
+  }
+  return folders.filter((folder) => !/^contract(\/|$)/i.test(folder));
+}

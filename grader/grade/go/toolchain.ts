@@ -1,0 +1,40 @@
+/** Finds the user's Go, and checks its version. A missing Go must not look like broken code. */
+import { spawnSync } from 'node:child_process';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { failureOf, InstallationError } from '../../run/installation-error.ts';
+
+/** The first version that can export functions from WebAssembly. */
+export const GO_MIN = { minor: 24, text: '1.24' } as const;
+
+export interface GoToolchain {
+  /** The path of the command `go`. */
+  readonly command: string;
+  /** Such as `1.26.8`. */
+  readonly version: string;
+  readonly root: string;
+  /** The folder of the build cache. */
+  readonly cache: string;
+}
+
+let found: GoToolchain | null = null;
+
+/** @throws {@link InstallationError} if Go is missing or too old. */
+export function findGo(): GoToolchain {
+  if (found !== null) return found;
+  // In a folder with a go.mod, Go could download the version that the file names.
+  const options = { cwd: tmpdir(), env: { ...process.env, GO111MODULE: 'on' } };
+  const ran = spawnSync('go', ['env', 'GOVERSION', 'GOROOT', 'GOCACHE'], options);
+  const advice = `Install Go ${GO_MIN.text} or later from https://go.dev/dl/, and put it on the PATH.`;
+  if (ran.status !== 0) {
+    const reason = failureOf({ ...ran, stderr: `${ran.stderr ?? ''}` });
+    throw new InstallationError(`a Raft in Go needs the command go: ${reason}. ${advice}`);
+  }
+  const [name = '', root = '', cache = ''] = `${ran.stdout}`.split(/\r?\n/);
+  const [, version = 'an unknown version', minor] = /go(1\.(\d+)[\w.]*)/.exec(name) ?? [];
+  if (!(Number(minor) >= GO_MIN.minor)) {
+    throw new InstallationError(`this machine's Go is ${version}. ${advice}`);
+  }
+  found = { command: join(root, 'bin/go'), version, root, cache };
+  return found;
+}

@@ -1,0 +1,45 @@
+/** Runs another program to its end, such as a compiler, under limits for it and its children. */
+import type { Launch } from '../sandbox/launch.ts';
+import { kill, start } from './cleanup.ts';
+import { usageOf } from './usage.ts';
+import { IDLE_SHARE, LOOK_MS } from './watched-process.ts';
+
+export interface RunLimits {
+  readonly processorMs: number;
+  readonly memoryMb: number;
+}
+
+export interface LimitedEnd {
+  /** `time` and `memory`: it was killed at that limit. */
+  readonly why: 'done' | 'failed' | 'time' | 'memory';
+  /** The beginning of its standard error. */
+  readonly output: string;
+}
+
+const OUTPUT_MAX = 20_000;
+
+export function runLimited(launch: Launch, limits: RunLimits | null): Promise<LimitedEnd> {
+  const child = start(launch, { stdio: ['ignore', 'ignore', 'pipe'] });
+  let output = '';
+  let killedFor: LimitedEnd['why'] | null = null;
+  let waitedMs = 0;
+  const looks = setInterval(() => {
+    if (limits === null || child.pid === undefined) return;
+    const { memoryMb = 0, processorMs = 0 } = usageOf(child.pid, true) ?? {};
+    waitedMs += LOOK_MS * IDLE_SHARE;
+    if (memoryMb > limits.memoryMb) killedFor ??= 'memory';
+    if (Math.max(processorMs, waitedMs) > limits.processorMs) killedFor ??= 'time';
+    if (killedFor !== null) kill(child);
+  }, LOOK_MS);
+  const hear = (text: string): void => {
+    output = (output + text).slice(0, OUTPUT_MAX);
+  };
+  child.stderr?.setEncoding('utf8').on('data', hear);
+  child.on('error', ({ message }) => hear(message));
+  return new Promise((resolve) => {
+    child.on('close', (status) => {
+      clearInterval(looks);
+      resolve({ why: killedFor ?? (status === 0 ? 'done' : 'failed'), output });
+    });
+  });
+}

@@ -1,0 +1,133 @@
+/** Turns a Raft in any language into a subject. For a module, each handler is one call of `docs/wasm-protocol.md`. */
+import type {
+  Environment,
+  PersistentState,
+  Raft,
+  ServerState,
+  Step,
+} from '../../../skeleton/contract/index.ts';
+import type { ApartSubject, Explanation, Subject } from '../../run/subject.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import type { Booted } from '../../sim/machine.ts';
+import type { Code } from '../code.ts';
+import { type LoadOptions, load } from '../sandbox/load.ts';
+import { HANDLERS } from '../sandbox/membrane.ts';
+import { Abort } from './abort.ts';
+import { compileModule, type Instantiate } from './module.ts';
+import { parseReply, stepOf } from './reply.ts';
+import { type PastCall, Slots } from './slots.ts';
+
+const PROTOCOL = 1;
+/** The starts of one server take turns in this many slots. A search plays several clusters at once. */
+const SLOTS_PER_SERVER = 4;
+/** The number of seeds that must give the same reply, before a difference is blamed on a global variable. */
+const SEEDS = 32;
+
+const MAP_LOOP =
+  'The cause is a loop over a map, whose order is random. Loop over a slice of the servers, or sort the keys';
+const GLOBAL =
+  'The cause is a global variable, which all servers share and which survives a crash. Make it a field of your server';
+
+/** The calls that led to each state. The simulator hands a frozen state back as it is. */
+const pasts = new WeakMap<ServerState, PastCall>();
+
+/** @throws {@link SubmissionError} if the code cannot be loaded. */
+export function loadRaft(code: Code, options: LoadOptions = {}): Subject {
+  if (!('wasm' in code)) return load(code, options);
+  const instantiate = compileModule(Buffer.from(code.wasm, 'base64'));
+  const slotsOf = (seed: number, isHeard = false): Slots =>
+    new Slots({ instantiate, seed }, isHeard);
+  const hasCustom = optionalHandlers(instantiate).includes('handleCustom');
+  const together = (): Subject => {
+    const slots = slotsOf(0, !options.confined);
+    const starts: number[] = [];
+    const boot = (server: number): Booted => {
+      starts[server] = ((starts[server] ?? -1) + 1) % SLOTS_PER_SERVER;
+      const slot = server * SLOTS_PER_SERVER + starts[server];
+      return booted((call, random) => slots.ask(slot, call, random), hasCustom);
+    };
+    return { boot, explain, forRun: together, apart };
+  };
+  const apart = (): ApartSubject => {
+    let last: PastCall | null = null;
+    const boot = (): Booted => {
+      const slots = slotsOf(1);
+      return booted((call, random) => {
+        last = call;
+        return slots.ask(0, call, random);
+      }, hasCustom);
+    };
+    return {
+      boot,
+      explain,
+      cause: () => (last !== null && varies(last, slotsOf) ? MAP_LOOP : GLOBAL),
+    };
+  };
+  return together();
+}
+
+function optionalHandlers(instantiate: Instantiate): readonly unknown[] {
+  const hello = { line: JSON.stringify(['hello', PROTOCOL]), drawn: [], before: null };
+  try {
+    const { protocol, optional } = parseReply(
+      new Slots({ instantiate, seed: 0 }, false).ask(0, hello),
+    );
+    if (protocol === PROTOCOL) return Array.isArray(optional) ? optional : [];
+  } catch (error) {
+    if (!(error instanceof Abort)) throw error;
+    throw new SubmissionError(
+      `the module ${error.name} at its start: ${error.message}`,
+      error.where,
+    );
+  }
+  throw new SubmissionError(
+    `the module must answer "hello" with {"protocol":${PROTOCOL}}, the version of this kit. See docs/wasm-protocol.md.`,
+  );
+}
+
+/** True if the reply to a call depends on the random bytes of the instance. */
+function varies(call: PastCall, slotsOf: (seed: number) => Slots): boolean {
+  const replyWith = (seed: number): string => {
+    try {
+      return slotsOf(seed).ask(0, call);
+    } catch (error) {
+      return `${error}`;
+    }
+  };
+  const first = replyWith(1);
+  for (let seed = 2; seed <= SEEDS; seed++) if (replyWith(seed) !== first) return true;
+  return false;
+}
+
+function booted(ask: (call: PastCall, random: () => number) => string, hasCustom: boolean): Booted {
+  const step = (call: PastCall, known: PersistentState | null, env: Environment): Step => {
+    const result = stepOf(parseReply(ask(call, env.random)), known);
+    pasts.set(Object.freeze(result.state), call);
+    return result;
+  };
+  const raft: Record<string, unknown> = {};
+  for (const { name } of HANDLERS) {
+    raft[name] = (state: ServerState, ...rest: unknown[]): Step => {
+      const env = rest.pop() as Environment;
+      const before = pasts.get(state);
+      if (before === undefined)
+        throw new Error('a module cannot start from a state that it did not reach');
+      return step({ line: JSON.stringify([name, ...rest]), drawn: [], before }, state, env);
+    };
+  }
+  raft['restart'] = (disk: PersistentState | null, env: Environment): Step => {
+    const line = JSON.stringify(['restart', disk, env.id, env.servers]);
+    return step({ line, drawn: [], before: null }, disk, env);
+  };
+  if (!hasCustom) raft['handleCustom'] = undefined;
+  return { raft: raft as unknown as Raft, beginCall: () => 0, endCall() {} };
+}
+
+function explain(thrown: unknown): Explanation {
+  if (!(thrown instanceof Abort))
+    return { kind: 'exception', name: 'Error', message: `${thrown}`, where: null };
+  const { name, message, where } = thrown;
+  const [, handler, lab = null] = /^not written yet: `([^`]*)` \(lab ([^)]*)\)/.exec(message) ?? [];
+  if (handler === undefined) return { kind: 'abort', name, message, where };
+  return { kind: 'not-written', name, message, where, handler, lab };
+}

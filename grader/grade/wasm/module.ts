@@ -1,0 +1,117 @@
+/** Compiles a module, limits its memory, and checks its imports and exports. See `docs/wasm-protocol.md`. */
+import { SubmissionError } from '../../run/submission-error.ts';
+
+/** The memory of an instance, in megabytes. */
+export const MEMORY_MB = 512;
+const PAGES_MAX = MEMORY_MB * 16;
+const MEMORY_SECTION = 5;
+const HEADER_LENGTH = 8;
+
+export const WASI = 'wasi_snapshot_preview1';
+const OWN_IMPORTS = ['input', 'output', 'random'];
+const SEE = 'See docs/wasm-protocol.md.';
+
+export type HostFunctions = Readonly<Record<string, (...values: never[]) => number | undefined>>;
+
+export interface WasmExports {
+  readonly memory: { readonly buffer: ArrayBuffer };
+  step(slot: number, length: number): void;
+  _initialize?(): void;
+}
+
+interface Link {
+  readonly module?: string;
+  readonly name: string;
+  readonly kind: string;
+}
+
+/** The part of the global object that the kit uses. Only the types for browsers declare it. */
+declare const WebAssembly: {
+  readonly Module: Record<'imports' | 'exports', (module: object) => Link[]> &
+    (new (
+      bytes: Uint8Array,
+    ) => object);
+  readonly Instance: new (module: object, imports: object) => { readonly exports: WasmExports };
+  readonly CompileError: ErrorConstructor;
+};
+
+/** Makes an instance. A function of WASI that the host lacks gets `missing`. */
+export type Instantiate = (
+  host: Readonly<Record<'raft' | typeof WASI, HostFunctions>>,
+  missing: () => number,
+) => WasmExports;
+
+/** @throws {@link SubmissionError} if the bytes are no module that the host can run. */
+export function compileModule(bytes: Uint8Array): Instantiate {
+  const module = compiled(bytes);
+  const imports = WebAssembly.Module.imports(module);
+  const foreign = imports.find(
+    ({ module: from, name, kind }) =>
+      kind !== 'function' || (from !== WASI && !(from === 'raft' && OWN_IMPORTS.includes(name))),
+  );
+  if (foreign !== undefined) {
+    const text = `the module imports the ${foreign.kind} ${foreign.module}.${foreign.name}, which the host does not have. Build it for WASI preview 1. ${SEE}`;
+    throw new SubmissionError(text, null, 'forbidden');
+  }
+  const exports = WebAssembly.Module.exports(module).map(({ kind, name }) => `${kind} ${name}`);
+  if (!exports.includes('function step') || !exports.includes('memory memory')) {
+    throw new SubmissionError(`the module must export \`step\` and \`memory\`. ${SEE}`);
+  }
+  if (exports.includes('function _start')) {
+    throw new SubmissionError(
+      `the module is a program with \`_start\`. Build it as a library; in Go, with -buildmode=c-shared. ${SEE}`,
+    );
+  }
+  return (host, missing) => {
+    const wasi = Object.fromEntries(imports.map(({ name }) => [name, missing]));
+    return new WebAssembly.Instance(module, { ...host, [WASI]: { ...wasi, ...host[WASI] } })
+      .exports;
+  };
+}
+
+function compiled(bytes: Uint8Array): object {
+  try {
+    return new WebAssembly.Module(withMemoryLimit(bytes));
+  } catch (error) {
+    if (!(error instanceof WebAssembly.CompileError)) throw error;
+    const reason = error.message.replace('WebAssembly.Module(): ', '');
+    throw new SubmissionError(`the file is not a WebAssembly module: ${reason}. Build it again.`);
+  }
+}
+
+/**
+ * Gives the module's memory a maximum, which only the module itself can declare. Then a full memory has the same
+ * verdict on every machine. Invalid bytes stay as they are.
+ */
+function withMemoryLimit(bytes: Uint8Array): Uint8Array {
+  let at = HEADER_LENGTH;
+  const number = (): number => {
+    let [value, byte] = [0, 128];
+    for (let shift = 0; byte >= 128 && shift < 35; shift += 7) {
+      byte = bytes[at++] ?? 0;
+      value += (byte % 128) * 2 ** shift;
+    }
+    return value;
+  };
+  while (at < bytes.length && Buffer.from(bytes.subarray(1, 4)).toString() === 'asm') {
+    const [begin, id, length] = [at, number(), number()];
+    const end = at + length;
+    if (id === MEMORY_SECTION) {
+      const [count, hasMaximum, least] = [number(), number(), number()];
+      if (count !== 1 || hasMaximum > 1 || least > PAGES_MAX) {
+        const text = `the module must have one memory of 32 bits, not shared, with at most ${MEMORY_MB} MB.`;
+        throw new SubmissionError(text);
+      }
+      const most = Math.min(hasMaximum === 1 ? number() : PAGES_MAX, PAGES_MAX);
+      const section = [
+        1,
+        1,
+        ...[least, most].flatMap((pages) => [128 + (pages % 128), pages >> 7]),
+      ];
+      const middle = Buffer.from([id, section.length, ...section]);
+      return Buffer.concat([bytes.subarray(0, begin), middle, bytes.subarray(end)]);
+    }
+    at = end;
+  }
+  return bytes;
+}

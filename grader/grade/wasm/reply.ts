@@ -1,0 +1,75 @@
+/** Turns the reply of a module into a step. The simulator then checks its fields, as it does for every Raft. */
+import type {
+  LogEntry,
+  PersistentState,
+  ServerState,
+  Step,
+} from '../../../skeleton/contract/index.ts';
+import { isRecord, sameJson } from '../../trace/json.ts';
+import { emptyDisk, type Log } from '../../trace/log.ts';
+import { Abort, breach } from './abort.ts';
+
+type Fields = Record<string, unknown>;
+
+/** The objects of these fields are kept while they are equal, because the checkers compare by identity first. */
+const KEPT = ['votesGranted', 'nextIndex', 'matchIndex'] as const;
+
+/** @throws {@link Abort} for an error of the module, and for a reply that is no object of JSON. */
+export function parseReply(text: string): Fields {
+  let reply: unknown;
+  try {
+    reply = JSON.parse(text);
+  } catch {
+    // The message below is the same in every version of Node.js.
+  }
+  if (!isRecord(reply)) {
+    throw breach(`its reply is not an object of JSON: ${JSON.stringify(text.slice(0, 300))}`);
+  }
+  const { error, where } = reply;
+  if (error === undefined) return reply;
+  const message = typeof error === 'string' ? error : 'an error without a text';
+  throw new Abort('panics', message, typeof where === 'string' ? where : null);
+}
+
+/** @param before - The state before the call, or the disk at a restart. */
+export function stepOf(reply: Fields, before: ServerState | PersistentState | null): Step {
+  const { state, effects } = reply;
+  if (!isRecord(state) || !Array.isArray(effects)) {
+    throw breach('its reply needs an object `state` and a list `effects`');
+  }
+  let known: Log = before ?? emptyDisk;
+  for (const effect of effects) {
+    if (isRecord(effect) && effect['type'] === 'persist' && isRecord(effect['state'])) {
+      known = completed(effect['state'], known);
+    }
+  }
+  const whole = completed(state, known) as ServerState;
+  if (before !== null && 'role' in before) {
+    for (const name of KEPT) {
+      if (sameJson(before[name], whole[name])) (state as Fields)[name] = before[name];
+    }
+  }
+  return { state: whole, effects };
+}
+
+/** Gives a state its whole log and its snapshot. */
+function completed(state: Fields, known: Log): Log {
+  const { log = known.log, snapshot = known.snapshot } = state;
+  state['log'] = Array.isArray(log) ? log : changed(known.log, log);
+  state['snapshot'] = snapshot;
+  return state as unknown as Log;
+}
+
+function changed(log: readonly LogEntry[], change: unknown): readonly LogEntry[] {
+  const { drop, keep, add } = isRecord(change) ? change : ({} as Fields);
+  if (!isCount(drop) || !isCount(keep) || !Array.isArray(add) || drop + keep > log.length) {
+    throw breach(`\`log\` is neither a list nor a change of the last ${log.length} entries`);
+  }
+  // V8 spreads a frozen array much faster than it slices one.
+  const kept = [...log];
+  return (keep === log.length ? kept : kept.slice(drop, drop + keep)).concat(add);
+}
+
+function isCount(value: unknown): value is number {
+  return typeof value === 'number' && Number.isInteger(value) && value >= 0;
+}

@@ -1,0 +1,75 @@
+/**
+ * The servers in one instance of a module.
+ *
+ * Their states are opaque: each stays in a slot of the module. A search also goes back to earlier states. If a slot
+ * does not hold the state that a call needs, the calls that led to that state are repeated.
+ */
+import { Instance, type InstanceOptions } from './instance.ts';
+
+/** A call, and through `before` all earlier ones since the server's start. */
+export interface PastCall {
+  readonly line: string;
+  /** The random numbers that it drew. */
+  readonly drawn: number[];
+  readonly before: PastCall | null;
+}
+
+export class Slots {
+  readonly #options: InstanceOptions;
+  readonly #isHeard: boolean;
+  #instance: Instance | null = null;
+  /** The last call of each slot. */
+  #held: (PastCall | null)[] = [];
+
+  /** @param isHeard - Passes on the module's output to `console`. */
+  constructor(options: InstanceOptions, isHeard: boolean) {
+    this.#options = options;
+    this.#isHeard = isHeard;
+  }
+
+  /**
+   * Makes a call, and returns the reply.
+   *
+   * @param random - Gives the numbers of a new call. Without it, the call is repeated.
+   * @throws Abort
+   */
+  ask(slot: number, call: PastCall, random?: () => number): string {
+    this.#instance ??= new Instance(this.#options);
+    const instance = this.#instance;
+    try {
+      if (call.before !== null && this.#held[slot] !== call.before) {
+        for (const earlier of callsUpTo(call.before))
+          instance.ask(slot, earlier.line, again(earlier));
+      }
+      const reply = instance.ask(slot, call.line, random ? recorded(call, random) : again(call));
+      this.#held[slot] = call;
+      return reply;
+    } catch (error) {
+      this.#instance = null;
+      this.#held = [];
+      throw error;
+    } finally {
+      if (this.#isHeard && instance.printed !== '')
+        console.log('%s', instance.printed.replace(/\n$/, ''));
+    }
+  }
+}
+
+function callsUpTo(last: PastCall): readonly PastCall[] {
+  const calls: PastCall[] = [];
+  for (let call: PastCall | null = last; call !== null; call = call.before) calls.push(call);
+  return calls.reverse();
+}
+
+function recorded({ drawn }: PastCall, random: () => number): () => number {
+  return () => {
+    const number = random();
+    drawn.push(number);
+    return number;
+  };
+}
+
+function again({ drawn }: PastCall): () => number {
+  let at = 0;
+  return () => drawn[at++] ?? 0;
+}

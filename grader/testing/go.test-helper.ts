@@ -1,0 +1,22 @@
+/** The Rafts in Go that tests use. Those tests need Go, so they are in the system tier or in the exam. */
+import { cpSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ROOT } from '../grade/root.ts';
+import type { Edit } from '../grade/sandbox/bundle.ts';
+
+export const GO_SKELETON = join(ROOT, 'skeleton/go');
+export const GO_SOLUTION = join(ROOT, 'labs/solutions/go');
+
+/** Copies the solution to a temporary folder, with edits. An edit whose `find` is empty writes a whole file. */
+export function goCopy(edits: readonly Edit[] = []): string {
+  const folder = mkdtempSync(join(tmpdir(), 'go-'));
+  cpSync(GO_SOLUTION, folder, { recursive: true });
+  for (const { file, find, replace } of edits) {
+    const path = join(folder, file);
+    const parts = find !== '' && existsSync(path) ? readFileSync(path, 'utf8').split(find) : [];
+    if (find !== '' && parts.length !== 2) throw new Error(`${file} must have this once: ${find}`);
+    writeFileSync(path, find === '' ? replace : parts.join(replace));
+  }
+  return folder;
+}

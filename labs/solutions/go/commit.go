@@ -1,0 +1,32 @@
+package main
+
+import "raft/contract"
+
+func (s *Server) commitIndexOfLeader() int {
+	reached := make([]int, 0, 8)
+	for _, server := range s.configuration() {
+		if server == s.env.ID {
+			reached = append(reached, s.lastIndex())
+		} else {
+			reached = append(reached, s.MatchIndex[server])
+		}
+	}
+	if n := indexOfMajority(reached); n > s.CommitIndex && s.hasTermAt(n, s.CurrentTerm) {
+		return n
+	}
+	return s.CommitIndex
+}
+
+func (s *Server) commitTo(commitIndex int) {
+	s.CommitIndex = commitIndex
+	for s.LastApplied < commitIndex {
+		s.LastApplied++
+		entry, _ := s.entryAt(s.LastApplied)
+		s.apply(s.LastApplied, entry)
+	}
+}
+
+func (s *Server) stepDown() {
+	s.Role, s.LeaderID = contract.Follower, ""
+	s.cancelTimer(contract.Heartbeat)
+}

@@ -1,0 +1,16 @@
+package main
+
+import "raft/contract"
+
+const (
+	electionTimeoutMinMs = 150
+	electionTimeoutMaxMs = 300
+	heartbeatIntervalMs  = 50
+)
+
+func (s *Server) armElectionTimer() {
+	const spreadMs = electionTimeoutMaxMs - electionTimeoutMinMs
+	s.setTimer(contract.Election, electionTimeoutMinMs+int(s.env.Random()*spreadMs))
+}
+
+func (s *Server) armHeartbeatTimer() { s.setTimer(contract.Heartbeat, heartbeatIntervalMs) }
