@@ -55,7 +55,7 @@ export function generatedGo(): ReadonlyMap<string, string> {
   const structs: GoStruct[] = [];
   const types = ['data', 'messages', 'effects'].map((file): [string, string] => {
     const texts = statementsOf(file).map((node) => declaration(node, structs));
-    return [`${file}.go`, [HEAD, ...texts].join('\n')];
+    return [`${file}.go`, [HEAD, ...introductionOf(file), ...texts].join('\n')];
   });
   const raft = statementsOf('raft')
     .filter(ts.isInterfaceDeclaration)
@@ -70,9 +70,18 @@ export function generatedGo(): ReadonlyMap<string, string> {
   ]);
 }
 
+/** The first comment of a file, to which the handouts refer. That of `data.ts` holds only for TypeScript. */
+function introductionOf(file: string): readonly string[] {
+  const [, comment = ''] = /^\/\*\*\n(.*?) \*\n \* @module/s.exec(sourceOf(file)) ?? [];
+  return file === 'data' ? [] : [comment.replace(/^ \*/gm, '//')];
+}
+
+function sourceOf(file: string): string {
+  return readFileSync(join(ROOT, `skeleton/contract/${file}.ts`), 'utf8');
+}
+
 function statementsOf(file: string): readonly ts.Statement[] {
-  const text = readFileSync(join(ROOT, `skeleton/contract/${file}.ts`), 'utf8');
-  return ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true).statements;
+  return ts.createSourceFile(file, sourceOf(file), ts.ScriptTarget.Latest, true).statements;
 }
 
 /** Returns the Go text of a type, and adds it to `structs` if it is one. */

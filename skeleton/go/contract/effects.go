@@ -2,6 +2,12 @@
 
 package contract
 
+// Effects: the requests of a server to its machine.
+//
+// The machine carries out the effects in the order of the list, and may crash between any two of them. So put `persist`
+// before the `send` that relies on it. Otherwise, a crash between the two leaves a promise that the server has
+// forgotten.
+
 // The timers of a server. `election` calls `electionTimeout`, and `heartbeat` calls `heartbeatTimeout`. A timer fires
 // once, and does not repeat.
 type TimerName string

@@ -2,6 +2,11 @@
 
 package contract
 
+// The messages between servers: the RPCs of Figures 2 and 13, as one-way messages.
+//
+// A message may be lost, duplicated, overtaken or very late, and so may its response. No call waits for a response: it
+// arrives later, as a message like any other.
+
 // The fields of every message.
 type Envelope struct {
 	// The sender.
