@@ -2,6 +2,8 @@ package main
 
 import "raft/contract"
 
+// In Figure 8 (c), a majority has an entry of an older term, and a later leader still replaces it. So a leader counts
+// replicas only for entries of its own term. Committing one of those commits all entries before it.
 func (s *Server) commitIndexOfLeader() int {
 	reached := make([]int, 0, 8)
 	for _, server := range s.configuration() {

@@ -6,6 +6,7 @@ import (
 	"raft/contract"
 )
 
+// Half is not enough: the other half could elect a leader, too.
 func isQuorum(supporters, servers []contract.ServerID) bool {
 	inFavour := 0
 	for _, server := range servers {
@@ -18,5 +19,6 @@ func isQuorum(supporters, servers []contract.ServerID) bool {
 
 func indexOfMajority(reached []int) int {
 	slices.Sort(reached)
+	// The servers from this position on are the smallest majority, and the first of them has the lowest index.
 	return reached[(len(reached)-1)/2]
 }

@@ -1,4 +1,4 @@
-// A port of the reference Raft, with the same run hashes. The reference has the explanations.
+// A port of the reference Raft, with the same run hashes. ../README.md explains the marks of the labs.
 package main
 
 import "raft/contract"

@@ -8,6 +8,7 @@ const (
 	heartbeatIntervalMs  = 50
 )
 
+// A new timeout for each election keeps two servers from splitting the vote again and again.
 func (s *Server) armElectionTimer() {
 	const spreadMs = electionTimeoutMaxMs - electionTimeoutMinMs
 	s.setTimer(contract.Election, electionTimeoutMinMs+int(s.env.Random()*spreadMs))
