@@ -1,9 +1,12 @@
 /** `raft-lab init` and `raft-lab kit students`: write the students' folder. */
+import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { type Course, SKELETON_LANGUAGES, type SkeletonLanguage } from '../grade/course/course.ts';
 import { ROOT } from '../grade/root.ts';
 import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
 import { TESTING_LAB } from '../student/own-scenarios/scenarios.ts';
+import { UsageError } from './command-line.ts';
 import { needsClone } from './common/clone-only.ts';
 import { courseOption } from './common/options.ts';
 import { print } from './common/terminal.ts';
@@ -13,6 +16,12 @@ const withOption = () =>
     TESTING_LAB,
   ] as const);
 
+const languageOption = () =>
+  new Option(
+    '--language <name>',
+    'language of labs 2A to 2E (default: that of the course file, or typescript)',
+  ).choices(SKELETON_LANGUAGES);
+
 const updateOption = () =>
   new Option('--update', 'replace all files except those that students edit');
 
@@ -21,6 +30,7 @@ export function addInit(program: CommandUnknownOpts): void {
     .command('init')
     .description('Make a folder in which you can do the labs.')
     .argument('<folder>', 'new or empty folder; with --update, an existing one')
+    .addOption(languageOption())
     .addOption(withOption())
     .addOption(updateOption())
     .addOption(courseOption())
@@ -29,6 +39,7 @@ export function addInit(program: CommandUnknownOpts): void {
       `
 Examples:
   npx raft-lab init raft-labs
+  npx raft-lab init raft-labs --language go
   npx raft-lab init raft-labs --update`,
     )
     .action((folder, options) => makeStudentsFolder(folder, options));
@@ -39,6 +50,7 @@ export function addStudents(group: CommandUnknownOpts): void {
     .command('students')
     .description("Make the students' folder, and search it for parts of the solution.")
     .requiredOption('--out <folder>', 'new or empty folder; with --update, an existing one')
+    .addOption(languageOption())
     .addOption(withOption())
     .addOption(updateOption())
     .addOption(courseOption())
@@ -47,15 +59,20 @@ export function addStudents(group: CommandUnknownOpts): void {
       `
 Examples:
   npx raft-lab kit students --out ../raft-labs
+  npx raft-lab kit students --out ../raft-labs --language go
   npx raft-lab kit students --out ../raft-labs --update --with 2T`,
     )
     .action(({ out, ...options }) => makeStudentsFolder(out, options));
 }
 
-async function makeStudentsFolder(
-  out: string,
-  options: { readonly with?: string; readonly update?: true; readonly course?: string },
-): Promise<void> {
+interface InitOptions {
+  readonly language?: SkeletonLanguage;
+  readonly with?: string;
+  readonly update?: true;
+  readonly course?: string;
+}
+
+async function makeStudentsFolder(out: string, options: InitOptions): Promise<void> {
   tuneForOneBuild();
   const { hasLab2T, writePublicCourse, writeStudentsFolder } = await import(
     '../publish/handout/students.ts'
@@ -67,8 +84,11 @@ async function makeStudentsFolder(
   const lab2T = options.with !== undefined || hasLab2T(out);
   if (lab2T && IS_PACKAGE) throw needsClone('A folder with lab 2T');
   const course = await openCourse(options.course);
+  const language = options.update
+    ? await keptLanguage(out, options.language)
+    : (options.language ?? languageOf(course?.course));
   if (course !== null) await writePublicCourse(out, course);
-  await writeStudentsFolder(out, { lab2T });
+  await writeStudentsFolder(out, { lab2T, language });
   // The package was searched when it was built.
   if (!IS_PACKAGE && (await hasLeaks(out))) {
     print([`DO NOT HAND OUT ${out}. It contains parts that no student may get.`]);
@@ -83,8 +103,28 @@ async function makeStudentsFolder(
     `The students' folder is ${out}. ${contents}${lab2T || IS_PACKAGE ? '' : ` ${later}`}`,
     'In that folder, start with:',
     '  npm ci',
+    ...(language === 'go' ? ['  npx raft-lab doctor'] : []),
     `  npx raft-lab lab ${course?.labs[0]?.id ?? '2A'}`,
   ]);
+}
+
+/** The language of a new folder if the command line names none. */
+function languageOf(course: Course | undefined): SkeletonLanguage {
+  const [first = SKELETON_LANGUAGES[0], ...others] = course?.languages ?? [];
+  if (others.length === 0) return first;
+  const choices = [first, ...others].map((one) => `--language ${one}`).join(' or ');
+  throw new UsageError(`In ${course?.file}, each student chooses a language. Add ${choices}.`);
+}
+
+/** The language of an existing folder. Another skeleton beside the student's Raft would hide one of them. */
+async function keptLanguage(out: string, asked?: SkeletonLanguage): Promise<SkeletonLanguage> {
+  const { languageIn } = await import('../grade/code.ts');
+  const found = languageIn(join(out, 'skeleton'));
+  const language = SKELETON_LANGUAGES.find((id) => id === found?.id);
+  if (language !== undefined && (asked ?? language) === language) return language;
+  throw new UsageError(
+    `The Raft in ${out} is in ${found?.name}, and --update cannot change that. Make a new folder without --update.`,
+  );
 }
 
 /** Saves processor time in a process that builds once and ends. Call it before esbuild starts. */

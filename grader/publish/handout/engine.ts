@@ -38,12 +38,14 @@ await import('./commands.mjs').then(({ main }) => main()).catch((error) => {
 const READER = 'grader/cli/entries/reader.ts';
 /** The programs that every grading starts. */
 export const GRADING_PROGRAMS = ['grader/cli/entries/worker.ts', READER, MODULE_WORKER] as const;
-/** The programs of `lab`, of real servers and of lab 2T. They ship compressed, and `buildProgram` unpacks them. */
+/** The programs of `lab`, of real servers and of lab 2T. */
 const OTHER_PROGRAMS: readonly string[] = [
   'grader/cli/entries/lab-worker.ts',
   'grader/cli/entries/server.ts',
   'grader/student/own-scenarios/worker.ts',
 ];
+/** These programs ship compressed, and `buildProgram` unpacks them. The grading of a Raft needs none of them. */
+const PACKED_PROGRAMS = [MODULE_WORKER, ...OTHER_PROGRAMS];
 export const ALL_PROGRAMS: readonly string[] = [...GRADING_PROGRAMS, ...OTHER_PROGRAMS];
 
 /** Built files, and the source files in them. */
@@ -102,7 +104,7 @@ async function builtPrograms(entries: ReadonlyMap<string, string>): Promise<Bund
     outdir: ENGINE,
     outExtension: { '.js': '.mjs' },
   });
-  const packed = OTHER_PROGRAMS.map((entry) => `${ENGINE}/${builtName(entry)}`);
+  const packed = PACKED_PROGRAMS.map((entry) => `${ENGINE}/${builtName(entry)}`);
   const shipped = [...files].map(([path, text]): [string, string | Uint8Array] =>
     packed.includes(path) ? [`${path}.gz`, gzipSync(text)] : [path, text],
   );

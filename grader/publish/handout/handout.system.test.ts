@@ -21,6 +21,7 @@ import { ROOT } from '../../grade/root.ts';
 import { Session } from '../../grade/session.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { readSubjects, subjectsText } from '../../student/own-scenarios/test-subjects.ts';
+import { inLanguage } from '../../student/round/in-language.ts';
 import { copyStudentsFolder } from '../../testing/fixtures.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { studentGuide } from './students.ts';
@@ -131,12 +132,12 @@ describe("the students' folder", () => {
   });
 
   it('has the same skeleton and handouts as the kit', () => {
-    const skeleton = filesOf(join(ROOT, 'skeleton'));
+    const skeleton = filesOf(join(ROOT, 'skeleton')).filter((file) => !file.startsWith('go/'));
     expect(files.filter((file) => file.startsWith('skeleton/'))).toEqual(
       skeleton.map((file) => `skeleton/${file}`),
     );
     for (const file of files.filter((file) => /^(skeleton|labs\/..\/README)/.test(file))) {
-      expect(text(file)).toBe(readFileSync(join(ROOT, file), 'utf8'));
+      expect(text(file)).toBe(inLanguage(readFileSync(join(ROOT, file), 'utf8'), 'typescript'));
     }
   });
 
@@ -209,9 +210,9 @@ describe("the students' folder", () => {
   });
 
   it('mentions lab 2T only if it contains it', async () => {
-    expect(text('README.md')).toBe(await studentGuide({ lab2T: true }));
+    expect(text('README.md')).toBe(await studentGuide({ lab2T: true, language: 'typescript' }));
     expect(text('README.md')).toContain('npx raft-lab lab 2T');
-    expect(await studentGuide({ lab2T: false })).not.toContain('2T');
+    expect(await studentGuide({ lab2T: false, language: 'typescript' })).not.toContain('2T');
   });
 });
 

@@ -25,6 +25,16 @@ export async function kitFiles(paths: readonly string[]): Promise<FileMap> {
   return files;
 }
 
+/** The folder of the Go skeleton in the kit. */
+export const GO_FOLDER = 'skeleton/go/';
+
+/** The Go skeleton with its contract and its example test. */
+export async function kitGoSkeleton(): Promise<FileMap> {
+  const names = await filesOf(join(ROOT, GO_FOLDER));
+  const sources = names.filter((name) => /\.go$|^go\.mod$/.test(name));
+  return kitFiles(sources.map((name) => GO_FOLDER + name));
+}
+
 /** The skeleton with the contract, the module of lab 2S, and the service of lab 3. */
 export async function kitSkeleton(): Promise<FileMap> {
   const names = await filesOf(join(ROOT, 'skeleton'));

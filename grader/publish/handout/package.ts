@@ -7,9 +7,10 @@ import { autograderFiles } from './autograder.ts';
 import { ALL_PROGRAMS, type Bundles, ENGINE, engineFiles, minified } from './engine.ts';
 import { below, type FileMap, zipped } from './files.ts';
 import { referenceFingerprints } from './fingerprints.ts';
-import { kitFiles, kitSkeleton, kitText } from './kit-files.ts';
+import { kitFiles, kitGoSkeleton, kitSkeleton, kitText } from './kit-files.ts';
 import { PREBUILT } from './prebuilt.ts';
-import { STUDENT_PAGES, studentFiles } from './students.ts';
+import { commonFiles, STUDENT_GUIDE, STUDENT_PAGES } from './students.ts';
+import { EXAMPLES } from './tools.ts';
 import { declarations } from './types.ts';
 
 /** The guides that the help of the instructors' commands refers to, and their look-up pages. */
@@ -48,8 +49,9 @@ export async function packageContent(): Promise<FileMap> {
     ...(await engineFiles({ command, programs: ALL_PROGRAMS, more: await library(entryPoints) })),
     ...below('lib', await declarations(entryPoints)),
     ...(await kitSkeleton()),
-    ...(await kitFiles([...STUDENT_PAGES, ...INSTRUCTOR_PAGES])),
-    [PREBUILT.students, zipped(await studentFiles({ lab2T: false }))],
+    ...(await kitGoSkeleton()),
+    ...(await kitFiles([...EXAMPLES, STUDENT_GUIDE, ...STUDENT_PAGES, ...INSTRUCTOR_PAGES])),
+    [PREBUILT.students, zipped(await commonFiles({ lab2T: false }))],
     [PREBUILT.autograder, zipped(await autograderFiles())],
     [PREBUILT.fingerprints, JSON.stringify(await referenceFingerprints())],
   ]);

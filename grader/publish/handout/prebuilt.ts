@@ -9,6 +9,7 @@ import { ROOT } from '../../grade/root.ts';
 
 /** The paths in the package's `dist/`. */
 export const PREBUILT = {
+  /** See `commonFiles`. */
   students: 'prebuilt/students.zip',
   autograder: 'prebuilt/autograder.zip',
   /** See `referenceFingerprints`. */

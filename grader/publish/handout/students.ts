@@ -1,22 +1,25 @@
 /** The students' folder: the skeleton, the handouts of the labs, and the built grader. */
 import { existsSync } from 'node:fs';
-import { readFile, rm } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { labs } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
+import { languageIn } from '../../grade/code.ts';
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
-import { COURSE_FILES, CourseError } from '../../grade/course/course.ts';
+import { COURSE_FILES, CourseError, type SkeletonLanguage } from '../../grade/course/course.ts';
 import { COPY_HEADING, publicCourseText } from '../../grade/course/public-part.ts';
 import { ROOT } from '../../grade/root.ts';
 import { isInside } from '../../grade/sandbox/paths.ts';
 import { modulesOf, SERVICE_FILE } from '../../run/lab.ts';
 import { subjectsText } from '../../student/own-scenarios/test-subjects.ts';
+import { inLanguage } from '../../student/round/in-language.ts';
 import { BUILT_INS } from '../../student/type-check/submission-types.ts';
 import { ALL_PROGRAMS, COMMAND, ENGINE, engineFiles } from './engine.ts';
 import { type FileMap, jsonText, unzipped, writeFiles } from './files.ts';
-import { kitFiles, kitSkeleton, kitText } from './kit-files.ts';
+import { GO_FOLDER, kitFiles, kitGoSkeleton, kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
-import { OWN_TOOL_FILES, TOOL_PACKAGES, TOOL_SCRIPTS, toolFiles } from './tools.ts';
+import { EXAMPLES, TOOL_PACKAGES, TOOL_SCRIPTS, toolFiles, toolSettings } from './tools.ts';
 import { scenarioTypes } from './types.ts';
 
 /** The handouts, and the pages and schemas that they and the help refer to. */
@@ -34,6 +37,10 @@ export const STUDENT_PAGES: readonly string[] = [
     .flatMap(({ id }) => [`docs/images/${id}.png`, `docs/images/${id}.svg`])
     .filter((path) => existsSync(join(ROOT, path))),
 ];
+/** It becomes the README of the students' folder. */
+export const STUDENT_GUIDE = 'docs/student-guide.md';
+/** The other pages that have a form for each language. */
+const RAFT_PAGES = ['docs/glossary.md', ...labs.map(({ id }) => `labs/${id}/README.md`)];
 /** The modules with which the handout of lab 2S teaches TLA+. Students edit them. */
 const TOYS = ['labs/2S/Toy.tla', 'labs/2S/Toy.cfg', 'labs/2S/Calculator.tla'];
 /** Files for the scenarios of lab 2T. */
@@ -60,12 +67,17 @@ const SUBJECTS = 'labs/2T/panel.json';
 /** The files of lab 3. */
 const SERVICE_FILES = /^skeleton\/(kv\.ts$|service\/)/;
 
+/** The TypeScript of a Raft. Lab 3 needs the contract and `assert.ts` in every language. */
+const RAFT_CHAPTER = /^skeleton\/(?!kv\.ts$|assert\.ts$)[^/]+\.ts$/;
+
 /** The configurations for `raft-lab debug` in VS Code. */
 const LAUNCH = '.vscode/launch.json';
 
 export interface HandoutOptions {
   /** Includes lab 2T with its thirty Rafts as minified code. Only a clone can do that. */
   readonly lab2T: boolean;
+  /** The language of labs 2A to 2E. */
+  readonly language: SkeletonLanguage;
 }
 
 /** True if a students' folder already has lab 2T. */
@@ -75,20 +87,48 @@ export function hasLab2T(out: string): boolean {
 
 /** Writes the students' folder. If it already exists, replaces everything except the files that students edit. */
 export async function writeStudentsFolder(out: string, options: HandoutOptions): Promise<void> {
-  const files = IS_PACKAGE ? unzipped(await readPrebuilt('students')) : await studentFiles(options);
-  const isUpdate = existsSync(join(out, 'skeleton/raft.ts'));
+  const settings = toolSettings(options.language);
+  const files = new Map([
+    ...(IS_PACKAGE ? unzipped(await readPrebuilt('students')) : await commonFiles(options)),
+    ...(await skeletonIn(options.language)),
+    ...(await pagesIn(options)),
+    ...settings,
+  ]);
+  const isUpdate = languageIn(join(out, 'skeleton')) !== undefined;
   const modules = modulesOf(allLabs).map((name) => `skeleton/${name}`);
   // A folder from before lab 3 gets the files of the service. A student who has them may have deleted some.
   const lacksService = !existsSync(join(out, 'skeleton', SERVICE_FILE));
   const isAddedIfMissing = (path: string): boolean =>
-    [OWN_SCENARIOS, LAUNCH, ...OWN_TOOL_FILES, ...TOYS, ...modules].includes(path) ||
+    [OWN_SCENARIOS, LAUNCH, ...EXAMPLES, ...settings.keys(), ...TOYS, ...modules].includes(path) ||
     (lacksService && SERVICE_FILES.test(path));
   const isKept = (path: string): boolean =>
     isAddedIfMissing(path)
       ? existsSync(join(out, path))
       : isUpdate && /^skeleton\/(?!contract\/)/.test(path);
   await rm(join(out, ENGINE), { recursive: true, force: true });
+  await removeGoFiles(join(out, 'skeleton/contract'));
   await writeFiles(out, new Map([...files].filter(([path]) => !isKept(path))));
+}
+
+/** Go compiles every file of a folder, so a file of an earlier contract would break the new one. */
+async function removeGoFiles(folder: string): Promise<void> {
+  const names = existsSync(folder) ? await readdir(folder) : [];
+  for (const name of names.filter((one) => one.endsWith('.go'))) await rm(join(folder, name));
+}
+
+async function skeletonIn(language: SkeletonLanguage): Promise<FileMap> {
+  const files = await kitSkeleton();
+  if (language === 'typescript') return new Map([...files, ...(await kitFiles(EXAMPLES))]);
+  const inGo = [...(await kitGoSkeleton())].map(
+    ([path, text]) => [path.replace(GO_FOLDER, 'skeleton/'), text] as const,
+  );
+  return new Map([...[...files].filter(([path]) => !RAFT_CHAPTER.test(path)), ...inGo]);
+}
+
+async function pagesIn(options: HandoutOptions): Promise<FileMap> {
+  const pages = new Map([['README.md', await studentGuide(options)]]);
+  for (const path of RAFT_PAGES) pages.set(path, inLanguage(await kitText(path), options.language));
+  return pages;
 }
 
 /**
@@ -115,22 +155,20 @@ export async function writePublicCourse(out: string, applied: AppliedCourse): Pr
   await writeFiles(out, new Map([[COURSE_FILES[0], text]]));
 }
 
-/** Makes the files of the students' folder from the sources. */
-export async function studentFiles({ lab2T }: HandoutOptions): Promise<FileMap> {
+/** Makes the files that are the same in every language from the sources. */
+export async function commonFiles({ lab2T }: Pick<HandoutOptions, 'lab2T'>): Promise<FileMap> {
   const scripts = ['lab', 'grade', 'replay', ...(lab2T ? ['test-lab'] : [])];
   // TypeScript finds the type errors that `lab` shows, and gives every editor the same version.
   const packages = ['esbuild', '@typescript/native'];
   const tools = { packages: TOOL_PACKAGES, scripts: TOOL_SCRIPTS };
   return new Map([
-    ...(await kitSkeleton()),
-    ...(await toolFiles()),
-    ...(await kitFiles([...STUDENT_PAGES, ...TOYS])),
+    ...toolFiles(),
+    ...(await kitFiles([...STUDENT_PAGES.filter((path) => !RAFT_PAGES.includes(path)), ...TOYS])),
     ...(await engineFiles({
       command: 'grader/cli/entries/student-kit.ts',
       programs: ALL_PROGRAMS,
     })),
     ...(await packageFiles({ name: 'raft-labs', packages, scripts, tools })),
-    ['README.md', await studentGuide({ lab2T })],
     ['.gitignore', 'node_modules/\nout/\n*.jsonl\npnpm-lock.yaml\n!raft-lab.tgz\n'],
     // Without this file, pnpm warns or stops. esbuild works without its installation script.
     ['pnpm-workspace.yaml', "packages: ['.']\nallowBuilds:\n  esbuild: false\n"],
@@ -162,8 +200,8 @@ export async function studentTsconfig(): Promise<string> {
 /**
  * The student guide with links relative to the root of the students' folder, and without lab 2T if that is left out.
  */
-export async function studentGuide({ lab2T }: HandoutOptions): Promise<string> {
-  const text = await kitText('docs/student-guide.md');
+export async function studentGuide({ lab2T, language }: HandoutOptions): Promise<string> {
+  const text = inLanguage(await kitText(STUDENT_GUIDE), language);
   const guide = lab2T ? text : text.replace(/^Lab 2T .*?\n\n/ms, '');
   return guide.replaceAll(/\]\((?!https?:|#)([^)]+)\)/g, (_, to: string) =>
     to.startsWith('../') ? `](${to.slice(3)})` : `](docs/${to})`,

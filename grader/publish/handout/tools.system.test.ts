@@ -12,8 +12,8 @@ import { copyStudentsFolder } from '../../testing/fixtures.test-helper.ts';
 import { writeStudentsFolder } from './students.ts';
 import { toolFiles } from './tools.ts';
 
-it('each scenario is a test whose name an editor can read in the file', async () => {
-  const files = await toolFiles();
+it('each scenario is a test whose name an editor can read in the file', () => {
+  const files = toolFiles();
   for (const { id, scenarios } of labs) {
     const tests = `${files.get(`labs/${id}/lab.test.ts`)}`.matchAll(/^ {2}test\((".*"), /gm);
     expect([...tests].map(([, name = '']) => JSON.parse(name))).toEqual(
@@ -108,7 +108,7 @@ describe("in the students' folder", () => {
     ];
     for (const path of own) await writeFile(join(out, path), '// Mine.');
     await rm(join(out, 'skeleton/server.test-helper.ts'));
-    await writeStudentsFolder(out, { lab2T: false });
+    await writeStudentsFolder(out, { lab2T: false, language: 'typescript' });
     for (const path of own) expect(await readFile(join(out, path), 'utf8')).toBe('// Mine.');
     expect(existsSync(join(out, 'skeleton/server.test-helper.ts'))).toBe(true);
   });

@@ -1,10 +1,10 @@
 /** The files of the students' folder for vitest, editors and dev containers. */
 import { allLabs } from '../../../labs/optional.ts';
+import type { SkeletonLanguage } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
 import { GLOBALS } from '../../student/type-check/submission-types.ts';
 import { COMMAND, ENGINE } from './engine.ts';
 import { type FileMap, jsonText } from './files.ts';
-import { kitFiles } from './kit-files.ts';
 
 /** The packages for the tests. `npm ci --omit=dev` leaves them out. */
 export const TOOL_PACKAGES = ['vitest', '@vitest/ui'] as const;
@@ -15,8 +15,8 @@ export const TOOL_SCRIPTS = {
   ui: `node ${COMMAND} vitest watch --ui`,
 } as const;
 
-/** The example test, and its helpers. */
-const EXAMPLES = ['skeleton/election.test.ts', 'skeleton/server.test-helper.ts'];
+/** The example test in TypeScript, and its helpers. */
+export const EXAMPLES = ['skeleton/election.test.ts', 'skeleton/server.test-helper.ts'];
 
 const VITEST_CONFIG = `import { defineConfig } from 'vitest/config';
 
@@ -27,13 +27,10 @@ export default defineConfig({
     // The grader is already built.
     server: { deps: { external: [/commands\\.mjs$/] } },
     // The scenarios do not import your Raft, so vitest must be told to watch it.
-    forceRerunTriggers: ['**/skeleton/**/!(*.test|*.test-helper).{ts,tla}', '**/vitest.config.ts'],
+    forceRerunTriggers: ['**/skeleton/**/!(*.test|*.test-helper).{ts,go,tla}', '**/vitest.config.ts'],
   },
 });
 `;
-
-/** The test explorer of VS Code. */
-const EXTENSIONS = ['vitest.explorer'];
 
 /** See https://containers.dev/implementors/json_reference/. The official image of Node.js has Git and the user `node`. */
 const DEV_CONTAINER = {
@@ -41,28 +38,33 @@ const DEV_CONTAINER = {
   image: 'node:24',
   remoteUser: 'node',
   postCreateCommand: 'npm ci',
-  customizations: { vscode: { extensions: EXTENSIONS } },
 };
 
-/** Students may edit these settings. */
-const SETTINGS: FileMap = new Map([
-  ['vitest.config.ts', VITEST_CONFIG],
-  ['.devcontainer/devcontainer.json', jsonText(DEV_CONTAINER)],
-  ['.vscode/extensions.json', jsonText({ recommendations: EXTENSIONS })],
-]);
-
-/** An update adds these files if they are missing, and never replaces them. */
-export const OWN_TOOL_FILES: readonly string[] = [...EXAMPLES, ...SETTINGS.keys()];
+/** The settings that students may edit. */
+export function toolSettings(language: SkeletonLanguage): FileMap {
+  const isGo = language === 'go';
+  // The first is the test explorer of VS Code.
+  const extensions = ['vitest.explorer', ...(isGo ? ['golang.go'] : [])];
+  const container = {
+    ...DEV_CONTAINER,
+    ...(isGo && { features: { 'ghcr.io/devcontainers/features/go:1': {} } }),
+    customizations: { vscode: { extensions } },
+  };
+  return new Map([
+    ['vitest.config.ts', VITEST_CONFIG],
+    ['.devcontainer/devcontainer.json', jsonText(container)],
+    ['.vscode/extensions.json', jsonText({ recommendations: extensions })],
+  ]);
+}
 
 /** The type of `scenarioTest` in `cli/lab/vitest-scenarios.ts`. */
 const COMMANDS_TYPES = `/** Returns a function that plays a scenario of this lab, and throws the report of its failure. */
 export function scenarioTest(lab: string): (id: string, skip: (note: string) => void) => Promise<void>;
 `;
 
-export async function toolFiles(): Promise<FileMap> {
+/** The files that make each scenario a test. */
+export function toolFiles(): FileMap {
   return new Map([
-    ...(await kitFiles(EXAMPLES)),
-    ...SETTINGS,
     ...allLabs.map((lab) => [`labs/${lab.id}/lab.test.ts`, labTests(lab)] as const),
     [
       `${ENGINE}/vitest-setup.mjs`,

@@ -25,8 +25,12 @@ const EXPORTED =
 const RETURN_OF_EFFECT =
   /\b([Rr])eturn(s|ed)?(?=\s+(?:(?:an?|one|the)\s+)?`(?:persist|apply|accepted|rejected|note)`)/g;
 
-/** A command line or a table row about the debugger or coverage, which serve only TypeScript. */
-const DEBUGGER_LINE = /^(?: {4}|\|.*)(?:npx raft-lab debug 2|--coverage|in a debugger).*\n/gm;
+/** The lines about tools that serve only TypeScript: commands, rows of tables, and exercises in the playground. */
+const TYPESCRIPT_TOOL =
+  /^(?: {4}|\|.*)(?:npx raft-lab debug 2|--coverage|in a debugger|a cluster by hand|npx tsc).*\n|^- \*\*Try it in .*\n(?: {2}.*\n)*/gm;
+
+/** In Go, the playground has only its stories. The second part is the remark in a list of commands. */
+const PLAY = /(npx raft-lab play)(?:(?=`)| {10}( +)your Raft in the browser, and )/g;
 
 /** Phrases that are wrong for Go, and their replacements. */
 export const GO_PHRASES: readonly (readonly [typescript: string, go: string])[] = [
@@ -41,6 +45,14 @@ export const GO_PHRASES: readonly (readonly [typescript: string, go: string])[] 
   ['The imports in `raft.ts` show where each handler is.', '`raft.ts` lists the files.'],
   ['`prevLogIndex + entries.length`', '`PrevLogIndex + len(Entries)`'],
   ['`log.length` and `log[`', '`len(s.Log)` and `s.Log[`'],
+  [' "Try it" uses the same page with your own Raft, after you have written the step.', ''],
+  ['`restart` in `raft.ts`', '`Serve` in `contract.go`'],
+  ['`ServerId` in skeleton/contract/data.ts', '`ServerID` in skeleton/contract/contract.go'],
+  ['`console.log`', '`fmt.Println`'],
+  [
+    'All values must be JSON. You can add your own fields to the state, but not to messages or effects.',
+    'Look for a nil map, an empty `Role`, and a message without `From` or `To`.',
+  ],
   ['`log[0]`', '`Log[0]`'],
   ['`snapshot` is always `null`', '`Snapshot` is always `nil`'],
   ['A handler returns a list of effects', 'The effects of a handler form a list'],
@@ -102,7 +114,8 @@ export function inLanguage(text: string, language: string): string {
   );
   if (!isGo) return chosen;
   return GO_PHRASES.reduce((all, [from, to]) => all.replace(phrasePattern(from), to), chosen)
-    .replace(DEBUGGER_LINE, '')
+    .replace(TYPESCRIPT_TOOL, '')
+    .replace(PLAY, '$1 --stories$2')
     .replace(FILE, '$1.go')
     .replace(EXPORTED, (name) => name.charAt(0).toUpperCase() + name.slice(1))
     .replace(RETURN_OF_EFFECT, (_, first: string, ending = '') => {

@@ -1,0 +1,95 @@
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { ROOT } from '../../grade/root.ts';
+import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
+import { readFiles } from './files.ts';
+import { writeStudentsFolder } from './students.ts';
+
+const top = mkdtempSync(join(tmpdir(), 'go labs '));
+const out = join(top, 'labs');
+
+const text = (path: string): string => readFileSync(join(out, path), 'utf8');
+const run = (program: string, ...args: readonly string[]) =>
+  execa(program, args, { cwd: out, reject: false, all: true, env: { NO_COLOR: '1' } });
+
+function courseWith(language: string): string {
+  const file = join(mkdtempSync(join(top, 'course-')), 'course.yaml');
+  writeFileSync(file, `version: 1\nlanguage: ${language}\n`);
+  return file;
+}
+
+it('a course in two languages leaves the choice to --language', async () => {
+  const folder = join(top, 'mixed');
+  const printed = await raftLab('init', folder, '--course', courseWith('[typescript, go]'));
+  expect(printed.text).toContain('Add --language typescript or --language go.');
+  expect([printed.code, existsSync(folder)]).toEqual([2, false]);
+});
+
+describe("the students' folder of a course in Go", () => {
+  beforeAll(async () => {
+    const printed = await raftLab('init', out, '--course', courseWith('go'));
+    expect(printed).toMatchObject({ code: 0 });
+  });
+
+  it('has the Raft in Go, lab 3 in TypeScript, and no broken link', async () => {
+    const others = readdirSync(join(out, 'skeleton')).filter((name) => !name.endsWith('.go'));
+    expect(others).toEqual(['Specify.tla', 'assert.ts', 'contract', 'go.mod', 'kv.ts', 'service']);
+    expect(text('labs/2B/README.md')).toContain('Write `entryAt` and `termAt` in `log.go`');
+    expect(text('course.yaml')).toContain('language: go\n');
+    const files = [...(await readFiles(out))];
+    const links = files.flatMap(([path, content]) =>
+      (path.endsWith('.md') ? [...`${content}`.matchAll(/\]\((?!https?:)([^)#\s]+)/g)] : []).map(
+        ([, to = '']) => join(out, path, '..', to),
+      ),
+    );
+    expect(links.filter((path) => !existsSync(path))).toEqual([]);
+    expect(files.reduce((sum, [, content]) => sum + content.length, 0)).toBeLessThan(7_000_000);
+  });
+
+  it("passes go vet, and the handout's test with the handout's handler", async () => {
+    const blocks = [...text('labs/2A/README.md').matchAll(/^```go\n(.*?)^```/gms)];
+    const [test = '', handler = ''] = blocks.map(([, code]) => code);
+    const stub = /^func \(s \*Server\) HeartbeatTimeout.*?^}\n/ms;
+    writeFileSync(join(out, 'skeleton/heartbeat_test.go'), test);
+    const file = 'skeleton/replication.go';
+    writeFileSync(join(out, file), text(file).replace(stub, handler));
+    expect(await run('go', 'vet', '-C', 'skeleton')).toMatchObject({ exitCode: 0, all: '' });
+    const { all } = await run('go', 'test', '-C', 'skeleton', '-v');
+    expect(all).toMatch(/SKIP: TestFollower.*PASS: TestLeader.*\nok/s);
+  });
+
+  it('keeps its language and its Raft in an update, and gets the new contract', async () => {
+    const refused = await raftLab('init', out, '--update', '--language', 'typescript');
+    expect(refused.text).toContain('is in Go, and --update cannot change that.');
+    expect(refused.code).toBe(2);
+    const own = ['skeleton/log.go', 'skeleton/election_test.go', 'skeleton/go.mod'].map(
+      (path) => [path, `${text(path)}// Mine.\n`] as const,
+    );
+    for (const [path, content] of own) writeFileSync(join(out, path), content);
+    for (const name of ['data.go', 'old.go'])
+      writeFileSync(join(out, 'skeleton/contract', name), '');
+    await writeStudentsFolder(out, { lab2T: false, language: 'go' });
+    for (const [path, content] of own) expect(text(path)).toBe(content);
+    expect(text('skeleton/contract/data.go')).toContain('type ServerState struct');
+    expect(existsSync(join(out, 'skeleton/contract/old.go'))).toBe(false);
+  });
+
+  it('passes a scenario and the example test with the solution', async () => {
+    const filter = (path: string): boolean => !path.endsWith('go.mod');
+    cpSync(GO_SOLUTION, join(out, 'skeleton'), { recursive: true, filter });
+    for (const name of ['esbuild', '@esbuild']) {
+      cpSync(join(ROOT, 'node_modules', name), join(out, 'node_modules', name), {
+        recursive: true,
+      });
+    }
+    const grade = ['grader/engine/raft-lab.mjs', 'grade', 'skeleton', '--scenario', '2A.1'];
+    const graded = await run(process.execPath, ...grade);
+    expect(graded.all).toMatch(/2A\.1 +initial-election +4\/4/);
+    const tested = await run('go', 'test', '-C', 'skeleton', '-v', '-run', 'Follower');
+    expect(tested.all).toContain('PASS: TestFollowerThatHasNotVotedGrantsItsVote');
+  });
+});
