@@ -47,7 +47,7 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: '100%',
     globalSetup: 'grader/testing/temporary-folder.test-helper.ts',
     // A submission is bundled by the engine and not imported by the suites, so vitest must be told to watch it.
-    forceRerunTriggers: [`**/${submission}/**/*.ts`, '**/vitest.config.*'],
+    forceRerunTriggers: [`**/${submission}/**/*.{ts,go,wasm}`, '**/vitest.config.*'],
     ...(process.env['RAFT_LAB_TIMES'] === undefined
       ? {}
       : { reporters: ['default', './grader/testing/times-reporter.test-helper.ts'] }),

@@ -36,6 +36,10 @@ export function addBench(program: CommandUnknownOpts): void {
       '--service',
       'instead, measure a grading of labs 3A to 3D, and play the reference service on all right Rafts; needs Linux',
     )
+    .option(
+      '--go [scenario...]',
+      'instead, compare the processor time of a grading in Go with that in TypeScript, and measure lab --watch in Go; needs Linux and Go',
+    )
     .option('--shrink', 'measure the shortening of failed runs instead, on all mutants')
     .option('--viewer', 'instead, measure the speed of the pictures in Chromium')
     .option(
@@ -57,6 +61,7 @@ export function addBench(program: CommandUnknownOpts): void {
 Examples:
   npx raft-lab bench
   npx raft-lab bench --checker MCElected
+  npx raft-lab bench --go
   npx raft-lab bench --grading ../older-kit
   npx raft-lab bench --site ../older-kit
   npx raft-lab bench --search 600`,
@@ -70,6 +75,8 @@ Examples:
         await measureSite(site);
       } else if (others.class !== undefined) {
         await measureClasses(others.class === true ? ['check', 'report'] : [others.class]);
+      } else if (others.go !== undefined) {
+        await measureInGo(others.go === true ? [] : others.go);
       } else if (others.service) {
         await measureLab3();
       } else if (viewer) {
@@ -137,6 +144,14 @@ async function measureLab3(): Promise<void> {
   if (!canMeasure) throw new UsageError('bench --service needs Linux.');
   print(['Measuring, which takes a minute.', '']);
   for await (const line of measureService()) print([line]);
+}
+
+async function measureInGo(scenarios: readonly string[]): Promise<void> {
+  const { canMeasure } = await import('./bench/cost.ts');
+  const { measureGo } = await import('./bench/go.ts');
+  if (!canMeasure) throw new UsageError('bench --go needs Linux.');
+  print(['Measuring, which takes minutes. The two languages take turns.', '']);
+  for await (const line of measureGo(scenarios)) print([line]);
 }
 
 async function measureWrites(): Promise<void> {

@@ -1,13 +1,13 @@
 /** `raft-lab cluster`: runs a student's Raft as real servers. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { readsOption, upTo } from './common/options.ts';
+import { RAFT_PLACE, readsOption, upTo } from './common/options.ts';
 import { usualRaft } from './places.ts';
 
 export function addCluster(program: CommandUnknownOpts): void {
   program
     .command('cluster')
     .description('Run your Raft as real servers with a key-value store.')
-    .argument('[folder]', 'folder that contains raft.ts', usualRaft())
+    .argument('[folder]', RAFT_PLACE, usualRaft())
     .option('--servers <count>', 'number of servers (default: 3, or as in --data)', upTo(9))
     .option('--data <folder>', 'keep the disks in this folder for the next start')
     .option('--port <port>', 'port of the first server (default: free ports)', upTo(65_000))

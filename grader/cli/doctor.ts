@@ -1,4 +1,4 @@
-/** `raft-lab doctor`: checks the version of Node.js, and grades a small Raft at each sandbox level. */
+/** `raft-lab doctor`: checks the versions of Node.js and Go, and grades a small Raft at each sandbox level. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { whyNot } from '../grade/sandbox/launch.ts';
 import {
@@ -10,6 +10,7 @@ import {
 } from '../grade/sandbox/level.ts';
 import { InstallationError } from '../run/installation-error.ts';
 import { print } from './common/terminal.ts';
+import { usualRaft } from './places.ts';
 
 /** The oldest version of Node.js that runs the kit. */
 const NODE_MIN = [20, 19] as const;
@@ -24,7 +25,7 @@ export function addDoctor(program: CommandUnknownOpts): void {
     .command('doctor')
     .description('Check whether grading works on this machine.')
     .action(async () => {
-      const { healthy, lines } = diagnose(await problemsOfLevels());
+      const { healthy, lines } = diagnose(await problemsOfLevels(), undefined, await goState());
       print(lines);
       process.exitCode = healthy ? 0 : 1;
     });
@@ -60,10 +61,36 @@ async function problemsOfLevels(): Promise<LevelProblems> {
   return problems;
 }
 
-/** Describes this machine. It is healthy if Node.js is recent enough and the default levels work. */
+/** The line about Go. A missing Go is a problem only if the user's Raft or the course is in Go. */
+interface GoState {
+  readonly line: string;
+  readonly isProblem: boolean;
+}
+
+async function goState(): Promise<GoState> {
+  const { findGo } = await import('../grade/go/toolchain.ts');
+  const { checkGo } = await import('../grade/go/build.ts');
+  const { languageIn } = await import('../grade/code.ts');
+  const { whileBuilding } = await import('./common/building.ts');
+  const { isCourseInGo } = await import('./common/course.ts');
+  const folder = usualRaft();
+  const isNeeded = languageIn(folder)?.id === 'go' || (await isCourseInGo());
+  try {
+    const { version } = findGo();
+    if (isNeeded) await whileBuilding(folder, () => checkGo(CLASS_LEVEL));
+    return { line: `Go ${version}: ${isNeeded ? 'works' : 'recent enough'}`, isProblem: false };
+  } catch (error) {
+    if (!(error instanceof InstallationError)) throw error;
+    const state = isNeeded ? 'does not work here' : 'optional, and missing or too old';
+    return { line: `Go: ${state}: ${error.message}`, isProblem: isNeeded };
+  }
+}
+
+/** Describes this machine. It is healthy if Node.js is recent enough, and the default levels and a needed Go work. */
 export function diagnose(
   problems: LevelProblems,
   version: string = process.versions.node,
+  go?: GoState,
 ): {
   readonly healthy: boolean;
   readonly lines: readonly string[];
@@ -72,9 +99,11 @@ export function diagnose(
   const [majorMin, minorMin] = NODE_MIN;
   const recent = major > majorMin || (major === majorMin && minor >= minorMin);
   return {
-    healthy: recent && [...DEFAULT_OF.keys()].every((level) => !problems.has(level)),
+    healthy:
+      recent && !go?.isProblem && [...DEFAULT_OF.keys()].every((level) => !problems.has(level)),
     lines: [
       `Node.js ${version}: ${recent ? 'works' : `too old. Install ${NODE_MIN.join('.')} or later.`}`,
+      ...(go === undefined ? [] : [go.line]),
       '',
       'Sandbox levels, from the weakest to the strongest. Each includes those before it.',
       ...SANDBOX_LEVELS.flatMap((level) => levelLines(level, problems.get(level))),

@@ -13,8 +13,8 @@ export function addExplain(program: CommandUnknownOpts): void {
   program
     .command('explain')
     .description('Compare a run or a Raft with the specification.')
-    .argument('<run>', 'trace file, or a folder that contains raft.ts')
-    .optionsGroup('For a folder:')
+    .argument('<run>', 'trace file, folder with a Raft, or .wasm file')
+    .optionsGroup('For a Raft:')
     .addOption(labOption())
     .addOption(scenarioOption())
     .addOption(seedOption())
@@ -31,7 +31,8 @@ Exit code: 0 if the specification allows all steps, otherwise 1.`,
     )
     .action(async (run, options) => {
       const { explainFolder, explainTrace } = await import('./submission/explain-runs.ts');
-      const isFolder = statSync(run, { throwIfNoEntry: false })?.isDirectory();
-      process.exitCode = await (isFolder ? explainFolder(run, options) : explainTrace(run));
+      const isRaft =
+        run.endsWith('.wasm') || statSync(run, { throwIfNoEntry: false })?.isDirectory();
+      process.exitCode = await (isRaft ? explainFolder(run, options) : explainTrace(run));
     });
 }

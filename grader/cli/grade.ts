@@ -9,6 +9,7 @@ import {
   formatOption,
   jobsOption,
   labOption,
+  RAFT_PLACE,
   saltOption,
   sandboxOption,
   scenarioOption,
@@ -32,7 +33,7 @@ export function addGrade(program: CommandUnknownOpts, grade = inFolder): void {
   program
     .command('grade')
     .description('Show the points of a Raft, and explain failures.')
-    .argument('<folder>', 'folder that contains raft.ts')
+    .argument('<folder>', RAFT_PLACE)
     .addOption(labOption())
     .addOption(scenarioOption())
     .addOption(courseOption())

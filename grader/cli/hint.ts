@@ -1,9 +1,10 @@
 /** `raft-lab hint`: explains a scenario or a rule without running anything. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { languageIn } from '../grade/code.ts';
 import { UsageError } from './command-line.ts';
 import { courseOption, upTo } from './common/options.ts';
 import { paint, print } from './common/terminal.ts';
-import { handoutOf } from './places.ts';
+import { handoutOf, usualRaft } from './places.ts';
 
 /** The subjects of the stages after the first. */
 const LATER_STAGES = ['Where to look', 'The usual mistakes'];
@@ -14,6 +15,7 @@ export function addHint(program: CommandUnknownOpts): void {
     .description('Explain a scenario or a rule, in three stages.')
     .argument('<name>', 'id or name of a scenario, or name of a rule')
     .option('--stage <n>', '1: what it checks, 2: where to look, 3: the usual mistakes', upTo(3), 1)
+    .option('--folder <folder>', 'folder of your Raft, whose language the hint uses', usualRaft())
     .addOption(courseOption())
     .addHelpText(
       'after',
@@ -23,7 +25,7 @@ Examples:
   npx raft-lab hint one-vote-per-term
   npx raft-lab hint monotonic --stage 2`,
     )
-    .action(async (name, { stage, course }) => {
+    .action(async (name, { stage, course, folder }) => {
       const { hintsFor } = await import('../student/round/hints.ts');
       const { wrapText } = await import('../run/report/terminal.ts');
       const { shellWord } = await import('../run/report/replay-hint.ts');
@@ -32,10 +34,16 @@ Examples:
       const labs = labsOnOffer(await openCourse(course), { scenario: [await idOf(name)] });
       const stages = hintsFor(name, handoutOf, labs, optionalHints);
       if (stages.length === 0) await refuse(name);
-      const [heading, ...paragraphs] = stages[stage - 1] ?? [];
+      const { inLanguage } = await import('../student/round/in-language.ts');
+      // Only a Raft can be in another language, and the labs of a Raft are not optional.
+      const language = (hintsFor(name).length > 0 && languageIn(folder)?.id) || 'typescript';
+      const [heading, ...paragraphs] = (stages[stage - 1] ?? []).map((text) =>
+        inLanguage(text, language),
+      );
       if (heading === undefined)
         throw new UsageError(`${name} has only stage 1. Leave out --stage.`);
-      const next = `${LATER_STAGES[stage - 1]}: npx raft-lab hint ${shellWord(name)} --stage ${stage + 1}`;
+      const option = folder === usualRaft() ? '' : ` --folder ${shellWord(folder)}`;
+      const next = `${LATER_STAGES[stage - 1]}: npx raft-lab hint ${shellWord(name)} --stage ${stage + 1}${option}`;
       print([
         ...wrapText(heading).map((line) => paint('bold', line)),
         ...paragraphs.flatMap((paragraph) => ['', ...wrapText(paragraph)]),

@@ -3,7 +3,7 @@ import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { TESTING_LAB } from '../student/own-scenarios/scenarios.ts';
 import { UsageError } from './command-line.ts';
 import { needsClone } from './common/clone-only.ts';
-import { courseOption, jobsOption } from './common/options.ts';
+import { courseOption, jobsOption, RAFT_PLACE } from './common/options.ts';
 import { inProject, usualRaft } from './places.ts';
 
 const ONLY_2T = ['file', 'subjects'];
@@ -21,7 +21,7 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .option('--watch', 'play again after each save, on a screen with keys')
     .option('--test <text>', 'only scenarios with this text in id, name or title, such as 2A.3')
     .option('--past <rule...>', 'do not judge these rules, to see what else fails')
-    .option('--folder <folder>', 'folder that contains raft.ts and kv.ts', usualRaft())
+    .option('--folder <folder>', `${RAFT_PLACE}; in lab 3, folder with kv.ts`, usualRaft())
     .option('--open', 'open the picture of the failure in your browser')
     .addOption(
       new Option('--coverage', 'list the lines of your code that no scenario runs').conflicts([

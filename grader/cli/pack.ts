@@ -7,7 +7,7 @@ export function addPack(program: CommandUnknownOpts): void {
   program
     .command('pack')
     .description('Write the file to hand in, and grade it.')
-    .argument('[folder]', 'folder that contains raft.ts', usualRaft())
+    .argument('[folder]', 'folder that contains raft.ts or raft.go', usualRaft())
     .addOption(labOption())
     .addOption(courseOption())
     // Not beside skeleton/: in a repository that is handed in whole, an old file there would be a second Raft.
@@ -17,7 +17,8 @@ export function addPack(program: CommandUnknownOpts): void {
       'after',
       `
 The file has raft.ts and kv.ts with all files that they import, and the module of
-lab 2S, also with --lab. Your tests are not in it.
+lab 2S, also with --lab. In Go, it has the .go files instead of raft.ts. Your tests
+are not in it.
 
 Examples:
   npx raft-lab pack

@@ -6,6 +6,7 @@
  */
 import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { languageIn } from '../grade/code.ts';
 import { ROOT } from '../grade/root.ts';
 import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
 
@@ -25,7 +26,7 @@ export function inProject(path: string): string {
 /** The folder of the user's Raft, for commands that name none. */
 export function usualRaft(): string {
   const skeleton = inProject('skeleton');
-  return !existsSync(skeleton) && existsSync('raft.ts') ? '.' : skeleton;
+  return !existsSync(skeleton) && languageIn('.') !== undefined ? '.' : skeleton;
 }
 
 /** The handout of a lab: the user's copy, or else the kit's. */
@@ -37,7 +38,7 @@ export function handoutOf(lab: string): string {
 /** Returns the students' folder that contains a folder. If there is none, it returns the folder itself. */
 export function projectAround(start: string): string {
   for (let folder = start; folder !== dirname(folder); folder = dirname(folder)) {
-    if (existsSync(join(folder, 'skeleton/raft.ts'))) return folder;
+    if (languageIn(join(folder, 'skeleton')) !== undefined) return folder;
   }
   return start;
 }

@@ -11,6 +11,7 @@ export function addPlay(program: CommandUnknownOpts): void {
     .description('Drive a cluster of your Raft in your browser.')
     .argument('[folder]', 'folder that contains raft.ts', usualRaft())
     .option('--beside <folder>', 'another Raft that gets the same steps')
+    .option('--stories', 'only the stories, which need no Raft; also in a course in Go')
     .option('--port <port>', 'port of the page on this machine (default: a free one)', upTo(65_535))
     .option('--no-open', 'only print the address')
     .addHelpText(
@@ -23,15 +24,22 @@ Examples:
   npx raft-lab play skeleton --beside reference`,
     )
     .action(async (folder, options) => {
-      const { checkSubmission } = await import('./common/files.ts');
+      const { checkSubmission, requireLanguage } = await import('./common/files.ts');
       const { addressOf } = await import('./servers/page-server.ts');
       const { startPlayServer } = await import('./servers/play-server.ts');
       const { checkCompiler } = await import('../grade/sandbox/compiler.ts');
-      checkSubmission(folder);
+      const { stories, beside } = options;
+      for (const raft of [
+        ...(stories ? [] : [folder]),
+        ...(beside === undefined ? [] : [beside]),
+      ]) {
+        checkSubmission(raft);
+        requireLanguage(raft, 'play');
+      }
       await checkCompiler();
-      if (options.beside !== undefined) checkSubmission(options.beside);
       const address = addressOf(await startPlayServer(folder, options));
-      print([`Your Raft runs at ${address} — to stop, press Ctrl-C.`]);
+      const what = stories ? 'The stories are' : 'Your Raft runs';
+      print([`${what} at ${address} — to stop, press Ctrl-C.`]);
       if (options.open) await openInBrowser(address);
     });
 }

@@ -2,6 +2,7 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { serviceLabs } from '../run/lab.ts';
 import { visible } from '../run/report/visible.ts';
+import { RAFT_PLACE } from './common/options.ts';
 import { print } from './common/terminal.ts';
 import { usualRaft } from './places.ts';
 
@@ -10,7 +11,7 @@ export function addReplay(program: CommandUnknownOpts): void {
     .command('replay')
     .description('Repeat a recorded run, and show what differs.')
     .argument('<trace>', 'file from npx raft-lab grade --trace')
-    .argument('[folder]', 'folder that contains raft.ts or kv.ts', usualRaft())
+    .argument('[folder]', `${RAFT_PLACE}; in lab 3, folder with kv.ts`, usualRaft())
     .addHelpText(
       'after',
       `
@@ -31,7 +32,7 @@ export async function replayOn(file: string, folder: string): Promise<0 | 1> {
   const { inReader, readTraceText } = await import('./common/trace-file.ts');
   const { VALIDATE_TRACE } = await import('../grade/trace-file.ts');
   const { buildPrograms } = await import('../grade/build.ts');
-  const { Session } = await import('../grade/session.ts');
+  const { openAnnounced } = await import('./common/building.ts');
   const { isServiceTrace } = await import('../service/trace/lines.ts');
   const { allLabs } = await import('../../labs/optional.ts');
   const text = await readTraceText(file);
@@ -39,7 +40,7 @@ export async function replayOn(file: string, folder: string): Promise<0 | 1> {
   const labs = isServiceTrace(text) ? serviceLabs(allLabs) : [];
   checkWork(folder, labs);
   await inReader(file, VALIDATE_TRACE, { text });
-  const session = await Session.open({
+  const session = await openAnnounced({
     folder,
     programs: await buildPrograms(),
     labs,

@@ -1,13 +1,13 @@
 /** `raft-lab torture`: real servers under load, with faults. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { readsOption, upTo } from './common/options.ts';
+import { RAFT_PLACE, readsOption, upTo } from './common/options.ts';
 import { usualRaft } from './places.ts';
 
 export function addTorture(program: CommandUnknownOpts): void {
   program
     .command('torture')
     .description('Kill, pause and partition real servers under load.')
-    .argument('[folder]', 'folder that contains raft.ts', usualRaft())
+    .argument('[folder]', RAFT_PLACE, usualRaft())
     .option('--servers <count>', 'number of servers', upTo(9), 3)
     .option('--seconds <count>', 'duration', upTo(3600), 20)
     .addOption(readsOption())

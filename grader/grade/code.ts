@@ -1,7 +1,7 @@
 /** A submission's code as plain data, in any language, and the way to it for the languages that become a module. */
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { RAFT_FILE } from '../run/lab.ts';
 import type { MainFile } from '../run/lab-kinds.ts';
 import { LANGUAGES, type RaftLanguage } from '../run/languages.ts';
@@ -31,6 +31,16 @@ export function isWasm(code: Code): code is WasmBundle {
 /** The language of the Raft in a folder. The path of a module can take the place of the folder. */
 export function languageIn(folder: string): RaftLanguage | undefined {
   return LANGUAGES.find((language) => existsSync(mainFileIn(folder, language)));
+}
+
+/** True if the Raft in a folder is a module, or becomes one. */
+export function runsAsModule(folder: string): boolean {
+  return (languageIn(folder)?.id ?? 'typescript') !== 'typescript';
+}
+
+/** The folder itself, or that of the module which takes its place. */
+export function folderAround(path: string): string {
+  return statSync(path, { throwIfNoEntry: false })?.isFile() ? dirname(path) : path;
 }
 
 function mainFileIn(folder: string, { id, file }: RaftLanguage): string {

@@ -14,5 +14,6 @@ export function mixed(submission: Subject, beside: Subject): Subject {
   return {
     boot: (server) => (server % 2 === 0 ? submission : beside).boot(server),
     explain: (thrown) => submission.explain(thrown),
+    forRun: () => mixed(submission.forRun?.() ?? submission, beside.forRun?.() ?? beside),
   };
 }

@@ -4,6 +4,7 @@
  * SARIF describes source locations, so failed runs are left out. Each error is one line of the loader's output:
  * `raft.ts:12: message`.
  */
+import { RAFT_FILE } from '../../run/lab.ts';
 import type { Results } from './results.ts';
 import { type FormatContext, interruptionText, loadingErrorOf } from './test-result.ts';
 import { jsonDocument, withoutEscapes } from './text.ts';
@@ -15,13 +16,13 @@ const RULES = {
   crashed: 'The submission cannot be loaded.',
 } as const;
 
-export function sarif(results: Results, { folder }: FormatContext): string {
+export function sarif(results: Results, context: FormatContext): string {
   const rules = Object.entries(RULES).map(([id, text]) => ({ id, shortDescription: { text } }));
   const driver = { name: 'raft-lab-kit', version: `${results.version}`, rules };
   const run = {
     tool: { driver },
     invocations: [invocationOf(results)],
-    results: findingsOf(results, folder),
+    results: findingsOf(results, context),
     columnKind: 'utf16CodeUnits',
   };
   return jsonDocument({ $schema: SCHEMA, version: '2.1.0', runs: [run] });
@@ -35,11 +36,14 @@ function invocationOf(results: Results): object {
   return { executionSuccessful: false, toolExecutionNotifications: [notification] };
 }
 
-function findingsOf(results: Results, folder: string): readonly object[] {
+function findingsOf(
+  results: Results,
+  { folder, raftFile = RAFT_FILE }: FormatContext,
+): readonly object[] {
   const errors = results.labs.flatMap((lab) => loadingErrorOf(lab) ?? []);
   const verdicts = new Map(errors.map(({ text, verdict }) => [withoutEscapes(text), verdict]));
   const findings = [...verdicts].flatMap(([text, verdict]) =>
-    found(text).map((finding) => ({ ...finding, verdict })),
+    found(text, raftFile).map((finding) => ({ ...finding, verdict })),
   );
   return findings.map(({ file, line, message, verdict }) => ({
     ruleId: verdict === 'forbidden' ? 'forbidden' : 'crashed',
@@ -65,16 +69,16 @@ interface SarifFinding {
 /**
  * Parses the loader's text. A line without a file belongs to the finding before it, or else to the main file that it is about.
  */
-function found(text: string): readonly SarifFinding[] {
+function found(text: string, raftFile: string): readonly SarifFinding[] {
   const findings: SarifFinding[] = [];
   for (const line of text.split('\n')) {
-    const place = /^(\S+\.(?:[mc]?[jt]s|json|tla)):(\d+): (.*)$/.exec(line);
+    const place = /^(\S+\.(?:[mc]?[jt]s|json|tla|go)):(\d+): (.*)$/.exec(line);
     const last = findings.at(-1);
     if (place !== null) {
       const [, file = '', number = '1', message = ''] = place;
       findings.push({ file, line: Math.max(Number(number), 1), message });
     } else if (last === undefined) {
-      const [, file = 'raft.ts', number = '1'] =
+      const [, file = raftFile, number = '1'] =
         /(^kv\.ts|\w+\.tla(?=, line))(?:, line (\d+))?/.exec(line) ?? [];
       findings.push({ file, line: Number(number), message: line });
     } else findings.splice(-1, 1, { ...last, message: `${last.message}\n${line}` });
@@ -83,7 +87,9 @@ function found(text: string): readonly SarifFinding[] {
 }
 
 /** Returns a relative reference, or a `file:` URI if the folder is absolute. */
-function uriOf(folder: string, file: string): string {
+function uriOf(folder: string, name: string): string {
+  // The place of a ready module can be its file.
+  const file = folder.endsWith('.wasm') ? '' : name;
   const [root = '', drive] = /^(?:([a-z]:)?[\\/])?/i.exec(folder) ?? [];
   const path = withoutEscapes(`${folder.slice(root.length)}/${file}`)
     .split(/[\\/]/)

@@ -15,6 +15,8 @@ import { withoutEscapes } from './text.ts';
 export interface FormatContext {
   /** The submission's folder, as replay commands and SARIF show it. */
   readonly folder: string;
+  /** The main file of the Raft in that folder, if it is known. */
+  readonly raftFile?: string;
   /** The time of writing, in ISO 8601 and UTC. */
   readonly now: string;
   /** The environment variables in which a platform names the student. */

@@ -55,7 +55,7 @@ export function gradeReference(clone: string, options: readonly string[]): Promi
 }
 
 /** A command that failed may have ended early, so its time would mean nothing. */
-async function costIn(clone: string, args: readonly string[]): Promise<Cost> {
+export async function costIn(clone: string, args: readonly string[]): Promise<Cost> {
   const cost = await costOf(process.execPath, [COMMAND, ...args], clone);
   if (!cost.failed) return cost;
   const end = cost.output.trimEnd().split('\n').slice(-10).join('\n');

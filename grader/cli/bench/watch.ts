@@ -1,6 +1,6 @@
 /** Measures `lab --watch`: the time from a save to the verdict, and the wall time of a whole lab on all cores. */
 
-import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { defaultJobs } from '../../grade/process/capacity.ts';
@@ -28,7 +28,7 @@ const SAVES = 9;
 const PAUSE_MS = 500;
 
 export async function* measureWatch(): AsyncGenerator<string> {
-  yield* measureSaves();
+  yield* measureSaves(wrongRaft());
   yield* measureCores();
 }
 
@@ -37,8 +37,18 @@ function choiceOf(lab: string, folder: string): LabChoice {
   return { labs, earlier: labsBefore(labs), folder, isWhole: true, past: [] };
 }
 
-async function* measureSaves(): AsyncGenerator<string> {
-  const { folder, lab } = wrongRaft();
+/** A folder with a Raft that fails a lab. */
+interface FailingFolder {
+  readonly folder: string;
+  readonly lab: string;
+  /** The file to save. */
+  readonly file: string;
+  readonly name: string;
+}
+
+export async function* measureSaves(wrong: FailingFolder): AsyncGenerator<string> {
+  const { folder, lab, name } = wrong;
+  const file = join(folder, wrong.file);
   const workers = await inWorkers(defaultJobs());
   let listen = (_results: LabResults): void => {};
   let fail = (_error: unknown): void => {};
@@ -67,7 +77,8 @@ async function* measureSaves(): AsyncGenerator<string> {
     for (let save = 1; save <= SAVES; save++) {
       await setTimeout(PAUSE_MS);
       const saved = performance.now();
-      appendFileSync(join(folder, 'raft.ts'), `// save ${save}\n`);
+      // The line moves all others, so the compiled code differs as well.
+      writeFileSync(file, `// save ${save}\n${readFileSync(file, 'utf8')}`);
       await shown(({ grades }) => grades.size === 0);
       const verdict = (await shown(({ next }) => next?.failure != null)) - saved;
       const steps = (await shown(({ next }) => next?.failure?.steps !== undefined)) - saved;
@@ -75,7 +86,7 @@ async function* measureSaves(): AsyncGenerator<string> {
     }
     const text = (of: 'verdict' | 'steps'): string =>
       `${seconds(median(times, (time) => time[of])[of])} (at most ${seconds(Math.max(...times.map((time) => time[of])))})`;
-    yield `Lab ${lab} on the mutant ${MUTANT}, median of ${SAVES} saves:`;
+    yield `Lab ${lab} on ${name}, median of ${SAVES} saves:`;
     yield `  from a save to the verdict of the last failure: ${text('verdict')}`;
     yield `  from a save to its shortest run: ${text('steps')}`;
   } finally {
@@ -85,7 +96,7 @@ async function* measureSaves(): AsyncGenerator<string> {
 }
 
 /** Writes the mutant into a temporary folder. */
-function wrongRaft(): { readonly folder: string; readonly lab: string } {
+function wrongRaft(): FailingFolder {
   const mutant = mutants.find(({ id }) => id === MUTANT);
   if (mutant === undefined) throw new Error(`there is no mutant ${MUTANT}`);
   const root = temporaryFolder();
@@ -97,7 +108,7 @@ function wrongRaft(): { readonly folder: string; readonly lab: string } {
     const text = readFileSync(join(folder, file), 'utf8').replaceAll('\r\n', '\n');
     writeFileSync(join(folder, file), text.split(find).join(replace));
   }
-  return { folder, lab: mutant.lab };
+  return { folder, lab: mutant.lab, file: 'raft.ts', name: `the mutant ${MUTANT}` };
 }
 
 async function* measureCores(): AsyncGenerator<string> {

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ServiceEnvironment } from '../../../skeleton/contract/service.ts';
+import { folderAround } from '../../grade/code.ts';
 import { bundle } from '../../grade/sandbox/bundle.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { SERVICE_FILE } from '../../run/lab.ts';
@@ -19,7 +20,8 @@ export interface AnnouncedService {
  * @param reads - The value of `--reads`, which selects the kit's service.
  * @throws SubmissionError if `kv.ts` cannot be loaded.
  */
-export async function chooseService(folder: string, reads?: ReadMode): Promise<AnnouncedService> {
+export async function chooseService(raft: string, reads?: ReadMode): Promise<AnnouncedService> {
+  const folder = folderAround(raft);
   const file = join(folder, SERVICE_FILE);
   if (reads === undefined && existsSync(file)) {
     const code = await bundle(folder, { main: SERVICE_FILE });

@@ -1,14 +1,15 @@
 /** Prepares a submission for real servers. */
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { buildProgram } from '../../grade/build.ts';
-import { bundle } from '../../grade/sandbox/bundle.ts';
-import { load } from '../../grade/sandbox/load.ts';
+import { compile } from '../../grade/local/compile.ts';
+import { loadHere } from '../../grade/local/load-here.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { persists, takesSnapshots } from '../../run/search/newest-lab.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { RealClusterOptions } from '../../student/cluster/real-cluster.ts';
 import type { ReadMode } from '../../student/cluster/service-choice.ts';
+import { whileBuilding } from '../common/building.ts';
 import { checkSubmission } from '../common/files.ts';
 import { print } from '../common/terminal.ts';
 import { inProject } from '../places.ts';
@@ -29,8 +30,8 @@ export async function prepareSubmission(
   checkSubmission(folder);
   let advice: readonly string[] = [];
   try {
-    const code = await bundle(folder);
-    const subject = quietly(() => load(code));
+    const code = await whileBuilding(folder, () => compile(folder));
+    const subject = quietly(() => loadHere(code));
     if (!quietly(() => persists({ subject }))) {
       print([`The Raft in ${folder} never writes to its disk. First do labs 2A, 2B and 2C.`]);
       return null;

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
+import { languageIn } from '../../grade/code.ts';
 import { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { isSameId } from '../../grade/course/apply.ts';
 import { COURSE_FILES, type Course, CourseError } from '../../grade/course/course.ts';
@@ -19,7 +20,7 @@ import { isNamed, type Selection, usualLabs } from './selection.ts';
  * @returns `null` if there is no course file.
  */
 async function findCourse(named: string | undefined): Promise<Course | null> {
-  const file = named ?? courseFileIn('.') ?? courseFileIn(inProject('.'));
+  const file = named ?? usualCourseFile();
   if (file === undefined) return null;
   const { readCourse } = await import('../../grade/course/read.ts');
   const course = await readCourse(file, allLabs);
@@ -31,6 +32,18 @@ async function findCourse(named: string | undefined): Promise<Course | null> {
     : '';
   console.error(plainly(`Using ${file}: ${counting}.${rest}`));
   return course;
+}
+
+/** True if the course file here says that students write their Raft in Go. */
+export async function isCourseInGo(): Promise<boolean> {
+  const file = usualCourseFile();
+  if (file === undefined) return false;
+  const { readCourse } = await import('../../grade/course/read.ts');
+  return (await readCourse(file, allLabs)).languages.includes('go');
+}
+
+function usualCourseFile(): string | undefined {
+  return courseFileIn('.') ?? courseFileIn(inProject('.'));
 }
 
 /** Finds the course as `findCourse` does, and applies it to the kit's labs. */
@@ -93,7 +106,7 @@ export function courseFileFrom(folder: string, applied: AppliedCourse | null): s
 /** Private scenarios are trusted code, and a course file beside a Raft may come from a student. */
 function refuseHandedInCode({ file, labs: counting }: Course): void {
   const folder = resolve(dirname(file));
-  const hasRaft = ['raft.ts', 'skeleton/raft.ts'].some((name) => existsSync(join(folder, name)));
+  const hasRaft = [folder, join(folder, 'skeleton')].some(languageIn);
   const [first] = counting.flatMap(({ privateFiles }) => privateFiles);
   if (first === undefined || !hasRaft || folder === resolve(ROOT)) return;
   throw new CourseError(

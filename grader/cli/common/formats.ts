@@ -1,5 +1,5 @@
 /** Results in the format of a course platform. */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import type { Audience } from '../../class/formats/audience.ts';
 import { readEarlierSubmissions } from '../../class/formats/earlier.ts';
@@ -7,6 +7,7 @@ import { formatsOfMany, formatsOfOne } from '../../class/formats/index.ts';
 import type { Person } from '../../class/formats/person.ts';
 import { type Results, ResultsError } from '../../class/formats/results.ts';
 import type { FormatContext } from '../../class/formats/test-result.ts';
+import { languageIn } from '../../grade/code.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 
 /** The format and its audience. */
@@ -30,15 +31,21 @@ export interface Conversion {
  * @param all - The results without anything that the audience may not see.
  */
 export function convert(all: readonly Results[], conversion: Conversion): string {
-  const { to, source: _, folder = defaultFolder(conversion), ...others } = conversion;
+  const { to, source, folder = defaultFolder(conversion), ...others } = conversion;
   const { env: environment } = process;
   const earlier = readEarlierSubmissions(textOrNothing(environment['SUBMISSION_METADATA']));
   const now = new Date().toISOString();
   try {
-    return documentOf(to, all, { folder, now, environment, earlier, ...others });
+    return documentOf(to, all, { ...raftIn(folder, source), now, environment, earlier, ...others });
   } catch (error) {
     return refuseOn(ResultsError, to)(error);
   }
+}
+
+/** The folder of a document, and the Raft's main file. */
+function raftIn(folder: string, source = folder): Pick<FormatContext, 'folder' | 'raftFile'> {
+  const language = languageIn(source);
+  return language === undefined ? { folder } : { folder, raftFile: language.file };
 }
 
 /** Students replay a run in their own folder, wherever a platform has put their code. */
@@ -59,7 +66,7 @@ export function sourceOf(file: string, submission: string): string {
   const stored = basename(file) === 'result.json' ? [join(folder, 'code')] : [];
   const beside = basename(resolve(folder)) === submission ? [folder] : [];
   const places = [...stored, submission, join(folder, submission), ...beside, ...here];
-  return places.find((place) => existsSync(join(place, 'raft.ts'))) ?? submission;
+  return places.find((place) => languageIn(place)) ?? submission;
 }
 
 function documentOf(to: string, all: readonly Results[], context: FormatContext): string {

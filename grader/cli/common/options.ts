@@ -6,6 +6,9 @@ import { SANDBOX_LEVELS, type SandboxLevel } from '../../grade/sandbox/level.ts'
 import { SAFETY_CAP } from '../../run/points.ts';
 import type { SeedChoice } from '../../run/seeds.ts';
 
+/** The help text of an argument that names a Raft in any language. */
+export const RAFT_PLACE = 'folder with raft.ts, raft.go or raft.wasm, or a .wasm file';
+
 /**
  * Returns a parser for integers from 1 to `max`. The limit catches a typo immediately, rather than an hour later when
  * memory runs out.

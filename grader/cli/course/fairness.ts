@@ -1,7 +1,8 @@
 /** Plays private scenarios on right Rafts. A scenario is unfair if a right Raft loses points in it. */
 import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
-import { loadBundle, playScenario } from '../../grade/local/in-process.ts';
+import { playScenario } from '../../grade/local/in-process.ts';
+import { loadBundle } from '../../grade/local/load-submission.ts';
 import { blameScenario, placeOfText } from '../../grade/private/places.ts';
 import { hasFeature, type Lab } from '../../run/lab.ts';
 import { plainly } from '../../run/report/terminal.ts';

@@ -1,10 +1,11 @@
 /** The right Rafts on which `raft-lab course check` plays private scenarios. */
 import { existsSync } from 'node:fs';
-import { bundle } from '../../grade/sandbox/bundle.ts';
+import { compile } from '../../grade/local/compile.ts';
 import { IS_PACKAGE } from '../../publish/handout/prebuilt.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { type RightRaft, readSubjects } from '../../student/own-scenarios/test-subjects.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
+import { whileBuilding } from '../common/building.ts';
 import { checkSubmission, read } from '../common/files.ts';
 import { counted } from '../common/terminal.ts';
 import { inProject } from '../places.ts';
@@ -58,6 +59,7 @@ async function inFile(file: string): Promise<RightRafts> {
 
 function inFolder(folder: string): RightRafts {
   checkSubmission(folder);
-  const code = () => bundle(folder).catch(refuseOn(SubmissionError, folder));
+  const code = () =>
+    whileBuilding(folder, () => compile(folder)).catch(refuseOn(SubmissionError, folder));
   return { rafts: [{ id: folder, code }], origin: `the Raft in ${folder}` };
 }

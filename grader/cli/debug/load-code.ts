@@ -10,6 +10,7 @@ import { quietly } from '../../grade/worker/console.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { requireLanguage } from '../common/files.ts';
 import { print } from '../common/terminal.ts';
 
 export interface DebuggedCode<Code> {
@@ -23,6 +24,7 @@ export type DebuggedSubmission = DebuggedCode<LoadedRaft> & Pick<LoadedSubmissio
 
 /** If the Raft cannot be loaded, prints the reason and returns `null`. */
 export async function raftForDebugging(folder: string): Promise<DebuggedSubmission | null> {
+  requireLanguage(folder, 'debug');
   const code = await loaded(folder, RAFT_FILE, load);
   return code && { ...code, specification: compiledOnce(await readableSpec()) };
 }

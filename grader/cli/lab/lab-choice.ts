@@ -1,9 +1,11 @@
 /** The labs that the command line of `raft-lab lab` selects. */
 import { allLabs } from '../../../labs/optional.ts';
-import { isServiceLab, type Lab, labsFor, serviceLabs } from '../../run/lab.ts';
+import { languageIn } from '../../grade/code.ts';
+import { isRaftLab, isServiceLab, type Lab, labsFor, serviceLabs } from '../../run/lab.ts';
+import { inLanguage } from '../../student/round/in-language.ts';
 import { UsageError } from '../command-line.ts';
 import { labsOnOffer, openCourse } from '../common/course.ts';
-import { checkWork } from '../common/files.ts';
+import { checkWork, requireLanguage } from '../common/files.ts';
 import { onOwnRaft } from '../common/own-raft.ts';
 import { requireAnySupport, selectByName } from '../common/selection.ts';
 
@@ -28,7 +30,7 @@ export async function labsToPlay(
 ): Promise<{ readonly labs: readonly Lab[]; readonly course: readonly Lab[] }> {
   const selection = { lab: id === undefined ? [] : [id], scenario: test === '' ? [] : [test] };
   const applied = await openCourse(named);
-  const offered = labsOnOffer(applied, selection);
+  const offered = labsOnOffer(applied, selection).map((lab) => withStepsFor(folder, lab));
   const selected = selectByName(id, test, offered);
   if (coverage) requireAnySupport(selected, '--coverage');
   if (past) requireAnySupport(selected, '--past');
@@ -39,7 +41,15 @@ export async function labsToPlay(
   const labs = raft === undefined ? played : onOwnRaft(selected, raft);
   checkWork(folder, labs);
   if (raft !== undefined) checkWork(folder, []);
+  if (coverage && labs.some(isRaftLab)) requireLanguage(folder, '--coverage');
   // Without a course file, each lab of the service leads to the next one.
   const course = applied === null && labs.some(isServiceLab) ? serviceLabs(allLabs) : offered;
   return { labs, course };
+}
+
+/** A lab whose steps name files and handlers in the language of the student's Raft. */
+function withStepsFor(folder: string, lab: Lab): Lab {
+  const language = languageIn(folder);
+  if (language === undefined || !isRaftLab(lab) || lab.steps === undefined) return lab;
+  return { ...lab, steps: lab.steps.map((step) => inLanguage(step, language.id)) };
 }

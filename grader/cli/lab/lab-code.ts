@@ -3,24 +3,26 @@ import { allLabs } from '../../../labs/optional.ts';
 import * as library from '../../../labs/scenario-api.ts';
 import { compiledOnce, type SpecSource } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
+import type { Code } from '../../grade/code.ts';
+import { compile } from '../../grade/local/compile.ts';
 import { withScripts } from '../../grade/private/load.ts';
-import { type Bundle, bundle } from '../../grade/sandbox/bundle.ts';
-import { load } from '../../grade/sandbox/load.ts';
+import { loadRaft } from '../../grade/wasm/load-raft.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { LOADERS } from '../../grade/worker/loaders.ts';
 import { fileOf, RAFT_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
+import type { Subject } from '../../run/subject.ts';
 import { type BatchDoer, batchDoer, labOf } from '../../student/round/batch.ts';
 
 /** The code behaves as in a grading, but without a sandbox. */
 const LOCAL = { copied: true } as const;
 
-export type LabBundles = readonly (readonly [MainFile, Bundle])[];
+export type LabBundles = readonly (readonly [MainFile, Code])[];
 
 /** @throws SubmissionError if the code does not compile. */
 export async function bundlesOf(folder: string, mains: readonly MainFile[]): Promise<LabBundles> {
-  const bundles: [MainFile, Bundle][] = [];
-  for (const main of mains) bundles.push([main, await bundle(folder, { main })]);
+  const bundles: [MainFile, Code][] = [];
+  for (const main of mains) bundles.push([main, await compile(folder, { main })]);
   return bundles;
 }
 
@@ -37,12 +39,14 @@ export function loadBundles(bundles: LabBundles, source: SpecSource): BatchDoer 
     main,
     work: quietly(() => LOADERS[main](code, LOCAL)),
   }));
+  let ownRaft: Subject | undefined;
   return (batch, alive) => {
     const labs = withScripts(allLabs, batch.privateScripts ?? [], library);
     const { work } = loaded.find(({ main }) => main === fileOf(labOf(batch, labs))) ?? {};
     if (work === undefined) throw new Error(`the code of lab ${batch.lab} is not loaded`);
     const own = batch.onOwnRaft ? new Map(bundles).get(RAFT_FILE) : undefined;
-    const raft = own && quietly(() => load(own, LOCAL));
+    ownRaft ??= own && quietly(() => loadRaft(own, LOCAL));
+    const raft = own && ownRaft;
     return batchDoer(work, { labs, specification, raft })(batch, alive);
   };
 }

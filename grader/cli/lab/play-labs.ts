@@ -9,7 +9,7 @@ import { headingLines, resultLines, typeErrorLines } from './plain-output.ts';
 
 /** Prints the rounds of a command. */
 export class PlainPrinter {
-  readonly #progress = new ProgressLine();
+  readonly progress = new ProgressLine();
   readonly #open: boolean;
 
   /** @param open - Opens the picture of the failure. */
@@ -19,7 +19,7 @@ export class PlainPrinter {
 
   /** Shows how far a round is, but only in a terminal. */
   readonly onResults = (results: LabResults): void => {
-    if (process.stdout.isTTY && results.isPlaying) this.#progress.show(progressText(results));
+    if (process.stdout.isTTY && results.isPlaying) this.progress.show(progressText(results));
   };
 
   /**
@@ -31,7 +31,7 @@ export class PlainPrinter {
   async play(round: LabRound, first?: string): Promise<boolean> {
     const output = { size: terminalSize(), paint };
     print(headingLines(round.results, output));
-    await round.play(first).finally(() => this.#progress.clear());
+    await round.play(first).finally(() => this.progress.clear());
     const { results } = round;
     print(resultLines(results, output));
     const picture = results.next?.failure?.picture;

@@ -8,16 +8,16 @@ import type { Lab } from '../../run/lab.ts';
 import { labsBefore } from '../../student/round/results.ts';
 import { LabRound } from '../../student/round/round.ts';
 import type { Workers } from '../../student/round/runner.ts';
-import { typeErrors } from '../../student/type-check/type-errors.ts';
+import { announced } from '../common/building.ts';
 import { withoutRules } from '../common/selection.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
 import { courseWorkers } from './course-workers.ts';
-import { inFiles } from './in-files.ts';
 import { PlainPrinter } from './play-labs.ts';
+import { localOptions } from './round-options.ts';
 import { inThisProcess, inWorkers } from './workers.ts';
 
 export interface LabOptions {
-  /** The folder that contains `raft.ts`. */
+  /** The folder with the student's work. */
   readonly folder: string;
   /** See `LabChoice`. */
   readonly course?: readonly Lab[];
@@ -55,9 +55,8 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
     const { onResults } = printer;
     return await printer.play(
       new LabRound(choice, {
-        workers,
-        keeper: inFiles,
-        typeErrors,
+        workers: announced(workers, printer.progress),
+        ...localOptions(folder),
         signal: running.signal,
         onResults,
       }),

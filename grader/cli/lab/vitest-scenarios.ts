@@ -4,6 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { labs } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
+import { runsAsModule } from '../../grade/code.ts';
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { doJobs, type LoadedSubmission } from '../../grade/local/in-process.ts';
 import { loadSubmission } from '../../grade/local/load-submission.ts';
@@ -36,8 +37,11 @@ import type { Scenario } from '../../run/scenario.ts';
 import { newestLab } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { BatchDoer } from '../../student/round/batch.ts';
+import { LabRound } from '../../student/round/round.ts';
+import type { JobRunner } from '../../student/round/runner.ts';
 import { usualRaft } from '../places.ts';
 import { loadCode } from './lab-code.ts';
+import { inWorkers } from './workers.ts';
 
 /** Plays a scenario on a Raft. Returns the report of its failure, or `null` if it passes. */
 export function reportOf(
@@ -50,6 +54,27 @@ export function reportOf(
     specification,
   });
   return reportWith((jobs) => doJobs(doJob, jobs), scenario, { lab, folder });
+}
+
+/** Like {@link reportOf}, but in a worker, which stops a module that hangs. The worker ends with this process. */
+function workerReports(folder: string): (lab: Lab, scenario: Scenario) => Promise<string | null> {
+  const { signal } = new AbortController();
+  let runner: Promise<JobRunner> | undefined;
+  const open = (): Promise<JobRunner> => {
+    runner ??= inWorkers(1).then((workers) => workers.open(folder, signal));
+    return runner;
+  };
+  return async (lab, scenario) => {
+    const round = new LabRound(
+      { labs: [{ ...lab, scenarios: [scenario] }], earlier: [], folder, isWhole: false, past: [] },
+      { workers: { open }, signal, checksDeterminism: true },
+    );
+    await round.play();
+    const { problem, next } = round.results;
+    if (next === null) return problem;
+    if (next.failure === null) return briefly(next.grade);
+    return failureReport(next.failure, (_, text) => text).join('\n');
+  };
 }
 
 function reportWith(
@@ -82,6 +107,7 @@ export function scenarioTest(labId: string): ScenarioTest {
     return exerciseTest(lab, join(folder, fileOf(lab)), asked !== undefined);
   if (lab !== undefined && isServiceLab(lab)) return serviceTest(lab, folder, asked !== undefined);
   let loading: Promise<LoadedSubmission> | undefined;
+  const inWorker = runsAsModule(folder) ? workerReports(folder) : null;
   return async (id, skip) => {
     const scenario = lab?.scenarios.find((one) => one.id === id);
     if (lab === undefined || scenario === undefined) throw failure(`There is no scenario ${id}.`);
@@ -93,7 +119,7 @@ export function scenarioTest(labId: string): ScenarioTest {
     }
     // Lets vitest report the previous test.
     await setImmediate();
-    const report = reportOf(lab, scenario, submission);
+    const report = await (inWorker ?? reportOf)(lab, scenario, submission);
     if (report !== null) throw failure(report);
   };
 }

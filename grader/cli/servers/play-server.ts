@@ -13,9 +13,13 @@ import { answer, bodyOf, openStream, startPageServer } from './page-server.ts';
 /** The worker runs the student's code, so this policy allows nothing but computation. */
 const WORKER_POLICY = "default-src 'none'; script-src 'self' 'unsafe-eval' blob:";
 
+const NO_RAFT = { problem: 'No Raft is loaded. To watch a story, click "More" and "Stories".' };
+
 export interface PlayServerOptions {
   /** The folder of another Raft that gets the same steps. */
   readonly beside?: string;
+  /** Loads no Raft. */
+  readonly stories?: true;
   /** A free port by default. */
   readonly port?: number;
 }
@@ -23,11 +27,11 @@ export interface PlayServerOptions {
 /** Serves the playground for a submission. */
 export async function startPlayServer(
   folder: string,
-  { beside, port = 0 }: PlayServerOptions = {},
+  { beside, stories, port = 0 }: PlayServerOptions = {},
 ): Promise<Server> {
   const pages = new Set<ServerResponse>();
   const server = await startPageServer(port, (request, response) =>
-    respond({ folder, beside, pages }, request, response),
+    respond({ folder, beside, stories, pages }, request, response),
   );
   const stop = watchSaves(folder, () => {
     for (const page of pages) page.write('data: changed\n\n');
@@ -39,12 +43,13 @@ export async function startPlayServer(
 interface Served {
   readonly folder: string;
   readonly beside: string | undefined;
+  readonly stories: true | undefined;
   /** The pages that wait for changes. */
   readonly pages: Set<ServerResponse>;
 }
 
 async function respond(
-  { folder, beside, pages }: Served,
+  { folder, beside, stories, pages }: Served,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -67,7 +72,12 @@ async function respond(
       );
       break;
     case 'GET /code':
-      answer(response, 200, 'application/json', JSON.stringify(await codeOf(folder)));
+      answer(
+        response,
+        200,
+        'application/json',
+        JSON.stringify(stories ? NO_RAFT : await codeOf(folder)),
+      );
       break;
     case 'GET /beside':
       answer(response, 200, 'application/json', JSON.stringify(await codeOf(beside)));

@@ -68,8 +68,9 @@ async function compareOn({ folder, model, stateLimit }: ModelTask): Promise<Comp
   const { SubmissionError } = await import('../../run/submission-error.ts');
   const { bundle } = await import('../../grade/sandbox/bundle.ts');
   const { load } = await import('../../grade/sandbox/load.ts');
-  const { checkSubmission } = await import('../common/files.ts');
+  const { checkSubmission, requireLanguage } = await import('../common/files.ts');
   checkSubmission(folder);
+  requireLanguage(folder, 'spec conformance');
   const raft = handlersOf(load(await bundle(folder).catch(refuseOn(SubmissionError))).boot());
   const progress = (count: number): void => console.error(`  ${model}: ${count} states`);
   const results = await walk({ raft }, { model, stateLimit, progress });

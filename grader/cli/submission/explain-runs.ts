@@ -2,7 +2,7 @@
 import { specSource } from '../../formal/conformance/spec-source.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import type { ExplainedRun } from '../../grade/jobs.ts';
-import { type SeedExplanation, Session } from '../../grade/session.ts';
+import type { SeedExplanation } from '../../grade/session.ts';
 import { EXPLAIN_TRACE } from '../../grade/trace-file.ts';
 import { actionLines, countLines } from '../../run/report/action-lines.ts';
 import { visible } from '../../run/report/visible.ts';
@@ -10,6 +10,7 @@ import type { Scenario } from '../../run/scenario.ts';
 import { seedsOf } from '../../run/seeds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { refuseOn } from '../command-line.ts';
+import { openAnnounced } from '../common/building.ts';
 import { checkSubmission } from '../common/files.ts';
 import { type SeedOptions, seedChoice } from '../common/options.ts';
 import { requireSupport, type Selection, selectLabs } from '../common/selection.ts';
@@ -42,7 +43,7 @@ export async function explainFolder(folder: string, options: ExplainOptions): Pr
   const { jobs } = options;
   const labs = selectLabs(options);
   requireSupport(labs, 'explain');
-  const session = await Session.open({
+  const session = await openAnnounced({
     folder,
     labs,
     programs: await buildPrograms(),

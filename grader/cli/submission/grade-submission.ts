@@ -7,15 +7,15 @@ import { redactFor, withPrivateSums } from '../../class/formats/redact.ts';
 import { hasReplay } from '../../class/formats/test-result.ts';
 import { buildPrograms, type Programs } from '../../grade/build.ts';
 import { bundleIn, readerOf } from '../../grade/bundle-task.ts';
+import { type Code, wasmOf } from '../../grade/code.ts';
 import { asDescribed } from '../../grade/jobs.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
 import { partialGrade } from '../../grade/partial.ts';
 import { writeWhole } from '../../grade/process/whole-file.ts';
-import type { Bundle } from '../../grade/sandbox/bundle.ts';
 import type { SandboxLevel } from '../../grade/sandbox/level.ts';
-import { Session } from '../../grade/session.ts';
+import type { Session } from '../../grade/session.ts';
 import { InstallationError } from '../../run/installation-error.ts';
-import type { Lab } from '../../run/lab.ts';
+import { type Lab, RAFT_FILE } from '../../run/lab.ts';
 import type { Grade, ScenarioGrade } from '../../run/points.ts';
 import { PrivateScenarioError } from '../../run/private-script.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
@@ -32,6 +32,7 @@ import {
 import { SubmissionError } from '../../run/submission-error.ts';
 import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
+import { openAnnounced, whileBuilding } from '../common/building.ts';
 import { checkOutput, checkSubmission, checkWork } from '../common/files.ts';
 import { type SeedOptions, seedChoice } from '../common/options.ts';
 import { openInBrowser, withPicture } from '../common/picture.ts';
@@ -70,7 +71,7 @@ interface RaftPlace {
 }
 
 /**
- * @param found - Without it, the folder must contain `raft.ts`.
+ * @param found - Without it, the folder must contain a Raft.
  * @throws {@link InstallationError} if the machine cannot grade. The `--json` file is then as it was before, and so it
  *   is after a mistake in a private scenario.
  */
@@ -117,7 +118,7 @@ async function gradeAndPrint(
   };
   writePartial();
   let current: Lab | null = null;
-  const session = await Session.open({
+  const session = await openAnnounced({
     folder: path,
     name,
     labs,
@@ -159,11 +160,15 @@ function isForStudents({ to, audience }: GradeOptions): boolean {
 async function bundleBeside(
   folder: string,
   options: { readonly programs: Programs; readonly sandbox: SandboxLevel },
-): Promise<Bundle> {
+): Promise<Code> {
   checkSubmission(folder);
+  const refuse = refuseOn(SubmissionError, folder);
+  const build = () => wasmOf(folder, RAFT_FILE, options.sandbox).catch(refuse);
+  const module = await whileBuilding(folder, build);
+  if (module !== null) return module;
   const reader = readerOf(folder, options);
   try {
-    return (await bundleIn(reader, folder).catch(refuseOn(SubmissionError, folder))).bundle;
+    return (await bundleIn(reader, folder).catch(refuse)).bundle;
   } finally {
     reader.close();
   }

@@ -6,8 +6,10 @@ import { filesInFolder } from '../../class/intake/handed-in.ts';
 import { importedFiles } from '../../class/intake/imported-files.ts';
 import { withOpen } from '../../class/intake/open-submission.ts';
 import { buildPrograms } from '../../grade/build.ts';
+import { languageIn } from '../../grade/code.ts';
+import { goSources } from '../../grade/go/sources.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
-import { bundle } from '../../grade/sandbox/bundle.ts';
+import { compile } from '../../grade/local/compile.ts';
 import { contractNotes } from '../../grade/sandbox/contract.ts';
 import { DEFAULT_LEVEL } from '../../grade/sandbox/level.ts';
 import { Session, type SessionOptions } from '../../grade/session.ts';
@@ -20,8 +22,9 @@ import { plainly, totals } from '../../run/report/terminal.ts';
 import { counted } from '../../run/report/words.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
+import { whileBuilding } from '../common/building.ts';
 import { labsOnOffer, openCourse } from '../common/course.ts';
-import { checkOutput, checkWork } from '../common/files.ts';
+import { checkOutput, checkWork, requireLanguage } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { selectLabs } from '../common/selection.ts';
 import { paint, print } from '../common/terminal.ts';
@@ -43,6 +46,7 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
   if (!/\.zip$/i.test(out)) throw new UsageError(`--out ${out}: the name must end in .zip.`);
   const refuse = refuseOn(SubmissionError, `Nothing was packed. ${folder} cannot be loaded`);
   const mains = mainFilesOf(labs);
+  if (mains.includes(RAFT_FILE)) requireLanguage(folder, 'pack');
   const code = await workIn(folder, mains).catch(refuse);
   const archive = Buffer.from(zipped(code));
   const files = async () => [{ path: 'raft.zip', size: archive.length, read: async () => archive }];
@@ -51,7 +55,9 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
   return withOpen({ files }, opening, async ({ path, problem }) => {
     if (problem !== null) refuse(problem);
     // Code that cannot be loaded earns nothing, so it must not replace an earlier file.
-    for (const main of mains) if (code.has(main)) await bundle(path, { main }).catch(refuse);
+    for (const main of mains.filter((one) => one === RAFT_FILE || code.has(one))) {
+      await whileBuilding(folder, () => compile(path, { main })).catch(refuse);
+    }
     await mkdir(dirname(out), { recursive: true });
     checkOutput(out);
     await writeFile(out, archive);
@@ -71,24 +77,30 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
 }
 
 /**
- * Returns `raft.ts` and `kv.ts` with the files that they import, and the TLA+ modules.
+ * Returns the Raft and `kv.ts` with the files that they import, and the TLA+ modules.
  *
  * @param graded - The main files of the selected labs. A mistake in another one stops nothing.
  */
 async function workIn(folder: string, graded: readonly MainFile[]): Promise<FileMap> {
   const files = await filesInFolder(folder);
   const work = new Map<string, Buffer>();
+  const unlessGraded = (main: MainFile) => (error: unknown) => {
+    if (graded.includes(main) || !(error instanceof SubmissionError)) throw error;
+    return [];
+  };
   for (const name of MAIN_CODE) {
     const main = files.find(({ path }) => path.toLowerCase() === name);
     if (main === undefined) continue;
-    const code = await importedFiles(main, name, files).catch((error: unknown) => {
-      if (graded.includes(name) || !(error instanceof SubmissionError)) throw error;
-      return [];
-    });
+    const code = await importedFiles(main, name, files).catch(unlessGraded(name));
     for (const [path, content] of code) work.set(path, content);
   }
-  if (graded.includes(RAFT_FILE) && !work.has(RAFT_FILE)) {
-    throw new SubmissionError(`${RAFT_FILE} is not a file.`);
+  const { id, file = RAFT_FILE } = languageIn(folder) ?? {};
+  if (id === 'go') {
+    const code = await goSources(folder).catch(unlessGraded(RAFT_FILE));
+    for (const [path, text] of code) work.set(path, Buffer.from(text));
+  }
+  if (graded.includes(RAFT_FILE) && !work.has(file)) {
+    throw new SubmissionError(`${file} is not a file.`);
   }
   for (const name of modulesOf(allLabs)) {
     const module = files.find(({ path }) => path.toLowerCase() === name.toLowerCase());

@@ -6,9 +6,9 @@
  */
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import { buildProgram } from '../../grade/build.ts';
+import type { Code } from '../../grade/code.ts';
 import type { SearchJob, SearchReport, SearchState } from '../../grade/jobs.ts';
 import { ProcessorTime } from '../../grade/process/watched-process.ts';
-import type { Bundle } from '../../grade/sandbox/bundle.ts';
 import { WorkerProcess } from '../../grade/worker-process.ts';
 
 /** The heap limit for a worker, in megabytes. An exhaustive search needs most of it for its states. */
@@ -18,7 +18,7 @@ const HUNG_MS = 10_000;
 
 export interface PartsOptions {
   readonly job: Omit<SearchJob, 'part' | 'turns'>;
-  readonly bundle: Bundle;
+  readonly bundle: Code;
   readonly specification: SpecSource | null;
   readonly jobs: number;
   readonly seconds: number;

@@ -1,9 +1,10 @@
 /** The keys that change the view of `lab --watch`. `watch-labs.ts` has those that start something. */
 import { optionalHints } from '../../../labs/hints/optional.ts';
 import { allLabs } from '../../../labs/optional.ts';
-import { isServiceLab } from '../../run/lab.ts';
+import { isRaftLab, isServiceLab } from '../../run/lab.ts';
 import type { TerminalSize } from '../../run/report/columns.ts';
 import { hintsFor } from '../../student/round/hints.ts';
+import { inLanguage } from '../../student/round/in-language.ts';
 import { bodyOf } from './screen.ts';
 import type { ScreenState } from './views.ts';
 
@@ -48,7 +49,10 @@ function withNextHint(state: ScreenState): ScreenState {
   // The scenario says what happened. A broken rule says better where to look.
   const [first] = ofScenario.length > 0 ? ofScenario : ofRule;
   if (first === undefined) return { ...state, notice: 'There is no hint for this failure.' };
-  const stages = [first, ...(ofRule.length > 1 ? ofRule : ofScenario).slice(1)];
+  const language = isRaftLab(lab) ? state.language?.id : undefined;
+  const stages = [first, ...(ofRule.length > 1 ? ofRule : ofScenario).slice(1)].map((paragraphs) =>
+    paragraphs.map((text) => inLanguage(text, language ?? 'typescript')),
+  );
   const about = `${grade.id} ${rule}`;
   const stage = hint?.about === about ? (hint.stage + Number(view === 'hint')) % stages.length : 0;
   return { ...state, view: 'hint', scroll: 0, hint: { about, stages, stage } };

@@ -3,8 +3,7 @@
 import { type LabChoice, type LabResults, labsBefore } from '../../student/round/results.ts';
 import { LabRound } from '../../student/round/round.ts';
 import type { Workers } from '../../student/round/runner.ts';
-import { typeErrors } from '../../student/type-check/type-errors.ts';
-import { inFiles } from '../lab/in-files.ts';
+import { localOptions } from '../lab/round-options.ts';
 import { watchSaves } from './saves.ts';
 
 export interface RoundsOptions {
@@ -40,8 +39,7 @@ export class WatchedRounds {
     this.#lastFailure = before?.next?.grade.id ?? this.#lastFailure;
     this.#round = new LabRound(this.#choice, {
       workers,
-      keeper: inFiles,
-      typeErrors,
+      ...localOptions(this.#choice.folder),
       before,
       changed,
       signal,

@@ -1,6 +1,6 @@
 /** The screen of `lab --watch`, as a pure function of a state and a size. No row is wider than the terminal. */
 import { labs as allLabs } from '../../../labs/index.ts';
-import { type Lab, supports } from '../../run/lab.ts';
+import type { Lab } from '../../run/lab.ts';
 import { gradeAll } from '../../run/points.ts';
 import { clipped, type TerminalSize, widthOf } from '../../run/report/columns.ts';
 import { type Painter, plainly } from '../../run/report/terminal.ts';
@@ -18,7 +18,7 @@ import {
   otherFailureLines,
   progressText,
 } from '../../student/round/results.ts';
-import { markOf, pageOf, type ScreenState, type Span, verdictRows } from './views.ts';
+import { canDebug, markOf, pageOf, type ScreenState, type Span, verdictRows } from './views.ts';
 
 /** The heights from which the screen has a title and keys, and from which it also has the steps and a status. */
 const ROWS_FOR_TITLE = 8;
@@ -149,7 +149,8 @@ function ruled(left: readonly Span[], right: readonly Span[], columns: number): 
 }
 
 /** The keys that do something now. A narrow screen has them without their full names. */
-function keysOf({ results, view, hint }: ScreenState, columns: number): readonly Span[] {
+function keysOf(state: ScreenState, columns: number): readonly Span[] {
+  const { results, view, hint } = state;
   const { next } = results;
   const hasRun = next?.failure != null;
   const keys = [
@@ -162,7 +163,7 @@ function keysOf({ results, view, hint }: ScreenState, columns: number): readonly
     ['f', view === 'report' ? 'back' : 'full report', hasRun || results.typeErrors.length > 0],
     ['o', 'picture', hasRun],
     ['l', view === 'list' ? 'back' : 'list', true],
-    ['d', 'debug', hasRun && supports(next.lab, 'debug')],
+    ['d', 'debug', canDebug(state)],
     ['n', 'next lab', labAfter(results) !== undefined],
     ['esc', 'back', view === 'hint'],
     ['q', 'quit', true],

@@ -1,6 +1,7 @@
 /** The views of `lab --watch`: the verdict, and the pages with the full report, a hint and the list of scenarios. */
 
-import type { Lab } from '../../run/lab.ts';
+import { isRaftLab, type Lab, supports } from '../../run/lab.ts';
+import { type RaftLanguage, supportsIn } from '../../run/languages.ts';
 import { clipped, firstRows, folded, type TerminalSize } from '../../run/report/columns.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
 import { passedText, stubLines } from '../../run/report/lab-screen.ts';
@@ -37,10 +38,19 @@ export interface ScreenState {
   readonly notice: string | null;
   /** The folder that commands use if they name none. */
   readonly usualFolder: string;
+  /** The language of the student's Raft; TypeScript by default. */
+  readonly language?: RaftLanguage | undefined;
 }
 
 /** Type errors and warnings each get at most this share of the rows above a report. */
 const NOTES_SHARE = 0.25;
+
+/** True if `debug` can play the failure that the screen shows. */
+export function canDebug({ results: { next, onOwnRaft }, language }: ScreenState): boolean {
+  if (next?.failure == null || !supports(next.lab, 'debug')) return false;
+  const needsRaft = onOwnRaft === true || isRaftLab(next.lab);
+  return !needsRaft || language === undefined || supportsIn(language, 'debug');
+}
 
 /** The mark of a lab, a step or a scenario: passed, failed, or not played yet. */
 export function markOf(part: Pick<Lab, 'scenarios'>, results: LabResults): Span {

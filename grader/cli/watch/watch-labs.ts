@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { supports } from '../../run/lab.ts';
+import { languageIn } from '../../grade/code.ts';
 import {
   type LabChoice,
   type LabResults,
@@ -10,6 +10,7 @@ import {
   noResults,
 } from '../../student/round/results.ts';
 import type { Workers } from '../../student/round/runner.ts';
+import { announced } from '../common/building.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { paint, print } from '../common/terminal.ts';
 import { PlainPrinter } from '../lab/play-labs.ts';
@@ -18,7 +19,7 @@ import { FullScreen, hasFullScreen } from './full-screen.ts';
 import { afterKey } from './keys.ts';
 import { WatchedRounds } from './rounds.ts';
 import { screenRows } from './screen.ts';
-import type { ScreenState } from './views.ts';
+import { canDebug, type ScreenState } from './views.ts';
 
 /** The time between two drawings that show only progress, in milliseconds. */
 const FRAME_MS = 100;
@@ -44,7 +45,7 @@ function watchPlainly(
 ): void {
   const printer = new PlainPrinter(open);
   const rounds = new WatchedRounds(choice, {
-    workers,
+    workers: announced(workers, printer.progress),
     onResults: printer.onResults,
     async play(round, first) {
       console.clear(); // It does nothing unless the output is a terminal.
@@ -83,9 +84,13 @@ class WatchScreen {
       hint: null,
       notice: null,
       usualFolder: usualRaft(),
+      language: languageIn(choice.folder),
     };
     this.#rounds = new WatchedRounds(choice, {
-      workers: options.workers,
+      workers: announced(options.workers, {
+        show: (text) => this.#notify(text),
+        clear: () => this.#notify(null),
+      }),
       onResults: (next) => this.#show(next),
       onError: (error) => this.#fail(error),
       play: async (round, first) => {
@@ -112,6 +117,11 @@ class WatchScreen {
     if (this.#wantsPicture && !results.isPlaying) this.#openPicture();
     if (isProgress) this.#frame ??= setTimeout(() => this.#draw(), FRAME_MS);
     else this.#draw();
+  }
+
+  #notify(notice: string | null): void {
+    this.#state = { ...this.#state, notice };
+    this.#draw();
   }
 
   #draw(): void {
@@ -153,7 +163,7 @@ class WatchScreen {
 
   async #debug(): Promise<void> {
     const { next, folder, past, onOwnRaft } = this.#state.results;
-    if (next?.failure == null || !supports(next.lab, 'debug')) return;
+    if (next?.failure == null || !canDebug(this.#state)) return;
     const { scenario, run, replay } = next.failure;
     if (past.length > 0) {
       const notice = 'The debugger stops at the first broken rule. To use it, leave out --past.';

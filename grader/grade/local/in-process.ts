@@ -6,8 +6,6 @@ import type { Failure } from '../../run/report/failures.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { Subject } from '../../run/subject.ts';
 import type { JobReport, RunJob } from '../jobs.ts';
-import type { Bundle } from '../sandbox/bundle.ts';
-import { load } from '../sandbox/load.ts';
 import {
   briefFailure,
   describedFailure,
@@ -27,20 +25,6 @@ export interface LoadedSubmission {
   readonly folder: string;
   readonly subject: Subject;
   readonly specification: OpenSpecification;
-}
-
-/** Loads a folder that is already bundled, see `load-submission.ts`. */
-export function loadBundle(
-  folder: string,
-  bundled: Bundle,
-  specification: OpenSpecification,
-  confined = false,
-): LoadedSubmission {
-  return {
-    folder,
-    subject: quietly(() => load(bundled, { confined, copied: true })),
-    specification,
-  };
 }
 
 /**

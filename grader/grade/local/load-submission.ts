@@ -1,9 +1,12 @@
 /** Loads a submission from its folder into this process. */
-import { compiledOnce } from '../../formal/conformance/spec-query.ts';
+import { compiledOnce, type OpenSpecification } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
-import { bundle } from '../sandbox/bundle.ts';
+import type { Code } from '../code.ts';
 import { lockDown } from '../sandbox/compartment.ts';
-import { type LoadedSubmission, loadBundle } from './in-process.ts';
+import { quietly } from '../worker/console.ts';
+import { compile } from './compile.ts';
+import type { LoadedSubmission } from './in-process.ts';
+import { loadHere } from './load-here.ts';
 
 /**
  * @param options - `confined` freezes the built-in objects of this process for good.
@@ -13,8 +16,22 @@ export async function loadSubmission(
   folder: string,
   { confined = false }: { readonly confined?: boolean } = {},
 ): Promise<LoadedSubmission> {
-  const bundled = await bundle(folder);
+  const bundled = await compile(folder);
   const specification = compiledOnce(await readableSpec());
   if (confined) await lockDown();
   return loadBundle(folder, bundled, specification, confined);
+}
+
+/** Loads a folder that is already compiled. */
+export function loadBundle(
+  folder: string,
+  bundled: Code,
+  specification: OpenSpecification,
+  confined = false,
+): LoadedSubmission {
+  return {
+    folder,
+    subject: quietly(() => loadHere(bundled, { confined, copied: true })),
+    specification,
+  };
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Schedule } from '../../run/schedule.ts';
 import { readSchedule, ScheduleError, scheduleText } from '../../run/search/file.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
+import { folderAround } from '../code.ts';
 
 /** The folder for schedules, inside the folder of the submission. */
 const FOLDER = 'schedules';
@@ -15,7 +16,8 @@ export interface SavedSchedules {
   readonly problems: readonly string[];
 }
 
-export async function readSavedSchedules(folder: string): Promise<SavedSchedules> {
+export async function readSavedSchedules(raft: string): Promise<SavedSchedules> {
+  const folder = folderAround(raft);
   const names = await readdir(join(folder, FOLDER)).catch(() => []);
   const schedules = new Map<string, Schedule>();
   const problems: string[] = [];
@@ -53,10 +55,11 @@ export function nameFor({ rule, verdict }: RunVerdict): string {
  * @returns The path of the file.
  */
 export async function saveSchedule(
-  folder: string,
+  raft: string,
   name: string,
   schedule: Schedule,
 ): Promise<string> {
+  const folder = folderAround(raft);
   await mkdir(join(folder, FOLDER), { recursive: true });
   const text = scheduleText(schedule);
   for (let number = 1; ; number++) {

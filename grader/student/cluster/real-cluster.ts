@@ -6,9 +6,9 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Packet, ServiceLimits } from '../../../skeleton/contract/service.ts';
+import type { Code } from '../../grade/code.ts';
 import { newToken } from '../../grade/process/frames.ts';
 import { cannotStart, Startup } from '../../grade/process/startup.ts';
-import type { Bundle } from '../../grade/sandbox/bundle.ts';
 import type { Link, RunInfo, WorldChange } from '../../trace/event.ts';
 import { CLIENTS_FILE } from './data-folder.ts';
 import { LiveRun } from './live-run.ts';
@@ -30,7 +30,7 @@ import { type ChosenService, failureOf } from './service-choice.ts';
 
 export interface RealClusterOptions {
   /** The Raft. */
-  readonly code: Bundle;
+  readonly code: Code;
   readonly service: ChosenService;
   /** The number of servers. */
   readonly size: number;

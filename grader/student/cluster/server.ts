@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import type { AddressInfo, Server } from 'node:net';
-import { load } from '../../grade/sandbox/load.ts';
+import { loadRaft } from '../../grade/wasm/load-raft.ts';
 import type { Subject } from '../../run/subject.ts';
 import { verdictOfError } from '../../run/verdict-of-error.ts';
 import { BadStep, HandlerThrew } from '../../sim/fault.ts';
@@ -14,7 +14,7 @@ import { type ChosenService, failureOf, type ServiceChoice } from './service-cho
 export async function serve(loadChoice: (choice: ServiceChoice) => ChosenService): Promise<void> {
   const options: ServerOptions = JSON.parse(process.argv[2] ?? '');
   const code: ServerCode = JSON.parse(readFileSync(options.codeFile, 'utf8'));
-  const subject = load(code.raft);
+  const subject = loadRaft(code.raft);
   const service = loadChoice(code.service);
   process.on('uncaughtException', (error) => endWith(error, subject, service));
   process.on('disconnect', () => process.exit());

@@ -5,6 +5,7 @@ import { rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { runsAsModule } from '../../grade/code.ts';
 import { kill, start, temporaryFolder } from '../../grade/process/cleanup.ts';
 import { isInside, realFolder } from '../../grade/sandbox/paths.ts';
 import { contractFolder } from '../../grade/sandbox/resolve.ts';
@@ -40,6 +41,8 @@ export async function typeErrors(
   signal: AbortSignal,
   mains: readonly MainFile[] = [RAFT_FILE],
 ): Promise<readonly string[]> {
+  // The compiler of another language has already checked the Raft.
+  if (runsAsModule(folder) && mains.every((main) => main === RAFT_FILE)) return [];
   const root = realFolder(folder);
   const tsc = checkerFor(root);
   if (tsc === null) return [];

@@ -1,0 +1,53 @@
+/** Compares a grading in Go with one in TypeScript, and measures `lab --watch` in Go. */
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { findGo } from '../../grade/go/toolchain.ts';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { ROOT } from '../../grade/root.ts';
+import { costIn, line } from './grading.ts';
+import { median } from './median.ts';
+import { measureSaves } from './watch.ts';
+
+const ROUNDS = 3;
+const SOLUTION = 'labs/solutions/go';
+/** The edit that makes the solution vote for any log. */
+const BUG = {
+  file: 'election.go',
+  find: 'voteFree && logOk',
+  replace: 'voteFree && (logOk || true)',
+};
+
+/** @param scenarios - The scenarios to grade; all of labs 2A to 2E if there are none. */
+export async function* measureGo(scenarios: readonly string[]): AsyncGenerator<string> {
+  const { version } = findGo();
+  const seconds = async (folder: string, ids: readonly string[]): Promise<number> => {
+    const selection = ids.length === 0 ? [] : ['--scenario', ...ids];
+    return (await costIn(ROOT, ['grade', folder, ...selection])).processor;
+  };
+  // The first use builds the kit's commands, and the standard library of Go.
+  await seconds(SOLUTION, ['2A.1']);
+  const ratios: number[] = [];
+  for (let round = 1; round <= ROUNDS; round++) {
+    const typescript = await seconds('reference', scenarios);
+    const go = await seconds(SOLUTION, scenarios);
+    ratios.push(go / typescript);
+    yield line(go / typescript, `round ${round} (${go.toFixed(2)} s / ${typescript.toFixed(2)} s)`);
+  }
+  const what = scenarios.length === 0 ? 'a whole grading' : scenarios.join(', ');
+  yield line(
+    median(ratios, (ratio) => ratio),
+    `${what}: processor time of all processes, Go ${version} / TypeScript, the median`,
+  );
+  yield '';
+  const name = 'a Raft in Go that votes for any log';
+  yield* measureSaves({ folder: wrongGoRaft(), lab: '2B', file: BUG.file, name });
+}
+
+function wrongGoRaft(): string {
+  const folder = temporaryFolder();
+  cpSync(join(ROOT, SOLUTION), folder, { recursive: true });
+  const text = readFileSync(join(folder, BUG.file), 'utf8');
+  if (!text.includes(BUG.find)) throw new Error(`${SOLUTION}/${BUG.file} lacks ${BUG.find}`);
+  writeFileSync(join(folder, BUG.file), text.replace(BUG.find, BUG.replace));
+  return folder;
+}
