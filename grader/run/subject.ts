@@ -8,7 +8,7 @@ export interface Subject {
   explain(thrown: unknown): Explanation;
   /** Only for a module, whose servers share their variables. Returns it without the leftovers of earlier runs. */
   forRun?(): Subject;
-  /** Only for a module. Returns it with variables for each start of a server, which is slower. */
+  /** Only for a module. Returns it with other sharing: a server that restarts gets other variables than before. */
   apart?(): ApartSubject;
 }
 

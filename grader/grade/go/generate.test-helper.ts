@@ -212,6 +212,7 @@ function reading(type: string): string {
 
 function writing({ name, type, isOptional }: GoField, all: readonly GoField[]): string {
   if (name === 'log') return 'w.stored(v.Log, v.Snapshot)\n';
+  if (name === 'entries') return 'w.entries(v.PrevLogIndex, v.Entries)\n';
   if (name === 'snapshot' && all.some((one) => one.name === 'log')) return '';
   const value = `v.${exported(name)}`;
   const line = `${written(type, value, `w.name(\`"${name}":\`)`)}\n`;

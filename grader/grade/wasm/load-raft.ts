@@ -38,32 +38,27 @@ export function loadRaft(code: Code, options: LoadOptions = {}): Subject {
   const slotsOf = (seed: number, isHeard = false): Slots =>
     new Slots({ instantiate, seed }, isHeard);
   const hasCustom = optionalHandlers(instantiate).includes('handleCustom');
-  const together = (): Subject => {
-    const slots = slotsOf(0, !options.confined);
+  let last: PastCall | null = null;
+  /** The servers, and the starts of each, take turns in the instances. */
+  const bootIn = (instances: readonly Slots[]): Subject['boot'] => {
     const starts: number[] = [];
-    const boot = (server: number): Booted => {
-      starts[server] = ((starts[server] ?? -1) + 1) % SLOTS_PER_SERVER;
-      const slot = server * SLOTS_PER_SERVER + starts[server];
-      return booted((call, random) => slots.ask(slot, call, random), hasCustom);
-    };
-    return { boot, explain, forRun: together, apart };
-  };
-  const apart = (): ApartSubject => {
-    let last: PastCall | null = null;
-    const boot = (): Booted => {
-      const slots = slotsOf(1);
-      return booted((call, random) => {
+    return (server) => {
+      const start = (starts[server] ?? -1) + 1;
+      starts[server] = start;
+      const slots = instances[(server + start) % instances.length] as Slots;
+      const slot = server * SLOTS_PER_SERVER + (start % SLOTS_PER_SERVER);
+      return booted(hasCustom, (call, random) => {
         last = call;
-        return slots.ask(0, call, random);
-      }, hasCustom);
-    };
-    return {
-      boot,
-      explain,
-      cause: () => (last !== null && varies(last, slotsOf) ? MAP_LOOP : GLOBAL),
+        return slots.ask(slot, call, random);
+      });
     };
   };
-  return together();
+  const cause = (): string => (last !== null && varies(last, slotsOf) ? MAP_LOOP : GLOBAL);
+  const apart = (): ApartSubject => ({ boot: bootIn([slotsOf(1), slotsOf(2)]), explain, cause });
+  const forRun = (): Subject => {
+    return { boot: bootIn([slotsOf(0, !options.confined)]), explain, forRun, apart };
+  };
+  return forRun();
 }
 
 function optionalHandlers(instantiate: Instantiate): readonly unknown[] {
@@ -99,7 +94,7 @@ function varies(call: PastCall, slotsOf: (seed: number) => Slots): boolean {
   return false;
 }
 
-function booted(ask: (call: PastCall, random: () => number) => string, hasCustom: boolean): Booted {
+function booted(hasCustom: boolean, ask: (call: PastCall, random: () => number) => string): Booted {
   const step = (call: PastCall, known: PersistentState | null, env: Environment): Step => {
     const result = stepOf(parseReply(ask(call, env.random)), known);
     pasts.set(Object.freeze(result.state), call);

@@ -39,9 +39,9 @@ export function stepOf(reply: Fields, before: ServerState | PersistentState | nu
   }
   let known: Log = before ?? emptyDisk;
   for (const effect of effects) {
-    if (isRecord(effect) && effect['type'] === 'persist' && isRecord(effect['state'])) {
-      known = completed(effect['state'], known);
-    }
+    const { type, state: disk, message } = isRecord(effect) ? effect : ({} as Fields);
+    if (type === 'persist' && isRecord(disk)) known = completed(disk, known);
+    if (type === 'send' && isRecord(message)) addEntries(message, known);
   }
   const whole = completed(state, known) as ServerState;
   if (before !== null && 'role' in before) {
@@ -58,6 +58,21 @@ function completed(state: Fields, known: Log): Log {
   state['log'] = Array.isArray(log) ? log : changed(known.log, log);
   state['snapshot'] = snapshot;
   return state as unknown as Log;
+}
+
+/** Replaces a number of entries by those of the log. */
+function addEntries(message: Fields, known: Log): void {
+  const { entries: count, prevLogIndex } = message;
+  if (!isCount(count) || !isCount(prevLogIndex)) return;
+  const from = prevLogIndex - (known.snapshot?.lastIncludedIndex ?? 0);
+  if (!isCount(from) || from + count > known.log.length) {
+    throw breach(
+      `it sends ${count} entries after index ${prevLogIndex}, which its log does not have`,
+    );
+  }
+  const entries: unknown[] = [];
+  for (let at = from; at < from + count; at++) entries.push(known.log[at]);
+  message['entries'] = entries;
 }
 
 function changed(log: readonly LogEntry[], change: unknown): readonly LogEntry[] {

@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"unsafe"
 )
 
 const protocol = 1
@@ -90,10 +91,8 @@ func restarted(r *reader, random func() float64) *slot {
 func (w *writer) stored(log []LogEntry, snapshot *Snapshot) {
 	s := w.slot
 	drop := min(max(lastIncluded(snapshot)-lastIncluded(s.snapshot), 0), len(s.log))
-	known, keep := s.log[drop:], 0
-	for keep < len(known) && keep < len(log) && sameEntry(&known[keep], &log[keep]) {
-		keep++
-	}
+	known := s.log[drop:]
+	keep := commonLength(known, log)
 	if keep < len(s.log) || keep < len(log) {
 		w.name(`"log":{"drop":`).int(drop)
 		w.name(`"keep":`).int(keep)
@@ -107,6 +106,17 @@ func (w *writer) stored(log []LogEntry, snapshot *Snapshot) {
 	}
 }
 
+// entries writes only the number of entries that the grader knows from the log.
+func (w *writer) entries(prevLogIndex int, entries []LogEntry) {
+	s := w.slot
+	at := prevLogIndex - lastIncluded(s.snapshot)
+	if w.name(`"entries":`); at >= 0 && at <= len(s.log) && commonLength(s.log[at:], entries) == len(entries) {
+		w.int(len(entries))
+	} else {
+		writeList(w, entries, (*LogEntry).write)
+	}
+}
+
 func lastIncluded(s *Snapshot) int {
 	if s == nil {
 		return 0
@@ -114,9 +124,22 @@ func lastIncluded(s *Snapshot) int {
 	return s.LastIncludedIndex
 }
 
-func sameEntry(a, b *LogEntry) bool {
-	return a.Term == b.Term && a.Payload.Kind == b.Payload.Kind && a.Payload.Command == b.Payload.Command &&
-		slices.Equal(a.Payload.Servers, b.Payload.Servers)
+// commonLength returns the number of equal entries at the beginning of two logs.
+func commonLength(one, other []LogEntry) int {
+	length := min(len(one), len(other))
+	for at := range length {
+		a, b := &one[at].Payload, &other[at].Payload
+		if one[at].Term != other[at].Term || !same(a.Kind, b.Kind) || !same(a.Command, b.Command) ||
+			!slices.Equal(a.Servers, b.Servers) {
+			return at
+		}
+	}
+	return length
+}
+
+// same is ==, but needs no call for two copies of one string. A call is slow in WebAssembly.
+func same[T ~string](a, b T) bool {
+	return len(a) == len(b) && unsafe.StringData(string(a)) == unsafe.StringData(string(b)) || a == b
 }
 
 func sameSnapshot(a, b *Snapshot) bool {

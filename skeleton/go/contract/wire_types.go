@@ -246,7 +246,7 @@ func (v AppendEntriesRequest) write(w *writer) {
 	w.name(`"term":`).int(v.Term)
 	w.name(`"prevLogIndex":`).int(v.PrevLogIndex)
 	w.name(`"prevLogTerm":`).int(v.PrevLogTerm)
-	writeList(w.name(`"entries":`), v.Entries, (*LogEntry).write)
+	w.entries(v.PrevLogIndex, v.Entries)
 	w.name(`"leaderCommit":`).int(v.LeaderCommit)
 	w.close()
 }
