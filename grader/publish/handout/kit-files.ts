@@ -28,11 +28,11 @@ export async function kitFiles(paths: readonly string[]): Promise<FileMap> {
 /** The folder of the Go skeleton in the kit. */
 export const GO_FOLDER = 'skeleton/go/';
 
-/** The Go skeleton with its contract and its example test. */
-export async function kitGoSkeleton(): Promise<FileMap> {
-  const names = await filesOf(join(ROOT, GO_FOLDER));
-  const sources = names.filter((name) => /\.go$|^go\.mod$/.test(name));
-  return kitFiles(sources.map((name) => GO_FOLDER + name));
+/** The sources of a Go module. The name of its folder ends in `/`. */
+export async function kitGoModule(folder: string): Promise<FileMap> {
+  const names = await filesOf(join(ROOT, folder));
+  const sources = names.filter((name) => /\.go$|^go\.(mod|sum)$/.test(name));
+  return kitFiles(sources.map((name) => folder + name));
 }
 
 /** The skeleton with the contract, the module of lab 2S, and the service of lab 3. */

@@ -7,7 +7,7 @@ import { autograderFiles } from './autograder.ts';
 import { ALL_PROGRAMS, type Bundles, ENGINE, engineFiles, minified } from './engine.ts';
 import { below, type FileMap, zipped } from './files.ts';
 import { referenceFingerprints } from './fingerprints.ts';
-import { kitFiles, kitGoSkeleton, kitSkeleton, kitText } from './kit-files.ts';
+import { GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
 import { PREBUILT } from './prebuilt.ts';
 import { commonFiles, STUDENT_GUIDE, STUDENT_PAGES } from './students.ts';
 import { EXAMPLES } from './tools.ts';
@@ -49,7 +49,8 @@ export async function packageContent(): Promise<FileMap> {
     ...(await engineFiles({ command, programs: ALL_PROGRAMS, more: await library(entryPoints) })),
     ...below('lib', await declarations(entryPoints)),
     ...(await kitSkeleton()),
-    ...(await kitGoSkeleton()),
+    ...(await kitGoModule(GO_FOLDER)),
+    ...(await kitGoModule('docs/examples/etcd/')),
     ...(await kitFiles([...EXAMPLES, STUDENT_GUIDE, ...STUDENT_PAGES, ...INSTRUCTOR_PAGES])),
     [PREBUILT.students, zipped(await commonFiles({ lab2T: false }))],
     [PREBUILT.autograder, zipped(await autograderFiles())],

@@ -16,7 +16,7 @@ import { inLanguage } from '../../student/round/in-language.ts';
 import { BUILT_INS } from '../../student/type-check/submission-types.ts';
 import { ALL_PROGRAMS, COMMAND, ENGINE, engineFiles } from './engine.ts';
 import { type FileMap, jsonText, unzipped, writeFiles } from './files.ts';
-import { GO_FOLDER, kitFiles, kitGoSkeleton, kitSkeleton, kitText } from './kit-files.ts';
+import { GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
 import { EXAMPLES, TOOL_PACKAGES, TOOL_SCRIPTS, toolFiles, toolSettings } from './tools.ts';
@@ -119,7 +119,7 @@ async function removeGoFiles(folder: string): Promise<void> {
 async function skeletonIn(language: SkeletonLanguage): Promise<FileMap> {
   const files = await kitSkeleton();
   if (language === 'typescript') return new Map([...files, ...(await kitFiles(EXAMPLES))]);
-  const inGo = [...(await kitGoSkeleton())].map(
+  const inGo = [...(await kitGoModule(GO_FOLDER))].map(
     ([path, text]) => [path.replace(GO_FOLDER, 'skeleton/'), text] as const,
   );
   return new Map([...[...files].filter(([path]) => !RAFT_CHAPTER.test(path)), ...inGo]);
