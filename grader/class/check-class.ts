@@ -2,16 +2,23 @@
 import { posix } from 'node:path';
 import type { Programs } from '../grade/build.ts';
 import { bundleIn } from '../grade/bundle-task.ts';
+import { wasmOf } from '../grade/code.ts';
 import { WorkQueue } from '../grade/process/work-queue.ts';
-import type { Reader } from '../grade/reader-process.ts';
-import { CLASS_LEVEL } from '../grade/sandbox/level.ts';
+import { CLASS_LEVEL, type SandboxLevel } from '../grade/sandbox/level.ts';
 import { type Lab, otherFilesOf, RAFT_FILE } from '../run/lab.ts';
 import { kindOfFile, MAIN_CODE, type MainFile } from '../run/lab-kinds.ts';
+import { LANGUAGES } from '../run/languages.ts';
 import { plainly } from '../run/report/terminal.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { type ClassSource, findCohort } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
-import { emptyDesk, type OpeningOptions, withDesk, withOpen } from './intake/open-submission.ts';
+import {
+  emptyDesk,
+  type OpeningOptions,
+  type OpenSubmission,
+  withDesk,
+  withOpen,
+} from './intake/open-submission.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
 import { unreadableSummary } from './unreadable-summary.ts';
 
@@ -115,16 +122,20 @@ function checkOne(
   opener: OpeningOptions,
 ): Promise<CheckedSubmission> {
   return withOpen(attempts.at(-1) ?? null, opener, async (open) => {
-    const { path, reader, folder, code, notes, problem, hasSkippedUpload } = open;
-    const parts = [RAFT_FILE, ...otherFilesOf(opener.labs ?? [])].filter((name) => code.has(name));
+    const { folder, code, notes, problem, hasSkippedUpload } = open;
+    const raft = LANGUAGES.find(({ file }) => code.has(file))?.file ?? RAFT_FILE;
+    const fileOf = (part: string): string => (part === RAFT_FILE ? raft : part);
+    const parts = [RAFT_FILE, ...otherFilesOf(opener.labs ?? [])].filter((name) =>
+      code.has(fileOf(name)),
+    );
     const errors = new Map<string, SubmissionError>();
     for (const main of MAIN_CODE.filter((name) => parts.includes(name))) {
-      const error = await buildError(reader, path, main);
+      const error = await buildError(open, main, opener.sandbox);
       if (error !== null) errors.set(main, error);
     }
     const faults = [...(problem === null ? [] : [problem]), ...errors.values()];
-    const rest = parts.filter((name) => !errors.has(name));
-    const [first = '', ...others] = parts;
+    const rest = parts.filter((name) => !errors.has(name)).map(fileOf);
+    const [first = '', ...others] = rest;
     const sentences =
       faults.length === 0
         ? [`found ${[posix.join(folder, first), ...others].join(' and ')}.`, ...notes]
@@ -138,8 +149,15 @@ function checkOne(
   });
 }
 
-function buildError(reader: Reader, path: string, main: MainFile): Promise<SubmissionError | null> {
-  return bundleIn(reader, path, { main }).then(
+function buildError(
+  { reader, path }: OpenSubmission,
+  main: MainFile,
+  sandbox: SandboxLevel,
+): Promise<SubmissionError | null> {
+  const built = wasmOf(path, main, sandbox).then(
+    async (module) => module ?? bundleIn(reader, path, { main }),
+  );
+  return built.then(
     () => null,
     (thrown: unknown) => {
       if (thrown instanceof SubmissionError) return thrown;

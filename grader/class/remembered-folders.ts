@@ -1,7 +1,7 @@
 /** Folders that a results folder records, so that later commands need not name them again. */
-import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
+import { languageIn } from '../grade/code.ts';
 import { ClassError } from './class-error.ts';
 import type { ResultsDirectory } from './directory.ts';
 
@@ -43,9 +43,9 @@ export async function rememberedFolders(
  */
 export async function rememberedBase(results: readonly string[]): Promise<readonly string[]> {
   const folders = await rememberedFolders(results, BASE_FILE);
-  const gone = folders.find((folder) => !existsSync(join(folder, 'raft.ts')));
+  const gone = folders.find((folder) => languageIn(folder) === undefined);
   if (gone === undefined) return folders;
   throw new ClassError(
-    `these results were graded with the solution ${gone}, which has no raft.ts now. Name its new folder with --base, or remove it from ${BASE_FILE} in the results`,
+    `these results were graded with the solution ${gone}, which has no Raft now. Name its new folder with --base, or remove it from ${BASE_FILE} in the results`,
   );
 }

@@ -7,6 +7,7 @@ import { rememberEarlierClasses } from './earlier-classes.ts';
 import { csv } from './formats/csv.ts';
 import { PERSON_FIELDS } from './formats/person.ts';
 import { unplayable } from './formats/test-result.ts';
+import { GO_FILE } from './intake/code-files.ts';
 import { readBrief } from './report/brief-results.ts';
 import { furtherMaps } from './report/heat-map.tsx';
 import { type Hours, hoursIn } from './report/hours.ts';
@@ -46,7 +47,9 @@ export async function writeSummaries(
   const labs = labsOf(all).map(({ id }) => id);
   const hours: Hours[] = [];
   for (const { id } of all) {
-    const texts = await Promise.all(MAIN_CODE.map((name) => directory.textOf(id, `code/${name}`)));
+    const texts = await Promise.all(
+      [...MAIN_CODE, GO_FILE].map((name) => directory.textOf(id, `code/${name}`)),
+    );
     hours.push(new Map(texts.flatMap((text) => [...hoursIn(text ?? '', labs)])));
   }
   await rememberEarlierClasses(directory, earlierClasses);

@@ -1,6 +1,6 @@
 /** The last lines of a grading: who has no regular grade, and why. */
-import { SEVERAL_RAFTS } from './intake/find-raft.ts';
 import { NOTHING } from './intake/open-submission.ts';
+import { RAFT_FINDERS } from './intake/raft-finders.ts';
 
 interface Summarized {
   readonly id: string;
@@ -27,7 +27,9 @@ export function unreadableSummary(all: readonly Summarized[]): {
   const unreadable = largest.reduce((sum, [, ids]) => sum + ids.length, 0);
   const total = all.length - absent.length;
   const causes = largest.map(([reason, ids]) => `${ids.length} × ${reason}`).join(', ');
-  const crowded = [SEVERAL_RAFTS, 'too many archives'].flatMap((one) => reasons.get(one) ?? []);
+  const crowded = [...RAFT_FINDERS.map(({ several }) => several), 'too many archives'].flatMap(
+    (one) => reasons.get(one) ?? [],
+  );
   const skipped = all.filter(({ hasSkippedUpload }) => hasSkippedUpload).map(({ id }) => id);
   const lines: string[] = [];
   if (unreadable > 0)

@@ -73,7 +73,10 @@ export const UNHASHED = [
 export interface GradingCode {
   /** The SHA-256 of all code of the kit that decides a grade. */
   readonly script: string;
-  /** The checksums of the skeleton's stubs. An untouched skeleton beside a Raft does not count as a second Raft. */
+  /**
+   * The checksums of the skeletons' stubs, and of the library that is compiled into a Raft in Go. An untouched skeleton
+   * beside a Raft does not count as a second Raft.
+   */
   readonly skeleton: readonly string[];
   /** The files in the script, relative to the root. */
   readonly files: readonly string[];
@@ -156,9 +159,12 @@ const PROSE = new RegExp(`\\b(?:title|story):(?:${TEXT})|\\bsteps:\\[(?:(?:${TEX
 
 function skeletonChecksums(folder: string): readonly string[] {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
-    (name) => /\.(ts|tla)$/.test(name) && !name.includes('.test') && !name.startsWith('contract'),
+    (name) => /\.(ts|go|tla)$/.test(name) && !/\.test|_test\.go$|^contract/.test(name),
   );
-  return names.map((name) => checksumOf(readFileSync(join(folder, name), 'utf8'))).sort();
+  // Go's directives look like comments.
+  const codeOf = (name: string): string =>
+    readFileSync(join(folder, name), 'utf8').replaceAll('//go:', 'go:');
+  return names.map((name) => checksumOf(codeOf(name))).sort();
 }
 
 /** The name of the package in an import, such as `@noble/hashes` in `@noble/hashes/sha2.js`. */

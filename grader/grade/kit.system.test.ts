@@ -22,7 +22,8 @@ it('the hash covers the code that finds, compiles, plays, judges and scores a Ra
     `class/intake/archives class/intake/attempts class/intake/find-raft class/intake/open-submission
     grade/sandbox/instrument
     grade/sandbox/forbidden sim/network checkers/election-safety formal/conformance/trace-check run/points run/seeds
-    grade/kill-limit grade/verify-pass formal/exercises/judge class/intake/find-module ../labs/index ../skeleton/contract/raft`.split(
+    grade/kill-limit grade/verify-pass formal/exercises/judge class/intake/find-module class/intake/go-files
+    grade/go/build grade/go/rules ../labs/index ../skeleton/contract/raft`.split(
       /\s+/,
     );
   const files = code.files.map((file) => join(file));
@@ -95,6 +96,15 @@ describe('in a copy of the kit', () => {
 
   it('the code of the skeleton changes the hash', async () => {
     const hash = await hashAfter(['skeleton/log.ts'], (text) => `${text}export const one = 1;`);
+    expect(hash).not.toBe(kitHash(code, specification));
+  });
+
+  it.each([
+    ['skeleton/go/log.go', /$/, 'var one = 1'],
+    ['skeleton/go/contract/wire.go', /$/, 'var one = 1'],
+    ['skeleton/go/contract/wire_wasip1.go', /wasmexport step/, 'wasmexport other'],
+  ])('the code of %s changes the hash', async (file, find, replace) => {
+    const hash = await hashAfter([file], (text) => text.replace(find, replace));
     expect(hash).not.toBe(kitHash(code, specification));
   });
 

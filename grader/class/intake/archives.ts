@@ -14,7 +14,7 @@ import {
 } from 'yauzl';
 import { isIgnored } from '../../grade/sandbox/import-rules.ts';
 import { originalName } from '../../grade/sandbox/saved-files.ts';
-import { isCode, isMachineFault, isModule } from './code-files.ts';
+import { isCode, isGo, isMachineFault, isModule } from './code-files.ts';
 import { isExportName } from './export-names.ts';
 import { checkedFiles, FILES_MAX, type HandedInFile, refused } from './handed-in.ts';
 import { printable, UnreadableError } from './unreadable.ts';
@@ -120,7 +120,7 @@ async function filesOfClass(zip: ZipFile): Promise<readonly HandedInFile[]> {
     if (ignored.has(folder)) continue;
     if (place >= 0) ignored.add(folder);
     if (!limit.admits(parts)) continue;
-    const isTwice = files.has(path) && isCode(path);
+    const isTwice = files.has(path) && (isCode(path) || isGo(path));
     files.set(path, isTwice ? refused(path, 'occurs twice') : fileInZip(zip, entry, path));
   }
   return [...files.values()];
@@ -171,7 +171,9 @@ async function filesInZip(zip: ZipFile): Promise<readonly HandedInFile[]> {
     const path = nameOf(entry).normalize('NFC');
     if (path.endsWith('/')) continue;
     if (files.has(path) && isCode(path)) throw new Error(`it contains ${printable(path)} twice`);
-    files.set(path, fileInZip(zip, entry, path));
+    // A .go file beside a Raft in TypeScript is never read, and must not make the archive unreadable.
+    const isTwice = files.has(path) && isGo(path);
+    files.set(path, isTwice ? refused(path, 'occurs twice') : fileInZip(zip, entry, path));
   }
   return [...files.values()];
 }
@@ -210,7 +212,7 @@ async function filesInTar(bytes: Buffer): Promise<readonly HandedInFile[]> {
   for await (const entry of entries) {
     const path = pathInTar(entry.header.name);
     const isNeeded =
-      (isCode(originalName(path)) || isModule(path) || isArchive(path)) &&
+      ([isCode, isGo].some((is) => is(originalName(path))) || isModule(path) || isArchive(path)) &&
       !path.split('/').some(isIgnored);
     const content = isNeeded ? await buffer(entry) : Buffer.of();
     entry.resume();

@@ -1,7 +1,8 @@
 /** Separates the attempts of a student, if an export has more than one. */
+import { RAFT_FILE } from '../../run/lab.ts';
 import { isArchive } from './archives.ts';
 import type { ClassEntry } from './class-entries.ts';
-import { isText, MAIN_FILES } from './code-files.ts';
+import { GO_FILE, isGo, isText, MAIN_FILES, versionOf } from './code-files.ts';
 import { checkedFiles, type HandedInFile } from './handed-in.ts';
 
 /** A file or folder that somebody handed in. */
@@ -43,7 +44,9 @@ export function attemptsOf(parts: readonly Part[]): readonly (readonly Part[])[]
 
 /** True if the code of an attempt is marked as late. A late report does not make a Raft late. */
 export function isLateAttempt(parts: readonly Part[]): boolean | null {
-  const sources = parts.filter(({ file }) => isText(file));
+  const names = parts.map(({ file }) => versionOf(file).name);
+  const isInGo = names.includes(GO_FILE) && !names.includes(RAFT_FILE);
+  const sources = parts.filter(({ file }) => isText(file) || (isInGo && isGo(file)));
   const archives = parts.filter(({ file }) => isArchive(file));
   const [deciding = parts[0]] = [
     ...sources.filter(({ isLate }) => isLate),
@@ -68,19 +71,4 @@ export async function filesOf(parts: readonly Part[]): Promise<readonly HandedIn
     files.push(inner.map((one) => ({ ...one, path: name })));
   }
   return checkedFiles(files.flat());
-}
-
-/** After `log-7.ts`, Canvas adds a UUID instead of a number. */
-const RANDOM_VERSION = /-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}(?=\.)/;
-
-/** Separates the name of a file from its version. Canvas calls the file of a second attempt `raft-1.zip`. */
-function versionOf(file: string): { readonly name: string; readonly version: number } {
-  if (RANDOM_VERSION.test(file)) {
-    return { name: file.replace(RANDOM_VERSION, ''), version: Number.MAX_SAFE_INTEGER };
-  }
-  const [, start = '', version = '0', ending = ''] =
-    /^(.+?)-(\d+)(\.\w+(?:\.\w+)?)$/.exec(file) ?? [];
-  return start === ''
-    ? { name: file, version: 0 }
-    : { name: `${start}${ending}`, version: Number(version) };
 }

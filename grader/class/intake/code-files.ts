@@ -4,25 +4,60 @@ import { isUtf8 } from 'node:buffer';
 import { extname } from 'node:path';
 import { decodedText } from '../../grade/sandbox/saved-files.ts';
 import { LAB_KINDS } from '../../run/lab-kinds.ts';
+import { LANGUAGES } from '../../run/languages.ts';
 
 const TEXTS = new Set(['.ts', '.mts', '.js', '.mjs']);
 
+export const GO_FILE = 'raft.go';
+export const WASM_FILE = 'raft.wasm';
+
 /** The files that mark a folder as a student's work. */
-export const MAIN_FILES: readonly string[] = LAB_KINDS.map(({ file }) => file);
+export const MAIN_FILES: readonly string[] = [
+  ...new Set([...LAB_KINDS, ...LANGUAGES].map(({ file }) => file)),
+];
 
 /** True for a TLA+ module, also for `Specify.tla.txt`. */
 export function isModule(name: string): boolean {
   return /\.tla(\.txt)?$/i.test(name);
 }
 
-/** True if the grade of a Raft can depend on the file. */
+/** True if the grade of a Raft in TypeScript can depend on the file. */
 export function isCode(name: string): boolean {
   return isText(name) || extname(name) === '.json';
 }
 
-/** True if the file must be text. */
+/** True for TypeScript and JavaScript, which must be text. */
 export function isText(name: string): boolean {
   return TEXTS.has(extname(name));
+}
+
+export function isGo(name: string): boolean {
+  return extname(name) === '.go';
+}
+
+/** True for a unit test or its helper. */
+export function isTest(name: string): boolean {
+  return name.includes('.test') || name.endsWith('_test.go');
+}
+
+/** True if a student can hand in the file by itself. */
+export function isWorkFile(name: string): boolean {
+  return isText(name) || isGo(name) || isModule(name) || extname(name) === '.wasm';
+}
+
+/** After `log-7.ts`, Canvas adds a UUID instead of a number. */
+const RANDOM_VERSION = /-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}(?=\.)/;
+
+/** Separates the name of a file from its version. Canvas calls the file of a second attempt `raft-1.zip`. */
+export function versionOf(file: string): { readonly name: string; readonly version: number } {
+  if (RANDOM_VERSION.test(file)) {
+    return { name: file.replace(RANDOM_VERSION, ''), version: Number.MAX_SAFE_INTEGER };
+  }
+  const [, start = '', version = '0', ending = ''] =
+    /^(.+?)-(\d+)(\.\w+(?:\.\w+)?)$/.exec(file) ?? [];
+  return start === ''
+    ? { name: file, version: 0 }
+    : { name: `${start}${ending}`, version: Number(version) };
 }
 
 /**

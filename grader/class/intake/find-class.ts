@@ -3,10 +3,11 @@ import { basename, posix } from 'node:path';
 import { checksumOf } from '../../grade/sandbox/contract.ts';
 import { isIgnored } from '../../grade/sandbox/import-rules.ts';
 import { FILE_MAX } from '../../grade/sandbox/source-limits.ts';
+import { LANGUAGES } from '../../run/languages.ts';
 import { ClassError } from '../class-error.ts';
 import { filesInArchive, isArchive, withoutEnding } from './archives.ts';
 import { type ClassEntries, type ClassEntry, entryAt } from './class-entries.ts';
-import { isModule, isText, MAIN_FILES } from './code-files.ts';
+import { isTest, isWorkFile, MAIN_FILES } from './code-files.ts';
 import { isExportName, readExportNames } from './export-names.ts';
 import { GRADESCOPE_METADATA } from './gradescope.ts';
 import { type OwnedFiles, ownedFilesIn } from './owner-list.ts';
@@ -77,18 +78,15 @@ export async function holdsClass(
   return areStudents(changed);
 }
 
-/** True if all code in the folders with a `raft.ts` is from the skeleton. */
+/** True if all code in the folders with a Raft is from the skeleton. */
 async function isSkeleton(holder: ClassEntry, skeleton: ReadonlySet<string>): Promise<boolean> {
   const outer = await holder.files();
   const files = holder.isFolder || outer[0] === undefined ? outer : await filesInArchive(outer[0]);
   const roots = files
-    .filter(({ path }) => posix.basename(path) === 'raft.ts')
-    .map(({ path }) => path.slice(0, -'raft.ts'.length));
+    .filter(({ path }) => LANGUAGES.some(({ file }) => file === posix.basename(path)))
+    .map(({ path }) => path.slice(0, path.lastIndexOf('/') + 1));
   const code = files.filter(
-    ({ path }) =>
-      (isText(path) || isModule(path)) &&
-      !path.includes('.test') &&
-      roots.some((root) => path.startsWith(root)),
+    ({ path }) => isWorkFile(path) && !isTest(path) && roots.some((root) => path.startsWith(root)),
   );
   if (code.length === 0 || code.length > 2 * skeleton.size) return false;
   for (const { size, read } of code) {

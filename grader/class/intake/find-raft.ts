@@ -1,17 +1,20 @@
 /** Finds the Raft in the files that somebody handed in, including nested folders and archives. */
 import { posix } from 'node:path';
 import { checksumOf, EARLIER_CHECKSUM } from '../../grade/sandbox/contract.ts';
+import { originalName } from '../../grade/sandbox/saved-files.ts';
 import { FILE_MAX } from '../../grade/sandbox/source-limits.ts';
-import { filesInArchive, isArchive } from './archives.ts';
-import { isCode, isModule } from './code-files.ts';
+import { RAFT_FILE } from '../../run/lab.ts';
+import { isArchive } from './archives.ts';
+import { GO_FILE, isCode, isGo, isModule, isTest, WASM_FILE } from './code-files.ts';
 import { checkedFiles, filesInFolder, type HandedInFile } from './handed-in.ts';
-import { importedFiles } from './imported-files.ts';
 import { otherVersions } from './other-versions.ts';
-import { printable, UnreadableError } from './unreadable.ts';
+import { RAFT_FINDERS, type RaftFinder } from './raft-finders.ts';
+import { Unpacked } from './unpacked.ts';
+import { asValue, printable, UnreadableError } from './unreadable.ts';
 
 /** A Raft with the files that it imports. */
 export interface FoundRaft {
-  /** The folder with `raft.ts`, for example `final.zip/skeleton`; empty for the top folder. */
+  /** The folder with the main file, for example `final.zip/skeleton`; empty for the top folder. */
   readonly folder: string;
   /** The content of each file, by its path in the folder. */
   readonly code: ReadonlyMap<string, Buffer>;
@@ -25,12 +28,10 @@ export interface FoundRaft {
 
 type Candidate = Omit<FoundRaft, 'hasUnusedFiles' | 'hasSkippedUpload'>;
 
-const MAIN_FILE = 'raft.ts';
-
 /** Returns the checksums of the skeleton's files, as any release handed them out. Its tests do not count. */
 export async function skeletonFiles(folder: string): Promise<ReadonlySet<string>> {
   const files = (await filesInFolder(folder)).filter(
-    ({ path }) => (isCode(path) || isModule(path)) && !path.includes('.test'),
+    ({ path }) => (isCode(path) || isGo(path) || isModule(path)) && !isTest(path),
   );
   const contents = await Promise.all(files.map((file) => file.read()));
   return new Set([
@@ -41,7 +42,7 @@ export async function skeletonFiles(folder: string): Promise<ReadonlySet<string>
 
 /**
  * Searches all folders, and all archives that were handed in directly. Opens nested archives only if it has found no
- * Raft, or only the untouched skeleton.
+ * Raft, or only the untouched skeleton. The first language in which the student has written something counts.
  *
  * @param skeleton - The checksums of the skeleton's files. An untouched skeleton beside a Raft does not count.
  * @throws UnreadableError if there is no Raft, or more than one.
@@ -72,12 +73,11 @@ export async function findRaft(
 export async function unpackedFiles(
   handedIn: readonly HandedInFile[],
 ): Promise<readonly HandedInFile[]> {
-  const opener = new ArchiveOpener();
-  let files = lastVersions(checkedFiles(handedIn));
-  while (files.some(({ path }) => isArchive(path))) files = await opener.open(files, () => true);
-  const [problem] = opener.problems;
-  if (files.length === 0 && problem !== undefined) throw problem;
-  return files;
+  let level = new Unpacked(lastVersions(checkedFiles(handedIn)));
+  while (level.hasArchives) level = await level.deeper();
+  const [problem] = level.problems;
+  if (level.files.length === 0 && problem !== undefined) throw problem;
+  return level.files;
 }
 
 /** Returns the note for a Raft that counts because of a problem with the last upload. */
@@ -88,47 +88,123 @@ export function skippedNote(problem: string): string {
 /** The note for a Raft in which the student has written nothing. */
 export const UNTOUCHED = 'All files are unchanged from the skeleton.';
 
+/** The result of the search in one language. */
+interface MainFiles {
+  readonly finder: RaftFinder;
+  /** The level at which the search ended. */
+  readonly level: Unpacked;
+  readonly mains: readonly HandedInFile[];
+  /** True if one of them is neither empty nor the untouched skeleton. */
+  readonly isBegun: boolean;
+}
+
 async function raftIn(
   handedIn: readonly HandedInFile[],
   skeleton: ReadonlySet<string>,
 ): Promise<Omit<FoundRaft, 'hasSkippedUpload'>> {
-  const opener = new ArchiveOpener();
-  let files = await opener.open(handedIn, (path) => !path.includes('/'));
-  let mains = await mainFilesIn(files, skeleton);
-  while (files.some(({ path }) => isArchive(path)) && !(await hasOwnCode(mains, files, skeleton))) {
-    files = await opener.open(files, () => true);
-    mains = await mainFilesIn(files, skeleton);
+  const top = await new Unpacked(handedIn).open((path) => !path.includes('/'));
+  const search = await chooseLanguage(top, skeleton);
+  const { finder, level, mains } = search;
+  const { files, problems } = level;
+  if (!search.isBegun) refuseModule(files);
+  if (mains.length === 0) {
+    throw problems[0] ?? missing(files.some(({ path }) => isGo(path)) ? GO_FILE : RAFT_FILE, files);
   }
-  const [problem] = opener.problems;
-  if (mains.length === 0) throw problem ?? missing(MAIN_FILE, files);
-  if (mains.length > RAFTS_MAX) throw severalRafts(mains.map(({ path }) => folderOf(path)));
-  const notes = opener.problems.map(({ message }) => `An archive was ignored: ${message}`);
+  if (mains.length > RAFTS_MAX) {
+    throw severalRafts(
+      mains.map(({ path }) => folderOf(path)),
+      finder,
+    );
+  }
+  const notes = problems.map(({ message }) => `An archive was ignored: ${message}`);
   const found: Candidate[] = [];
   for (const main of mains) {
     const name = posix.basename(main.path);
-    const renamed = name === MAIN_FILE ? [] : [`${printable(name)} was graded as ${MAIN_FILE}.`];
-    const code = await importedFiles(main, MAIN_FILE, files);
+    const renamed =
+      name === finder.main ? [] : [`${printable(name)} was graded as ${finder.main}.`];
+    const code = await finder.codeOf(main, files);
     found.push({ folder: folderOf(main.path), code, notes: [...notes, ...renamed] });
   }
-  const raft = theOnlyOne(found, skeleton);
-  if (`${raft.code.get(MAIN_FILE)}`.trim() === '') {
-    throw new UnreadableError('an empty file', `${MAIN_FILE} is empty. Hand it in again.`);
+  const raft = theOnlyOne(found, finder, skeleton);
+  if (isEmpty(raft.code, finder)) {
+    throw new UnreadableError('an empty file', `${finder.main} is empty. Hand it in again.`);
   }
-  const unused = await otherVersions(raft.code, files, skeleton);
-  if (unused.length === 0) return { ...raft, hasUnusedFiles: false };
-  const note = `Another version of a graded file was ignored: ${unused.map(printable).join(', ')}.`;
-  return { ...raft, notes: [...raft.notes, note], hasUnusedFiles: true };
+  const versions = await otherVersions(raft.code, files, skeleton);
+  const unused = [
+    ...listed('Another version of a graded file was ignored', versions),
+    ...listed('A Raft in another language was ignored', await otherLanguages(search, skeleton)),
+  ];
+  return { ...raft, notes: [...raft.notes, ...unused], hasUnusedFiles: unused.length > 0 };
 }
 
-async function hasOwnCode(
-  mains: readonly HandedInFile[],
-  files: readonly HandedInFile[],
-  skeleton: ReadonlySet<string>,
-): Promise<boolean> {
-  for (const main of mains) {
-    if (!isUntouched(await importedFiles(main, MAIN_FILE, files), skeleton)) return true;
+function listed(note: string, paths: readonly string[]): readonly string[] {
+  return paths.length === 0 ? [] : [`${note}: ${paths.map(printable).join(', ')}.`];
+}
+
+/** Returns the first language with work of the student's own, or else the first with a main file or an error. */
+async function chooseLanguage(top: Unpacked, skeleton: ReadonlySet<string>): Promise<MainFiles> {
+  const searches: (MainFiles | UnreadableError)[] = [];
+  for (const finder of RAFT_FINDERS) {
+    const search = await searchFrom(top, finder, skeleton).catch(asValue);
+    if (!(search instanceof UnreadableError) && search.isBegun) return search;
+    searches.push(search);
   }
-  return false;
+  const first = searches.reduce((one, next) => (isFruitless(one) ? next : one));
+  if (first instanceof UnreadableError) throw first;
+  return first;
+}
+
+function isFruitless(search: MainFiles | UnreadableError): boolean {
+  return !(search instanceof UnreadableError) && search.mains.length === 0;
+}
+
+async function searchFrom(
+  level: Unpacked,
+  finder: RaftFinder,
+  skeleton: ReadonlySet<string>,
+): Promise<MainFiles> {
+  const mains = await mainFilesIn(level.files, finder, skeleton);
+  const found = { finder, level, mains };
+  // There are too many to read them all.
+  if (mains.length > RAFTS_MAX) return { ...found, isBegun: true };
+  let hasEmptyMain = false;
+  for (const main of mains) {
+    const code = await finder.codeOf(main, level.files);
+    if (isEmpty(code, finder)) hasEmptyMain = true;
+    else if (!isUntouched(code, skeleton)) return { ...found, isBegun: true };
+  }
+  if (hasEmptyMain || !level.hasArchives) return { ...found, isBegun: false };
+  return searchFrom(await level.deeper(), finder, skeleton);
+}
+
+/** Returns the paths of the student's own Rafts in the other languages. */
+async function otherLanguages(
+  { finder: graded, level: { files } }: MainFiles,
+  skeleton: ReadonlySet<string>,
+): Promise<readonly string[]> {
+  const paths: string[] = [];
+  for (const finder of RAFT_FINDERS.filter((one) => one !== graded)) {
+    for (const main of namedIn(files, finder).slice(0, RAFTS_MAX)) {
+      const code = await finder.codeOf(main, files).catch(asValue);
+      if (code instanceof UnreadableError) continue;
+      if (finder.offersRaft(code) && !isUntouched(code, skeleton)) paths.push(main.path);
+    }
+  }
+  return paths;
+}
+
+/** Nobody can read a ready module, or compare it with the work of others. */
+function refuseModule(files: readonly HandedInFile[]): void {
+  const module = files.find(
+    ({ path }) => posix.basename(originalName(path)) === WASM_FILE || /^[^/]+\.wasm$/.test(path),
+  );
+  if (module === undefined) return;
+  const text = `${printable(module.path)} is a ready module, which gets no grade in a class. Hand in the source files of your Raft, in TypeScript or Go.`;
+  throw new UnreadableError('a ready module', text);
+}
+
+function isEmpty(code: FoundRaft['code'], { main }: RaftFinder): boolean {
+  return `${code.get(main)}`.trim() === '';
 }
 
 export function isUntouched(code: FoundRaft['code'], skeleton: ReadonlySet<string>): boolean {
@@ -157,64 +233,33 @@ function lastVersions(files: readonly HandedInFile[]): readonly HandedInFile[] {
 
 /** The maximum number of Rafts to compare. A submission with more is refused. */
 const RAFTS_MAX = 10;
-/** The maximum number of archives to open. A submission with more is refused. */
-const ARCHIVES_MAX = 20;
 
-/** Replaces archives with their contents. */
-class ArchiveOpener {
-  /** The errors of the archives that could not be opened. */
-  readonly problems: UnreadableError[] = [];
-  #opened = 0;
-
-  async open(
-    files: readonly HandedInFile[],
-    isWanted: (path: string) => boolean,
-  ): Promise<readonly HandedInFile[]> {
-    const all: HandedInFile[] = [];
-    for (const file of files) {
-      if (!isArchive(file.path) || !isWanted(file.path)) all.push(file);
-      else all.push(...(await this.#contentOf(file)));
-    }
-    return checkedFiles(all);
-  }
-
-  async #contentOf(archive: HandedInFile): Promise<readonly HandedInFile[]> {
-    this.#opened += 1;
-    if (this.#opened > ARCHIVES_MAX) {
-      const text = `there are more than ${ARCHIVES_MAX} archives. Hand in only your Raft.`;
-      throw new UnreadableError('too many archives', text);
-    }
-    try {
-      const files = await filesInArchive(archive);
-      return files.map((file) => ({ ...file, path: `${archive.path}/${file.path}` }));
-    } catch (error) {
-      if (!(error instanceof UnreadableError)) throw error;
-      this.problems.push(error);
-      return [];
-    }
-  }
+function namedIn(files: readonly HandedInFile[], { main }: RaftFinder): readonly HandedInFile[] {
+  // Skips `contract/raft.ts` and `contract/raft.go`, which belong to the kit.
+  return files.filter(
+    ({ path }) => posix.basename(path) === main && !/(^|\/)contract\/[^/]+$/.test(path),
+  );
 }
 
 /**
- * Returns each `raft.ts`, except those in a subfolder of another Raft that are its modules or backups. If there is no
- * `raft.ts`, returns the files that export `raft`.
+ * Returns each main file, except those in a subfolder of another Raft that are its modules or backups. If no file has
+ * the name, returns those that look like a main file.
  */
 async function mainFilesIn(
   files: readonly HandedInFile[],
+  finder: RaftFinder,
   skeleton: ReadonlySet<string>,
 ): Promise<readonly HandedInFile[]> {
-  // Skips `contract/raft.ts`, which belongs to the kit.
-  const named = files.filter(
-    ({ path }) => posix.basename(path) === MAIN_FILE && !/(^|\/)contract\/[^/]+$/.test(path),
-  );
-  if (named.length === 0) return exportersIn(files);
+  const named = namedIn(files, finder);
+  if (named.length === 0) return renamedIn(files, finder);
   const mains = new Set(named.toSorted((one, other) => one.path.length - other.path.length));
   for (const outer of mains) {
     const folder = folderOf(outer.path);
     const below = [...mains].filter(({ path }) => isBelow(folder, folderOf(path)));
     if (below.length === 0) continue;
-    const code = await importedFiles(outer, MAIN_FILE, files);
-    const isRaft = /\bexport\b/.test(`${code.get(MAIN_FILE)}`) && !isUntouched(code, skeleton);
+    const code = await finder.codeOf(outer, files);
+    const isRaft =
+      finder.faintMark.test(`${code.get(finder.main)}`) && !isUntouched(code, skeleton);
     for (const inner of below) {
       const way = posix.relative(folder, inner.path);
       const isBackup = isRaft && !MAY_BE_NEWER.test(way);
@@ -225,7 +270,7 @@ async function mainFilesIn(
 }
 
 /** Matches the path of a Raft in a subfolder if the Raft above it may be the backup. Students work in `skeleton/`. */
-const MAY_BE_NEWER = /^(skeleton|final|solution)\/raft\.ts$/i;
+const MAY_BE_NEWER = /^(skeleton|final|solution)\/(raft\.ts|(go\/)?raft\.go)$/i;
 
 /** True for `skeleton` and `skeleton/old`, but not for `skeleton` and `skeleton/old.zip`. */
 function isBelow(outer: string, inner: string): boolean {
@@ -233,33 +278,29 @@ function isBelow(outer: string, inner: string): boolean {
   return way !== '' && !way.startsWith('..') && !way.split('/').some(isArchive);
 }
 
-const SOURCE = /\.(ts|txt)$/i;
-const EXPORTS_RAFT = /^[^\S\r\n]*export(\s+(const|let|var)\s+raft\b|\s*\{[^}]*\braft\b[^}]*\})/m;
-
-/**
- * Returns the files that export `raft` but are not named `raft.ts`, such as `Raft.ts`, `raft (1).ts` and `raft.txt`.
- */
-async function exportersIn(files: readonly HandedInFile[]): Promise<readonly HandedInFile[]> {
+/** Returns the main files with another name, such as `Raft.ts`, `raft (1).go` and `raft.txt`. */
+async function renamedIn(
+  files: readonly HandedInFile[],
+  { renamed, mark }: RaftFinder,
+): Promise<readonly HandedInFile[]> {
   const found: HandedInFile[] = [];
   for (const file of files) {
-    if (!SOURCE.test(file.path) || file.size > FILE_MAX || file.size === 0) continue;
-    if (EXPORTS_RAFT.test((await file.read()).toString('utf8'))) found.push(file);
+    if (!renamed.test(file.path) || file.size > FILE_MAX || file.size === 0) continue;
+    if (mark.test((await file.read()).toString('utf8'))) found.push(file);
   }
   return found;
 }
 
-/** True if the main file exports `raft`, or has an `export *` that might re-export it. */
-function canExportRaft(code: FoundRaft['code']): boolean {
-  const text = `${code.get(MAIN_FILE)}`;
-  return EXPORTS_RAFT.test(text) || /^[^\S\r\n]*export\s*\*/m.test(text);
-}
-
 /**
- * Returns the only Raft, ignoring untouched skeletons and any `raft.ts` that does not export `raft`. If several are
- * left, returns the one that contains all files of the others.
+ * Returns the only Raft, ignoring untouched skeletons and any main file that offers no Raft. If several are left,
+ * returns the one that contains all files of the others.
  */
-function theOnlyOne(all: readonly Candidate[], skeleton: ReadonlySet<string>): Candidate {
-  const exporting = all.filter(({ code }) => canExportRaft(code));
+function theOnlyOne(
+  all: readonly Candidate[],
+  finder: RaftFinder,
+  skeleton: ReadonlySet<string>,
+): Candidate {
+  const exporting = all.filter(({ code }) => finder.offersRaft(code));
   const named = exporting.length === 0 ? all : exporting;
   const begun = named.filter(({ code }) => !isUntouched(code, skeleton));
   const rafts = begun.length === 0 ? named : begun;
@@ -268,24 +309,36 @@ function theOnlyOne(all: readonly Candidate[], skeleton: ReadonlySet<string>): C
   if (whole !== undefined) {
     return { ...whole, notes: [...whole.notes, UNTOUCHED] };
   }
-  throw severalRafts(rafts.map(({ folder }) => folder));
+  throw severalRafts(
+    rafts.map(({ folder }) => folder),
+    finder,
+  );
 }
 
-/** The reason of the error for a submission with different Rafts. */
-export const SEVERAL_RAFTS = 'more than one Raft';
-
-/** Returns `raft.ts` or `skeleton/raft.ts`; `null` if there are both, or neither. Links out of the folder do not count. */
-export function usualRaft(files: readonly HandedInFile[]): string | null {
-  const [usual, other] = files.filter(({ path }) => /^(skeleton\/)?raft\.ts$/.test(path));
+/**
+ * Returns the one of several Rafts that is in the top folder or in `skeleton/`; `null` if there are both, or neither.
+ * Links out of the folder do not count.
+ *
+ * @param problem - Any other problem than several Rafts gives `null`.
+ */
+export async function usualRaft(
+  files: () => Promise<readonly HandedInFile[]>,
+  problem: UnreadableError | null,
+): Promise<string | null> {
+  const main = RAFT_FINDERS.find(({ several }) => several === problem?.reason)?.main;
+  if (main === undefined) return null;
+  const [usual, other] = (await files()).filter(({ path }) =>
+    [main, `skeleton/${main}`].includes(path),
+  );
   return usual === undefined || other !== undefined ? null : usual.path;
 }
 
-function severalRafts(folders: readonly string[]): UnreadableError {
-  const names = folders.slice(0, 5).map((folder) => printable(posix.join(folder, MAIN_FILE)));
+function severalRafts(folders: readonly string[], { main, several }: RaftFinder): UnreadableError {
+  const names = folders.slice(0, 5).map((folder) => printable(posix.join(folder, main)));
   const list = new Intl.ListFormat('en').format(names);
   const start = folders.length > names.length ? ', for example' : ':';
   const text = `found ${folders.length} Rafts${start} ${list}. Hand in only one.`;
-  return new UnreadableError(SEVERAL_RAFTS, text);
+  return new UnreadableError(several, text);
 }
 
 /** True if the first has all files of the second. */
@@ -296,7 +349,7 @@ export function includes(one: Pick<FoundRaft, 'code'>, other: Pick<FoundRaft, 'c
 /** Says which files were found instead of the wanted one. */
 export function missing(wanted: string, files: readonly HandedInFile[]): UnreadableError {
   const names = files.map(({ path }) => printable(path));
-  const code = names.filter(isModule(wanted) ? isModule : isCode);
+  const code = names.filter([isModule, isGo].find((is) => is(wanted)) ?? isCode);
   const shown = (code.length > 0 ? code : names).slice(0, 5).join(', ');
   const found =
     shown === '' ? 'There are no files, or only hidden ones.' : `Found instead: ${shown}.`;

@@ -1,11 +1,13 @@
 /** Finds everything that the selected labs grade: a Raft, a service, TLA+ modules. Each part is graded without the others. */
 import { posix } from 'node:path';
+import { RAFT_FILE } from '../../run/lab.ts';
 import { kindOfFile } from '../../run/lab-kinds.ts';
+import { GO_FILE } from './code-files.ts';
 import { type FoundPart, findCode } from './find-code.ts';
 import { findModule } from './find-module.ts';
 import { type FoundRaft, findRaft, folderOf, UNTOUCHED, unpackedFiles } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
-import { printable, UnreadableError } from './unreadable.ts';
+import { asValue, printable, UnreadableError } from './unreadable.ts';
 
 const FINDERS = { code: findCode, module: findModule } as const;
 
@@ -16,7 +18,7 @@ export interface WantedWork {
   readonly others: readonly string[];
 }
 
-/** The other parts are among the `code`, beside `raft.ts`. */
+/** The other parts are among the `code`, beside the Raft's main file. */
 export interface FoundWork extends FoundRaft {
   /** The reason why the Raft cannot be graded; otherwise `null`. */
   readonly problem: UnreadableError | null;
@@ -86,7 +88,9 @@ const APART = 'lab-3';
 
 function joined(code: FoundWork['code'], more: FoundPart['code'], main: string): FoundWork['code'] {
   const clashes = [...more].some(([name, content]) => code.get(name)?.equals(content) === false);
-  if (!clashes) return new Map([...code, ...more]);
+  // A raft.ts that the service imports would be graded instead of a Raft in Go.
+  const hidesRaft = more.has(RAFT_FILE) && code.has(GO_FILE) && !code.has(RAFT_FILE);
+  if (!clashes && !hidesRaft) return new Map([...code, ...more]);
   return new Map([
     ...code,
     ...[...more].map(([name, content]) => [`${APART}/${name}`, content] as const),
@@ -96,9 +100,4 @@ function joined(code: FoundWork['code'], more: FoundPart['code'], main: string):
 
 function lostNote(name: string, { reason, message }: UnreadableError): string {
   return reason === `no ${name}` ? `${name} was not handed in.` : `${name} was ignored: ${message}`;
-}
-
-function asValue(error: unknown): UnreadableError {
-  if (error instanceof UnreadableError) return error;
-  throw error;
 }

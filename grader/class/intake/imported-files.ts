@@ -1,6 +1,7 @@
 /** Reads the files of a Raft or a service: the main file, and all files that it imports from its folder. */
 import { posix } from 'node:path';
 import { originalName } from '../../grade/sandbox/saved-files.ts';
+import { RAFT_FILE } from '../../run/lab.ts';
 import { kindOfFile } from '../../run/lab-kinds.ts';
 import { asUtf8, isText } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
@@ -40,16 +41,8 @@ export async function importedFiles(
   for (const [path, file] of waiting) {
     if (code.has(path)) continue;
     bytes += file.size;
-    if (bytes > CODE_MAX) {
-      const { noun } = kindOfFile(name);
-      const text = `the ${noun} has more than ${CODE_MAX / 1_000_000} MB of code. Hand in only your ${noun}.`;
-      throw new UnreadableError('too much code', text);
-    }
-    const content = isText(path) ? asUtf8(await file.read()) : await file.read();
-    if (content === null) {
-      const text = 'this is not text in UTF-8. Save the file as UTF-8.';
-      throw new UnreadableError('a file that is not UTF-8', text, path);
-    }
+    checkCodeSize(bytes, name);
+    const content = isText(path) ? await utf8Of(file, path) : await file.read();
     code.set(path, content);
     if (!isText(path)) continue;
     for (const [, , specifier = ''] of content.toString('utf8').matchAll(IMPORT)) {
@@ -63,6 +56,22 @@ export async function importedFiles(
     }
   }
   return code;
+}
+
+/** @param main - The file of the kind of lab. */
+export function checkCodeSize(bytes: number, main: string = RAFT_FILE): void {
+  if (bytes <= CODE_MAX) return;
+  const { noun } = kindOfFile(main);
+  const text = `the ${noun} has more than ${CODE_MAX / 1_000_000} MB of code. Hand in only your ${noun}.`;
+  throw new UnreadableError('too much code', text);
+}
+
+/** @param name - The name of the file in an error. */
+export async function utf8Of(file: HandedInFile, name: string): Promise<Buffer> {
+  const content = asUtf8(await file.read());
+  if (content !== null) return content;
+  const text = 'this is not text in UTF-8. Save the file as UTF-8.';
+  throw new UnreadableError('a file that is not UTF-8', text, name);
 }
 
 /** The files that an import can resolve to, as in `resolveImport`. */

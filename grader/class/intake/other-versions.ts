@@ -4,7 +4,8 @@ import { checksumOf } from '../../grade/sandbox/contract.ts';
 import { originalName } from '../../grade/sandbox/saved-files.ts';
 import { FILE_MAX } from '../../grade/sandbox/source-limits.ts';
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
-import { asUtf8 } from './code-files.ts';
+import { asUtf8, isGo } from './code-files.ts';
+import { plainGoName } from './go-files.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { importedFiles } from './imported-files.ts';
 import { UnreadableError } from './unreadable.ts';
@@ -62,5 +63,6 @@ async function otherPart(
 }
 
 function nameOf(path: string): string {
-  return posix.basename(originalName(path)).toLowerCase();
+  const name = posix.basename(originalName(path));
+  return isGo(name) ? plainGoName(name) : name.toLowerCase();
 }

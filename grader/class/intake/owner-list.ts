@@ -8,7 +8,7 @@ import { classListOf, type ListedPerson } from '../lists/class-list.ts';
 import { type CsvTable, readTable, TABLE_BYTES_MAX } from '../lists/table.ts';
 import { isArchive } from './archives.ts';
 import type { ClassEntry } from './class-entries.ts';
-import { isModule, isText } from './code-files.ts';
+import { isWorkFile } from './code-files.ts';
 import { folderDateOrder, folderTime } from './folder-times.ts';
 import { UnreadableError } from './unreadable.ts';
 
@@ -81,7 +81,7 @@ export async function ownedFilesIn(
 }
 
 function isWork(name: string): boolean {
-  return isArchive(name) || isText(name) || isModule(name);
+  return isArchive(name) || isWorkFile(name);
 }
 
 /** Returns `null` if no column has the names of files. */

@@ -28,7 +28,7 @@ export function zip(files: Files): Uint8Array {
 }
 
 /** @param again - Files that are packed a second time. tar stores them as hard links. */
-async function tar(files: Files, again: Files = {}): Promise<Uint8Array> {
+export async function tar(files: Files, again: Files = {}): Promise<Uint8Array> {
   const packed = pack();
   for (const [name, content] of Object.entries(files)) packed.entry({ name }, content);
   for (const name of Object.keys(again)) packed.entry({ name, type: 'link', linkname: name });

@@ -6,7 +6,7 @@ import type { Person } from '../formats/person.ts';
 import { isArchive, withoutEnding } from './archives.ts';
 import { attemptsOf, filesOf, isLateAttempt, type Part } from './attempts.ts';
 import type { ClassEntry } from './class-entries.ts';
-import { isModule, isText } from './code-files.ts';
+import { isWorkFile } from './code-files.ts';
 import { type ExportName, readExportNames } from './export-names.ts';
 import { holdsClass, isExport, openClass } from './find-class.ts';
 import { GRADESCOPE_METADATA, type GradescopeSubmission, readGradescope } from './gradescope.ts';
@@ -234,7 +234,7 @@ function describe(entry: ClassEntry, { metadata, names, blackboard }: ExportFact
     if (login !== undefined) return { owner: login, name: login, people: [{ login }], part };
     return { owner: id.normalize('NFC'), name: id, people: [person], part };
   }
-  if (!isFolder && !isArchive(name) && !isText(name) && !isModule(name)) return null;
+  if (!isFolder && !isArchive(name) && !isWorkFile(name)) return null;
   const { people = [], submitted = null } = metadata.get(name) ?? {};
   const [first] = people;
   const number = first?.student ?? first?.email ?? name;
@@ -252,7 +252,7 @@ function uploadOf(entry: ClassEntry, { person, submitted, file }: FileOwner): Up
 
 /** Returns `ada` for `ada`, `ada.zip` and `ada.ts`. */
 function nameOf({ name, isFolder }: ClassEntry): string {
-  return isFolder ? name : withoutEnding(name).replace(/\.(m?[jt]s|tla)$/, '');
+  return isFolder ? name : withoutEnding(name).replace(/\.(m?[jt]s|go|wasm|tla)$/, '');
 }
 
 function namesOf(people: readonly Person[]): string {

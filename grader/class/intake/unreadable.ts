@@ -22,3 +22,9 @@ export class UnreadableError extends SubmissionError {
 export function printable(text: string): string {
   return visible(text.slice(0, 200)).replaceAll('\n', '\uFFFD');
 }
+
+/** For `catch`: returns an {@link UnreadableError}, and throws any other error again. */
+export function asValue(error: unknown): UnreadableError {
+  if (error instanceof UnreadableError) return error;
+  throw error;
+}

@@ -1,8 +1,8 @@
 /**
  * The hours that students spent on each lab, for planning the next course.
  *
- * Students write their hours in a comment in `raft.ts` or `kv.ts`, such as `Hours: 2A 6, 2B 9.5`. So the hours arrive with the
- * code, and a course needs no survey.
+ * Students write their hours in a comment in `raft.ts`, `raft.go` or `kv.ts`, such as `Hours: 2A 6, 2B 9.5`. So the hours
+ * arrive with the code, and a course needs no survey.
  */
 
 /** The hours of a student by lab. */

@@ -126,7 +126,7 @@ export function HoursTable({ hours }: { readonly hours: readonly Hours[] }) {
   if (labs.length === 0) return null;
   return (
     <>
-      <h3>Hours that students wrote into raft.ts</h3>
+      <h3>Hours that students wrote into their code</h3>
       <LabTable
         heads={['answers', 'median', 'middle half']}
         rows={labs.map((one) => [one.lab, one.answers, one.median, one.middleHalf.join(' to ')])}

@@ -1,15 +1,17 @@
 /**
  * Fingerprints of submissions, which reveal copying even if names, comments and layout were changed.
  *
- * The fingerprints are hashes of runs, which here are sequences of syntax nodes. Only the smallest of every ten
- * consecutive hashes is kept ("winnowing": Schleimer, Wilkerson, Aiken, 2003). This leaves few enough to store, and two
- * submissions that share 35 nodes in a row always share a fingerprint.
+ * The fingerprints are hashes of runs, which here are sequences of syntax nodes, or of tokens in Go. Only the
+ * smallest of every ten consecutive hashes is kept ("winnowing": Schleimer, Wilkerson, Aiken, 2003). This leaves few
+ * enough to store, and two submissions that share 35 nodes in a row always share a fingerprint.
  */
 
 import { type BundleOptions, bundle, scriptOf } from '../../grade/sandbox/bundle.ts';
 import { type SyntaxRun, syntaxRuns } from '../../grade/sandbox/code-fingerprint.ts';
 import { MAIN_CODE, type MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { isGo, isTest } from '../intake/code-files.ts';
+import { goRuns } from './go-runs.ts';
 import type { CodeFingerprint } from './syntax-file.ts';
 import { type CodeText, textsIn } from './texts.ts';
 
@@ -44,18 +46,20 @@ export async function fingerprintsOfKnown(
   skeleton: ReadonlySet<string>,
 ): Promise<readonly string[]> {
   const files = await withoutTests(folder);
-  const whole: Pick<CodeText, 'text' | 'linesBefore'>[] = [];
+  const whole: CodeText[] = [];
   for (const main of mainsAmong(files)) {
     const { script } = await scriptOf(folder, { main, minify: true });
     const { code } = await bundle(folder, { main, minify: true });
-    whole.push(...[script, `export default ${code}`].map((text) => ({ text, linesBefore: 0 })));
+    whole.push(
+      ...[script, `export default ${code}`].map((text) => ({ path: main, text, linesBefore: 0 })),
+    );
   }
   return chosenFrom(await runsOf([...files, ...whole]), skeleton).map(({ hash }) => hash);
 }
 
 /** The code of one of the kit's Rafts. A submission needs no such filter: it holds only the files that it imports. */
 async function withoutTests(folder: string): Promise<readonly CodeText[]> {
-  return (await textsIn(folder)).filter(({ path }) => !path.includes('.test'));
+  return (await textsIn(folder)).filter(({ path }) => !isTest(path));
 }
 
 function chosenFrom(
@@ -111,12 +115,10 @@ function mainsAmong(texts: readonly CodeText[]): readonly MainFile[] {
 }
 
 /** Returns the runs of each text. A text that cannot be parsed has none. */
-async function runsOf(
-  texts: readonly Pick<CodeText, 'text' | 'linesBefore'>[],
-): Promise<readonly (readonly SyntaxRun[])[]> {
+async function runsOf(texts: readonly CodeText[]): Promise<readonly (readonly SyntaxRun[])[]> {
   const files: (readonly SyntaxRun[])[] = [];
-  for (const { text, linesBefore } of texts) {
-    const runs = await syntaxRuns(text).catch(() => []);
+  for (const { path, text, linesBefore } of texts) {
+    const runs = isGo(path) ? goRuns(text) : await syntaxRuns(text).catch(() => []);
     files.push(
       runs.map(({ hash, lines }) => ({ hash, lines: lines.map((line) => linesBefore + line) })),
     );

@@ -27,7 +27,7 @@ async function fingerprintsOf(
 
 /** Copies the files that are graded: the skeleton without its tests. */
 function copySkeleton(folder: string): void {
-  cpSync(SKELETON, folder, { recursive: true, filter: (path) => !/\.test[^/]*$/.test(path) });
+  cpSync(SKELETON, folder, { recursive: true, filter: (path) => !/[._]test[^/]*$/.test(path) });
 }
 
 let skeleton: ReadonlySet<string>;

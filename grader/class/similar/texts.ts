@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { readSource } from '../../grade/sandbox/source.ts';
-import { isText } from '../intake/code-files.ts';
+import { isGo, isText } from '../intake/code-files.ts';
 
 export interface CodeText {
   readonly path: string;
@@ -16,7 +16,7 @@ export interface CodeText {
 export async function textsIn(folder: string): Promise<readonly CodeText[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = entries
-    .filter((entry) => entry.isFile() && isText(entry.name))
+    .filter((entry) => entry.isFile() && (isText(entry.name) || isGo(entry.name)))
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll(sep, '/'));
   const texts: CodeText[] = [];
   let linesBefore = 0;

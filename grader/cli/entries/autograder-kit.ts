@@ -4,7 +4,7 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { SEVERAL_RAFTS, skeletonFiles, usualRaft } from '../../class/intake/find-raft.ts';
+import { skeletonFiles, usualRaft } from '../../class/intake/find-raft.ts';
 import { filesInFolder } from '../../class/intake/handed-in.ts';
 import { withOpen } from '../../class/intake/open-submission.ts';
 import { buildPrograms } from '../../grade/build.ts';
@@ -32,7 +32,7 @@ async function findAndGrade(folder: string, given: GradeOptions): Promise<Grade>
   const opening = { programs: await buildPrograms(), sandbox: options.sandbox, skeleton, labs };
   const files = () => filesInFolder(folder);
   return withOpen({ files }, opening, async (found) => {
-    const usual = found.problem?.reason === SEVERAL_RAFTS ? usualRaft(await files()) : null;
+    const usual = await usualRaft(files, found.problem);
     if (usual === null) return gradeSubmission(folder, options, found);
     // The student sees the result at once, so the Raft in the usual place can win over backups.
     const notes = [`The submission has several Rafts. This is the grade of ${usual}.`];

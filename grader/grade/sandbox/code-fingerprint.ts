@@ -18,7 +18,7 @@ const MODULE = { ecmaVersion: 'latest', sourceType: 'module' } as const;
 /** An import or export after the first comments. Such a text is no expression. */
 const MODULE_START = /^(?:\s|\/\*[^*]*\*+(?:[^*/][^*]*\*+)*\/)*(?:import|export)(?:\s+\w|\s*[{*])/;
 
-/** A run of 26 consecutive syntax nodes. */
+/** A run of consecutive syntax nodes, or of tokens of Go. */
 export interface SyntaxRun {
   readonly hash: string;
   /** The 1-based source line of each node. */
@@ -50,7 +50,7 @@ export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[]> {
 }
 
 /** Returns the hash of each run of `length` consecutive parts, in their order. */
-function hashedRuns(parts: readonly string[], length: number): readonly string[] {
+export function hashedRuns(parts: readonly string[], length: number): readonly string[] {
   // Maps each part to a number, so that there is less to hash. Most parts are in many runs, and occur many times.
   const known = new Map<string, number>();
   const numbers = Uint32Array.from(parts, (part) => {

@@ -1,11 +1,14 @@
 /** Source files as users save them: renamed by a browser, or in an encoding of Windows. */
 
 /**
- * Returns `log.ts` for `log (1).ts`, `log.ts.txt` and `log.txt`. Browsers, platforms and students rename files in this
- * way.
+ * Returns `log.ts` for `log (1).ts`, `log.ts.txt` and `log.txt`, and `log.go` for `log.go.txt`. Browsers, platforms and
+ * students rename files in this way.
  */
 export function originalName(path: string): string {
-  return path.replace(/(\.ts)?\.txt$/i, '.ts').replace(/ ?\(\d+\)(?=\.\w+$)/, '');
+  return path
+    .replace(/\.go\.txt$/i, '.go')
+    .replace(/(\.ts)?\.txt$/i, '.ts')
+    .replace(/ ?\(\d+\)(?=\.\w+$)/, '');
 }
 
 /** Reads UTF-8, UTF-16 with a byte order mark, and Windows-1252. Returns `null` if the content is not text. */

@@ -1,4 +1,7 @@
-/** The fingerprints of the reference. They are a sample of short hashes, so they find copies and give no code away. */
+/**
+ * The fingerprints of the reference, and of the solution in Go. They are a sample of short hashes, so they find copies
+ * and give no code away.
+ */
 import { join } from 'node:path';
 import { fingerprintsOfKnown, skeletonRuns } from '../../class/similar/fingerprints.ts';
 import { ROOT } from '../../grade/root.ts';
@@ -6,5 +9,9 @@ import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
 
 export async function referenceFingerprints(): Promise<readonly string[]> {
   if (IS_PACKAGE) return JSON.parse((await readPrebuilt('fingerprints')).toString());
-  return fingerprintsOfKnown(join(ROOT, 'reference'), await skeletonRuns(join(ROOT, 'skeleton')));
+  const skeleton = await skeletonRuns(join(ROOT, 'skeleton'));
+  const known = ['reference', 'labs/solutions/go'].map((folder) =>
+    fingerprintsOfKnown(join(ROOT, folder), skeleton),
+  );
+  return (await Promise.all(known)).flat();
 }

@@ -1,0 +1,86 @@
+/** Reads the files of a Raft in Go: the `.go` files beside the main file, and those in the folders that they import. */
+import { posix } from 'node:path';
+import { GO_SOURCE } from '../../grade/go/sources.ts';
+import { originalName } from '../../grade/sandbox/saved-files.ts';
+import { GO_FILE, isGo, versionOf } from './code-files.ts';
+import type { HandedInFile } from './handed-in.ts';
+import { checkCodeSize, utf8Of } from './imported-files.ts';
+
+/** The path of a package in a subfolder, in quotes. Each import of one has it. Other strings that match do no harm. */
+const IMPORT = /["`]raft\/(?!contract["`/])([\w-]+(?:\/[\w-]+)*)["`]/gi;
+
+/**
+ * Returns the content of each file by its path in the folder of the main file. Leaves out a second version of a file,
+ * such as `log (1).go` or `log-1.go` beside `log.go`, because the two would not compile together.
+ *
+ * @throws UnreadableError if the code is too large or not text.
+ */
+export async function goFiles(
+  main: HandedInFile,
+  files: readonly HandedInFile[],
+): Promise<ReadonlyMap<string, Buffer>> {
+  const code = new Map<string, Buffer>();
+  const firstVersions = new Map<string, string>();
+  const folders = new Set(['']);
+  let bytes = 0;
+  for (const folder of folders) {
+    for (const file of sourcesIn(folder, main, files)) {
+      const path = posix.join(folder, file === main ? GO_FILE : goName(file.path));
+      bytes += file.size;
+      checkCodeSize(bytes);
+      const content = await utf8Of(file, path);
+      const text = `${content}`;
+      const isForeign = CONTRACT.test(text) || (TXT.test(file.path) && !PACKAGE.test(text));
+      if (file !== main && isForeign) continue;
+      const plain = posix.join(folder, plainGoName(path));
+      const first = firstVersions.get(plain);
+      if (first === undefined) firstVersions.set(plain, text);
+      else if (areVersions(first, text)) continue;
+      code.set(code.has(path) ? path.replace(/\.go$/, `-${code.size}.go`) : path, content);
+      for (const [, imported = ''] of text.matchAll(IMPORT)) folders.add(imported);
+    }
+  }
+  return code;
+}
+
+/** Lists the files of one package. The main file comes first, and a name comes before its numbered versions. */
+function sourcesIn(
+  folder: string,
+  main: HandedInFile,
+  files: readonly HandedInFile[],
+): readonly HandedInFile[] {
+  const place = posix.join(posix.dirname(main.path), folder);
+  // Some platforms accept only text files.
+  const isRenamed = (path: string): boolean => TXT.test(main.path) && TXT.test(path);
+  const others = files
+    .filter(({ path }) => path !== main.path && posix.dirname(path) === place)
+    .filter(({ path }) => isGo(originalName(path)) || isRenamed(path))
+    .filter(({ path }) => GO_SOURCE.test(versionOf(goName(path)).name))
+    .sort((one, other) => one.path.length - other.path.length);
+  return folder === '' ? [main, ...others] : others;
+}
+
+const TXT = /\.txt$/i;
+const PACKAGE = /^\uFEFF?package\s/m;
+/** A file of the kit's library, which a platform has moved out of its folder. */
+const CONTRACT = /^\uFEFF?package contract\s*$/m;
+
+/** Returns `log.go` for `log (1).go`, `log.go.txt` and `log.txt`. */
+function goName(path: string): string {
+  return posix.basename(originalName(path)).replace(/\.ts$/, '.go');
+}
+
+/** Returns the name that all versions of a file share: `log.go` for `Log.go` and `log-1.go`. */
+export function plainGoName(path: string): string {
+  return versionOf(goName(path)).name.toLowerCase();
+}
+
+const DECLARED = /^(?:func(?: \(\w+ \*?(\w+)\))?|type|var|const) (?!(?:init|_)\b)(\w+)/gm;
+
+/** True if two files declare the same name. Otherwise a student has chosen names such as `part-1.go` and `part-2.go`. */
+function areVersions(one: string, other: string): boolean {
+  const namesIn = (text: string): readonly string[] =>
+    Array.from(text.matchAll(DECLARED), ([, type = '', name]) => `${type}.${name}`);
+  const names = new Set(namesIn(one));
+  return one === other || namesIn(other).some((name) => names.has(name));
+}

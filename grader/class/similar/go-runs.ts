@@ -1,0 +1,38 @@
+/** Recognizes copied Go after it was renamed or reformatted, by runs of its tokens. */
+import { type GoToken, goTokens } from '../../grade/go/tokens.ts';
+import { hashedRuns, type SyntaxRun } from '../../grade/sandbox/code-fingerprint.ts';
+
+/** The number of tokens in a run: about four lines. */
+const TOKENS = 36;
+
+/** The keywords and the predeclared names. Students choose all other names. */
+const FIXED: ReadonlySet<string> = new Set(
+  `break case chan const continue default defer else fallthrough for func go goto if import interface map package range
+  return select struct switch type var append cap clear copy delete false len make max min new nil panic true`.split(
+    /\s+/,
+  ),
+);
+
+/** Layout decides whether these are written. */
+const SEPARATORS = [',', ';'];
+
+export function goRuns(source: string): readonly SyntaxRun[] {
+  const labels: string[] = [];
+  const lines: number[] = [];
+  let [line, before] = [1, 0];
+  for (const token of goTokens(source)) {
+    line += source.slice(before, token.at).split('\n').length - 1;
+    before = token.at;
+    if (token.kind === 'comment' || SEPARATORS.includes(token.text)) continue;
+    labels.push(labelOf(token));
+    lines.push(line);
+  }
+  return hashedRuns(labels, TOKENS).map((hash, at) => ({
+    hash,
+    lines: lines.slice(at, at + TOKENS),
+  }));
+}
+
+function labelOf({ kind, text }: GoToken): string {
+  return kind === 'sign' || FIXED.has(text) ? text : kind;
+}
