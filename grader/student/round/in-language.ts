@@ -34,6 +34,7 @@ const PLAY = /(npx raft-lab play)(?:(?=`)| {10}( +)your Raft in the browser, and
 
 /** Phrases that are wrong for Go, and their replacements. */
 export const GO_PHRASES: readonly (readonly [typescript: string, go: string])[] = [
+  ['know some TypeScript', 'know some Go'],
   ['throws `notWrittenYet`', 'panics with `contract.NotWrittenYet`'],
   ['threw an error, changed its arguments, or returned', 'panicked, or produced'],
   ['threw an error, changed read-only data, or returned', 'panicked, or produced'],
