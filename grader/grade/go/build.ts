@@ -5,7 +5,7 @@
  * without the user's settings, a network or cgo. In a grading it has limits, and bubblewrap hides the machine from it.
  */
 import { mkdir, rm, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, isAbsolute, join } from 'node:path';
 import { InstallationError } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
@@ -77,6 +77,9 @@ async function buildEmpty(sandbox: SandboxLevel | undefined): Promise<void> {
 async function inModule<T>(sources: GoFiles, action: (folder: string) => Promise<T>): Promise<T> {
   const folder = temporaryFolder();
   try {
+    // bubblewrap needs the cache to exist. If that fails, or the cache is `off`, the build says so.
+    const { cache } = findGo();
+    if (isAbsolute(cache)) await mkdir(cache, { recursive: true }).catch(() => {});
     // Go ignores a folder whose name begins with a dot.
     await mkdir(join(folder, '.work'));
     for (const [path, text] of [...sources, ...Object.entries(goLibrary())]) {
