@@ -81,7 +81,9 @@ describe('the form for Go', () => {
 });
 
 it('the Go skeleton has the functions of the TypeScript skeleton', () => {
-  const inGo = functionsOf(SKELETONS.typescript).map((name) => inLanguage(name, 'go'));
+  const inGo = functionsOf(SKELETONS.typescript).map((name) =>
+    inLanguage(`\`${name}\``, 'go').slice(1, -1),
+  );
   // In Go, the persistent state is a field.
   expect(inGo.filter((name) => !functionsOf(SKELETONS.go).includes(name))).toEqual(['durable']);
 });

@@ -40,6 +40,7 @@ describe('inLanguage', () => {
 
   it.each([
     'kv.ts, service/effects.ts, contract/service.ts and my-log.ts',
+    'Seed 1 failed in handleAppendEntriesRequest on s1.',
     '`restart` returns `electionTimeoutMinMs`',
   ])('leaves %j as it is', (text) => {
     expect(inLanguage(text, 'go')).toBe(text);

@@ -1,5 +1,5 @@
 /**
- * The form of a handout, a hint or a report for one language. The texts are written once, for TypeScript.
+ * The form of a handout or a hint for one language. The texts are written once, for TypeScript.
  *
  * A page marks the few passages that only one language gets. The marks stand alone between empty lines:
  *
@@ -17,9 +17,9 @@ const PASSAGE =
 const FILE =
   /(?<![\w.-]|service\/)(raft|log|term|election|replication|commit|restart|snapshot|configuration|membership|timing|quorum|assert|effects|data|messages)\.ts\b/g;
 
-/** The names that Go exports, and so begins with a capital letter. */
+/** The names that Go exports, and so begins with a capital letter. A quoted report has no backticks, and keeps its names. */
 const EXPORTED =
-  /\b(?:(?:election|heartbeat)Timeout|handle(?:RequestVote|AppendEntries|InstallSnapshot|Custom)\w*|clientRequest|takeSnapshot|changeServers)\b|(?<=`(?:env|Environment|Snapshot)\.)(?:random|servers)\b/g;
+  /(?<=`)(?:(?:election|heartbeat)Timeout|handle(?:RequestVote|AppendEntries|InstallSnapshot|Custom)\w*|clientRequest|takeSnapshot|changeServers)\b|(?<=`(?:env|Environment|Snapshot)\.)(?:random|servers)\b/g;
 
 /** The verb of "return a `persist`". A handler in Go returns nothing: it emits an effect with a call. */
 const RETURN_OF_EFFECT =
