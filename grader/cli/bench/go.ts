@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { findGo } from '../../grade/go/toolchain.ts';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { ROOT } from '../../grade/root.ts';
+import type { Edit } from '../../grade/sandbox/bundle.ts';
 import { costIn, line } from './grading.ts';
 import { median } from './median.ts';
 import { measureSaves } from './watch.ts';
@@ -11,10 +12,10 @@ import { measureSaves } from './watch.ts';
 const ROUNDS = 3;
 const SOLUTION = 'labs/solutions/go';
 /** The edit that makes the solution vote for any log. */
-const BUG = {
+export const ANY_LOG: Edit = {
   file: 'election.go',
-  find: 'voteFree && logOk',
-  replace: 'voteFree && (logOk || true)',
+  find: 'grant = grant && s.isUpToDate(',
+  replace: '_ = s.isUpToDate(',
 };
 
 /** @param scenarios - The scenarios to grade; all of labs 2A to 2E if there are none. */
@@ -40,14 +41,15 @@ export async function* measureGo(scenarios: readonly string[]): AsyncGenerator<s
   );
   yield '';
   const name = 'a Raft in Go that votes for any log';
-  yield* measureSaves({ folder: wrongGoRaft(), lab: '2B', file: BUG.file, name });
+  yield* measureSaves({ folder: wrongGoRaft(), lab: '2B', file: ANY_LOG.file, name });
 }
 
 function wrongGoRaft(): string {
   const folder = temporaryFolder();
   cpSync(join(ROOT, SOLUTION), folder, { recursive: true });
-  const text = readFileSync(join(folder, BUG.file), 'utf8');
-  if (!text.includes(BUG.find)) throw new Error(`${SOLUTION}/${BUG.file} lacks ${BUG.find}`);
-  writeFileSync(join(folder, BUG.file), text.replace(BUG.find, BUG.replace));
+  const text = readFileSync(join(folder, ANY_LOG.file), 'utf8');
+  if (!text.includes(ANY_LOG.find))
+    throw new Error(`${SOLUTION}/${ANY_LOG.file} lacks ${ANY_LOG.find}`);
+  writeFileSync(join(folder, ANY_LOG.file), text.replace(ANY_LOG.find, ANY_LOG.replace));
   return folder;
 }

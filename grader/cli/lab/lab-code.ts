@@ -40,13 +40,13 @@ export function loadBundles(bundles: LabBundles, source: SpecSource): BatchDoer 
     work: quietly(() => LOADERS[main](code, LOCAL)),
   }));
   let ownRaft: Subject | undefined;
-  return (batch, alive) => {
+  return (batch, ...callbacks) => {
     const labs = withScripts(allLabs, batch.privateScripts ?? [], library);
     const { work } = loaded.find(({ main }) => main === fileOf(labOf(batch, labs))) ?? {};
     if (work === undefined) throw new Error(`the code of lab ${batch.lab} is not loaded`);
     const own = batch.onOwnRaft ? new Map(bundles).get(RAFT_FILE) : undefined;
     ownRaft ??= own && quietly(() => loadRaft(own, LOCAL));
     const raft = own && ownRaft;
-    return batchDoer(work, { labs, specification, raft })(batch, alive);
+    return batchDoer(work, { labs, specification, raft })(batch, ...callbacks);
   };
 }

@@ -19,12 +19,16 @@ const LIMITS = { heapMb: 1_024, memoryMb: 1_536, silentMs: 5_000, jobMs: 120_000
 /** The time in which a worker must drop an outdated job, in milliseconds. Otherwise it hangs, and is replaced. */
 const DROP_MS = 1_000;
 
-type FinalAnswer = Exclude<LabAnswer, { kind: 'alive' }> | ProcessEnd;
+type FinalAnswer = Exclude<LabAnswer, { kind: 'alive' | 'calling' }> | ProcessEnd;
 
 export class LabWorker {
   readonly #program: string;
   readonly #specification: SpecSource;
   #child: WatchedProcess | null;
+  /** The file of the last module that hung. Its calls are announced. */
+  #hanging: string | null = null;
+  /** The last announced call of the current batch. */
+  #call: Extract<LabAnswer, { kind: 'calling' }> | null = null;
 
   constructor(program: string, specification: SpecSource) {
     this.#program = program;
@@ -32,9 +36,22 @@ export class LabWorker {
     this.#child = this.#start();
   }
 
-  /** Returns the reports on a batch. See `JobRunner` for the errors. */
-  async do(request: LabRequest, signal: AbortSignal): Promise<readonly JobReport[]> {
+  /**
+   * Returns the reports on a batch. See `JobRunner` for the errors.
+   *
+   * @param hasModule - No counter names an endless loop in a module, so a batch that hangs is repeated to find it.
+   */
+  async do(
+    request: LabRequest,
+    signal: AbortSignal,
+    hasModule = false,
+  ): Promise<readonly JobReport[]> {
     let answer = await this.#ask(request, signal);
+    const isSilent = answer.kind === 'ended' && answer.why === 'silent';
+    if (hasModule && isSilent && this.#hanging !== request.file && !signal.aborted) {
+      this.#hanging = request.file;
+      answer = await this.#ask(request, signal);
+    }
     // Earlier jobs may have filled the heap, or the system may have ended the process.
     const isDoubtful = answer.kind === 'ended' && !['silent', 'time'].includes(answer.why);
     if (isDoubtful && !signal.aborted) answer = await this.#ask(request, signal);
@@ -60,9 +77,12 @@ export class LabWorker {
 
   async #ask(request: LabRequest, signal: AbortSignal): Promise<FinalAnswer> {
     this.#child ??= this.#start();
-    const asked = this.#child.ask(request, new ProcessorTime(LIMITS.jobMs), (message) => {
+    this.#call = null;
+    const sent = { ...request, announce: this.#hanging === request.file };
+    const asked = this.#child.ask(sent, new ProcessorTime(LIMITS.jobMs), (message) => {
       const answer = message as LabAnswer;
-      return answer.kind === 'alive' ? null : answer;
+      if (answer.kind === 'calling') this.#call = answer;
+      return answer.kind === 'alive' || answer.kind === 'calling' ? null : answer;
     });
     const answer = await unlessStuck(asked, signal);
     if (answer === null || answer.kind === 'ended') this.close();
@@ -71,7 +91,7 @@ export class LabWorker {
 
   #errorOf({ why, code, text }: ProcessEnd): Error {
     if (why === 'unstarted') return cannotStart('a worker', this.#program, text);
-    if (why === 'silent') return KilledJob.silent();
+    if (why === 'silent') return KilledJob.silent(this.#call?.handler, this.#call?.seed);
     if (why === 'time') {
       const limit = `${LIMITS.jobMs / 1_000} s of processor time`;
       return new KilledJob('out of budget', `the scenario takes more than ${limit}`);

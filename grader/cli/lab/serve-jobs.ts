@@ -8,6 +8,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import type { JobReport } from '../../grade/jobs.ts';
+import type { CallListener } from '../../grade/local/in-process.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { BatchDoer, JobBatch } from '../../student/round/batch.ts';
@@ -29,11 +30,14 @@ export interface LabRequest {
   /** The file with the {@link LabBundles}, as JSON. */
   readonly file: string;
   readonly batch: JobBatch;
+  /** Asks for a message before every handler call, which is slow. */
+  readonly announce?: boolean;
 }
 
 export type LabAnswer =
   | { readonly kind: 'done'; readonly reports: readonly JobReport[] }
   | { readonly kind: 'alive' }
+  | { readonly kind: 'calling'; readonly handler: string; readonly seed: number }
   | { readonly kind: 'outdated' }
   /** The submission cannot be loaded, or the kit has a bug. */
   | { readonly kind: 'unloadable' | 'fault'; readonly text: string };
@@ -64,12 +68,13 @@ class JobServer {
     writeFrame(ANSWERS, READY);
   }
 
-  answer({ file, batch }: LabRequest): void {
+  answer({ file, batch, announce }: LabRequest): void {
     try {
       if (file !== this.#file) this.#code = null;
       this.#file = file;
       this.#code ??= this.#load();
-      this.#send({ kind: 'done', reports: this.#code(batch, () => this.#tick()) });
+      const reports = this.#code(batch, () => this.#tick(), announce ? this.#announce : undefined);
+      this.#send({ kind: 'done', reports });
     } catch (error) {
       if (!existsSync(file)) this.#send({ kind: 'outdated' });
       else if (error instanceof SubmissionError)
@@ -78,6 +83,9 @@ class JobServer {
         this.#send({ kind: 'fault', text: (error instanceof Error && error.stack) || `${error}` });
     }
   }
+
+  readonly #announce: CallListener = (handler, seed) =>
+    this.#send({ kind: 'calling', handler, seed });
 
   #load(): BatchDoer {
     const bundles: LabBundles = JSON.parse(readFileSync(this.#file, 'utf8'));

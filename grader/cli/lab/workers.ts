@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { buildProgram } from '../../grade/build.ts';
+import { isWasm } from '../../grade/code.ts';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { RAFT_FILE } from '../../run/lab.ts';
@@ -58,10 +59,11 @@ export async function inWorkers(size: number): Promise<Workers> {
     const file = join(bundles, `${++versions}.json`);
     writeFileSync(file, JSON.stringify(bundled));
     signal.addEventListener('abort', () => rmSync(file, { force: true }));
+    const hasModule = bundled.some(([, code]) => isWasm(code));
     return pooledRunner(
       { queue, size },
       signal,
-      async (batch, worker) => (await worker?.do({ file, batch }, signal)) ?? [],
+      async (batch, worker) => (await worker?.do({ file, batch }, signal, hasModule)) ?? [],
     );
   }
 

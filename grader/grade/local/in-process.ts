@@ -21,6 +21,8 @@ import { raftRuns } from '../worker/raft-runs.ts';
 /** The number of handler calls between two signs of life. */
 const CALLS_PER_SIGN = 16;
 
+export type CallListener = (handler: string, seed: number) => void;
+
 export interface LoadedSubmission {
   readonly folder: string;
   readonly subject: Subject;
@@ -31,17 +33,23 @@ export interface LoadedSubmission {
  * Does jobs, and discards the submission's output.
  *
  * @param alive - Called often, for a watchdog.
+ * @param announce - Called before every handler call.
  */
 export function doJobs(
   doJob: JobDoer,
   jobs: readonly RunJob[],
   alive = (): void => {},
+  announce?: CallListener,
 ): readonly JobReport[] {
   let calls = 0;
-  const calling = (): void => {
-    if (++calls % CALLS_PER_SIGN === 0) alive();
+  const doOne = (job: RunJob): JobReport => {
+    const calling = (_server: number, handler: string): void => {
+      announce?.(handler, job.seed);
+      if (++calls % CALLS_PER_SIGN === 0) alive();
+    };
+    return doJob(job, { calling, alive, keepTrace() {} });
   };
-  return quietly(() => jobs.map((job) => doJob(job, { calling, alive, keepTrace() {} })));
+  return quietly(() => jobs.map(doOne));
 }
 
 /** Plays a scenario on a Raft, by default with all its seeds. The scenario need not be one of the lab's own. */

@@ -1,6 +1,6 @@
 /** The message from a round to the place where the student's code runs. It is JSON, so any process can do it. */
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
-import { doJobs } from '../../grade/local/in-process.ts';
+import { type CallListener, doJobs } from '../../grade/local/in-process.ts';
 import type { JobSetting, LoadedWork } from '../../grade/worker/job-doer.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { PrivateScript } from '../../run/private-script.ts';
@@ -17,8 +17,12 @@ export interface JobBatch {
   readonly privateScripts?: readonly PrivateScript[];
 }
 
-/** @param alive - Called often, for a watchdog. */
-export type BatchDoer = (batch: JobBatch, alive?: () => void) => readonly JobReport[];
+/** See `doJobs` for the callbacks. */
+export type BatchDoer = (
+  batch: JobBatch,
+  alive?: () => void,
+  announce?: CallListener,
+) => readonly JobReport[];
 
 export function labOf({ lab: id }: JobBatch, labs: readonly Lab[]): Lab {
   const lab = labs.find((one) => one.id === id);
@@ -27,9 +31,9 @@ export function labOf({ lab: id }: JobBatch, labs: readonly Lab[]): Lab {
 }
 
 export function batchDoer(work: LoadedWork, setting: JobSetting): BatchDoer {
-  return (batch, alive) => {
+  return (batch, ...callbacks) => {
     const lab = labOf(batch, setting.labs);
     const properties = lab.properties.filter(({ id }) => !batch.past?.includes(id));
-    return doJobs(work({ ...setting, labs: [{ ...lab, properties }] }), batch.jobs, alive);
+    return doJobs(work({ ...setting, labs: [{ ...lab, properties }] }), batch.jobs, ...callbacks);
   };
 }

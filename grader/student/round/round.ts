@@ -202,10 +202,10 @@ export class LabRound {
     return played;
   }
 
-  #killedGrade(scenario: Scenario, { verdict, message }: KilledJob): ScenarioGrade {
+  #killedGrade(scenario: Scenario, { verdict, message, seed }: KilledJob): ScenarioGrade {
     this.#killed.add(scenario.id);
-    const runs = Array.from({ length: scenario.seeds }, (_, at) =>
-      resultWithoutRun({ scenario: scenario.id, seed: at + 1 }, verdict, message),
+    const runs = Array.from({ length: seed ? 1 : scenario.seeds }, (_, at) =>
+      resultWithoutRun({ scenario: scenario.id, seed: seed ?? at + 1 }, verdict, message),
     );
     return gradeScenario(scenario, runs);
   }

@@ -34,15 +34,18 @@ export interface Workers {
 /** A job whose worker had to be killed, or died. */
 export class KilledJob extends Error {
   readonly verdict: Verdict;
+  /** The seed of the run that was killed, if it is known. */
+  readonly seed: number | undefined;
 
-  constructor(verdict: Verdict, text: string) {
+  constructor(verdict: Verdict, text: string, seed?: number) {
     super(text);
     this.verdict = verdict;
+    this.seed = seed;
   }
 
   /** A worker gave no sign of life. The loop guard cannot stop a built-in, such as a regular expression. */
-  static silent(): KilledJob {
-    return new KilledJob('endless loop', 'a handler never returns');
+  static silent(handler = 'a handler', seed?: number): KilledJob {
+    return new KilledJob('endless loop', `${handler} never returns`, seed);
   }
 }
 

@@ -1,0 +1,61 @@
+/** The commands on a Raft in Go that take many seconds. */
+import { cpSync, mkdtempSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, vi } from 'vitest';
+import { labs } from '../../../labs/index.ts';
+import { unzipped } from '../../publish/handout/files.ts';
+import { scenarioIn } from '../../run/lab.ts';
+import { goCopy } from '../../testing/go.test-helper.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
+import { playScenario } from '../library.ts';
+import { inElection } from './go.test-helper.ts';
+import { scenarioTest } from './vitest-scenarios.ts';
+
+const LOOP = inElection('for s.CurrentTerm >= 0 {}');
+
+function withService(folder: string): string {
+  for (const part of ['kv.ts', 'assert.ts', 'service']) {
+    cpSync(join('reference', part), join(folder, part), { recursive: true });
+  }
+  return folder;
+}
+
+it('lab names the handler of an endless loop', async () => {
+  const { code, text } = await raftLab('lab', '2A', '--test', '2A.6', '--folder', goCopy([LOOP]));
+  expect(text).toContain('Verdict: endless loop: electionTimeout never returns');
+  expect(code).toBe(1);
+});
+
+it('the library ends an endless loop in its own process', async () => {
+  const { verdict, text } = await playScenario(goCopy([LOOP]), scenarioIn(labs, '2A.6'));
+  expect(verdict).toBe('endless loop');
+  expect(text).toMatch(/^electionTimeout on \w+ never returns$/);
+});
+
+it('the tests of lab --ui pass or fail with a report', async () => {
+  vi.stubEnv(
+    'RAFT_LAB_SUBMISSION',
+    goCopy([inElection('s.CurrentTerm = 1 / (1 - s.CurrentTerm)')]),
+  );
+  const test = scenarioTest('2A');
+  vi.unstubAllEnvs();
+  await expect(test('2A.6', expect.unreachable)).resolves.toBeUndefined();
+  await expect(test('2A.2', expect.unreachable)).rejects.toThrow(/panics \(election.go:\d+\)/);
+});
+
+it('lab 3 runs on a Raft in Go', async () => {
+  const folder = withService(goCopy());
+  const { text } = await raftLab('lab', '--test', '3B.1', '--raft', 'own', '--folder', folder);
+  expect(text).toContain('1 of 1 scenario passed.');
+});
+
+it('pack takes the sources and the service, but no tests', async () => {
+  const folder = withService(goCopy([{ file: 'my_test.go', find: '', replace: 'package main\n' }]));
+  const zip = join(mkdtempSync(join(tmpdir(), 'pack-')), 'raft.zip');
+  const { text } = await raftLab('pack', folder, '--lab', '2A', '--out', zip);
+  expect(text).toContain('100 of 100 points');
+  const names = [...unzipped(readFileSync(zip)).keys()];
+  expect(names).toEqual(expect.arrayContaining(['raft.go', 'election.go', 'kv.ts']));
+  expect(names.filter((name) => /test|go\.mod|contract/.test(name))).toEqual([]);
+});

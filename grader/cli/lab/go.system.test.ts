@@ -1,0 +1,129 @@
+/** The commands of a student on a Raft in Go, and those of a library's author on a ready module. */
+import { spawn, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { wasmOf } from '../../grade/code.ts';
+import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
+import { printed, raftLab } from '../../testing/run.test-helper.ts';
+import { ANY_LOG } from '../bench/go.ts';
+import { runCluster } from '../cluster/cluster-session.ts';
+import { RAFT_LAB } from '../places.ts';
+import { inElection } from './go.test-helper.ts';
+
+const work = mkdtempSync(join(tmpdir(), 'go-commands-'));
+/** A module that votes for any log, and a folder that has it as raft.wasm. */
+const [module, ready] = [join(work, 'mine.wasm'), join(work, 'ready')];
+
+beforeAll(async () => {
+  writeFileSync(module, (await wasmOf(goCopy([ANY_LOG])))?.wasm ?? '', 'base64');
+  cpSync(module, join(ready, 'raft.wasm'));
+}, 120_000);
+
+describe('a folder in Go', () => {
+  it('lab --watch shows a compiler error, and after a save a panic with its prints', async () => {
+    const folder = goCopy([inElection('s.currentTerm++')]);
+    const args = [RAFT_LAB, 'lab', '2A', '--test', '2A.6', '--watch', '--folder', folder];
+    const child = spawn(process.execPath, args, { env: { ...process.env, NO_COLOR: '1' } });
+    onTestFinished(() => void child.kill());
+    let text = '';
+    child.stdout.on('data', (more) => {
+      text += more;
+    });
+    const ended = (rounds: number) =>
+      vi.waitFor(() => expect(text.match(/Waiting for changes/g)).toHaveLength(rounds), 120_000);
+    await ended(1);
+    expect(text).toMatch(/cannot be loaded. election.go:\d+: s.currentTerm undefined/);
+    const file = join(folder, 'election.go');
+    const panic = 'println("term", s.CurrentTerm); s.Log[3].Term++';
+    writeFileSync(file, readFileSync(file, 'utf8').replace('s.currentTerm++', panic));
+    await ended(2);
+    expect(text).toContain('after a change to election.go');
+    expect(text).toMatch(/panics \(election.go:\d+\)/);
+    expect(text).toContain('console: term 0');
+    expect(text).not.toMatch(/type error|debug|\.ts\b/);
+  });
+
+  it('lab names a global variable, as a grading does', async () => {
+    const folder = goCopy([
+      inElection('terms++; s.CurrentTerm += terms'),
+      { file: 'terms.go', find: '', replace: 'package main\n\nvar terms int\n' },
+    ]);
+    const { code, text } = await raftLab('lab', '2A', '--test', '2A.2', '--folder', folder);
+    expect(text.replace(/\s+/g, ' ')).toContain('The cause is a global variable');
+    expect(code).toBe(1);
+  });
+
+  it('SARIF has the line of a compiler error', async () => {
+    const file = join(work, 'errors.sarif');
+    const folder = goCopy([inElection('s.currentTerm++')]);
+    await raftLab('grade', folder, '--scenario', '2A.6', '--json', file, '--to', 'sarif');
+    expect(readFileSync(file, 'utf8')).toMatch(
+      /election.go"\s+},\s+"region": {\s+"startLine": \d\d/,
+    );
+  });
+
+  it('hint uses the names of Go, but not for lab 3', async () => {
+    const hint = async (...args: string[]) => (await raftLab('hint', ...args)).text;
+    expect(await hint('2A.6', '--folder', GO_SOLUTION)).toContain('`ElectionTimeout`');
+    expect(await hint('2A.6')).toContain('`electionTimeout`');
+    expect(await hint('3A.1', '--stage', '3', '--folder', GO_SOLUTION)).toBe(
+      await hint('3A.1', '--stage', '3'),
+    );
+  });
+
+  it('a missing Go is an installation error, and no verdict', () => {
+    const args = [RAFT_LAB, 'lab', '2A', '--folder', GO_SOLUTION];
+    const options = { env: { ...process.env, PATH: work }, encoding: 'utf8' } as const;
+    const { status, stderr } = spawnSync(process.execPath, args, options);
+    expect(stderr).toMatch(/^installation error: a Raft in Go needs the command go/m);
+    expect(status).toBe(2);
+  });
+});
+
+describe('a ready module', () => {
+  it('is recorded, replayed and explained, as a file or in a folder', async () => {
+    const trace = join(work, 'trace.jsonl');
+    const run = ['--scenario', '2A.6', '--seeds', '1'];
+    const graded = await raftLab('grade', module, ...run, '--beside', ready, '--trace', trace);
+    expect(graded.code).toBe(0);
+    expect((await raftLab('replay', trace, ready)).text).toMatch(/^All \d+ events are the same/);
+    expect((await raftLab('explain', module, ...run)).text).toContain('forbids a step in 0 runs');
+  });
+
+  it('search saves its run beside the file, where lab finds it', async () => {
+    const found = await raftLab('search', module, '--lab', '2B', '--seconds', '100', '--jobs', '1');
+    expect(found.text).toContain(`The run is in ${join(work, 'schedules')}`);
+    const { text } = await raftLab('lab', '2B', '--test', '2B.1', '--folder', module);
+    expect(text).toContain('0 of 1 saved schedule passed.');
+  });
+
+  it('runs as real servers, whose run is checked at the end', async () => {
+    const input = Readable.from(['kill s2\n', 'start s2\n', 'stop\n']);
+    const { code, text } = await printed(() => runCluster(module, { servers: 2 }, input));
+    expect(text).toContain('Your Raft broke no rule');
+    expect(code).toBe(0);
+  });
+
+  it('is not packed', async () => {
+    expect(await raftLab('pack', ready)).toEqual({
+      code: 2,
+      text: `error: pack needs a Raft in TypeScript or Go, but the Raft in ${ready} is in WebAssembly.\n`,
+    });
+  });
+});
+
+it.each([
+  ['debug', ['debug', '2A.1', '--folder']],
+  ['--coverage', ['lab', '2A', '--coverage', '--folder']],
+  ['play', ['play']],
+  ['play', ['play', 'reference', '--beside']],
+  ['spec conformance', ['spec', 'conformance']],
+])('%s refuses Go in one sentence', async (command, args) => {
+  expect(await raftLab(...args, GO_SOLUTION)).toEqual({
+    code: 2,
+    text: `error: ${command} needs a Raft in TypeScript, but the Raft in ${GO_SOLUTION} is in Go.\n`,
+  });
+});
