@@ -12,6 +12,7 @@ it('doctor grades a Raft at all levels, and names the default ones', async () =>
     '  process: works, default for a class',
     problem === null ? '  os: works' : `  os: does not work here: ${problem}`,
   ]);
+  expect(text).toMatch(/^Go 1\.\d+\S*: recent enough$/m);
   expect(code).toBe(0);
 });
 
@@ -20,6 +21,13 @@ it('a machine is healthy if its default levels work', () => {
   const { healthy, lines } = diagnose(new Map([['process', 'no reader']]));
   expect(healthy).toBe(false);
   expect(lines).toContain('  process: does not work here: no reader');
+});
+
+it('a machine without Go is healthy unless Go is needed', () => {
+  for (const isProblem of [false, true]) {
+    const { healthy, lines } = diagnose(new Map(), '22.0.0', { line: 'Go: missing', isProblem });
+    expect([healthy, lines[1]]).toEqual([!isProblem, 'Go: missing']);
+  }
 });
 
 it('doctor names an old Node.js', () => {

@@ -34,12 +34,16 @@ async function findCourse(named: string | undefined): Promise<Course | null> {
   return course;
 }
 
-/** True if the course file here says that students write their Raft in Go. */
+/** True if there is a valid course file here, and it lets students write their Raft in Go. */
 export async function isCourseInGo(): Promise<boolean> {
-  const file = usualCourseFile();
-  if (file === undefined) return false;
   const { readCourse } = await import('../../grade/course/read.ts');
-  return (await readCourse(file, allLabs)).languages.includes('go');
+  try {
+    const file = usualCourseFile();
+    return file !== undefined && (await readCourse(file, allLabs)).languages.includes('go');
+  } catch (error) {
+    if (error instanceof CourseError) return false;
+    throw error;
+  }
 }
 
 function usualCourseFile(): string | undefined {

@@ -27,6 +27,16 @@ it('lab names the handler of an endless loop', async () => {
   expect(code).toBe(1);
 });
 
+it('lab names a global variable, as a grading does', async () => {
+  const folder = goCopy([
+    inElection('terms++; s.CurrentTerm += terms'),
+    { file: 'terms.go', find: '', replace: 'package main\n\nvar terms int\n' },
+  ]);
+  const { code, text } = await raftLab('lab', '2A', '--test', '2A.2', '--folder', folder);
+  expect(text.replace(/\s+/g, ' ')).toContain('The cause is a global variable');
+  expect(code).toBe(1);
+});
+
 it('the library ends an endless loop in its own process', async () => {
   const { verdict, text } = await playScenario(goCopy([LOOP]), scenarioIn(labs, '2A.6'));
   expect(verdict).toBe('endless loop');

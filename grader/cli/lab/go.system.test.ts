@@ -46,16 +46,6 @@ describe('a folder in Go', () => {
     expect(text).not.toMatch(/type error|debug|\.ts\b/);
   });
 
-  it('lab names a global variable, as a grading does', async () => {
-    const folder = goCopy([
-      inElection('terms++; s.CurrentTerm += terms'),
-      { file: 'terms.go', find: '', replace: 'package main\n\nvar terms int\n' },
-    ]);
-    const { code, text } = await raftLab('lab', '2A', '--test', '2A.2', '--folder', folder);
-    expect(text.replace(/\s+/g, ' ')).toContain('The cause is a global variable');
-    expect(code).toBe(1);
-  });
-
   it('SARIF has the line of a compiler error', async () => {
     const file = join(work, 'errors.sarif');
     const folder = goCopy([inElection('s.currentTerm++')]);
