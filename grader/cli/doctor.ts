@@ -1,5 +1,6 @@
 /** `raft-lab doctor`: checks the versions of Node.js and Go, and grades a small Raft at each sandbox level. */
-import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { SKELETON_LANGUAGES } from '../grade/course/course.ts';
 import { whyNot } from '../grade/sandbox/launch.ts';
 import {
   BUYS,
@@ -24,8 +25,12 @@ export function addDoctor(program: CommandUnknownOpts): void {
   program
     .command('doctor')
     .description('Check whether grading works on this machine.')
-    .action(async () => {
-      const { healthy, lines } = diagnose(await problemsOfLevels(), undefined, await goState());
+    .addOption(
+      new Option('--language <name>', 'go: fail unless Go works').choices(SKELETON_LANGUAGES),
+    )
+    .action(async ({ language }) => {
+      const go = await goState(language === 'go');
+      const { healthy, lines } = diagnose(await problemsOfLevels(), undefined, go);
       print(lines);
       process.exitCode = healthy ? 0 : 1;
     });
@@ -61,20 +66,20 @@ async function problemsOfLevels(): Promise<LevelProblems> {
   return problems;
 }
 
-/** The line about Go. A missing Go is a problem only if the user's Raft or the course is in Go. */
+/** The line about Go. A missing Go is a problem only if the command line, the Raft or the course needs it. */
 interface GoState {
   readonly line: string;
   readonly isProblem: boolean;
 }
 
-async function goState(): Promise<GoState> {
+async function goState(isNamed: boolean): Promise<GoState> {
   const { findGo } = await import('../grade/go/toolchain.ts');
   const { checkGo } = await import('../grade/go/build.ts');
   const { languageIn } = await import('../grade/code.ts');
   const { whileBuilding } = await import('./common/building.ts');
   const { isCourseInGo } = await import('./common/course.ts');
   const folder = usualRaft();
-  const isNeeded = languageIn(folder)?.id === 'go' || (await isCourseInGo());
+  const isNeeded = isNamed || languageIn(folder)?.id === 'go' || (await isCourseInGo());
   try {
     const { version } = findGo();
     if (isNeeded) await whileBuilding(folder, () => checkGo(CLASS_LEVEL));

@@ -2,7 +2,8 @@
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { SKELETON_LANGUAGES } from '../grade/course/course.ts';
 import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
 import { shellWord } from '../run/report/replay-hint.ts';
 import { needsClone } from './common/clone-only.ts';
@@ -30,13 +31,19 @@ function addGradescope(group: CommandUnknownOpts): void {
     .addOption(labOption())
     .addOption(seedsOption())
     .addOption(saltOption())
+    .addOption(
+      new Option(
+        '--language <names...>',
+        'go: install Go, even if the course file does not name it',
+      ).choices(SKELETON_LANGUAGES),
+    )
     .option('--minutes <count>', 'time limit on the platform', upTo(40), 10)
     .option('--leaderboard', "show everybody's points to everybody")
     .addHelpText(
       'after',
       '\nExample:\n  npx raft-lab kit gradescope --out autograder.zip --lab 2A --salt <word>',
     )
-    .action(async ({ out, lab = [], leaderboard = false, course: named, ...options }) => {
+    .action(async ({ out, lab = [], leaderboard = false, course: named, language, ...options }) => {
       const { autograderZip } = await import('../publish/handout/autograder.ts');
       const { checkOutput } = await import('./common/files.ts');
       const { selectLabs } = await import('./common/selection.ts');
@@ -45,7 +52,10 @@ function addGradescope(group: CommandUnknownOpts): void {
       const selected = selectLabs({ lab, from: labsOnOffer(course, { lab }) });
       const labs = lab.length === 0 ? [] : selected.map(({ id }) => id);
       checkOutput(out);
-      await writeFile(out, await autograderZip({ labs, course, leaderboard, ...options }));
+      await writeFile(
+        out,
+        await autograderZip({ labs, course, languages: language, leaderboard, ...options }),
+      );
       print([`The autograder is ${out}. Upload it in Gradescope under "Configure Autograder".`]);
       if (course?.course.labs.some(({ privateFiles }) => privateFiles.length > 0)) {
         print([

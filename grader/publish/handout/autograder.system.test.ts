@@ -18,6 +18,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { parse } from 'yaml';
 import { SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
 import { ROOT } from '../../grade/root.ts';
+import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { type AutograderOptions, autograderZip } from './autograder.ts';
 import { leaksIn } from './leaks.ts';
 
@@ -165,6 +166,12 @@ describe('the archive', () => {
 });
 
 describe('run_autograder', () => {
+  it('grades a Raft in Go beside the untouched skeletons', async () => {
+    cpSync(GO_SOLUTION, join(submission, 'mine'), { recursive: true });
+    cpSync(join(ROOT, 'skeleton'), join(submission, 'skeleton'), { recursive: true });
+    expect((await graded()).score).toBe(7);
+  });
+
   it.each(['labs of ada\nand bob/skeleton', '.'])('grades a Raft in %o', async (folder) => {
     handIn(folder);
     const { score, tests } = await graded();
@@ -232,12 +239,12 @@ describe('run_autograder', () => {
     expect(JSON.stringify(tests)).toContain('election.ts:');
   });
 
-  it('reports that nothing was handed in', async () => {
-    writeFileSync(join(submission, 'essay.md'), 'Raft, I think, ...');
-    expect(await graded()).toMatchObject({
-      score: 0,
-      output: expect.stringContaining('no raft.ts found. Found instead: essay.md.'),
-    });
+  it.each([
+    ['essay.md', 'no raft.ts found. Found instead: essay.md.'],
+    ['raft.wasm', 'raft.wasm is a ready module'],
+  ])('gives %s no points, and says why', async (name, reason) => {
+    writeFileSync(join(submission, name), 'Raft, I think, ...');
+    expect(await graded()).toMatchObject({ score: 0, output: expect.stringContaining(reason) });
   });
 
   it('keeps the points earned so far when the time is up', async () => {

@@ -4,10 +4,11 @@
  * It does not contain the reference, so code that escapes the sandbox cannot read the solution.
  */
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
+import type { SkeletonLanguage } from '../../grade/course/course.ts';
 import { courseFiles, PRIVATE_COURSE } from './course-files.ts';
 import { engineFiles, GRADING_PROGRAMS } from './engine.ts';
 import { type FileMap, unzipped, zipped } from './files.ts';
-import { kitSkeleton, kitText } from './kit-files.ts';
+import { GO_FOLDER, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
 
@@ -16,6 +17,8 @@ export interface AutograderOptions {
   readonly labs: readonly string[];
   /** The archive gets its points, and its private scenarios. */
   readonly course?: AppliedCourse | null;
+  /** The languages of the submissions, in addition to those of the course. */
+  readonly languages?: readonly SkeletonLanguage[] | undefined;
   readonly salt?: string;
   readonly seeds?: number;
   /** The time limit of the platform in minutes. */
@@ -60,8 +63,9 @@ export async function autograderFiles(): Promise<FileMap> {
   const command = 'grader/cli/entries/autograder-kit.ts';
   const scripts = ['grade', 'convert', 'replay'];
   const files = new Map([
-    // The grader needs the contract, and recognizes the other files of the skeleton in a submission.
+    // The grader needs the contract, and recognizes the other files of the skeletons in a submission.
     ...(await kitSkeleton()),
+    ...(await kitGoModule(GO_FOLDER)),
     ...(await engineFiles({ command, programs: GRADING_PROGRAMS })),
     ...(await packageFiles({ name: 'raft-autograder', packages: ['esbuild'], scripts })),
   ]);
@@ -69,9 +73,9 @@ export async function autograderFiles(): Promise<FileMap> {
   return files;
 }
 
-/** The settings that `run_autograder` reads. */
-function settings(
-  { labs, salt, seeds, minutes, leaderboard }: AutograderOptions,
+/** The settings that `setup.sh` and `run_autograder` read. */
+export function settings(
+  { labs, course, languages = [], salt, seeds, minutes, leaderboard }: AutograderOptions,
   hasPrivate: boolean,
 ): string {
   const options = [
@@ -80,12 +84,14 @@ function settings(
     ...(salt === undefined ? [] : ['--salt', salt]),
     ...(seeds === undefined ? [] : ['--seeds', `${seeds}`]),
   ];
+  const needsGo = [...languages, ...(course?.course.languages ?? [])].includes('go');
   const quoted = options.map((option) => `'${option.replaceAll("'", "'\\''")}'`).join(' ');
   return [
     '# Options and time limit of the grading. Written by npx raft-lab kit gradescope.',
     `GRADE_OPTIONS=(${quoted})`,
     `SECONDS_MAX=${minutes * 60 - SECONDS_LEFT}`,
     `LEADERBOARD=${leaderboard ? 1 : 0}`,
+    `NEEDS_GO=${needsGo ? 1 : 0}`,
     '',
   ].join('\n');
 }

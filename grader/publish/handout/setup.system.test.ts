@@ -16,10 +16,13 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { openCourse } from '../../cli/common/course.ts';
+import { type AutograderOptions, settings } from './autograder.ts';
 import { kitText } from './kit-files.ts';
 
 const setup = await kitText('grader/publish/handout/gradescope/setup.sh');
 const [, version = ''] = /^version=(.*)$/m.exec(setup) ?? [];
+const [, goVersion = ''] = /^go_version=(.*)$/m.exec(setup) ?? [];
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-setup-'));
 const root = join(folder, 'autograder');
@@ -38,7 +41,7 @@ function machine(processor: string): void {
   writeFileSync(join(tools, 'uname'), `#!/bin/sh\necho ${processor}\n`, { mode: 0o755 });
 }
 
-/** A small release of Node.js, which a server on loopback has for every address. */
+/** A small release of Node.js and Go, which a server on loopback has for every address. */
 let release = Buffer.alloc(0);
 let requested: string[] = [];
 const server = createServer(({ url = '' }, response) => {
@@ -51,6 +54,7 @@ beforeAll(async () => {
   mkdirSync(join(folder, 'release/bin'), { recursive: true });
   program(join(folder, 'release/bin/node'), '[ "$*" != "$FAILING" ]');
   program(join(folder, 'release/bin/npm'));
+  program(join(folder, 'release/bin/go'), '[ "$*" != "$FAILING" ]');
   await execa('tar', ['-czf', 'release.tar.gz', 'release'], { cwd: folder });
   release = readFileSync(join(folder, 'release.tar.gz'));
   for (const name of 'bash curl gzip ln mkdir mktemp rm sha256sum tar'.split(' ')) {
@@ -71,13 +75,13 @@ beforeEach(() => {
   writeFileSync(calls, '');
   requested = [];
   machine('x86_64');
-  pinRelease('x64');
+  pinRelease('sha256_x64');
 });
 
-/** Writes the script, with the checksum of the small release for one processor. */
-function pinRelease(processor: string): void {
+/** Writes the script, with the checksum of the small release in these variables. */
+function pinRelease(...names: readonly string[]): void {
   const sha256 = createHash('sha256').update(release).digest('hex');
-  const pinned = new RegExp(`(?<=^sha256_${processor}=)[0-9a-f]{64}$`, 'm');
+  const pinned = new RegExp(`(?<=^(${names.join('|')})=)[0-9a-f]{64}$`, 'gm');
   writeFileSync(join(source, 'setup.sh'), setup.replace(pinned, sha256));
 }
 
@@ -87,7 +91,13 @@ const mirror = (path: string): string =>
 function run(env: Readonly<Record<string, string>> = {}, script = 'bash setup.sh') {
   return execa(join(tools, 'bash'), ['-ec', script], {
     cwd: source,
-    env: { PATH: tools, AUTOGRADER_ROOT: root, NODEJS_ORG_MIRROR: mirror('dist'), ...env },
+    env: {
+      PATH: tools,
+      AUTOGRADER_ROOT: root,
+      NODEJS_ORG_MIRROR: mirror('dist'),
+      GO_MIRROR: mirror('dist/go'),
+      ...env,
+    },
     extendEnv: false,
     stdin: 'ignore',
     reject: false,
@@ -103,7 +113,7 @@ describe('setup.sh', () => {
     ['aarch64', 'arm64'],
   ])('installs its own Node.js on %s, and tries the grader', async (uname, processor) => {
     machine(uname);
-    pinRelease(processor);
+    pinRelease(`sha256_${processor}`);
     program(join(tools, 'node'), 'exit 1');
     expect((await run()).exitCode).toBe(0);
     expect(requested).toEqual([`/dist/v${version}/node-v${version}-linux-${processor}.tar.gz`]);
@@ -162,5 +172,54 @@ describe('setup.sh', () => {
     expect(await kitText('Dockerfile')).toMatch(
       new RegExp(`^FROM node:${version}-[a-z-]+@sha256:[0-9a-f]{64} `, 'm'),
     );
+  });
+});
+
+describe('setup.sh for a course with Go', () => {
+  function set(more: Partial<AutograderOptions>): void {
+    const text = settings({ labs: [], minutes: 10, leaderboard: false, ...more }, false);
+    writeFileSync(join(source, 'settings.sh'), text);
+  }
+  beforeEach(() => set({ languages: ['go'] }));
+
+  it.each([
+    ['typescript', 1],
+    ['[typescript, go]', 2],
+  ])('follows the course file with the language %s', async (language, downloads) => {
+    const file = join(root, 'course.yaml');
+    writeFileSync(file, `version: 1\nlanguage: ${language}\nlabs:\n  2A:\n`);
+    set({ course: await openCourse(file) });
+    await run();
+    expect(requested).toHaveLength(downloads);
+  });
+
+  it.each([
+    ['x86_64', 'x64', 'amd64'],
+    ['aarch64', 'arm64', 'arm64'],
+  ])('installs its own Go on %s before it tries the grader', async (uname, node, go) => {
+    machine(uname);
+    pinRelease(`sha256_${node}`, `go_sha256_${go}`);
+    program(join(tools, 'go'), 'exit 1');
+    expect((await run()).exitCode).toBe(0);
+    expect(requested.slice(1)).toEqual([`/dist/go/go${goVersion}.linux-${go}.tar.gz`]);
+    expect(called()).toEqual([
+      'node --version',
+      'go version',
+      'npm ci',
+      `node ${DOCTOR} --language go`,
+    ]);
+    expect(readFileSync(join(root, 'go/go.env'), 'utf8')).toBe(`GOCACHE=${root}/go-cache\n`);
+  });
+
+  it('unpacks no Go if the checksum differs', async () => {
+    const { exitCode, stderr } = await run();
+    expect(stderr).toMatch(/^installation error: \S+go1\S+ has the SHA-256 checksum \w{64}, but/);
+    expect([exitCode, existsSync(join(root, 'go'))]).toEqual([2, false]);
+  });
+
+  it('has the version that the guides name', async () => {
+    for (const page of ['docs/autograders.md', 'docs/classroom50.md']) {
+      expect(new Set((await kitText(page)).match(/\b1\.\d\d\.\d+/g))).toEqual(new Set([goVersion]));
+    }
   });
 });
