@@ -23,9 +23,7 @@ it('the hash covers the code that finds, compiles, plays, judges and scores a Ra
     grade/sandbox/instrument
     grade/sandbox/forbidden sim/network checkers/election-safety formal/conformance/trace-check run/points run/seeds
     grade/kill-limit grade/verify-pass formal/exercises/judge class/intake/find-module class/intake/go-files
-    grade/go/build grade/go/rules ../labs/index ../skeleton/contract/raft`.split(
-      /\s+/,
-    );
+    grade/go/build grade/go/rules ../labs/index ../skeleton/contract/raft`.split(/\s+/);
   const files = code.files.map((file) => join(file));
   expect(deciding.filter((name) => !files.includes(join('grader', `${name}.ts`)))).toEqual([]);
 });

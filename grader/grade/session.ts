@@ -29,7 +29,7 @@ import type { SubmissionError } from '../run/submission-error.ts';
 import type { RunResult } from '../run/verdict.ts';
 import type { Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
-import type { Code } from './code.ts';
+import { type Code, isWasm } from './code.ts';
 import type { ExplainedRun, JobReport, ReplayedRun, RunDescription, RunJob } from './jobs.ts';
 import { JudgedModule } from './judged-module.ts';
 import { type GradedWork, PlayedCode } from './played-code.ts';
@@ -40,6 +40,7 @@ import type { Reader } from './reader-process.ts';
 import type { Edit } from './sandbox/bundle.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from './sandbox/level.ts';
 import { verifyPass } from './verify-pass.ts';
+import { RUN_MS } from './worker-process.ts';
 
 export interface SessionOptions {
   /** The folder with the files that the labs judge, such as `raft.ts`. */
@@ -75,6 +76,8 @@ const VERIFY_ONE_IN = 10;
 
 /** The processor time for a run, and for everything else, in milliseconds. The reference needs 20 ms for a run. */
 const PROCESSOR_MS = { run: 300, other: 60_000 } as const;
+/** A module gets this many times as long, because its calls are slower. */
+const MODULE_SLOWNESS = 4;
 
 /** One run, explained in terms of the specification. */
 export interface SeedExplanation extends ExplainedRun {
@@ -257,13 +260,15 @@ function poolOf(options: SessionOptions, main: MainFile, bundle: Code): Pool {
   const labs = options.labs.filter((lab) => fileOf(lab) === main);
   const scenarios = labs.flatMap((lab) => lab.scenarios);
   const runs = scenarios.flatMap((scenario) => seedsOf(scenario, seedChoice)).length;
+  const slowness = isWasm(bundle) ? MODULE_SLOWNESS : 1;
   return new Pool({
     program: programs.worker,
     rafts: { main, bundle, beside: supports({ file: main }, '--beside') ? beside : null, sandbox },
     specification: programs.specification,
     privateScripts: privateScriptsOf(labs),
     size: options.jobs ?? defaultJobs(),
-    processorMs: PROCESSOR_MS.other + runs * (options.runMs ?? PROCESSOR_MS.run),
+    runMs: slowness * RUN_MS,
+    processorMs: slowness * (PROCESSOR_MS.other + runs * (options.runMs ?? PROCESSOR_MS.run)),
     ...(memoryMb === undefined ? {} : { memoryMb }),
   });
 }

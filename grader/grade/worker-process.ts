@@ -44,7 +44,7 @@ import { parsePiece, parseWorkerMessage } from './worker-message.ts';
 /** The processor time without a message after which a process is killed, in milliseconds. */
 const SILENT_MS = 5_000;
 /** The processor time for one run, in milliseconds. */
-const RUN_MS = 30_000;
+export const RUN_MS = 30_000;
 /** The memory that a process may use in addition to its heap, in megabytes. A correct Raft needs a tenth of it. */
 const BESIDE_HEAP_MB = 512;
 

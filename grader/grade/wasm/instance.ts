@@ -2,14 +2,8 @@
  * One instance of a module, and the host's functions for it. It has a counter as its clock, random bytes from a seed,
  * and no files. Everything that it does is checked, because a module may be hostile.
  */
-import { Abort, breach } from './abort.ts';
-import {
-  type HostFunctions,
-  type Instantiate,
-  MEMORY_MB,
-  WASI,
-  type WasmExports,
-} from './module.ts';
+import { Abort, abortOf, breach, Exit } from './abort.ts';
+import { type HostFunctions, type Instantiate, WASI, type WasmExports } from './module.ts';
 
 /** The maximum length of a reply, and of the output of one call, in bytes. */
 const BYTES_MAX = 16_000_000;
@@ -106,7 +100,7 @@ export class Instance {
       fd_write: (file: number, parts: number, count: number, written: number) =>
         file === 1 || file === 2 ? this.#put(written, this.#print(parts, count)) : BADF,
       proc_exit: (code: number) => {
-        throw this.#exit(code);
+        throw new Exit(`exits with code ${code}`);
       },
     };
   }
@@ -144,29 +138,11 @@ export class Instance {
     throw breach(`it names ${length} bytes at ${at}, outside its memory`);
   }
 
-  #exit(code: number): Abort {
-    // The runtime of Go prints the reason, and then the stack with addresses that depend on earlier calls.
-    const [reason] = /^(?:fatal error|panic): .*/m.exec(this.printed) ?? [];
-    this.printed = this.printed.replace(/^(?:runtime|fatal error|panic): [\s\S]*/m, '');
-    if (reason?.endsWith('out of memory')) {
-      return new Abort('fills its memory', `a module has ${MEMORY_MB} MB for all servers`);
-    }
-    return new Abort(`exits with code ${code}`, reason ?? this.#lastLine());
-  }
-
   #abortOf(error: unknown): Abort {
     if (error instanceof Abort) return error;
-    const message = error instanceof Error ? error.message : 'an exception';
-    if (message === 'Maximum call stack size exceeded') {
-      return new Abort('overflows its stack', 'a recursion does not end');
-    }
-    return new Abort(
-      'traps',
-      this.printed === '' ? message : `${message}, after: ${this.#lastLine()}`,
-    );
-  }
-
-  #lastLine(): string {
-    return this.printed.trimEnd().split('\n').at(-1) || 'it printed no reason';
+    const { printed } = this;
+    // The stacks that follow have addresses, which depend on earlier calls.
+    this.printed = printed.replace(/^(?:runtime|fatal error|panic): [\s\S]*/m, '');
+    return abortOf(error, { printed, memoryBytes: this.#exports?.memory.buffer.byteLength ?? 0 });
   }
 }

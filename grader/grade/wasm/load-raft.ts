@@ -31,8 +31,13 @@ const GLOBAL =
 /** The calls that led to each state. The simulator hands a frozen state back as it is. */
 const pasts = new WeakMap<ServerState, PastCall>();
 
+export interface RaftLoadOptions extends LoadOptions {
+  /** Keeps no history of a module's calls. A real server never goes back to an earlier state, and runs for days. */
+  readonly forgets?: boolean;
+}
+
 /** @throws {@link SubmissionError} if the code cannot be loaded. */
-export function loadRaft(code: Code, options: LoadOptions = {}): Subject {
+export function loadRaft(code: Code, options: RaftLoadOptions = {}): Subject {
   if (!('wasm' in code)) return load(code, options);
   const instantiate = compileModule(Buffer.from(code.wasm, 'base64'));
   const slotsOf = (seed: number, isHeard = false): Slots =>
@@ -49,6 +54,7 @@ export function loadRaft(code: Code, options: LoadOptions = {}): Subject {
       const slot = server * SLOTS_PER_SERVER + (start % SLOTS_PER_SERVER);
       return booted(hasCustom, (call, random) => {
         last = call;
+        if (options.forgets && call.before !== null) call.before.before = null;
         return slots.ask(slot, call, random);
       });
     };

@@ -11,7 +11,7 @@ export interface PastCall {
   readonly line: string;
   /** The random numbers that it drew. */
   readonly drawn: number[];
-  readonly before: PastCall | null;
+  before: PastCall | null;
 }
 
 export class Slots {

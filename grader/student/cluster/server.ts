@@ -14,7 +14,7 @@ import { type ChosenService, failureOf, type ServiceChoice } from './service-cho
 export async function serve(loadChoice: (choice: ServiceChoice) => ChosenService): Promise<void> {
   const options: ServerOptions = JSON.parse(process.argv[2] ?? '');
   const code: ServerCode = JSON.parse(readFileSync(options.codeFile, 'utf8'));
-  const subject = loadRaft(code.raft);
+  const subject = loadRaft(code.raft, { forgets: true });
   const service = loadChoice(code.service);
   process.on('uncaughtException', (error) => endWith(error, subject, service));
   process.on('disconnect', () => process.exit());

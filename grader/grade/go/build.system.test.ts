@@ -1,0 +1,168 @@
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { labs } from '../../../labs/index.ts';
+import { checkDeterminism } from '../../run/determinism.ts';
+import { labWith, scenarioIn } from '../../run/lab.ts';
+import { play } from '../../run/play.ts';
+import type { Subject } from '../../run/subject.ts';
+import { environmentOf } from '../../sim/machine.ts';
+import { Stream } from '../../sim/random.ts';
+import { GO_SKELETON, goCopy } from '../../testing/go.test-helper.ts';
+import { wasmOf } from '../code.ts';
+import { compile } from '../local/compile.ts';
+import type { Edit } from '../sandbox/bundle.ts';
+import { loadRaft } from '../wasm/load-raft.ts';
+import { eavesdropper } from '../worker/console.ts';
+
+const file = (name: string, code: string): Edit => ({
+  file: name,
+  find: '',
+  replace: `package main\n${code}\n`,
+});
+
+async function loaded(...edits: readonly Edit[]): Promise<Subject> {
+  return loadRaft(await compile(goCopy(edits)));
+}
+
+function verdictOf(subject: Subject, id: string): string {
+  const run = { scenario: scenarioIn(labs, id), seed: 1, properties: labWith(labs, id).properties };
+  const { verdict, text } = checkDeterminism(play({ ...run, subject, record: true }), subject);
+  return `${verdict}: ${text}`;
+}
+
+describe('the build', () => {
+  it.each([
+    ['func f() int {\n\treturn x\n}', 'own.go:3: undefined: x\n    return x'],
+    ['import _ "raft/gone"', 'own.go:2: package raft/gone has no folder with .go files'],
+    ['func main() {}', /^raft.go:\d+: main redeclared in this block\n.*own.go:2/s],
+  ])('names the line of an error in %j', async (code, expected) => {
+    await expect(compile(goCopy([file('own.go', code)]))).rejects.toThrow(expected);
+  });
+
+  it('takes only .go files that Go would compile, also from an editor on Windows', async () => {
+    const folder = goCopy([file('own.go', 'import _ "raft/own"')]);
+    for (const name of ['own', 'contract']) mkdirSync(join(folder, name));
+    writeFileSync(join(folder, 'own/own.go'), '\uFEFFpackage own\r\n');
+    const ignored = [
+      'go.mod',
+      'go.work',
+      'a.s',
+      'a.c',
+      '._log.go',
+      'a_test.go',
+      'contract/data.go',
+    ];
+    for (const name of ignored) writeFileSync(join(folder, name), 'import "net"');
+    expect(await wasmOf(folder, 'raft.ts', 'process')).toHaveProperty('wasm');
+    symlinkSync(join(GO_SKELETON, 'log.go'), join(folder, 'link.go'));
+    await expect(compile(folder)).rejects.toThrow(
+      /^link.go: this is a link to no file in the folder/,
+    );
+  });
+
+  it('gives a skeleton that has not been written yet', async () => {
+    const subject = loadRaft(await compile(GO_SKELETON));
+    expect(verdictOf(subject, '2A.1')).toBe('not written yet: `restart` (lab 2A)');
+  });
+});
+
+describe('the check of determinism', () => {
+  const PEERS = 'return slices.DeleteFunc(slices.Clone(s.configuration()), isSelf)';
+  const loop =
+    'all := map[contract.ServerID]bool{}\nfor _, one := range s.configuration() { all[one] = true }\n';
+  const peersBy = (end: string): Edit => ({
+    file: 'configuration.go',
+    find: PEERS,
+    replace: `${loop}var peers []contract.ServerID\nfor one := range all { peers = append(peers, one) }\n${end}\nreturn slices.DeleteFunc(peers, isSelf)`,
+  });
+  const counting = (use: string): readonly Edit[] => [
+    file('own.go', 'import "raft/contract"\nvar starts = map[contract.ServerID]int{}'),
+    {
+      file: 'restart.go',
+      find: 's := &Server{env: env}',
+      replace: `s := &Server{env: env}\nstarts[env.ID]++\n${use}`,
+    },
+  ];
+
+  it('names a loop over a map, and gives the same verdict each time', async () => {
+    const subject = await loaded(peersBy(''));
+    const verdict = verdictOf(subject, '2A.3');
+    expect(verdict).toMatch(/^nondeterministic: .* The cause is a loop over a map/);
+    expect(verdictOf(subject, '2A.3')).toBe(verdict);
+  });
+
+  it('names a global variable that survives a crash', async () => {
+    const subject = await loaded(
+      ...counting(
+        's.CommitIndex = 0\ndefer s.setTimer(contract.Election, 200+starts[env.ID]+int(99*env.Random()))',
+      ),
+    );
+    expect(verdictOf(subject, '2A.3')).toBe('passed: ');
+    expect(verdictOf(subject, '2C.1')).toMatch(/^nondeterministic: restart .* a global variable/);
+  });
+
+  it('accepts both if they change no step', async () => {
+    expect(verdictOf(await loaded(peersBy('slices.Sort(peers)'), ...counting('')), '2C.1')).toBe(
+      'passed: ',
+    );
+  });
+});
+
+describe('a handler', async () => {
+  const subject = await loaded(
+    file(
+      'own.go',
+      `import ("fmt"; "raft/contract")
+func deep(n int) int { return deep(n+1) + 1 }
+var kept [][]byte
+func (s *Server) HandleCustom(m contract.Custom) {
+	switch m.Name {
+	case "panic": s.entriesFrom(9, 1)
+	case "recursion": deep(0)
+	case "memory": for { kept = append(kept, make([]byte, 1<<27)) }
+	case "wait": select {}
+	case "print": fmt.Println("term", s.CurrentTerm); println(m.From)
+	case "count": s.CurrentTerm += 1 + int(9*s.env.Random())
+	}
+	s.send(contract.Custom{Envelope: s.envelope(m.From), Name: m.Name, Body: m.Body})
+}`,
+    ),
+  );
+  const ids = ['a', 'é"\\\n😀'];
+  const run = { scenario: '', seed: 1, attempt: 1, servers: ids, puppets: [], initial: ids };
+  const env = environmentOf(run, 'a', new Stream('', ''));
+  const { raft } = subject.boot(0);
+  const { state: first } = raft.restart(null, env);
+  const message = { type: 'Custom', from: 'b', to: 'a', term: 0, body: null } as const;
+  const handle = (name: string, state = first, more = {}) =>
+    raft.handleCustom?.(state, { ...message, name, ...more }, env);
+
+  it.each([
+    ['panic', { name: 'panics', where: expect.stringMatching(/^log.go:\d+, called in own.go:7$/) }],
+    ['recursion', { name: 'overflows its stack' }],
+    ['memory', { name: 'fills its memory', where: 'own.go:9' }],
+    ['wait', { message: expect.stringContaining('deadlock'), where: 'own.go:10' }],
+  ])('can fail with a %s, and the next call works', (name, expected) => {
+    expect(() => handle(name)).toThrow(expect.objectContaining(expected));
+    expect(handle('')?.state).toEqual(first);
+  });
+
+  it('can print', () => {
+    expect(eavesdropper()(() => handle('print'))).toEqual(['term 0', 'b']);
+  });
+
+  it('gets any name and any JSON unchanged', () => {
+    const more = { from: ids[1], body: { 'a"]}': ['\\', -1.5e-7, { b: null }, '\ud800,:'] } };
+    expect(handle('', first, more)?.effects).toMatchObject([
+      { message: { to: more.from, body: more.body } },
+    ]);
+  });
+
+  it('can go on from an earlier state, with the random numbers of that time', () => {
+    const counted = handle('count', handle('count')?.state)?.state;
+    expect(counted?.currentTerm).toBeGreaterThan(1);
+    expect(handle('')?.state.currentTerm).toBe(0);
+    expect(handle('', counted)?.state).toEqual(counted);
+  });
+});
