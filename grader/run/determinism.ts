@@ -25,7 +25,22 @@ export function checkDeterminism(
   const { event, seen } = divergence;
   const call = { n: event.n, server: event.server, handler: handlerOf(event.input), seen };
   const failed = nondeterministic({ ...result, recording: null }, call);
-  return apart === undefined ? failed : { ...failed, text: `${failed.text}. ${apart.cause()}` };
+  if (apart === undefined) return failed;
+  const text = `${failed.text}. ${apart.cause()}`;
+  return { ...failed, text, virtualMs: event.at, events: event.n };
+}
+
+/** Cuts the passed run of a module after the first step that differs the second time, so that a report shows that step. */
+export function upToDifference(
+  result: RunResult,
+  subject: Subject,
+  listener: ReplayListener,
+): RunResult {
+  const { recording, verdict } = result;
+  if (recording === null || verdict !== 'passed' || subject.apart === undefined) return result;
+  const { event } = firstDivergence(recording, subject.apart(), listener) ?? {};
+  const events = recording.events.filter(({ n }) => event === undefined || n <= event.n);
+  return { ...result, recording: { ...recording, events } };
 }
 
 /** A call of a handler that went differently the second time. */

@@ -11,9 +11,11 @@ import { Stream } from '../../sim/random.ts';
 import { GO_SKELETON, goCopy } from '../../testing/go.test-helper.ts';
 import { wasmOf } from '../code.ts';
 import { compile } from '../local/compile.ts';
+import { doJobs } from '../local/in-process.ts';
 import type { Edit } from '../sandbox/bundle.ts';
 import { loadRaft } from '../wasm/load-raft.ts';
 import { eavesdropper } from '../worker/console.ts';
+import { raftRuns } from '../worker/raft-runs.ts';
 
 const file = (name: string, code: string): Edit => ({
   file: name,
@@ -90,6 +92,11 @@ describe('the check of determinism', () => {
     const verdict = verdictOf(subject, '2A.3');
     expect(verdict).toMatch(/^nondeterministic: .* The cause is a loop over a map/);
     expect(verdictOf(subject, '2A.3')).toBe(verdict);
+    const doJob = raftRuns(subject, { labs, specification: () => null });
+    const [report] = doJobs(doJob, [{ kind: 'describe', scenario: '2A.3', seed: 1, traceUpTo: 0 }]);
+    const steps = report?.kind === 'described' ? report.steps : [];
+    const last = steps.findLast((line) => /^ +#\d+/.test(line)) ?? '';
+    expect(verdict).toContain(`(event ${/#\d+/.exec(last)})`);
   });
 
   it('names a global variable that survives a crash', async () => {

@@ -32,6 +32,7 @@ const REWORDED: readonly (readonly [RegExp, string])[] = [
     'embeds it, and may add any fields',
   ],
   [/`null`/g, 'nil'],
+  [/entries\.length/, 'len(entries)'],
 ];
 
 interface GoField {
@@ -234,7 +235,10 @@ function commentOf(node: ts.Node): string {
   const [, doc] = /\/\*\*((?:(?!\/\*\*).)*)\*\/\s*$/s.exec(textBefore(node)) ?? [];
   if (doc === undefined) return '';
   const text = REWORDED.reduce((all, [from, to]) => all.replace(from, to), doc.trim());
-  return `${text.replace(/^ *(\* ?)?/gm, '// ')}\n`;
+  const named = text.replace(/`[^`]*`|\w+\.\w+/g, (code) =>
+    code.replace(/\b(?!(?:len|restart|persist|index|servers|[ivm])\b)[a-z]\w*/g, exported),
+  );
+  return `${named.replace(/^ *(\* ?)?/gm, '// ')}\n`;
 }
 
 function textBefore(node: ts.Node): string {

@@ -18,7 +18,7 @@ export interface InstanceOptions {
   readonly seed: number;
 }
 
-export class Instance {
+export class WasmInstance {
   readonly #exports: WasmExports;
   #memory = Buffer.alloc(0);
   #line = '';

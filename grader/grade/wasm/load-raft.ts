@@ -24,9 +24,9 @@ const SLOTS_PER_SERVER = 4;
 const SEEDS = 32;
 
 const MAP_LOOP =
-  'The cause is a loop over a map, whose order is random. Loop over a slice of the servers, or sort the keys';
+  'The cause is a loop over a map, whose order is random. Loop over a slice, such as `s.peers()`, or sort the keys.';
 const GLOBAL =
-  'The cause is a global variable, which all servers share and which survives a crash. Make it a field of your server';
+  'The cause is a global variable, which all servers share and which survives a crash. Make it a field of your server.';
 
 /** The calls that led to each state. The simulator hands a frozen state back as it is. */
 const pasts = new WeakMap<ServerState, PastCall>();

@@ -19,7 +19,7 @@ export interface WasmExports {
   _initialize?(): void;
 }
 
-interface Link {
+interface WasmLink {
   readonly module?: string;
   readonly name: string;
   readonly kind: string;
@@ -27,7 +27,7 @@ interface Link {
 
 /** The part of the global object that the kit uses. Only the types for browsers declare it. */
 declare const WebAssembly: {
-  readonly Module: Record<'imports' | 'exports', (module: object) => Link[]> &
+  readonly Module: Record<'imports' | 'exports', (module: object) => WasmLink[]> &
     (new (
       bytes: Uint8Array,
     ) => object);

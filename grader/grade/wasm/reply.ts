@@ -9,13 +9,13 @@ import { isRecord, sameJson } from '../../trace/json.ts';
 import { emptyDisk, type Log } from '../../trace/log.ts';
 import { Abort, breach } from './abort.ts';
 
-type Fields = Record<string, unknown>;
+type ReplyFields = Record<string, unknown>;
 
 /** The objects of these fields are kept while they are equal, because the checkers compare by identity first. */
 const KEPT = ['votesGranted', 'nextIndex', 'matchIndex'] as const;
 
 /** @throws {@link Abort} for an error of the module, and for a reply that is no object of JSON. */
-export function parseReply(text: string): Fields {
+export function parseReply(text: string): ReplyFields {
   let reply: unknown;
   try {
     reply = JSON.parse(text);
@@ -32,28 +32,28 @@ export function parseReply(text: string): Fields {
 }
 
 /** @param before - The state before the call, or the disk at a restart. */
-export function stepOf(reply: Fields, before: ServerState | PersistentState | null): Step {
+export function stepOf(reply: ReplyFields, before: ServerState | PersistentState | null): Step {
   const { state, effects } = reply;
   if (!isRecord(state) || !Array.isArray(effects)) {
     throw breach('its reply needs an object `state` and a list `effects`');
   }
   let known: Log = before ?? emptyDisk;
   for (const effect of effects) {
-    const { type, state: disk, message } = isRecord(effect) ? effect : ({} as Fields);
+    const { type, state: disk, message } = isRecord(effect) ? effect : ({} as ReplyFields);
     if (type === 'persist' && isRecord(disk)) known = completed(disk, known);
     if (type === 'send' && isRecord(message)) addEntries(message, known);
   }
   const whole = completed(state, known) as ServerState;
   if (before !== null && 'role' in before) {
     for (const name of KEPT) {
-      if (sameJson(before[name], whole[name])) (state as Fields)[name] = before[name];
+      if (sameJson(before[name], whole[name])) (state as ReplyFields)[name] = before[name];
     }
   }
   return { state: whole, effects };
 }
 
 /** Gives a state its whole log and its snapshot. */
-function completed(state: Fields, known: Log): Log {
+function completed(state: ReplyFields, known: Log): Log {
   const { log = known.log, snapshot = known.snapshot } = state;
   state['log'] = Array.isArray(log) ? log : changed(known.log, log);
   state['snapshot'] = snapshot;
@@ -61,7 +61,7 @@ function completed(state: Fields, known: Log): Log {
 }
 
 /** Replaces a number of entries by those of the log. */
-function addEntries(message: Fields, known: Log): void {
+function addEntries(message: ReplyFields, known: Log): void {
   const { entries: count, prevLogIndex } = message;
   if (!isCount(count) || !isCount(prevLogIndex)) return;
   const from = prevLogIndex - (known.snapshot?.lastIncludedIndex ?? 0);
@@ -76,7 +76,7 @@ function addEntries(message: Fields, known: Log): void {
 }
 
 function changed(log: readonly LogEntry[], change: unknown): readonly LogEntry[] {
-  const { drop, keep, add } = isRecord(change) ? change : ({} as Fields);
+  const { drop, keep, add } = isRecord(change) ? change : ({} as ReplyFields);
   if (!isCount(drop) || !isCount(keep) || !Array.isArray(add) || drop + keep > log.length) {
     throw breach(`\`log\` is neither a list nor a change of the last ${log.length} entries`);
   }

@@ -4,7 +4,7 @@
  * Their states are opaque: each stays in a slot of the module. A search also goes back to earlier states. If a slot
  * does not hold the state that a call needs, the calls that led to that state are repeated.
  */
-import { Instance, type InstanceOptions } from './instance.ts';
+import { type InstanceOptions, WasmInstance } from './instance.ts';
 
 /** A call, and through `before` all earlier ones since the server's start. */
 export interface PastCall {
@@ -17,7 +17,7 @@ export interface PastCall {
 export class Slots {
   readonly #options: InstanceOptions;
   readonly #isHeard: boolean;
-  #instance: Instance | null = null;
+  #instance: WasmInstance | null = null;
   /** The last call of each slot. */
   #held: (PastCall | null)[] = [];
 
@@ -34,7 +34,7 @@ export class Slots {
    * @throws Abort
    */
   ask(slot: number, call: PastCall, random?: () => number): string {
-    this.#instance ??= new Instance(this.#options);
+    this.#instance ??= new WasmInstance(this.#options);
     const instance = this.#instance;
     try {
       if (call.before !== null && this.#held[slot] !== call.before) {

@@ -2,7 +2,7 @@
 import { explained } from '../../formal/conformance/explained.ts';
 import { type JudgedScenario, judged } from '../../formal/conformance/judged-scenario.ts';
 import { brokenRule } from '../../formal/conformance/unspecified.ts';
-import { checkDeterminism } from '../../run/determinism.ts';
+import { checkDeterminism, upToDifference } from '../../run/determinism.ts';
 import { labWith, scenarioIn } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
 import type { Subject } from '../../run/subject.ts';
@@ -61,9 +61,10 @@ function describeJob(
   const { seed, traceUpTo, isLocal = false } = job;
   const { scenario, ...rules } = judgedIn(context, job);
   const run = { ...rules, scenario, seed, subject, record: true, calling };
-  const [result, output] = isLocal
+  const [played, output] = isLocal
     ? overheard((listener) => play({ ...run, properties: [listener, ...run.properties] }))
     : [play(run), new Map()];
+  const result = upToDifference(played, subject, { calling });
   const whole = result.recording && { ...result.recording, ended: result };
   const { steps, code, shorter, schedule } = describeFailedRun(
     result,

@@ -21,7 +21,7 @@ const (
 	Noop PayloadKind = "noop"
 )
 
-// One entry of the log. Its index follows from its position, see PersistentState.log.
+// One entry of the log. Its index follows from its position, see PersistentState.Log.
 type LogEntry struct {
 	// The term of the leader that created the entry. It never changes, even if a later leader replicates the entry.
 	Term int
@@ -35,7 +35,7 @@ type Snapshot struct {
 	LastIncludedIndex int
 	// The term of that entry. The consistency check of the next entry needs it.
 	LastIncludedTerm int
-	// The configuration at `lastIncludedIndex`. Without it, a server that restarts from a snapshot would count majorities
+	// The configuration at `LastIncludedIndex`. Without it, a server that restarts from a snapshot would count majorities
 	// of the wrong servers.
 	Servers []ServerID
 	// The data of the state machine. Raft never looks inside.
@@ -47,16 +47,16 @@ type Snapshot struct {
 // A server must persist a vote, a term or an entry before it tells another server about it. If it grants its vote,
 // crashes and forgets it, it can vote again in the same term. Then the term can have two leaders.
 //
-// A submission may store more data in `Own`. It may store its `commitIndex`, or a lower index, and
+// A submission may store more data in `Own`. It may store its `CommitIndex`, or a lower index, and
 // return to it in `restart`. The entries up to that index must be in the same `persist`, or in an earlier one.
 type PersistentState struct {
 	// The newest term this server has seen. Starts at 0 and never decreases, not even in a restart.
 	CurrentTerm int
-	// The server that got this server's vote in `currentTerm`, or "". Cleared only when `currentTerm` grows.
+	// The server that got this server's vote in `CurrentTerm`, or "". Cleared only when `CurrentTerm` grows.
 	VotedFor ServerID
-	// The entries after the snapshot. Without a snapshot `log[0]` has index 1; with one it has index
-	// `snapshot.lastIncludedIndex + 1`. Terms never decrease from one entry to the next, and none is higher than
-	// `currentTerm`.
+	// The entries after the snapshot. Without a snapshot `Log[0]` has index 1; with one it has index
+	// `Snapshot.LastIncludedIndex + 1`. Terms never decrease from one entry to the next, and none is higher than
+	// `CurrentTerm`.
 	Log []LogEntry
 	// The newest snapshot, or nil before the first one (always nil before lab 2D).
 	Snapshot *Snapshot
@@ -78,15 +78,15 @@ const (
 // A submission embeds it, and may add any fields.
 type ServerState struct {
 	PersistentState
-	// At most one server is `leader` in any one term (Election Safety, §5.2).
+	// At most one server is `Leader` in any one term (Election Safety, §5.2).
 	Role Role
-	// The leader of `currentTerm` as far as this server knows: a hint for clients, "" when unknown.
+	// The leader of `CurrentTerm` as far as this server knows: a hint for clients, "" when unknown.
 	LeaderID ServerID
 	// The highest index known to be committed. 0 after the first start; never decreases while the server runs.
 	CommitIndex int
-	// The index of the last entry that the state machine got since the last start. Never higher than `commitIndex`.
+	// The index of the last entry that the state machine got since the last start. Never higher than `CommitIndex`.
 	LastApplied int
-	// The servers that have voted for this candidate in `currentTerm`, itself included. Each is in the list once.
+	// The servers that have voted for this candidate in `CurrentTerm`, itself included. Each is in the list once.
 	VotesGranted []ServerID
 	// On a leader: for each other server the index of the next entry to send to it. Meaningless otherwise.
 	NextIndex map[ServerID]int

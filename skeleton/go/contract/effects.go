@@ -8,7 +8,7 @@ package contract
 // before the `send` that relies on it. Otherwise, a crash between the two leaves a promise that the server has
 // forgotten.
 
-// The timers of a server. `election` calls `electionTimeout`, and `heartbeat` calls `heartbeatTimeout`. A timer fires
+// The timers of a server. `Election` calls `ElectionTimeout`, and `Heartbeat` calls `HeartbeatTimeout`. A timer fires
 // once, and does not repeat.
 type TimerName string
 

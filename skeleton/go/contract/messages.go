@@ -13,12 +13,12 @@ type Envelope struct {
 	From ServerID
 	// The receiver.
 	To ServerID
-	// The sender's `currentTerm` when it sent the message. If it is higher than the receiver's, the receiver first
+	// The sender's `CurrentTerm` when it sent the message. If it is higher than the receiver's, the receiver first
 	// becomes a follower in that term (§5.1).
 	Term int
 }
 
-// A candidate asks for a vote (§5.2). `from` is Figure 2's candidateId.
+// A candidate asks for a vote (§5.2). `From` is Figure 2's candidateId.
 type RequestVoteRequest struct {
 	Envelope
 	// Index of the candidate's last log entry, 0 when its log is empty (§5.4.1).
@@ -30,31 +30,31 @@ type RequestVoteRequest struct {
 // The response to a RequestVoteRequest.
 type RequestVoteResponse struct {
 	Envelope
-	// True if the sender votes for the receiver in `term`.
+	// True if the sender votes for the receiver in `Term`.
 	VoteGranted bool
 }
 
-// A leader replicates entries; with none it is a heartbeat (§5.3). `from` is Figure 2's leaderId.
+// A leader replicates entries; with none it is a heartbeat (§5.3). `From` is Figure 2's leaderId.
 type AppendEntriesRequest struct {
 	Envelope
-	// Index of the entry just before `entries`, 0 at the start of the log.
+	// Index of the entry just before `Entries`, 0 at the start of the log.
 	PrevLogIndex int
-	// Term of that entry, 0 when `prevLogIndex` is 0.
+	// Term of that entry, 0 when `PrevLogIndex` is 0.
 	PrevLogTerm int
-	// Entries with the indexes `prevLogIndex + 1`, `prevLogIndex + 2`, ... May be empty.
+	// Entries with the indexes `PrevLogIndex + 1`, `PrevLogIndex + 2`, ... May be empty.
 	Entries []LogEntry
-	// The leader's `commitIndex`. It may be lower or higher than the indexes of `entries`.
+	// The leader's `CommitIndex`. It may be lower or higher than the indexes of `Entries`.
 	LeaderCommit int
 }
 
 // The response to an AppendEntriesRequest.
 type AppendEntriesResponse struct {
 	Envelope
-	// True if the sender's log had an entry of the term `prevLogTerm` at `prevLogIndex`.
+	// True if the sender's log had an entry of the term `PrevLogTerm` at `PrevLogIndex`.
 	Success bool
 	// On success: the last index up to which the sender's log is known to equal the leader's, that is
-	// `prevLogIndex + entries.length` of the request, not the length of the log. It may be higher, up to the sender's
-	// `commitIndex`, because the leader has those entries too. 0 on failure.
+	// `PrevLogIndex + len(Entries)` of the request, not the length of the log. It may be higher, up to the sender's
+	// `CommitIndex`, because the leader has those entries too. 0 on failure.
 	MatchIndex int
 	// On failure, optional: the first index that the leader should try next (§5.3, "the protocol can be optimized").
 	// 0 means none.
@@ -77,7 +77,7 @@ type InstallSnapshotResponse struct {
 	MatchIndex int
 }
 
-// A message of the submission's own, for example for a pre-vote. Servers without `handleCustom` never get it.
+// A message of the submission's own, for example for a pre-vote. Servers without `HandleCustom` never get it.
 type Custom struct {
 	Envelope
 	// The type of message. The submission chooses it.

@@ -23,7 +23,7 @@ type Raft interface {
 	// Spec: `HandleAppendEntriesResponse(i, m)`. Lab 2A for its term, lab 2B for the rest.
 	HandleAppendEntriesResponse(message AppendEntriesResponse)
 
-	// A client proposes a command (§5.3). The effects contain exactly one `accepted` or `rejected`.
+	// A client proposes a command (§5.3). The effects contain exactly one `Accepted` or `Rejected`.
 	// Spec: `ClientRequest(i, v)`. Lab 2B.
 	ClientRequest(command JSON)
 
@@ -39,7 +39,7 @@ type Raft interface {
 	TakeSnapshot(index int, data JSON)
 
 	// An administrator asks for a configuration that differs from the current one by one server (dissertation §4.1). The
-	// effects contain exactly one `accepted` or `rejected`. Spec: `ChangeServers(i, servers)`. Lab 2E.
+	// effects contain exactly one `Accepted` or `Rejected`. Spec: `ChangeServers(i, servers)`. Lab 2E.
 	ChangeServers(servers []ServerID)
 
 	// Your type gets this method by embedding [ServerState].

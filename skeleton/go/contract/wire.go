@@ -1,4 +1,4 @@
-// The module's side of the protocol in docs/wasm-protocol.md.
+// The module's side of the kit's protocol for WebAssembly.
 
 package contract
 
