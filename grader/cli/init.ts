@@ -2,25 +2,19 @@
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { type Course, SKELETON_LANGUAGES, type SkeletonLanguage } from '../grade/course/course.ts';
+import { SKELETON_LANGUAGES, type SkeletonLanguage } from '../grade/course/course.ts';
 import { ROOT } from '../grade/root.ts';
 import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
 import { TESTING_LAB } from '../student/own-scenarios/scenarios.ts';
 import { UsageError } from './command-line.ts';
 import { needsClone } from './common/clone-only.ts';
-import { courseOption } from './common/options.ts';
+import { courseOption, languageOption } from './common/options.ts';
 import { print } from './common/terminal.ts';
 
 const withOption = () =>
   new Option('--with <lab>', 'add lab 2T, which contains right Rafts as minified code').choices([
     TESTING_LAB,
   ] as const);
-
-const languageOption = () =>
-  new Option(
-    '--language <name>',
-    'language of labs 2A to 2E (default: that of the course file, or typescript)',
-  ).choices(SKELETON_LANGUAGES);
 
 const updateOption = () =>
   new Option('--update', 'replace all files except those that students edit');
@@ -77,7 +71,7 @@ async function makeStudentsFolder(out: string, options: InitOptions): Promise<vo
   const { hasLab2T, writePublicCourse, writeStudentsFolder } = await import(
     '../publish/handout/students.ts'
   );
-  const { openCourse } = await import('./common/course.ts');
+  const { languageOf, openCourse } = await import('./common/course.ts');
   const { checkNewFolder, checkStudentsFolder } = await import('./common/files.ts');
   if (options.update) checkStudentsFolder(out);
   else checkNewFolder(out);
@@ -106,14 +100,6 @@ async function makeStudentsFolder(out: string, options: InitOptions): Promise<vo
     ...(language === 'go' ? ['  npx raft-lab doctor'] : []),
     `  npx raft-lab lab ${course?.labs[0]?.id ?? '2A'}`,
   ]);
-}
-
-/** The language of a new folder if the command line names none. */
-function languageOf(course: Course | undefined): SkeletonLanguage {
-  const [first = SKELETON_LANGUAGES[0], ...others] = course?.languages ?? [];
-  if (others.length === 0) return first;
-  const choices = [first, ...others].map((one) => `--language ${one}`).join(' or ');
-  throw new UsageError(`In ${course?.file}, each student chooses a language. Add ${choices}.`);
 }
 
 /** The language of an existing folder. Another skeleton beside the student's Raft would hide one of them. */

@@ -5,11 +5,18 @@ import { allLabs } from '../../../labs/optional.ts';
 import { languageIn } from '../../grade/code.ts';
 import { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { isSameId } from '../../grade/course/apply.ts';
-import { COURSE_FILES, type Course, CourseError } from '../../grade/course/course.ts';
+import {
+  COURSE_FILES,
+  type Course,
+  CourseError,
+  SKELETON_LANGUAGES,
+  type SkeletonLanguage,
+} from '../../grade/course/course.ts';
 import { ROOT } from '../../grade/root.ts';
 import type { Lab } from '../../run/lab.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import { plainly } from '../../run/report/terminal.ts';
+import { UsageError } from '../command-line.ts';
 import { inProject } from '../places.ts';
 import { isNamed, type Selection, usualLabs } from './selection.ts';
 
@@ -19,7 +26,7 @@ import { isNamed, type Selection, usualLabs } from './selection.ts';
  *
  * @returns `null` if there is no course file.
  */
-async function findCourse(named: string | undefined): Promise<Course | null> {
+export async function findCourse(named: string | undefined): Promise<Course | null> {
   const file = named ?? usualCourseFile();
   if (file === undefined) return null;
   const { readCourse } = await import('../../grade/course/read.ts');
@@ -44,6 +51,14 @@ export async function isCourseInGo(): Promise<boolean> {
     if (error instanceof CourseError) return false;
     throw error;
   }
+}
+
+/** The language of a new folder if the command line names none. */
+export function languageOf(course: Course | null | undefined): SkeletonLanguage {
+  const [first = SKELETON_LANGUAGES[0], ...others] = course?.languages ?? [];
+  if (others.length === 0) return first;
+  const choices = [first, ...others].map((one) => `--language ${one}`).join(' or ');
+  throw new UsageError(`In ${course?.file}, each student chooses a language. Add ${choices}.`);
 }
 
 function usualCourseFile(): string | undefined {

@@ -1,7 +1,9 @@
 /** Options that several commands have. */
+
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { AUDIENCES } from '../../class/formats/audience.ts';
 import { formatsOfMany, formatsOfOne } from '../../class/formats/index.ts';
+import { SKELETON_LANGUAGES } from '../../grade/course/course.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../../grade/sandbox/level.ts';
 import { SAFETY_CAP } from '../../run/points.ts';
 import type { SeedChoice } from '../../run/seeds.ts';
@@ -25,6 +27,12 @@ export function upTo(max: number): (text: string) => number {
 
 export const courseOption = () =>
   new Option('--course <file>', 'course file (default: course.yaml, if there is one)');
+
+export const languageOption = () =>
+  new Option(
+    '--language <name>',
+    'language of labs 2A to 2E (default: that of the course file, or typescript)',
+  ).choices(SKELETON_LANGUAGES);
 
 export const labOption = () =>
   new Option('--lab <id...>', 'only these labs, such as 2A 2B').argParser(upperCase);

@@ -2,10 +2,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import type { SkeletonLanguage } from '../../grade/course/course.ts';
 import { IS_PACKAGE } from '../../publish/handout/prebuilt.ts';
 import { modulesOf } from '../../run/lab.ts';
 import { UsageError } from '../command-line.ts';
 import { needsClone } from '../common/clone-only.ts';
+import { courseOption, languageOption } from '../common/options.ts';
 import { print } from '../common/terminal.ts';
 import { inProject } from '../places.ts';
 
@@ -15,14 +17,17 @@ export function addSolution(group: CommandUnknownOpts): void {
     .description('Write a model solution, on which students can build the next lab.')
     .argument('<lab>', 'the last solved lab: 2A to 2D, or 3A to 3D; or 2S')
     .option('--out <folder>', 'new or empty folder (default: out/solution-<lab>)')
+    .addOption(languageOption())
+    .addOption(courseOption())
     .addHelpText(
       'after',
       `
 Examples:
   npx raft-lab kit solution 2A
-  npx raft-lab kit solution 2B --out ../solution-2B`,
+  npx raft-lab kit solution 2B --out ../solution-2B
+  npx raft-lab kit solution 2B --language go`,
     )
-    .action((lab, { out }) => writeSolution(lab, out));
+    .action((lab, options) => writeSolution(lab, options));
 }
 
 /** The option that names the released solutions in a grading. */
@@ -31,13 +36,24 @@ export const baseOption = () =>
     '--base <folder...>',
     'released solutions, whose code is no sign of copying',
   ).argParser((folder, before: readonly string[] = []): readonly string[] => {
-    if (existsSync(join(folder, 'raft.ts'))) return [...before, folder];
-    throw new InvalidArgumentError('It has no raft.ts. Name a folder that `kit solution` wrote.');
+    if (['raft.ts', 'raft.go'].some((file) => existsSync(join(folder, file))))
+      return [...before, folder];
+    throw new InvalidArgumentError(
+      'It has no raft.ts or raft.go. Name a folder that `kit solution` wrote.',
+    );
   });
 
-async function writeSolution(name: string, out: string | undefined): Promise<void> {
+interface SolutionOptions {
+  readonly out?: string;
+  readonly language?: SkeletonLanguage;
+  readonly course?: string;
+}
+
+async function writeSolution(name: string, options: SolutionOptions): Promise<void> {
   if (IS_PACKAGE) throw needsClone('raft-lab kit solution');
-  const { solutionFiles, solvedLabs } = await import('../../publish/handout/solutions/solution.ts');
+  const { RAFT_TRACK, solutionFiles, solvedLabs } = await import(
+    '../../publish/handout/solutions/solution.ts'
+  );
   const { writeFiles } = await import('../../publish/handout/files.ts');
   const { kitText } = await import('../../publish/handout/kit-files.ts');
   const { allLabs } = await import('../../../labs/optional.ts');
@@ -45,7 +61,7 @@ async function writeSolution(name: string, out: string | undefined): Promise<voi
   const lab = name.toUpperCase();
   const [module] = modulesOf(allLabs.filter(({ id }) => id === lab));
   if (module === undefined && !solvedLabs.includes(lab)) throw await noSolution(name, solvedLabs);
-  const folder = out ?? inProject(`out/solution-${lab}`);
+  const folder = options.out ?? inProject(`out/solution-${lab}`);
   checkNewFolder(folder);
   if (module !== undefined) {
     await writeFiles(folder, new Map([[module, await kitText(`labs/solutions/${lab}/${module}`)]]));
@@ -55,9 +71,13 @@ async function writeSolution(name: string, out: string | undefined): Promise<voi
     ]);
     return;
   }
-  await writeFiles(folder, await solutionFiles(lab));
+  const { findCourse, languageOf } = await import('../common/course.ts');
+  const language = RAFT_TRACK.includes(lab)
+    ? (options.language ?? languageOf(await findCourse(options.course)))
+    : undefined;
+  await writeFiles(folder, await solutionFiles(lab, language));
   print([
-    `The model solution up to lab ${lab} is ${folder}. Release it after the last extension has ended.`,
+    `The model solution up to lab ${lab}${language === 'go' ? ' in Go' : ''} is ${folder}. Release it after the last extension has ended.`,
     "Hand it out as a zip, apart from the students' folder. Its README.md says how to build on it and keep one's own work.",
     'When you grade later labs, name it with `class grade --base`, so that it does not count as copied code.',
   ]);

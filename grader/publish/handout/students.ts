@@ -116,7 +116,8 @@ async function removeGoFiles(folder: string): Promise<void> {
   for (const name of names.filter((one) => one.endsWith('.go'))) await rm(join(folder, name));
 }
 
-async function skeletonIn(language: SkeletonLanguage): Promise<FileMap> {
+/** The files of `skeleton/` in a new students' folder. */
+export async function skeletonIn(language: SkeletonLanguage): Promise<FileMap> {
   const files = await kitSkeleton();
   if (language === 'typescript') return new Map([...files, ...(await kitFiles(EXAMPLES))]);
   const inGo = [...(await kitGoModule(GO_FOLDER))].map(

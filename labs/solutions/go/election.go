@@ -70,7 +70,7 @@ func (s *Server) HandleRequestVoteResponse(m contract.RequestVoteResponse) {
 // becomeLeader makes a candidate the leader. It keeps its vote, so that it cannot help a rival of the same term. Its
 // first heartbeats keep the others from starting elections.
 //
-// Lab 2B: set NextIndex and MatchIndex.
+// Lab 2B: make the maps NextIndex and MatchIndex, and fill them.
 func (s *Server) becomeLeader() {
 	s.Role, s.LeaderID = contract.Leader, s.env.ID
 	s.NextIndex, s.MatchIndex = map[contract.ServerID]int{}, map[contract.ServerID]int{} // lab 2B

@@ -1,13 +1,13 @@
 /**
- * A file of the skeleton as a list of declarations, so that a solution can replace single functions.
+ * A file of a skeleton, in TypeScript or Go, as a list of declarations, so that a solution can replace single functions.
  *
  * The files are formatted: a blank line before an unindented line always separates two declarations.
  */
 
 /** A top-level function, constant or type. */
-interface ChapterDeclaration {
+export interface ChapterDeclaration {
   readonly name: string;
-  /** The doc comment, without its stars. */
+  /** The doc comment, without its stars or slashes. */
   readonly comment: string;
   /** The lines at the end of the comment that name the work of a later lab, such as `Lab 2C: persist.` */
   readonly pointers: readonly string[];
@@ -20,21 +20,31 @@ export interface SkeletonChapter {
   readonly declarations: readonly ChapterDeclaration[];
 }
 
-const DOC_COMMENT = /^\/\*\*.*?\*\/\n/s;
-const NAME = /^(?:export )?(?:function|const|interface|type) (\w+)/;
+const DOC_COMMENT = /^(?:\/\*\*.*?\*\/\n|(?:\/\/[^\n]*\n)+)/s;
+/** Go's header ends with the package clause. */
+const HEADER = /^(?:\/\*\*.*?\*\/\n|(?:\/\/[^\n]*\n|\n)*package main\n)/s;
+const NAME = /^(?:export )?(?:function|func(?: \(.*?\))?|const(?: \()?|interface|type)\s+(\w+)/;
 /** The end of a stub's comment, which tells the student what to write. */
 const TASK = /(Write this in lab|^Lab \w+:).*/ms;
 const POINTER = /^Lab (\w+): .*$/gm;
 
 export function parseChapter(text: string): SkeletonChapter {
-  const [top = '', ...blocks] = blocksOf(text);
-  return { header: DOC_COMMENT.exec(top)?.[0] ?? '', declarations: blocks.map(parseDeclaration) };
+  const header = HEADER.exec(text)?.[0] ?? '';
+  return { header, declarations: declarationsIn(text.slice(header.length)) };
+}
+
+/** Returns the declarations of a text without a header. */
+export function declarationsIn(text: string): readonly ChapterDeclaration[] {
+  const blocks = text.trim().split(/\n\n(?=\S)/);
+  return blocks.filter((block) => !block.startsWith('import ')).map(parseDeclaration);
 }
 
 /** Returns the chapter with the declarations of a file in `labs/solutions/`. Its README has the rules. */
-export function withChanges(chapter: SkeletonChapter, changes: string): SkeletonChapter {
+export function withChanges(
+  chapter: SkeletonChapter,
+  changed: readonly ChapterDeclaration[],
+): SkeletonChapter {
   const declarations = [...chapter.declarations];
-  const changed = blocksOf(changes).map(parseDeclaration);
   const placeOf = (name: string): number => declarations.findIndex((one) => one.name === name);
   const firstKnown = changed.map(({ name }) => placeOf(name)).find((place) => place !== -1);
   let next = firstKnown ?? declarations.length;
@@ -49,7 +59,11 @@ export function withChanges(chapter: SkeletonChapter, changes: string): Skeleton
 }
 
 /** Returns the declarations as text, without the pointers to the solved labs. */
-export function bodyOf({ declarations }: SkeletonChapter, solved: readonly string[]): string {
+export function bodyOf(
+  { declarations }: SkeletonChapter,
+  solved: readonly string[],
+  docComment = starComment,
+): string {
   const texts = declarations.map(({ comment, pointers, code }) => {
     const open = pointers.filter((line) => !solved.some((lab) => line.startsWith(`Lab ${lab}:`)));
     return `${docComment(paragraphs(comment, open.join('\n')))}${code}\n`;
@@ -65,16 +79,12 @@ function merged(change: ChapterDeclaration, old?: ChapterDeclaration): ChapterDe
   };
 }
 
-function blocksOf(text: string): readonly string[] {
-  return text.trimEnd().split(/\n\n(?=\S)/);
-}
-
 function parseDeclaration(block: string): ChapterDeclaration {
   const doc = DOC_COMMENT.exec(block)?.[0] ?? '';
   const code = block.slice(doc.length);
   const name = NAME.exec(code)?.[1];
   if (name === undefined) throw new Error(`Expected a declaration, but found:\n${block}`);
-  const comment = doc.replace(/^\/\*\*|\*\/\n$/g, '').replace(/^ \* ?/gm, '');
+  const comment = doc.replace(/^\/\*\*|\*\/\n$/g, '').replace(/^(?: \*|\/\/) ?/gm, '');
   return { name, comment: comment.trim(), pointers: [], code };
 }
 
@@ -85,7 +95,7 @@ function paragraphs(...texts: readonly string[]): string {
     .join('\n\n');
 }
 
-function docComment(text: string): string {
+function starComment(text: string): string {
   if (text === '') return '';
   if (!text.includes('\n')) return `/** ${text} */\n`;
   const lines = text.split('\n').map((line) => ` * ${line}`.trimEnd());

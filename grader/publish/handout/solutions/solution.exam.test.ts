@@ -1,3 +1,6 @@
+import { mkdtempSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../../../labs/optional.ts';
 import { bundle } from '../../../grade/sandbox/bundle.ts';
@@ -5,27 +8,31 @@ import { playGradings } from '../../../mutants/gradings.ts';
 import { SERVICE_FILE } from '../../../run/lab.ts';
 import { share } from '../../../testing/exam.test-helper.ts';
 import { raftLab } from '../../../testing/run.test-helper.ts';
-import { raftIds, stages } from './solution.test-helper.ts';
+import { writeFiles } from '../files.ts';
+import { goStages, raftIds, stages } from './solution.test-helper.ts';
 
-const raftStages = stages.filter(({ ids }) => ids === raftIds);
+const raftStages = [...stages.filter(({ ids }) => ids === raftIds), ...goStages];
 
-describe.each(share(raftStages))('the Raft of $lab', ({ lab, folder, solved, next }) => {
-  // With all seeds, the four gradings would take two minutes.
-  const grade = (...what: readonly string[]) =>
-    raftLab('grade', folder, '--seeds', '1', '--sandbox', 'none', ...what);
+describe.each(share(raftStages))(
+  'the Raft of $lab in $language',
+  ({ lab, folder, solved, next }) => {
+    // With all seeds, these gradings would take minutes.
+    const grade = (...what: readonly string[]) =>
+      raftLab('grade', folder, '--seeds', '1', '--sandbox', 'none', ...what);
 
-  it('has full points in its lab, and in those before it', async () => {
-    const { text } = await grade('--lab', ...solved);
-    const full = [...text.matchAll(/^Lab (\w+) .*: 100 of 100 points$/gm)].map(([, id]) => id);
-    expect(full, text).toEqual(solved);
-  });
+    it('has full points in its lab, and in those before it', async () => {
+      const { text } = await grade('--lab', ...solved);
+      const full = [...text.matchAll(/^Lab (\w+) .*: 100 of 100 points$/gm)].map(([, id]) => id);
+      expect(full, text).toEqual(solved);
+    });
 
-  it('fails the first scenario of the next lab', async () => {
-    const { text } = await grade('--scenario', `${next}.1`);
-    // Lab 2C has no stub of its own.
-    expect(text).toMatch(lab === '2B' ? /^FAIL 2C\.1 .*durability/m : /^FAIL .*not written yet/m);
-  });
-});
+    it('fails the first scenario of the next lab', async () => {
+      const { text } = await grade('--scenario', `${next}.1`);
+      // Lab 2C has no stub of its own.
+      expect(text).toMatch(lab === '2B' ? /^FAIL 2C\.1 .*durability/m : /^FAIL .*not written yet/m);
+    });
+  },
+);
 
 // In this process and without the searches, because four gradings by the command would take half a minute.
 it.each(share(stages.filter(({ ids }) => ids !== raftIds)))(
@@ -42,5 +49,28 @@ it.each(share(stages.filter(({ ids }) => ids !== raftIds)))(
       playGradings({ ...plan, labs: ids, extent: 'brief' }, allLabs, () => null)[0]?.failures;
     expect(failuresIn(solved)).toEqual([]);
     if (next !== '') expect(failuresIn([next])).toHaveLength(1);
+  },
+);
+
+it.each(share(goStages.slice(1, 2)))(
+  'with --base, two users of $lab in Go are not similar',
+  async ({ files, folder: base }) => {
+    const folder = mkdtempSync(join(tmpdir(), 'go-base-'));
+    for (const student of ['ada', 'bob']) await writeFiles(join(folder, 'class', student), files);
+    const out = join(folder, 'results');
+    const options = ['--scenario=2A.6', '--seeds=1', '--sandbox=none', '--jobs=1'];
+    await raftLab(
+      'class',
+      'grade',
+      join(folder, 'class'),
+      ...options,
+      '--out',
+      out,
+      '--base',
+      base,
+    );
+    expect(readFileSync(join(out, 'report.html'), 'utf8')).toContain(
+      'No two submissions have similar code.',
+    );
   },
 );

@@ -32,7 +32,7 @@ const NAMES_OF: Readonly<Record<string, RegExp>> = {
 
 it('every folder in labs/solutions/ is a model solution', () => {
   const folders = readdirSync(join(ROOT, 'labs/solutions')).filter((name) => name !== 'README.md');
-  expect(folders.sort()).toEqual([...solvedLabs, '2S'].sort());
+  expect(folders.sort()).toEqual([...solvedLabs, '2S', 'go'].sort());
 });
 
 describe.each(stages)('the model solution of $lab', (stage) => {
@@ -53,7 +53,7 @@ describe.each(stages)('the model solution of $lab', (stage) => {
   }
 
   it('has the files of the skeleton, and changes only its own chapters', async () => {
-    const names = await filesOf(join(ROOT, 'skeleton'));
+    const names = (await filesOf(join(ROOT, 'skeleton'))).filter((name) => !name.startsWith('go/'));
     expect([...files.keys()]).toEqual([...names, 'README.md']);
     for (const name of names.filter((one) => !chapter.test(one))) {
       expect(files.get(name)).toBe(await kitText(`skeleton/${name}`));
@@ -126,7 +126,7 @@ describe('class grade --base', () => {
 
   it('refuses a folder without a Raft', async () => {
     const { code, text } = await grade(folder, join(folder, 'refused'));
-    expect([code, text]).toEqual([2, expect.stringContaining('It has no raft.ts.')]);
+    expect([code, text]).toEqual([2, expect.stringContaining('It has no raft.ts or raft.go.')]);
   });
 });
 

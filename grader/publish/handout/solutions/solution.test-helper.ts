@@ -2,18 +2,28 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { labs } from '../../../../labs/index.ts';
-import { below, writeFiles } from '../files.ts';
-import { solutionFiles, solvedLabs, trackOf } from './solution.ts';
+import type { SkeletonLanguage } from '../../../grade/course/course.ts';
+import { writeFiles } from '../files.ts';
+import { RAFT_TRACK, solutionFiles, solvedLabs, trackOf } from './solution.ts';
 
 export const root = mkdtempSync(join(tmpdir(), 'raft-solutions-'));
 export const raftIds = labs.map(({ id }) => id);
-export const stages = await Promise.all(
-  solvedLabs.map(async (lab) => {
-    const ids = raftIds.includes(lab) ? raftIds : trackOf(lab);
-    const at = ids.indexOf(lab);
-    const files = await solutionFiles(lab);
-    const folder = join(root, 'skeleton', lab);
-    await writeFiles(root, below(`skeleton/${lab}`, files));
-    return { lab, files, folder, ids, solved: ids.slice(0, at + 1), next: ids[at + 1] ?? '' };
-  }),
-);
+export const stages = await Promise.all(solvedLabs.map((lab) => stageOf(lab, 'typescript')));
+export const goStages = await Promise.all(RAFT_TRACK.map((lab) => stageOf(lab, 'go')));
+
+async function stageOf(lab: string, language: SkeletonLanguage) {
+  const ids = raftIds.includes(lab) ? raftIds : trackOf(lab);
+  const at = ids.indexOf(lab);
+  const files = await solutionFiles(lab, language);
+  const folder = join(root, language === 'go' ? 'go' : 'skeleton', lab);
+  await writeFiles(folder, files);
+  return {
+    lab,
+    language,
+    files,
+    folder,
+    ids,
+    solved: ids.slice(0, at + 1),
+    next: ids[at + 1] ?? '',
+  };
+}

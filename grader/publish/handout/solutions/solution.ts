@@ -1,14 +1,24 @@
 /** The model solutions: the skeleton with the changes in `labs/solutions/`, lab by lab. */
 import { join, posix } from 'node:path';
 import type { LabId } from '../../../../skeleton/contract/index.ts';
+import type { SkeletonLanguage } from '../../../grade/course/course.ts';
 import { ROOT } from '../../../grade/root.ts';
+import { inLanguage } from '../../../student/round/in-language.ts';
 import { filesOf } from '../files.ts';
 import { kitText } from '../kit-files.ts';
-import { bodyOf, parseChapter, type SkeletonChapter, withChanges } from './chapter.ts';
+import { skeletonIn } from '../students.ts';
+import {
+  bodyOf,
+  declarationsIn,
+  parseChapter,
+  type SkeletonChapter,
+  withChanges,
+} from './chapter.ts';
+import { GO_SOLUTION_FOLDER, goChapters } from './go-stages.ts';
 import { importsFor } from './imports.ts';
 
 /** Each lab builds on those before it in its track. A solution of one track reveals nothing of the other. */
-const RAFT_TRACK: readonly LabId[] = ['2A', '2B', '2C', '2D'];
+export const RAFT_TRACK: readonly LabId[] = ['2A', '2B', '2C', '2D'];
 const SERVICE_TRACK: readonly LabId[] = ['3A', '3B', '3C', '3D'];
 
 /** The labs that have a model solution, in their order. */
@@ -19,10 +29,36 @@ export function trackOf(lab: LabId): readonly LabId[] {
   return SERVICE_TRACK.includes(lab) ? SERVICE_TRACK : RAFT_TRACK;
 }
 
-/** Returns all files of `skeleton/`, with one of {@link solvedLabs} and its track before it solved, and a README. */
-export async function solutionFiles(lab: LabId): Promise<ReadonlyMap<string, string>> {
+/**
+ * Returns all files of `skeleton/`, with one of {@link solvedLabs} and its track before it solved, and a README.
+ *
+ * @param language - The language of the Raft. A solution of lab 3 is the same for all.
+ */
+export async function solutionFiles(
+  lab: LabId,
+  language: SkeletonLanguage = 'typescript',
+): Promise<ReadonlyMap<string, string>> {
   const track = trackOf(lab);
   const solved = track.slice(0, track.indexOf(lab) + 1);
+  if (track === SERVICE_TRACK)
+    return (await inTypeScript(solved)).set('README.md', serviceReadme(lab));
+  const files = await (language === 'go' ? inGo(solved) : inTypeScript(solved));
+  return files.set('README.md', raftReadme(lab, language));
+}
+
+async function inGo(solved: readonly LabId[]): Promise<Map<string, string>> {
+  const skeleton = new Map<string, string>();
+  for (const [path, text] of await skeletonIn('go')) {
+    skeleton.set(posix.relative('skeleton', path), String(text));
+  }
+  const solution = new Map<string, string>();
+  for (const name of await filesOf(join(ROOT, GO_SOLUTION_FOLDER))) {
+    solution.set(name, await kitText(GO_SOLUTION_FOLDER + name));
+  }
+  return new Map([...skeleton, ...goChapters(skeleton, solution, solved)]);
+}
+
+async function inTypeScript(solved: readonly LabId[]): Promise<Map<string, string>> {
   const files = new Map<string, string>();
   for (const name of await filesOf(join(ROOT, 'skeleton'))) {
     if (/\.(ts|tla)$/.test(name)) files.set(name, await kitText(`skeleton/${name}`));
@@ -34,7 +70,7 @@ export async function solutionFiles(lab: LabId): Promise<ReadonlyMap<string, str
     const body = bodyOf(chapter, solved);
     files.set(name, `${chapter.header}${importsFor(body, modulesFor(name, files))}\n${body}`);
   }
-  return files.set('README.md', track === RAFT_TRACK ? raftReadme(lab) : serviceReadme(lab));
+  return files;
 }
 
 /** Returns the files that the labs change, by their names. */
@@ -46,7 +82,8 @@ async function solvedChapters(
     for (const name of await filesOf(join(ROOT, 'labs/solutions', lab))) {
       if (!name.endsWith('.ts')) continue;
       const before = chapters.get(name) ?? parseChapter(await kitText(`skeleton/${name}`));
-      chapters.set(name, withChanges(before, await kitText(`labs/solutions/${lab}/${name}`)));
+      const changes = declarationsIn(await kitText(`labs/solutions/${lab}/${name}`));
+      chapters.set(name, withChanges(before, changes));
     }
   }
   return chapters;
@@ -72,8 +109,8 @@ function mayImport(folder: string, path: string): boolean {
   return posix.dirname(path) === folder && path !== 'kv.ts';
 }
 
-function raftReadme(lab: LabId): string {
-  return `# A model solution up to lab ${lab}
+function raftReadme(lab: LabId, language: SkeletonLanguage): string {
+  const text = `# A model solution up to lab ${lab}
 
 This is the skeleton with all labs up to ${lab} solved. The later labs are still yours to write. Compare it with your
 own Raft, or build the next lab on it. Start reading at \`raft.ts\`.
@@ -87,9 +124,9 @@ folder. The first one keeps all your work, in \`../my-${lab}\`:
 
 Copy your own tests, your \`Specify.tla\` of lab 2S, your \`kv.ts\` and \`service/\` of lab 3, and the line \`Hours:\` of
 \`raft.ts\` back from there. Leave your old Raft outside the labs' folder, because a submission must have only one Raft.
-
-In the browser, first download your work under "My work". Then load a zip of this folder there.
 `;
+  if (language === 'go') return inLanguage(text, language);
+  return `${text}\nIn the browser, first download your work under "My work". Then load a zip of this folder there.\n`;
 }
 
 function serviceReadme(lab: LabId): string {
