@@ -23,7 +23,7 @@ export function goRuns(source: string): readonly SyntaxRun[] {
   for (const token of goTokens(source)) {
     line += source.slice(before, token.at).split('\n').length - 1;
     before = token.at;
-    if (token.kind === 'comment' || SEPARATORS.includes(token.text)) continue;
+    if (!counts(token)) continue;
     labels.push(labelOf(token));
     lines.push(line);
   }
@@ -31,6 +31,17 @@ export function goRuns(source: string): readonly SyntaxRun[] {
     hash,
     lines: lines.slice(at, at + TOKENS),
   }));
+}
+
+/** Returns the tokens of which runs consist. It keeps these names in addition to Go's own. */
+export function goLabels(source: string, names: ReadonlySet<string>): readonly string[] {
+  return goTokens(source)
+    .filter(counts)
+    .map((token) => (names.has(token.text) ? token.text : labelOf(token)));
+}
+
+function counts({ kind, text }: GoToken): boolean {
+  return kind !== 'comment' && !SEPARATORS.includes(text);
 }
 
 function labelOf({ kind, text }: GoToken): string {

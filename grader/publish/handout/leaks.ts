@@ -1,11 +1,16 @@
-/** Searches a handout for the reference and the mutation tests. */
+/** Searches a handout for the reference, the model solutions and the mutation tests. */
 import { readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { labs } from '../../../labs/index.ts';
+import { isGo, isTest } from '../../class/intake/code-files.ts';
 import { RUN_LENGTH } from '../../grade/sandbox/code-fingerprint.ts';
 import { below, type FileMap, filesOf, unzipped } from './files.ts';
+import { GoSecrets } from './go-secrets.ts';
+import { GO_FOLDER } from './kit-files.ts';
 import { RunIndex } from './run-index.ts';
 import { isBuiltIn, SECRET_FOLDERS } from './secrets.ts';
+import { GO_SOLUTION_FOLDER, goChapters } from './solutions/go-stages.ts';
 import { syntaxNodes } from './syntax/nodes.ts';
 
 export interface Leak {
@@ -69,6 +74,7 @@ export async function leaksAmong(files: FileMap, kit: string): Promise<readonly 
       ...(SECRET_PATH.test(file) ? ['a file that no student gets'] : []),
       ...(copied === undefined ? [] : [`a copy of ${copied}`]),
       ...PATTERNS.filter(([, pattern]) => pattern.test(text)).map(([what]) => what),
+      ...(secrets.go.isBuiltRaft(text) ? ['a built Raft in Go'] : []),
       ...sources,
     ];
     leaks.push(...found.map((what) => ({ file, what })));
@@ -96,6 +102,7 @@ interface Secrets {
   readonly nodes: RunIndex;
   /** The same for built programs, which may contain the reference service. Its lines are still a leak there. */
   readonly builtNodes: RunIndex;
+  readonly go: GoSecrets;
 }
 
 async function secretsOf(kit: string): Promise<Secrets> {
@@ -103,37 +110,59 @@ async function secretsOf(kit: string): Promise<Secrets> {
   const lines = new RunIndex(LINES);
   const nodes = new RunIndex(RUN_LENGTH);
   const builtIn: (readonly string[])[] = [];
-  for (const folder of SECRET_FOLDERS) {
-    for (const { path, text, parts } of await codeIn(kit, folder)) {
-      files.set(text, path);
-      // Tests set up states and clusters as the engine does. So only a whole copy of one is a leak.
-      if (parts === null) continue;
-      lines.add(path, codeLines(text));
-      nodes.add(path, parts);
-      if (isBuiltIn(path) || LIKE_BUILT_IN.test(path)) builtIn.push(parts);
-    }
+  const secret = (await Promise.all(SECRET_FOLDERS.map((folder) => codeIn(kit, folder)))).flat();
+  const skeleton = await codeIn(kit, 'skeleton');
+  secret.unshift(...goStages(secret, skeleton));
+  for (const { path, text, parts } of secret) {
+    files.set(text, path);
+    // Tests set up states and clusters as the engine does. So only a whole copy of one is a leak.
+    if (parts === null) continue;
+    lines.add(path, codeLines(text));
+    nodes.add(path, parts);
+    if (isBuiltIn(path) || LIKE_BUILT_IN.test(path)) builtIn.push(parts);
   }
-  for (const { text, parts } of await codeIn(kit, 'skeleton')) {
+  for (const { text, parts } of skeleton) {
     // The example test must give nothing away.
     if (parts === null) continue;
     files.delete(text);
     lines.remove(codeLines(text));
     nodes.remove(parts);
   }
-  return { files, lines, nodes, builtNodes: nodes.without(builtIn) };
+  const isGoCode = ({ path, parts }: KitCode): boolean => isGo(path) && parts !== null;
+  const go = new GoSecrets(
+    secret.filter(isGoCode),
+    skeleton.filter(isGoCode).map(({ text }) => text),
+  );
+  return { files, lines, nodes, builtNodes: nodes.without(builtIn), go };
+}
+
+/** The staged solutions in Go, under the paths of the complete one. They lack statements, and so have other runs. */
+function goStages(secret: readonly KitCode[], skeleton: readonly KitCode[]): readonly KitCode[] {
+  const textsBelow = (folder: string, all: readonly KitCode[]): ReadonlyMap<string, string> => {
+    const inside = all.filter(({ path }) => path.startsWith(folder));
+    return new Map(
+      inside.map(({ path, text }) => [path.slice(folder.length), text.replaceAll('\r\n', '\n')]),
+    );
+  };
+  const ids = labs.map(({ id }) => id);
+  const given = textsBelow(GO_FOLDER, skeleton);
+  const complete = textsBelow(GO_SOLUTION_FOLDER, secret);
+  return ids
+    .flatMap((_, at) => [...goChapters(given, complete, ids.slice(0, at + 1))])
+    .map(([name, text]) => ({ path: GO_SOLUTION_FOLDER + name, text, parts: [] }));
 }
 
 interface KitCode {
   readonly path: string;
   readonly text: string;
-  /** The syntax nodes; `null` for a test. */
+  /** The syntax nodes of TypeScript; `null` for a test. */
   readonly parts: readonly string[] | null;
 }
 
 async function codeIn(kit: string, folder: string): Promise<readonly KitCode[]> {
   const all = (await filesOf(join(kit, folder))).map(async (name) => {
     const text = readFileSync(join(kit, folder, name), 'utf8');
-    const parts = name.includes('.test') ? null : await syntaxNodes(text);
+    const parts = isTest(name) ? null : isGo(name) ? [] : await syntaxNodes(text);
     return { path: `${folder}/${name}`, text, parts };
   });
   return Promise.all(all);
@@ -149,6 +178,7 @@ async function sourcesOf(file: string, text: string, secrets: Secrets): Promise<
     texts.map(async (one) => [
       ...secrets.lines.filesSharing(codeLines(one)),
       ...nodes.filesSharing(await syntaxNodes(one)),
+      ...(BUILT.test(file) ? [] : secrets.go.filesSharing(one)),
     ]),
   );
   return [...new Set(sources.flat())].map((source) => `code of ${source}`);
