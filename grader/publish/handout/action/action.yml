@@ -2,7 +2,7 @@ name: Raft labs
 description: Grades a Raft, writes the step summary, and returns the points.
 inputs:
   folder:
-    description: The folder that contains raft.ts.
+    description: The folder that contains raft.ts or raft.go.
     default: skeleton
   labs:
     description: The labs to grade, such as "2A 2B".
