@@ -19,12 +19,12 @@ export interface WasmBundle {
   readonly wasm: string;
 }
 
-export type Code = Bundle | WasmBundle;
+export type CompiledCode = Bundle | WasmBundle;
 
 /** The maximum size of a module, in megabytes. With etcd's library, a module has 10. */
 const MODULE_MAX_MB = 20;
 
-export function isWasm(code: Code): code is WasmBundle {
+export function isWasm(code: CompiledCode): code is WasmBundle {
   return 'wasm' in code;
 }
 

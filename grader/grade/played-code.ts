@@ -5,7 +5,7 @@ import { kindOfFile, type MainFile } from '../run/lab-kinds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import { bundleIn } from './bundle-task.ts';
-import { type Code, wasmOf } from './code.ts';
+import { type CompiledCode, wasmOf } from './code.ts';
 import { type JobReport, notBegun, type RunJob, reportOf } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
 import type { Pool } from './pool.ts';
@@ -63,7 +63,7 @@ export class PlayedCode implements GradedWork {
     reader: Reader,
     { folder, file: main, edits, unreadable }: WorkSource<MainFile>,
     sandbox: SandboxLevel,
-    poolOf: (code: Code) => Pool,
+    poolOf: (code: CompiledCode) => Pool,
   ): Promise<PlayedCode> {
     // Other code that was found is graded, whatever is wrong with the Raft.
     if (kindOfFile(main).isRequired ? unreadable !== undefined : !existsSync(join(folder, main))) {

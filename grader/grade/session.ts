@@ -29,7 +29,7 @@ import type { SubmissionError } from '../run/submission-error.ts';
 import type { RunResult } from '../run/verdict.ts';
 import type { Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
-import { type Code, isWasm } from './code.ts';
+import { type CompiledCode, isWasm } from './code.ts';
 import type { ExplainedRun, JobReport, ReplayedRun, RunDescription, RunJob } from './jobs.ts';
 import { JudgedModule } from './judged-module.ts';
 import { type GradedWork, PlayedCode } from './played-code.ts';
@@ -52,7 +52,7 @@ export interface SessionOptions {
   /** Changes to its files, for mutants. The labs must then all judge the same file. */
   readonly edits?: readonly Edit[];
   /** Another Raft that runs on every second server, see `mixed.ts`. */
-  readonly beside?: Code;
+  readonly beside?: CompiledCode;
   /** {@link DEFAULT_LEVEL} by default. */
   readonly sandbox?: SandboxLevel;
   readonly programs: Programs;
@@ -117,7 +117,7 @@ export class Session {
         const { specification } = programs;
         if (supports({ file }, 'explain') && specification !== null)
           checkSpecification(specification);
-        const pool = (bundle: Code): Pool => poolOf(options, file, bundle);
+        const pool = (bundle: CompiledCode): Pool => poolOf(options, file, bundle);
         work.set(file, await PlayedCode.open(reader, { ...source, file }, sandbox, pool));
       }
       for (const file of modulesOf(labs)) {
@@ -255,7 +255,7 @@ export class Session {
   }
 }
 
-function poolOf(options: SessionOptions, main: MainFile, bundle: Code): Pool {
+function poolOf(options: SessionOptions, main: MainFile, bundle: CompiledCode): Pool {
   const { programs, beside = null, sandbox = DEFAULT_LEVEL, memoryMb, seedChoice } = options;
   const labs = options.labs.filter((lab) => fileOf(lab) === main);
   const scenarios = labs.flatMap((lab) => lab.scenarios);

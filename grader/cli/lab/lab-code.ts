@@ -3,7 +3,7 @@ import { allLabs } from '../../../labs/optional.ts';
 import * as library from '../../../labs/scenario-api.ts';
 import { compiledOnce, type SpecSource } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
-import type { Code } from '../../grade/code.ts';
+import type { CompiledCode } from '../../grade/code.ts';
 import { compile } from '../../grade/local/compile.ts';
 import { withScripts } from '../../grade/private/load.ts';
 import { loadRaft } from '../../grade/wasm/load-raft.ts';
@@ -17,11 +17,11 @@ import { type BatchDoer, batchDoer, labOf } from '../../student/round/batch.ts';
 /** The code behaves as in a grading, but without a sandbox. */
 const LOCAL = { copied: true } as const;
 
-export type LabBundles = readonly (readonly [MainFile, Code])[];
+export type LabBundles = readonly (readonly [MainFile, CompiledCode])[];
 
 /** @throws SubmissionError if the code does not compile. */
 export async function bundlesOf(folder: string, mains: readonly MainFile[]): Promise<LabBundles> {
-  const bundles: [MainFile, Code][] = [];
+  const bundles: [MainFile, CompiledCode][] = [];
   for (const main of mains) bundles.push([main, await compile(folder, { main })]);
   return bundles;
 }

@@ -7,7 +7,7 @@ import { redactFor, withPrivateSums } from '../../class/formats/redact.ts';
 import { hasReplay } from '../../class/formats/test-result.ts';
 import { buildPrograms, type Programs } from '../../grade/build.ts';
 import { bundleIn, readerOf } from '../../grade/bundle-task.ts';
-import { type Code, wasmOf } from '../../grade/code.ts';
+import { type CompiledCode, wasmOf } from '../../grade/code.ts';
 import { asDescribed } from '../../grade/jobs.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
 import { partialGrade } from '../../grade/partial.ts';
@@ -160,7 +160,7 @@ function isForStudents({ to, audience }: GradeOptions): boolean {
 async function bundleBeside(
   folder: string,
   options: { readonly programs: Programs; readonly sandbox: SandboxLevel },
-): Promise<Code> {
+): Promise<CompiledCode> {
   checkSubmission(folder);
   const refuse = refuseOn(SubmissionError, folder);
   const build = () => wasmOf(folder, RAFT_FILE, options.sandbox).catch(refuse);

@@ -6,7 +6,7 @@
  */
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import { buildProgram } from '../../grade/build.ts';
-import type { Code } from '../../grade/code.ts';
+import type { CompiledCode } from '../../grade/code.ts';
 import type { SearchJob, SearchReport, SearchState } from '../../grade/jobs.ts';
 import { ProcessorTime } from '../../grade/process/watched-process.ts';
 import { WorkerProcess } from '../../grade/worker-process.ts';
@@ -18,7 +18,7 @@ const HUNG_MS = 10_000;
 
 export interface PartsOptions {
   readonly job: Omit<SearchJob, 'part' | 'turns'>;
-  readonly bundle: Code;
+  readonly bundle: CompiledCode;
   readonly specification: SpecSource | null;
   readonly jobs: number;
   readonly seconds: number;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { failureOf, InstallationError } from '../../run/installation-error.ts';
 
 /** The first version that can export functions from WebAssembly. */
-export const GO_MIN = { minor: 24, text: '1.24' } as const;
+const MINOR_MIN = 24;
 
 export interface GoToolchain {
   /** The path of the command `go`. */
@@ -23,16 +23,15 @@ let found: GoToolchain | null = null;
 export function findGo(): GoToolchain {
   if (found !== null) return found;
   // In a folder with a go.mod, Go could download the version that the file names.
-  const options = { cwd: tmpdir(), env: { ...process.env, GO111MODULE: 'on' } };
-  const ran = spawnSync('go', ['env', 'GOVERSION', 'GOROOT', 'GOCACHE'], options);
-  const advice = `Install Go ${GO_MIN.text} or later from https://go.dev/dl/, and put it on the PATH.`;
+  const ran = spawnSync('go', ['env', 'GOVERSION', 'GOROOT', 'GOCACHE'], { cwd: tmpdir() });
+  const advice = `Install Go 1.${MINOR_MIN} or later from https://go.dev/dl/, and put it on the PATH.`;
   if (ran.status !== 0) {
     const reason = failureOf({ ...ran, stderr: `${ran.stderr ?? ''}` });
     throw new InstallationError(`a Raft in Go needs the command go: ${reason}. ${advice}`);
   }
   const [name = '', root = '', cache = ''] = `${ran.stdout}`.split(/\r?\n/);
   const [, version = 'an unknown version', minor] = /go(1\.(\d+)[\w.]*)/.exec(name) ?? [];
-  if (!(Number(minor) >= GO_MIN.minor)) {
+  if (!(Number(minor) >= MINOR_MIN)) {
     throw new InstallationError(`this machine's Go is ${version}. ${advice}`);
   }
   found = { command: join(root, 'bin/go'), version, root, cache };

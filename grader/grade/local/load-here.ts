@@ -8,7 +8,7 @@ import { createContext, Script } from 'node:vm';
 import type { Raft } from '../../../skeleton/contract/index.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { type Code, isWasm } from '../code.ts';
+import { type CompiledCode, isWasm } from '../code.ts';
 import type { LoadOptions } from '../sandbox/load.ts';
 import { loadRaft } from '../wasm/load-raft.ts';
 
@@ -16,7 +16,7 @@ import { loadRaft } from '../wasm/load-raft.ts';
 const CALL_MS = { first: 5_000, later: 250 } as const;
 
 /** @throws SubmissionError if the code cannot be loaded. */
-export function loadHere(code: Code, options: LoadOptions = {}): Subject {
+export function loadHere(code: CompiledCode, options: LoadOptions = {}): Subject {
   if (!isWasm(code)) return loadRaft(code, options);
   const limit = new CallLimit();
   try {

@@ -1,7 +1,7 @@
 /** Loads a submission from its folder into this process. */
 import { compiledOnce, type OpenSpecification } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
-import type { Code } from '../code.ts';
+import type { CompiledCode } from '../code.ts';
 import { lockDown } from '../sandbox/compartment.ts';
 import { quietly } from '../worker/console.ts';
 import { compile } from './compile.ts';
@@ -25,7 +25,7 @@ export async function loadSubmission(
 /** Loads a folder that is already compiled. */
 export function loadBundle(
   folder: string,
-  bundled: Code,
+  bundled: CompiledCode,
   specification: OpenSpecification,
   confined = false,
 ): LoadedSubmission {

@@ -9,7 +9,7 @@ import type {
 import type { ApartSubject, Explanation, Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { Booted } from '../../sim/machine.ts';
-import type { Code } from '../code.ts';
+import type { CompiledCode } from '../code.ts';
 import { type LoadOptions, load } from '../sandbox/load.ts';
 import { HANDLERS } from '../sandbox/membrane.ts';
 import { Abort } from './abort.ts';
@@ -37,7 +37,7 @@ export interface RaftLoadOptions extends LoadOptions {
 }
 
 /** @throws {@link SubmissionError} if the code cannot be loaded. */
-export function loadRaft(code: Code, options: RaftLoadOptions = {}): Subject {
+export function loadRaft(code: CompiledCode, options: RaftLoadOptions = {}): Subject {
   if (!('wasm' in code)) return load(code, options);
   const instantiate = compileModule(Buffer.from(code.wasm, 'base64'));
   const slotsOf = (seed: number, isHeard = false): Slots =>

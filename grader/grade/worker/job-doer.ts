@@ -2,7 +2,7 @@
 import type { OpenSpecification } from '../../formal/conformance/spec-query.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { Subject } from '../../run/subject.ts';
-import type { Code } from '../code.ts';
+import type { CompiledCode } from '../code.ts';
 import type { JobReport, RunJob } from '../jobs.ts';
 import type { LoadOptions } from '../sandbox/load.ts';
 
@@ -33,7 +33,7 @@ export interface JobSetting {
 export type LoadedWork = (setting: JobSetting) => JobDoer;
 
 /** @throws SubmissionError if the code cannot be loaded. */
-export type Loader<Given = Code> = (bundle: Given, options: LoadOptions) => LoadedWork;
+export type Loader<Given = CompiledCode> = (bundle: Given, options: LoadOptions) => LoadedWork;
 
 export function loaderOf<Given, Loaded>(
   load: (bundle: Given, options: LoadOptions) => Loaded,

@@ -1,7 +1,7 @@
 /** The messages between the process of a real server and its parent, which has started it. */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Operation, Packet, ServiceLimits } from '../../../skeleton/contract/service.ts';
-import type { Code } from '../../grade/code.ts';
+import type { CompiledCode } from '../../grade/code.ts';
 import type { RunInfo } from '../../trace/event.ts';
 import type { EventLine } from '../../trace/lines.ts';
 import type { Reply, RequestName } from './api.ts';
@@ -37,7 +37,7 @@ export interface ServerOptions {
 }
 
 export interface ServerCode {
-  readonly raft: Code;
+  readonly raft: CompiledCode;
   readonly service: ServiceChoice;
 }
 

@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Packet, ServiceLimits } from '../../../skeleton/contract/service.ts';
-import type { Code } from '../../grade/code.ts';
+import type { CompiledCode } from '../../grade/code.ts';
 import { newToken } from '../../grade/process/frames.ts';
 import { cannotStart, Startup } from '../../grade/process/startup.ts';
 import type { Link, RunInfo, WorldChange } from '../../trace/event.ts';
@@ -30,7 +30,7 @@ import { type ChosenService, failureOf } from './service-choice.ts';
 
 export interface RealClusterOptions {
   /** The Raft. */
-  readonly code: Code;
+  readonly code: CompiledCode;
   readonly service: ChosenService;
   /** The number of servers. */
   readonly size: number;

@@ -6,7 +6,7 @@
  * minified code, without the source of the reference.
  */
 
-import type { Code } from '../../grade/code.ts';
+import type { CompiledCode } from '../../grade/code.ts';
 import type { Bundle } from '../../grade/sandbox/bundle.ts';
 import type { Feature } from '../../run/lab.ts';
 import { type FileContent, readJson } from '../../trace/saved-json.ts';
@@ -24,7 +24,7 @@ export interface RightRaft {
   readonly id: string;
   /** It is right only for the labs without this feature. */
   readonly lacks?: Feature | undefined;
-  code(): Promise<Code>;
+  code(): Promise<CompiledCode>;
 }
 
 /** All Rafts, the right ones first. */
