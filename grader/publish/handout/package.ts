@@ -36,6 +36,7 @@ const INSTRUCTOR_PAGES = [
   'docs/scaling.md',
   'docs/scoring.md',
   'docs/submissions.md',
+  'docs/wasm-protocol.md',
 ];
 
 /** Returns the content of `dist/`. It has the layout of a students' folder, so the same code runs in both. */
