@@ -1,5 +1,6 @@
+import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
 
 /** The name of a test file decides its tier, see docs/contributing.md. Each tier is a project. */
 const TIERS = {
@@ -29,6 +30,16 @@ const MODES: Readonly<Record<string, readonly string[]>> = {
 /** A test that hangs ends after five minutes. A few slow tests set a longer limit themselves. */
 const TIMEOUT_MS = 300_000;
 
+/** The system tests and catalogues that need Go. */
+const WITH_GO = ['**/{go,etcd}{,-*}.{system,exam}.test.ts', '**/go/*.{system,exam}.test.ts'];
+
+/** Returns the files that cannot run on this machine, and says so. */
+function impossibleIn(mode: string): string[] {
+  if (mode === 'test' || spawnSync('go', ['version']).status === 0) return [];
+  console.warn('NOT CHECKED: RAFTS IN GO: the command go is missing');
+  return WITH_GO;
+}
+
 const shared = {
   testTimeout: TIMEOUT_MS,
   hookTimeout: TIMEOUT_MS,
@@ -37,6 +48,13 @@ const shared = {
   // A concurrent test keeps a core busy.
   maxConcurrency: availableParallelism(),
 };
+
+function projectsOf(mode: string): TestProjectConfiguration[] {
+  const exclude = impossibleIn(mode);
+  return Object.entries(TIERS)
+    .filter(([name]) => MODES[mode]?.includes(name))
+    .map(([name, files]) => ({ test: { name, exclude, ...files, ...shared } }));
+}
 
 /** The labs run on the reference, or on the student's folder for `npx raft-lab lab --ui`. */
 const submission = process.env['RAFT_LAB_SUBMISSION'] ?? 'reference';
@@ -51,8 +69,6 @@ export default defineConfig(({ mode }) => ({
     ...(process.env['RAFT_LAB_TIMES'] === undefined
       ? {}
       : { reporters: ['default', './grader/testing/times-reporter.test-helper.ts'] }),
-    projects: Object.entries(TIERS)
-      .filter(([name]) => MODES[mode]?.includes(name))
-      .map(([name, files]) => ({ test: { name, ...files, ...shared } })),
+    projects: projectsOf(mode),
   },
 }));

@@ -1,10 +1,12 @@
 /** The Rafts in Go that tests use. Those tests need Go, so they are in the system tier or in the exam. */
+import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '../grade/root.ts';
 import type { Edit } from '../grade/sandbox/bundle.ts';
 
+export const HAS_GO = spawnSync('go', ['version']).status === 0;
 export const GO_SKELETON = join(ROOT, 'skeleton/go');
 export const GO_SOLUTION = join(ROOT, 'labs/solutions/go');
 

@@ -99,7 +99,7 @@ function declaration(node: ts.Statement, structs: GoStruct[]): string {
   }
   if (!ts.isTypeAliasDeclaration(node) || node.name.text in SIMPLE) return '';
   const { text: name } = node.name;
-  const choices = ts.isUnionTypeNode(node.type) ? node.type.types : [];
+  const choices = ts.isUnionTypeNode(node.type) ? [...node.type.types] : [];
   if (choices.some(ts.isLiteralTypeNode)) {
     return commentOf(node) + constants(name, choices, (one) => literalOf(one));
   }

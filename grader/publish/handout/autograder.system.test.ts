@@ -18,7 +18,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { parse } from 'yaml';
 import { SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
 import { ROOT } from '../../grade/root.ts';
-import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
+import { GO_SOLUTION, HAS_GO } from '../../testing/go.test-helper.ts';
 import { type AutograderOptions, autograderZip } from './autograder.ts';
 import { leaksIn } from './leaks.ts';
 
@@ -166,7 +166,7 @@ describe('the archive', () => {
 });
 
 describe('run_autograder', () => {
-  it('grades a Raft in Go beside the untouched skeletons', async () => {
+  it.each(HAS_GO ? ['Go'] : [])('grades a Raft in %s beside the untouched skeletons', async () => {
     cpSync(GO_SOLUTION, join(submission, 'mine'), { recursive: true });
     cpSync(join(ROOT, 'skeleton'), join(submission, 'skeleton'), { recursive: true });
     expect((await graded()).score).toBe(7);

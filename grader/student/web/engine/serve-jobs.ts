@@ -1,5 +1,6 @@
 /** The part that the workers for a Raft and for a service share. They compile the student's code, and do jobs on it. */
 import { compiledOnce, type SpecSource } from '../../../formal/conformance/spec-query.ts';
+import type { Bundle } from '../../../grade/sandbox/bundle.ts';
 import { quietly } from '../../../grade/worker/console.ts';
 import type { Loader } from '../../../grade/worker/job-doer.ts';
 import type { Lab } from '../../../run/lab.ts';
@@ -16,7 +17,7 @@ const SIGN_MS = 500;
 let signed = 0;
 
 /** Answers the page's requests for the code that begins at `main`. */
-export function serveJobs(main: MainFile, load: Loader, labs: readonly Lab[]): void {
+export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly Lab[]): void {
   const restoreBuiltIns = rememberBuiltIns();
   let source: SpecSource | null = null;
   let doBatch: BatchDoer | null = null;
