@@ -29,6 +29,7 @@ const INSTRUCTOR_PAGES = [
   'docs/late-days.md',
   'docs/library.md',
   'docs/limits.md',
+  'docs/own-library.md',
   'docs/performance.md',
   'docs/regrading.md',
   'docs/results-folder.md',

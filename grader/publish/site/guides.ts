@@ -62,6 +62,8 @@ const KIT_ITSELF: Guides = {
     'docs/cli.md',
     'docs/performance.md',
     'docs/limits.md',
+    'docs/own-library.md',
+    'docs/wasm-protocol.md',
     'docs/architecture.md',
     'docs/contributing.md',
     'docs/mutants.md',
