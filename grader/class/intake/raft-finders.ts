@@ -42,7 +42,8 @@ export const RAFT_FINDERS: readonly RaftFinder[] = [
   {
     main: GO_FILE,
     several: 'more than one Raft in Go',
-    renamed: /\.(go|txt)$/i,
+    // Each read of a file enters the hash of an unreadable submission, which a regrade compares with earlier releases.
+    renamed: /(\.go|raft[^/]*\.txt)$/i,
     mark: SERVES,
     faintMark: /\bpackage main\b/,
     codeOf: goFiles,
