@@ -70,6 +70,12 @@ async function refuse(name: string): Promise<never> {
   const { selectLabs } = await import('./common/selection.ts');
   const { hintsFor, similarNames } = await import('../student/round/hints.ts');
   if (hintsFor(name).length > 0) throw new UsageError(`${name} does not count in this course.`);
+  const { VERDICTS } = await import('../run/verdict.ts');
+  if (VERDICTS.some((verdict) => verdict === name)) {
+    throw new UsageError(
+      `"${name}" is a verdict, see "Verdicts" in the student guide. Name the scenario that has it.`,
+    );
+  }
   // This error lists the ids of all scenarios.
   if (/^\d[a-z](\.\d*)?$/i.test(name)) selectLabs({ scenario: [name] });
   const { allLabs } = await import('../../labs/optional.ts');

@@ -26,6 +26,7 @@ func (s *Server) commitIndexOfLeader() int {
 // Spec: CommitTo(s, index)
 //
 // Write this in lab 2B. Call s.apply for each entry, once and in order, and update CommitIndex and LastApplied.
+// Only the stubs of this file need its import, so delete it with the last of them.
 func (s *Server) commitTo(commitIndex int) {
 	panic(contract.NotWrittenYet("commitTo", "2B"))
 }

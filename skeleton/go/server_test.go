@@ -29,8 +29,8 @@ func newTestServer() *testServer {
 		Do:      s.recordEffect,
 	}
 	s.Role = contract.Follower
-	s.NextIndex = map[contract.ServerID]int{}
-	s.MatchIndex = map[contract.ServerID]int{}
+	s.NextIndex = map[contract.ServerID]int{"b": 1, "c": 1}
+	s.MatchIndex = map[contract.ServerID]int{"b": 0, "c": 0}
 	return s
 }
 

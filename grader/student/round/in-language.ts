@@ -104,6 +104,8 @@ export const GO_PHRASES: readonly (readonly [typescript: string, go: string])[] 
   ],
   [' A negative position in a slice counts from the end of the array.', ''],
   ['so the leader computes with undefined', 'so the leader reads 0 from the map'],
+  [', and check that names stay strings and terms stay numbers', ''],
+  ['Another server may leave them out,', 'Another server may leave them at 0,'],
   ['which can be missing', 'which is 0 if it is missing'],
 ];
 
