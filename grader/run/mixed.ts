@@ -11,9 +11,18 @@ import type { Subject } from './subject.ts';
  * too. Neither understands the other's `Custom` messages, so this cannot judge a Raft that depends on them.
  */
 export function mixed(submission: Subject, beside: Subject): Subject {
-  return {
+  const both: Subject = {
     boot: (server) => (server % 2 === 0 ? submission : beside).boot(server),
     explain: (thrown) => submission.explain(thrown),
     forRun: () => mixed(submission.forRun?.() ?? submission, beside.forRun?.() ?? beside),
+  };
+  const { apart } = submission;
+  if (apart === undefined) return both;
+  return {
+    ...both,
+    apart() {
+      const own = apart();
+      return { ...mixed(own, beside), cause: own.cause };
+    },
   };
 }

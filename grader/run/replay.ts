@@ -62,6 +62,8 @@ export function firstDivergence(
   listener: ReplayListener,
 ): Divergence | null {
   const servers = new Map(run.servers.map((id, place) => [id, new ReplayedServer(run, id, place)]));
+  // A note of a module can show an address, which differs in another instance.
+  const compared = 'cause' in subject ? withoutNotes : withChanges;
   for (const event of events) {
     if (event.kind !== 'step' && event.kind !== 'fault') {
       listener.event?.(event);
@@ -78,10 +80,15 @@ export function firstDivergence(
     const again = server.step(event, subject);
     if (again instanceof Error) return { event, seen: again };
     listener.event?.(again);
-    const seen = firstDifference(withChanges(event), withChanges(again));
+    const seen = firstDifference(compared(event), compared(again));
     if (seen !== null) return { event, seen };
   }
   return null;
+}
+
+function withoutNotes(event: StepEvent): object {
+  const effects = event.effects.map((one) => (one.type === 'note' ? { ...one, text: '' } : one));
+  return withChanges({ ...event, effects });
 }
 
 /** A server that gets recorded inputs. */

@@ -61,6 +61,7 @@ describe('a Raft in Go is found', () => {
       { ...under('mine', mine), ...typeScriptStub, ...under('go', goRaft(STUB)) },
     ],
     ['beside an empty raft.ts', { ...mine, ...fileOf('raft.ts', '') }],
+    ['beside a parked file', { ...mine, ...fileOf('a.go.txt', OLD) }],
     ['beside its module', { ...mine, ...fileOf('raft.wasm', '') }],
     ['beside a file of the contract', { ...mine, ...fileOf('data.go', 'package contract\n') }],
     [

@@ -31,7 +31,10 @@ export async function goFiles(
       const content = await utf8Of(file, path);
       const text = `${content}`;
       const isForeign = CONTRACT.test(text) || (TXT.test(file.path) && !PACKAGE.test(text));
-      if (file !== main && isForeign) continue;
+      // A student takes a file out of the package by adding `.txt`.
+      const isParked =
+        TXT.test(file.path) && [...code.values()].some((one) => areVersions(`${one}`, text));
+      if (file !== main && (isForeign || isParked)) continue;
       const plain = posix.join(folder, plainGoName(path));
       const first = firstVersions.get(plain);
       if (first === undefined) firstVersions.set(plain, text);
@@ -56,7 +59,11 @@ function sourcesIn(
     .filter(({ path }) => path !== main.path && posix.dirname(path) === place)
     .filter(({ path }) => isGo(originalName(path)) || isRenamed(path))
     .filter(({ path }) => GO_SOURCE.test(versionOf(goName(path)).name))
-    .sort((one, other) => one.path.length - other.path.length);
+    .sort(
+      (one, other) =>
+        Number(TXT.test(one.path)) - Number(TXT.test(other.path)) ||
+        one.path.length - other.path.length,
+    );
   return folder === '' ? [main, ...others] : others;
 }
 

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { checkDeterminism } from '../../run/determinism.ts';
 import { labWith, scenarioIn } from '../../run/lab.ts';
+import { mixed } from '../../run/mixed.ts';
 import { play } from '../../run/play.ts';
 import type { Subject } from '../../run/subject.ts';
 import { environmentOf } from '../../sim/machine.ts';
@@ -40,6 +41,20 @@ describe('the build', () => {
     ['func main() {}', /^raft.go:\d+: main redeclared in this block\n.*own.go:2/s],
   ])('names the line of an error in %j', async (code, expected) => {
     await expect(compile(goCopy([file('own.go', code)]))).rejects.toThrow(expected);
+  });
+
+  it.each([
+    [{ file: 'own.go', find: '', replace: 'package raft' }, 'must begin with `package main`'],
+    [file('own_linux.go', 'func f() {}'), 'own_linux.go: Go builds a file with this ending only'],
+  ])('names a mistake that has no line', async (edit, expected) => {
+    await expect(compile(goCopy([edit, file('use.go', 'var _ = f')]))).rejects.toThrow(expected);
+  });
+
+  it('ends a compiler that takes too much, also inside bubblewrap', async () => {
+    const doubled = Array.from({ length: 20 }, (_, at) => `const k${at + 1} = k${at} + k${at}`);
+    const code = [`const k0 = "${'x'.repeat(1_200)}"`, ...doubled, 'var big = k20'].join('\n');
+    const built = wasmOf(goCopy([file('big.go', code)]), 'raft.ts', 'process');
+    await expect(built).rejects.toThrow('takes more than 20 s or 1024 MB to compile');
   });
 
   it('takes only .go files that Go would compile, also from an editor on Windows', async () => {
@@ -92,6 +107,7 @@ describe('the check of determinism', () => {
     const verdict = verdictOf(subject, '2A.3');
     expect(verdict).toMatch(/^nondeterministic: .* The cause is a loop over a map/);
     expect(verdictOf(subject, '2A.3')).toBe(verdict);
+    expect(verdictOf(mixed(subject, subject), '2A.3')).toContain('a loop over a map');
     const doJob = raftRuns(subject, { labs, specification: () => null });
     const [report] = doJobs(doJob, [{ kind: 'describe', scenario: '2A.3', seed: 1, traceUpTo: 0 }]);
     const steps = report?.kind === 'described' ? report.steps : [];
@@ -109,10 +125,20 @@ describe('the check of determinism', () => {
     expect(verdictOf(subject, '2C.1')).toMatch(/^nondeterministic: restart .* a global variable/);
   });
 
-  it('accepts both if they change no step', async () => {
-    expect(verdictOf(await loaded(peersBy('slices.Sort(peers)'), ...counting('')), '2C.1')).toBe(
-      'passed: ',
-    );
+  it('accepts both if they change no step, and an address in a note', async () => {
+    expect(
+      verdictOf(
+        await loaded(
+          peersBy('slices.Sort(peers)'),
+          ...counting('env.Do(contract.Note{Text: address(env)})'),
+          file(
+            'note.go',
+            'import "fmt"\nfunc address(at any) string { return fmt.Sprintf("%p", at) }',
+          ),
+        ),
+        '2C.1',
+      ),
+    ).toBe('passed: ');
   });
 });
 
@@ -130,6 +156,7 @@ func (s *Server) HandleCustom(m contract.Custom) {
 	case "memory": for { kept = append(kept, make([]byte, 1<<27)) }
 	case "wait": select {}
 	case "print": fmt.Println("term", s.CurrentTerm); println(m.From)
+	case "empty": m.Body = ""
 	case "count": s.CurrentTerm += 1 + int(9*s.env.Random())
 	}
 	s.send(contract.Custom{Envelope: s.envelope(m.From), Name: m.Name, Body: m.Body})
@@ -153,6 +180,10 @@ func (s *Server) HandleCustom(m contract.Custom) {
   ])('can fail with a %s, and the next call works', (name, expected) => {
     expect(() => handle(name)).toThrow(expect.objectContaining(expected));
     expect(handle('')?.state).toEqual(first);
+  });
+
+  it('can send a message without a body', () => {
+    expect(handle('empty')?.effects).toMatchObject([{ message: { body: null } }]);
   });
 
   it('can print', () => {

@@ -5,11 +5,11 @@
  * without the user's settings, a network or cgo. In a grading it has limits, and bubblewrap hides the machine from it.
  */
 import { mkdir, rm, writeFile } from 'node:fs/promises';
-import { dirname, isAbsolute, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { InstallationError } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
-import { type LimitedEnd, runLimited } from '../process/limited-run.ts';
+import { runLimited } from '../process/limited-run.ts';
 import { type CompileProblem, compileError } from '../sandbox/checked.ts';
 import { confinedBuild, type Launch, whyNot } from '../sandbox/launch.ts';
 import { atLeast, type SandboxLevel } from '../sandbox/level.ts';
@@ -21,6 +21,8 @@ type GoFiles = ReadonlyMap<string, string>;
 
 /** The limits of a build in a grading. The solution needs 1 s and 100 MB. */
 const LIMITS = { processorMs: 20_000, memoryMb: 1_024 } as const;
+/** One text for both limits, because the machine decides which one comes first. */
+const TOO_COSTLY = `the code takes more than ${LIMITS.processorMs / 1_000} s or ${LIMITS.memoryMb} MB to compile.`;
 const MODULE = 'raft.wasm';
 /** A program with everything that a submission may import. */
 const EMPTY: GoFiles = new Map([
@@ -43,16 +45,21 @@ export async function buildGo(
 ): Promise<Buffer> {
   // The first build on a machine compiles the standard library. That must not count against a submission.
   if (sandbox !== undefined) await checkGo(sandbox);
-  const built = await inModule(sources, async (folder) => {
-    const end = await runLimited(command(folder, sandbox), sandbox === undefined ? null : LIMITS);
-    return end.why === 'done' ? read(join(folder, MODULE)) : end;
-  });
-  if (Buffer.isBuffer(built)) return built;
-  const problems = problemsIn(built.output, sources);
-  if (built.why === 'failed' && problems.length > 0) throw compileError(problems);
-  // Perhaps the disk is full.
-  await buildEmpty(sandbox);
-  throw new SubmissionError(failureText(built));
+  for (let attempt = 1; ; attempt++) {
+    const built = await inModule(sources, async (folder) => {
+      const end = await runLimited(command(folder, sandbox), sandbox === undefined ? null : LIMITS);
+      // The path differs between gradings.
+      const output = end.output.replaceAll(folder, '.');
+      return end.why === 'done' ? read(join(folder, MODULE)) : { ...end, output };
+    });
+    if (Buffer.isBuffer(built)) return built;
+    if (built.why !== 'failed') throw new SubmissionError(TOO_COSTLY);
+    const problems = problemsIn(built.output, sources);
+    if (problems.length > 0) throw compileError([...problems, ...leftOut(sources)]);
+    // No line is to blame. Perhaps the disk is full, or the system has killed the compiler.
+    await buildEmpty(sandbox);
+    if (attempt === 2) throw new SubmissionError(failureText(built.output));
+  }
 }
 
 const checked = new Map<SandboxLevel, Promise<void>>();
@@ -77,9 +84,8 @@ async function buildEmpty(sandbox: SandboxLevel | undefined): Promise<void> {
 async function inModule<T>(sources: GoFiles, action: (folder: string) => Promise<T>): Promise<T> {
   const folder = temporaryFolder();
   try {
-    // bubblewrap needs the cache to exist. If that fails, or the cache is `off`, the build says so.
-    const { cache } = findGo();
-    if (isAbsolute(cache)) await mkdir(cache, { recursive: true }).catch(() => {});
+    // bubblewrap needs the cache to exist. If that fails, the build says so.
+    await mkdir(findGo().cache, { recursive: true }).catch(() => {});
     // Go ignores a folder whose name begins with a dot.
     await mkdir(join(folder, '.work'));
     for (const [path, text] of [...sources, ...Object.entries(goLibrary())]) {
@@ -129,13 +135,18 @@ function problemsIn(output: string, sources: GoFiles): readonly CompileProblem[]
   });
 }
 
-function failureText({ why, output }: LimitedEnd): string {
-  if (why === 'time') return `the code takes more than ${LIMITS.processorMs / 1_000} s to compile.`;
-  if (why === 'memory') return `the code takes more than ${LIMITS.memoryMb} MB to compile.`;
-  // The paths of temporary folders differ between gradings.
-  const lines = output.replace(/ in \S*raft-lab-kit-.*/g, '').split(/\r?\n/);
-  return `the code does not compile: ${lines
-    .filter((line) => /^[^#]/.test(line))
-    .slice(0, 5)
-    .join('\n')}`;
+/** Names the files that Go leaves out for WebAssembly, although `go test` may take them. */
+function leftOut(sources: GoFiles): readonly CompileProblem[] {
+  const text = 'Go builds a file with this ending only for that system. Rename it.';
+  return [...sources.keys()]
+    .filter((file) => /_(linux|darwin|windows|js|amd64|arm64)\.go$/.test(file))
+    .map((where) => ({ text, where, lineText: '' }));
+}
+
+function failureText(output: string): string {
+  if (/exactly one main package|^found packages/m.test(output)) {
+    return 'each .go file beside raft.go must begin with `package main`.';
+  }
+  const lines = output.split(/\r?\n/).filter((line) => /^[^#]/.test(line));
+  return `the code does not compile: ${lines.slice(0, 5).join('\n').replaceAll('\t', '    ')}`;
 }

@@ -217,6 +217,7 @@ function writing({ name, type, isOptional }: GoField, all: readonly GoField[]): 
   if (name === 'snapshot' && all.some((one) => one.name === 'log')) return '';
   const value = `v.${exported(name)}`;
   const line = `${written(type, value, `w.name(\`"${name}":\`)`)}\n`;
+  if (name === 'body') return `if ${value} == "" {\n${value} = "null"\n}\n${line}`;
   // Without its empty JSON, the grader can name the missing field.
   if (!isOptional && type !== 'JSON') return line;
   return `if ${value} != ${{ int: '0', JSON: '""' }[type] ?? 'nil'} {\n${line}}\n`;

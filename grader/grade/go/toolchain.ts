@@ -1,7 +1,7 @@
 /** Finds the user's Go, and checks its version. A missing Go must not look like broken code. */
 import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 import { failureOf, InstallationError } from '../../run/installation-error.ts';
 
 /** The first version that can export functions from WebAssembly. */
@@ -33,6 +33,11 @@ export function findGo(): GoToolchain {
   const [, version = 'an unknown version', minor] = /go(1\.(\d+)[\w.]*)/.exec(name) ?? [];
   if (!(Number(minor) >= MINOR_MIN)) {
     throw new InstallationError(`this machine's Go is ${version}. ${advice}`);
+  }
+  if (!isAbsolute(cache)) {
+    throw new InstallationError(
+      'Go has no build cache. Set GOCACHE to a folder that you can write.',
+    );
   }
   found = { command: join(root, 'bin/go'), version, root, cache };
   return found;

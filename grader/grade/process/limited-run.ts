@@ -10,8 +10,7 @@ export interface RunLimits {
 }
 
 export interface LimitedEnd {
-  /** `time` and `memory`: it was killed at that limit. */
-  readonly why: 'done' | 'failed' | 'time' | 'memory';
+  readonly why: 'done' | 'failed' | 'killed at a limit';
   /** The beginning of its standard error. */
   readonly output: string;
 }
@@ -21,15 +20,14 @@ const OUTPUT_MAX = 20_000;
 export function runLimited(launch: Launch, limits: RunLimits | null): Promise<LimitedEnd> {
   const child = start(launch, { stdio: ['ignore', 'ignore', 'pipe'] });
   let output = '';
-  let killedFor: LimitedEnd['why'] | null = null;
+  let isKilled = false;
   let waitedMs = 0;
   const looks = setInterval(() => {
     if (limits === null || child.pid === undefined) return;
     const { memoryMb = 0, processorMs = 0 } = usageOf(child.pid, true) ?? {};
     waitedMs += LOOK_MS * IDLE_SHARE;
-    if (memoryMb > limits.memoryMb) killedFor ??= 'memory';
-    if (Math.max(processorMs, waitedMs) > limits.processorMs) killedFor ??= 'time';
-    if (killedFor !== null) kill(child);
+    isKilled ||= memoryMb > limits.memoryMb || Math.max(processorMs, waitedMs) > limits.processorMs;
+    if (isKilled) kill(child);
   }, LOOK_MS);
   const hear = (text: string): void => {
     output = (output + text).slice(0, OUTPUT_MAX);
@@ -39,7 +37,8 @@ export function runLimited(launch: Launch, limits: RunLimits | null): Promise<Li
   return new Promise((resolve) => {
     child.on('close', (status) => {
       clearInterval(looks);
-      resolve({ why: killedFor ?? (status === 0 ? 'done' : 'failed'), output });
+      const why = status === 0 ? 'done' : 'failed';
+      resolve({ why: isKilled ? 'killed at a limit' : why, output });
     });
   });
 }

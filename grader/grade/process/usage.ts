@@ -39,7 +39,7 @@ function usageInFiles(pid: number, hasWorkers: boolean): Usage | null {
     const threads = hasWorkers ? readdirSync(`/proc/${pid}/task`) : [pid];
     const children = threads
       .flatMap((thread) => read(pid, `task/${thread}/children`).split(' ').filter(Boolean))
-      .map((child) => usageInFiles(Number(child), false));
+      .map((child) => usageInFiles(Number(child), hasWorkers));
     const all = [own, ...children.filter((usage) => usage !== null)];
     return {
       memoryMb: sum(all.map(({ memoryMb }) => memoryMb)),

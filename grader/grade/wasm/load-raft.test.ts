@@ -61,7 +61,7 @@ describe('a module gets a verdict', () => {
     ['points below 0', { does: call('input', -8) }, /outside its memory/],
     ['names a negative length', { does: call('output', 8, -1) }, /outside its memory/],
     ['replies too much', { does: call('output', 0, 2 ** 24), pages: 300 }, /more than 16 MB/],
-    ['replies garbage', { data: '\x1b[2J<' }, /not an object of JSON: "\\u001b\[2J<"$/],
+    ['replies garbage', { data: '\x1b[2J<' }, /not an object of JSON.*: "\\u001b\[2J<"$/],
     ['replies no step', { data: '{"state":[]}' }, /needs an object `state` and a list/],
     ['keeps entries that it lacks', { data: change(0, 1) }, /change of the last 0 entries/],
     ['drops half an entry', { data: change(0.5, 0) }, /neither a list nor a change/],

@@ -23,7 +23,10 @@ export function parseReply(text: string): ReplyFields {
     // The message below is the same in every version of Node.js.
   }
   if (!isRecord(reply)) {
-    throw breach(`its reply is not an object of JSON: ${JSON.stringify(text.slice(0, 300))}`);
+    const advice = 'In Go, each value of the type JSON must be valid JSON';
+    throw breach(
+      `its reply is not an object of JSON. ${advice}: ${JSON.stringify(text.slice(0, 300))}`,
+    );
   }
   const { error, where } = reply;
   if (error === undefined) return reply;

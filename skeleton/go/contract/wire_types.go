@@ -371,9 +371,10 @@ func (v Custom) write(w *writer) {
 	v.To.write(w.name(`"to":`))
 	w.name(`"term":`).int(v.Term)
 	w.name(`"name":`).string(v.Name)
-	if v.Body != "" {
-		w.name(`"body":`).raw(string(v.Body))
+	if v.Body == "" {
+		v.Body = "null"
 	}
+	w.name(`"body":`).raw(string(v.Body))
 	w.close()
 }
 
