@@ -13,7 +13,7 @@ import { variants } from './variants.ts';
 const stalling = mutants.filter((mutant) => recordedKills(mutant).causes[0] === 'no progress');
 
 // The figure needs all of them, so only the share that has this one case plays it.
-it.each(share([stalling.length]))(
+it.each(share([stalling.length], 15))(
   'two thirds of %i reports of a stall name the changed function, and few others',
   { timeout: LONG_MS },
   async () => {

@@ -6,6 +6,7 @@ import { expect, it, vi } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { unzipped } from '../../publish/handout/files.ts';
 import { scenarioIn } from '../../run/lab.ts';
+import { share } from '../../testing/exam.test-helper.ts';
 import { goCopy } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { playScenario } from '../library.ts';
@@ -14,6 +15,12 @@ import { scenarioTest } from './vitest-scenarios.ts';
 
 const LOOP = inElection('for s.CurrentTerm >= 0 {}');
 
+let cases = 0;
+
+function inShare(title: string, body: () => Promise<void>): void {
+  it.each(share([title], cases++))('%s', body);
+}
+
 function withService(folder: string): string {
   for (const part of ['kv.ts', 'assert.ts', 'service']) {
     cpSync(join('reference', part), join(folder, part), { recursive: true });
@@ -21,13 +28,13 @@ function withService(folder: string): string {
   return folder;
 }
 
-it('lab names the handler of an endless loop', async () => {
+inShare('lab names the handler of an endless loop', async () => {
   const { code, text } = await raftLab('lab', '2A', '--test', '2A.6', '--folder', goCopy([LOOP]));
   expect(text).toContain('Verdict: endless loop: electionTimeout never returns');
   expect(code).toBe(1);
 });
 
-it('lab names a global variable, as a grading does', async () => {
+inShare('lab names a global variable, as a grading does', async () => {
   const folder = goCopy([
     inElection('terms++; s.CurrentTerm += terms'),
     { file: 'terms.go', find: '', replace: 'package main\n\nvar terms int\n' },
@@ -37,13 +44,13 @@ it('lab names a global variable, as a grading does', async () => {
   expect(code).toBe(1);
 });
 
-it('the library ends an endless loop in its own process', async () => {
+inShare('the library ends an endless loop in its own process', async () => {
   const { verdict, text } = await playScenario(goCopy([LOOP]), scenarioIn(labs, '2A.6'));
   expect(verdict).toBe('endless loop');
   expect(text).toMatch(/^electionTimeout on \w+ never returns$/);
 });
 
-it('the tests of lab --ui pass or fail with a report', async () => {
+inShare('the tests of lab --ui pass or fail with a report', async () => {
   vi.stubEnv(
     'RAFT_LAB_SUBMISSION',
     goCopy([inElection('s.CurrentTerm = 1 / (1 - s.CurrentTerm)')]),
@@ -54,13 +61,13 @@ it('the tests of lab --ui pass or fail with a report', async () => {
   await expect(test('2A.2', expect.unreachable)).rejects.toThrow(/panics \(election.go:\d+\)/);
 });
 
-it('lab 3 runs on a Raft in Go', async () => {
+inShare('lab 3 runs on a Raft in Go', async () => {
   const folder = withService(goCopy());
   const { text } = await raftLab('lab', '--test', '3B.1', '--raft', 'own', '--folder', folder);
   expect(text).toContain('1 of 1 scenario passed.');
 });
 
-it('pack takes the sources and the service, but no tests', async () => {
+inShare('pack takes the sources and the service, but no tests', async () => {
   const folder = withService(goCopy([{ file: 'my_test.go', find: '', replace: 'package main\n' }]));
   const zip = join(mkdtempSync(join(tmpdir(), 'pack-')), 'raft.zip');
   const { text } = await raftLab('pack', folder, '--lab', '2A', '--out', zip);

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 
-it.each(share(['go']))(
+it.each(share(['go'], 0))(
   'from the installed package, a solution in %s gets 500 points in its folder',
   async (language) => {
     // Loading the helper copies the kit, which an empty share does not need.

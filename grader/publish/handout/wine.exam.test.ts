@@ -69,7 +69,7 @@ it('warns with the reason if Wine cannot be installed', async () => {
   expect(await installWine(cacheIsAFile)).toMatch(/^NOT CHECKED: .*\n.+/m);
 });
 
-const labs = share(['2A, 2S and 3A']);
+const labs = share(['2A, 2S and 3A'], 12);
 const warning = labs.length > 0 ? await installWine() : '';
 process.stderr.write(warning);
 

@@ -6,7 +6,7 @@ import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
 import { deadLinks, unfinishedPages } from './links.test-helper.ts';
 import { makeSite } from './make.ts';
 
-describe.each(share(['everybody'] as const))('the whole site for %s', (audience) => {
+describe.each(share(['everybody'] as const, 14))('the whole site for %s', (audience) => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-lab-site-'));
   beforeAll(async () => void (await makeSite(folder, audience)), LONG_MS);
 

@@ -19,6 +19,6 @@ export async function filesIn(folder: string, prefix = ''): Promise<SourceFiles>
 const SKELETON = await filesIn(join(ROOT, 'skeleton'));
 
 export const SITE = {
-  skeleton: filesWhere(SKELETON, (path) => !isOfService(path)),
+  skeleton: filesWhere(SKELETON, (path) => !isOfService(path) && !path.startsWith('go/')),
   contract: await filesIn(join(ROOT, 'skeleton/contract'), 'contract/'),
 };
