@@ -92,12 +92,15 @@ it('a regrade plays only the Raft that has changed', async () => {
   expect(read('again/grades.csv')).toMatch(/^dan,(\d+),\1,/m);
 });
 
-it('without Go, the grading stops and gives no zero', async () => {
-  const command = [join(ROOT, 'grader/cli/raft-lab.mjs'), ...GRADE, '--out', at('stopped')];
-  const { exitCode, stderr } = await execa(process.execPath, [...command, '--shard', '2/6'], {
+it('without Go, the grading stops, gives no zero, and resumes with Go', async () => {
+  const args = [...GRADE, '--out', at('stopped'), '--shard', '2/6'];
+  const command = [join(ROOT, 'grader/cli/raft-lab.mjs'), ...args];
+  const { exitCode, stderr } = await execa(process.execPath, command, {
     env: { PATH: newFolder() },
     reject: false,
   });
   expect(stderr).toContain('a Raft in Go needs the command go');
   expect([exitCode, readdirSync(at('stopped/submissions'))]).toEqual([2, []]);
+  expect((await raftLab(...args, '--resume')).code).toBe(0);
+  expect(read('stopped/grades.csv')).toMatch(/^bob,(\d+),\1,\1,/m);
 });
