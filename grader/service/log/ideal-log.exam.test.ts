@@ -111,6 +111,10 @@ function explain(log: IdealLog, { server, input, state }: StepEvent): void {
     forgetLost(log, replica, state.log.length);
     log.restart(replica);
   }
+  // A server may recall its stored commit index in the same step that ends its term.
+  const last = transferIn(log, replica.currentTerm, server);
+  if (term > replica.currentTerm && last !== undefined)
+    log.take({ does: 'learnCommit', ...last.transfer, upTo: commitIndex });
   while (term > replica.currentTerm && votedFor === server) log.take({ does: 'campaign', server });
   if (role === 'follower') log.take({ does: 'learnTerm', server, term });
   if (votedFor !== null && log.replica(votedFor).currentTerm === term)
@@ -123,11 +127,15 @@ function explain(log: IdealLog, { server, input, state }: StepEvent): void {
     }
     log.take({ does: 'commit', leader: server, upTo: commitIndex });
   }
+  const now = transferIn(log, term, server);
+  if (role !== 'follower' || now === undefined) return;
+  log.take({ does: 'copy', ...now.transfer, upTo: now.reign.sharedWith(state.log) });
+  log.take({ does: 'learnCommit', ...now.transfer, upTo: commitIndex });
+}
+
+function transferIn(log: IdealLog, term: number, follower: string) {
   const reign = log.replicas.flatMap(({ reigns }) => reigns).find((one) => one.term === term);
-  if (role !== 'follower' || reign === undefined) return;
-  const transfer = { leader: reign.leader.id, follower: server, term };
-  log.take({ does: 'copy', ...transfer, upTo: reign.sharedWith(state.log) });
-  log.take({ does: 'learnCommit', ...transfer, upTo: commitIndex });
+  return reign && { reign, transfer: { leader: reign.leader.id, follower, term } };
 }
 
 function visible(
