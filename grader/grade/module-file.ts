@@ -13,7 +13,8 @@ export type StudentModule = string | SubmissionError;
 export async function readModule(folder: string, name: string): Promise<StudentModule> {
   const root = realFolder(folder);
   const path = await realpath(join(root, name)).catch(() => null);
-  if (path === null) return new SubmissionError(`there is no ${name}. It belongs beside raft.ts.`);
+  if (path === null)
+    return new SubmissionError(`there is no ${name}. It belongs beside your Raft.`);
   // A syntax error quotes the text.
   if (!isInside(root, path)) {
     return new SubmissionError('this is a link to a file outside its folder.', name, 'forbidden');

@@ -61,7 +61,7 @@ const ROWS = [
     form: 'code',
     folder: 'service/',
     exports: 'the exports `service` and `client`',
-    advice: 'Lab 3 needs a file kv.ts beside raft.ts that exports `service` and `client`.',
+    advice: 'Lab 3 needs a file kv.ts beside your Raft that exports `service` and `client`.',
     commands: [...ON_RUNS, '--raft', 'cluster'],
   },
 ] as const satisfies readonly LabKind[];

@@ -1,0 +1,19 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import { checkSubmission } from './files.ts';
+
+it.each([
+  [['raft.ts', 'raft.go'], /^warning: .* has raft.ts, so its raft.go is ignored/],
+  [['raft.ts', 'raft.wasm'], /so its raft.wasm is ignored/],
+  [['raft.go', 'raft.wasm'], /^$/],
+  [['raft.ts'], /^$/],
+])('names a Raft that another one hides, in a folder with %j', (files, expected) => {
+  const folder = temporaryFolder();
+  for (const file of files) writeFileSync(join(folder, file), '');
+  const warn = vi.spyOn(console, 'error').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  checkSubmission(folder);
+  expect(warn.mock.calls.join('')).toMatch(expected);
+});
