@@ -66,9 +66,9 @@ export default defineConfig(({ mode }) => ({
     globalSetup: 'grader/testing/temporary-folder.test-helper.ts',
     // A submission is bundled by the engine and not imported by the suites, so vitest must be told to watch it.
     forceRerunTriggers: [`**/${submission}/**/*.{ts,go,wasm}`, '**/vitest.config.*'],
-    ...(process.env['RAFT_LAB_TIMES'] === undefined
+    ...(process.env['RAFT_LAB_CI_LOGS'] === undefined
       ? {}
-      : { reporters: ['default', './grader/testing/times-reporter.test-helper.ts'] }),
+      : { reporters: ['default', './grader/testing/ci-reporter.test-helper.ts'] }),
     projects: projectsOf(mode),
   },
 }));
