@@ -1,7 +1,6 @@
 /** A cluster of real servers while it runs. */
 import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
-import { moveByKey, onKey } from '../drawing/keys.ts';
+import { moveByKey, useKeys } from '../drawing/keys.ts';
 import { Lanes } from '../drawing/lanes.tsx';
 import { Moves } from '../drawing/moves.tsx';
 import { Servers } from '../drawing/servers.tsx';
@@ -35,15 +34,11 @@ export function ClusterView({
   const { runView } = live;
   const isFollowing = live.isFollowing.value;
   const toggle = (): void => (isFollowing ? live.hold() : live.follow());
-  useEffect(
-    () =>
-      onKey((event) => {
-        if (event.key !== 'p') return moveByKey(runView, event);
-        toggle();
-        return true;
-      }),
-    [isFollowing],
-  );
+  useKeys((event) => {
+    if (event.key !== 'p') return moveByKey(runView, event);
+    toggle();
+    return true;
+  });
   const view = useSignal<PictureKind>('ring');
   const isConnected = live.isConnected.value;
   const cluster = live.cluster.value;

@@ -1,4 +1,5 @@
 /** The keys that move through a run. */
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { RunView } from './run-view.ts';
 
 /** The ways to move through the events of any run. */
@@ -37,18 +38,26 @@ export function moveByKey(runView: RunCursor, { key, shiftKey }: KeyboardEvent):
   }
 }
 
-/** Calls a function for each key that is not meant for a text field or the browser. */
-export function onKey(act: (event: KeyboardEvent) => boolean): () => void {
-  const listener = (event: KeyboardEvent): void => {
-    const { target, ctrlKey, metaKey, altKey, key } = event;
-    const isSlider = target instanceof HTMLInputElement && target.type === 'range';
-    // A remote's keys still turn the page after the presenter has chosen from a menu.
-    const fields = key.startsWith('Page') ? 'input, textarea' : 'input, textarea, select';
-    const isTyped = isSlider
-      ? /^(Arrow|Page|Home|End)/.test(key)
-      : target instanceof HTMLElement && (target.isContentEditable || target.matches(fields));
-    if (!isTyped && !ctrlKey && !metaKey && !altKey && act(event)) event.preventDefault();
-  };
-  addEventListener('keydown', listener);
-  return () => removeEventListener('keydown', listener);
+/** Calls a function for each key that is meant for the page. The function returns true if it has used the key. */
+export function useKeys(act: (event: KeyboardEvent) => boolean): void {
+  const latest = useRef(act);
+  latest.current = act;
+  useLayoutEffect(() => {
+    const listener = (event: KeyboardEvent): void => {
+      if (isForPage(event) && latest.current(event)) event.preventDefault();
+    };
+    addEventListener('keydown', listener);
+    return () => removeEventListener('keydown', listener);
+  }, []);
+}
+
+/** False if the key is meant for a text field or the browser. */
+function isForPage({ target, ctrlKey, metaKey, altKey, key }: KeyboardEvent): boolean {
+  const isSlider = target instanceof HTMLInputElement && target.type === 'range';
+  // A remote's keys still turn the page after the presenter has chosen from a menu.
+  const fields = key.startsWith('Page') ? 'input, textarea' : 'input, textarea, select';
+  const isTyped = isSlider
+    ? /^(Arrow|Page|Home|End)/.test(key)
+    : target instanceof HTMLElement && (target.isContentEditable || target.matches(fields));
+  return !isTyped && !ctrlKey && !metaKey && !altKey;
 }

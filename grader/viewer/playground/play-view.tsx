@@ -1,9 +1,9 @@
 /** A cluster of the user's own Raft, driven by hand. */
 import { useSignal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { everyFrame } from '../drawing/frames.ts';
 import { Help } from '../drawing/help.tsx';
-import { moveByKey, onKey, RUN_KEYS } from '../drawing/keys.ts';
+import { moveByKey, RUN_KEYS, useKeys } from '../drawing/keys.ts';
 import { type PictureKind, VIEW_KEY, ViewSwitch } from '../ring/view-switch.tsx';
 import { CommandButton, MoreMenu, TimeButton, Timeline, UndoButton } from './controls.tsx';
 import { PlayHeading } from './play-heading.tsx';
@@ -31,11 +31,11 @@ export function PlayView(props: PlayViewProps) {
   const view = useSignal<PictureKind>('ring');
   const help = useRef<HTMLDialogElement>(null);
   const showHelp = (): void => help.current?.showModal();
-  useEffect(() => onKey((event) => playByKey(playground, event, showHelp)), [playground]);
-  useEffect(() => everyFrame((ms) => playground.pass(ms)), [playground]);
+  useKeys((event) => playByKey(playground, event, showHelp));
+  useLayoutEffect(() => everyFrame((ms) => playground.pass(ms)), [playground]);
   // The lanes show how it came to a failure.
   const hasFailed = (playground.failure.value?.verdict ?? 'not written yet') !== 'not written yet';
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!hasFailed) return;
     const before = view.value;
     view.value = 'lanes';

@@ -1,7 +1,7 @@
 /** A primer: one sentence, the cluster, and what the reader can do next. */
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { everyFrame } from '../drawing/frames.ts';
-import { onKey } from '../drawing/keys.ts';
+import { useKeys } from '../drawing/keys.ts';
 import type { RingAction } from '../ring/actions.ts';
 import { RingView } from '../ring/ring-view.tsx';
 import { FullScreen, sceneStepOf } from '../stories/presenter.tsx';
@@ -15,17 +15,15 @@ interface PrimerProps {
 }
 
 export function PrimerView({ reading, exits }: PrimerProps) {
-  useEffect(() => everyFrame((ms) => reading.pass(ms)), [reading]);
-  useEffect(() => {
-    return onKey((event) => {
-      const [key, step] = [event.key.toLowerCase(), sceneStepOf(event)];
-      if (step > 0 || key === 'arrowright') reading.present();
-      else if (step < 0 || key === 'arrowleft') reading.back();
-      else if (key === 'n') reading.next();
-      else return false;
-      return true;
-    });
-  }, [reading]);
+  useLayoutEffect(() => everyFrame((ms) => reading.pass(ms)), [reading]);
+  useKeys((event) => {
+    const [key, step] = [event.key.toLowerCase(), sceneStepOf(event)];
+    if (step > 0 || key === 'arrowright') reading.present();
+    else if (step < 0 || key === 'arrowleft') reading.back();
+    else if (key === 'n') reading.next();
+    else return false;
+    return true;
+  });
   const actionsOf = (target: string): readonly RingAction[] =>
     reading.moves
       .filter((move) => move.target === target)

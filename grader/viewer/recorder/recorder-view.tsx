@@ -1,9 +1,9 @@
 /** The flight recorder: shows why a run failed. */
 import { computed, useSignal } from '@preact/signals';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import { counted } from '../../run/report/words.ts';
 import { Help } from '../drawing/help.tsx';
-import { moveByKey, onKey, RUN_KEYS } from '../drawing/keys.ts';
+import { moveByKey, RUN_KEYS, useKeys } from '../drawing/keys.ts';
 import { Moves } from '../drawing/moves.tsx';
 import { Overview } from '../drawing/overview.tsx';
 import { RunView, type ShownRun } from '../drawing/run-view.ts';
@@ -40,19 +40,15 @@ export function Recorder({ data }: { readonly data: FlightData }) {
   const runView = useMemo(() => new RunView(computed(() => choice.value.select())), [choice]);
   const view = useSignal<PictureKind>('lanes');
   const help = useRef<HTMLDialogElement>(null);
-  useEffect(
-    () =>
-      onKey((event) => {
-        const chosen = choices[Number(event.key) - 1];
-        if (chosen !== undefined) choice.value = chosen;
-        else if (event.key === '?') help.current?.showModal();
-        else if (event.key === '/') document.getElementById('find')?.focus();
-        else if (event.key.toLowerCase() === 'u' && runView.fold) runView.toggle(runView.fold);
-        else return moveByKey(runView, event);
-        return true;
-      }),
-    [],
-  );
+  useKeys((event) => {
+    const chosen = choices[Number(event.key) - 1];
+    if (chosen !== undefined) choice.value = chosen;
+    else if (event.key === '?') help.current?.showModal();
+    else if (event.key === '/') document.getElementById('find')?.focus();
+    else if (event.key.toLowerCase() === 'u' && runView.fold) runView.toggle(runView.fold);
+    else return moveByKey(runView, event);
+    return true;
+  });
   const { film } = choice.value;
   return (
     <>

@@ -1,5 +1,5 @@
 /** The moment that the cluster view draws. It can lag behind the current event, so that a cause is seen before its effect. */
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { TraceEvent } from '../../trace/event.ts';
 import { prefersStill } from '../drawing/frames.ts';
 import type { Picture } from '../drawing/picture.ts';
@@ -39,7 +39,7 @@ export function useFrame(runView: RunView, motion: RingMotion): RingFrame {
   const isAnimated = motion === 'steps' && event !== undefined && hasCause(event);
   const coming = isAnimated && current > settled.current && !prefersStill() ? event : null;
   if (coming === null) settled.current = current;
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (coming === null) return;
     const timer = setTimeout(() => {
       settled.current = current;

@@ -1,6 +1,6 @@
 /** The menu of a server, a message or the client. */
 import type { TargetedKeyboardEvent } from 'preact';
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { MenuContent } from './menu-content.ts';
 
 /** The least distance to the edges of the window, in pixels. */
@@ -19,7 +19,7 @@ export function Menu({
   useLayoutEffect(() => {
     if (card.current !== null) showBeside(card.current, owner);
   }, [owner]);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const closeOutside = ({ target }: Event): void => {
       if (!(target instanceof Node && card.current?.contains(target))) onClose();
     };

@@ -1,6 +1,6 @@
 /** The messages between the servers of the ring. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { prefersStill } from '../drawing/frames.ts';
 import { arrowClass } from '../drawing/labels.ts';
 import { TRAVEL } from './frame.ts';
@@ -124,7 +124,7 @@ export function MessageSamples({ stage }: { readonly stage: RingStage }) {
   const [samples, setSamples] = useState<readonly Journey[]>([]);
   const newest = useRef(stage.frame);
   newest.current = stage.frame;
-  useEffect(() => {
+  useLayoutEffect(() => {
     let since = newest.current.n;
     let timer: ReturnType<typeof setTimeout>;
     const sample = (): void => {

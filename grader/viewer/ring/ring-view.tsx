@@ -1,6 +1,6 @@
 /** The cluster at one moment: its servers in a ring, and their logs. */
 import type { ReadonlySignal } from '@preact/signals';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { RunView } from '../drawing/run-view.ts';
 import type { RingActions } from './actions.ts';
 import { RING_DETAILS, type RingDetail } from './details.ts';
@@ -60,7 +60,7 @@ export function RingView({
   }
   const menu = open === null ? null : menuOf(open.subject, stage);
   const isOpen = menu !== null && menu.actions.length > 0;
-  useEffect(() => (isOpen ? actions.whileOpen?.() : setOpen(null)), [isOpen]);
+  useLayoutEffect(() => (isOpen ? actions.whileOpen?.() : setOpen(null)), [isOpen]);
   const hasStarted = frame.picture.moments.length > 0;
   const servers = frame.cluster.servers.filter(({ isPuppet }) => !isPuppet);
   const hasTable = shows.includes('logs');

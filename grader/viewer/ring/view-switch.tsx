@@ -1,7 +1,6 @@
 /** The choice between the two pictures of a run. */
 import type { Signal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
-import { onKey } from '../drawing/keys.ts';
+import { useKeys } from '../drawing/keys.ts';
 
 /** The ring shows one moment. The lanes show the whole run. */
 export type PictureKind = 'ring' | 'lanes';
@@ -14,15 +13,11 @@ export function ViewSwitch({ view }: { readonly view: Signal<PictureKind> }) {
   const toggle = (): void => {
     view.value = view.value === 'ring' ? 'lanes' : 'ring';
   };
-  useEffect(
-    () =>
-      onKey(({ key }) => {
-        if (key.toLowerCase() !== 'v') return false;
-        toggle();
-        return true;
-      }),
-    [view],
-  );
+  useKeys(({ key }) => {
+    if (key.toLowerCase() !== 'v') return false;
+    toggle();
+    return true;
+  });
   return (
     <button type="button" aria-keyshortcuts="V" onClick={toggle}>
       {view.value === 'ring' ? 'Lanes' : 'Ring'}

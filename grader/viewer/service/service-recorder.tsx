@@ -1,10 +1,10 @@
 /** The flight recorder of lab 3: shows the calls of the clients above the servers that answer them. */
 import { useSignal } from '@preact/signals';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import { counted } from '../../run/report/words.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import { Help, LaneSigns } from '../drawing/help.tsx';
-import { moveByKey, onKey } from '../drawing/keys.ts';
+import { moveByKey, useKeys } from '../drawing/keys.ts';
 import { Moves } from '../drawing/moves.tsx';
 import type { FlightData } from '../recorder/flight.ts';
 import { About, FlightHeader } from '../recorder/flight-frame.tsx';
@@ -49,18 +49,14 @@ export function ServiceRecorder(props: ServiceRecorderProps) {
   const cut = useSignal(cuts[0] as ServiceCut);
   const cursor = useMemo(() => new ServiceCursor(cut), [cut]);
   const help = useRef<HTMLDialogElement>(null);
-  useEffect(
-    () =>
-      onKey((event) => {
-        const chosen = cuts[Number(event.key) - 1];
-        if (chosen !== undefined) cut.value = chosen;
-        else if (event.key === '?') help.current?.showModal();
-        else if (event.key === '/') document.getElementById('find')?.focus();
-        else return moveByKey(cursor, event);
-        return true;
-      }),
-    [],
-  );
+  useKeys((event) => {
+    const chosen = cuts[Number(event.key) - 1];
+    if (chosen !== undefined) cut.value = chosen;
+    else if (event.key === '?') help.current?.showModal();
+    else if (event.key === '/') document.getElementById('find')?.focus();
+    else return moveByKey(cursor, event);
+    return true;
+  });
   const { about } = props;
   return (
     <>

@@ -1,7 +1,7 @@
 /** The shortest run that breaks a property. */
 import { computed } from '@preact/signals';
-import { useEffect, useMemo } from 'preact/hooks';
-import { moveByKey, onKey } from '../drawing/keys.ts';
+import { useMemo } from 'preact/hooks';
+import { moveByKey, useKeys } from '../drawing/keys.ts';
 import { Lanes } from '../drawing/lanes.tsx';
 import { Moves } from '../drawing/moves.tsx';
 import { pictureOf } from '../drawing/picture.ts';
@@ -47,7 +47,7 @@ function RunPicture({
   readonly texts: TextsOfRaft;
 }) {
   const runView = useMemo(() => viewOf(run), [run]);
-  useEffect(() => onKey((event) => moveByKey(runView, event)), []);
+  useKeys((event) => moveByKey(runView, event));
   const moment = runView.selection.value.moments.at(-1) ?? null;
   const failure = moment && { moment, since: null, text: fault };
   return (

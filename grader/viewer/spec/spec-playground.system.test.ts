@@ -117,7 +117,7 @@ withBrowser('the playground of the specification', () => {
       await page.evaluate('scrollTo(0, 0)');
       await page.keyboard.press('Control+Enter');
       await result('✗');
-      await page.waitForFunction('scrollY > 0');
+      await page.waitForFunction(() => scrollY > 0);
       const box = await page.getByRole('status').boundingBox();
       expect(Math.round(box?.y ?? -1)).toBeGreaterThanOrEqual(0);
       expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThan(height);

@@ -1,7 +1,7 @@
 /** The page on which the user changes a rule of `Raft.tla` and sees what breaks. */
 import { useSignal } from '@preact/signals';
 import { render } from 'preact';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { placeText } from '../../formal/tla/error.ts';
 import { Cited } from '../paper.tsx';
 import { Counterexample } from './counterexample.tsx';
@@ -20,9 +20,9 @@ function Playground({ examples }: { readonly examples: SpecExamples }) {
     if (model.value !== undefined) check.start({ raft: editor.text, model: model.value });
   };
   const place = useRef<HTMLDivElement>(null);
-  useEffect(() => place.current?.append(editor.view.dom), []);
-  useEffect(() => onCheckKey(start), []);
-  useEffect(() => check.response.subscribe((response) => markErrors(editor, response)), []);
+  useLayoutEffect(() => place.current?.append(editor.view.dom), []);
+  useLayoutEffect(() => onCheckKey(start), []);
+  useLayoutEffect(() => check.response.subscribe((response) => markErrors(editor, response)), []);
   const choose = (name: string) => {
     const chosen = changes.find((one) => one.name === name) ?? null;
     check.stop();
@@ -116,7 +116,7 @@ function Result({ check, original }: { readonly check: SpecCheck; readonly origi
   const isBroken = response?.does === 'end' && !response.holds;
   const isFault = /^(refuse|fail)$/.test(response?.does ?? '') || isBroken;
   const headline = useRef<HTMLParagraphElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (isBroken) headline.current?.scrollIntoView({ block: 'start' });
   }, [isBroken]);
   return (

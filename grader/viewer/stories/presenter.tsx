@@ -1,6 +1,6 @@
 /** The full screen, and the keys of a presenter's remote. */
-import { useEffect, useState } from 'preact/hooks';
-import { onKey } from '../drawing/keys.ts';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { useKeys } from '../drawing/keys.ts';
 
 const CORNERS = {
   out: 'M1 5V1H5M9 1H13V5M13 9V13H9M5 13H1V9',
@@ -26,8 +26,7 @@ export function FullScreen({ onEnter }: { readonly onEnter?: () => void }) {
       ? document.exitFullscreen()
       : document.documentElement.requestFullscreen());
   };
-  useEffect(() => {
-    if (!document.fullscreenEnabled) return;
+  useLayoutEffect(() => {
     const follow = (): void => {
       setIsOn(isFullScreen());
       if (!isFullScreen()) return;
@@ -36,16 +35,13 @@ export function FullScreen({ onEnter }: { readonly onEnter?: () => void }) {
       onEnter?.();
     };
     document.addEventListener('fullscreenchange', follow);
-    const stop = onKey(({ key }) => {
-      if (key.toLowerCase() !== 'f') return false;
-      toggle();
-      return true;
-    });
-    return () => {
-      document.removeEventListener('fullscreenchange', follow);
-      stop();
-    };
+    return () => document.removeEventListener('fullscreenchange', follow);
   }, [onEnter]);
+  useKeys(({ key }) => {
+    if (key.toLowerCase() !== 'f' || !document.fullscreenEnabled) return false;
+    toggle();
+    return true;
+  });
   if (!document.fullscreenEnabled) return null;
   const name = isOn ? 'Exit full screen' : 'Full screen';
   return (

@@ -1,10 +1,10 @@
 /** A guided tour: the text of the scene above the picture. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useCallback, useEffect } from 'preact/hooks';
+import { useCallback, useLayoutEffect } from 'preact/hooks';
 import type { Schedule } from '../../run/schedule.ts';
 import { everyFrame } from '../drawing/frames.ts';
-import { moveByKey, onKey } from '../drawing/keys.ts';
+import { moveByKey, useKeys } from '../drawing/keys.ts';
 import { Lanes } from '../drawing/lanes.tsx';
 import { Servers } from '../drawing/servers.tsx';
 import { Step } from '../drawing/step.tsx';
@@ -26,22 +26,20 @@ interface TourProps {
 export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
   const { runView, story } = tour;
   const view = useSignal<PictureKind>('ring');
-  useEffect(() => everyFrame((ms) => tour.pass(ms)), [tour]);
-  useEffect(() => {
-    return onKey((event) => {
-      const key = event.key.toLowerCase();
-      const step = sceneStepOf(event);
-      const isAtNewest = runView.current.value === (runView.selection.value.moments.at(-1) ?? null);
-      if (step > 0 || (key === 'arrowright' && isAtNewest)) tour.present();
-      else if (step < 0) {
-        tour.hold();
-        tour.back();
-      } else if (key === 'n') tour.next();
-      else if (key === 'p') tour.toggle();
-      else return moveByKey(runView, event);
-      return true;
-    });
-  }, [tour]);
+  useLayoutEffect(() => everyFrame((ms) => tour.pass(ms)), [tour]);
+  useKeys((event) => {
+    const key = event.key.toLowerCase();
+    const step = sceneStepOf(event);
+    const isAtNewest = runView.current.value === (runView.selection.value.moments.at(-1) ?? null);
+    if (step > 0 || (key === 'arrowright' && isAtNewest)) tour.present();
+    else if (step < 0) {
+      tour.hold();
+      tour.back();
+    } else if (key === 'n') tour.next();
+    else if (key === 'p') tour.toggle();
+    else return moveByKey(runView, event);
+    return true;
+  });
   return (
     <main class="story tour" aria-label={story.title}>
       <h1>

@@ -25,7 +25,7 @@ withBrowser('stories', () => {
       server.close();
     });
 
-    /** Opens a story on a page on which time stands still. */
+    /** Opens a story on a page on which time stands still. The story must take keys before its first frame. */
     async function openStory(title: string, options: BrowserContextOptions = {}): Promise<Page> {
       const page = await openPage(browser, { ...options, bypassCSP: true });
       await page.clock.install({ time: 0 });
@@ -36,7 +36,6 @@ withBrowser('stories', () => {
       await click(page, 'More');
       await click(page, 'Stories');
       await page.getByRole('button', { name: title }).click();
-      await page.clock.runFor(100);
       return page;
     }
     const control = (page: Page, name: string) => page.getByRole('button', { name, exact: true });

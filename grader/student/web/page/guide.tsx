@@ -1,6 +1,6 @@
 /** The column beside the editor: the current step, all scenarios, and the rest of the handout. */
-import { useSignal, useSignalEffect } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect } from 'preact/hooks';
 import { isServiceLab } from '../../../run/lab.ts';
 import { summaryText } from '../../round/first-steps.ts';
 import { progressText } from '../../round/results.ts';
@@ -18,7 +18,7 @@ export function Guide({ bench }: BenchProps) {
   const choose = (name: keyof typeof PAGES): void => {
     chosen.value = name;
   };
-  useSignalEffect(() => bench.step.subscribe(() => choose('Step')));
+  useLayoutEffect(() => bench.step.subscribe(() => choose('Step')), [bench]);
   const Page = PAGES[chosen.value];
   return (
     <section class="guide" aria-label="Guide">
@@ -121,7 +121,7 @@ function HandoutPage({ bench }: BenchProps) {
   const handout = bench.handout.value;
   const { id } = bench.lab.value;
   const rest = useSignal<HandoutRest | undefined>(undefined);
-  useEffect(() => {
+  useLayoutEffect(() => {
     loadHandoutRest(id).then(
       (loaded) => {
         rest.value = loaded;

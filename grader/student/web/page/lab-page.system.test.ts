@@ -279,7 +279,7 @@ withBrowser('the editor and the reports of the lab page', () => {
 
     it('opens the last lab if the address names none', async () => {
       await page.getByRole('combobox', { name: 'Lab' }).selectOption('2B');
-      await page.waitForFunction("document.title.startsWith('Lab 2B')");
+      await page.waitForFunction(() => document.title.startsWith('Lab 2B'));
       await page.goto(page.url().replace(/#.*/, ''));
       await page.waitForURL(/#2B$/);
       expect(await page.getByRole('combobox', { name: 'Lab' }).inputValue()).toBe('2B');

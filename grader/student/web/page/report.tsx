@@ -1,6 +1,6 @@
 /** A scenario that has not passed: its verdict, the report of a failure, its picture and its hints. */
 import { useSignal } from '@preact/signals';
-import { useEffect, useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { ScenarioGrade } from '../../../run/points.ts';
 import { type FailureDetails, failureText } from '../../../run/report/failure-text.ts';
 import { capitalized } from '../../../run/report/words.ts';
@@ -85,7 +85,7 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
 /** The report of a scenario that the student has chosen. The grader describes it only now. */
 export function PickedReport({ bench, grade }: Pick<ReportProps, 'bench' | 'grade'>) {
   const described = useSignal<Pick<ReportProps, 'failure' | 'flight'> | null>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     let isWanted = true;
     described.value = null;
     void bench.grader.report(grade.id).then((report) => {

@@ -1,6 +1,6 @@
 /** A row of tabs. It is one stop for the Tab key, and the arrow keys move within it. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 
 interface TabsProps<Name extends string> {
   readonly label: string;
@@ -16,7 +16,7 @@ export function Tabs<Name extends string>(props: TabsProps<Name>) {
   const { label, panel, names, chosen, onChoose, draw = (name) => name } = props;
   const row = useRef<HTMLDivElement>(null);
   const at = names.indexOf(chosen);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // A hidden row cannot scroll. The observer reports its size at once, and again when it appears.
     const observer = new ResizeObserver(() =>
       row.current?.children[at]?.scrollIntoView({ block: 'nearest', inline: 'nearest' }),

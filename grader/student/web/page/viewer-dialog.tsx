@@ -1,5 +1,5 @@
 /** Shows a picture, a story or the playground over the page. They are in an iframe, because the viewer has its own styles and keys. */
-import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Bundle } from '../../../grade/sandbox/bundle.ts';
 import type { Flight } from '../../../viewer/recorder/flight.ts';
 import { LAB_FILES } from '../lab-site.ts';
@@ -31,7 +31,7 @@ export function ViewerDialog({ title, content, isOpen, onClose }: ViewerDialogPr
     if (isOpen) dialog.current?.showModal();
     else dialog.current?.close();
   }, [isOpen]);
-  useEffect(send, [isOpen, content]);
+  useLayoutEffect(send, [isOpen, content]);
   return (
     <dialog ref={dialog} class="viewer" aria-label={title} onClose={onClose}>
       <form method="dialog">
@@ -53,7 +53,7 @@ export function PlaygroundDialog({ bench }: BenchProps) {
   const close = (): void => {
     state.value = 'closed';
   };
-  useEffect(() => {
+  useLayoutEffect(() => {
     // The last code that compiled would pass for the current one.
     if (!isBroken || state.value !== 'open') return;
     close();
