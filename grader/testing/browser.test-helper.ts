@@ -23,9 +23,13 @@ export async function openPage(
   return page;
 }
 
-/** The accessibility rules that a page or its frames break. The page must ignore its content security policy. */
+/** Turns off a page's animations, because the contrast of a fading text depends on the moment. */
+const HOLD_STILL = `document.adoptedStyleSheets.push(new CSSStyleSheet());
+document.adoptedStyleSheets.at(-1).replaceSync('* { animation: none !important; transition: none !important }');`;
+
+/** The accessibility rules that a page or its frames break. The page has no animations afterwards. */
 export async function brokenRules(page: Page): Promise<readonly string[]> {
-  for (const frame of page.frames()) await frame.evaluate(axe.source);
+  for (const frame of page.frames()) await frame.evaluate(`${axe.source};\n${HOLD_STILL}`);
   const { violations }: axe.AxeResults = await page.evaluate('axe.run()');
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
 }
