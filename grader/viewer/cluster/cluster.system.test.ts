@@ -108,7 +108,12 @@ withBrowser('the page of a running cluster', () => {
       const lanes = page.locator('.scroller');
       const end = await lanes.evaluate((element) => element.scrollLeft);
       expect(end).toBeGreaterThan(0);
-      await lanes.evaluate((element) => element.scrollTo(0, 0));
+      // New events can undo a single jump before the browser reports it. A user keeps scrolling.
+      const scrollBack = async (): Promise<boolean> => {
+        await lanes.evaluate((element) => element.scrollTo(0, 0));
+        return page.getByRole('button', { name: 'Follow the cluster' }).isVisible();
+      };
+      await expect.poll(scrollBack, { timeout: 240_000 }).toBe(true);
       await click('Follow the cluster');
       await button('Hold the picture');
       expect(await lanes.evaluate((element) => element.scrollLeft)).toBeGreaterThan(0);
