@@ -38,6 +38,7 @@ export async function findCourse(named: string | undefined): Promise<Course | nu
     ? ' Private scenarios of your instructor have the remaining points.'
     : '';
   console.error(plainly(`Using ${file}: ${counting}.${rest}`));
+  for (const line of course.warnings ?? []) console.error(plainly(line));
   return course;
 }
 

@@ -20,6 +20,8 @@ export interface Course {
   readonly late: CourseLatePolicy | null;
   /** Empty if the course names no columns. */
   readonly columns: readonly CourseColumn[];
+  /** Lines about valid values that the instructor may have meant differently. */
+  readonly warnings?: readonly string[];
 }
 
 export interface CourseLab {

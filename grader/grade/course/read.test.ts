@@ -137,7 +137,6 @@ describe('a course file', () => {
     [in2A('due: 2026-03-29 02:30 Europe/Berlin'), 4, 'the clocks skip that hour'],
     [in2A('due: 2026-10-25 02:30 Europe/Berlin'), 4, 'needs the offset +02:00 or +01:00'],
     [in2A('due: 2026-07-01 12:00+01:00 Europe/Berlin'), 4, 'has then, +02:00'],
-    ['version: 1\ngradebook:\n  - column: P\n    points: 1.000', 4, 'can mean 1000 or 1'],
     [in2A('due: 01/12/2026'), 4, 'another notation'],
     [in2A('drop:\n      - 2A.5\n      - 2A.99'), 6, 'no scenario "2A.99". Scenarios: 2A.1 to'],
     [in2A('drop: [2B.5]'), 4, 'lab 2A has no scenario "2B.5"'],
@@ -154,5 +153,17 @@ describe('a course file', () => {
 
   it('is refused if it is huge', () => {
     expect(() => read(`version: 1\n${'#\n'.repeat(100_000)}`)).toThrow('200000 characters');
+  });
+});
+
+it('reads 20.000 as YAML and version 0.4.0 do, with a warning', () => {
+  const late = 'late: { percentPerDay: 10, graceMinutes: 1.440 }';
+  expect(read(`version: 1\ngradebook: [{ column: P, points: 20.000 }]\n${late}`)).toMatchObject({
+    columns: [{ points: 20 }],
+    late: { graceMinutes: 1.44 },
+    warnings: [
+      'course.yaml:2: "20.000" counts as 20. If you mean 20000, write that.',
+      'course.yaml:3: "1.440" counts as 1.44. If you mean 1440, write that.',
+    ],
   });
 });

@@ -45,6 +45,7 @@ export function parseCourse(content: FileContent, file: string, known: readonly 
     safetyCap: written.safetyCap ?? null,
     late: lateIn(source, written, counting),
     columns: columnsIn(source, written, counting),
+    warnings: source.warnings,
   };
 }
 

@@ -55,7 +55,7 @@ export function shapeOf(source: CourseSource): WrittenCourse {
   if (Number(data['version']) !== 1) {
     source.refuse(['version'], 'this kit reads only course files with "version: 1".');
   }
-  refuseThousands(source, data, []);
+  warnOfThousands(source, data, []);
   // Ajv compiles a schema only once.
   const fits = ajv.compile<WrittenCourse>(schema);
   if (fits(data)) return data;
@@ -78,17 +78,17 @@ export function shapeOf(source: CourseSource): WrittenCourse {
   return source.refuse(path, `"${name}" ${complaintOf(error)}.`);
 }
 
-/** Refuses `1.000` under the keys that can have a thousand. YAML would read it as 1. */
-function refuseThousands(source: CourseSource, value: unknown, path: KeyPath): void {
+/** Warns of `1.000` under the keys that can have a thousand. YAML reads it as 1. */
+function warnOfThousands(source: CourseSource, value: unknown, path: KeyPath): void {
   if (typeof value === 'object') {
     for (const [key, one] of Object.entries(value ?? {}))
-      refuseThousands(source, one, [...path, key]);
+      warnOfThousands(source, one, [...path, key]);
   } else if (
     /^(points|graceMinutes)$/.test(`${path.at(-1)}`) &&
     /^[1-9]\d?\.\d\d0$/.test(`${value}`)
   ) {
-    const readings = `${`${value}`.replace('.', '')} or ${Number(value)}`;
-    source.refuse(path, `"${value}" can mean ${readings}. Write one of these.`);
+    const other = `${value}`.replace('.', '');
+    source.warn(path, `"${value}" counts as ${Number(value)}. If you mean ${other}, write that.`);
   }
 }
 

@@ -32,6 +32,7 @@ export class CourseSource {
   readonly file: string;
   /** Every scalar is a string, because YAML would read `2E1` as 20 and `007` as 7. No value is the empty string. */
   readonly data: unknown;
+  readonly warnings: string[] = [];
   readonly #lines = new LineCounter();
   readonly #document: Document;
 
@@ -65,6 +66,10 @@ export class CourseSource {
       found = pair?.key ?? node ?? found;
     }
     return this.#placeAt(isNode(found) ? (found.range?.[0] ?? 0) : 0);
+  }
+
+  warn(path: KeyPath, doubt: string): void {
+    this.warnings.push(`${this.placeOf(path)}: ${doubt}`);
   }
 
   refuse(path: KeyPath, cause: string): never {
