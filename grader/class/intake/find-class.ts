@@ -30,6 +30,9 @@ const FEW = 10;
 /** A student's folder in ILIAS, such as `Lovelace_Ada_ada_7001`. It marks a class even if only one has a Raft. */
 const ILIAS = /^(?:[^_]+_){3,}(?!20\d\d$)\d{3,}$/;
 
+/** OpenOlat puts the instructor's files into this folder of each student. */
+const OLAT_TASK = '1_task';
+
 /** The progress of the search for a class. */
 interface Descent {
   readonly depth: number;
@@ -72,7 +75,7 @@ export async function holdsClass(
   const holders = inner === null || isProject(inner.entries) ? [] : await holdersIn(inner.entries);
   if (!areStudents(holders)) return false;
   const changed: ClassEntry[] = [];
-  for (const holder of holders) {
+  for (const holder of holders.filter(({ name }) => name !== OLAT_TASK)) {
     if (!(await isSkeleton(holder, skeleton).catch(() => false))) changed.push(holder);
   }
   return areStudents(changed);
@@ -81,7 +84,9 @@ export async function holdsClass(
 /** True if all code in the folders with a Raft is from the skeleton. */
 async function isSkeleton(holder: ClassEntry, skeleton: ReadonlySet<string>): Promise<boolean> {
   const outer = await holder.files();
-  const files = holder.isFolder || outer[0] === undefined ? outer : await filesInArchive(outer[0]);
+  const [only, other] = outer.filter(({ path }) => isArchive(path) || isWorkFile(path));
+  const isPacked = only !== undefined && other === undefined && isArchive(only.path);
+  const files = isPacked ? await filesInArchive(only) : outer;
   const roots = files
     .filter(({ path }) => LANGUAGES.some(({ file }) => file === posix.basename(path)))
     .map(({ path }) => path.slice(0, path.lastIndexOf('/') + 1));

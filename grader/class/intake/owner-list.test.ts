@@ -108,6 +108,8 @@ it('an unchanged skeleton beside a Raft is no other student', async () => {
     ...under('al/starter', raft('given')),
     ...under('al/mine', raft('a')),
     ...under('bo', { 'handout.zip': zip(raft('given')), 'bo.zip': zip(raft('b')) }),
+    ...under('ed', { 'given/lab.zip': zip(raft('given')), 'mine/lab.zip': zip(raft('e')) }),
+    ...under('fy', { '1_task/a.zip': zip(raft('older')), '2_submissions/b.zip': zip(raft('f')) }),
     ...under('two/cy', raft('c')),
     ...under('two/di', raft('d')),
   };
