@@ -9,6 +9,7 @@ import {
   type LatePolicy,
   type LateRules,
   lateNotes,
+  offsetLines,
   percentKept,
   pointsKept,
   readPolicy,
@@ -203,6 +204,21 @@ describe('the days after a due date', () => {
     expect(count('2026-11-30 Asia/Tokyo', noon).lines).toEqual([
       'A due date without a time of day counts as 00:00; add the time for: lab 2A.',
     ]);
+  });
+
+  it('are refused for a time far outside the course', () => {
+    const due = '2026-11-30T23:59Z';
+    expect(() => count(due, '1899-12-31 22:15')).toThrow('days before the due date');
+    expect(() => count(due, '2025-12-02 22:15')).toThrow('of ada is 363 days before');
+    expect(() => count(due, '2027-11-30 22:15')).toThrow('of ada is 365 days after');
+    expect(count(due, '2027-11-30 22:15', { extensions: { ada: 364 } }).days).toBe(1);
+  });
+
+  it('begin at an offset that a line names', () => {
+    expect(offsetLines(students, { policy, due: '2025-12-01 23:59 America/Vancouver' })).toEqual([
+      expect.stringContaining('2A is due 2025-12-01 23:59 America/Vancouver, at the offset -08:00'),
+    ]);
+    expect(offsetLines(students, { policy, due: '2025-12-01T23:59Z' })).toEqual([]);
   });
 
   it('need a due date that occurs once', () => {

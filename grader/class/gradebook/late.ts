@@ -3,13 +3,13 @@
  * again.
  */
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
-import { DAY_MS } from '../../grade/course/zones.ts';
+import { DAY_MS, offsetIn, splitZone } from '../../grade/course/zones.ts';
 import { counted } from '../../run/report/words.ts';
 import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import { ClassError } from '../class-error.ts';
 import { findPerson } from '../intake/people.ts';
-import { clockOf, hasClock, readTime, zoneOf } from '../intake/times.ts';
+import { clockOf, hasClock, readDue, readTime, zoneOf } from '../intake/times.ts';
 import { printable } from '../intake/unreadable.ts';
 import { type Deadline, deadlineOf } from './deadline.ts';
 import type { Student, StudentLab } from './students.ts';
@@ -156,10 +156,12 @@ export function afterPolicy(all: readonly Student[], rules: LateRules): readonly
       const due = dueOf(id, rules);
       const deadline = deadlineOf(due);
       if (!hasClock(due)) doubts.push([DUE_WITHOUT_CLOCK, `lab ${id}`]);
-      const submitted = rules.submittedBy(student, lab) ?? lab.submitted;
+      const listed = rules.submittedBy(student, lab);
+      const submitted = listed ?? lab.submitted;
       if (submitted === null && lab.isLate !== false) missing.push(student.id);
       if (submitted === null) return { lab, due: deadline(0), days: 0 };
       const extra = typeof extended === 'number' ? extended : (extended?.[id] ?? 0);
+      if (listed !== null) refuseFarTime(listed, { student, due, extra });
       const daysAt = (time: number): number =>
         daysLate(policy, time, (days) => deadline(extra + days));
       const days = daysAt(readTime(submitted, zoneOf(due)));
@@ -183,6 +185,34 @@ export function afterPolicy(all: readonly Student[], rules: LateRules): readonly
       ? 'list their times in a file, and name it with --submitted'
       : `these rows of --submitted match nobody: ${quoted(unknownRows)}. Use the names from the first column of grades.csv`;
   throw new ClassError(`no submission time found for ${quoted(missing)}; ${advice}`);
+}
+
+/** Longer than a course, and short enough to notice a wrong year. */
+const DISTANCE_DAYS_MAX = 300;
+
+function refuseFarTime(
+  time: string,
+  { student, due, extra }: { student: Student; due: string; extra: number },
+): void {
+  const days = Math.round((readTime(time, zoneOf(due)) - readDue(due)) / DAY_MS);
+  if (-DISTANCE_DAYS_MAX <= days && days <= DISTANCE_DAYS_MAX + extra) return;
+  throw new ClassError(
+    `the time "${printable(time)}" of ${printable(student.id)} is ${Math.abs(days)} days ${days < 0 ? 'before' : 'after'} the due date ${due}; correct the list of times or the due date`,
+  );
+}
+
+/** Returns a line with the offset of each due date in a named zone. An old Node.js can have outdated rules for it. */
+export function offsetLines(
+  all: readonly Student[],
+  rules: Pick<LateRules, 'policy' | 'due'>,
+): readonly string[] {
+  const ids = new Set(all.flatMap(({ labs }) => labs.map(({ grade }) => grade.id)));
+  return [...ids].sort().flatMap((id) => {
+    const due = dueOf(id, rules);
+    const { name } = splitZone(due);
+    if (name === undefined) return [];
+    return `Lab ${id} is due ${due}, at the offset ${offsetIn(name, readDue(due))} (zone data ${process.versions['tz']} of Node.js).`;
+  });
 }
 
 /** Lists names. A name such as `Lovelace, Ada` gets quotes. */
@@ -210,7 +240,7 @@ function extensionsOf(all: readonly Student[], { extensions = {} }: LatePolicy) 
   return found;
 }
 
-function dueOf(lab: string, { policy, due }: LateRules): string {
+function dueOf(lab: string, { policy, due }: Pick<LateRules, 'policy' | 'due'>): string {
   const own = policy.due?.[lab] ?? due;
   if (own !== null) return own;
   throw new ClassError(

@@ -2,8 +2,9 @@
 import { ClassError } from '../class-error.ts';
 import { isPointsRow } from '../lists/cells.ts';
 import type { ClassList } from '../lists/class-list.ts';
-import { columnsOf, isCanvas, type ListColumn } from '../lists/columns.ts';
+import { columnsOf, isCanvas } from '../lists/columns.ts';
 import { folded, type ListField } from '../lists/headings.ts';
+import type { ListColumn } from '../lists/layout.ts';
 import { type DecimalMark, decimalMarkOf, NUMBER_IN_TEXT, numbersIn } from '../lists/numbers.ts';
 import { findWorksheet } from '../lists/worksheet.ts';
 

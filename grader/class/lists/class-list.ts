@@ -4,6 +4,7 @@ import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
 import { defined, ID_FIELDS } from '../intake/people.ts';
 import { EMAIL, mostMatch, valueAt } from './cells.ts';
+import { withClock } from './clock-column.ts';
 import {
   type ColumnChoice,
   columnName,
@@ -43,6 +44,7 @@ export function classListOf(table: CsvTable, choice: ColumnChoice = new Map()): 
   const students = layout.body.flatMap((row) => studentIn(row, fields) ?? []);
   const list = { layout, fields, students };
   if (students.length === 0) throw new ClassError(whyEmpty(list));
+  checkFormulas(list);
   checkAddresses(list);
   checkIds(list);
   return list;
@@ -86,13 +88,31 @@ function studentIn(row: TableRow, fields: FieldColumns): ListedRow | null {
   const isStaff = (cell('role') ?? '').split(/, ?/).every((role) => STAFF.test(role));
   if (isTest || isStaff || Object.keys(ids).length === 0) return null;
   const group = NO_GROUP.test(cell('group') ?? '') ? undefined : cell('group');
-  return { row, person: defined({ ...ids, group }), submitted: cell('submitted') ?? null };
+  return {
+    row,
+    person: defined({ ...ids, group }),
+    submitted: withClock(cell('submitted'), cell('clock')) || null,
+  };
 }
 
 /** A spreadsheet may take an id for a number. Points and spaces between thousands stay, because real ids have them. */
 function plainId(id: string | undefined): string | undefined {
   if (id !== undefined && /^\d{1,3}(,\d{3})+$/.test(id)) return id.replace(/\D/g, '');
   return id?.replace(/(?<=^\d+)[.,]00?$/, '');
+}
+
+/** A failed formula, such as `#REF!` or `#NAME?`. A lookup that finds nothing gives `#N/A`, which counts as empty. */
+const FORMULA_ERROR = /^(#[¡¿]?[\p{Lu}/0]{3,}[!?]|Err:5\d\d)$/u;
+
+/** Refuses failed formulas in the columns that are read. All students in the group `#REF!` would share their points. */
+function checkFormulas({ layout, fields, students }: ClassList): void {
+  for (const [field, { at }] of fields) {
+    const { row } = students.find((one) => FORMULA_ERROR.test(one.row.cells[at] ?? '')) ?? {};
+    if (row === undefined) continue;
+    throw new ClassError(
+      `${cellName(layout.file, row, at)}: ${inQuotes(row.cells[at] ?? '')} is the error of a formula; correct it, or add --columns ${field}=none`,
+    );
+  }
 }
 
 /** Refuses a column of addresses that has none: the cells are not under their headings. */

@@ -12,22 +12,14 @@ import {
   valuesAt,
   widthOf,
 } from './cells.ts';
+import { clockColumnOf, isClockColumn } from './clock-column.ts';
 import { folded, type ListField, meaningOf } from './headings.ts';
-import type { ListLayout } from './layout.ts';
+import type { ListColumn, ListLayout } from './layout.ts';
 import { inQuotes } from './table.ts';
 import { findWorksheet } from './worksheet.ts';
 
 /** The columns that the user named: a heading, a number from 1, or `none`. */
 export type ColumnChoice = ReadonlyMap<ListField, string>;
-
-export interface ListColumn {
-  /** From 0. */
-  readonly at: number;
-  /** Empty if the column has none. */
-  readonly heading: string;
-  /** The cells that are not empty. */
-  readonly values: readonly string[];
-}
 
 export type FieldColumns = ReadonlyMap<ListField, ListColumn>;
 
@@ -61,10 +53,14 @@ export function fieldsOf(layout: ListLayout, choice: ColumnChoice): FieldColumns
   const fields = new Map(chosen);
   for (const [field, column] of found) {
     if (choice.has(field) || [...fields.values()].includes(column)) continue;
+    if (field === 'submitted' && isClockColumn(column)) continue;
     const rival = fields.get(field);
     if (rival === undefined) fields.set(field, column);
     else refuseTwins(layout.file, [field, rival], column);
   }
+  const dates = fields.get('submitted');
+  const clocks = dates && clockColumnOf(dates, free);
+  if (clocks !== undefined && !choice.has('clock')) fields.set('clock', clocks);
   if (!choice.has('name')) completeName(fields, layout);
   if (!choice.has('name') && !choice.has('last')) refuseHalfName(fields, free, layout.file);
   return fields;
@@ -93,7 +89,7 @@ function claimsByHeading(
 ): readonly Claim[] {
   const ranked = free.flatMap((column) => {
     const { kind = 'other', rank = 0 } = meaningOf(column.heading) ?? {};
-    if (kind === 'other') return [];
+    if (kind === 'other' || kind === 'clock') return [];
     if (kind === 'id') {
       // In a roster of GitHub Classroom, `identifier` has the real names, and `name` has those of the profiles.
       const isRoster = /identifier$/i.test(column.heading);

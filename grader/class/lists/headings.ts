@@ -10,6 +10,7 @@ export const LIST_FIELDS = [
   'last2',
   'role',
   'submitted',
+  'clock',
 ] as const;
 
 export type ListField = (typeof LIST_FIELDS)[number];
@@ -82,12 +83,14 @@ const HEADINGS: Readonly<Record<HeadingKind, string>> = {
   role: `role, roles, Rolle, Rollen, rol, papel, papéis, ruolo, ruoli, roller, rooli, rola, роль, роли, 角色,
     ロール, 역할`,
   submitted: `submitted, submitted at, submitted on, submission time, submission date, submission timestamp,
-    last modified (submission), last submission, handed in, timestamp, Abgabe, Abgabezeit, Abgabedatum, abgegeben,
+    last modified (submission), last submission, handed in, date submitted, timestamp,
+    Abgabe, Abgabezeit, Abgabedatum, abgegeben,
     abgegeben am, letzte Abgabe, Datum der letzten Abgabe, Zeitstempel, Zuletzt geändert (Abgabe),
     date de remise, dernière modification (travail remis), última modificación (entrega),
     remis, horodateur,
     fecha de entrega, entregado, marca temporal, data de envio, data di consegna, ingeleverd, 提交时间, 提出日時,
-    datetime, time, date, Zeit, Datum, fecha, data`,
+    datetime, time, date, Zeit, Datum, fecha, data, дата, 日期, 日付, 날짜`,
+  clock: 'time of day, Uhrzeit',
   other: `no, nr, number, section, sections, course, course name, course id, status, grade, points, score, notes,
     comment, institution, department, city, country, room, last access, availability, middle name, GitHub id`,
 };

@@ -15,6 +15,15 @@ import { folded, meaningOf } from './headings.ts';
 import { type CsvTable, inQuotes, type TableRow, TITLE_ROWS_MAX } from './table.ts';
 import { findWorksheet } from './worksheet.ts';
 
+export interface ListColumn {
+  /** From 0. */
+  readonly at: number;
+  /** Empty if the column has none. */
+  readonly heading: string;
+  /** The cells that are not empty. */
+  readonly values: readonly string[];
+}
+
 export interface ListLayout {
   readonly file: string;
   /** `null` for a list without headings. */

@@ -80,10 +80,21 @@ describe('an encoding', () => {
     ['shift_jis', Buffer.from('8e529363', 'hex'), '山田'],
     ['macintosh', Buffer.from('M\x9Fller', 'latin1'), 'Müller'],
     ['windows-1251', Buffer.from('ffede0', 'hex'), 'яна'],
-    ['gbk', Buffer.from('Müller'), 'Müller'],
+    ['gbk', Buffer.from('d6a3ceb0', 'hex'), '郑伟'],
+    ['gbk', Buffer.from('张'), '张'],
   ])('can be %s', async (encoding, bytes, text) => {
     const head = Buffer.from('Name\n');
     expect((await rowsOf(Buffer.concat([head, bytes]), encoding))[1]).toEqual([2, text]);
+  });
+
+  it('yields to a byte order mark, and otherwise warns of valid UTF-8', async () => {
+    expect(await rowsOf(Buffer.from('\uFEFFMüller'), 'macintosh')).toEqual([[1, 'Müller']]);
+    const lines: string[] = [];
+    await asCsv(Buffer.from('Müller'), 'list', {
+      encoding: 'gbk',
+      print: (line) => lines.push(line),
+    });
+    expect(lines).toEqual(['Read list as gbk, but it is also valid UTF-8. Check the names.']);
   });
 
   it.each([

@@ -5,9 +5,9 @@ import { ClassError } from '../class-error.ts';
 import { inQuotes, isUtf16, TABLE_BYTES_MAX } from './table.ts';
 
 export interface ListFileOptions {
-  /** The encoding of a text that is not in Unicode, by a name of the WHATWG Encoding Standard. */
+  /** The encoding of a text without a byte order mark, by a name of the WHATWG Encoding Standard. */
   readonly encoding?: string | undefined;
-  /** Gets a line about the sheets that are not read. */
+  /** Gets the lines about a reading that may surprise. */
   readonly print?: (line: string) => void;
 }
 
@@ -19,7 +19,12 @@ export async function asCsv(
 ): Promise<Buffer> {
   if (bytes.length > TABLE_BYTES_MAX) return bytes;
   if (bytes.toString('hex', 0, 4) !== '504b0304') {
-    return encoding === undefined ? bytes : decoded(bytes, file, encoding);
+    if (encoding === undefined) return bytes;
+    const text = decoded(bytes, file, encoding);
+    if (isUtf8(bytes) && !text.equals(bytes)) {
+      print?.(`Read ${file} as ${encoding}, but it is also valid UTF-8. Check the names.`);
+    }
+    return text;
   }
   const { readWorkbook } = await import('./workbook.ts');
   const { rows, names } = await readWorkbook(bytes, file);
@@ -35,11 +40,12 @@ export async function asCsv(
 function decoded(bytes: Buffer, file: string, encoding: string): Buffer {
   const decoder = decoderOf(encoding);
   // One command can read several lists, of which some are in Unicode.
-  if (isUtf8(bytes) || isUtf16(bytes)) return bytes;
+  if (bytes.toString('hex', 0, 3) === 'efbbbf' || isUtf16(bytes)) return bytes;
   try {
     // Without `stream`, some versions of Node.js decode Windows-1252 as Latin-1.
     return Buffer.from(decoder.decode(bytes, { stream: true }) + decoder.decode());
   } catch {
+    if (isUtf8(bytes)) return bytes;
     throw new ClassError(`${file} is not text in ${decoder.encoding}; give another --encoding`);
   }
 }

@@ -4,8 +4,9 @@ import { tidied, withClassList } from '../intake/list-match.ts';
 import type { ClassSubmission } from '../intake/submissions.ts';
 import { allMatch, DATE_OR_TIME, EMAIL, mostMatch } from './cells.ts';
 import { type ClassList, classListOf } from './class-list.ts';
-import { areDistinct, type ColumnChoice, columnsOf, type ListColumn } from './columns.ts';
+import { areDistinct, type ColumnChoice, columnsOf } from './columns.ts';
 import type { ListField } from './headings.ts';
+import type { ListColumn } from './layout.ts';
 import { layoutOf } from './layout.ts';
 import type { CsvTable } from './table.ts';
 

@@ -50,3 +50,39 @@ it('keeps the zone of a date without a time of day', () => {
     '2026-11-30T15:00',
   ]);
 });
+
+it.each([
+  'Username,Date,Time\nal,2026-12-02,08:00:00\nbl,2026-11-30,22:15:00',
+  'Username,Submission time,Submission date\nal,8:00 AM,12/2/2026\nbl,10:15 PM,11/30/2026',
+  'Login;Datum;Uhrzeit\nal;2.12.2026;8.00 Uhr\nbl;30.11.2026;22.15 Uhr',
+  'Login;Date;Heure\nal;2/12/2026;8h00\nbl;30/11/2026;22h15',
+  'Login,Date,Time\nal,2026-12-02 00:00:00,09:00+01:00\nbl,2026-11-30 22:15:10,22:15',
+  'Login,Due,Time,Submitted,Time\nal,2026-11-01,23:59,2026-12-02,8:00\nbl,2026-11-01,23:59,2026-11-30,22:15',
+  'Login,Submitted,Time\nal,2026-12-02 08:00,0:03\nbl,2026-11-30 22:15,0:04',
+  'al,2026-12-02,8:00\nbl,2026-11-30,22:15',
+])('finds the time of day of each date in %j', (text) => {
+  expect(timesIn(text)).toEqual(BOTH);
+});
+
+it.each([
+  ['Login,Time\nal,22:15', 'has times of day in "Time", but no dates'],
+  ['Login,Time,Siku\nal,22:15,2026-11-30', 'add --columns submitted=3'],
+  ['Login,Date,Duration\nal,2026-11-30,2:15', 'add --columns clock=3'],
+  [
+    'Login,Date,Time\nal,2026-11-30,8:00\nbl,,9:00',
+    'line 3, column 2: the time "9:00" has no date',
+  ],
+  ['Login,Date,Time\nal,2026-11-30 12:00,8:00', 'has another time of day than "8:00"'],
+  ['Login,Date,Time\nal,2026-11-30,25:00', 'does not exist'],
+  ['Login,Date,Score\nal,2026-11-30,#DIV/0!\nbl,#REF!,1', 'line 3, column 2: "#REF!" is the error'],
+])('refuses %j', (text, says) => {
+  expect(() => timesIn(text)).toThrow(says);
+});
+
+it('takes the column of the time of day by option', () => {
+  const bytes = Buffer.from('Login,Date,Saa\nal,2026-11-30,22:15');
+  const times = ['Saa', 'none'].map(
+    (clock) => readTimeList(bytes, 'list', { columns: new Map([['clock', clock]]) })[0]?.submitted,
+  );
+  expect(times).toEqual(['2026-11-30 22:15', '2026-11-30']);
+});

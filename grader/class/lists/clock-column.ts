@@ -1,0 +1,50 @@
+/** Joins the date and the time of day of a submission, if a list has them in two columns. */
+import { mostMatch } from './cells.ts';
+import { folded, meaningOf } from './headings.ts';
+import type { ListColumn } from './layout.ts';
+
+/** A time of day without a date, such as `22:15`, `10:15:30 PM +01:00` or `22h15`. */
+export const CLOCK_ALONE = /^\d\d?((:\d\d){1,2}(\.\d+)?|[.h]\d\d)\D*([+-]\d\d:?\d\d)?$/;
+
+const CLOCK_IN_DATE = /\d:\d\d|\s\d\d?[.h]\d\d(?![\d.])/;
+
+/** Programs write this after a date that has no time of day. */
+const MIDNIGHT = /[T ](0?0:00(:00(\.0+)?)?|12:00(:00)? ?AM)$/i;
+
+/** These are not among the known headings, because some are also last names. */
+const CLOCK_HEADING =
+  /^(hour|clock|heure(deremise)?|hora(deentrega|deenvio)?|ora(rio)?|tijd(stip)?|tid|aika|godzina|czas|cas|saat|время|时间|時間|時刻|시간|(time|hour)submitted)$/;
+
+export function isClockColumn({ values }: ListColumn): boolean {
+  const times = values.filter((value) => /\d/.test(value));
+  return mostMatch(times, CLOCK_ALONE);
+}
+
+export function hasOwnClock(date: string): boolean {
+  return CLOCK_IN_DATE.test(date.replace(MIDNIGHT, ''));
+}
+
+/** Returns the column with the times of day of these dates, unless it is in doubt. */
+export function clockColumnOf(
+  dates: ListColumn,
+  free: readonly ListColumn[],
+): ListColumn | undefined {
+  // Beside a whole timestamp, `Time` is something else, such as a duration.
+  if (dates.values.every(hasOwnClock) && !/^dat(e|a|um)$/i.test(dates.heading)) return undefined;
+  const clocks = free.filter(isClockColumn).filter(isHeadedAsClock);
+  return clocks.length === 1 ? clocks[0] : clocks.find(({ at }) => at === dates.at + 1);
+}
+
+function isHeadedAsClock({ heading, values }: ListColumn): boolean {
+  if (heading === '') return mostMatch(values, /:/);
+  const kind = meaningOf(heading)?.kind;
+  return (
+    kind === 'submitted' || kind === 'clock' || CLOCK_HEADING.test(folded(heading).normalize())
+  );
+}
+
+/** A date with a time of its own stays as it is, and so does a remark such as `not submitted`. */
+export function withClock(date = '', clock = ''): string {
+  if (!/\d/.test(clock) || /^\D+$/.test(date) || hasOwnClock(date)) return date;
+  return `${date.replace(MIDNIGHT, '')} ${clock}`.trim();
+}
