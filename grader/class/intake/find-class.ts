@@ -10,6 +10,7 @@ import { type ClassEntries, type ClassEntry, entryAt } from './class-entries.ts'
 import { isTest, isWorkFile, MAIN_FILES } from './code-files.ts';
 import { isExportName, readExportNames } from './export-names.ts';
 import { GRADESCOPE_METADATA } from './gradescope.ts';
+import { OLAT_TASK } from './handed-in.ts';
 import { type OwnedFiles, ownedFilesIn } from './owner-list.ts';
 import { UnreadableError } from './unreadable.ts';
 
@@ -29,9 +30,6 @@ const FEW = 10;
 
 /** A student's folder in ILIAS, such as `Lovelace_Ada_ada_7001`. It marks a class even if only one has a Raft. */
 const ILIAS = /^(?:[^_]+_){3,}(?!20\d\d$)\d{3,}$/;
-
-/** OpenOlat puts the instructor's files into this folder of each student. */
-const OLAT_TASK = '1_task';
 
 /** The progress of the search for a class. */
 interface Descent {

@@ -104,3 +104,12 @@ export function refused(
   };
   return { path, size: 0, read };
 }
+
+/** OpenOlat puts the instructor's files into this folder of each student. */
+export const OLAT_TASK = '1_task';
+
+/** Leaves out the task of OpenOlat. A skeleton that the instructor has changed would be a second Raft. */
+export function withoutTask(files: readonly HandedInFile[]): readonly HandedInFile[] {
+  const isOlat = files.some(({ path }) => path.startsWith('2_submissions/'));
+  return isOlat ? files.filter(({ path }) => !path.startsWith(`${OLAT_TASK}/`)) : files;
+}

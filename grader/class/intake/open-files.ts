@@ -7,7 +7,7 @@
 import { createHash } from 'node:crypto';
 import { isMachineFault } from './code-files.ts';
 import { type FoundWork, findWork, NO_WORK, type WantedWork } from './find-work.ts';
-import type { HandedInFile } from './handed-in.ts';
+import { type HandedInFile, withoutTask } from './handed-in.ts';
 import { UnreadableError } from './unreadable.ts';
 
 /** A submission that was searched for a Raft. */
@@ -33,7 +33,7 @@ export async function openFiles(
     },
   });
   try {
-    const found = await findWork((await files()).map(watched), skeleton, wanted);
+    const found = await findWork(withoutTask(await files()).map(watched), skeleton, wanted);
     if (found.problem === null) return { ...found, hash: hashOfCode(found.code) };
     return { ...found, hash: hash.update(found.problem.message).digest('hex') };
   } catch (error) {

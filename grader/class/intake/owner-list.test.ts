@@ -113,6 +113,7 @@ it('an unchanged skeleton beside a Raft is no other student', async () => {
     ...under('two/cy', raft('c')),
     ...under('two/di', raft('d')),
   };
-  const { remarks } = await read(onDisk(files), { skeleton });
+  const { all, remarks } = await read(onDisk(files), { skeleton });
+  expect(all).toContainEqual(expect.objectContaining({ id: 'fy', rafts: ['f'] }));
   expect(remarks).toEqual([expect.stringMatching(/may hold several students.*: two\.$/)]);
 });
