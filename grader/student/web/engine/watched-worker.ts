@@ -14,6 +14,9 @@ const TICK_MS = 250;
 const TICKS_MAX = { outdated: 1, unanswered: 20, silent: 40, job: 2_400 } as const;
 /** The time for each attempt to start a worker, in ticks. */
 const START_TICKS = [40, 120, 480];
+/** A worker starts within this number of ticks. A machine that needs N times as long gets N times the limits of a job. */
+const USUAL_START_TICKS = 4;
+const SLOWNESS_MAX = 12;
 
 /** The reason why the watchdog has ended a worker. */
 type WorkerEnd = keyof typeof TICKS_MAX;
@@ -52,6 +55,8 @@ export class WatchedWorker {
   #worker: IsolatedWorker | null = null;
   /** The bundle that the worker has loaded. */
   #bundle: Bundle | null = null;
+  /** The factor for the limits, measured at the last start. */
+  #slowness = 1;
 
   constructor(program = JOB_PROGRAM) {
     this.#program = program;
@@ -61,10 +66,14 @@ export class WatchedWorker {
   async compile(files: SourceFiles, signal: AbortSignal): Promise<Bundle> {
     this.#bundle = null;
     try {
-      return (await this.request((): WebRequest => ({ kind: 'compile', files }), signal)) as Bundle;
+      // The compiler runs none of the student's code, so its silence is no endless loop.
+      const request = (): WebRequest => ({ kind: 'compile', files });
+      return (await this.request(request, signal, { givesSigns: false })) as Bundle;
     } catch (error) {
       if (!(error instanceof KilledJob)) throw error;
-      throw new SubmissionError('the code makes the compiler crash.');
+      throw new Error(
+        'the compiler does not answer, because the machine is too busy or has too little memory',
+      );
     }
   }
 
@@ -87,38 +96,57 @@ export class WatchedWorker {
   }
 
   /** Returns the output of any request. The message is made again for each attempt. */
-  async request(request: () => unknown, signal: AbortSignal): Promise<unknown> {
-    let answer = await this.#ask(request, signal);
+  async request(
+    request: () => unknown,
+    signal: AbortSignal,
+    { givesSigns }: Pick<WorkerProgram, 'givesSigns'> = this.#program,
+  ): Promise<unknown> {
+    const ask = async (): Promise<FinalWebAnswer | WorkerEnd> => {
+      const worker = await this.#started();
+      signal.throwIfAborted();
+      const answer = await answerOf(worker, request(), endsFor(givesSigns, this.#slowness, signal));
+      if (typeof answer === 'string' || answer.kind === 'fault') this.close();
+      return answer;
+    };
+    let answer = await ask();
     // Another job may have filled the memory, or the system may have ended the process.
-    if (answer === 'unanswered' && !signal.aborted) answer = await this.#ask(request, signal);
+    const isDoubtful =
+      answer === 'unanswered' || (answer === 'silent' && (await this.#hasSlowedDown()));
+    if (isDoubtful && !signal.aborted) answer = await ask();
     signal.throwIfAborted();
     if (typeof answer === 'string') throw killedFor(answer);
     if (answer.kind === 'done') return answer.output;
     throw answer.kind === 'unloadable' ? new SubmissionError(answer.text) : new Error(answer.text);
   }
 
-  async #ask(request: () => unknown, signal: AbortSignal): Promise<FinalWebAnswer | WorkerEnd> {
-    this.#worker ??= await started(this.#program);
-    noteStart();
-    signal.throwIfAborted();
-    const answer = await answerOf(this.#worker, request(), endsFor(this.#program, signal));
-    if (typeof answer === 'string' || answer.kind === 'fault') this.close();
-    return answer;
+  /** Starts the next worker. True if that takes much longer than the last start. */
+  async #hasSlowedDown(): Promise<boolean> {
+    const before = this.#slowness;
+    await this.#started();
+    return this.#slowness >= 2 * before;
   }
-}
 
-/** Starts a worker. No code of the student runs in it yet, so a failure is not a verdict. */
-async function started({ address, start }: WorkerProgram): Promise<IsolatedWorker> {
-  const [request] = await Promise.all([start(), scriptsOf(address)]);
-  // Workers share a process, so another one can end this one while it starts.
-  for (const limit of START_TICKS) {
-    const worker = new IsolatedWorker(address);
-    const answer = await answerOf(worker, request, ({ job }) => (job > limit ? 'job' : undefined));
-    if (typeof answer !== 'string' && answer.kind === 'done') return worker;
-    worker.terminate();
-    if (typeof answer !== 'string') throw new Error(`a worker cannot start: ${answer.text}`);
+  /** Starts a worker if there is none. No code of the student runs in it yet, so a failure is not a verdict. */
+  async #started(): Promise<IsolatedWorker> {
+    if (this.#worker !== null) return this.#worker;
+    const { address, start } = this.#program;
+    const [request] = await Promise.all([start(), scriptsOf(address)]);
+    // Workers share a process, so another one can end this one while it starts.
+    for (const limit of START_TICKS) {
+      const worker = new IsolatedWorker(address);
+      let ticks = 0;
+      const answer = await answerOf(worker, request, () => (++ticks > limit ? 'job' : undefined));
+      if (typeof answer !== 'string' && answer.kind === 'done') {
+        this.#slowness = Math.min(Math.max(1, ticks / USUAL_START_TICKS), SLOWNESS_MAX);
+        this.#worker = worker;
+        noteStart();
+        return worker;
+      }
+      worker.terminate();
+      if (typeof answer !== 'string') throw new Error(`a worker cannot start: ${answer.text}`);
+    }
+    throw new Error('a worker cannot start: it does not answer');
   }
-  throw new Error('a worker cannot start: it does not answer');
 }
 
 /** The ticks since the last answer to a ping, the last sign of life, and the start of the job. */
@@ -126,14 +154,16 @@ type TickCounts = Record<Exclude<WorkerEnd, 'outdated'>, number>;
 
 /** A worker reads no message while it plays. So an outdated job gets one tick to end, and then its worker is replaced. */
 function endsFor(
-  { givesSigns }: WorkerProgram,
+  givesSigns: boolean,
+  slowness: number,
   signal: AbortSignal,
 ): (ticks: TickCounts) => WorkerEnd | undefined {
   let outdated = 0;
+  const limitOf = (end: WorkerEnd): number => TICKS_MAX[end] * (end === 'outdated' ? 1 : slowness);
   return (ticks) => {
     if (signal.aborted) outdated += 1;
     const counts = { ...ticks, outdated, silent: givesSigns ? ticks.silent : 0 };
-    return (Object.keys(TICKS_MAX) as WorkerEnd[]).find((end) => counts[end] > TICKS_MAX[end]);
+    return (Object.keys(TICKS_MAX) as WorkerEnd[]).find((end) => counts[end] > limitOf(end));
   };
 }
 
