@@ -80,6 +80,7 @@ export const leader = scenarios(defaults, {
       majority, so nothing is committed. With one more acknowledgement, from the new server or an old one, the change is
       committed. A leader that uses the old configuration until the new one is committed commits too early. With every
       other seed, a command follows the change. The same acknowledgements must commit both.`,
+    points: 2,
     play: amongPuppets((world, server, b, c, added) => {
       const members = leadsCluster(server, b, c);
       const [one, other] = take(2, world.random.shuffle([b, c]));
@@ -126,6 +127,7 @@ export const leader = scenarios(defaults, {
     story: `A leader of three removes itself. The new configuration has two servers, and both are needed to commit it.
       One acknowledgement and the leader’s own copy are not enough: if the leader counted itself, it would commit an
       entry that only half of the new configuration has.`,
+    points: 2,
     setup: oneInClusterOf(3),
     play: amongPuppets((world, server, b, c) => {
       leadsCluster(server, b, c);

@@ -1,10 +1,11 @@
-/** A leader that crashes while it removes itself (dissertation §4.2.2). */
+/** A leader that crashes or is partitioned while it removes itself (dissertation §4.2.2). */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { leaderAmong, mustAccept, mustApply, mustChange } from '../changes.ts';
-import { hasApplied, take } from '../clusters.ts';
+import { leaderAmong, mustAccept, mustApply, mustChange, show } from '../changes.ts';
+import { hasApplied, QUIET, take, without } from '../clusters.ts';
 import { waitForDisk } from '../disk.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { comes } from '../stage.ts';
 import { clusterOf, waitForLeader, withService } from './stage.ts';
 
 /** The leader of two servers crashes before it has sent the change that removes it. Goal: the change is completed. */
@@ -34,6 +35,18 @@ function goesTooEarly(
     return hasApplied(world, other, 'b');
   });
   mustApply(world, [other], 'c');
+}
+
+/** True if a leader of five servers that reaches only one follower steps down by itself. The handouts leave that free. */
+function stepsDownInMinority(world: World): boolean {
+  mustApply(world, world.servers, 'a');
+  const leader = waitForLeader(world);
+  const { currentTerm } = world.state(leader);
+  const [follower] = take(1, without(world, leader));
+  world.network.partition([leader, follower], without(world, leader, follower));
+  const stepsDown = comes(world, 4_000, () => world.state(leader).role !== 'leader');
+  world.network.heal();
+  return stepsDown && world.state(leader).currentTerm === currentTerm;
 }
 
 const defaults: ScenarioDefaults = {
@@ -82,6 +95,38 @@ export const leaving = scenarios(defaults, {
       mustChange(world, [first, second, third], [second, third]);
       world.crash(first);
       goesTooEarly(world, [second, third]);
+    },
+  },
+  '2E.48': {
+    name: 'leaving-leader-is-partitioned',
+    title: 'If a leader steps down without a majority, it also does so while it removes itself',
+    story: `A first partition shows whether your leader steps down when it hears from no majority. Then the leader of
+      five servers removes itself, and reaches only two of the other four. That is no majority, so such a leader must
+      step down again: its heartbeats can keep the four from electing another. After the network heals, every Raft must
+      complete the change.`,
+    seeds: 3,
+    sometimes: ['elected', 'reelected', 'committed', 'applied'],
+    setup: clusterOf(5),
+    play(world) {
+      const { network, servers } = world;
+      const checksQuorum = stepsDownInMinority(world);
+      world.run(QUIET);
+      mustApply(world, servers, 'b');
+      const leader = waitForLeader(world);
+      const rest = without(world, leader);
+      mustAccept(world, leader, rest);
+      for (const server of rest.slice(2)) {
+        network.cut(leader, server);
+        network.cut(server, leader);
+      }
+      if (checksQuorum) {
+        const what = `${leader}, which hears from no majority of ${show(rest)}, steps down`;
+        world.expect(what, () => world.state(leader).role !== 'leader');
+      }
+      world.run(1_000);
+      network.heal();
+      mustChange(world, servers, rest);
+      mustApply(world, rest, 'c');
     },
   },
 });

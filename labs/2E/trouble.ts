@@ -144,6 +144,28 @@ export const trouble = scenarios(defaults, {
       mustApply(world, members, 'c');
     },
   },
+  '2E.47': {
+    name: 'new-server-replies-late',
+    title: 'A new server that is partitioned at first is added when the network heals',
+    story: `The leader is asked to add a fourth server, but all messages to that server are lost for two seconds. The
+      leader may accept the change at once, or let the server catch up first. In both cases it must send again, although
+      the server has never replied.`,
+    points: 1,
+    seeds: 3,
+    sometimes: ['elected', 'committed', 'applied'],
+    setup: clusterOf(3, 1),
+    play(world) {
+      const members = world.servers.slice(0, 3);
+      const [added] = take(1, world.servers.slice(3));
+      mustApply(world, members, 'a');
+      world.network.isolate(added);
+      world.changeServers(waitForLeader(world, members), world.servers);
+      world.run(2_000);
+      world.network.heal();
+      mustChange(world, members, world.servers);
+      mustApply(world, world.servers, 'b');
+    },
+  },
   '2E.22': {
     name: 'removed-server-keeps-calling',
     title: 'A server that does not know of its removal deposes no leader',

@@ -149,6 +149,24 @@ export const membershipHints: readonly Hint[] = [
     ],
   },
   {
+    about: ['2E.47'],
+    read: '§5.5, and dissertation §4.2.1',
+    lookAt: ['heartbeatTimeout', 'changeServers'],
+    mistakes: [
+      'The leader sends to a new server once, and then only in answer to its replies.',
+      'Heartbeats go only to the configuration, and not to a server that catches up before it is added.',
+    ],
+  },
+  {
+    about: ['2E.48'],
+    read: 'dissertation §4.2.2 and §6.2',
+    lookAt: ['heartbeatTimeout', 'isQuorum'],
+    mistakes: [
+      'The leader counts itself among the servers that it has heard from, although it is not in the latest configuration.',
+      'The next leader has the uncommitted change in its log, and never commits it.',
+    ],
+  },
+  {
     about: ['2E.29', '2E.43', 'snapshot-has-its-servers'],
     read: '"A snapshot needs a configuration" in the handout of lab 2E',
     lookAt: ['takeSnapshot'],

@@ -85,6 +85,11 @@ export const combined = variantsOf({
       ),
     ],
   },
+  'pre-vote-check-quorum-catch-up': {
+    story: `Elections start with a pre-vote, a leader without a majority steps down, and a new server counts only when it
+      has caught up.`,
+    edits: editsOf('check-quorum', 'pre-vote', 'catches-up-first'),
+  },
   'lazy-snapshots': {
     story: `A leader sends snapshots rarely, and one entry per message. A follower skips a snapshot whose entries it
       already has. Servers persist the term before the log, and apply entries late.`,

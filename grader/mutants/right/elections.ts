@@ -3,7 +3,7 @@ import { change, variantsOf } from '../mutant.ts';
 import { replication } from './replication.ts';
 
 const COUNT_BEATS = `  const beats = s.beats + 1;
-  if (beats >= 8 && !isQuorum([env.id, ...s.heardFrom], [env.id, ...peers(s, env)])) {
+  if (beats >= 8 && !isQuorum([env.id, ...s.heardFrom], configuration(s, env))) {
     const alone = { ...s, role: 'follower', leaderId: null, beats: 0, heardFrom: [] };
     return { state: alone, effects: [cancelTimer('heartbeat'), armElectionTimer(env)] };
   }
@@ -202,7 +202,7 @@ export function unused(env: Environment): SetTimer {`,
       ),
       change.replication(
         'import { accepted, persist, rejected, send }',
-        "import { isQuorum } from './quorum.ts';\nimport { accepted, cancelTimer, persist, rejected, send }",
+        "import { configuration } from './configuration.ts';\nimport { isQuorum } from './quorum.ts';\nimport { accepted, cancelTimer, persist, rejected, send }",
       ),
       change.replication(
         'import { armHeartbeatTimer }',

@@ -1,5 +1,6 @@
 /** Mutants of lab 2E: which configuration changes a leader accepts, and what happens to removed and added servers. */
 import { believesItsMatchIndex, change, mutantsOf } from '../mutant.ts';
+import { combined } from '../right/combined.ts';
 import { membership } from '../right/membership.ts';
 
 const MAY_CHANGE = "s.role === 'leader' && isOneStep(current, servers) && !isUnderWay(s)";
@@ -116,6 +117,33 @@ export const mutants2EChanges = mutantsOf('2E', {
       change.membership(
         '(s.matchIndex[added] ?? 0) < s.commitIndex;',
         '(s.matchIndex[added] ?? 0) < lastIndex(s);',
+      ),
+    ],
+  },
+  'silent-learner-is-never-retried': {
+    story: `A leader lets a new server catch up before it adds it, but sends it heartbeats only after its first reply. If
+      the first request is lost, this leader never adds the server.`,
+    source: '§5.5, dissertation §4.2.1',
+    edits: [
+      ...membership['catches-up-first'].edits,
+      change.membership('state: teacher,', 'state: { ...teacher, silent: added },'),
+      change.replication('const learns = ', 'const learns = s.silent !== s.learner && '),
+      change.replication(
+        'if (counts) return m.success ? advance(s, m, env) : goBack(s, m, env);',
+        `const met = m.from === s.silent ? { ...s, silent: null } : s;
+  if (counts) return m.success ? advance(met, m, env) : goBack(met, m, env);`,
+      ),
+    ],
+  },
+  'leaving-leader-hears-itself': {
+    story: `A leader steps down if it hears from no majority, but counts itself even while it removes itself. It can commit
+      nothing, and its heartbeats make its followers deny every pre-vote.`,
+    source: 'dissertation §4.2.2 and §6.2',
+    edits: [
+      ...combined['pre-vote-check-quorum-catch-up'].edits,
+      change.replication(
+        'heardFrom], configuration(s, env))',
+        'heardFrom], [env.id, ...peers(s, env)])',
       ),
     ],
   },
