@@ -48,12 +48,15 @@ describe.each(RELEASES)('release %s', (version) => {
   });
 });
 
-it('the package keeps the command, the exports and the library of 0.4.0', () => {
-  const { bin, exports, library } = inventoryOf('0.4.0').package ?? expect.fail('no package');
-  const { entryPoints } = JSON.parse(readFileSync(join(ROOT, 'typedoc.json'), 'utf8'));
-  expect(kit).toMatchObject({ bin, exports });
-  expect(entryPoints).toEqual(expect.arrayContaining([...library]));
-});
+it.each(['0.4.0', '0.5.0'])(
+  'the package keeps the command, the exports and the library of %s',
+  (version) => {
+    const { bin, exports, library } = inventoryOf(version).package ?? expect.fail('no package');
+    const { entryPoints } = JSON.parse(readFileSync(join(ROOT, 'typedoc.json'), 'utf8'));
+    expect(kit).toMatchObject({ bin, exports });
+    expect(entryPoints).toEqual(expect.arrayContaining([...library]));
+  },
+);
 
 it('a command, an argument or a flag that does not exist is noticed', () => {
   expect(refusedIn('examine')).toEqual(['examine']);

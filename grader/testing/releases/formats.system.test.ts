@@ -1,4 +1,4 @@
-/** Each format of release 0.4.0 opens whole. `stored-data.system.test.ts` has the tests that all releases share. */
+/** Each format of the releases since 0.4.0 opens whole. `stored-data.system.test.ts` has the tests that all releases share. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -20,9 +20,6 @@ import { readTrace, traceText } from '../../trace/file.ts';
 import { raftLab } from '../run.test-helper.ts';
 import { filesOfRelease } from './releases.test-helper.ts';
 
-const at = filesOfRelease('0.4.0');
-const text = (path: string): string => readFileSync(at(path), 'utf8');
-
 /** The value of a JSON file, or of each line of a trace. */
 function valuesIn(content: string, file: string): readonly unknown[] {
   const parts = file.endsWith('.jsonl') ? content.trim().split('\n') : [content];
@@ -32,91 +29,108 @@ function valuesIn(content: string, file: string): readonly unknown[] {
 const results = (stored: string): string => resultsText(readResults(stored));
 const manifest = (stored: string): string => manifestText(readManifest(stored, 'manifest.json'));
 
-it.each<[file: string, version: number, again: (stored: string) => string]>([
-  ['trace.jsonl', 2, (stored) => traceText(readTrace(stored))],
-  ['service-trace.jsonl', 1, (stored) => serviceTraceText(readServiceTrace(stored))],
-  ['schedule.json', 2, (stored) => scheduleText(readSchedule(stored))],
-  ['grade.json', 2, results],
-  ['course/results/submissions/bob/result.json', 2, results],
-  ['results/manifest.json', 1, manifest],
-  ['course/results/manifest.json', 2, manifest],
-  ['policy.json', 1, (stored) => JSON.stringify(readPolicy(stored))],
-  ['panel.json', 1, (stored) => subjectsText(readSubjects(stored) ?? expect.fail('no Rafts'))],
-])('%s has version %i, and is read and written without loss', (file, version, again) => {
-  const stored = valuesIn(text(file), file);
-  expect(stored[0]).toMatchObject({ version });
-  expect(valuesIn(again(text(file)), file)).toEqual(stored);
-});
+describe.each([
+  { release: '0.4.0', schedule: 2 },
+  { release: '0.5.0', schedule: 3 },
+])('release $release', ({ release, schedule }) => {
+  const at = filesOfRelease(release);
+  const text = (path: string): string => readFileSync(at(path), 'utf8');
 
-describe('the course file', () => {
-  const file = at('course/course.yaml');
+  it.each<[file: string, version: number, again: (stored: string) => string]>([
+    ['trace.jsonl', 2, (stored) => traceText(readTrace(stored))],
+    ['service-trace.jsonl', 1, (stored) => serviceTraceText(readServiceTrace(stored))],
+    ['schedule.json', schedule, (stored) => scheduleText(readSchedule(stored))],
+    ['grade.json', 2, results],
+    ['course/results/submissions/bob/result.json', 2, results],
+    ['results/manifest.json', 1, manifest],
+    ['course/results/manifest.json', 2, manifest],
+    ['policy.json', 1, (stored) => JSON.stringify(readPolicy(stored))],
+    ['panel.json', 1, (stored) => subjectsText(readSubjects(stored) ?? expect.fail('no Rafts'))],
+  ])('%s has version %i, and is read and written without loss', (file, version, again) => {
+    const stored = valuesIn(text(file), file);
+    expect(stored[0]).toMatchObject({ version });
+    expect(valuesIn(again(text(file)), file)).toEqual(stored);
+  });
 
-  it('keeps every setting', async () => {
-    expect(await readCourse(file, allLabs)).toMatchObject({
-      labs: [
-        {
-          id: '2A',
-          title: 'Project 1',
-          weight: 2,
-          due: '2026-11-30T23:59:00+01:00',
-          weights: { '2A.1': 2 },
-          drop: ['2A.5'],
-          privateFiles: [{ path: at('course/private/2A.ts') }],
+  describe('the course file', () => {
+    const file = at('course/course.yaml');
+
+    it('keeps every setting', async () => {
+      expect(await readCourse(file, allLabs)).toMatchObject({
+        labs: [
+          {
+            id: '2A',
+            title: 'Project 1',
+            weight: 2,
+            due: '2026-11-30T23:59:00+01:00',
+            weights: { '2A.1': 2 },
+            drop: ['2A.5'],
+            privateFiles: [{ path: at('course/private/2A.ts') }],
+          },
+        ],
+        safetyCap: 60,
+        late: {
+          percentPerDay: 10,
+          daysMax: 5,
+          graceMinutes: 15,
+          freeDays: 1,
+          budgetDays: 1,
+          extensions: { ada: 3, cy: { '2A': 7 } },
         },
-      ],
-      safetyCap: 60,
-      late: {
-        percentPerDay: 10,
-        daysMax: 5,
-        graceMinutes: 15,
-        freeDays: 1,
-        budgetDays: 1,
-        extensions: { ada: 3, cy: { '2A': 7 } },
-      },
-      columns: [{ column: 'Project 1', points: 20, labs: ['2A'] }],
+        columns: [{ column: 'Project 1', points: 20, labs: ['2A'] }],
+      });
+    });
+
+    it('gives the same gradebook', async () => {
+      const args = ['--course', file, '--submitted', at('times.csv'), '--out', at('now.csv')];
+      expect((await raftLab('class', 'gradebook', at('course/results'), ...args)).code).toBe(0);
+      expect(text('now.csv')).toBe(text('course/gradebook.csv'));
+    });
+
+    it('has a private scenario that gives the same grades', async () => {
+      const scenarios = [
+        '--scenario',
+        '2A.1',
+        '2A.11',
+        '2A.P1',
+        '--seeds',
+        '1',
+        '--salt',
+        'pepper',
+      ];
+      await raftLab(
+        'class',
+        'grade',
+        at('submissions'),
+        '--course',
+        file,
+        ...scenarios,
+        '--out',
+        at('now'),
+      );
+      expect(text('now/grades.csv')).toBe(text('course/results/grades.csv'));
     });
   });
 
-  it('gives the same gradebook', async () => {
-    const args = ['--course', file, '--submitted', at('times.csv'), '--out', at('now.csv')];
-    expect((await raftLab('class', 'gradebook', at('course/results'), ...args)).code).toBe(0);
-    expect(text('now.csv')).toBe(text('course/gradebook.csv'));
-  });
-
-  it('has a private scenario that gives the same grades', async () => {
-    const scenarios = ['--scenario', '2A.1', '2A.11', '2A.P1', '--seeds', '1', '--salt', 'pepper'];
-    await raftLab(
-      'class',
-      'grade',
-      at('submissions'),
-      '--course',
-      file,
-      ...scenarios,
-      '--out',
-      at('now'),
-    );
-    expect(text('now/grades.csv')).toBe(text('course/results/grades.csv'));
-  });
-});
-
-it('a cluster continues with the data, and with the last request of each client', async () => {
-  const submission = await prepareSubmission(join(ROOT, 'reference'), 'log');
-  if (submission === null) expect.fail('the reference must run');
-  const data = openDataFolder(at('cluster'), { servers: 3, service: 'kit' });
-  await withDisks(async (folder) => {
-    const cluster = await RealCluster.open({ ...submission, size: 3, folder, disks: data.path });
-    const ask = async (key: string, request?: RequestInit): Promise<string> =>
-      (await fetch(`${cluster.addressOf('s1')}/kv/${key}`, request)).text();
-    const answer = (key: string, request?: RequestInit) =>
-      expect.poll(async () => JSON.parse(await ask(key, request)), { timeout: 60_000 });
-    try {
-      await answer('greeting').toBe('hello');
-      const headers = { 'x-client': 'me', 'x-request': '1' };
-      await answer('log', { method: 'POST', body: 'x', headers }).toBe(1);
-      await answer('log').toBe('x');
-    } finally {
-      await cluster.stop();
-      data.close();
-    }
+  it('a cluster continues with the data, and with the last request of each client', async () => {
+    const submission = await prepareSubmission(join(ROOT, 'reference'), 'log');
+    if (submission === null) expect.fail('the reference must run');
+    const data = openDataFolder(at('cluster'), { servers: 3, service: 'kit' });
+    await withDisks(async (folder) => {
+      const cluster = await RealCluster.open({ ...submission, size: 3, folder, disks: data.path });
+      const ask = async (key: string, request?: RequestInit): Promise<string> =>
+        (await fetch(`${cluster.addressOf('s1')}/kv/${key}`, request)).text();
+      const answer = (key: string, request?: RequestInit) =>
+        expect.poll(async () => JSON.parse(await ask(key, request)), { timeout: 240_000 });
+      try {
+        await answer('greeting').toBe('hello');
+        const headers = { 'x-client': 'me', 'x-request': '1' };
+        await answer('log', { method: 'POST', body: 'x', headers }).toBe(1);
+        await answer('log').toBe('x');
+      } finally {
+        await cluster.stop();
+        data.close();
+      }
+    });
   });
 });

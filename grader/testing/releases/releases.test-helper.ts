@@ -13,13 +13,15 @@
  * Since 0.4.0, `course/` has a course file with a private scenario, and its results and gradebook for three scenarios.
  * `cluster/` is the folder of `cluster --data` after two writes, `service-trace.jsonl` is a run of the reference service,
  * and `lab-page.json` has the items of the browser's storage. The results have no `pictures/`, which no command reads.
+ *
+ * Since 0.5.0, `go/` is a right Raft in Go with that release's contract, and `schedule.json` has version 3.
  */
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 
-export const RELEASES = ['0.1.0', '0.3.2', '0.4.0'] as const;
+export const RELEASES = ['0.1.0', '0.3.2', '0.4.0', '0.5.0'] as const;
 
 export interface Inventory {
   readonly scripts: readonly string[];

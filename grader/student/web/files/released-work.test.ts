@@ -3,8 +3,11 @@ import { expect, it } from 'vitest';
 import { filesOfRelease } from '../../../testing/releases/releases.test-helper.ts';
 import { WorkStore } from './work-store.ts';
 
-it('the work that release 0.4.0 stored in a browser opens whole', () => {
-  const file = filesOfRelease('0.4.0')('lab-page.json');
+it.each([
+  ['0.4.0', null],
+  ['0.5.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
+])('the work that release %s stored in a browser opens whole', (version, downloaded) => {
+  const file = filesOfRelease(version)('lab-page.json');
   const items = new Map<string, string>(Object.entries(JSON.parse(readFileSync(file, 'utf8'))));
   const storage = {
     getItem: (key: string) => items.get(key) ?? null,
@@ -24,4 +27,5 @@ it('the work that release 0.4.0 stored in a browser opens whole', () => {
     },
   ]);
   expect(store.lab()).toBe('2B');
+  expect(store.downloaded()).toEqual(downloaded);
 });

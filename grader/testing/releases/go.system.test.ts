@@ -1,0 +1,47 @@
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, it } from 'vitest';
+import { GO_SKELETON } from '../go.test-helper.ts';
+import { raftLab } from '../run.test-helper.ts';
+import { filesOfRelease } from './releases.test-helper.ts';
+
+const at = filesOfRelease('0.5.0');
+
+/** Grades elections, crashes, snapshots and a change of the servers. */
+async function expectToPass(folder: string): Promise<void> {
+  const ids = ['2A.1', '2B.1', '2C.1', '2D.1', '2E.24'];
+  const { code, text } = await raftLab('grade', folder, '--seeds', '1', '--scenario', ...ids);
+  expect(text.match(/(?<=^ok +)2\S+/gm), text).toEqual(ids);
+  expect(code).toBe(0);
+}
+
+/** The lines of a package's exported declarations, without comments and alignment. */
+async function declarationsIn(cwd: string): Promise<readonly string[]> {
+  const { stdout } = await execa({ cwd, lines: true })`go doc -all`;
+  let type = '';
+  return stdout.flatMap((line) => {
+    if (!/^(type|func|const|var|\t\w)/.test(line)) return [];
+    const words = line
+      .replace(/\/\/.*/, '')
+      .trim()
+      .replace(/\s+/g, ' ');
+    if (line.startsWith('\t')) return `${type} ${words}`;
+    type = words;
+    return words;
+  });
+}
+
+it('the contract in Go keeps the declarations of 0.5.0', async () => {
+  const before = await declarationsIn(at('go/contract'));
+  const now = await declarationsIn(join(GO_SKELETON, 'contract'));
+  expect(before.join('\n')).toMatch(/^type LogEntry struct \{ Term /m);
+  expect(before.filter((line) => !now.includes(line))).toEqual([]);
+});
+
+it('a submission in Go of 0.5.0 passes', () => expectToPass(at('go')));
+
+it('a module with the contract of 0.5.0, which speaks protocol 1, passes', async () => {
+  const go = execa({ cwd: at('go'), env: { GOOS: 'wasip1', GOARCH: 'wasm' } });
+  await go`go build -buildmode=c-shared -o ${at('module/raft.wasm')}`;
+  await expectToPass(at('module'));
+});
