@@ -43,6 +43,8 @@ function impossibleIn(mode: string): string[] {
 const shared = {
   testTimeout: TIMEOUT_MS,
   hookTimeout: TIMEOUT_MS,
+  expect: { poll: { timeout: TIMEOUT_MS } },
+  setupFiles: ['grader/testing/seed.test-helper.ts'],
   // Test files share a process, which halves the time to load them.
   isolate: false,
   // A concurrent test keeps a core busy.

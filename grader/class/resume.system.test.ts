@@ -2,25 +2,37 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { Stream } from '../sim/random.ts';
+import { LONG_MS } from '../testing/exam.test-helper.ts';
 import { filesOf, newFolder, SCENARIOS, writeClass, writeMutant } from './samples.test-helper.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
-/** The moment to kill a grading: some milliseconds after some lines of output. */
-interface Moment {
-  readonly lines: number;
-  readonly ms: number;
+/** Returns the URL of a module that kills its process after a number of changes to the files in a folder. */
+function killer(folder: string, changes: number): string {
+  return `data:text/javascript,${encodeURIComponent(`
+    import fs from 'node:fs/promises';
+    import { syncBuiltinESMExports } from 'node:module';
+    let left = ${changes};
+    for (const name of ['appendFile', 'rename', 'writeFile']) {
+      const change = fs[name];
+      fs[name] = async (path, ...rest) => {
+        await change(path, ...rest);
+        if (String(path).startsWith(${JSON.stringify(folder)}) && --left === 0) process.kill(process.pid, 'SIGKILL');
+      };
+    }
+    syncBuiltinESMExports();`)}`;
 }
 
 /** Grades with the command line, and kills the process at a moment, if there is one. No temporary file may be left. */
 async function grade(
   { folder, out }: { readonly folder: string; readonly out: string },
-  moment: Moment | null,
+  moment: number | null,
 ): Promise<{ readonly code: number | null; readonly graded: readonly string[] }> {
   const args = [
+    ...(moment === null ? [] : ['--import', killer(out, moment)]),
     'grader/cli/raft-lab.mjs',
     'class',
     'grade',
@@ -38,21 +50,12 @@ async function grade(
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   let text = '';
-  let armed = false;
-  const arm = async (): Promise<void> => {
-    if (armed || moment === null || text.split('\n').length <= moment.lines) return;
-    armed = true;
-    await wait(moment.ms);
-    child.kill('SIGKILL');
-  };
   child.stdout.setEncoding('utf8').on('data', (more: string) => {
     text += more;
-    void arm();
   });
-  void arm();
   const [code] = await once(child, 'close');
-  // A shell removes the files a moment later. If it does not, the test ends by its own limit.
-  while (readdirSync(temporary).length > 0) await wait(10);
+  // A shell removes the files a moment later.
+  await vi.waitUntil(() => readdirSync(temporary).length === 0, LONG_MS);
   const graded = [...text.matchAll(/^\[ *\d+\/\d+\] (\S+) /gm)].map(([, id = '']) => id);
   return { code, graded };
 }
@@ -65,14 +68,14 @@ it('a grading that is killed at random moments and resumed loses nothing and rep
   expect((await grade({ folder, out: uninterrupted }, null)).code).toBe(0);
   const whole = filesOf(uninterrupted);
   const out = join(newFolder(), 'results');
-  const random = (most: number): number => Math.floor(Math.random() * most);
-  const lines = [0, 1, 1, 2, 2, 2];
-  const moments = lines.map(
-    (line): Moment => ({ lines: line, ms: random(line === 0 ? 1_500 : 300) }),
-  );
+  const random = new Stream('1', 'kills');
+  // The first kill comes before the folder has a manifest.
+  const moments = [1, ...Array.from({ length: 5 }, () => random.int(2, 40))];
   const graded: string[] = [];
   for (const moment of moments) {
-    graded.push(...(await grade({ folder, out }, moment)).graded);
+    const killed = await grade({ folder, out }, moment);
+    expect(killed.code, `killed after change ${moment}`).toBeNull();
+    graded.push(...killed.graded);
   }
   const last = await grade({ folder, out }, null);
   graded.push(...last.graded);

@@ -141,7 +141,7 @@ describe('the gradebook', () => {
   });
 });
 
-it('resume, merge and regrade never mix two courses', { timeout: 240_000 }, async () => {
+it('resume, merge and regrade never mix two courses', async () => {
   const folder = newFolder();
   const at = (name: string): string => join(folder, name);
   for (const name of ['one', 'two']) {

@@ -13,7 +13,7 @@ export function withBrowser(what: string, defineTests: () => void): void {
   else console.warn(`\n*** NOT CHECKED: ${what}. Install Chromium. ***\n`);
 }
 
-/** Opens a page that waits up to ten minutes for each step, which is enough for a busy machine. */
+/** Opens a page that waits up to four minutes for each step, which is enough for a busy machine. */
 export async function openPage(
   browser: Browser,
   options: BrowserContextOptions = {},

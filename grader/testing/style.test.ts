@@ -37,6 +37,14 @@ const forbidden: readonly { readonly what: string; readonly text: RegExp }[] = [
   { what: 'tab or space at the end of a line', text: /[ \t]$/m },
 ];
 
+/** Code that makes a test depend on time or luck. Text behind a quote does not count: it is input for the kit. */
+const UNSTEADY = [
+  /^[^'"`]*\b(Math\.random|Date\.now|performance\.now|waitForTimeout)\(/,
+  /^[^'"`]*\bsetTimeout\(\w+, /,
+  /^import \{.*\bsetTimeout\b/,
+  /\{ retry: \d/,
+];
+
 describe('the files are tidy', () => {
   const files = filesOf('.');
 
@@ -46,6 +54,12 @@ describe('the files are tidy', () => {
       expect(read.flatMap((path) => places(path, text))).toEqual([]);
     });
   }
+
+  it('no test sleeps, reads a clock, retries, or chooses without a seed', () => {
+    const tests = files.filter((path) => path !== SELF && /\.test(-helper)?\.tsx?$/.test(path));
+    const unsteady = new RegExp(UNSTEADY.map(({ source }) => source).join('|'));
+    expect(tests.flatMap((path) => places(path, unsteady))).toEqual([]);
+  });
 
   it(`no folders deeper than ${FOLDER_LEVELS_MAX} levels`, () => {
     const deep = files.filter((path) => path.split('/').length - 1 > FOLDER_LEVELS_MAX);

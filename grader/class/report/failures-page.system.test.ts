@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { failuresOf } from '../../run/report/failures.ts';
 import { replayHint } from '../../run/report/replay-hint.ts';
-import { withBrowser } from '../../testing/browser.test-helper.ts';
+import { openPage, withBrowser } from '../../testing/browser.test-helper.ts';
 import { sample } from '../formats/samples.test-helper.ts';
 import { newFolder } from '../samples.test-helper.ts';
 import { failuresPage, WHERE_TO_REPLAY } from './failures-page.tsx';
@@ -27,7 +27,7 @@ async function checkReplay(): Promise<void> {
   writeFileSync(file, failuresPage({ id: 'Ada L', problem: null, failures }));
   const browser = await openBrowser();
   try {
-    const page = await browser.newPage();
+    const page = await openPage(browser);
     await page.goto(pathToFileURL(file).href);
     expect(await page.getByText(WHERE_TO_REPLAY).isHidden()).toBe(true);
     const text = (await page.locator('main').textContent()) ?? '';

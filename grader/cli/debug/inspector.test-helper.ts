@@ -6,7 +6,7 @@ import { WebSocket } from 'undici';
 import { onTestFinished } from 'vitest';
 
 /** Ends a command that waits for ever. */
-const LIFE_MS = 120_000;
+const LIFE_MS = 240_000;
 
 export interface InspectedProcess {
   /** Calls a method of the inspector protocol. */

@@ -20,7 +20,7 @@ const [module, ready] = [join(work, 'mine.wasm'), join(work, 'ready')];
 beforeAll(async () => {
   writeFileSync(module, (await wasmOf(goCopy([ANY_LOG])))?.wasm ?? '', 'base64');
   cpSync(module, join(ready, 'raft.wasm'));
-}, 120_000);
+}, 240_000);
 
 describe('a folder in Go', () => {
   it('lab --watch shows a compiler error, and after a save a panic with its prints', async () => {
@@ -84,7 +84,7 @@ describe('a ready module', () => {
   });
 
   it('search saves its run beside the file, where lab finds it', async () => {
-    const found = await raftLab('search', module, '--lab', '2B', '--seconds', '100', '--jobs', '1');
+    const found = await raftLab('search', module, '--lab', '2B', '--seconds', '240', '--jobs', '1');
     expect(found.text).toContain(`The run is in ${join(work, 'schedules')}`);
     const { text } = await raftLab('lab', '2B', '--test', '2B.1', '--folder', module);
     expect(text).toContain('0 of 1 saved schedule passed.');

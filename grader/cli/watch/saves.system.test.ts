@@ -16,7 +16,7 @@ function watched(prepare = (_folder: string): void => {}) {
   const saved = async (file: string, save: (path: string) => void): Promise<void> => {
     expected.push(file);
     save(join(folder, file));
-    await vi.waitFor(() => expect(seen).toEqual(expected), { timeout: 60_000, interval: 5 });
+    await vi.waitFor(() => expect(seen).toEqual(expected), { timeout: 240_000, interval: 5 });
   };
   return { folder, saved };
 }

@@ -10,7 +10,7 @@ import { shellWord } from '../../run/report/replay-hint.ts';
 import { WAYS_TO_SAVE } from './saves.test-helper.ts';
 
 const COMMAND = join(ROOT, 'grader/cli/raft-lab.mjs');
-const PATIENTLY = { timeout: 120_000, interval: 20 };
+const PATIENTLY = { timeout: 240_000, interval: 20 };
 /** The `script` of util-linux runs a command in a pseudo-terminal. */
 const hasScript = spawnSync('script', ['--version']).stdout?.includes('util-linux') === true;
 

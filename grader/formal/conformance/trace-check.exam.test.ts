@@ -3,7 +3,7 @@ import { labs } from '../../../labs/index.ts';
 import { raft } from '../../../reference/raft.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { subjectOf } from '../../run/scenarios.test-helper.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
 import { recorded, spec, textOf } from './trace-check.test-helper.ts';
 import { checkTrace } from './trace-check.ts';
 
@@ -61,13 +61,13 @@ const beyond: Readonly<Record<string, readonly [string, string | null]>> = {
   'catches-up-first': ['2E.4', 'it knows the matchIndex of a server before it adds the server'],
 };
 
-describe('the runs of the reference', () => {
-  it('are allowed, in every scenario of every lab', () => {
+describe('the runs of the reference', { timeout: LONG_MS }, () => {
+  it.each(labs)('are allowed, in every scenario of lab $id', (lab) => {
     const actions = new Map<string, number>();
     const others = new Set<string>();
     const forbidden: string[] = [];
     const subject = subjectOf(raft);
-    for (const { id } of labs.flatMap(({ scenarios }) => scenarios)) {
+    for (const { id } of lab.scenarios) {
       const findings = checkTrace(spec, recorded(id, subject), { labs });
       if (findings.forbidden !== null) forbidden.push(`${id}: ${textOf(findings)}`);
       for (const [name, n] of findings.actions) actions.set(name, (actions.get(name) ?? 0) + n);
@@ -81,7 +81,7 @@ describe('the runs of the reference', () => {
       'the specification does not define its input',
     ];
     expect([...others].filter((what) => !known.includes(what))).toEqual([]);
-    expect(actions.size).toBeGreaterThanOrEqual(13);
+    expect(actions.size).toBeGreaterThanOrEqual(lab.features.includes('membership') ? 13 : 7);
     expect(Math.min(...actions.values())).toBeGreaterThan(10);
   });
 });

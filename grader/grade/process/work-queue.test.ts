@@ -13,15 +13,18 @@ function numbered(size: number) {
   return { queue, opened, closed };
 }
 
-const afterMs = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
+/** Resolves when all promises that can settle have done so. */
+const settled = (): Promise<void> => new Promise((done) => setImmediate(done));
 
 it('returns results in the order of the items, whichever is done first', async () => {
   const { queue } = numbered(3);
-  const results = queue.map([30, 10, 20, 0], async (ms) => {
-    await afterMs(ms);
-    return ms;
-  });
-  expect(await Promise.all(results)).toEqual([30, 10, 20, 0]);
+  const finish = new Map<string, (result: string) => void>();
+  const results = queue.map([...'abcd'], (item) => new Promise((done) => finish.set(item, done)));
+  for (const item of 'bdca') {
+    (finish.get(item) ?? expect.fail(`${item} has not started`))(item);
+    await settled();
+  }
+  expect(await Promise.all(results)).toEqual([...'abcd']);
 });
 
 it('gives each worker one task at a time', async () => {
@@ -30,7 +33,7 @@ it('gives each worker one task at a time', async () => {
   const task = async (_: number, worker: number): Promise<void> => {
     expect(busy).not.toContain(worker);
     busy.add(worker);
-    await afterMs(1);
+    await settled();
     busy.delete(worker);
   };
   await Promise.all(queue.map([1, 2, 3, 4, 5], task));
@@ -63,7 +66,7 @@ it('starts no further task of a map after an error, and still returns the result
   const results = queue.map([0, 1, 2, 3], async (item) => {
     started.push(item);
     if (item === 1) throw new Error('task 1');
-    await afterMs(5);
+    await settled();
     return item;
   });
   expect(await results[0]).toBe(0);
@@ -83,7 +86,7 @@ it('goes on after the error of a single task', async () => {
 it('reuses an idle worker that is null', async () => {
   const queue = new WorkQueue({ size: 1, open: () => null });
   await queue.run(async () => 1);
-  await new Promise(setImmediate);
+  await settled();
   expect(await queue.run(async () => 2)).toBe(2);
 });
 
@@ -92,7 +95,7 @@ it('`all` throws only after the running tasks have ended, and starts no other', 
   const queue = new WorkQueue({ size: 2, open: () => null });
   const task = async (name: string): Promise<void> => {
     if (name === 'fails') throw new Error(name);
-    await new Promise(setImmediate);
+    await settled();
     ended.push(name);
   };
   await expect(queue.all(['fails', 'runs', 'waits'], task)).rejects.toThrow('fails');

@@ -126,7 +126,7 @@ describe('a scenario is set aside, and the others count,', () => {
   });
 
   it('when it loops', async () => {
-    expect(await fault('for (;;);', { silentMs: 1_500 })).toBe('does not end');
+    expect(await fault('for (;;);', { silentMs: 5_000 })).toBe('does not end');
   });
 
   it('when it runs the clock forever', async () => {
