@@ -81,7 +81,7 @@ describe('the runs of the reference', { timeout: LONG_MS }, () => {
       'the specification does not define its input',
     ];
     expect([...others].filter((what) => !known.includes(what))).toEqual([]);
-    expect(actions.size).toBeGreaterThanOrEqual(lab.features.includes('membership') ? 13 : 7);
+    expect(actions.size).toBeGreaterThanOrEqual(lab.features?.includes('membership') ? 13 : 7);
     expect(Math.min(...actions.values())).toBeGreaterThan(10);
   });
 });
