@@ -1,5 +1,12 @@
 /** A model that is ready to run: a module and its configuration, compiled. */
-import { type Complaint, type Place, SpecError, ValueError } from '../error.ts';
+import {
+  type Complaint,
+  isStackOverflow,
+  type Place,
+  SpecError,
+  specError,
+  ValueError,
+} from '../error.ts';
 import { type NamedAction, splitAction } from '../semantics/action.ts';
 import type { Builtin } from '../semantics/builtin.ts';
 import type { CompiledAction, Compiler, Env } from '../semantics/code.ts';
@@ -7,14 +14,14 @@ import { compilerFor } from '../semantics/compile.ts';
 import { Memory } from '../semantics/memory.ts';
 import { baseScope, Elaboration, type Library } from '../semantics/modules.ts';
 import { Reach } from '../semantics/reach.ts';
-import type { Binding, Scope } from '../semantics/scope.ts';
+import type { Scope } from '../semantics/scope.ts';
 import type { Expr, Module } from '../syntax/ast.ts';
-import type { Assignment, Config, Named, Setting } from '../syntax/config.ts';
+import type { Config, Named } from '../syntax/config.ts';
 import { Fingerprint } from '../values/fingerprints.ts';
 import { brief } from '../values/print.ts';
-import { finiteSet, NOWHERE, setOf } from '../values/sets.ts';
-import { modelValueOf, textOf } from '../values/table.ts';
+import { finiteSet, NOWHERE } from '../values/sets.ts';
 import { Func, type Value } from '../values/value.ts';
+import { applyReplacements, constantOf } from './constants.ts';
 import { type FormulaPart, itemsOf, mentionsLiveness, partsOf } from './formula.ts';
 import { reasonFor, reasonText } from './reason.ts';
 import { generated, type Permutation } from './symmetry.ts';
@@ -91,14 +98,23 @@ export function compileModel(
 ): Model {
   const complaints: Complaint[] = [];
   const reach = coverage ? new Reach() : null;
-  const builder = new Builder({ root, config, library, complaints, reach, builtins });
-  const model = builder.model();
-  const assumptions = builder.assumptions();
+  const { model, assumptions } = built({ root, config, library, complaints, reach, builtins });
   if (complaints.length > 0) throw new SpecError(distinct(complaints));
   for (const { at, holds, reason } of assumptions) {
     if (!holds()) throw new ValueError(at, `this assumption does not hold: ${reason()}`);
   }
   return model;
+}
+
+function built(source: ModelSource): { model: Model; assumptions: Omit<CheckedFormula, 'name'>[] } {
+  try {
+    const builder = new Builder(source);
+    return { model: builder.model(), assumptions: builder.assumptions() };
+  } catch (error) {
+    if (!isStackOverflow(error)) throw error;
+    const hint = 'look for a module that uses itself, or for Old <- New where New uses Old';
+    throw specError(source.root.at, `the definitions are circular, or nested too deeply; ${hint}`);
+  }
 }
 
 function distinct(complaints: readonly Complaint[]): Complaint[] {
@@ -141,45 +157,17 @@ class Builder {
     this.#given = given;
     const base = baseScope(given.builtins);
     const variables: string[] = [];
-    const values = new Map(config.constants.map((assignment) => [assignment.name, assignment]));
     this.#elaboration = new Elaboration(
       { library, complaints, base },
       {
-        constant: ({ name }, at) => this.#constant({ name, at }, values.get(name)),
+        constant: ({ name }, at) => constantOf({ name, at }, config, complaints),
         variable: (name) => ({ kind: 'variable', index: variables.push(name) - 1 }),
       },
     );
     this.#scope = this.#elaboration.scopeOf(root);
     this.#machine = new Memory(variables);
     this.#compiler = compilerFor(this.#machine, complaints, given.reach);
-    for (const assignment of config.constants) this.#override(assignment);
-  }
-
-  /** Applies `Name <- Definition`, and `Name = value` for a name that is not a constant. */
-  #override({ name, to, at }: Assignment): void {
-    const old = this.#scope.find(name);
-    if (old === undefined) {
-      // As in TLC, `s1 = s1` may introduce a model value that only the configuration uses.
-      if ('definition' in to || to.value.type !== 'model') {
-        this.#complain(at, `${name} is not defined in ${this.#given.root.name}`);
-      }
-    } else if ('definition' in to) {
-      const by = this.#scope.find(to.definition);
-      if (by === undefined) this.#complain(at, `${to.definition} is not defined`);
-      else this.#scope.replace(old, by);
-    } else if (old.kind === 'operator') {
-      this.#scope.replace(old, { kind: 'value', value: settingOf(to.value) });
-    }
-  }
-
-  /** Returns the value of a constant. If the configuration says `Name <- Definition`, `#override` sets it later. */
-  #constant({ name, at }: Named, assignment: Assignment | undefined): Binding {
-    const why = `the constant ${name} has no value in the configuration`;
-    if (assignment === undefined) this.#complain(at, why);
-    else if ('value' in assignment.to) {
-      return { kind: 'value', value: settingOf(assignment.to.value) };
-    }
-    return { kind: 'missing', why };
+    complaints.push(...applyReplacements(this.#scope, config, { module: root.name, variables }));
   }
 
   #complain(at: Place, message: string): void {
@@ -363,17 +351,3 @@ const FRESH = { primed: true, settled: true };
 
 /** The environment of a formula about a complete step. */
 const STEP = { primed: false, settled: true };
-
-function settingOf(setting: Setting): Value {
-  switch (setting.type) {
-    case 'number':
-    case 'boolean':
-      return setting.value;
-    case 'string':
-      return textOf(setting.value);
-    case 'model':
-      return modelValueOf(setting.value);
-    case 'set':
-      return setOf(setting.items.map(settingOf), NOWHERE);
-  }
-}

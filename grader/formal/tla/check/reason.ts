@@ -1,5 +1,5 @@
 /** Finds the part of a property that is false: the conjunct, and the values for which a quantifier fails. */
-import { type Place, ValueError } from '../error.ts';
+import { type Place, SpecError, ValueError } from '../error.ts';
 import type { Compiler, Env } from '../semantics/code.ts';
 import { each, loopsOf } from '../semantics/loops.ts';
 import { enter, letIn, resolve } from '../semantics/resolve.ts';
@@ -124,7 +124,7 @@ class ReasonSearch implements Reason {
       try {
         this.values.set(name, this.#compiler.run(this.#compiler.value(expr, env))() as Value);
       } catch (error) {
-        if (!(error instanceof ValueError)) throw error;
+        if (!(error instanceof ValueError || error instanceof SpecError)) throw error;
       }
     }
   }

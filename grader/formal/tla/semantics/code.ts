@@ -35,6 +35,9 @@ export interface Code {
 /** The value of `reads` for an expression that may read anything or has effects. */
 export const UNKNOWN = -1n;
 
+/** The value of `low` for an expression that may read any register or has effects. No binder closes it. */
+export const OPEN = -1;
+
 /** JavaScript that runs the rest of an action. If it evaluates to `true`, the whole search ends. */
 export type CompiledAction = string;
 
@@ -45,11 +48,18 @@ export interface Env {
   readonly primed: boolean;
   /** True if the next state is complete, so that values that depend on it can be cached. */
   readonly settled: boolean;
+  /** The number of primed ENABLED around the expression; 0 by default. Each makes the next state the current one. */
+  readonly shifts?: number;
+}
+
+/** Returns the number of primes around an expression, including those outside of an ENABLED. */
+export function primesOf({ primed, shifts = 0 }: Env): number {
+  return shifts + Number(primed);
 }
 
 /** Returns a cache key: compiled code can be reused in all contexts with the same key. */
-export function contextKey({ primed, settled }: Env): string {
-  return `${primed}, ${settled}`;
+export function contextKey({ primed, settled, shifts = 0 }: Env): string {
+  return `${primed}, ${settled}, ${shifts}`;
 }
 
 /** The interface through which the parts of the compiler call each other. */

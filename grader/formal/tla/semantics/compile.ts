@@ -12,6 +12,8 @@ import {
   combine,
   constant,
   type Env,
+  OPEN,
+  primesOf,
   STATE,
   UNKNOWN,
 } from './code.ts';
@@ -119,21 +121,28 @@ class ExpressionCompiler implements Compiler {
   enabled(action: Expr, env: Env): Code {
     const { now, next, versions } = this.machine;
     const step = this.program.run(
-      compileAction(this, action, { ...env, primed: false, settled: false }, 'true'),
+      compileAction(
+        this,
+        action,
+        { ...env, primed: false, settled: false, shifts: primesOf(env) },
+        'true',
+      ),
     );
     const run = () => {
       const [before, after] = [now.slice(), next.slice()];
       if (env.primed) copy(after, now);
       versions[0] += 1;
       next.fill(undefined);
-      const found = step() === true;
-      copy(before, now);
-      copy(after, next);
-      versions[0] += 1;
-      return found;
+      try {
+        return step() === true;
+      } finally {
+        copy(before, now);
+        copy(after, next);
+        versions[0] += 1;
+      }
     };
     const text = `${this.program.constant(run)}()`;
-    return { text, level: env.primed ? ACTION : STATE, low: 0, lazy: false, reads: UNKNOWN };
+    return { text, level: env.primed ? ACTION : STATE, low: OPEN, lazy: false, reads: UNKNOWN };
   }
 
   code(expr: Expr, env: Env): Code {

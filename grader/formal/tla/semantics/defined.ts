@@ -128,7 +128,8 @@ class NameCheck {
   }
 }
 
-function lookUp({ prefix, name }: Application, scope: Scope): Binding | null {
+/** Returns the binding of a name, and ignores the arguments of its instances. */
+export function lookUp({ prefix, name }: Application, scope: Scope): Binding | null {
   let inner = scope;
   for (const part of prefix) {
     const binding = inner.find(part.name);

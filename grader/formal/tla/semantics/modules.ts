@@ -5,8 +5,8 @@ import { standardModules, unsupportedNames } from '../standard/index.ts';
 import type { Definition, Expr, Instance, Module, Param, Unit } from '../syntax/ast.ts';
 import type { Builtin } from './builtin.ts';
 import { checkDefinition, checkExpression, checkNew, withDeclared } from './defined.ts';
-import { mentions } from './resolve.ts';
-import { type Binding, operatorOf, Scope } from './scope.ts';
+import { bindingOf, isRecursive } from './resolve.ts';
+import { type Binding, definedBy, operatorOf, Scope } from './scope.ts';
 
 /** Finds a module by its name; `null` if there is none. */
 export type Library = (name: string) => Module | null;
@@ -138,7 +138,7 @@ export class Elaboration {
   /** Checks a definition before its name is bound, because only a recursive one may use itself. */
   #definition(unit: Definition, { scope, bind, recursive }: Filling): void {
     checkNew(unit.name, unit.at, scope, this.#refuse);
-    const binding = operatorOf(unit, scope, isRecursive(unit, recursive));
+    const binding = definedBy(unit, operatorOf(unit, scope, isRecursive(unit, recursive)));
     if (binding.recursive) scope.bind(unit.name, binding);
     checkDefinition(unit, withDeclared(scope, recursive), this.#refuse);
     bind(unit.name, binding, unit.local);
@@ -168,7 +168,9 @@ export class Elaboration {
   }
 
   #instantiate(unit: Instance, scope: Scope): ModuleNames {
+    const parameters = new Set<string>();
     const substituted = (name: string): Binding => {
+      parameters.add(name);
       const given = unit.substitutions.find((substitution) => substitution.name === name);
       if (given === undefined) {
         const why = `${unit.module} declares ${name}; define it here, or add WITH ${name} <- ... to the INSTANCE`;
@@ -179,14 +181,39 @@ export class Elaboration {
         const binding = scope.find(value.name);
         if (binding !== undefined) return binding;
       }
-      return { kind: 'thunk', expr: value, scope, kept: false, registers: [] };
+      return bindingOf(value, scope);
     };
     const declared: Declared = {
       constant: ({ name }) => substituted(name),
       variable: substituted,
     };
-    return new Elaboration(this.#shared, declared, this.#inner).namesOf(unit.module, unit.at);
+    const instance = new Elaboration(this.#shared, declared, new Map(this.#inner));
+    const names = instance.namesOf(unit.module, unit.at);
+    for (const { name, value } of unit.substitutions) {
+      if (parameters.has(name) || names.size === 0) continue;
+      this.#refuse({ at: value.at, message: `${unit.module} has no constant or variable ${name}` });
+    }
+    return exportsOf(unit, names, parameters);
   }
+}
+
+/**
+ * Returns the definitions of an instance, without its constants and variables. As in TLC, they are new definitions for
+ * `Name <- Definition`, unless the instance is neither named nor LOCAL and their module has nothing to substitute.
+ */
+function exportsOf(
+  unit: Instance,
+  names: ModuleNames,
+  parameters: ReadonlySet<string>,
+): ModuleNames {
+  const isNew = (binding: Binding): boolean =>
+    unit.name !== null ||
+    unit.local ||
+    (binding.kind === 'operator' && [...parameters].some((name) => binding.scope.find(name)));
+  const defined = [...names].filter(([name]) => !parameters.has(name));
+  return new Map(
+    defined.map(([name, binding]) => [name, isNew(binding) ? { ...binding } : binding]),
+  );
 }
 
 interface Filling {
@@ -195,14 +222,9 @@ interface Filling {
   readonly recursive: Set<string>;
 }
 
-function isRecursive(definition: Definition, declared: ReadonlySet<string>): boolean {
-  const { name, isFunction, body } = definition;
-  return declared.has(name) || (isFunction && mentions(body, name));
-}
-
 function namesOfStandard(module: string, builtins: readonly Builtin[]): ModuleNames {
   const names: ModuleNames = new Map(
-    builtins.map((builtin) => [builtin.name, { kind: 'builtin', builtin }]),
+    builtins.map((builtin) => [builtin.name, definedBy(builtin, { kind: 'builtin', builtin })]),
   );
   for (const name of unsupportedNames.get(module) ?? []) {
     names.set(name, { kind: 'missing', why: `${name} of the module ${module} is not supported` });

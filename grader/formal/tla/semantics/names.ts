@@ -12,6 +12,8 @@ import {
   constant,
   contextKey,
   type Env,
+  OPEN,
+  primesOf,
   STATE,
   UNKNOWN,
 } from './code.ts';
@@ -59,7 +61,13 @@ function atom(
       return variable(compiler, binding.index, { env, at });
     case 'register': {
       // The register always has a value before the expression runs.
-      const { register, lazy = false } = binding;
+      const { register, lazy = false, primes } = binding;
+      if (primes !== undefined && primes !== primesOf(env)) {
+        return compiler.refuse({
+          at,
+          message: 'a parameter of a recursive operator cannot be primed',
+        });
+      }
       return { text: `r[${register}]`, level: CONSTANT, low: register, lazy, reads: 0n };
     }
     case 'given': {
@@ -106,8 +114,9 @@ function thunk(compiler: Compiler, binding: Thunk, env: Env): Code {
     const isConstant = code.level === CONSTANT && code.low === Number.POSITIVE_INFINITY;
     const changes = code.level === ACTION && !env.settled;
     const { program } = compiler;
+    const isKept = binding.keptAt === (env.shifts ?? 0);
     // The text must be short, because it may be copied many times.
-    if (!binding.kept || isConstant || changes) return { ...code, text: program.short(code.text) };
+    if (!isKept || isConstant || changes) return { ...code, text: program.short(code.text) };
     const register = compiler.machine.register();
     binding.registers.push(register);
     const make = program.define(`return r[${register}] = ${code.text};`);
@@ -174,7 +183,13 @@ function builtin(compiler: Compiler, binding: Builtin, { expr, env }: Use): Code
   const { lazy = false, sort } = binding;
   const code = combine(compiler, all, text, { lazy, sort });
   if (binding.everyTime !== true) return code;
-  return { ...code, text, level: STATE, low: 0, reads: UNKNOWN };
+  return {
+    ...code,
+    text,
+    level: code.level === ACTION ? ACTION : STATE,
+    low: OPEN,
+    reads: UNKNOWN,
+  };
 }
 
 interface BuiltinUse {

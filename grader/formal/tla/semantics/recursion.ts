@@ -8,6 +8,7 @@ import { brief } from '../values/print.ts';
 import { isElement } from '../values/sets.ts';
 import type { Result, Value } from '../values/value.ts';
 import {
+  ACTION,
   CONSTANT,
   type Code,
   type Compiler,
@@ -16,16 +17,20 @@ import {
   contextKey,
   type Env,
   type Level,
+  primesOf,
   UNKNOWN,
 } from './code.ts';
 import { tabulate } from './functions.ts';
 import { loopsOf } from './loops.ts';
 import type { Operator } from './scope.ts';
+import { bodyScope, isMutual, readsNext, usesEnabled } from './usage.ts';
 
 interface Routine {
   /** Assigns the parameters and evaluates the body. */
   readonly call: (args: readonly Value[]) => Result;
   readonly first: number;
+  /** The level of a call while the body is being compiled. */
+  readonly level: Level;
   /** The code of the body; `null` while it is being compiled. */
   code: Code | null;
 }
@@ -44,6 +49,11 @@ export function callRoutine(
   if (operator.isFunction) return wholeFunction(compiler, operator, env);
   const routine = routineOf(compiler, operator, env);
   const values = args.map((arg) => compiler.value(arg, env));
+  const action = env.primed ? undefined : args.find((_, index) => values[index]?.level === ACTION);
+  if (action !== undefined && usesEnabled(operator.body, bodyScope(operator))) {
+    const message = 'a primed argument of a recursive operator that uses ENABLED is not supported';
+    return compiler.refuse({ at: action.at, message });
+  }
   const call = compiler.program.constant((...given: readonly Value[]) => routine.call(given));
   const text = `${call}(${values.map((value) => value.text).join(', ')})`;
   return combine(compiler, [bodyOf(routine), ...values], text, {
@@ -75,9 +85,8 @@ export function callFunction(
 }
 
 function bodyOf(routine: Routine): Code {
-  const level: Level = CONSTANT;
-  const compiling = { text: '', level, low: routine.first, lazy: true, reads: UNKNOWN };
-  return routine.code ?? compiling;
+  const { level, first } = routine;
+  return routine.code ?? { text: '', level, low: first, lazy: true, reads: UNKNOWN };
 }
 
 function wholeFunction(compiler: Compiler, operator: Operator, env: Env): Code {
@@ -106,13 +115,17 @@ function routineOf(compiler: Compiler, operator: Operator, env: Env): Routine {
   const first = machine.free;
   const { names, body } = headOf(compiler, operator);
   let { scope } = operator;
+  const primes = operator.isFunction ? {} : { primes: primesOf(env) };
   const params = names.map((name) => {
     const register = machine.register();
-    scope = scope.with(name, { kind: 'register', register });
+    scope = scope.with(name, { kind: 'register', register, ...primes });
     return register;
   });
   const frame = { params, first, end: machine.free, depth: 0 };
-  const fresh: Routine = { first, code: null, call: (args) => call(args) };
+  // With mutual recursion, other definitions keep the level that they find now, so it must not be too low.
+  const level =
+    !env.settled && isMutual(operator) && readsNext(operator, env.primed) ? ACTION : CONSTANT;
+  const fresh: Routine = { first, level, code: null, call: (args) => call(args) };
   known.set(place, fresh);
   const code = compiler.code(body, { ...env, scope });
   frame.end = machine.free;

@@ -19,13 +19,14 @@ export interface Operator {
 
 /**
  * An argument or a LET definition. It is evaluated on first use and then cached in registers, which are cleared when
- * the name is bound again. The substitutions of an INSTANCE are thunks as well, but are never cached.
+ * the name is bound again. The arguments and substitutions of an INSTANCE are thunks as well, but are never cached.
  */
 export interface Thunk {
   readonly kind: 'thunk';
   readonly expr: Expr;
   readonly scope: Scope;
-  readonly kept: boolean;
+  /** The `shifts` of the contexts that may cache it; `null` if nothing clears its registers. */
+  readonly keptAt: number | null;
   readonly registers: number[];
 }
 
@@ -35,7 +36,13 @@ export type Binding =
   | Thunk
   | { readonly kind: 'value'; readonly value: Value }
   | { readonly kind: 'variable'; readonly index: number }
-  | { readonly kind: 'register'; readonly register: number; readonly lazy?: boolean }
+  | {
+      readonly kind: 'register';
+      readonly register: number;
+      readonly lazy?: boolean;
+      /** For a parameter of a recursive operator: the number of primes around the call that evaluated it. */
+      readonly primes?: number;
+    }
   /** An argument of a shared action: cached in `register`, and computed on first use by the function in `maker`. */
   | { readonly kind: 'given'; readonly register: number; readonly maker: number }
   | { readonly kind: 'builtin'; readonly builtin: Builtin }
@@ -68,7 +75,7 @@ export class Scope {
   find(name: string): Binding | undefined {
     const binding = this.#names.get(name);
     if (binding === undefined) return this.#around?.find(name);
-    return this.#replaced.get(binding) ?? binding;
+    return this.#replaced.get(originOf(binding))?.(binding) ?? binding;
   }
 
   bind(name: string, binding: Binding): void {
@@ -83,12 +90,27 @@ export class Scope {
   }
 
   /** Replaces a binding in this scope and in all scopes that share its outermost scope. */
-  replace(binding: Binding, by: Binding): void {
-    this.#replaced.set(binding, by);
+  replace(binding: Binding, by: Binding | ReplacementOf): void {
+    this.#replaced.set(originOf(binding), typeof by === 'function' ? by : () => by);
   }
 }
 
-type Replaced = Map<Binding, Binding>;
+/** Returns the replacement for the binding that a definition has in one instance of its module. */
+export type ReplacementOf = (own: Binding) => Binding;
+
+type Replaced = Map<object, ReplacementOf>;
+
+const origins = new WeakMap<Binding, object>();
+
+function originOf(binding: Binding): object {
+  return origins.get(binding) ?? binding;
+}
+
+/** Notes the definition of a binding. Each instance of a module binds it again, and a replacement applies to all. */
+export function definedBy<Own extends Binding>(origin: Definition | Builtin, binding: Own): Own {
+  origins.set(binding, origin);
+  return binding;
+}
 
 /** Returns the operator of a definition. */
 export function operatorOf(definition: Definition, scope: Scope, recursive: boolean): Operator {

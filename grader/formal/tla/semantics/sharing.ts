@@ -12,6 +12,7 @@ import {
   combine,
   contextKey,
   type Env,
+  primesOf,
 } from './code.ts';
 import { resolve } from './resolve.ts';
 import type { Operator, Scope } from './scope.ts';
@@ -123,7 +124,7 @@ export function sharedStep(
   then: CompiledAction,
 ): CompiledAction | null {
   const { params, body } = operator;
-  if (compiler.reach !== null || env.primed || params.length === 0) return null;
+  if (compiler.reach !== null || primesOf(env) > 0 || params.length === 0) return null;
   if (!isShared(operator) || !isDeterministic(body, bodyScope(operator))) return null;
   if (args.some((arg) => usesEnabled(arg, env.scope))) return null;
   const codes = args.map((arg) => compiler.code(arg, env));

@@ -1,5 +1,6 @@
 /** Analyses how an operator uses its parameters. All answers are conservative. */
-import type { Expr, ExprOf } from '../syntax/ast.ts';
+import type { Definition, Expr, ExprOf } from '../syntax/ast.ts';
+import { lookUp } from './defined.ts';
 import type { Binding, Operator, Scope } from './scope.ts';
 
 /** The binding of a name about which nothing is known: a parameter, a bound variable, a LET definition. */
@@ -23,6 +24,7 @@ export function bodyScope({ params, scope }: Operator): Scope {
  * of these, directly or indirectly:
  *
  * - a prime on anything but a variable, since a primed parameter denotes a value in the next state;
+ * - ENABLED, since it evaluates an argument with another next state;
  * - recursion, since the operator could then be called while it is being evaluated.
  */
 export function takesValues(operator: Operator): boolean {
@@ -36,12 +38,36 @@ export function usesEnabled(expr: Expr, scope: Scope): boolean {
   return reaches(expr, scope, isEnabled);
 }
 
+/** True if a definition uses another one, directly or indirectly. */
+export function uses(user: Binding | null, used: Binding | undefined): boolean {
+  const isUsed: Test = (expr, scope) => expr.type === 'apply' && lookUp(expr, scope) === used;
+  if (user?.kind === 'thunk') return reaches(user.expr, user.scope, isUsed);
+  return user?.kind === 'operator' && reaches(user.body, bodyScope(user), isUsed);
+}
+
+/** True if a recursive operator calls itself through another definition. */
+export function isMutual(operator: Operator): boolean {
+  return reaches(operator.body, bodyScope(operator), (expr, scope) => {
+    const other = expr.type === 'apply' ? lookUp(expr, scope) : null;
+    return other !== operator && uses(other, operator);
+  });
+}
+
+/** True if an operator may read the next state. */
+export function readsNext(operator: Operator, primed: boolean): boolean {
+  return primed || reaches(operator.body, bodyScope(operator), isPrimed);
+}
+
+function isPrimed({ type }: Expr): boolean {
+  return type === 'prime' || type === 'unchanged' || type === 'box';
+}
+
 function isEnabled({ type }: Expr): boolean {
   return type === 'enabled';
 }
 
 function isNotPlain(expr: Expr, scope: Scope): boolean {
-  if (expr.type === 'box') return true;
+  if (expr.type === 'box' || expr.type === 'enabled') return true;
   if (expr.type === 'prime' || expr.type === 'unchanged') return !isVariables(expr.of, scope);
   if (expr.type !== 'apply') return false;
   if (expr.prefix.length > 0) return true; // The name belongs to another scope, which is not analysed.
@@ -58,10 +84,17 @@ function isVariables(expr: Expr, scope: Scope): boolean {
   return binding?.kind === 'operator' && isVariables(binding.body, binding.scope);
 }
 
+/** Returns the names that a LET, a LAMBDA or a definition binds. The module may define the same names further down. */
+function localNames(part: Expr | Definition): readonly string[] {
+  if (part.type === 'let')
+    return part.units.flatMap((unit) => (unit.type === 'definition' ? unit.name : []));
+  return 'params' in part ? part.params.map(({ name }) => name) : [];
+}
+
 type Test = (expr: Expr, scope: Scope) => boolean;
 
 /** For each test, the definitions known to contain no match. This avoids searching common definitions repeatedly. */
-const without = new Map<Test, WeakSet<object>>();
+const without = new WeakMap<Test, WeakSet<object>>();
 
 /** True if a test holds for an expression, for a part of it, or for a part of a definition that it uses. */
 function reaches(expr: Expr, scope: Scope, test: Test): boolean {
@@ -78,14 +111,15 @@ function reaches(expr: Expr, scope: Scope, test: Test): boolean {
     if (typeof part !== 'object' || part === null) return false;
     const inner = part as Expr;
     if ('type' in part && test(inner, around)) return true;
-    const binding = inner.type === 'apply' ? around.find(inner.name) : undefined;
+    const binding = inner.type === 'apply' ? lookUp(inner, around) : null;
     if (binding?.kind === 'operator' && isNew(binding)) {
       if (search(binding.body, bodyScope(binding))) return true;
     }
     if (binding?.kind === 'thunk' && isNew(binding)) {
       if (search(binding.expr, binding.scope)) return true;
     }
-    return Object.values(part).some((item) => search(item, around));
+    const own = inside(around, localNames(inner));
+    return Object.values(part).some((item) => search(item, own));
   };
   if (search(expr, scope)) return true;
   for (const binding of seen) searched.add(binding);
