@@ -98,7 +98,7 @@ export async function embeddedVerdict({ folder, job }: Case): Promise<TlcVerdict
 export async function tlcVerdict(
   { folder, job }: Case,
   { jar, out }: { readonly jar: string; readonly out: string },
-): Promise<{ readonly tlc: string; readonly verdict: TlcVerdict }> {
+): Promise<{ readonly tlc: string; readonly verdict: TlcVerdict; readonly output: string }> {
   const { ending, counts, output } = await runTlc(folder, out, job, { jar, workers: 1 });
   if (ending.kind === 'failed' || counts === undefined) {
     throw new Error(`TLC cannot run ${job.name}:\n${output}`);
@@ -106,7 +106,7 @@ export async function tlcVerdict(
   const isViolated = ending.kind === 'violated';
   const violated = isViolated ? ending.property : null;
   const steps = isViolated ? ending.trace.length - 1 : null;
-  return { tlc: versionOf(output), verdict: verdictOf(job, { violated, steps, counts }) };
+  return { tlc: versionOf(output), verdict: verdictOf(job, { violated, steps, counts }), output };
 }
 
 function verdictOf(
