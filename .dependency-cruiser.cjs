@@ -44,7 +44,7 @@ const READER_SIDE = '^grader/(grade/reader/|class/intake/reader-handlers[.]ts)';
 /** The code that runs in the same process as a submission, or as the parsers of its files. */
 const UNTRUSTED = ['^grader/grade/(worker/|local/|debug/|wasm/|sandbox/load[.]ts)', READER_SIDE];
 /** The code that starts those processes, checks their messages and assigns grades. */
-const TRUSTED = ['^grader/grade/[^/]+$', '^grader/(grade/process|grade/go|class)/'];
+const TRUSTED = ['^grader/grade/[^/]+$', '^grader/(grade/process|grade/go|grade/machine|class)/'];
 
 /** The rule that a path in grader/ imports only itself, these other paths there, and the contract. */
 const importsOnly = (path, others, outside = []) => ({

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Kit } from '../grade/kit.ts';
+import { blameMachine, MachineError } from '../grade/machine/fault.ts';
 import { WorkQueue } from '../grade/process/work-queue.ts';
 import { isInside } from '../grade/sandbox/paths.ts';
 import { InstallationError } from '../run/installation-error.ts';
@@ -69,6 +70,8 @@ export interface ClassOutcome {
   readonly before: number;
   /** The submissions left ungraded by an error in the kit. */
   readonly faults: readonly string[];
+  /** The submissions left ungraded by a fault of the machine. */
+  readonly postponed: readonly string[];
   /** The number of submissions in which the grader found no Raft. */
   readonly unreadable: number;
   /** Lines about all submissions without a regular grade. */
@@ -82,7 +85,7 @@ export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
   }
   const { earlier } = grading;
   const kept = earlier === null || earlier.isWholeClass ? [] : await submissionsOf(earlier.from);
-  const found = await findCohort(grading, kept);
+  const found = await findCohort(grading, kept).catch(blameMachine);
   try {
     return await owning(out, (checkOwner) => gradeCohort(grading, found, checkOwner));
   } finally {
@@ -140,13 +143,14 @@ async function gradeCohort(
   if (reused > 0) {
     print(`Reused the unchanged grades of ${earlier?.from.path}: ${reused} of ${total}.`);
   }
-  const faults = await gradeAll(grading, directory, { waiting, total, known });
-  await writeSummaries(directory, grading);
+  const { faults, postponed } = await gradeAll(grading, directory, { waiting, total, known });
+  await writeSummaries(directory, grading, [...faults, ...postponed]);
   const { unreadable, lines } = unreadableSummary(await directory.readAll());
   return {
-    graded: waiting.length - faults.length,
+    graded: waiting.length - faults.length - postponed.length,
     before: before + reused,
     faults,
+    postponed,
     unreadable,
     remarks: [...lines, ...found.remarks],
   };
@@ -245,7 +249,7 @@ function updated(files: SubmissionFiles, submission: ClassSubmission): Submissio
   return new Map([...files, ['submission.json', `${JSON.stringify(record, null, 2)}\n`]]);
 }
 
-/** Grades several submissions at a time, and returns those left ungraded by an error in the kit. */
+/** Grades several submissions at a time, and returns those left ungraded. */
 async function gradeAll(
   grading: ClassGrading,
   directory: ResultsDirectory,
@@ -254,13 +258,14 @@ async function gradeAll(
     readonly total: number;
     readonly known: KnownCode;
   },
-): Promise<readonly string[]> {
+): Promise<Pick<ClassOutcome, 'faults' | 'postponed'>> {
   const { now, print } = grading;
   const { known } = work;
   const size = Math.max(1, Math.min(grading.jobs, work.waiting.length));
   const jobs = Math.max(1, Math.floor(grading.jobs / size));
   const begun = now();
   const faults: string[] = [];
+  const postponed: string[] = [];
   let done = work.total - work.waiting.length;
   let gradedNow = 0;
   const gradeNext = async (submission: ClassSubmission): Promise<void> => {
@@ -268,7 +273,11 @@ async function gradeAll(
     const started = now();
     const grade = gradeOne(grading, directory, { submission, jobs, known });
     const text = await grade.catch((error: unknown) => {
-      // Stop if the machine fails, because every other submission would fail too.
+      if (error instanceof MachineError) {
+        postponed.push(id);
+        return `NOT GRADED: ${error.message}`;
+      }
+      // Stop if the installation fails, because every other submission would fail too.
       if (error instanceof InstallationError) throw error;
       // The fix changes the scenario, and then everybody must be graded again.
       if (error instanceof PrivateScenarioError) throw error;
@@ -286,7 +295,7 @@ async function gradeAll(
   };
   const queue = new WorkQueue({ size, open: () => null });
   await queue.all(work.waiting, gradeNext);
-  return faults.sort();
+  return { faults: faults.sort(), postponed: postponed.sort() };
 }
 
 /** Returns the progress, such as `[  7/200]`. */

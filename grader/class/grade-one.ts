@@ -1,5 +1,7 @@
 /** Grades one submission of a class, and stores everything about it. */
 import type { Programs } from '../grade/build.ts';
+import { blameMachine } from '../grade/machine/fault.ts';
+import { bundleTestRaft } from '../grade/machine/trial.ts';
 import type { Reader } from '../grade/reader-process.ts';
 import type { SandboxLevel } from '../grade/sandbox/level.ts';
 import { contractFolder } from '../grade/sandbox/resolve.ts';
@@ -9,10 +11,16 @@ import type { Grade } from '../run/points.ts';
 import { resultsText } from '../run/report/results.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
+import { CUT_SHORT, isCutShort } from './cut-short.ts';
 import type { ResultsDirectory, SubmissionFiles, SubmissionRecord } from './directory.ts';
 import { feedbackFiles } from './feedback.ts';
 import { unplayable } from './formats/test-result.ts';
-import { type OpeningOptions, type OpenSubmission, withOpen } from './intake/open-submission.ts';
+import {
+  type OpeningOptions,
+  type OpenSubmission,
+  TOO_MUCH,
+  withOpen,
+} from './intake/open-submission.ts';
 import { TAKE_FINGERPRINTS } from './intake/reader-tasks.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
 import { percentShared } from './similar/similar.ts';
@@ -64,7 +72,7 @@ export async function gradeOne(
       ...(open.hasSkippedUpload ? { hasSkippedUpload: true } : {}),
     });
     const opener: OpeningOptions = { ...settings, skeleton: known.files };
-    graded.push(await withOpen(attempt, opener, grade));
+    graded.push(await withOpen(attempt, opener, grade).catch(blameMachine));
   }
   const best = graded.reduce((first, other) =>
     other.grade.earned >= first.grade.earned ? other : first,
@@ -105,6 +113,7 @@ async function gradeAttempt(
   const { labs, programs, seedChoice, sandbox, traces, courseFile } = settings;
   const { id, open, jobs, known } = one;
   const { path: folder, reader, hash, problem, code, hasUnusedFiles } = open;
+  if (problem?.reason === TOO_MUCH) await bundleTestRaft(settings);
   const session = await Session.open({
     folder,
     name: id,
@@ -153,5 +162,6 @@ function fingerprintsIn(
 function summary(grade: Grade): string {
   const points = `${grade.earned} of ${grade.points} points`;
   const [problem] = unplayable(grade)?.split('\n') ?? [];
-  return problem === undefined ? points : `${points}; cannot be graded: ${problem}`;
+  if (problem !== undefined) return `${points}; cannot be graded: ${problem}`;
+  return isCutShort(grade) ? `${points}; ${CUT_SHORT}` : points;
 }

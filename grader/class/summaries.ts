@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { MAIN_CODE } from '../run/lab-kinds.ts';
+import { CUT_SHORT, isCutShort } from './cut-short.ts';
 import { type ResultsDirectory, type StoredSubmission, submissionFolder } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { csv } from './formats/csv.ts';
@@ -31,6 +32,7 @@ export interface OtherGradings {
 export async function writeSummaries(
   directory: ResultsDirectory,
   { before: gradings = [], earlierClasses = [] }: OtherGradings = {},
+  ungraded: readonly string[] = [],
 ): Promise<void> {
   const all = await readBrief(directory);
   const before = await Promise.all(
@@ -56,7 +58,7 @@ export async function writeSummaries(
   await directory.writeSummary('grades.csv', gradesCsv(all));
   await directory.writeSummary(
     'report.html',
-    reportHtml(directory.manifest, shown, { before, similar, hours }),
+    reportHtml(directory.manifest, shown, { before, similar, hours, ungraded }),
   );
   for (const [file, content] of furtherMaps(playedOf(shown))) {
     await directory.writeSummary(file, content());
@@ -97,7 +99,9 @@ function gradesCsv(all: readonly StoredSubmission[]): string {
         people.flatMap((person) => person[field] ?? []).join('; '),
       );
       const scores = results.labs.map((lab) => lab.earned);
-      const [remark = ''] = (unplayable(results) ?? '').split('\n');
+      const [remark = ''] = (unplayable(results) ?? (isCutShort(results) ? CUT_SHORT : '')).split(
+        '\n',
+      );
       return [id, ...known, points, earned, ...scores, remark];
     }),
   ]);

@@ -243,7 +243,7 @@ async function gradeAll(grading: GradeAll): Promise<void> {
   const { referenceFingerprints } = await import('../publish/handout/fingerprints.ts');
   await checkGrading(grading.sandbox);
   const kit = await thisKit();
-  const { graded, before, faults, unreadable, remarks } = await gradeClass({
+  const { graded, before, faults, postponed, unreadable, remarks } = await gradeClass({
     jobs: defaultJobs(),
     ...grading,
     programs: await buildPrograms(),
@@ -265,6 +265,11 @@ async function gradeAll(grading: GradeAll): Promise<void> {
     const names = faults.join(', ');
     print([`NOT GRADED after an error in the kit: ${names}. To try again, add --resume.`]);
     process.exitCode = 1;
+  }
+  if (postponed.length > 0) {
+    const names = postponed.join(', ');
+    print([`NOT GRADED after a fault of the machine: ${names}. Mend it, and add --resume.`]);
+    process.exitCode = 2;
   }
   print([kitLine(kit)]);
 }

@@ -9,6 +9,7 @@ import {
 import kit from '../../package.json' with { type: 'json' };
 import { ClassError } from '../class/class-error.ts';
 import { CourseError } from '../grade/course/course.ts';
+import { isDenial, machineError } from '../grade/machine/fault.ts';
 import { InstallationError, REINSTALL } from '../run/installation-error.ts';
 import { PrivateScenarioError } from '../run/private-script.ts';
 import { inCurrentSpelling } from './aliases.ts';
@@ -103,6 +104,9 @@ export async function run(
       PATH.has(error.code)
     ) {
       console.error(`error: Cannot use ${error.path}: ${PATH.get(error.code)}`);
+      process.exitCode = 2;
+    } else if (isDenial(error)) {
+      console.error(`installation error: ${machineError(error.message).message}`);
       process.exitCode = 2;
     } else {
       throw error;

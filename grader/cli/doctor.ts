@@ -1,6 +1,7 @@
 /** `raft-lab doctor`: checks the versions of Node.js and Go, and grades a small Raft at each sandbox level. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { SKELETON_LANGUAGES } from '../grade/course/course.ts';
+import { lowLimits, OF_A_BUILD } from '../grade/machine/user-limits.ts';
 import { whyNot } from '../grade/sandbox/launch.ts';
 import {
   BUYS,
@@ -10,6 +11,7 @@ import {
   type SandboxLevel,
 } from '../grade/sandbox/level.ts';
 import { InstallationError } from '../run/installation-error.ts';
+import type { RaftLanguage } from '../run/languages.ts';
 import { print } from './common/terminal.ts';
 import { usualRaft } from './places.ts';
 
@@ -31,7 +33,8 @@ export function addDoctor(program: CommandUnknownOpts): void {
     .action(async ({ language }) => {
       const go = await goState(language === 'go');
       const { healthy, lines } = diagnose(await problemsOfLevels(), undefined, go);
-      print(lines);
+      const warnings = lowLimits(OF_A_BUILD).map((low) => `A grading can stop, because ${low}`);
+      print([...warnings, ...lines]);
       process.exitCode = healthy ? 0 : 1;
     });
 }
@@ -45,12 +48,14 @@ export function checkLevel(level: SandboxLevel): void {
 }
 
 /** Grades a small Raft at a sandbox level. Throws an {@link InstallationError} if that fails. */
-export async function checkGrading(sandbox: SandboxLevel): Promise<void> {
-  const { labs } = await import('../../labs/index.ts');
+export async function checkGrading(
+  sandbox: SandboxLevel,
+  language: RaftLanguage['id'] = 'typescript',
+): Promise<void> {
   const { buildPrograms } = await import('../grade/build.ts');
-  const { playTrial } = await import('../grade/trial.ts');
+  const { playTrial } = await import('../grade/machine/trial.ts');
   checkLevel(sandbox);
-  await playTrial(labs, { programs: await buildPrograms(), sandbox });
+  await playTrial(language, { programs: await buildPrograms(), sandbox });
 }
 
 /** The reason for each level that does not work. */
@@ -74,7 +79,6 @@ interface GoState {
 
 async function goState(isNamed: boolean): Promise<GoState> {
   const { findGo } = await import('../grade/go/toolchain.ts');
-  const { checkGo } = await import('../grade/go/build.ts');
   const { languageIn } = await import('../grade/code.ts');
   const { whileBuilding } = await import('./common/building.ts');
   const { isCourseInGo } = await import('./common/course.ts');
@@ -82,7 +86,7 @@ async function goState(isNamed: boolean): Promise<GoState> {
   const isNeeded = isNamed || languageIn(folder)?.id === 'go' || (await isCourseInGo());
   try {
     const { version } = findGo();
-    if (isNeeded) await whileBuilding(folder, () => checkGo(CLASS_LEVEL));
+    if (isNeeded) await whileBuilding(folder, () => checkGrading(CLASS_LEVEL, 'go'));
     return { line: `Go ${version}: ${isNeeded ? 'works' : 'recent enough'}`, isProblem: false };
   } catch (error) {
     if (!(error instanceof InstallationError)) throw error;

@@ -19,7 +19,7 @@ This page is for anyone who looks up a command or an option. It has the output o
 | ---: | ---------------------------------------------------------------------------------------------- |
 |    0 | The command succeeded. If it grades or checks one Raft or model, everything passed.            |
 |    1 | Points were lost, a check failed, a comparison found a difference, or the disk is full.        |
-|    2 | The command line or an input file is wrong, or the installation is damaged.                    |
+|    2 | The command line or an input file is wrong, or the installation or the machine cannot grade.   |
 |    3 | Only \`class grade\` and \`class regrade\`: some submissions could not be read, and have 0 points. |
 
 Lost points do not change the exit code of \`class grade\`. There, 1 means that a bug in the kit left somebody without a

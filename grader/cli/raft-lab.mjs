@@ -17,8 +17,10 @@ if (start === undefined) {
   process.exitCode = 2;
 } else {
   await import(start.href).catch((error) => {
-    if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
-    console.error(`installation error: ${error.message}. Install the kit again.`);
+    const lacksFiles = error.code === 'EMFILE';
+    if (!lacksFiles && error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
+    const advice = lacksFiles ? 'Raise the limit with `ulimit -n`' : 'Install the kit again';
+    console.error(`installation error: ${error.message}. ${advice}.`);
     process.exitCode = 2;
   });
 }

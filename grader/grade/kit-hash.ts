@@ -64,6 +64,8 @@ export const UNHASHED = [
   // They examine the machine and the installation.
   'grader/formal/conformance/spec-source.ts',
   'grader/grade/judge-source.ts',
+  'grader/grade/go/cache.ts',
+  'grader/grade/machine/',
   'grader/grade/process/capacity.ts',
   'grader/grade/process/startup.ts',
   'grader/run/installation-error.ts',

@@ -15,6 +15,8 @@ import { buildProgram } from './build.ts';
 import { descriptionOf, type RunDescription } from './jobs.ts';
 import { readableJudgeSource } from './judge-source.ts';
 import { KILLS_MAX, notPlayed } from './kill-limit.ts';
+import { machineError } from './machine/fault.ts';
+import { checkUserLimits, OF_A_PROCESS } from './machine/user-limits.ts';
 import type { StudentModule } from './module-file.ts';
 import { cannotStart } from './process/startup.ts';
 import {
@@ -33,6 +35,7 @@ import { parseWorkerMessage } from './worker-message.ts';
 export const MODULE_WORKER = 'grader/cli/entries/module-worker.ts';
 
 const LIMITS = { heapMb: 1_024, memoryMb: 1_536, exerciseMs: 30_000 } as const;
+const TEST_MODULE = '---- MODULE Specify ----\n====\n';
 
 /** The first message to the process. */
 export interface JudgeStart {
@@ -117,14 +120,28 @@ export class ModuleJudge {
     const isFinal = first.kind !== 'ended' || !isWorthAnotherTry(first);
     const answer = isFinal ? first : await this.#ask(request);
     if (answer.kind !== 'ended') return answer;
+    if (answer.why !== 'unstarted') await this.#checkMachine(request);
     const result = resultWithoutRun(run, 'out of budget', this.#reasonOf(answer, request));
     // A search for the run that breaks must not change a verdict.
     if (!record) results.set(scenario.id, result);
     return descriptionOf(result);
   }
 
-  async #ask(request: ExerciseRequest): Promise<RunDescription | ProcessEnd> {
-    const { exerciseMs = LIMITS.exerciseMs } = this.#options;
+  /** @throws InstallationError unless a new process judges a module without answers. */
+  async #checkMachine(request: ExerciseRequest): Promise<void> {
+    checkUserLimits(OF_A_PROCESS);
+    const answer = await this.#ask(
+      { ...request, text: TEST_MODULE, record: false },
+      LIMITS.exerciseMs,
+    );
+    if (answer.kind !== 'ended' || answer.why === 'fault') return;
+    throw machineError(`the judge ends on a test module (${answer.text || answer.why})`);
+  }
+
+  async #ask(
+    request: ExerciseRequest,
+    exerciseMs: number = this.#options.exerciseMs ?? LIMITS.exerciseMs,
+  ): Promise<RunDescription | ProcessEnd> {
     const { scenario, seed } = request;
     const job = { kind: 'describe', scenario: scenario.id, seed, traceUpTo: 0 } as const;
     this.#child ??= await this.#start();
@@ -155,7 +172,8 @@ export class ModuleJudge {
     if (why === 'memory' || code === ABORTED) {
       return `${name} needs more than ${LIMITS.heapMb} MB of memory`;
     }
-    throw new Error(`the judge of ${name} has ended: ${text || why}`);
+    const reason = `the judge of ${name} has ended: ${text || why}`;
+    throw why === 'gone' ? machineError(reason) : new Error(reason);
   }
 
   async #start(): Promise<WatchedProcess> {

@@ -8,10 +8,11 @@ import { bundleIn } from './bundle-task.ts';
 import { type CompiledCode, wasmOf } from './code.ts';
 import { type JobReport, notBegun, type RunJob, reportOf } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
+import { MachineGuard } from './machine/guard.ts';
+import type { TrialOptions } from './machine/trial.ts';
 import type { Pool } from './pool.ts';
 import type { Reader } from './reader-process.ts';
 import type { Edit } from './sandbox/bundle.ts';
-import type { SandboxLevel } from './sandbox/level.ts';
 
 export interface WorkSource<File extends string = string> {
   readonly folder: string;
@@ -25,6 +26,7 @@ export interface WorkSource<File extends string = string> {
 export interface GradedWork {
   /** `null` if there is no bundle. */
   readonly pool: Pool | null;
+  readonly guard?: MachineGuard;
   /** The reason why there is no bundle; `null` if there is one, or if the student has not begun. */
   readonly broken: SubmissionError | null;
   /** Remarks for the student about the files. */
@@ -44,15 +46,18 @@ export class PlayedCode implements GradedWork {
   readonly pool: Pool | null;
   readonly broken: SubmissionError | null;
   readonly notes: readonly string[];
+  readonly guard: MachineGuard;
   readonly #file: string;
   readonly #killLimit = new KillLimit();
 
   private constructor(
     file: string,
+    guard: MachineGuard,
     made: Pool | SubmissionError | null,
     notes: readonly string[] = [],
   ) {
     this.#file = file;
+    this.guard = guard;
     this.pool = made instanceof SubmissionError ? null : made;
     this.broken = made instanceof SubmissionError ? made : null;
     this.notes = notes;
@@ -62,26 +67,32 @@ export class PlayedCode implements GradedWork {
   static async open(
     reader: Reader,
     { folder, file: main, edits, unreadable }: WorkSource<MainFile>,
-    sandbox: SandboxLevel,
+    options: TrialOptions,
     poolOf: (code: CompiledCode) => Pool,
   ): Promise<PlayedCode> {
+    const guard = new MachineGuard(folder, main, options);
     // Other code that was found is graded, whatever is wrong with the Raft.
     if (kindOfFile(main).isRequired ? unreadable !== undefined : !existsSync(join(folder, main))) {
-      return new PlayedCode(main, unreadable ?? null);
+      return new PlayedCode(main, guard, unreadable ?? null);
     }
     try {
-      const module = await wasmOf(folder, main, sandbox);
-      if (module !== null) return new PlayedCode(main, poolOf(module));
+      const module = await wasmOf(folder, main, options.sandbox);
+      if (module !== null) return new PlayedCode(main, guard, poolOf(module));
       const { bundle, notes } = await bundleIn(reader, folder, { main, edits });
-      return new PlayedCode(main, poolOf(bundle), notes);
+      return new PlayedCode(main, guard, poolOf(bundle), notes);
     } catch (error) {
-      if (error instanceof SubmissionError) return new PlayedCode(main, error);
-      throw error;
+      if (!(error instanceof SubmissionError)) throw error;
+      if (error.verdict !== 'forbidden') await guard.afterFailedBuild();
+      return new PlayedCode(main, guard, error);
     }
   }
 
   async do(job: RunJob): Promise<JobReport> {
-    if (this.pool !== null) return this.pool.do(job);
+    if (this.pool !== null) {
+      const report = await this.pool.do(job);
+      await this.guard.afterRun(report);
+      return report;
+    }
     const { broken } = this;
     if (broken === null) return notBegun(job, this.#file);
     return reportOf(job, resultWithoutRun(job, broken.verdict, broken.message));

@@ -1,6 +1,8 @@
 /** Starts a reader and gives it tasks. See `reader-messages.ts`. */
 
 import { SubmissionError } from '../run/submission-error.ts';
+import { denialIn, machineError } from './machine/fault.ts';
+import { checkUserLimits, OF_A_PROCESS } from './machine/user-limits.ts';
 import { cannotStart } from './process/startup.ts';
 import {
   ABORTED,
@@ -74,6 +76,7 @@ export class Reader {
     const isFinal = first.kind === 'done' || !isWorthAnotherTry(first);
     const last = isFinal ? first : await this.#try(task, input, provide);
     if (last.kind === 'done') return last.output;
+    if (last.why === 'gone') checkUserLimits(OF_A_PROCESS);
     if (last.why !== 'unstarted') throw new ReaderEnded(explain(last, this.#processorMs));
     await checkCompiler();
     throw cannotStart('the reader', this.#options.program, last.text);
@@ -110,7 +113,12 @@ export class Reader {
         const { text, where, verdict } = answer.error;
         throw new SubmissionError(text, where, verdict);
       }
-      if (answer.kind === 'fault') throw new Error(answer.text);
+      if (answer.kind === 'fault') {
+        const denial = denialIn(answer.text);
+        throw denial === undefined
+          ? new Error(answer.text)
+          : machineError(`the reader reports "${denial}"`);
+      }
       const output = answer.kind === 'done' ? task.check(answer.output) : null;
       if (output !== null) return { kind: 'done', output };
       this.close();

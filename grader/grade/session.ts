@@ -26,7 +26,7 @@ import {
 import type { Scenario } from '../run/scenario.ts';
 import { type SeedChoice, seedsOf } from '../run/seeds.ts';
 import type { SubmissionError } from '../run/submission-error.ts';
-import type { RunResult } from '../run/verdict.ts';
+import { isNotPlayed, type RunResult } from '../run/verdict.ts';
 import type { Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
 import { type CompiledCode, isWasm } from './code.ts';
@@ -118,7 +118,10 @@ export class Session {
         if (supports({ file }, 'explain') && specification !== null)
           checkSpecification(specification);
         const pool = (bundle: CompiledCode): Pool => poolOf(options, file, bundle);
-        work.set(file, await PlayedCode.open(reader, { ...source, file }, sandbox, pool));
+        work.set(
+          file,
+          await PlayedCode.open(reader, { ...source, file }, { programs, sandbox }, pool),
+        );
       }
       for (const file of modulesOf(labs)) {
         work.set(file, new JudgedModule({ ...source, file }, labs, sandbox));
@@ -145,7 +148,8 @@ export class Session {
       for (const scenario of lab.scenarios) {
         const runs = started.get(scenario) ?? [];
         const whole = gradeScenario(scenario, await this.#results(lab, scenario, runs));
-        const grade = skipIfBasisFailed(whole, lab.basis, earlier);
+        const isLeftOut = whole.passed === 0 && isNotPlayed(whole.failure);
+        const grade = isLeftOut ? whole : skipIfBasisFailed(whole, lab.basis, earlier);
         earlier.push(whole);
         grades.push(grade);
         onScenario?.(lab, grade);
@@ -234,7 +238,9 @@ export class Session {
     const reader = this.#reader;
     const { specification } = this.#options.programs;
     const run = judged(lab, scenario, compiledOnce(specification));
-    return results.with(at, await verifyPass(picked, { ...run, specification, pool, reader }));
+    const verified = await verifyPass(picked, { ...run, specification, pool, reader });
+    if (verified.verdict !== 'passed') await work.guard?.afterLostProcess();
+    return results.with(at, verified);
   }
 
   async #do(job: RunJob): Promise<JobReport> {

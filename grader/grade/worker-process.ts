@@ -28,6 +28,7 @@ import {
   type WorkerMessage,
   type WorkerStart,
 } from './jobs.ts';
+import { checkUserLimits, OF_A_PROCESS } from './machine/user-limits.ts';
 import { cannotStart } from './process/startup.ts';
 import {
   ABORTED,
@@ -110,6 +111,7 @@ export class WorkerProcess {
       case 'unstarted':
         throw cannotStart('a worker', program, end.text);
       case 'fault':
+        checkUserLimits(OF_A_PROCESS);
         throw new Error(end.text);
       case 'silent':
         return hung(job, end.handler);

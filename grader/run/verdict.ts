@@ -123,3 +123,8 @@ export function resultWithoutRun(
 
 /** The text of a run that an interrupted grading never played. The autograders' scripts search the results for it. */
 export const NOT_PLAYED = 'not judged, because the grading was stopped before this scenario';
+
+/** True if earlier runs used up the submission's kills or its time. The verdict is then that of those runs. */
+export function isNotPlayed(run: RunVerdict | null): boolean {
+  return run?.events === 0 && /^(not played, because|the submission has used up) /.test(run.text);
+}

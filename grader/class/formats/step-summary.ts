@@ -7,6 +7,7 @@ import {
   interruptionText,
   isUnplayed,
   loadingErrorTexts,
+  shownVerdict,
   type TestResult,
   testResultsOfLab,
   titleOf,
@@ -63,7 +64,9 @@ function rowOf(test: TestResult): string {
     inline(titleOf(test)),
     `${scenario.earned}/${scenario.points}`,
     `${scenario.passed}/${scenario.seeds}`,
-    inline(rule === null ? scenario.verdict : `${scenario.verdict}: ${rule.id} (${rule.paper})`),
+    inline(
+      rule === null ? shownVerdict(scenario) : `${scenario.verdict}: ${rule.id} (${rule.paper})`,
+    ),
   ];
   return `| ${cells.join(' | ')} |`;
 }

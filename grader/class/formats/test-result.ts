@@ -5,7 +5,7 @@
 import type { LabGrade, ScenarioGrade } from '../../run/points.ts';
 import { failureText, seedsText } from '../../run/report/failure-text.ts';
 import { gradeCommand, replayHint } from '../../run/report/replay-hint.ts';
-import { NOT_PLAYED, type RunVerdict } from '../../run/verdict.ts';
+import { isNotPlayed, NOT_PLAYED, type RunVerdict } from '../../run/verdict.ts';
 import type { Audience } from './audience.ts';
 import type { Person } from './person.ts';
 import type { Results } from './results.ts';
@@ -110,7 +110,7 @@ export function unplayable(results: Pick<Results, 'labs'>): string | null {
   if (first === undefined || first === null || !isUnloaded(first)) return null;
   const same = failures.every((failure) => {
     if (failure === null || !hasNoEvents(failure)) return false;
-    return failure.verdict === 'not judged' || failure.text === first.text;
+    return failure.verdict === 'not judged' || isNotPlayed(failure) || failure.text === first.text;
   });
   return same ? withoutEscapes(first.text) : null;
 }
@@ -172,6 +172,10 @@ export function isUnplayed({ failure }: ScenarioGrade): boolean {
   return failure?.verdict === 'not judged' && failure.text === NOT_PLAYED;
 }
 
+export function shownVerdict({ verdict, failure }: ScenarioGrade): string {
+  return isNotPlayed(failure) ? 'not played' : verdict;
+}
+
 /** A TLA+ module can be out of budget too, and has no trace. */
 function replayOf(folder: string, run: RunVerdict): string {
   return hasNoEvents(run) ? gradeCommand(folder, run) : replayHint(folder, run);
@@ -198,7 +202,7 @@ function statusOf(scenario: ScenarioGrade): TestStatus {
 
 function reasonOf(scenario: ScenarioGrade, run: RunVerdict | null): string {
   if (run === null) return scenario.verdict === 'passed' ? '' : hiddenText(scenario);
-  if (run.verdict === 'not judged') return run.text;
+  if (run.verdict === 'not judged' || isNotPlayed(run)) return run.text;
   if (run.rule === null) return `${run.verdict}: ${run.text}`;
   return `${run.verdict}: ${run.rule.id} (${run.rule.paper}): ${run.text}`;
 }

@@ -2,6 +2,7 @@
 
 import { isUtf8 } from 'node:buffer';
 import { extname } from 'node:path';
+import { isDenial } from '../../grade/machine/fault.ts';
 import { decodedText } from '../../grade/sandbox/saved-files.ts';
 import { LAB_KINDS } from '../../run/lab-kinds.ts';
 import { LANGUAGES } from '../../run/languages.ts';
@@ -71,9 +72,7 @@ export function asUtf8(content: Buffer): Buffer | null {
   return text === null ? null : Buffer.from(text);
 }
 
-const MACHINE = new Set(['ENOSPC', 'EDQUOT', 'EROFS', 'EMFILE', 'ENFILE', 'ENOMEM', 'EIO']);
-
 /** True for system errors, such as a full disk. They are never the fault of a submission. */
 export function isMachineFault(error: Error): boolean {
-  return 'code' in error && typeof error.code === 'string' && MACHINE.has(error.code);
+  return ('code' in error && error.code === 'EROFS') || isDenial(error);
 }

@@ -173,7 +173,7 @@ export async function writeOnce(path: string, content: Buffer): Promise<void> {
 
 /** The `unreadable` reason for people on the class list who handed in nothing. */
 export const NOTHING = 'nothing handed in';
-const TOO_MUCH = 'files that take too long to read';
+export const TOO_MUCH = 'files that take too long to read';
 
 /** The maximum size of all files that a reader gets, in bytes. They are copied to the temporary folder. */
 const PROVIDED_MAX = 400_000_000;

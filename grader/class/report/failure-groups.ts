@@ -7,7 +7,7 @@
  */
 
 import type { LabGrade } from '../../run/points.ts';
-import type { Verdict } from '../../run/verdict.ts';
+import { isNotPlayed, type Verdict } from '../../run/verdict.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { unplayable } from '../formats/test-result.ts';
 
@@ -42,7 +42,7 @@ function groupsOf(lab: LabGrade['id'], all: readonly StoredSubmission[]): readon
     const scenarios = results.labs.filter((one) => one.id === lab).flatMap((one) => one.scenarios);
     for (const scenario of scenarios) {
       const run = scenario.violation ?? scenario.failure;
-      if (run === null || UNFINISHED.has(scenario.verdict)) continue;
+      if (run === null || isNotPlayed(run) || UNFINISHED.has(scenario.verdict)) continue;
       const { rule, handler, verdict } = run;
       const name = rule?.id ?? verdict;
       const key = JSON.stringify([name, handler, verdict === 'no progress' ? scenario.id : '']);

@@ -1,7 +1,8 @@
 /** The heat map of a class: the verdict of each submission in each scenario. */
 import type { ScenarioGrade } from '../../run/points.ts';
-import type { Verdict } from '../../run/verdict.ts';
+import { isNotPlayed, type Verdict } from '../../run/verdict.ts';
 import type { StoredSubmission } from '../directory.ts';
+import { shownVerdict } from '../formats/test-result.ts';
 import { type ClassProps, Separated, SubmissionLink } from './elements.tsx';
 import { renderPage } from './page.tsx';
 import { FAILURES_PAGE, labsOf } from './report-data.ts';
@@ -134,8 +135,8 @@ function Cell({ submission, grade }: VerdictCellProps) {
   if (grade === undefined) return <td />;
   const { id, verdict, passed, seeds, failure } = grade;
   if (verdict === 'passed') return <td class="pass">passed</td>;
-  const [letter, color] = CELLS[verdict];
-  const title = `${failure?.rule?.id ?? verdict}, ${passed} of ${seeds} seeds passed`;
+  const [letter, color] = CELLS[isNotPlayed(failure) ? 'not judged' : verdict];
+  const title = `${failure?.rule?.id ?? shownVerdict(grade)}, ${passed} of ${seeds} seeds passed`;
   return (
     <td class={passed > 0 ? 'part' : color}>
       <SubmissionLink to={submission} file={`${FAILURES_PAGE}#${id}`} title={title}>

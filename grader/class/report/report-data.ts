@@ -2,6 +2,7 @@
 
 import type { LabGrade } from '../../run/points.ts';
 import { capText } from '../../run/report/failure-text.ts';
+import { CUT_SHORT, isCutShort } from '../cut-short.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
 import { unplayable, unplayableLabs } from '../formats/test-result.ts';
@@ -76,6 +77,7 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
     ...unplayableLabs(results).map(
       ([lab, error]) => one.unreadable === null && `lab ${lab} cannot run: ${reasonOf(error)}`,
     ),
+    isCutShort(results) && CUT_SHORT,
     one.hasSkippedUpload && 'an earlier upload was graded, because the last one has no Raft',
     match === 'none' && 'not on the class list',
     match === 'partial' && 'matched to the class list by a part of the name',

@@ -17,12 +17,14 @@ export interface OtherResults {
   readonly before?: readonly EarlierResults[];
   readonly similar?: SimilarCode;
   readonly hours?: readonly Hours[];
+  /** The submissions that a fault of the machine or the kit left without a grade. */
+  readonly ungraded?: readonly string[];
 }
 
 export function reportHtml(
   manifest: Manifest,
   all: readonly StoredSubmission[],
-  { before = [], similar = similarCode(all), hours = [] }: OtherResults = {},
+  { before = [], similar = similarCode(all), hours = [], ungraded = [] }: OtherResults = {},
 ): string {
   const played = playedOf(all);
   return renderPage(
@@ -38,8 +40,8 @@ export function reportHtml(
           <a href="#similar">Similar code</a>
         </Separated>
       </nav>
-      <Tiles all={all} />
-      <Attention all={all} />
+      <Tiles all={all} ungraded={ungraded} />
+      <Attention all={all} ungraded={ungraded} />
       <Grades all={all} before={before} />
       <Points all={all} />
       <HoursTable hours={hours} />
@@ -52,12 +54,16 @@ export function reportHtml(
   );
 }
 
-function Tiles({ all }: ClassProps) {
+interface AttentionProps extends ClassProps {
+  readonly ungraded: readonly string[];
+}
+
+function Tiles({ all, ungraded }: AttentionProps) {
   const tiles = [
     [all.length, all.length === 1 ? 'submission' : 'submissions'],
     [`${median(all.map(percentOf))} %`, 'median score'],
     [all.filter(({ results }) => results.earned === results.points).length, 'with all points'],
-    [all.filter((one) => concernsOf(one).length > 0).length, 'need attention'],
+    [all.filter((one) => concernsOf(one).length > 0).length + ungraded.length, 'need attention'],
   ];
   return (
     <ul class="tiles">
@@ -71,13 +77,18 @@ function Tiles({ all }: ClassProps) {
   );
 }
 
-function Attention({ all }: ClassProps) {
+function Attention({ all, ungraded }: AttentionProps) {
   const groups = byConcern(all);
-  if (groups.length === 0) return null;
+  if (groups.length + ungraded.length === 0) return null;
   return (
     <>
       <h2 id="attention">Needs attention</h2>
       <ul class="plain">
+        {ungraded.length > 0 && (
+          <li>
+            <b>{`${ungraded.length} × not graded yet, add --resume`}</b>: {ungraded.join(', ')}
+          </li>
+        )}
         {groups.map(([concern, members]) => (
           <li>
             <b>{`${members.length} × ${concern}`}</b>:{' '}

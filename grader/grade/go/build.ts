@@ -4,17 +4,19 @@
  * The build runs none of their code. It gets a new folder with these files and the kit's contract, and an environment
  * without the user's settings, a network or cgo. In a grading it has limits, and bubblewrap hides the machine from it.
  */
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { InstallationError } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { blameMachine, denialIn, machineError } from '../machine/fault.ts';
+import { IN_GO } from '../machine/test-rafts.ts';
+import { checkUserLimits, OF_A_BUILD } from '../machine/user-limits.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
-import { runLimited } from '../process/limited-run.ts';
+import { type LimitedEnd, runLimited } from '../process/limited-run.ts';
 import { type CompileProblem, compileError } from '../sandbox/checked.ts';
 import { confinedBuild, type Launch, whyNot } from '../sandbox/launch.ts';
 import { atLeast, type SandboxLevel } from '../sandbox/level.ts';
+import { checkPackages, makeCache } from './cache.ts';
 import { goLibrary } from './library.ts';
-import { STANDARD_PACKAGES } from './rules.ts';
 import { findGo } from './toolchain.ts';
 
 type GoFiles = ReadonlyMap<string, string>;
@@ -24,68 +26,110 @@ const LIMITS = { processorMs: 20_000, memoryMb: 1_024 } as const;
 /** One text for both limits, because the machine decides which one comes first. */
 const TOO_COSTLY = `the code takes more than ${LIMITS.processorMs / 1_000} s or ${LIMITS.memoryMb} MB to compile.`;
 const MODULE = 'raft.wasm';
-/** A program with everything that a submission may import. */
-const EMPTY: GoFiles = new Map([
-  [
-    'raft.go',
-    `package main\n${['raft/contract', ...STANDARD_PACKAGES].map((path) => `import _ "${path}"\n`).join('')}func main() {}\n`,
-  ],
-]);
+const TEST_RAFT: GoFiles = new Map([['raft.go', IN_GO]]);
+
+const FLAGS = ['-buildmode=c-shared', '-buildvcs=false', '-trimpath', '-ldflags=-s -w'];
+const BUILD = ['build', ...FLAGS, '-o', MODULE];
+/** Compiles all packages of a program, and prints their paths in the cache. */
+const LIST = ['list', ...FLAGS, '-e', '-deps', '-export', '-f', '{{.Export}}'];
 
 /**
  * @param sandbox - The level of a grading. Without it, the build has no limits.
  * @param read - Reads the built file.
  * @throws {@link SubmissionError} if the code does not compile, or exceeds a limit.
- * @throws {@link InstallationError} if Go does not work.
+ * @throws InstallationError if Go does not work.
  */
 export async function buildGo(
   sources: GoFiles,
   sandbox: SandboxLevel | undefined,
   read: (path: string) => Promise<Buffer>,
 ): Promise<Buffer> {
-  // The first build on a machine compiles the standard library. That must not count against a submission.
-  if (sandbox !== undefined) await checkGo(sandbox);
   for (let attempt = 1; ; attempt++) {
-    const built = await inModule(sources, async (folder) => {
-      const end = await runLimited(command(folder, sandbox), sandbox === undefined ? null : LIMITS);
-      // The path differs between gradings.
-      const output = end.output.replaceAll(folder, '.');
-      return end.why === 'done' ? read(join(folder, MODULE)) : { ...end, output };
-    });
+    const built = await build(sources, sandbox, read);
     if (Buffer.isBuffer(built)) return built;
-    if (built.why !== 'failed') throw new SubmissionError(TOO_COSTLY);
-    const problems = problemsIn(built.output, sources);
+    const { why, output } = built;
+    const denial = denialIn(output);
+    // An error can quote the code.
+    if (denial !== undefined && ![...sources].flat().some((text) => text.includes(denial))) {
+      throw machineError(`Go reports "${denial}" with its cache in ${findGo().cache}`);
+    }
+    const problems = problemsIn(output, sources);
+    await checkGoCache(why === 'failed' ? sources : TEST_RAFT, sandbox);
+    // Outside a grading, a student waits for the line of the error.
+    if (sandbox !== undefined || problems.length === 0) await buildTestRaft(sandbox);
+    if (why !== 'failed') throw new SubmissionError(TOO_COSTLY);
     if (problems.length > 0) throw compileError([...problems, ...leftOut(sources)]);
-    // No line is to blame. Perhaps the disk is full, or the system has killed the compiler.
-    await buildEmpty(sandbox);
-    if (attempt === 2) throw new SubmissionError(failureText(built.output));
+    // No line is to blame. Perhaps the system has killed the compiler.
+    checkUserLimits(OF_A_BUILD);
+    if (attempt === 2) throw new SubmissionError(failureText(output));
   }
 }
 
-const checked = new Map<SandboxLevel, Promise<void>>();
-
-/** @throws {@link InstallationError} unless Go builds a module at this level. */
-export function checkGo(sandbox: SandboxLevel): Promise<void> {
-  const check = checked.get(sandbox) ?? buildEmpty(sandbox);
-  checked.set(sandbox, check);
-  return check;
+/** @throws InstallationError unless Go builds a test Raft in the same way as a submission. */
+export async function buildTestRaft(sandbox: SandboxLevel | undefined): Promise<Buffer> {
+  const built = await build(TEST_RAFT, sandbox, (path) => readFile(path));
+  if (Buffer.isBuffer(built)) return built;
+  const { version, cache } = findGo();
+  const reason = firstLines(built.output) || built.why;
+  throw machineError(
+    `Go ${version}, with its cache in ${cache}, cannot build a test Raft: ${reason}`,
+  );
 }
 
-async function buildEmpty(sandbox: SandboxLevel | undefined): Promise<void> {
-  const { why, output } = await inModule(EMPTY, (folder) =>
-    runLimited(command(folder, sandbox), null),
-  );
-  if (why === 'done') return;
-  throw new InstallationError(
-    `Go ${findGo().version} cannot build an empty Raft: ${output.trim()}`,
-  );
+/** @throws InstallationError if the cache has a damaged package of this program. */
+export function checkGoCache(sources: GoFiles, sandbox: SandboxLevel | undefined): Promise<void> {
+  const limits = sandbox === undefined || sources === TEST_RAFT ? null : LIMITS;
+  return inModule(sources, async (folder) => {
+    await checkPackages((await runLimited(command(LIST, folder, sandbox), limits)).output);
+  });
+}
+
+let standardLibrary: Promise<void> | undefined;
+
+async function build(
+  sources: GoFiles,
+  sandbox: SandboxLevel | undefined,
+  read: (path: string) => Promise<Buffer>,
+): Promise<Buffer | LimitedEnd> {
+  const limits = sandbox === undefined ? null : LIMITS;
+  if (limits !== null) {
+    // The first build on a machine compiles the standard library. That must not count against a submission.
+    standardLibrary ??= checkGoCache(TEST_RAFT, sandbox).catch((error: unknown) => {
+      standardLibrary = undefined;
+      throw error;
+    });
+    await standardLibrary;
+  }
+  return inModule(sources, async (folder) => {
+    const end = await runLimited(command(BUILD, folder, sandbox), limits);
+    // The path differs between gradings.
+    const output = end.output.replaceAll(folder, '.');
+    if (end.why !== 'done') return { ...end, output };
+    const module = await read(join(folder, MODULE));
+    if (isWhole(module)) return module;
+    throw machineError('Go wrote only a part of the module');
+  });
+}
+
+/** True if the last section ends with the file. Go's linker reports success even if the disk is full. */
+function isWhole(module: Buffer): boolean {
+  // After the header, each section has an id, a length with seven bits in a byte, and its content.
+  let at = 8;
+  while (at < module.length) {
+    let length = 0;
+    for (let shift = 0, byte = 128; byte >= 128; shift += 7) {
+      byte = module[++at] ?? 0;
+      length += (byte % 128) * 2 ** shift;
+    }
+    at += 1 + length;
+  }
+  return at === module.length;
 }
 
 async function inModule<T>(sources: GoFiles, action: (folder: string) => Promise<T>): Promise<T> {
   const folder = temporaryFolder();
   try {
-    // bubblewrap needs the cache to exist. If that fails, the build says so.
-    await mkdir(findGo().cache, { recursive: true }).catch(() => {});
+    await makeCache(findGo().cache);
     // Go ignores a folder whose name begins with a dot.
     await mkdir(join(folder, '.work'));
     for (const [path, text] of [...sources, ...Object.entries(goLibrary())]) {
@@ -93,6 +137,8 @@ async function inModule<T>(sources: GoFiles, action: (folder: string) => Promise
       await writeFile(join(folder, path), text);
     }
     return await action(folder);
+  } catch (error) {
+    return blameMachine(error);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
@@ -100,12 +146,11 @@ async function inModule<T>(sources: GoFiles, action: (folder: string) => Promise
 
 let canConfine: boolean | undefined;
 
-function command(folder: string, sandbox: SandboxLevel = 'none'): Launch {
+function command(args: readonly string[], folder: string, sandbox: SandboxLevel = 'none'): Launch {
   const go = findGo();
-  const flags = ['-buildmode=c-shared', '-buildvcs=false', '-trimpath', '-ldflags=-s -w'];
   const launch: Launch = {
     command: go.command,
-    args: ['build', '-C', folder, ...flags, '-o', MODULE],
+    args: ['-C', folder, ...args],
     env: {
       ...{ GOOS: 'wasip1', GOARCH: 'wasm', CGO_ENABLED: '0', GOPROXY: 'off', GOTOOLCHAIN: 'local' },
       ...{ GOENV: 'off', GOWORK: 'off', GOROOT: go.root, GOCACHE: go.cache },
@@ -147,6 +192,10 @@ function failureText(output: string): string {
   if (/exactly one main package|^found packages/m.test(output)) {
     return 'each .go file beside raft.go must begin with `package main`.';
   }
+  return `the code does not compile: ${firstLines(output)}`;
+}
+
+function firstLines(output: string): string {
   const lines = output.split(/\r?\n/).filter((line) => /^[^#]/.test(line));
-  return `the code does not compile: ${lines.slice(0, 5).join('\n').replaceAll('\t', '    ')}`;
+  return lines.slice(0, 5).join('\n').replaceAll('\t', '    ');
 }

@@ -2,6 +2,7 @@
 import { readdir, realpath } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { blameMachine, isDenial } from '../machine/fault.ts';
 import { isInside, realFolder } from '../sandbox/paths.ts';
 import { readSource } from '../sandbox/source.ts';
 import { OUTPUT_MAX } from '../sandbox/source-limits.ts';
@@ -24,7 +25,9 @@ export async function goSources(folder: string): Promise<ReadonlyMap<string, str
   let length = 0;
   for (const inner of folders) {
     // The compiler reports a missing folder, at the line that imports it.
-    const names = await readdir(join(root, inner)).catch(() => []);
+    const names = await readdir(join(root, inner)).catch((error: unknown) =>
+      isDenial(error) ? blameMachine(error) : [],
+    );
     for (const name of names.filter((one) => GO_SOURCE.test(one)).sort()) {
       const file = posix.join(inner, name);
       const text = await textOf(root, file);

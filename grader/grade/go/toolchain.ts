@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { failureOf, InstallationError } from '../../run/installation-error.ts';
+import { startDenied } from '../machine/user-limits.ts';
 
 /** The first version that can export functions from WebAssembly. */
 const MINOR_MIN = 24;
@@ -27,7 +28,9 @@ export function findGo(): GoToolchain {
   const advice = `Install Go 1.${MINOR_MIN} or later from https://go.dev/dl/, and put it on the PATH.`;
   if (ran.status !== 0) {
     const reason = failureOf({ ...ran, stderr: `${ran.stderr ?? ''}` });
-    throw new InstallationError(`a Raft in Go needs the command go: ${reason}. ${advice}`);
+    const failure = `a Raft in Go needs the command go: ${reason}`;
+    const denied = reason.includes('ENOENT') ? null : startDenied(failure);
+    throw denied ?? new InstallationError(`${failure}. ${advice}`);
   }
   const [name = '', root = '', cache = ''] = `${ran.stdout}`.split(/\r?\n/);
   const [, version = 'an unknown version', minor] = /go(1\.(\d+)[\w.]*)/.exec(name) ?? [];

@@ -132,6 +132,8 @@ function startShell(folder: string): Writable | null {
   shell.on('error', () => {});
   shell.unref();
   const { stdin } = shell;
+  // There is no pipe if the system has no free file descriptors.
+  if (!stdin) return null;
   stdin.on('error', () => {});
   // The pipe must not keep this process alive.
   if ('unref' in stdin && typeof stdin.unref === 'function') stdin.unref();

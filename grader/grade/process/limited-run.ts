@@ -11,14 +11,14 @@ export interface RunLimits {
 
 export interface LimitedEnd {
   readonly why: 'done' | 'failed' | 'killed at a limit';
-  /** The beginning of its standard error. */
+  /** The beginning of its standard output and standard error. */
   readonly output: string;
 }
 
 const OUTPUT_MAX = 20_000;
 
 export function runLimited(launch: Launch, limits: RunLimits | null): Promise<LimitedEnd> {
-  const child = start(launch, { stdio: ['ignore', 'ignore', 'pipe'] });
+  const child = start(launch, { stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   let isKilled = false;
   let waitedMs = 0;
@@ -32,7 +32,7 @@ export function runLimited(launch: Launch, limits: RunLimits | null): Promise<Li
   const hear = (text: string): void => {
     output = (output + text).slice(0, OUTPUT_MAX);
   };
-  child.stderr?.setEncoding('utf8').on('data', hear);
+  for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', hear);
   child.on('error', ({ message }) => hear(message));
   return new Promise((resolve) => {
     child.on('close', (status) => {

@@ -1,7 +1,6 @@
 import { chmodSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { labs } from '../../../labs/index.ts';
 import { loadChoice } from '../../cli/cluster/load-choice.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { InstallationError } from '../../run/installation-error.ts';
@@ -9,8 +8,8 @@ import { RealCluster } from '../../student/cluster/real-cluster.ts';
 import { runStudentTests } from '../../student/own-scenarios/run-tests.ts';
 import { buildPrograms, type Programs } from '../build.ts';
 import { bundleIn, readerOf } from '../bundle-task.ts';
+import { playTrial } from '../machine/trial.ts';
 import { raftText, writeSubmission } from '../sandbox/submissions.test-helper.ts';
-import { playTrial } from '../trial.ts';
 import { temporaryFolder } from './cleanup.ts';
 
 let programs: Programs;
@@ -50,7 +49,9 @@ describe.each(DAMAGES)('a program that is %s is no verdict', (_, text, reason) =
     ['reader', 'the reader'],
   ])('the %s', async (program, part) => {
     const broken = { ...programs, [program]: fileWith(text) };
-    const refusal = await refusalOf(playTrial(labs, { programs: broken, sandbox: 'process' }));
+    const refusal = await refusalOf(
+      playTrial('typescript', { programs: broken, sandbox: 'process' }),
+    );
     expect(refusal).toContain(`${part} cannot start`);
     expect(refusal).toContain(reason);
   });
@@ -82,7 +83,7 @@ it('a worker that fails to start once gets a second try', async () => {
     if (!existsSync(mark)) { writeFileSync(mark, ''); process.exit(1); }
     await import('./program.mjs');`);
   writeFileSync(join(worker, '../program.mjs'), readFileSync(programs.worker));
-  const trial = playTrial(labs, { programs: { ...programs, worker }, sandbox: 'ses' });
+  const trial = playTrial('typescript', { programs: { ...programs, worker }, sandbox: 'ses' });
   await expect(trial).resolves.toBeUndefined();
 });
 
@@ -107,7 +108,10 @@ it.runIf(process.platform !== 'win32').each(COMPILERS)(
 it('a specification that does not compile is no verdict', async () => {
   const whole = await readableSpec();
   const specification = { ...whole, modules: whole.modules.slice(0, 1) };
-  const trial = playTrial(labs, { programs: { ...programs, specification }, sandbox: 'ses' });
+  const trial = playTrial('typescript', {
+    programs: { ...programs, specification },
+    sandbox: 'ses',
+  });
   expect(await refusalOf(trial)).toContain('the specification is missing or damaged');
 });
 

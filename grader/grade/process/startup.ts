@@ -7,6 +7,7 @@ import {
   REINSTALL,
 } from '../../run/installation-error.ts';
 import { visible } from '../../run/report/visible.ts';
+import { startDenied } from '../machine/user-limits.ts';
 
 /** The number of characters that are kept. Node quotes the line of an error, which is long in a minified file. */
 const HELD_MAX = 100_000;
@@ -42,7 +43,10 @@ export class Startup {
 
 /** @param part - Such as "a worker". */
 export function cannotStart(part: string, program: string, reason: string): InstallationError {
-  return new InstallationError(
-    `${part} cannot start (${program}): ${reason}. ${REINSTALL} \`raft-lab doctor\` checks the result.`,
+  return (
+    startDenied(`${part} cannot start: ${reason}`) ??
+    new InstallationError(
+      `${part} cannot start (${program}): ${reason}. ${REINSTALL} \`raft-lab doctor\` checks the result.`,
+    )
   );
 }

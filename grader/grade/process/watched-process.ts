@@ -11,6 +11,7 @@ import type { ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
 import type { Readable } from 'node:stream';
 import { visible } from '../../run/report/visible.ts';
+import { lowLimits } from '../machine/user-limits.ts';
 import type { Launch } from '../sandbox/launch.ts';
 import { kill, start } from './cleanup.ts';
 import { FrameReader, frameOf, newToken, READY } from './frames.ts';
@@ -217,6 +218,8 @@ export class WatchedProcess {
     this.#processorMs = processorMs;
     this.#silentMs += spentMs;
     if (!this.#startup.isReady) {
+      // Node.js waits forever if it cannot start all its threads.
+      if (lowLimits(['processes']).length > 0) this.#silentMs += LOOK_MS;
       // The limits of the submission do not apply yet. Otherwise it could use them up to make a start fail.
       if (this.#silentMs > START_MS) this.#end('unstarted', 'it hangs');
       return;

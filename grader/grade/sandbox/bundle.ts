@@ -18,6 +18,7 @@ import {
 import { RAFT_FILE } from '../../run/lab.ts';
 import { kindOfFile, type MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { blameMachine, isDenial } from '../machine/fault.ts';
 import { bundlerInput, LANGUAGE } from './bundler-input.ts';
 import {
   COMPUTED_IMPORT,
@@ -93,6 +94,7 @@ export async function scriptOf(
   const plugin = submissionFiles({ root, main, contract, texts, loaded });
   const result = await runEsbuild({ root, main, plugin, minify }).catch((error: unknown) => {
     if (!isBuildFailure(error)) throw error;
+    for (const { detail } of error.errors) if (isDenial(detail)) blameMachine(detail);
     // An error in any other file could quote a secret.
     const isOwn = ({ location }: Message): boolean =>
       location === null || loaded.has(resolve(root, location.file));

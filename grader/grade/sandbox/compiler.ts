@@ -8,6 +8,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { failureOf, InstallationError } from '../../run/installation-error.ts';
+import { startDenied } from '../machine/user-limits.ts';
 
 /** The environment variable in which esbuild's library looks for its program. */
 export const COMPILER_VARIABLE = 'ESBUILD_BINARY_PATH';
@@ -65,7 +66,10 @@ export function installedPath(): string {
 }
 
 function broken(reason: string): InstallationError {
-  return new InstallationError(
-    `the compiler cannot start: ${reason}. Install the packages again, with \`npm ci\` or as you installed the kit.`,
+  return (
+    startDenied(`the compiler cannot start: ${reason}`) ??
+    new InstallationError(
+      `the compiler cannot start: ${reason}. Install the packages again, with \`npm ci\` or as you installed the kit.`,
+    )
   );
 }

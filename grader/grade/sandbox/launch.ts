@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { failureOf } from '../../run/installation-error.ts';
+import { userLimit } from '../machine/user-limits.ts';
 import { atLeast, type SandboxLevel } from './level.ts';
 import { isInside, realFolder } from './paths.ts';
 
@@ -67,8 +68,10 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
     '--enable-source-maps',
     ...ofV8,
     ...(atLeast(level, 'process') ? permissions : []),
-    // Otherwise WebAssembly reserves 10 GB of address space, which is more than this level allows.
-    ...(level === 'os' ? ['--disable-wasm-trap-handler'] : []),
+    // Otherwise WebAssembly reserves 10 GB of address space for each instance.
+    ...(level === 'os' || Number.isFinite(userLimit('address space'))
+      ? ['--disable-wasm-trap-handler']
+      : []),
   ];
   const node: Launch = {
     command: process.execPath,
@@ -77,6 +80,9 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   };
   return level === 'os' ? confined(node, { files, memoryMb }) : node;
 }
+
+/** Node.js waits forever if it cannot start all its threads. */
+const BYTECODE_MS = 30_000;
 
 /** The bytecode that this process has tried to make. The folder may be read-only. */
 const tried = new Set<string>();
@@ -96,7 +102,10 @@ function quickestForm(
   const bytecode = join(place, `bytecode-${process.version}-${memoryMb}`);
   // If this fails, the program only starts more slowly.
   if (!tried.has(bytecode) && !existsSync(bytecode))
-    spawnSync(process.execPath, [...flags, starter, bytecode, 'compile'], { env: {} });
+    spawnSync(process.execPath, [...flags, starter, bytecode, 'compile'], {
+      env: {},
+      timeout: BYTECODE_MS,
+    });
   tried.add(bytecode);
   return { start: [starter, bytecode], place };
 }
@@ -140,7 +149,8 @@ function confined(
   { files, memoryMb }: { readonly files: readonly string[]; readonly memoryMb: number },
 ): Launch {
   const command = realpathSync(node.command);
-  const limits = [`--as=${(memoryMb + RESERVED_MB) * 1_048_576}`, '--fsize=0'];
+  const bytes = Math.min((memoryMb + RESERVED_MB) * 1_048_576, userLimit('address space'));
+  const limits = [`--as=${bytes}`, '--fsize=0'];
   return wrapped(
     { ...node, command },
     { reads: [command, ...librariesOfNode(), ...files], writes: [] },
@@ -158,7 +168,9 @@ const BUILT_FILE_MAX = 100_000_000;
 
 /** Confines a compiler that must write files. */
 export function confinedBuild(compiler: Launch, visible: Visible): Launch {
-  return wrapped(compiler, visible, [`--fsize=${BUILT_FILE_MAX}`]);
+  return wrapped(compiler, visible, [
+    `--fsize=${Math.min(BUILT_FILE_MAX, userLimit('file size'))}`,
+  ]);
 }
 
 /** Adds bubblewrap, which hides the network, other processes, and all files but the system's libraries and these. */

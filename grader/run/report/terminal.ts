@@ -5,6 +5,7 @@
  * first.
  */
 import type { Grade, LabGrade, ScenarioGrade } from '../points.ts';
+import { isNotPlayed } from '../verdict.ts';
 import { capText, type FailureDetails, failureText } from './failure-text.ts';
 import { visible } from './visible.ts';
 
@@ -41,6 +42,7 @@ export function scenarioLine(grade: ScenarioGrade, paint: Painter): string {
 /** A failure in a few words. */
 export function briefly({ verdict, failure }: ScenarioGrade): string {
   if (failure === null || verdict === 'not judged') return failure?.text ?? verdict;
+  if (isNotPlayed(failure)) return 'not played';
   if (verdict === 'wrong' && failure.rule !== null) return `${verdict}: ${failure.rule.id}`;
   return verdict === 'not written yet' ? `${verdict}: ${failure.text}` : verdict;
 }

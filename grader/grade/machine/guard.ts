@@ -1,0 +1,59 @@
+/**
+ * Keeps a fault of the machine from becoming a verdict. If the machine could have caused a failure, a test Raft of the
+ * same language must work before the failure counts. Runs that pass cost nothing.
+ */
+import { RAFT_FILE } from '../../run/lab.ts';
+import type { RaftLanguage } from '../../run/languages.ts';
+import { languageIn } from '../code.ts';
+import { checkGoCache } from '../go/build.ts';
+import { goSources } from '../go/sources.ts';
+import type { JobReport } from '../jobs.ts';
+import { bundleTestRaft, playTrial, type TrialOptions } from './trial.ts';
+import { checkUserLimits, OF_A_PROCESS } from './user-limits.ts';
+
+/** The texts of a handler that was denied memory. Its process lives on. */
+const NO_MEMORY = /out of memory|fills its memory|allocation failed/i;
+
+/** Guards one file of a submission. Its methods throw an `InstallationError` if the machine is to blame. */
+export class MachineGuard {
+  readonly #folder: string;
+  readonly #language: RaftLanguage['id'];
+  readonly #options: TrialOptions;
+  #trial: Promise<void> | undefined;
+  #cache: Promise<void> | undefined;
+
+  constructor(folder: string, file: string, options: TrialOptions) {
+    this.#folder = folder;
+    this.#language = (file === RAFT_FILE ? languageIn(folder)?.id : undefined) ?? 'typescript';
+    this.#options = options;
+  }
+
+  /** A build of Go has a guard of its own, which `lab` needs too. */
+  async afterFailedBuild(): Promise<void> {
+    if (this.#language === 'typescript') await bundleTestRaft(this.#options);
+  }
+
+  async afterRun(report: JobReport): Promise<void> {
+    const { verdict, text, events } = report.result;
+    if (report.kind !== 'played' || verdict === 'passed' || verdict === 'not written yet') return;
+    if (this.#language === 'go') {
+      // A damaged package can link without an error, and then cause any verdict.
+      this.#cache ??= goSources(this.#folder).then((files) =>
+        checkGoCache(files, this.#options.sandbox),
+      );
+      await this.#cache;
+    }
+    if (report.killed === true) return this.afterLostProcess();
+    if (NO_MEMORY.test(text)) checkUserLimits(OF_A_PROCESS);
+    else if (events > 0) return;
+    // All further runs may fail in the same way, so they share one trial.
+    this.#trial ??= playTrial(this.#language, this.#options);
+    await this.#trial;
+  }
+
+  async afterLostProcess(): Promise<void> {
+    checkUserLimits(OF_A_PROCESS);
+    this.#trial = playTrial(this.#language, this.#options);
+    await this.#trial;
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * A small Raft in each language, whose verdict is known. Every server declares itself leader. So these Rafts give
+ * nothing away, and the grader must find a broken rule.
+ */
+import { STANDARD_PACKAGES } from '../go/rules.ts';
+
+const LEADER = `{
+  "currentTerm": 1, "votedFor": null, "log": [], "snapshot": null, "role": "leader", "leaderId": null,
+  "commitIndex": 0, "lastApplied": 0, "votesGranted": [], "nextIndex": {}, "matchIndex": {}
+}`;
+
+export const IN_TYPESCRIPT = `
+import { notWrittenYet } from './contract/index.ts';
+
+const unused = \`electionTimeout heartbeatTimeout clientRequest takeSnapshot changeServers
+  handleRequestVoteRequest handleRequestVoteResponse handleAppendEntriesRequest handleAppendEntriesResponse
+  handleInstallSnapshotRequest handleInstallSnapshotResponse\`.split(/\\s+/);
+
+export const raft = {
+  ...Object.fromEntries(unused.map((name) => [name, () => notWrittenYet(name, '2A')])),
+  restart: () => ({ state: ${LEADER}, effects: [] }),
+};
+`;
+
+/** It imports everything that a submission may import. */
+export const IN_GO = `package main
+
+import "raft/contract"
+${STANDARD_PACKAGES.map((path) => `import _ "${path}"`).join('\n')}
+
+type unused struct{ contract.Raft }
+type server struct {
+  contract.ServerState
+  unused
+}
+
+func restart(*contract.PersistentState, *contract.Environment) *server {
+  s := &server{}
+  s.CurrentTerm, s.Role = 1, contract.Leader
+  return s
+}
+
+func init() { contract.Serve(restart) }
+func main() {}
+`;
+
+/** Returns a module that gives one reply to every call, in WebAssembly's binary format. */
+export function inWasm(): Buffer {
+  const reply = `{"protocol": 1, "state": ${LEADER}, "effects": []}`;
+  const size = (length: number): number[] => [128 + (length % 128), length >> 7];
+  const sized = (...bytes: readonly number[]): number[] => [...size(bytes.length), ...bytes];
+  const text = (value: string): number[] => sized(...Buffer.from(value));
+  const [i32, constant, call, end] = [0x7f, 0x41, 0x10, 0x0b] as const;
+  const step = sized(0, constant, 0, constant, ...size(reply.length), call, 0, end);
+  return Buffer.from([
+    ...[0, ...Buffer.from('asm'), 1, 0, 0, 0],
+    ...[1, ...sized(1, 0x60, 2, i32, i32, 0)], // types
+    ...[2, ...sized(1, ...text('raft'), ...text('output'), 0, 0)], // imports
+    ...[3, ...sized(1, 0)], // functions
+    ...[5, ...sized(1, 0, 1)], // memories
+    ...[7, ...sized(2, ...text('step'), 0, 1, ...text('memory'), 2, 0)], // exports
+    ...[10, ...sized(1, ...step)], // code
+    ...[11, ...sized(1, 0, constant, 0, end, ...text(reply))], // data
+  ]);
+}

@@ -1,0 +1,62 @@
+/** The limits that `ulimit` or a batch system has set for this process and its children. Only Linux lists them. */
+import { existsSync, readFileSync } from 'node:fs';
+import { denialIn, MachineError, machineError } from './fault.ts';
+
+const LIST = '/proc/self/limits';
+
+/** Under a lower limit, a process can end before it reaches the kit's own limits. */
+const NEEDED = {
+  'address space': { least: 4 * 2 ** 30, text: '4 GB', flag: '-v' },
+  'data size': { least: 2 * 2 ** 30, text: '2 GB', flag: '-d' },
+  'cpu time': { least: 120, text: '120 s', flag: '-t' },
+  processes: { least: 256, text: '256', flag: '-u' },
+  'open files': { least: 256, text: '256', flag: '-n' },
+  'file size': { least: 100e6, text: '100 MB', flag: '-f' },
+} as const;
+
+export type UserLimit = keyof typeof NEEDED;
+
+/** The limits that can end a process which writes no files. */
+export const OF_A_PROCESS: readonly UserLimit[] = [
+  'address space',
+  'data size',
+  'cpu time',
+  'processes',
+  'open files',
+];
+export const OF_A_BUILD: readonly UserLimit[] = [...OF_A_PROCESS, 'file size'];
+
+let listed: string | undefined;
+
+/** Returns infinity if there is no limit. Sizes are in bytes, and times in seconds. */
+export function userLimit(name: UserLimit): number {
+  listed ??= existsSync(LIST) ? readFileSync(LIST, 'utf8') : '';
+  const [, soft] = new RegExp(`^Max ${name} +(\\d+)`, 'm').exec(listed) ?? [];
+  return Number(soft ?? Number.POSITIVE_INFINITY);
+}
+
+/** Describes each of these limits that is too low. */
+export function lowLimits(names: readonly UserLimit[]): readonly string[] {
+  return names.flatMap((name) => {
+    const { least, text, flag } = NEEDED[name];
+    const advice = `the limit of ${name} is below ${text}. Raise it with \`ulimit ${flag}\`.`;
+    return userLimit(name) < least ? [advice] : [];
+  });
+}
+
+/**
+ * Call it after a process has failed. A limit can be enough for a test Raft, and too low for a whole one.
+ *
+ * @throws {@link MachineError} if one of these limits is too low.
+ */
+export function checkUserLimits(names: readonly UserLimit[]): void {
+  const [low] = lowLimits(names);
+  if (low !== undefined) throw new MachineError(`a process failed, and ${low}`);
+}
+
+/** Returns the error for a program that cannot start, if the machine is a likelier cause than the installation. */
+export function startDenied(failure: string): MachineError | null {
+  const [low] = lowLimits(OF_A_PROCESS);
+  if (low !== undefined) return new MachineError(`${failure}. Note that ${low}`);
+  return denialIn(failure) === undefined ? null : machineError(failure);
+}
