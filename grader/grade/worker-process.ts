@@ -157,6 +157,7 @@ export class WorkerProcess {
   #start(announce: boolean): WatchedProcess {
     const { program, rafts, specification = null, memoryMb, silentMs = SILENT_MS } = this.#options;
     const { privateScripts = [] } = this.#options;
+    if ('wasm' in rafts.bundle) checkUserLimits(['address space'], 'a module reserves much memory');
     const start: Omit<WorkerStart, 'token'> = { rafts, specification, privateScripts };
     return new WatchedProcess({
       launch: launch(rafts.sandbox, { program, memoryMb }),

@@ -13,6 +13,9 @@ export function damaged(part: string): (error: unknown) => never {
   return (error) => {
     if (error instanceof InstallationError) throw error;
     const [reason] = (error instanceof Error ? error.message : `${error}`).split('\n');
+    if (/out of memory|could not allocate|EMFILE/i.test(`${reason}`)) {
+      throw new InstallationError(`${part} cannot be read (${reason}). Check \`ulimit -a\`.`);
+    }
     throw new InstallationError(`${part} is missing or damaged (${reason}). ${REINSTALL}`);
   };
 }

@@ -16,8 +16,8 @@ import {
 const GRADE = ['grade', GO_SOLUTION, ...ONE_RUN];
 const onLinux = it.runIf(process.platform === 'linux');
 
-onLinux('a right Raft has all points in 8 GB of address space', async () => {
-  expect(await raftLabOn(addressSpace(8), ...GRADE)).toMatchObject({ code: 0 });
+onLinux('a right Raft has all points in 16 GB of address space', async () => {
+  expect(await raftLabOn(addressSpace(16), ...GRADE)).toMatchObject({ code: 0 });
 });
 
 onLinux('room for the module of the test Raft alone gives no grade', async () => {

@@ -45,13 +45,13 @@ export function lowLimits(names: readonly UserLimit[]): readonly string[] {
 }
 
 /**
- * Call it after a process has failed. A limit can be enough for a test Raft, and too low for a whole one.
+ * A limit can be enough for a test Raft, and too low for a whole one.
  *
  * @throws {@link MachineError} if one of these limits is too low.
  */
-export function checkUserLimits(names: readonly UserLimit[]): void {
+export function checkUserLimits(names: readonly UserLimit[], cause = 'a process failed'): void {
   const [low] = lowLimits(names);
-  if (low !== undefined) throw new MachineError(`a process failed, and ${low}`);
+  if (low !== undefined) throw new MachineError(`${cause}, and ${low}`);
 }
 
 /** Returns the error for a program that cannot start, if the machine is a likelier cause than the installation. */
