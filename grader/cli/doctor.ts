@@ -1,7 +1,6 @@
 /** `raft-lab doctor`: checks the versions of Node.js and Go, and grades a small Raft at each sandbox level. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { SKELETON_LANGUAGES } from '../grade/course/course.ts';
-import { lowLimits, OF_A_BUILD } from '../grade/machine/user-limits.ts';
 import { whyNot } from '../grade/sandbox/launch.ts';
 import {
   BUYS,
@@ -10,6 +9,7 @@ import {
   SANDBOX_LEVELS,
   type SandboxLevel,
 } from '../grade/sandbox/level.ts';
+import { lowLimits, OF_A_BUILD } from '../grade/sandbox/user-limits.ts';
 import { InstallationError } from '../run/installation-error.ts';
 import type { RaftLanguage } from '../run/languages.ts';
 import { print } from './common/terminal.ts';

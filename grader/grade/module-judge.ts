@@ -15,8 +15,6 @@ import { buildProgram } from './build.ts';
 import { descriptionOf, type RunDescription } from './jobs.ts';
 import { readableJudgeSource } from './judge-source.ts';
 import { KILLS_MAX, notPlayed } from './kill-limit.ts';
-import { machineError } from './machine/fault.ts';
-import { checkUserLimits, OF_A_PROCESS } from './machine/user-limits.ts';
 import type { StudentModule } from './module-file.ts';
 import { cannotStart } from './process/startup.ts';
 import {
@@ -30,6 +28,8 @@ import {
 import { WorkQueue } from './process/work-queue.ts';
 import { launch } from './sandbox/launch.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from './sandbox/level.ts';
+import { machineError } from './sandbox/machine-fault.ts';
+import { checkUserLimits, OF_A_PROCESS } from './sandbox/user-limits.ts';
 import { parseWorkerMessage } from './worker-message.ts';
 
 export const MODULE_WORKER = 'grader/cli/entries/module-worker.ts';

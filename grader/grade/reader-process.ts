@@ -1,8 +1,6 @@
 /** Starts a reader and gives it tasks. See `reader-messages.ts`. */
 
 import { SubmissionError } from '../run/submission-error.ts';
-import { denialIn, machineError } from './machine/fault.ts';
-import { checkUserLimits, OF_A_PROCESS } from './machine/user-limits.ts';
 import { cannotStart } from './process/startup.ts';
 import {
   ABORTED,
@@ -21,6 +19,8 @@ import {
 import { COMPILER_VARIABLE, checkCompiler, installedPath } from './sandbox/compiler.ts';
 import { launch } from './sandbox/launch.ts';
 import { atLeast, type SandboxLevel } from './sandbox/level.ts';
+import { denialIn, machineError } from './sandbox/machine-fault.ts';
+import { checkUserLimits, OF_A_PROCESS } from './sandbox/user-limits.ts';
 
 /** The heap limit of the process, in megabytes. */
 const HEAP_MB = 512;

@@ -7,14 +7,14 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { blameMachine, denialIn, machineError } from '../machine/fault.ts';
 import { IN_GO } from '../machine/test-rafts.ts';
-import { checkUserLimits, OF_A_BUILD } from '../machine/user-limits.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { type LimitedEnd, runLimited } from '../process/limited-run.ts';
 import { type CompileProblem, compileError } from '../sandbox/checked.ts';
 import { confinedBuild, type Launch, whyNot } from '../sandbox/launch.ts';
 import { atLeast, type SandboxLevel } from '../sandbox/level.ts';
+import { blameMachine, denialIn, machineError } from '../sandbox/machine-fault.ts';
+import { checkUserLimits, OF_A_BUILD } from '../sandbox/user-limits.ts';
 import { checkPackages, makeCache } from './cache.ts';
 import { goLibrary } from './library.ts';
 import { findGo } from './toolchain.ts';

@@ -9,8 +9,8 @@ import { buildPrograms, type Programs } from '../build.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { READY } from '../process/frames.ts';
 import { ROOT } from '../root.ts';
+import { MachineError } from '../sandbox/machine-fault.ts';
 import { Session } from '../session.ts';
-import { MachineError } from './fault.ts';
 import { inWasm } from './test-rafts.ts';
 import { playTrial } from './trial.ts';
 

@@ -18,7 +18,6 @@ import {
 import { RAFT_FILE } from '../../run/lab.ts';
 import { kindOfFile, type MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { blameMachine, isDenial } from '../machine/fault.ts';
 import { bundlerInput, LANGUAGE } from './bundler-input.ts';
 import {
   COMPUTED_IMPORT,
@@ -31,6 +30,7 @@ import { checkCompiler, compilerPath } from './compiler.ts';
 import { dynamicImport } from './import-rules.ts';
 import type { Insertion } from './insertions.ts';
 import { EXPORTS_NAME } from './instrument.ts';
+import { blameMachine, isDenial } from './machine-fault.ts';
 import { isInside, realFolder } from './paths.ts';
 import { contractFolder, resolveImport } from './resolve.ts';
 import { readSource } from './source.ts';

@@ -3,9 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { failureOf } from '../../run/installation-error.ts';
-import { userLimit } from '../machine/user-limits.ts';
 import { atLeast, type SandboxLevel } from './level.ts';
 import { isInside, realFolder } from './paths.ts';
+import { userLimit } from './user-limits.ts';
 
 /** `env` is the whole environment of the process. */
 export interface Launch {

@@ -1,6 +1,6 @@
 /** The limits that `ulimit` or a batch system has set for this process and its children. Only Linux lists them. */
 import { existsSync, readFileSync } from 'node:fs';
-import { denialIn, MachineError, machineError } from './fault.ts';
+import { denialIn, MachineError, machineError } from './machine-fault.ts';
 
 const LIST = '/proc/self/limits';
 
