@@ -10,6 +10,7 @@ export const linearizability: Rule = {
   sentence:
     'Each operation appears to happen instantaneously, exactly once, at some moment between its invocation and its response.',
   paper: '§8; dissertation §6.3',
+  caps: true,
 };
 
 /** The step limit for the check: a second or two of work. The labs' histories need far fewer steps. */

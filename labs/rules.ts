@@ -1,10 +1,11 @@
 /** The rules that the scenarios of several labs check themselves. */
-import type { Rule } from '../grader/index.ts';
+import { HARMLESS, type Rule } from '../grader/index.ts';
 
 export const heartbeatsAreRegular: Rule = {
   id: 'heartbeats-are-regular',
   sentence: 'A leader sends each server a heartbeat at least every 100 milliseconds.',
   paper: '§5.2 and the handout of lab 2A',
+  ...HARMLESS.unsettles,
 };
 
 export const diskIsWhole: Rule = {
@@ -12,6 +13,7 @@ export const diskIsWhole: Rule = {
   sentence:
     'No log entry on the disk of a server has a higher term than the currentTerm on that disk.',
   paper: 'Figure 2, State, and the contract, `data.ts`',
+  caps: true,
 };
 
 export const fastBackup: Rule = {
@@ -20,4 +22,5 @@ export const fastBackup: Rule = {
     'With the conflict hints of §5.3, a leader needs about one rejected request per conflicting term, not one per entry.',
   paper:
     '§5.3, "the protocol can be optimized to reduce the number of rejected AppendEntries RPCs"',
+  ...HARMLESS.wastes,
 };

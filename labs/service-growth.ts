@@ -50,7 +50,10 @@ export function statesMustStaySmall(world: ServiceWorld, repetition: Repetition)
     play(round);
     if (nodes.some(isTooLarge)) settle?.();
     for (const id of nodes) {
-      if (isTooLarge(id)) world.wrong(BOUNDED, excessText(id, stateOf(id), `${round} ${rounds}`));
+      if (isTooLarge(id)) {
+        world.breach(BOUNDED, excessText(id, stateOf(id), `${round} ${rounds}`));
+        return;
+      }
       // A counter that gains a digit is no leak.
       const size = JSON.stringify(stateOf(id)).replace(/\d{1,9}/g, '0').length;
       if (size <= (peaks.get(id) ?? 0)) continue;

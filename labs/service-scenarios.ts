@@ -39,10 +39,8 @@ export const SERVICE_LAB: Pick<Lab, 'isOptional' | 'file' | 'properties' | 'rule
   isOptional: true,
   file: 'kv.ts',
   rules: [BOUNDED, MESSAGE_BUDGET, READS_SKIP_THE_LOG],
-  // Only the ids count here: to break one of these rules caps the lab's points. `playService` checks them.
-  properties: serviceProperties.map(({ id, sentence, paper }) => {
-    return { id, sentence, paper, watch: () => () => null };
-  }),
+  // `playService` checks these rules.
+  properties: serviceProperties.map((rule) => ({ ...rule, watch: () => () => null })),
 };
 
 /** The limits in the scenarios of labs 3C and 3D. */

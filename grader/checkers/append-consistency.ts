@@ -24,11 +24,15 @@ export const appendConsistency: Property = {
   sentence:
     'A server replies success to an AppendEntriesRequest only if the request is not from an older term, the log matches at prevLogIndex, and the server stored all entries.',
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 1–2"',
+  caps: true,
   harmless: {
     id: 'handles-whole-request',
     sentence:
       'A server that replies success has checked prevLogIndex and stored all entries of the request, even if it acknowledges fewer.',
     paper: 'Figure 2 "AppendEntries RPC, receiver 2–4"',
+    caps: false,
+    reason:
+      'Figure 2 demands that a follower handles the whole request, even if it begins below commitIndex. The scripted leaders of the labs rely on that, and do not send the rest again.',
   },
   needs: needs.sendAppended,
   watch:

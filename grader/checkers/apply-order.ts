@@ -66,6 +66,7 @@ export const applyOrder: Property = {
   sentence:
     'A server applies every committed entry once and in the order of the log, and only commands that a client proposed.',
   paper: '§5.3, Figure 2 "All servers"',
+  caps: true,
   needs: needs.restart | needs.proposal | needs.puppet | needs.apply | needs.restore,
   watch() {
     const proposals = watchProposals();

@@ -22,6 +22,7 @@ export const oneServerAtATime: Property = {
   id: 'one-server-at-a-time',
   sentence: 'A configuration change adds or removes only one server.',
   paper: 'dissertation §4.1',
+  caps: true,
   needs: needs.log,
   watch: (run) => (event) => {
     if (event.kind !== 'step') return null;
@@ -40,6 +41,7 @@ export const oneChangeUnderWay: Property = {
   sentence:
     'A leader starts a configuration change only after the last configuration in its log is committed.',
   paper: 'dissertation §4.1',
+  caps: true,
   needs: needs.log,
   watch: (run) => (event) => {
     if (event.kind !== 'step') return null;

@@ -5,6 +5,7 @@
  * applied there, the command is lost, and the client proposes it again. With a wrong index in the answer, the command
  * runs twice or never.
  */
+
 import type { Accepted } from '../../skeleton/contract/index.ts';
 import type { Input, StepEvent } from '../trace/event.ts';
 import { sameJson } from '../trace/json.ts';
@@ -12,6 +13,7 @@ import { entryAt, lastIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { sameServers, showEntry } from './entry.ts';
 import { needs } from './event-mask.ts';
+import { HARMLESS } from './harmless.ts';
 import { harmless, type Property } from './property.ts';
 
 /** The two inputs that need an answer. */
@@ -23,10 +25,12 @@ export const clientAnswers: Property = {
   sentence:
     'A server answers every proposal exactly once. Only a leader accepts one, with the index and term of the new entry.',
   paper: '§5.3, §8',
+  caps: true,
   harmless: {
     id: 'answers-every-proposal',
     sentence: 'A server answers every proposal exactly once.',
     paper: '§5.3, §8',
+    ...HARMLESS.stalls,
   },
   needs: needs.proposal,
   unspecified: 'has no answers to clients',

@@ -16,6 +16,7 @@ export const electionSafety: Property = {
   id: 'election-safety',
   sentence: 'At most one leader can be elected in a given term.',
   paper: '§5.2, Figure 3',
+  caps: true,
   needs: needs.role | needs.sendAppend | needs.sendInstall | needs.puppet,
   watch() {
     /** The first leader of each term, and the event that showed it. */

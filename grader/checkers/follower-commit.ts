@@ -22,6 +22,7 @@ export const followerCommit: Property = {
   sentence:
     "A follower advances commitIndex only as far as the leader's commitIndex, and as far as its log is known to match the leader's.",
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 5"',
+  caps: true,
   needs: needs.append | needs.install | needs.commit,
   watch() {
     const knownOf = perServer(() => ({

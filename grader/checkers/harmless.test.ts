@@ -1,8 +1,8 @@
 /** The harmless and the dangerous direction of each property that has both. */
 import { expect, test } from 'vitest';
 import { snapshotAt } from '../trace/events.test-helper.ts';
-import { isSafetyRule } from './harmless.ts';
 import { durability, judge, safetyProperties } from './index.ts';
+import { safetyRulesOf } from './property.ts';
 import {
   append,
   appended,
@@ -102,7 +102,8 @@ test.each<[string, TraceBuilder, string, TraceBuilder]>([
   ],
 ])('%s is harmless', (harmless, harmlessRun, unsafe, unsafeRun) => {
   expect([brokenIn(harmlessRun), brokenIn(unsafeRun)]).toEqual([harmless, unsafe]);
-  expect([harmless, unsafe].map(isSafetyRule)).toEqual([false, true]);
+  const safety = safetyRulesOf(safetyProperties);
+  expect([brokenIn(harmlessRun, safety), brokenIn(unsafeRun, safety)]).toEqual([undefined, unsafe]);
 });
 
 test('a refusal promises nothing, so its term may be missing on the disk', () => {
@@ -110,7 +111,20 @@ test('a refusal promises nothing, so its term may be missing on the disk', () =>
     new TraceBuilder().deliver(append('n1>n2@1'), { currentTerm: 1 }, [send(reply)]);
   expect(brokenIn(replies(refused('n2>n1@1')), [durability])).toBe('refusal-has-stored-term');
   expect(brokenIn(replies(appended('n2>n1@1', 0)), [durability])).toBe('durability');
-  expect(isSafetyRule('refusal-has-stored-term')).toBe(false);
+  expect(brokenIn(replies(refused('n2>n1@1')), safetyRulesOf([durability]))).toBe(undefined);
+});
+
+test('durability still follows the disk and the messages after a harmless refusal', () => {
+  const refusal = send(refused('n2>n1@1'));
+  const ack = send(appended('n2>n1@1', 0));
+  const state = { currentTerm: 1, votedFor: null, log: [], snapshot: null };
+  const stored = new TraceBuilder()
+    .deliver(append('n1>n2@1'), state, [refusal, { type: 'persist', state }])
+    .deliver(append('n1>n2@1'), {}, [ack]);
+  expect(brokenIn(stored, safetyRulesOf([durability]))).toBe(undefined);
+  expect(
+    brokenIn(new TraceBuilder().deliver(append('n1>n2@1'), state, [refusal, ack]), [durability]),
+  ).toBe('durability');
 });
 
 test('a follower may store less than a real leader sends, if it acknowledges no more', () => {

@@ -1,76 +1,47 @@
-/**
- * The rules whose breach loses no data. Every other rule is a safety rule, and caps the points of a lab.
- *
- * A rule belongs here if a Raft that breaks it, and keeps all safety rules, is safe. The table has ids, because stored
- * results have only the id of a rule.
- */
+/** Safety rules and harmless rules. A rule is harmless if a Raft that breaks it, and keeps all safety rules, is safe. */
+import type { Rule } from '../trace/event.ts';
 
-/** Ids by the reason why the labs demand these rules. */
-const HARMLESS: Readonly<Record<string, readonly string[]>> = {
-  'Figure 2 demands that a follower handles the whole request, even if it begins below commitIndex. The scripted leaders of the labs rely on that, and do not send the rest again.':
-    ['handles-whole-request'],
-  'A reply must acknowledge every request up to its end, above or below commitIndex, because the scripted leaders of the labs do not send the rest again.':
-    ['match-index-as-shown'],
-  'The labs demand it because a server that refuses or ignores too much can stall the cluster.': [
-    'answers-every-proposal',
-    'candidate-recognizes-leader',
-    'free-vote-is-granted',
-    'free-vote-is-granted-after-restart',
-    'gives-up-only-if-evicted',
-    'hears-newer-terms',
-    'request-names-last-entry',
-  ],
-  'The labs demand it because the cluster needs one stable leader to make progress.': [
-    'candidates-begin-terms',
-    'heartbeats-are-regular',
-    'idle-cluster-rests',
-    'keeps-a-timer',
-    'leader-ignores-the-past',
-    'leader-stays',
-    'load-deposes-nobody',
-    'new-servers-wait',
-    'old-leader-installs-nothing',
-    'refused-leader-is-heard',
-    'removed-leader-steps-down',
-    'removed-servers-disrupt-nothing',
-    'snapshot-is-a-message-of-the-leader',
-    'split-votes-are-rare',
-    'stale-messages',
-    'starts-as-follower',
-    'timeouts-are-random',
-    'unknown-leader-is-heard',
-    'voting-resets-timer',
-  ],
-  'The labs demand it because other servers and clients act on what a server tells them.': [
-    'commit-index-stays',
-    'hint-is-behind-the-snapshot',
-    'leader-hint',
-    'no-unasked-response',
-    'refusal-has-current-term',
-    'refusal-has-stored-term',
-    'stale-request-is-rejected',
-  ],
-  'The labs demand it because a breach wastes time, messages or space.': [
-    'bounded',
-    'byte-budget',
-    'change-is-new',
-    'fast-backup',
-    'log-is-short',
-    'message-budget',
-    'reads-skip-the-log',
-    'snapshot-only-when-gone',
-  ],
-};
+/** The last fields of a harmless rule, by what a breach does. */
+export const HARMLESS = {
+  stalls: {
+    caps: false,
+    reason:
+      'The labs demand it because a server that refuses or ignores too much can stall the cluster.',
+  },
+  unsettles: {
+    caps: false,
+    reason: 'The labs demand it because the cluster needs one stable leader to make progress.',
+  },
+  misleads: {
+    caps: false,
+    reason: 'The labs demand it because other servers and clients act on what a server tells them.',
+  },
+  wastes: {
+    caps: false,
+    reason: 'The labs demand it because a breach wastes time, messages or space.',
+  },
+} as const;
 
-/** Says that a rule's breach loses no data, and why the labs have the rule. Returns `null` for any other rule. */
-export function harmlessText(id: string): string | null {
-  const why = Object.entries(HARMLESS).find(([, ids]) => ids.includes(id))?.[0];
-  return why === undefined
-    ? null
-    : `A breach of this rule alone loses no data, so it does not cap your points. ${why}`;
+/** Results before version 3 do not say whether a rule caps. These of their rules do not. Add no new rule here. */
+const HARMLESS_IN_OLD_RESULTS: readonly string[] =
+  `allowed-steps answers-every-proposal bounded byte-budget
+  candidate-recognizes-leader candidates-begin-terms change-is-new commit-index-stays fast-backup
+  free-vote-is-granted free-vote-is-granted-after-restart gives-up-only-if-evicted handles-whole-request
+  hears-newer-terms heartbeats-are-regular hint-is-behind-the-snapshot idle-cluster-rests keeps-a-timer
+  leader-hint leader-ignores-the-past leader-stays load-deposes-nobody log-is-short match-index-as-shown
+  message-budget new-servers-wait no-unasked-response old-leader-installs-nothing reads-skip-the-log
+  refusal-has-current-term refusal-has-stored-term refused-leader-is-heard removed-leader-steps-down
+  removed-servers-disrupt-nothing request-names-last-entry snapshot-is-a-message-of-the-leader
+  snapshot-only-when-gone split-votes-are-rare stale-messages stale-request-is-rejected starts-as-follower
+  timeouts-are-random unknown-leader-is-heard voting-resets-timer`.split(/\s+/);
+
+/** True if a breach of the rule can lose data. */
+export function isSafetyRule(rule: Rule | null | undefined): boolean {
+  return rule ? (rule.caps ?? !HARMLESS_IN_OLD_RESULTS.includes(rule.id)) : false;
 }
 
-/** True if a breach of the rule can lose data. The specification also forbids harmless steps, so it does not count. */
-export function isSafetyRule(id: string): boolean {
-  return id !== 'allowed-steps' && harmlessText(id) === null;
+/** Says that a rule's breach loses no data, and why the labs have the rule. Returns `null` if it gives no reason. */
+export function harmlessText({ caps, reason }: Rule): string | null {
+  if (caps !== false || reason === undefined) return null;
+  return `A breach of this rule alone loses no data, so it does not cap your points. ${reason}`;
 }

@@ -1,4 +1,5 @@
 /** Truthful responses: an acknowledgement covers only entries that match, and every response answers a request. */
+
 import type {
   AppendEntriesResponse,
   InstallSnapshotResponse,
@@ -11,7 +12,8 @@ import { nameOf } from '../trace/server-name.ts';
 import { type Confirmed, confirmAppend, confirmSnapshot, nothingConfirmed } from './confirmed.ts';
 import { showType } from './entry.ts';
 import { needs } from './event-mask.ts';
-import { harmless, type Property } from './property.ts';
+import { HARMLESS } from './harmless.ts';
+import { type Fault, harmless, type Property } from './property.ts';
 import { perServer } from './servers.ts';
 
 /**
@@ -27,6 +29,7 @@ export const honestAcks: Property = {
   sentence:
     "A server acknowledges only entries that are in its log and known to match the leader's log.",
   paper: '§5.3, Figure 2 "matchIndex"',
+  caps: true,
   needs: needs.append | needs.install | needs.sendAppended | needs.sendInstalled,
   watch() {
     const confirmedOf = perServer(nothingConfirmed);
@@ -103,10 +106,12 @@ export const responseAnswersRequest: Property = {
   sentence:
     'A server sends a response only to a server that sent it a request, and votes only for a candidate that asked for its vote in that term.',
   paper: '§5.1, §5.2, Figure 2',
+  caps: true,
   harmless: {
     id: 'no-unasked-response',
     sentence: 'A server acknowledges or refuses only requests that it has received.',
     paper: '§5.1, Figure 2',
+    ...HARMLESS.misleads,
   },
   needs:
     needs.append |
@@ -128,6 +133,7 @@ export const responseAnswersRequest: Property = {
       const { input, effects, server } = event;
       const request = input.type === 'deliver' ? input.message : null;
       if (request !== null) remember(requestsOf, server, request);
+      let needless: Fault | null = null;
       for (let at = 0; at < effects.length; at += 1) {
         const effect = effects[at];
         if (effect?.type !== 'send') continue;
@@ -147,11 +153,11 @@ export const responseAnswersRequest: Property = {
         } else {
           continue;
         }
-        return harmless(
+        needless ??= harmless(
           `${nameOf(server)} sent ${nameOf(to)} ${showType(type)} of term ${term}, but ${unasked(message, requestsOf(server))}`,
         );
       }
-      return null;
+      return needless;
     };
   },
 };

@@ -40,6 +40,7 @@ export const leaderCompleteness: Property = {
   sentence:
     'If an entry is committed in a given term, it is present in the logs of the leaders of all higher terms.',
   paper: '§5.4, Figure 3',
+  caps: true,
   needs: needs.role | needs.commit,
   watch() {
     // Not an array: a snapshot can skip billions of indexes.

@@ -29,6 +29,7 @@ export const leaderAppendOnly: Property = {
   id: 'leader-append-only',
   sentence: 'A leader never overwrites or deletes entries in its log; it only appends new entries.',
   paper: '§5.3, Figure 3',
+  caps: true,
   needs: needs.log,
   watch: () => (event) => {
     if (event.kind !== 'step' || event.changedFrom === null) return null;
@@ -46,6 +47,7 @@ export const logChanges: Property = {
   sentence:
     'A leader only appends entries of its own term. A follower deletes entries only from the first conflict onward, and appends only entries that the leader sent.',
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 1–4", Figure 13',
+  caps: true,
   needs: needs.log | needs.install,
   watch: () => (event) => {
     if (event.kind !== 'step') return null;

@@ -45,6 +45,7 @@ export const logMatching: Property = {
   sentence:
     'If two logs contain an entry with the same index and term, then the logs are identical in all entries up through that index.',
   paper: '§5.3, Figure 3',
+  caps: true,
   needs: needs.log | needs.sendEntries | needs.puppet,
   watch() {
     const byIndex: (Sighting | undefined)[] = [];

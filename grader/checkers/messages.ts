@@ -3,6 +3,7 @@
  *
  * `Custom` messages are not judged.
  */
+
 import type {
   AppendEntriesRequest,
   InstallSnapshotRequest,
@@ -21,7 +22,8 @@ import {
 import { nameOf } from '../trace/server-name.ts';
 import { isRefusal, sameEntry, showEntry, showLast, showTerm, showType } from './entry.ts';
 import { needs, needsAnySend } from './event-mask.ts';
-import { type Fault, harmless, type Property, type Rule } from './property.ts';
+import { HARMLESS } from './harmless.ts';
+import { type Fault, harmless, isHarmless, type Property, type Rule } from './property.ts';
 
 /**
  * Paper §5.1, Figure 2. Terms tell a server that it is out of date. If a follower rejects a request with the old
@@ -32,10 +34,12 @@ export const messageTerm: Property = {
   id: 'message-term',
   sentence: "Every message carries its sender's name and currentTerm.",
   paper: '§5.1, Figure 2',
+  caps: true,
   harmless: {
     id: 'refusal-has-current-term',
     sentence: "A response that refuses a request carries its sender's currentTerm.",
     paper: '§5.1, Figure 2',
+    ...HARMLESS.misleads,
   },
   needs: needsAnySend,
   watch: () => (event) => {
@@ -68,6 +72,7 @@ export const requestNamesLastEntry: Rule = {
   sentence:
     'A vote request contains the index and the term of the candidate’s last log entry, committed or not.',
   paper: 'Figure 2, RequestVote RPC, arguments',
+  ...HARMLESS.stalls,
 };
 
 /**
@@ -78,11 +83,13 @@ export const honestRequests: Property = {
   id: 'honest-requests',
   sentence: "Every request describes its sender's log, commitIndex and snapshot correctly.",
   paper: 'Figure 2, Figure 13, the arguments of the RPCs',
+  caps: true,
   harmless: requestNamesLastEntry,
   needs: needs.sendVoteRequest | needs.sendAppend | needs.sendInstall,
   watch: () => (event) => {
     if (event.kind !== 'step') return null;
     const { effects } = event;
+    let understated: Fault | null = null;
     for (let at = 0; at < effects.length; at += 1) {
       const effect = effects[at];
       if (effect?.type !== 'send') continue;
@@ -91,9 +98,10 @@ export const honestRequests: Property = {
       if (message.type === 'AppendEntriesRequest') wrong = wrongAppend(event, message);
       else if (message.type === 'RequestVoteRequest') wrong = wrongLastEntry(event, message);
       else if (message.type === 'InstallSnapshotRequest') wrong = wrongSnapshot(event, message);
-      if (wrong !== null) return wrong;
+      if (isHarmless(wrong)) understated ??= wrong;
+      else if (wrong !== null) return wrong;
     }
-    return null;
+    return understated;
   },
 };
 

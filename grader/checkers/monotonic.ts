@@ -3,10 +3,12 @@
  *
  * Paper §5.1, Figure 2 "State". A server that goes back from term 5 to term 3 can vote in terms 4 and 5 again.
  */
+
 import type { Effect } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { needs } from './event-mask.ts';
+import { HARMLESS } from './harmless.ts';
 import { type Fault, harmless, type Property } from './property.ts';
 import { perServer } from './servers.ts';
 
@@ -16,10 +18,12 @@ export const monotonic: Property = {
   sentence:
     'A term never decreases, and a vote stays for its whole term. While a server runs, its commitIndex and lastApplied never decrease.',
   paper: '§5.1, Figure 2 "State"',
+  caps: true,
   harmless: {
     id: 'commit-index-stays',
     sentence: 'While a server runs, its commitIndex never decreases.',
     paper: 'Figure 2 "State"',
+    ...HARMLESS.misleads,
   },
   needs: needs.restart | needs.term | needs.votedFor | needs.commit | needs.applied | needs.persist,
   watch() {
@@ -44,13 +48,12 @@ export const monotonic: Property = {
       ) {
         wrong = wentBack(event);
       }
-      if (wrong !== null) return wrong;
       const term = persistedTerm(effects);
-      if (term === null) return null;
+      if (term === null) return wrong;
       const disk = diskOf(server);
       if (term !== disk.term) disk.since = event.n;
       disk.term = term;
-      return null;
+      return wrong;
     };
   },
 };

@@ -4,7 +4,9 @@
  * A property judges a trace and uses nothing else: no clock, no randomness, no simulator. For each run, `watch` returns
  * a function that gets every event in order. The closure holds whatever the property must remember.
  */
+
 import type { Rule, RunInfo, TraceEvent } from '../trace/event.ts';
+import { isSafetyRule } from './harmless.ts';
 
 export type { Rule } from '../trace/event.ts';
 
@@ -28,6 +30,10 @@ export function harmless(text: string): HarmlessFault {
   return { text, isHarmless: true };
 }
 
+export function isHarmless(fault: Fault | null): fault is HarmlessFault {
+  return typeof fault === 'object' && fault !== null && 'isHarmless' in fault;
+}
+
 /** Judges one event. Returns `null` if it breaks no rule. */
 export type EventCheck = (event: TraceEvent) => Fault | null;
 
@@ -43,7 +49,7 @@ export interface Property extends Rule {
    * clients`. A run can break such a rule although the specification allows every step.
    */
   readonly unspecified?: string;
-  /** The part of this rule whose breach loses no data. Its id is in the table of `harmless.ts`. */
+  /** The part of this rule whose breach loses no data. The property must go on judging after such a breach. */
   readonly harmless?: Rule;
   watch(run: RunInfo): EventCheck;
 }
@@ -51,4 +57,32 @@ export interface Property extends Rule {
 /** The properties, each followed by its harmless part: all that a violation can name. */
 export function withHarmlessParts(properties: readonly Property[]): readonly Property[] {
   return properties.flatMap((one) => (one.harmless ? [one, { ...one, ...one.harmless }] : one));
+}
+
+/** The properties without the rules that have these ids. A property can lose only its harmless part. */
+export function pastRules(
+  properties: readonly Property[],
+  ids: readonly string[],
+): readonly Property[] {
+  return properties
+    .filter(({ id }) => !ids.includes(id))
+    .map((one) => (one.harmless && ids.includes(one.harmless.id) ? unsafePart(one) : one));
+}
+
+/** The properties without their harmless rules. */
+export function safetyRulesOf(properties: readonly Property[]): readonly Property[] {
+  return properties.filter(isSafetyRule).map((one) => (one.harmless ? unsafePart(one) : one));
+}
+
+function unsafePart(property: Property): Property {
+  return {
+    ...property,
+    watch(run) {
+      const check = property.watch(run);
+      return (event) => {
+        const fault = check(event);
+        return isHarmless(fault) ? null : fault;
+      };
+    },
+  };
 }

@@ -4,6 +4,7 @@
  * Paper §7, Figure 13. A snapshot replaces entries for good. If it covers an entry that is not applied yet, or has a
  * wrong lastIncludedTerm, no leader can repair that.
  */
+
 import type { Json, ServerId, ServerState, Snapshot } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { sameJson } from '../trace/json.ts';
@@ -11,6 +12,7 @@ import { snapshotIndex, termAt, unknownTerm } from '../trace/log.ts';
 import { nameOf, namesOf } from '../trace/server-name.ts';
 import { sameServers } from './entry.ts';
 import { needs } from './event-mask.ts';
+import { HARMLESS } from './harmless.ts';
 import { type Fault, harmless, type Property, type Rule } from './property.ts';
 import { configurationAt, perServer } from './servers.ts';
 
@@ -20,6 +22,7 @@ export const oldLeaderInstallsNothing: Rule = {
   sentence:
     'A server rejects a snapshot from a leader of an older term, and replies with its own term.',
   paper: '§5.1, Figure 13, receiver 1',
+  ...HARMLESS.unsettles,
 };
 
 /** A server may take the snapshot in a later step than the one in which the state machine handed it over. */
@@ -28,6 +31,7 @@ export const snapshots: Property = {
   sentence:
     'A server stores only snapshots from its state machine or from the leader. A snapshot covers applied entries, has the right term and configuration, and never replaces a newer one.',
   paper: '§7, Figure 13',
+  caps: true,
   harmless: oldLeaderInstallsNothing,
   needs: needs.restart | needs.takeSnapshot | needs.snapshot,
   watch({ initial }) {

@@ -23,6 +23,7 @@ export const stateMachineSafety: Property = {
   sentence:
     'If a server has applied a log entry at a given index, no other server will ever apply a different entry for the same index.',
   paper: '§5.4.3, Figure 3',
+  caps: true,
   needs: needs.apply,
   watch() {
     const first: (FirstApply | undefined)[] = [];

@@ -1,9 +1,11 @@
 /** The effect of newer and older terms on a server. */
+
 import type { ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { isRefusal, showType } from './entry.ts';
 import { needs } from './event-mask.ts';
+import { HARMLESS } from './harmless.ts';
 import { harmless, type Property } from './property.ts';
 import { watchMembers } from './servers.ts';
 
@@ -22,11 +24,13 @@ export const stepDown: Property = {
   sentence:
     'A server that receives a higher term adopts it and becomes a follower. A candidate becomes a follower when the leader of its term contacts it.',
   paper: '§5.1, §5.2, Figure 2 "All servers", "Candidates"',
+  caps: true,
   harmless: {
     id: 'hears-newer-terms',
     sentence:
       'A server does not ignore a higher term, and a candidate does not ignore the leader of its term.',
     paper: '§5.1, §5.2, Figure 2 "All servers", "Candidates"',
+    ...HARMLESS.stalls,
   },
   needs: needs.otherTerm | needs.log | needs.install,
   watch(run) {
@@ -76,6 +80,7 @@ export const staleMessages: Property = {
   id: 'stale-messages',
   sentence: 'A message of an older term changes neither the role nor the vote of a server.',
   paper: '§5.1, Figure 2, receiver 1',
+  ...HARMLESS.unsettles,
   needs: needs.otherTerm,
   watch: () => (event) => {
     if (event.kind !== 'step') return null;
@@ -104,6 +109,7 @@ export const onlyLeadersAppend: Property = {
   sentence:
     'Only the leader of a term sends AppendEntries and snapshots in that term. A leader that steps down stops sending them.',
   paper: '§5.1, §5.2',
+  caps: true,
   needs: needs.sendAppend | needs.sendInstall,
   watch: () => (event) => {
     if (event.kind !== 'step') return null;

@@ -19,6 +19,7 @@ export const oneVotePerTerm: Property = {
   id: 'one-vote-per-term',
   sentence: 'Each server votes for at most one candidate in a given term.',
   paper: '§5.2',
+  caps: true,
   needs: needs.votedFor | needs.sendVoteRequest | needs.sendVote,
   watch() {
     /** The first vote of each server in each term, and its event. */
@@ -78,6 +79,7 @@ export const upToDateVotes: Property = {
   id: 'up-to-date-votes',
   sentence: "A vote goes only to a candidate whose log is at least as up to date as the voter's.",
   paper: '§5.4.1, Figure 2 "RequestVote RPC, receiver 2"',
+  caps: true,
   needs: needs.voteRequest | needs.sendVote,
   watch() {
     const voterOf = perServer<Voter>(() => ({

@@ -48,6 +48,46 @@ describe('search', () => {
     expect(text).toContain('Your Raft breaks the rule leader-has-quorum, even if no harm follows.');
   });
 
+  it('goes past known failures, and refuses an unknown one', async () => {
+    const folder = await writeSubmission({ 'raft.ts': USURPER });
+    const past = (...known: string[]) =>
+      raftLab('search', folder, '--lab', '2A', '--jobs', '1', '--past', ...known);
+    expect((await past('leader-has-quorum')).text).toContain(
+      'search with --past leader-has-quorum keeps-a-timer\n',
+    );
+    expect((await past('leader-has-quorum', 'keeps-a-timer', 'stalls')).text).toContain(
+      'election-safety)',
+    );
+    expect(await past('quorum')).toMatchObject({
+      code: 2,
+      text: expect.stringContaining('A search has no failure quorum.'),
+    });
+  });
+
+  it.each([
+    ['crashed', "{ throw new Error('no'); }", []],
+    ['crashed', "{ throw new Error('no'); }", ['--exhaustive']],
+    ['no progress', '({ state, effects: [] })', []],
+  ])('counts "%s" as harm: %s %s', async (verdict, body, flags) => {
+    const raft = USURPER.replace(
+      /(electionTimeout: \(state\) => ).*?effects: \[\] \}\)/,
+      `$1${body}`,
+    );
+    const folder = await writeSubmission({ 'raft.ts': raft });
+    const { code, text } = await raftLab(
+      'search',
+      folder,
+      '--lab',
+      '2A',
+      '--harm',
+      '--jobs',
+      '1',
+      ...flags,
+    );
+    expect(text).toContain(`Verdict: ${verdict}: `);
+    expect(code).toBe(1);
+  });
+
   it('writes to another file', async () => {
     const folder = await writeSubmission({ 'raft.ts': USURPER });
     const out = join(folder, 'found.json');

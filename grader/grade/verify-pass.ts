@@ -5,12 +5,14 @@
  * the trace, and the grader compares the run with the first report. To forge a pass, a submission would have to forge
  * the same trace of a correct Raft twice.
  */
+
 import { withHarmlessParts } from '../checkers/property.ts';
 import type { JudgedScenario } from '../formal/conformance/judged-scenario.ts';
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import type { Lab } from '../run/lab.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import type { RunResult } from '../run/verdict.ts';
+import { ruleForResults } from '../trace/rule.ts';
 import type { Pool } from './pool.ts';
 import type { Reader } from './reader-process.ts';
 import { CHECK_TRACE, type TraceFacts } from './trace-check.ts';
@@ -90,9 +92,8 @@ export function compared(
     return failed(passed, 'it passed, but the same run went differently the second time');
   const property = withHarmlessParts(properties).find(({ id }) => id === facts.broken);
   if (property !== undefined) {
-    const { id, sentence, paper } = property;
     const { text, since } = facts;
-    return { ...passed, verdict: 'wrong', rule: { id, sentence, paper }, text, since };
+    return { ...passed, verdict: 'wrong', rule: ruleForResults(property), text, since };
   }
   return facts.isWhole
     ? passed

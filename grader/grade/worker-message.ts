@@ -155,5 +155,7 @@ function isFileOrNull(value: unknown): value is string | null {
 
 function isRule(value: unknown): value is RunResult['rule'] {
   if (value === null) return true;
-  return isRecord(value) && ['id', 'sentence', 'paper'].every((name) => isText(value[name]));
+  if (!isRecord(value)) return false;
+  const { id, sentence, paper, caps = true, reason = sentence } = value;
+  return typeof caps === 'boolean' && [id, sentence, paper, reason].every((one) => isText(one));
 }

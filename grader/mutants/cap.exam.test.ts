@@ -6,6 +6,7 @@ import { graderOf, safeHabits } from './cap.test-helper.ts';
 import { recordedKills } from './killers.ts';
 import { labOf } from './labs.ts';
 import { mutants } from './mutants.ts';
+import { cappingRule, harmlessMutants } from './pairs.test-helper.ts';
 
 const habitsInLabs = Object.values(safeHabits).flatMap((raft) =>
   labs.map((lab) => ({ raft, lab })),
@@ -24,4 +25,8 @@ it.each(share(mutants.filter(({ losesData }) => losesData)))('$id is capped', as
     lab.scenarios.filter((one) => one.id === id),
   );
   expect(killers.some((killer) => gradeLab(lab, [grade(killer)]).cap !== null)).toBe(true);
+});
+
+it.each(share(harmlessMutants))('$id is not capped', async (mutant) => {
+  expect(await cappingRule(mutant)).toBe(null);
 });

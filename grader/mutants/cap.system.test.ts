@@ -1,10 +1,15 @@
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { labWith, scenarioIn } from '../run/lab.ts';
-import { gradeLab } from '../run/points.ts';
+import { gradeLab, skipIfBasisFailed } from '../run/points.ts';
 import { failureText } from '../run/report/failure-text.ts';
+import { distinct, failuresOf } from '../run/report/failures.ts';
 import { hintsFor } from '../student/round/hints.ts';
+import { rules } from '../student/round/rules.ts';
 import { graderOf, safeHabits } from './cap.test-helper.ts';
+import { change, type Mutant } from './mutant.ts';
+import { mutants } from './mutants.ts';
+import { cappingRule, paired } from './pairs.test-helper.ts';
 
 it.each([
   ['ignores-below-commit', '2B.17', 'handles-whole-request'],
@@ -20,4 +25,69 @@ it.each([
   const why = /loses no data, so it does not cap.*below commitIndex.*scripted leaders/;
   expect(failureText({ scenario, run, replay: null }).join('\n')).toMatch(why);
   expect(hintsFor(rule)[0]?.join('\n')).toMatch(why);
+});
+
+const mutant = (id: string): Mutant => mutants.find((one) => one.id === id) ?? expect.fail(id);
+
+async function gradeOf(raft: Mutant, id: string) {
+  return (await graderOf(raft, labWith(labs, id)))(scenarioIn(labs, id), 1);
+}
+
+it('each rule says whether it caps', () => {
+  expect(rules.filter(({ caps }) => caps === undefined)).toEqual([]);
+});
+
+it('a lost command caps the lab, also in a scenario of liveness', async () => {
+  expect(await cappingRule(mutant('equal-commands-are-one'))).toBe('commands-are-data');
+});
+
+it.each([
+  ['stored-term-in-sixteen-bits', 'term-of-an-append-answer-not-persisted', 'monotonic'],
+  ['stored-term-in-sixteen-bits', 'no-timer-after-a-restart', 'monotonic'],
+  ['equal-commands-are-one', 'command-postpones-the-heartbeats', 'commands-are-data'],
+])('%s is capped, also with %s, which alone is not', async (unsafe, harmless, rule) => {
+  expect(await cappingRule(paired(mutant(unsafe), mutant(harmless)))).toBe(rule);
+  expect(await cappingRule(mutant(harmless))).toBe(null);
+});
+
+it('a scenario that is not judged shows its own failure, after that of the basis', async () => {
+  const basis = await gradeOf(mutant('keeps-the-log'), '2D.1');
+  const refuses = change.snapshot(
+    'export function handleInstallSnapshotRequest(',
+    `export const handleInstallSnapshotRequest = (state, m, env) => {
+  const older = { ...m.snapshot, lastIncludedIndex: 0, lastIncludedTerm: 0 };
+  return handle(state, { ...m, snapshot: older }, env);
+};
+function handle(`,
+  );
+  const own = await gradeOf({ ...mutant('keeps-the-log'), edits: [refuses] }, '2D.15');
+  const scenario = skipIfBasisFailed(own, ['2D.1'], [basis]);
+  expect(scenario).toMatchObject({ verdict: 'not judged', earned: 0 });
+  const { result: run } = distinct(failuresOf([scenario, basis]))[1] ?? expect.fail();
+  expect(failureText({ scenario, run, replay: null }).join('\n')).toMatch(
+    /^This scenario is not judged, because 2D\.1 .*\nVerdict: no progress: expected/,
+  );
+});
+
+it.each([
+  ['heartbeat', change.timing("'heartbeat', heartbeatIntervalMs)", "'heartbeat', 0)")],
+  ['election', change.timing("'election', electionTimeoutMinMs + ", "'election', 0 * ")],
+])('a report names the %s timer of 0 ms', async (timer, edit) => {
+  const { failure } = await gradeOf({ ...mutant('keeps-the-log'), edits: [edit] }, '2A.1');
+  expect(failure?.text).toContain(`set its ${timer} timer to 0 ms`);
+  expect(failure?.events).toBeLessThan(2_000);
+});
+
+it('a timer of 0 ms may count the time between heartbeats', async () => {
+  const edits = [
+    change.timing("'heartbeat', heartbeatIntervalMs)", "'heartbeat', 0)"),
+    change.raft(
+      '  heartbeatTimeout,\n  ',
+      `  heartbeatTimeout(s, env) {
+      const state = { ...s, ticks: (s.ticks ?? 0) + 1 };
+      return state.ticks % 50 === 0 ? heartbeatTimeout(state, env) : { state, effects: [{ type: 'setTimer', timer: 'heartbeat', ms: 0 }] };
+    },`,
+    ),
+  ];
+  expect((await gradeOf({ ...mutant('keeps-the-log'), edits }, '2A.1')).failure).toBe(null);
 });

@@ -3,8 +3,10 @@
  *
  * Nothing here depends on a real clock: the same submission, scenario and seed give the same result on every machine.
  */
+
 import type { Environment, ServerId } from '../../skeleton/contract/index.ts';
 import { type Violation, watchAll } from '../checkers/judge.ts';
+import { safetyRulesOf } from '../checkers/property.ts';
 import { Cluster } from '../sim/cluster.ts';
 import { environmentOf } from '../sim/machine.ts';
 import { CALM } from '../sim/network.ts';
@@ -14,6 +16,7 @@ import { Milestones, milestoneClauses } from './milestones.ts';
 import { PuppetServer } from './puppet.ts';
 import type { Scenario, Setup } from './scenario.ts';
 import type { FindOptions } from './scenario-search.ts';
+import { unsafeFirst } from './unsafe-first.ts';
 import { NotReached, type Recording, RunEnded, type RunResult, resultOf } from './verdict.ts';
 import { verdictOfError, verdictOfViolation } from './verdict-of-error.ts';
 import { ClusterWorld } from './world.ts';
@@ -26,9 +29,20 @@ export interface PlayOptions extends FindOptions {
 export const TRIES = 10;
 /** The maximum number of events in a run. A run with more events is assumed to be endless. */
 const EVENTS_PER_RUN = 2_000_000;
+/** The same for a run that goes on after a harmless breach, which may be a flood of messages. */
+const EVENTS_PER_FAILED_RUN = 100_000;
 
 /** Plays a scenario. The submission cannot make this function throw an error. */
-export function play(given: PlayOptions): RunResult {
+export function play(options: PlayOptions): RunResult {
+  const { scenario, properties } = options;
+  if (scenario.isSpecified) return playOnce(options);
+  return unsafeFirst((onlySafety) => {
+    const rules = onlySafety && { properties: safetyRulesOf(properties), sampledRule: undefined };
+    return playOnce({ ...options, ...rules, onlySafety });
+  }, scenario.search !== undefined);
+}
+
+function playOnce(given: PlayOptions): RunResult {
   const options = given.subject.forRun ? { ...given, subject: given.subject.forRun() } : given;
   const { search } = options.scenario;
   const found = search?.find(options, search.steps) ?? null;
@@ -109,9 +123,9 @@ class Run {
     const puppets = this.#info.puppets.map((id) => {
       return new PuppetServer(cluster, this.#environment(id), () => subject.boot(0));
     });
-    const { seed } = this.#options;
+    const { seed, onlySafety = false } = this.#options;
     const parts = { cluster, random: this.#random, seed, milestones: this.#milestones, puppets };
-    const world = new ClusterWorld(parts);
+    const world = new ClusterWorld({ ...parts, onlySafety });
     cluster.start();
     return world;
   }
@@ -127,10 +141,11 @@ class Run {
     this.#milestones.observe(event);
     const violation = this.#judge(event);
     if (violation !== null) throw verdictOfViolation(violation);
-    if (event.n > EVENTS_PER_RUN) {
+    const most = this.#options.onlySafety ? EVENTS_PER_FAILED_RUN : EVENTS_PER_RUN;
+    if (event.n > most) {
       throw new RunEnded(
         'out of budget',
-        `the run has more than ${EVENTS_PER_RUN.toLocaleString('en-US')} events`,
+        `the run has more than ${most.toLocaleString('en-US')} events`,
       );
     }
   }

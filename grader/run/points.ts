@@ -30,6 +30,8 @@ export interface ScenarioGrade {
   readonly failure: RunVerdict | null;
   /** The first run that broke a safety rule, by seed; otherwise the first with the verdict "wrong". */
   readonly violation: RunVerdict | null;
+  /** The first failed run of a scenario that is "not judged". Its `failure` only names the basic scenario. */
+  readonly ownFailure?: RunVerdict;
   readonly failedSeeds: readonly number[];
   /** Set for an instructor's private scenario, see `class/formats/redact.ts`. */
   readonly isPrivate?: true;
@@ -77,7 +79,7 @@ export interface LabGrade {
 
 /** The result of a grading. Its points and verdicts depend only on the submission, the kit and the seeds. */
 export interface Grade {
-  readonly version: 2;
+  readonly version: 3;
   /** The version of Node.js that played the runs, such as `v20.20.2`; `null` if it is unknown. */
   readonly node: string | null;
   readonly submission: string;
@@ -115,7 +117,7 @@ export function gradeScenario(
     messages: mean((result) => result.messages),
     elections: mean((result) => result.elections),
     failure: nondeterministic ?? failed[0] ?? null,
-    violation: wrong.find(({ rule }) => rule !== null && isSafetyRule(rule.id)) ?? wrong[0] ?? null,
+    violation: wrong.find(({ rule }) => isSafetyRule(rule)) ?? wrong[0] ?? null,
     failedSeeds: failed.map(({ seed }) => seed),
     ...(scenario.isPrivate && { isPrivate: true }),
   };
@@ -152,7 +154,9 @@ export function skipIfBasisFailed(
   const text = `not judged, because ${reason.id} ${reason.name} failed`;
   const seed = grade.failure?.seed ?? reason.failure?.seed ?? 1;
   const { recording: _, ...failure } = resultWithoutRun({ scenario: id, seed }, 'not judged', text);
-  return { ...grade, verdict: 'not judged', earned: 0, failure };
+  // Code that does not load has no run to show.
+  const own = grade.failure !== null && grade.failure.events > 0 && { ownFailure: grade.failure };
+  return { ...grade, verdict: 'not judged', earned: 0, failure, ...own };
 }
 
 const GOT_NOWHERE: ReadonlySet<Verdict> = new Set([
@@ -163,19 +167,19 @@ const GOT_NOWHERE: ReadonlySet<Verdict> = new Set([
   'inconclusive',
 ]);
 
+function isUnsafe(lab: Lab, { kind, violation }: ScenarioGrade): boolean {
+  const rule = violation?.rule;
+  // A wrong formula loses no data.
+  if (!rule || moduleOf(lab) !== null) return false;
+  if (rule.caps !== undefined) return rule.caps;
+  // The rules in results and scenario files from before version 0.6.0 do not say it. They keep their points.
+  return (
+    isSafetyRule(rule) && (kind === 'safety' || lab.properties.some(({ id }) => id === rule.id))
+  );
+}
+
 export function gradeLab(lab: Lab, scenarios: readonly ScenarioGrade[]): LabGrade {
-  const properties = new Set(lab.properties.map(({ id }) => id));
-  // A step that only the specification or a search forbids did no harm in its run, so it does not cap the points.
-  const specified = lab.scenarios.filter(({ isSpecified, search }) => isSpecified || search);
-  const unsafe = scenarios.find(({ id, kind, violation }) => {
-    const rule = violation?.rule ?? null;
-    // A wrong formula loses no data.
-    if (rule === null || moduleOf(lab) !== null) return false;
-    if (!isSafetyRule(rule.id)) return false;
-    // A safety scenario can have rules of its own.
-    const hasOwnRules = kind === 'safety' && !specified.some((scenario) => scenario.id === id);
-    return hasOwnRules || properties.has(rule.id);
-  });
+  const unsafe = scenarios.find((scenario) => isUnsafe(lab, scenario));
   const { weight = 1, safetyCap = null } = lab.scoring ?? {};
   const graded: LabGrade = {
     id: lab.id,
@@ -216,7 +220,7 @@ export function gradeAll(
   node: string | null = null,
 ): Grade {
   return {
-    version: 2,
+    version: 3,
     node,
     submission,
     firstSeed,

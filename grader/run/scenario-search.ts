@@ -35,4 +35,6 @@ export interface FindOptions extends Judged {
   readonly seed: number;
   /** Keeps all events, for a trace or a report. */
   readonly record?: boolean;
+  /** @hidden See `unsafe-first.ts`. */
+  readonly onlySafety?: boolean;
 }

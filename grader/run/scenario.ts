@@ -218,6 +218,10 @@ export interface World {
   watch(ms: number, rule: Rule, condition: () => string | null): void;
   /** Ends the run with the verdict "wrong". `seen` describes the observation. */
   wrong(rule: Rule, seen: string): never;
+  /** Like {@link wrong}, but it can return if the rule does not cap. The safety rules then judge the rest of the run. */
+  breach(rule: Rule, seen: string): void;
+  /** @hidden Steps of a scenario with a search. If they stall, the run fails, but the safety rules judge the rest. */
+  phase(play: () => void): void;
   /** Ends the run because a check takes too long. The run has not passed, but no rule was broken either. */
   inconclusive(what: string): never;
   /** Ends this try because its set-up failed. The run is retried with different random numbers. */

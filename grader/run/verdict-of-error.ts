@@ -7,10 +7,9 @@ import { SubmissionError } from './submission-error.ts';
 import { RunEnded } from './verdict.ts';
 
 export function verdictOfViolation({ property, event, text, since }: Violation): RunEnded {
-  const { id, sentence, paper } = property;
   const server = 'server' in event ? event.server : null;
   return new RunEnded('wrong', text, {
-    rule: { id, sentence, paper },
+    rule: property,
     server,
     ...(event.kind === 'step' ? { handler: handlerOf(event.input) } : {}),
     ...(since === null ? {} : { since }),

@@ -3,9 +3,11 @@
  *
  * @module
  */
+
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import type { Rule } from '../checkers/property.ts';
 import type { RunEnding, RunInfo, TraceEvent } from '../trace/event.ts';
+import { ruleForResults, ruleForTrace } from '../trace/rule.ts';
 import type { Schedule } from './schedule.ts';
 import { shortened } from './shortened.ts';
 
@@ -75,14 +77,14 @@ export class RunEnded extends Error {
   constructor(verdict: Verdict, text: string, blame: Blame = {}) {
     super(shortened(text));
     this.verdict = verdict;
-    this.blame = blame;
+    this.blame = blame.rule ? { ...blame, rule: ruleForResults(blame.rule) } : blame;
   }
 }
 
 /** Returns the end of a run in the form that its trace stores. */
 export function endingOf({ verdict, message, blame }: RunEnded): RunEnding {
   const { rule = null, since = null } = blame;
-  return { verdict, rule, text: message, since };
+  return { verdict, rule: rule && ruleForTrace(rule), text: message, since };
 }
 
 /** Ends a try that did not reach what its scenario needs. */

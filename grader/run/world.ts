@@ -42,6 +42,8 @@ export interface WorldParts {
   readonly seed: number;
   readonly milestones: Milestones;
   readonly puppets: readonly PuppetServer[];
+  /** See `unsafe-first.ts`. */
+  readonly onlySafety: boolean;
 }
 
 export class ClusterWorld implements World {
@@ -51,9 +53,11 @@ export class ClusterWorld implements World {
   readonly network: NetworkControl;
   readonly counts: RunCounts;
   readonly #cluster: Cluster;
+  readonly #onlySafety: boolean;
   readonly #puppets = new Map<ServerId, PuppetServer>();
 
-  constructor({ cluster, random, seed, milestones, puppets }: WorldParts) {
+  constructor({ cluster, random, seed, milestones, puppets, onlySafety }: WorldParts) {
+    this.#onlySafety = onlySafety;
     this.#cluster = cluster;
     this.servers = cluster.machines.map((machine) => machine.id);
     this.random = random;
@@ -101,12 +105,25 @@ export class ClusterWorld implements World {
     const until = this.#cluster.now + Math.round(ms * 1000);
     do {
       const seen = condition();
-      if (seen !== null) this.wrong(rule, seen);
+      if (seen !== null) this.breach(rule, seen);
     } while (this.#cluster.advance(until));
+  }
+
+  breach(rule: Rule, seen: string): void {
+    if (!this.#onlySafety || rule.caps !== false) this.wrong(rule, seen);
   }
 
   wrong(rule: Rule, seen: string): never {
     throw new RunEnded('wrong', seen, { rule });
+  }
+
+  phase(play: () => void): void {
+    try {
+      play();
+    } catch (error) {
+      const isStall = error instanceof RunEnded && error.verdict === 'no progress';
+      if (!isStall || !this.#onlySafety) throw error;
+    }
   }
 
   inconclusive(what: string): never {

@@ -4,7 +4,9 @@
  * The same submission, scenario and seed give the same result on every machine. A submission cannot make these
  * functions throw an error.
  */
+
 import { TRIES } from '../run/play.ts';
+import { unsafeFirst } from '../run/unsafe-first.ts';
 import { endingOf, NotReached, RunEnded, resultOf } from '../run/verdict.ts';
 import { verdictOfError } from '../run/verdict-of-error.ts';
 import { Stream, seedOf } from '../sim/random.ts';
@@ -29,6 +31,11 @@ const WIDE_LIMITS = { sessions: 10_000, logEntries: 10_000 };
 
 /** Plays a scenario with one seed. */
 export function playService(options: ServicePlayOptions): ServiceResult {
+  const hasSearch = options.raft === undefined && options.scenario.script.search !== undefined;
+  return unsafeFirst((onlySafety) => playOnce({ ...options, onlySafety }), hasSearch);
+}
+
+function playOnce(options: ServicePlayOptions): ServiceResult {
   const { scenario, seed, raft } = options;
   const { search, setup, play } = scenario.script;
   const found = raft === undefined ? search?.find(options, search.steps) : null;

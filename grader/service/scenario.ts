@@ -109,6 +109,8 @@ export interface ServiceWorld {
 
   /** Ends the run with the verdict "wrong". `seen` describes the observation. */
   wrong(rule: Rule, seen: string): never;
+  /** Like {@link wrong}, but it can return if the rule does not cap. The safety rules then judge the rest of the run. */
+  breach(rule: Rule, seen: string): void;
   /** Ends the run with the verdict "no progress". */
   stalled(text: string): never;
   /** Ends this try because its set-up failed. The run is retried with different random numbers. */
@@ -134,6 +136,8 @@ export interface ServiceOptions {
   readonly record?: boolean;
   /** The schedule gets the single steps of each healing in place of `heal`, so that they can be shortened too. */
   readonly unfolds?: boolean;
+  /** See `run/unsafe-first.ts`. */
+  readonly onlySafety?: boolean;
   /** Called before every handler call, for a watchdog. The clients are numbered after the servers. */
   calling?(node: number, handler: string): void;
 }

@@ -30,7 +30,7 @@ import { type Hold, type Letter, Network } from './network.ts';
 import { Queue } from './queue.ts';
 import { purposeOf, Stream, seedOf } from './random.ts';
 import { MachineService, type ServicePlan } from './service.ts';
-import { EchoBudget, MessageBudget } from './storms.ts';
+import { EchoBudget, MessageBudget, SpinBudget } from './storms.ts';
 import { Traffic } from './traffic.ts';
 
 export interface ClusterOptions {
@@ -76,6 +76,7 @@ export class Cluster {
   readonly #services: Stream;
   readonly #messages: MessageBudget;
   readonly #echoes = new EchoBudget();
+  readonly #spins = new SpinBudget();
   #events = 0;
 
   constructor(options: ClusterOptions) {
@@ -324,6 +325,7 @@ export class Cluster {
         this.#send(machine, effect.message, event);
         break;
       case 'setTimer': {
+        this.#spins.see(effect, event);
         machine.alarms[effect.timer].set(this.now + timerDelay(effect.ms, machine.clockRate));
         this.#queueWakeUp(machine, effect.timer);
         break;

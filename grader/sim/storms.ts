@@ -1,10 +1,10 @@
 /** Ends runs in which the servers flood the network. It counts messages, so a run ends alike on every machine. */
-import type { Message } from '../../skeleton/contract/index.ts';
+import type { Message, SetTimer } from '../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from '../trace/event.ts';
 import { sameJson } from '../trace/json.ts';
-import { snapshotIndex } from '../trace/log.ts';
+import { lastIndex, snapshotIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
-import { OutOfBudget } from './fault.ts';
+import { BadStep, OutOfBudget } from './fault.ts';
 import type { Machine } from './machine.ts';
 
 /** The maximum number of messages per server and virtual second. No correct Raft needs this many. */
@@ -31,6 +31,42 @@ export class MessageBudget {
       `${nameOf(sender.id)} sent more than ${MESSAGES_PER_SECOND} messages in one virtual second`,
     );
   }
+}
+
+/** The most timeouts in a row with which a timer below 1 ms may flood the network. */
+const SPINS_MAX = 100;
+
+/**
+ * Stops a timer whose time has the wrong unit. It fires every millisecond, so its runs would take a hundred times as
+ * long. A timer may still spin to count time, or while a follower is behind.
+ */
+export class SpinBudget {
+  readonly #spins = new Map<string, number>();
+  /** True once a timeout has armed its timer with a proper time. Its other times are then on purpose. */
+  readonly #rests = { election: false, heartbeat: false };
+
+  see({ timer, ms }: SetTimer, event: StepEvent): void {
+    const { server, input } = event;
+    if (input.type !== (timer === 'election' ? 'electionTimeout' : 'heartbeatTimeout')) return;
+    if (ms >= 1) this.#rests[timer] = true;
+    if (this.#rests[timer]) return;
+    const key = `${timer} ${server}`;
+    const spins = floods(event) ? (this.#spins.get(key) ?? 0) + 1 : 0;
+    this.#spins.set(key, spins);
+    if (spins < SPINS_MAX) return;
+    const problem = `set its ${timer} timer to ${ms} ms, and sent messages at each of its last ${SPINS_MAX} timeouts`;
+    throw new BadStep(server, input.type, `${problem}. A timer takes milliseconds, at least 1.`);
+  }
+}
+
+/** True if a timeout starts an election, or makes a leader send only to followers that have its whole log. */
+function floods(event: StepEvent): boolean {
+  const { state, input, effects } = event;
+  if (!sends(event)) return false;
+  if (state.role !== 'leader') return input.type === 'electionTimeout';
+  return effects.every(
+    (one) => one.type !== 'send' || (state.matchIndex[one.message.to] ?? 0) >= lastIndex(state),
+  );
 }
 
 /** The number of round trips without any change after which each further answer is an echo. */

@@ -5,6 +5,7 @@
  *
  * @module
  */
+
 import type { RunEnding, RunInfo, TraceEvent } from './event.ts';
 import { RunHash } from './hash.ts';
 import {
@@ -15,6 +16,7 @@ import {
   type Recorded,
   type TraceLine,
 } from './lines.ts';
+import { ruleForTrace } from './rule.ts';
 import schema from './trace.schema.json' with { type: 'json' };
 import { LineValidator, TraceError, WRONG_HASH } from './validation.ts';
 
@@ -51,7 +53,8 @@ export function* toLines(
   if (ended === null) {
     yield JSON.stringify(end);
   } else {
-    const { verdict, rule, text, since } = ended;
+    const { verdict, text, since } = ended;
+    const rule = ended.rule && ruleForTrace(ended.rule);
     yield JSON.stringify({ ...end, verdict, rule, text, since } satisfies EndLine);
   }
 }

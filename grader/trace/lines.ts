@@ -10,7 +10,7 @@ import type {
   ServerId,
   ServerState,
 } from '../../skeleton/contract/index.ts';
-import type { RunEnding, RunInfo, StepEvent, TraceEvent } from './event.ts';
+import type { Rule, RunEnding, RunInfo, StepEvent, TraceEvent } from './event.ts';
 import { sameJson } from './json.ts';
 import { emptyDisk } from './log.ts';
 import { SharedLogs, type StateText, stateOfText, textOfState } from './state-changes.ts';
@@ -26,8 +26,9 @@ export interface Recorded {
 
 export type Header = RunInfo & { readonly kind: 'header'; readonly version: 1 | 2 };
 
-export interface EndLine extends Partial<RunEnding> {
+export interface EndLine extends Partial<Omit<RunEnding, 'rule'>> {
   readonly kind: 'end';
+  readonly rule?: Pick<Rule, 'id' | 'sentence' | 'paper'> | null;
   /** The number of events. */
   readonly events: number;
   readonly hash: string;

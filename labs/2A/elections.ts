@@ -15,7 +15,7 @@ function mustKeepAndKnowLeader(world: World, reign: Reign, ms: number): void {
   for (const server of reign.among) {
     const { leaderId } = world.state(server);
     if (leaderId === null || leaderId === reign.leader) continue;
-    world.wrong(leaderHint, `leaderId of ${server} is ${leaderId}, but ${reign.leader} is leader`);
+    world.breach(leaderHint, `leaderId of ${server} is ${leaderId}, but ${reign.leader} is leader`);
   }
 }
 
@@ -41,7 +41,7 @@ export const elections = scenarios(defaults, {
     setup: cluster(3),
     play(world) {
       const reign = settled(world);
-      if (reign.term < 1) world.wrong(leaderStays, `${reign.leader} is leader of term 0`);
+      if (reign.term < 1) world.breach(leaderStays, `${reign.leader} is leader of term 0`);
       mustKeepAndKnowLeader(world, reign, 2_500);
     },
   },
@@ -125,7 +125,7 @@ export const elections = scenarios(defaults, {
       }
       const terms = settled(world).term - start;
       if (terms > 4 * rounds) {
-        world.wrong(splitVotesAreRare, `${rounds} elections took ${terms} terms`);
+        world.breach(splitVotesAreRare, `${rounds} elections took ${terms} terms`);
       }
     },
   },

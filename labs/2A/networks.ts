@@ -115,14 +115,14 @@ export const networks = scenarios(defaults, {
       world.expect('the three servers elect a leader', () => agreement(world));
       const election = world.counts.messages;
       if (election > 240) {
-        world.wrong(messageBudget, `the first election took ${election} messages, more than 240`);
+        world.breach(messageBudget, `the first election took ${election} messages, more than 240`);
       }
       settled(world);
       const before = world.counts.messages;
       world.run(2_000);
       const idle = (world.counts.messages - before) / 2;
       if (idle > 360) {
-        world.wrong(messageBudget, `an idle second took ${idle} messages, more than 360`);
+        world.breach(messageBudget, `an idle second took ${idle} messages, more than 360`);
       }
     },
   },

@@ -36,7 +36,7 @@ function mustWaitAtRandom(server: RealServer): void {
   const [shortest, longest] = [Math.min(...whole), Math.max(...whole)];
   if (shortest >= 149 && longest <= 1_050 && longest - shortest >= 10) return;
   const seen = `${server.id} started elections after ${whole.map(Math.round).join(', ')} ms`;
-  world.wrong(timeoutsAreRandom, seen);
+  world.breach(timeoutsAreRandom, seen);
 }
 
 const defaults: ScenarioDefaults = {
@@ -139,7 +139,7 @@ export const puppetCounting = scenarios(defaults, {
       );
       if (first.term === term) {
         const seen = `${server.id} starts an election in term ${term}, which ${leader.id} leads, instead of a new one`;
-        world.wrong(candidatesBeginTerms, seen);
+        world.breach(candidatesBeginTerms, seen);
       }
       mustWaitAtRandom(server);
       for (const peer of server.peers) {

@@ -25,7 +25,7 @@ function mustHaveRejected(server: RealServer, old: Puppet): void {
   for (const [reply, accepted] of [...votes, ...appends]) {
     if (!accepted && reply.term === currentTerm) continue;
     const seen = `${id}, in term ${currentTerm}, replies to a request of term ${old.currentTerm} with ${JSON.stringify(reply)}`;
-    world.wrong(staleRequestIsRejected, seen);
+    world.breach(staleRequestIsRejected, seen);
   }
 }
 
@@ -92,7 +92,7 @@ export const puppetTerms = scenarios(defaults, {
         if (server.currentTerm !== term) world.notReached(`${server.id} is still in term ${term}`);
         if (server.role !== 'follower') {
           const seen = `${server.id} was a candidate in term ${term}, got a heartbeat from its leader ${leader.id}, and is ${server.role}`;
-          world.wrong(candidateRecognizesLeader, seen);
+          world.breach(candidateRecognizesLeader, seen);
         }
         fourth.sendRequestVote();
         mustFollow(server, leader, 600);
@@ -122,7 +122,7 @@ export const puppetTerms = scenarios(defaults, {
         mustFollow(server, leader, OFTEN);
         if (server.state.leaderId === old.id) {
           const seen = `${server.id}, in term ${newer}, names ${old.id} as its leader, which led term 2`;
-          world.wrong(staleRequestIsRejected, seen);
+          world.breach(staleRequestIsRejected, seen);
         }
       }
     }),

@@ -107,7 +107,7 @@ export const puppetVotes = scenarios(defaults, {
         );
         if (candidate.isDenied(term)) {
           const seen = `${server.id} voted for ${candidate.id} in term ${term}, and denies its vote when ${candidate.id} asks again`;
-          world.wrong(freeVoteIsGranted, seen);
+          world.breach(freeVoteIsGranted, seen);
         }
       }
     }),
@@ -133,7 +133,7 @@ export const puppetVotes = scenarios(defaults, {
         );
         if (candidate.isDenied()) {
           const seen = `${server.id} has not voted in term ${term}, and denies its vote to ${candidate.id}, the first to ask`;
-          world.wrong(freeVoteIsGranted, seen);
+          world.breach(freeVoteIsGranted, seen);
         }
       }
     }),

@@ -2,13 +2,14 @@
  * The rules that the scenarios of lab 2A check themselves, because they need to know what the scenario has just done.
  * All other rules are properties of the grader, which checks them after every step of every run.
  */
-import type { Rule } from '../../grader/index.ts';
+import { HARMLESS, type Rule } from '../../grader/index.ts';
 
 export const majorityElects: Rule = {
   id: 'majority-elects',
   sentence:
     'A candidate wins an election if it receives votes from a majority of the servers in the full cluster for the same term.',
   paper: '§5.2',
+  caps: true,
 };
 
 export const leaderStays: Rule = {
@@ -16,6 +17,7 @@ export const leaderStays: Rule = {
   sentence:
     'As long as heartbeats arrive, the leader stays leader and no server starts an election.',
   paper: '§5.2',
+  ...HARMLESS.unsettles,
 };
 
 export const freeVoteIsGranted: Rule = {
@@ -23,6 +25,7 @@ export const freeVoteIsGranted: Rule = {
   sentence:
     'If votedFor is null or candidateId, and the candidate’s log is at least as up-to-date as the receiver’s, grant the vote.',
   paper: 'Figure 2, RequestVote RPC, receiver 2',
+  ...HARMLESS.stalls,
 };
 
 export const candidateRecognizesLeader: Rule = {
@@ -30,6 +33,7 @@ export const candidateRecognizesLeader: Rule = {
   sentence:
     'If the leader’s term is at least as large as the candidate’s current term, the candidate recognizes the leader and returns to follower state.',
   paper: '§5.2',
+  ...HARMLESS.stalls,
 };
 
 export const staleRequestIsRejected: Rule = {
@@ -37,6 +41,7 @@ export const staleRequestIsRejected: Rule = {
   sentence:
     'A server rejects requests with a term older than its own, and its reply contains its currentTerm.',
   paper: '§5.1, Figure 2',
+  ...HARMLESS.misleads,
 };
 
 export const votingResetsTimer: Rule = {
@@ -44,12 +49,14 @@ export const votingResetsTimer: Rule = {
   sentence:
     'A follower restarts its election timer when it grants a vote or receives AppendEntries from the current leader.',
   paper: 'Figure 2, Rules for Servers, Followers',
+  ...HARMLESS.unsettles,
 };
 
 export const messageBudget: Rule = {
   id: 'message-budget',
   sentence: 'An election takes few messages, and an idle cluster sends only heartbeats.',
   paper: '§5.2, §5.6',
+  ...HARMLESS.wastes,
 };
 
 export const timeoutsAreRandom: Rule = {
@@ -57,12 +64,14 @@ export const timeoutsAreRandom: Rule = {
   sentence:
     'Each election timeout is a new random number from a fixed interval between 150 and 1,000 milliseconds.',
   paper: '§5.2 and the handout of lab 2A',
+  ...HARMLESS.unsettles,
 };
 
 export const candidatesBeginTerms: Rule = {
   id: 'candidates-begin-terms',
   sentence: 'To begin an election, a follower increments its current term.',
   paper: '§5.2, Figure 2, Candidates',
+  ...HARMLESS.unsettles,
 };
 
 export const splitVotesAreRare: Rule = {
@@ -70,10 +79,12 @@ export const splitVotesAreRare: Rule = {
   sentence:
     'Raft uses randomized election timeouts to ensure that split votes are rare and that they are resolved quickly.',
   paper: '§5.2, §9.3',
+  ...HARMLESS.unsettles,
 };
 
 export const leaderHint: Rule = {
   id: 'leader-hint',
   sentence: 'leaderId is the leader of the current term, or null.',
   paper: '§5.1 and the contract, `data.ts`',
+  ...HARMLESS.misleads,
 };

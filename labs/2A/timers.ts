@@ -118,7 +118,7 @@ export const timers = scenarios(defaults, {
         for (const [place, peer] of server.peers.entries()) {
           if (peer.heard('AppendEntriesRequest').length > (before[place] ?? 0)) continue;
           const seen = `${server.id} is leader, and has sent ${peer.id} nothing for 150 ms`;
-          world.wrong(heartbeatsAreRegular, seen);
+          world.breach(heartbeatsAreRegular, seen);
         }
       }
     }),

@@ -36,7 +36,7 @@ export const costs = scenarios(defaults, {
       const sent = world.counts.messages - before;
       const allowed = Math.floor(12 * 2 * 2 * 30 + (world.now - since));
       if (sent > allowed) {
-        world.wrong(messageBudget, `twelve commands took ${sent} messages, more than ${allowed}`);
+        world.breach(messageBudget, `twelve commands took ${sent} messages, more than ${allowed}`);
       }
     },
   },
@@ -56,7 +56,7 @@ export const costs = scenarios(defaults, {
       const allowed = 8 * wholeLogs + 200_000;
       if (sent > allowed) {
         const seen = `ten commands of ${size} bytes took ${sent} bytes, more than ${allowed}`;
-        world.wrong(byteBudget, seen);
+        world.breach(byteBudget, seen);
       }
     },
   },
@@ -78,7 +78,7 @@ export const costs = scenarios(defaults, {
       }
       const sent = world.counts.messages - before;
       if (sent > 6_000) {
-        world.wrong(messageBudget, `a hundred commands took ${sent} messages, more than 6000`);
+        world.breach(messageBudget, `a hundred commands took ${sent} messages, more than 6000`);
       }
       allAgree(world);
     },

@@ -216,7 +216,7 @@ export const newLeaders = scenarios(defaults, {
       for (const request of world.random.shuffle(late)) old.deliver(request);
       if (server.role !== 'leader' && server.currentTerm === currentTerm) {
         const seen = `${server.id} was leader of term ${currentTerm}; after late requests of term 1 it is ${server.role}`;
-        world.wrong(leaderStays, seen);
+        world.breach(leaderStays, seen);
       }
       server.mustRecover();
     }),

@@ -23,7 +23,7 @@ function mustAcknowledge(server: RealServer, leader: Puppet, what: Required<LogS
   for (const { success, matchIndex } of leader.heard('AppendEntriesResponse').slice(before)) {
     if (!success || mayAcknowledge(server, matchIndex, prevLogIndex + count)) continue;
     const seen = `${id} got ${count} entries after index ${prevLogIndex}, and replies with matchIndex ${matchIndex}`;
-    world.wrong(matchIndexAsShown, seen);
+    world.breach(matchIndexAsShown, seen);
   }
 }
 

@@ -226,7 +226,7 @@ export const follower = scenarios(defaults, {
       const reply = leader.heard('AppendEntriesResponse').at(-1);
       if (reply?.success && reply.matchIndex !== 5) {
         const seen = `${server.id} replies to a heartbeat with prevLogIndex 5, and its matchIndex is ${reply.matchIndex}`;
-        world.wrong(matchIndexAsShown, seen);
+        world.breach(matchIndexAsShown, seen);
       }
     }),
   },

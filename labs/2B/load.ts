@@ -19,17 +19,27 @@ function commandOf(number: number): Json {
   return odd[number % 50] ?? number;
 }
 
-/** Rule: each accepted command is applied at its index, unchanged. */
+/** Rule: a leader gives each command a new index. This is checked at once, because a later stall would hide it. */
+function mustHaveOwnIndex(world: World, proposal: Proposal, earlier: readonly Proposal[]): void {
+  const { server, index, term, command } = proposal;
+  if (!earlier.some((one) => one.index === index && one.term === term)) return;
+  world.wrong(
+    commandsAreData,
+    `${server} accepted ${brief(command)} at index ${index}, which it had given to an earlier command`,
+  );
+}
+
+/** Rule: each accepted command is applied at its index, unchanged, unless a later leader has replaced it. */
 function mustApplyAsProposed(world: World, proposals: readonly Proposal[]): void {
-  const indexes = new Set<number>();
-  for (const { server, index, command } of proposals) {
-    const payload = world.applied(server)[index - 1]?.payload;
+  for (const { server, index, term, command } of proposals) {
+    const entry = world.applied(server)[index - 1];
+    if (world.state(server).currentTerm > term && entry?.term !== term) continue;
+    const payload = entry?.payload;
     const found = payload?.kind === 'command' ? payload.command : payload;
     const isRight = payload?.kind === 'command' && isEqual(payload.command, command);
-    if (isRight && !indexes.has(index)) indexes.add(index);
-    else {
+    if (!isRight) {
       const seen = `${server} accepted ${brief(command)} at index ${index}, and applied ${brief(found ?? null)} there`;
-      world.wrong(commandsAreData, indexes.has(index) ? `${seen} for two commands` : seen);
+      world.wrong(commandsAreData, seen);
     }
   }
 }
@@ -70,6 +80,7 @@ export const load = scenarios(defaults, {
       const proposals: Proposal[] = [];
       for (let number = 0; number < 250; number += 1) {
         const proposal = world.propose(leader, commandOf(number));
+        if (proposal !== null) mustHaveOwnIndex(world, proposal, proposals);
         if (proposal !== null) proposals.push(proposal);
         world.watch(10, loadDeposesNobody, () => {
           const newer = world.servers.find((one) => world.state(one).currentTerm > currentTerm);
@@ -123,7 +134,7 @@ export const load = scenarios(defaults, {
         }
         if (other.heard().length > before) continue;
         const seen = `${other.id} gets no message for 120 ms while ${server.id} repairs the log of ${behind.id}`;
-        world.wrong(heartbeatsAreRegular, seen);
+        world.breach(heartbeatsAreRegular, seen);
       }
     }),
   },

@@ -210,7 +210,7 @@ export const progress = scenarios(defaults, {
       mustRest(world, 3_000);
       const perSecond = Math.round((world.counts.messages - before) / 3);
       if (perSecond > 1_000) {
-        world.wrong(messageBudget, `an idle second took ${perSecond} messages, more than 1000`);
+        world.breach(messageBudget, `an idle second took ${perSecond} messages, more than 1000`);
       }
     },
   },

@@ -2,7 +2,7 @@
  * The rules that the scenarios of lab 2B check themselves, because they need to know what the scenario has just done.
  * All other rules are properties of the grader, which checks them after every step of every run.
  */
-import type { Rule } from '../../grader/index.ts';
+import { HARMLESS, type Rule } from '../../grader/index.ts';
 
 export { requestNamesLastEntry } from '../../grader/index.ts';
 
@@ -11,6 +11,7 @@ export const majorityCommits: Rule = {
   sentence:
     'A log entry is committed once the leader that created the entry has replicated it on a majority of the servers.',
   paper: '§5.3',
+  caps: true,
 };
 
 export const ownTermCommits: Rule = {
@@ -18,18 +19,21 @@ export const ownTermCommits: Rule = {
   sentence:
     'Only log entries from the leader’s current term are committed by counting replicas. Earlier entries are committed together with them.',
   paper: '§5.4.2, Figure 8',
+  caps: true,
 };
 
 export const onlyCommittedIsApplied: Rule = {
   id: 'only-committed-is-applied',
   sentence: 'A server applies an entry only when it knows that the entry is committed.',
   paper: '§5.3, Figure 2, Rules for All Servers',
+  caps: true,
 };
 
 export const onlyLeadersAccept: Rule = {
   id: 'only-leaders-accept',
   sentence: 'Only a leader accepts commands from clients. All other servers reject them.',
   paper: '§5.1, §5.3',
+  caps: true,
 };
 
 export const idleClusterRests: Rule = {
@@ -37,12 +41,14 @@ export const idleClusterRests: Rule = {
   sentence:
     'Without commands and without failures, the leader, the term and the logs stay the same.',
   paper: '§5.2, §5.3',
+  ...HARMLESS.unsettles,
 };
 
 export const leaderStays: Rule = {
   id: 'leader-ignores-the-past',
   sentence: 'A leader that gets a request of an older term remains leader and keeps its log.',
   paper: '§5.1, Figure 2, AppendEntries RPC, receiver 1',
+  ...HARMLESS.unsettles,
 };
 
 export const leaderIsHeard: Rule = {
@@ -50,6 +56,7 @@ export const leaderIsHeard: Rule = {
   sentence:
     'Every AppendEntries request from the current leader restarts a follower’s election timer, even if the follower rejects it.',
   paper: '§5.2, Figure 2, Rules for Servers, Followers',
+  ...HARMLESS.unsettles,
 };
 
 export const matchIndexAsShown: Rule = {
@@ -57,6 +64,9 @@ export const matchIndexAsShown: Rule = {
   sentence:
     'The matchIndex of a successful reply is prevLogIndex plus the number of entries in the request. It may be higher only up to the follower’s commitIndex.',
   paper: 'the contract, `messages.ts`',
+  caps: false,
+  reason:
+    'A reply must acknowledge every request up to its end, above or below commitIndex, because the scripted leaders of the labs do not send the rest again.',
 };
 
 export const loadDeposesNobody: Rule = {
@@ -64,12 +74,14 @@ export const loadDeposesNobody: Rule = {
   sentence:
     'A leader sends every server a message at least every 100 milliseconds, even while many commands arrive.',
   paper: '§5.2 and the handout of lab 2A',
+  ...HARMLESS.unsettles,
 };
 
 export const commandsAreData: Rule = {
   id: 'commands-are-data',
   sentence: 'The state machine gets each accepted command as the client gave it, at its own index.',
   paper: '§5.3 and the contract, `Payload`',
+  caps: true,
 };
 
 export const messageBudget: Rule = {
@@ -77,10 +89,12 @@ export const messageBudget: Rule = {
   sentence:
     'A command takes a few messages per follower, and an idle cluster sends only heartbeats.',
   paper: '§5.3; MIT 6.5840, test Count',
+  ...HARMLESS.wastes,
 };
 
 export const byteBudget: Rule = {
   id: 'byte-budget',
   sentence: 'A leader sends each command to each follower a few times at most.',
   paper: '§5.3; MIT 6.5840, test RPCBytes',
+  ...HARMLESS.wastes,
 };

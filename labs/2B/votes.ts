@@ -109,7 +109,7 @@ export const votes = scenarios(defaults, {
       );
       if (lastLogIndex !== 3 || lastLogTerm !== 3) {
         const seen = `the log of ${server.id} ends at index 3 with term 3, but its vote request has lastLogIndex ${lastLogIndex} and lastLogTerm ${lastLogTerm}`;
-        world.wrong(requestNamesLastEntry, seen);
+        world.breach(requestNamesLastEntry, seen);
       }
     }),
   },

@@ -54,7 +54,7 @@ function mustNeedFewRejections(world: World, { count, ownTerm }: Conflict): void
   world.agree('an entry of the new leader’s term');
   if (rejections() <= REJECTIONS_MAX) return;
   const seen = `${behind} rejected ${rejections()} requests before it got the ${CONFLICTS} entries that it missed; ${REJECTIONS_MAX} are allowed`;
-  world.wrong(fastBackup, seen);
+  world.breach(fastBackup, seen);
 }
 
 const defaults: ScenarioDefaults = {

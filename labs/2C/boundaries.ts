@@ -132,7 +132,7 @@ export const boundaries = scenarios(defaults, {
         const { currentTerm, votedFor } = server.state;
         if (currentTerm === term && votedFor !== null && votedFor !== candidate.id) {
           const seen = `only ${candidate.id} has asked ${server.id} for its vote in term ${term}, but it restarts with a vote for ${votedFor}`;
-          world.wrong(freeVoteIsGranted, seen);
+          world.breach(freeVoteIsGranted, seen);
         }
         lateRequest();
         rival.sendRequestVote();

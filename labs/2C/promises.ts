@@ -175,7 +175,7 @@ export const promises = scenarios(defaults, {
         world.run(ALL_HEARD);
         if (server.currentTerm === term && server.state.votedFor !== b.id) {
           const seen = `${nameOf(server.id)} voted for ${nameOf(a.id)} in term ${a.currentTerm}, and denies its vote to ${nameOf(b.id)} in term ${term}`;
-          world.wrong(freeVoteIsGranted, seen);
+          world.breach(freeVoteIsGranted, seen);
         }
       }
       mustLeadAgain(server);

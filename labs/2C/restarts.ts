@@ -117,7 +117,8 @@ export const restarts = scenarios(defaults, {
           if (message.from !== leader || message.term > currentTerm || !isAppend(message))
             return false;
           const seen = `${leader} was leader of term ${currentTerm}, crashed, and sends AppendEntries in that term again`;
-          return world.wrong(startsAsFollower, seen);
+          world.breach(startsAsFollower, seen);
+          return false;
         });
         aLeaderAmong(world, world.servers, currentTerm);
         stop();

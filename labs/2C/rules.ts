@@ -2,7 +2,7 @@
  * The rules that lab 2C's scenarios check themselves, because they need to know what the scenario has just done. The
  * grader checks at every step that a server stores its state before it sends a message (`durability`).
  */
-import type { Rule } from '../../grader/index.ts';
+import { HARMLESS, type Rule } from '../../grader/index.ts';
 
 export { startsAsFollower } from '../../grader/index.ts';
 
@@ -11,18 +11,21 @@ export const promisesSurvive: Rule = {
   sentence:
     'After a crash, a server still has the term, the vote and the entries that it has told other servers about.',
   paper: 'Figure 2, State, "Updated on stable storage before responding to RPCs"',
+  caps: true,
 };
 
 export const freeVoteIsGranted: Rule = {
   id: 'free-vote-is-granted-after-restart',
   sentence: 'A restarted server grants its vote in a term in which it has not voted yet.',
   paper: '§5.2, Figure 2, RequestVote RPC, receiver 2',
+  ...HARMLESS.stalls,
 };
 
 export const replacedStaysReplaced: Rule = {
   id: 'replaced-stays-replaced',
   sentence: 'Entries that the leader’s entries have replaced do not come back after a restart.',
   paper: '§5.3, Figure 2, AppendEntries RPC, receiver 3',
+  caps: true,
 };
 
 export const ownTermCommits: Rule = {
@@ -30,4 +33,5 @@ export const ownTermCommits: Rule = {
   sentence:
     'Only log entries from the leader’s current term are committed by counting replicas; earlier ones are committed with them.',
   paper: '§5.4.2, Figure 8',
+  caps: true,
 };

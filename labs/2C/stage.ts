@@ -6,7 +6,7 @@
  */
 
 import type { World } from '../../grader/index.ts';
-import { nameOf } from '../../grader/index.ts';
+import { nameOf, refusalHasStoredTerm } from '../../grader/index.ts';
 import type { Json, LogEntry, Message, ServerId } from '../../skeleton/contract/index.ts';
 import { downServers, hasApplied, take } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
@@ -25,7 +25,7 @@ export function restart(world: World, server: ServerId): void {
   world.restart(server);
   if (!world.isUp(server)) return;
   const { role } = world.state(server);
-  if (role !== 'follower') world.wrong(startsAsFollower, `${nameOf(server)} restarts as ${role}`);
+  if (role !== 'follower') world.breach(startsAsFollower, `${nameOf(server)} restarts as ${role}`);
 }
 
 /** Crashes a server, and restarts it after some time. Messages that arrive in between are lost. */
@@ -105,11 +105,13 @@ export function mustKeepPromises({ world, id, state, peers }: RealServer): void 
     for (const message of peer.heard()) {
       const { type, term } = message;
       if (type === 'Custom' || term < currentTerm) continue;
+      const vote = voteOf(message);
       if (term > currentTerm) {
         const seen = `${nameOf(id)} sent a message in term ${term}, and restarts in term ${currentTerm}`;
-        world.wrong(promisesSurvive, seen);
+        // The property `durability` decides whether an acknowledgement has promised anything.
+        const isPromise = vote !== null || type.endsWith('Request');
+        world.breach(isPromise ? promisesSurvive : refusalHasStoredTerm, seen);
       }
-      const vote = voteOf(message);
       if (vote === null || vote === votedFor) continue;
       const seen = `${nameOf(id)} voted for ${nameOf(vote)} in term ${term}, and restarts with votedFor ${votedFor}`;
       world.wrong(promisesSurvive, seen);

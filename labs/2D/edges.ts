@@ -124,7 +124,7 @@ export const edges = scenarios(defaults, {
         const sent = server.peers.find((peer) => peer.heard('InstallSnapshotRequest').length > 0);
         if (sent !== undefined) {
           const seen = `${server.id} sends ${sent.id} a snapshot up to index ${snapshotIndex(server.state)}, although ${sent.id} has acknowledged these entries`;
-          world.wrong(snapshotOnlyWhenGone, seen);
+          world.breach(snapshotOnlyWhenGone, seen);
         }
         return behind.lastIndex === server.lastIndex;
       });

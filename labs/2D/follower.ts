@@ -57,7 +57,7 @@ function mustHintBehindSnapshot(server: RealServer, leader: Puppet, prevLogIndex
   for (const { conflictIndex } of leader.heard('AppendEntriesResponse').slice(before)) {
     if (conflictIndex === undefined || conflictIndex > 6) continue;
     const seen = `${id} has a snapshot up to index 6, and asks for the entry at index ${conflictIndex}`;
-    world.wrong(hintIsBehindSnapshot, seen);
+    world.breach(hintIsBehindSnapshot, seen);
   }
 }
 
@@ -104,7 +104,7 @@ export const follower = scenarios(defaults, {
       old.installSnapshot(late);
       if (server.state.snapshot !== null) {
         const seen = `${server.id}, in term 4, installs a snapshot sent in term 2`;
-        world.wrong(oldLeaderInstallsNothing, seen);
+        world.breach(oldLeaderInstallsNothing, seen);
       }
       world.watch(20, oldLeaderInstallsNothing, () => {
         const wrong = old.heard('InstallSnapshotResponse').find(({ term }) => term < 4);
@@ -328,7 +328,7 @@ export const follower = scenarios(defaults, {
         world.run(48);
         if (server.currentTerm > leader.currentTerm) {
           const seen = `${server.id} gets the snapshot of ${leader.id} every 50 ms, and starts an election in term ${server.currentTerm}`;
-          world.wrong(snapshotIsHeartbeat, seen);
+          world.breach(snapshotIsHeartbeat, seen);
         }
       }
       for (let round = 1; round <= 25; round += 1) {

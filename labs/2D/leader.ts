@@ -212,7 +212,7 @@ export const leader = scenarios(defaults, {
       const { role, snapshot: installed } = server.state;
       if (server.currentTerm === term && (role !== 'leader' || installed !== null)) {
         const seen = `${server.id} was leader of term ${term}; after a snapshot of term ${late.lastIncludedTerm} it is ${role}`;
-        world.wrong(oldLeaderInstallsNothing, seen);
+        world.breach(oldLeaderInstallsNothing, seen);
       }
       world.network.lose(({ from }) => from === server.id);
       world.propose(server.id, 'in vain');

@@ -76,7 +76,7 @@ export const longLogs = scenarios(defaults, {
       allServicesAgree(world);
       if (rejections() > REJECTIONS_MAX) {
         const seen = `${behind} rejected ${rejections()} requests before it got the entries that it missed; ${REJECTIONS_MAX} are allowed`;
-        world.wrong(fastBackup, seen);
+        world.breach(fastBackup, seen);
       }
     },
   },

@@ -2,7 +2,7 @@
  * The rules that lab 2D's scenarios check themselves. The grader checks at every step that a snapshot contains no entry
  * that is not applied yet (`snapshots`), and that no state machine rolls back (`apply-order`).
  */
-import type { Rule } from '../../grader/index.ts';
+import { HARMLESS, type Rule } from '../../grader/index.ts';
 
 export { oldLeaderInstallsNothing } from '../../grader/index.ts';
 
@@ -11,6 +11,7 @@ export const sameState: Rule = {
   sentence:
     'State machines that have received the same entries are equal, even if one was restored from a snapshot.',
   paper: '§7, Figure 13, receiver 8',
+  caps: true,
 };
 
 export const suffixStays: Rule = {
@@ -18,6 +19,7 @@ export const suffixStays: Rule = {
   sentence:
     'If the log has an entry with the index and term of the snapshot’s last included entry, the entries that follow it stay.',
   paper: '§7, Figure 13, receiver 6',
+  caps: true,
 };
 
 export const conflictGoes: Rule = {
@@ -25,12 +27,14 @@ export const conflictGoes: Rule = {
   sentence:
     'If the log has no entry with the index and term of the snapshot’s last included entry, the snapshot replaces the whole log.',
   paper: '§7, Figure 13, receiver 7',
+  caps: true,
 };
 
 export const logIsShort: Rule = {
   id: 'log-is-short',
   sentence: 'A server deletes the log entries up to its snapshot, so that the log does not grow.',
   paper: '§7',
+  ...HARMLESS.wastes,
 };
 
 export const snapshotIsHeartbeat: Rule = {
@@ -38,6 +42,7 @@ export const snapshotIsHeartbeat: Rule = {
   sentence:
     'A server remains a follower as long as it receives AppendEntries or snapshots from a leader.',
   paper: '§5.2',
+  ...HARMLESS.unsettles,
 };
 
 export const snapshotIsWhole: Rule = {
@@ -45,12 +50,14 @@ export const snapshotIsWhole: Rule = {
   sentence:
     'A leader sends the state that it got from its service, with the last included index and term, and the servers.',
   paper: '§7, Figure 13',
+  caps: true,
 };
 
 export const hintIsBehindSnapshot: Rule = {
   id: 'hint-is-behind-the-snapshot',
   sentence: 'A follower that rejects entries asks only for entries after its own snapshot.',
   paper: '§5.3, §7, and the contract, `conflictIndex`',
+  ...HARMLESS.misleads,
 };
 
 export const snapshotOnlyWhenGone: Rule = {
@@ -58,6 +65,7 @@ export const snapshotOnlyWhenGone: Rule = {
   sentence:
     'A leader sends its snapshot only when it has discarded the next log entry that the follower needs.',
   paper: '§7',
+  ...HARMLESS.wastes,
 };
 
 export const onlyAppliedIsTaken: Rule = {
@@ -65,4 +73,5 @@ export const onlyAppliedIsTaken: Rule = {
   sentence:
     'A snapshot covers only entries that the server has applied. Later entries stay in its log.',
   paper: '§7',
+  caps: true,
 };

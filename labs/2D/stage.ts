@@ -103,6 +103,6 @@ export function requireShortLogs(world: World, servers = world.servers): void {
     const bytes = JSON.stringify({ ...disk, snapshot: null }).length;
     if (bytes <= LOG_BYTES_MAX) continue;
     const seen = `the disk of ${server} has ${disk?.log.length} log entries and ${bytes} bytes besides the snapshot, although there is a snapshot every 10 entries`;
-    world.wrong(logIsShort, seen);
+    world.breach(logIsShort, seen);
   }
 }

@@ -179,7 +179,7 @@ export const taking = scenarios(defaults, {
       if (server.role !== 'leader') world.notReached(`${id} remains leader`);
       if (old.heard().length === before) {
         const seen = `${old.id} gets no message for 150 ms while ${id} takes snapshots`;
-        world.wrong(heartbeatsAreRegular, seen);
+        world.breach(heartbeatsAreRegular, seen);
       }
       mustTake(server, 20);
     }),

@@ -170,7 +170,7 @@ export const leader = scenarios(defaults, {
         if (world.changeServers(server.id, servers) === null) continue;
         const seen = `${server.id} accepts the configuration ${show(servers)} after ${show(members)}`;
         const isSame = [...servers].sort().join() === [...members].sort().join();
-        world.wrong(isSame ? changeIsNew : oneServerAtATime, seen);
+        world.breach(isSame ? changeIsNew : oneServerAtATime, seen);
       }
       mustAdd(server, members, fifth);
     }),

@@ -234,7 +234,7 @@ export const returning = scenarios(defaults, {
       const before = added.heard().length;
       if (!comes(world, 200, () => added.heard().length > before)) {
         if (server.role !== 'leader') world.notReached(`${id} remains leader`);
-        world.wrong(
+        world.breach(
           heartbeatsAreRegular,
           `${id} has added ${added.id}, and sends it nothing for 200 ms`,
         );

@@ -2,36 +2,41 @@
  * The rules that lab 2E's scenarios judge themselves. The properties `leader-has-quorum` and `commit-rule` of the
  * grader judge every majority at every step, by the configuration in the server's own log.
  */
-import type { Rule } from '../../grader/index.ts';
+import { HARMLESS, type Rule } from '../../grader/index.ts';
 
 export const oneServerAtATime: Rule = {
   id: 'one-server-at-a-time',
   sentence: 'A configuration change adds exactly one server or removes exactly one.',
   paper: 'dissertation §4.1',
+  caps: true,
 };
 
 export const changeIsNew: Rule = {
   id: 'change-is-new',
   sentence: 'A leader rejects a configuration that has the same servers as its current one.',
   paper: 'dissertation §4.1',
+  ...HARMLESS.wastes,
 };
 
 export const oneChangeUnderWay: Rule = {
   id: 'one-change-under-way',
   sentence: 'A leader rejects a change until the last configuration in its log is committed.',
   paper: 'dissertation §4.1',
+  caps: true,
 };
 
 export const ownEntryFirst: Rule = {
   id: 'own-entry-first',
   sentence: 'A leader rejects a change until it has committed an entry of its own term.',
   paper: 'Ongaro, "bug in single-server membership changes", raft-dev 2015',
+  caps: true,
 };
 
 export const onlyLeadersChange: Rule = {
   id: 'only-leaders-change',
   sentence: 'Only a leader accepts a new configuration. All other servers reject it.',
   paper: 'dissertation §4.1',
+  caps: true,
 };
 
 export const newestCounts: Rule = {
@@ -39,6 +44,7 @@ export const newestCounts: Rule = {
   sentence:
     'A server always uses the latest configuration in its log, regardless of whether the entry is committed.',
   paper: 'dissertation §4.1',
+  caps: true,
 };
 
 export const removedLeaderDoesNotCount: Rule = {
@@ -46,18 +52,21 @@ export const removedLeaderDoesNotCount: Rule = {
   sentence:
     'A leader that removes itself replicates log entries but does not count itself in majorities.',
   paper: 'dissertation §4.2.2',
+  caps: true,
 };
 
 export const newServersWait: Rule = {
   id: 'new-servers-wait',
   sentence: 'A server that knows no configuration starts no election.',
   paper: 'dissertation §4.1',
+  ...HARMLESS.unsettles,
 };
 
 export const removedDisruptNothing: Rule = {
   id: 'removed-servers-disrupt-nothing',
   sentence: 'A server that was removed cannot depose a leader that has a majority.',
   paper: 'dissertation §4.2.3',
+  ...HARMLESS.unsettles,
 };
 
 export const removedLeaderStepsDown: Rule = {
@@ -65,6 +74,7 @@ export const removedLeaderStepsDown: Rule = {
   sentence:
     'A leader that is not in the new configuration steps down once that configuration is committed.',
   paper: 'dissertation §4.2.2',
+  ...HARMLESS.unsettles,
 };
 
 export const unknownLeaderIsHeard: Rule = {
@@ -72,6 +82,7 @@ export const unknownLeaderIsHeard: Rule = {
   sentence:
     'A request from the current leader restarts the election timer, even if the leader is not in the server’s configuration.',
   paper: '§5.2, dissertation §4.1',
+  ...HARMLESS.unsettles,
 };
 
 export const snapshotHasItsServers: Rule = {
@@ -79,4 +90,5 @@ export const snapshotHasItsServers: Rule = {
   sentence:
     'A snapshot has the configuration at its last included index. A server that does not know this configuration takes no snapshot.',
   paper: '§7 and the handout of lab 2E',
+  caps: true,
 };

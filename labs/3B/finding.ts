@@ -96,7 +96,7 @@ export const finding = serviceScenarios(defaults, {
       const ms = Math.ceil((world.now - began) / WRITES);
       if (packets > PACKETS_PER_WRITE) {
         const seen = `a write took ${packets} packets on average; the limit is ${PACKETS_PER_WRITE}`;
-        world.wrong(MESSAGE_BUDGET, seen);
+        world.breach(MESSAGE_BUDGET, seen);
       }
       if (ms > MS_PER_WRITE) {
         world.stalled(`a write took ${ms} ms on average; the limit is ${MS_PER_WRITE} ms`);

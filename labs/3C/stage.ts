@@ -35,7 +35,7 @@ export function logsMustBeShort(world: ServiceWorld): void {
     const { lastIndex, snapshotIndex } = world.server(server).log;
     const entries = lastIndex - snapshotIndex;
     if (entries <= ENTRIES_MAX) continue;
-    world.wrong(
+    world.breach(
       BOUNDED,
       `${server} has ${entries} entries in its log; the limit is ${ENTRIES_MAX}`,
     );

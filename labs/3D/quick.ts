@@ -32,7 +32,7 @@ function readWithoutLog(
   const added = after.lastIndex - lastIndex;
   if (added <= ENTRIES_MAX) return;
   const seen = `${READS} reads added ${added} entries to the log; the limit is ${ENTRIES_MAX}`;
-  world.wrong(READS_SKIP_THE_LOG, seen);
+  world.breach(READS_SKIP_THE_LOG, seen);
 }
 
 export const quick = serviceScenarios(defaults, {

@@ -28,7 +28,7 @@ export function mustActInSilence(cluster: TimedCluster): void {
   for (const server of cluster.real) {
     if (!cluster.configOf(server).includes(server)) continue;
     const what = `${nameOf(server)}, which hears nothing, sends a heartbeat or starts an election`;
-    world.expect(what, () => active.has(server), DEADLINE);
+    world.phase(() => world.expect(what, () => active.has(server), DEADLINE));
   }
   endSilence();
 }
@@ -99,5 +99,4 @@ export function mustTakeOver(cluster: TimedCluster, leader: ServerId): void {
   comes(world, 120, () => world.lastIndex(heir) === world.lastIndex(leader));
   world.network.partition(majority);
   mustServe(cluster, majority);
-  world.network.heal();
 }

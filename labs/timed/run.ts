@@ -20,9 +20,10 @@ const UNUSED_TERM = 10;
 
 /** Plays rounds of random faults. After each round, the cluster must keep a leader and then survive its loss. */
 export function playTimedRun(cluster: TimedCluster): void {
-  const { network, random } = cluster.world;
+  const { world } = cluster;
+  const { network, random } = world;
   const bursts = random.shuffle(BURSTS);
-  if (cluster.has('membership')) mustGrow(cluster);
+  if (cluster.has('membership')) world.phase(() => mustGrow(cluster));
   for (const [round, term] of TERMS.entries()) {
     const justBelow = (power = 0): number => power - random.int(1, 4);
     if (cluster.has('snapshots')) raiseIndex(cluster, justBelow(term), justBelow(INDEXES[round]));
@@ -34,7 +35,8 @@ export function playTimedRun(cluster: TimedCluster): void {
       mustActInSilence(cluster);
     }
     network.weather({ loss: 0, duplicate: 0 });
-    mustTakeOver(cluster, mustCalmDown(cluster));
+    world.phase(() => mustTakeOver(cluster, mustCalmDown(cluster)));
+    network.heal();
   }
 }
 

@@ -25,15 +25,17 @@ export function readResults(content: FileContent): Results {
   throw new ResultsError(complaint(document, fits.errors?.[0]));
 }
 
-/** Turns version 1 into version 2, and changes no points. The labs of kit 0.1.0 have a `forfeit` and no `cap`. */
+/** Turns older versions into version 3, and changes no points. The labs of kit 0.1.0 have a `forfeit` and no `cap`. */
 function migrated(document: unknown): unknown {
-  if (!isRecord(document) || document['version'] !== 1) return document;
+  if (!isRecord(document)) return document;
+  if (document['version'] === 2) return { ...document, version: 3 };
+  if (document['version'] !== 1) return document;
   const withCap = (lab: unknown): unknown =>
     isRecord(lab) && 'forfeit' in lab ? { cap: null, ...lab } : lab;
   const { labs } = document;
   return {
     ...document,
-    version: 2,
+    version: 3,
     node: null,
     labs: Array.isArray(labs) ? labs.map(withCap) : labs,
   };
@@ -49,8 +51,8 @@ function validator(): ValidateFunction<Results> {
 
 function complaint(document: unknown, error: ErrorObject | undefined): string {
   if (typeof document === 'object' && document !== null && 'version' in document) {
-    if (document.version !== 2) {
-      return `its version is ${JSON.stringify(document.version)}; this kit reads versions 1 and 2`;
+    if (document.version !== 3) {
+      return `its version is ${JSON.stringify(document.version)}; this kit reads versions 1 to 3`;
     }
   }
   const field = error === undefined || error.instancePath === '' ? 'it' : error.instancePath;

@@ -63,7 +63,7 @@ export function testResults(results: Results, context: FormatContext): TestResul
 export function testResultsOfLab(lab: LabGrade, { folder, audience }: FormatContext): TestResult[] {
   return lab.scenarios.map((scenario) => {
     const status = statusOf(scenario);
-    const run = scenario.violation ?? scenario.failure;
+    const run = scenario.violation ?? scenario.ownFailure ?? scenario.failure;
     // Students do not have the file of a private scenario.
     const canPlay = audience === 'staff' || !scenario.isPrivate;
     const replay =
@@ -203,6 +203,7 @@ function statusOf(scenario: ScenarioGrade): TestStatus {
 function reasonOf(scenario: ScenarioGrade, run: RunVerdict | null): string {
   if (run === null) return scenario.verdict === 'passed' ? '' : hiddenText(scenario);
   if (run.verdict === 'not judged' || isNotPlayed(run)) return run.text;
+  if (scenario.ownFailure) return `${run.verdict}: ${run.text}; ${scenario.failure?.text}`;
   if (run.rule === null) return `${run.verdict}: ${run.text}`;
   return `${run.verdict}: ${run.rule.id} (${run.rule.paper}): ${run.text}`;
 }

@@ -22,7 +22,7 @@ export async function readBrief(directory: ResultsDirectory): Promise<readonly S
 
 const NO_COUNTS = { virtualMs: 0, messages: 0, elections: 0 } as const;
 
-function briefGrade(grade: ScenarioGrade): ScenarioGrade {
+function briefGrade({ ownFailure: _, ...grade }: ScenarioGrade): ScenarioGrade {
   const [failure, violation] = [briefRun(grade.failure), briefRun(grade.violation)];
   return { ...grade, ...NO_COUNTS, failedSeeds: [], failure, violation };
 }

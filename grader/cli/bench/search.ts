@@ -1,4 +1,5 @@
 /** Measures `raft-lab search`: the wrong Rafts that it finds in a few seconds, its false alarms, and its speed. */
+
 import { labs } from '../../../labs/index.ts';
 import { load } from '../../grade/sandbox/load.ts';
 import { failedRun } from '../../mutants/failed-run.ts';
@@ -10,6 +11,7 @@ import { testedRaft } from '../../mutants/tested-rafts.ts';
 import { variants } from '../../mutants/variants.ts';
 import { firstLabWith, type Lab } from '../../run/lab.ts';
 import { ExhaustiveSearch, type SmallWorld } from '../../run/search/exhaustive.ts';
+import { CRASHES, STALLS } from '../../run/search/past.ts';
 import { type BugSearchOptions, harm, RandomSearch } from '../../run/search/search.ts';
 import type { FailedSchedule } from '../../run/search/shrink.ts';
 import { longestLine, type Measured, SPREAD_HEADING, spreadLine, timed } from './spread.ts';
@@ -97,7 +99,13 @@ async function* findFigure8(): AsyncGenerator<string> {
   const options = { ...(await optionsFor(testedRaft(FIGURE_8), WITH_CRASHES)), properties: harm };
   const times: Measured[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const search = new RandomSearch({ ...options, harmOnly: true, seed });
+    const search = new RandomSearch({
+      ...options,
+      harmOnly: true,
+      hasProbes: false,
+      past: [CRASHES, STALLS],
+      seed,
+    });
     const { failed, time } = searchFor(LIMIT * SEEDS, search);
     if (failed !== null) times.push({ name: `seed ${seed}`, value: time });
   }

@@ -1,5 +1,7 @@
 /** The labs and scenarios that a command line selects. */
+
 import { allLabs } from '../../../labs/optional.ts';
+import { pastRules, withHarmlessParts } from '../../checkers/property.ts';
 import { type Lab, labsFor, supports } from '../../run/lab.ts';
 import type { LabCommand } from '../../run/lab-kinds.ts';
 import type { Scenario } from '../../run/scenario.ts';
@@ -81,7 +83,9 @@ export function requireSupport(labs: readonly Lab[], command: LabCommand): void 
 
 /** The same labs without some of the rules that hold in every run. */
 export function withoutRules(from: readonly Lab[], rules: readonly string[]): readonly Lab[] {
-  const known = new Set(from.flatMap(({ properties }) => properties.map(({ id }) => id)));
+  const known = new Set(
+    from.flatMap(({ properties }) => withHarmlessParts(properties).map(({ id }) => id)),
+  );
   const unknown = rules.find((rule) => !known.has(rule));
   if (unknown !== undefined) {
     const text = `There is no rule ${unknown} that holds in every run. Rules: ${[...known].join(', ')}.`;
@@ -89,7 +93,7 @@ export function withoutRules(from: readonly Lab[], rules: readonly string[]): re
   }
   return from.map((lab) => ({
     ...lab,
-    properties: lab.properties.filter(({ id }) => !rules.includes(id)),
+    properties: pastRules(lab.properties, rules),
   }));
 }
 

@@ -1,5 +1,6 @@
 /** The results of `lab` as lines that scroll: one failure, the next step, and the points. */
 
+import { withHarmlessParts } from '../../checkers/property.ts';
 import { languageIn } from '../../grade/code.ts';
 import { isRaftLab, kindOf, type Lab, supports } from '../../run/lab.ts';
 import { folded, type TerminalSize } from '../../run/report/columns.ts';
@@ -134,7 +135,7 @@ function adviceLines(
   const isHiding =
     supports(lab, '--past') &&
     sameRuleCount(results) >= HIDING_SCENARIOS &&
-    lab.properties.some(({ id }) => id === rule);
+    withHarmlessParts(lab.properties).some(({ id }) => id === rule);
   const isScenario = failure !== null && (failure.replay !== null || kindOf(lab).form === 'module');
   const isCut = size !== null && isScenario && lab.scenarios.length > 1;
   const without = choiceOptions(results);

@@ -23,6 +23,7 @@ export interface SearchLimits {
   readonly seconds: number;
   readonly exhaustive?: true;
   readonly harm?: true;
+  readonly past?: readonly string[];
   readonly out?: string;
   readonly jobs?: number;
 }
@@ -36,11 +37,10 @@ export async function searchService(
   lab: Lab,
   options: SearchLimits,
 ): Promise<boolean> {
-  const { harm, exhaustive, jobs = defaultJobs() } = options;
-  if (harm || exhaustive) {
-    throw new UsageError(
-      `--${harm ? 'harm' : 'exhaustive'} is only for a Raft. Leave it out for lab ${lab.id}.`,
-    );
+  const { jobs = defaultJobs() } = options;
+  const unfit = (['harm', 'exhaustive', 'past'] as const).find((flag) => options[flag]);
+  if (unfit !== undefined) {
+    throw new UsageError(`--${unfit} is only for a Raft. Leave it out for lab ${lab.id}.`);
   }
   const scenario = lab.scenarios.findLast(({ search }) => search !== undefined);
   if (scenario === undefined) throw new UsageError(`Lab ${lab.id} has no search.`);

@@ -69,6 +69,8 @@ const RULE = {
   id: 'allowed-steps',
   sentence: 'The specification allows every step of a server.',
   paper: 'Raft.tla',
+  // The specification also forbids harmless steps.
+  caps: false,
 } as const;
 
 const MISSING =

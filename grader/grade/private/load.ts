@@ -113,7 +113,9 @@ function afreshEachTry(start: () => Guarded, at: number): Scenario {
       } catch (error) {
         const isWrong = error instanceof RunEnded && error.verdict === 'wrong';
         if (!isWrong || isWholeRule(error.blame.rule)) throw error;
-        throw new TypeError('a rule must have the texts `id`, `sentence` and `paper`');
+        throw new TypeError(
+          'a rule must have the texts `id`, `sentence` and `paper`; its `caps` is true or false',
+        );
       }
     },
   };

@@ -59,5 +59,7 @@ export function mistakeIn(scenario: unknown, lab: string): string | null {
 
 /** True for a rule that a report can show. */
 export function isWholeRule(rule: unknown): boolean {
-  return isRecord(rule) && ['id', 'sentence', 'paper'].every((field) => isText(rule[field]));
+  if (!isRecord(rule)) return false;
+  const { id, sentence, paper, caps = true, reason = sentence } = rule;
+  return typeof caps === 'boolean' && [id, sentence, paper, reason].every((one) => isText(one));
 }

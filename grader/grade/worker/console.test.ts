@@ -23,7 +23,7 @@ it('the output of each step is kept with the number of its event', () => {
     world.record('a remark of the test');
     world.propose('s2', 'x');
   });
-  const [{ recording }, output] = overheard((listener) =>
+  const [{ recording }, outputs] = overheard((listener) =>
     play({ scenario, seed: 1, subject: talking, properties: [listener], record: true }),
   );
   expect(recording?.events.map(({ n, kind }) => [n, kind])).toEqual([
@@ -31,6 +31,7 @@ it('the output of each step is kept with the number of its event', () => {
     [4, 'world'],
     [5, 'fault'],
   ]);
+  const output = outputs.get(recording?.run ?? expect.fail()) ?? expect.fail();
   expect([...output.keys()]).toEqual([1, 2, 3, 5]);
   expect(output.get(2)).toEqual(['s2 starts { disk: null }']);
   expect(output.get(5)).toHaveLength(5);

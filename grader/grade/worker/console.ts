@@ -1,8 +1,10 @@
 /** Captures or discards the console output of a submission that runs in this process. */
+
 import { Console } from 'node:console';
 import { Writable } from 'node:stream';
 import type { Property } from '../../checkers/property.ts';
 import type { ConsoleLines } from '../../run/report/console-lines.ts';
+import type { RunInfo } from '../../trace/event.ts';
 
 /** Calls `run` and discards everything that it writes with `console`. */
 export function quietly<T>(run: () => T): T {
@@ -10,20 +12,23 @@ export function quietly<T>(run: () => T): T {
 }
 
 /**
- * Collects what `run` writes with `console`.
+ * Collects what `run` writes with `console`, apart for each try.
  *
  * @param run - Plays a run. It must give the listener to the judge as the first property, because properties see each
  *   event right after its handler has returned.
  */
-export function overheard<T>(run: (listener: Property) => T): readonly [T, ConsoleLines] {
-  const lines = new Map<number, readonly string[]>();
+export function overheard<T>(
+  run: (listener: Property) => T,
+): readonly [T, WeakMap<RunInfo, ConsoleLines>] {
+  const byRun = new WeakMap<RunInfo, ConsoleLines>();
   let text = '';
   const listener: Property = {
     id: 'console',
     sentence: '',
     paper: '',
-    watch() {
-      lines.clear(); // A run may be tried several times.
+    watch(info) {
+      const lines = new Map<number, readonly string[]>();
+      byRun.set(info, lines);
       return ({ n }) => {
         if (text !== '') lines.set(n, linesOf(text));
         text = '';
@@ -34,7 +39,7 @@ export function overheard<T>(run: (listener: Property) => T): readonly [T, Conso
   const hearing = consoleFor((written) => {
     text += written;
   });
-  return [withConsole(hearing, () => run(listener)), lines];
+  return [withConsole(hearing, () => run(listener)), byRun];
 }
 
 /** Returns a function that calls `run`, and returns the lines that it has written with `console`. */

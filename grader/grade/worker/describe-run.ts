@@ -69,11 +69,14 @@ export function describeSchedule(
   judged: Judged,
   name?: string,
 ): Pick<PlayedSchedule, 'events' | 'ended'> & Pick<DescribedRun, 'steps'> {
-  const [{ events, untimed, ended }, output] = overheard((listener) =>
+  const [{ events, untimed, ended }, outputs] = overheard((listener) =>
     playSchedule(schedule, { ...judged, properties: [listener, ...judged.properties] }),
   );
   if (ended === null) return { steps: [], events, ended };
   const run = { steps: schedule.steps.length, run: schedule, events, untimed, ended };
-  const shown = describeShortRun(name === undefined ? run : { ...run, name }, output);
+  const shown = describeShortRun(
+    name === undefined ? run : { ...run, name },
+    outputs.get(schedule),
+  );
   return { steps: [...shown, ...serverTable(events)], events, ended };
 }

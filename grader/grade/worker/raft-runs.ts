@@ -61,9 +61,10 @@ function describeJob(
   const { seed, traceUpTo, isLocal = false } = job;
   const { scenario, ...rules } = judgedIn(context, job);
   const run = { ...rules, scenario, seed, subject, record: true, calling };
-  const [played, output] = isLocal
+  const [played, outputs] = isLocal
     ? overheard((listener) => play({ ...run, properties: [listener, ...run.properties] }))
-    : [play(run), new Map()];
+    : [play(run), null];
+  const output = (played.recording && outputs?.get(played.recording.run)) ?? new Map();
   const result = upToDifference(played, subject, { calling });
   const whole = result.recording && { ...result.recording, ended: result };
   const { steps, code, shorter, schedule } = describeFailedRun(

@@ -50,8 +50,11 @@ export function failureText(failed: FailureDetails): string[] {
   } = failed;
   const { rule, verdict, text } = run;
   if (verdict === 'not judged') return [text];
-  const harmless = rule === null ? null : harmlessText(rule.id);
+  const harmless = rule === null ? null : harmlessText(rule);
   return [
+    ...(scenario.ownFailure
+      ? [`This scenario is ${scenario.failure?.text}. It also fails by itself.`]
+      : []),
     ...(rule === null ? [] : [`Rule broken: ${rule.sentence} (${rule.paper}; ${rule.id})`]),
     `Verdict: ${verdict}: ${text}`,
     ...code,

@@ -14,6 +14,7 @@ const SHORT: ReadonlySet<Verdict> = new Set(['passed', 'not written yet', 'not j
 
 export function failuresOf(scenarios: readonly ScenarioGrade[]): readonly Failure[] {
   return scenarios.flatMap((scenario) => {
+    if (scenario.ownFailure) return [{ scenario, result: scenario.ownFailure }];
     const result = scenario.violation ?? scenario.failure;
     return result === null || SHORT.has(scenario.verdict) ? [] : [{ scenario, result }];
   });
@@ -28,7 +29,7 @@ export interface DistinctFailure extends Failure {
 /**
  * Returns the shortest run for each broken rule, because one bug can make forty scenarios fail. Safety rules come
  * first, because they cap the points. The specification's verdicts come after the plain rules, which are easier to read.
- * "No progress" comes last, because a broken rule is often its cause.
+ * "No progress" comes last, because a broken rule is often its cause. Only scenarios that are not judged follow it.
  */
 export function distinct(failures: readonly Failure[]): readonly DistinctFailure[] {
   const causes = new Map<string, Failure[]>();
@@ -48,19 +49,18 @@ function causeOf({ scenario, result }: Failure): string {
 }
 
 function shortestOf(failures: readonly Failure[]): DistinctFailure {
-  const shortest = failures.reduce((one, other) =>
-    other.result.events < one.result.events ? other : one,
-  );
+  const shortest = failures.reduce((one, other) => (bySeverity(other, one) < 0 ? other : one));
   const others = failures.filter((failure) => failure !== shortest);
   return { ...shortest, others: others.map(({ scenario }) => scenario.id) };
 }
 
-function bySeverity({ result: one }: Failure, { result: other }: Failure): number {
-  return vagueness(one) - vagueness(other) || one.events - other.events;
+function bySeverity(one: Failure, other: Failure): number {
+  return vagueness(one) - vagueness(other) || one.result.events - other.result.events;
 }
 
-function vagueness({ verdict, rule }: RunVerdict): number {
+function vagueness({ scenario, result: { verdict, rule } }: Failure): number {
+  if (scenario.verdict === 'not judged') return 4;
   if (verdict === 'no progress') return 3;
   if (rule?.id === 'allowed-steps') return 2;
-  return rule === null || isSafetyRule(rule.id) ? 0 : 1;
+  return rule === null || isSafetyRule(rule) ? 0 : 1;
 }

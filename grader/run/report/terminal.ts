@@ -40,7 +40,8 @@ export function scenarioLine(grade: ScenarioGrade, paint: Painter): string {
 }
 
 /** A failure in a few words. */
-export function briefly({ verdict, failure }: ScenarioGrade): string {
+export function briefly({ verdict, failure, ownFailure }: ScenarioGrade): string {
+  if (ownFailure) return `${ownFailure.verdict}; ${failure?.text}`;
   if (failure === null || verdict === 'not judged') return failure?.text ?? verdict;
   if (isNotPlayed(failure)) return 'not played';
   if (verdict === 'wrong' && failure.rule !== null) return `${verdict}: ${failure.rule.id}`;

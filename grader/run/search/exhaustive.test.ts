@@ -92,9 +92,7 @@ describe('in a small world', () => {
         effects: [send(id, to)],
       });
       const { handleCustom: _, ...raft } = serverThat({ restart, electionTimeout });
-      return failureIn(
-        new ExhaustiveSearch(SMALL, { subject: subjectOf(raft), properties: [], harmOnly: false }),
-      );
+      return failureIn(new ExhaustiveSearch(SMALL, { subject: subjectOf(raft), properties: [] }));
     };
     expect(failureOf('s2')).toBeNull();
     expect(failureOf('s3')?.ended.message).toContain('"s3", which is not in the cluster');

@@ -4,12 +4,14 @@
  * Messages stay in the network forever, and can arrive at any time, any number of times. That covers all loss, delay,
  * duplication and reordering.
  */
+
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { judge } from '../../checkers/judge.ts';
 import { handlerOf } from '../../sim/fault.ts';
 import type { RunInfo } from '../../trace/event.ts';
 import { verdictOfError } from '../verdict-of-error.ts';
 import { isSubset, Numbered, pairOf, withMembers } from './numbered.ts';
+import { CRASHES, isPast } from './past.ts';
 import { type Path, stepsOf, transitionsOf } from './path.ts';
 import { type Judged, playSchedule } from './player.ts';
 import type { FailedSchedule } from './shrink.ts';
@@ -24,8 +26,8 @@ export interface SmallWorld {
 }
 
 export interface ExhaustiveOptions extends Judged {
-  /** Errors in handlers do not count. */
-  readonly harmOnly: boolean;
+  /** See `past.ts`. */
+  readonly past?: readonly string[];
   /** Finds a shortest failure. This visits about ten times as many states. */
   readonly isShortest?: boolean;
 }
@@ -182,10 +184,10 @@ export class ExhaustiveSearch {
     try {
       return this.#space.step(from, input);
     } catch (error) {
-      const { verdict } = verdictOfError(error, (thrown) => this.#options.subject.explain(thrown));
+      const ended = verdictOfError(error, (thrown) => this.#options.subject.explain(thrown));
       const { server } = this.#space.points.valueOf(from);
-      if (verdict === 'not written yet') this.unwritten.add(handlerOf(input));
-      else if (!this.#options.harmOnly) this.#fail(at.path, { server, input });
+      if (ended.verdict === 'not written yet') this.unwritten.add(handlerOf(input));
+      else if (!isPast(ended, this.#options.past)) this.#fail(at.path, { server, input });
       return null;
     }
   }
@@ -227,7 +229,10 @@ export class ExhaustiveSearch {
     const events = transitionsOf(path).flatMap((transition) => transition.events);
     const isWrong = judge(this.#run, events, this.#options.properties) !== null;
     const isAddressed = path.last.sent.every(({ to }) => this.#run.servers.includes(to));
-    if (isWrong || !(isAddressed || this.#options.harmOnly)) this.#fail(path);
+    const isExcused = [CRASHES, handlerOf(path.last.action.input)].some((name) =>
+      this.#options.past?.includes(name),
+    );
+    if (isWrong || !(isAddressed || isExcused)) this.#fail(path);
   }
 
   /**

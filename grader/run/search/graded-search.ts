@@ -1,7 +1,9 @@
 /** The search as a part of a scenario. */
+
 import type { Feature } from '../lab.ts';
 import type { ScenarioSearch } from '../scenario.ts';
 import { runOf } from '../schedule.ts';
+import { isLesserFailure, LESSER_FAILURES_MAX } from '../unsafe-first.ts';
 import { resultOf } from '../verdict.ts';
 import { Explorer } from './explorer.ts';
 
@@ -16,27 +18,30 @@ export function searchOf(options: {
 }): ScenarioSearch {
   return {
     steps: options.steps,
-    find({ scenario, record = false, ...judged }, steps) {
+    find({ scenario, record = false, onlySafety = false, ...judged }, steps) {
       const { features } = options;
       const avoided = new Set<string>();
       const explorer = new Explorer({
         ...judged,
         scenario: scenario.id,
         features,
-        hasProbes: true,
+        probes: 'hindered',
         avoided,
+        ignoresStalls: onlySafety,
       });
-      while (explorer.steps < steps) {
+      for (let failures = 0; explorer.steps < steps && failures < LESSER_FAILURES_MAX; ) {
         const failed = explorer.next();
         if (failed === null) continue;
         const { schedule, events, ended } = failed;
         const run = runOf(schedule);
-        return {
+        const result = {
           ...resultOf(run, ended),
           virtualMs: events.at(-1)?.at ?? 0,
           events: events.length,
           recording: record ? { run, events, schedule } : null,
         };
+        if (!onlySafety || !isLesserFailure(result)) return result;
+        failures++;
       }
       return null;
     },

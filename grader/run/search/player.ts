@@ -4,8 +4,11 @@
  * It uses the simulator's cluster, but all messages and timers wait. Only a step delivers a message or fires a
  * timer. So a schedule has the same events as a simulated run, and the same properties judge it.
  */
+
 import type { Message } from '../../../skeleton/contract/index.ts';
+import { isSafetyRule } from '../../checkers/harmless.ts';
 import { type Violation, watchAll } from '../../checkers/judge.ts';
+import { safetyRulesOf } from '../../checkers/property.ts';
 import { Cluster } from '../../sim/cluster.ts';
 import type { Machine } from '../../sim/machine.ts';
 import { CALM } from '../../sim/network.ts';
@@ -23,12 +26,16 @@ import { heal, majorityTest, startTimers } from './healing.ts';
 
 export type { Judged };
 
-/** The judge of a run that has failed. If the sampled rule was broken, it now judges every step of that handler. */
+/**
+ * The judge of a run that has failed. If a safety rule was broken, no harmless one ends the run before. If the sampled
+ * rule was broken, it now judges every step of that handler.
+ */
 export function judgeOf(
   judged: Judged,
   { rule, handler }: { readonly rule?: Rule | null; readonly handler?: string | null },
 ): Judged {
   const { sampledRule, properties } = judged;
+  if (isSafetyRule(rule)) return { ...judged, properties: safetyRulesOf(properties) };
   if (sampledRule === undefined || sampledRule.id !== rule?.id) return judged;
   const own = sampledRule.only((event) => 'input' in event && handlerOf(event.input) === handler);
   return { ...judged, properties: [...properties, own] };

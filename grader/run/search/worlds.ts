@@ -81,9 +81,11 @@ export class WorldSearch implements Search {
     const harms = this.#options.harmOnly
       ? 'elects two leaders in one term or loses a committed entry'
       : 'breaks this Raft';
+    const { past = [] } = this.#options;
+    const except = past.length === 0 ? '' : `, apart from ${past.join(', ')}`;
     this.proved.push(
       isRepeatable
-        ? `No schedule with ${limits} ${harms}: ${counted(states, 'state')}.`
+        ? `No schedule with ${limits} ${harms}${except}: ${counted(states, 'state')}.`
         : `Nothing is proved for ${limits}: a handler depends on random numbers or on variables outside its state.`,
     );
   }

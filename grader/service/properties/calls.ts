@@ -1,4 +1,5 @@
 /** The rules for the end of a call. */
+import { HARMLESS } from '../../checkers/harmless.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { ServiceProperty } from './property.ts';
 
@@ -6,6 +7,7 @@ export const oneReturn: ServiceProperty = {
   id: 'one-return',
   sentence: 'Each call returns at most once.',
   paper: '§8',
+  caps: true,
   watch() {
     const open = new Set<string>();
     const endedAt = new Map<string, number>();
@@ -31,6 +33,7 @@ export const givesUpOnlyIfEvicted: ServiceProperty = {
   id: 'gives-up-only-if-evicted',
   sentence: 'A client gives up only if its session was evicted to make room for another.',
   paper: 'dissertation §6.3',
+  ...HARMLESS.stalls,
   watch({ limits }) {
     let clients = 0;
     return {

@@ -1,4 +1,5 @@
 /** The rules of lab 3, and the judge that applies them to the events of a run. */
+import { HARMLESS } from '../../checkers/harmless.ts';
 import type { Fault } from '../../checkers/property.ts';
 import { RunEnded } from '../../run/verdict.ts';
 import type { Rule } from '../../trace/event.ts';
@@ -31,12 +32,14 @@ export const BOUNDED: Rule = {
   id: 'bounded',
   sentence: 'The log and the state do not grow with operations, clients, leader changes or time.',
   paper: '§7; dissertation §6.3',
+  ...HARMLESS.wastes,
 };
 
 export const READS_SKIP_THE_LOG: Rule = {
   id: 'reads-skip-the-log',
   sentence: 'A read adds no entry to the log, once the leader has committed one in its term.',
   paper: '§8; dissertation §6.4',
+  ...HARMLESS.wastes,
 };
 
 export const MESSAGE_BUDGET: Rule = {
@@ -44,6 +47,7 @@ export const MESSAGE_BUDGET: Rule = {
   sentence:
     'Retries have a pause, and under a stable leader an operation costs only a few packets.',
   paper: 'dissertation §6.2',
+  ...HARMLESS.wastes,
 };
 
 /** A verdict, and the last event that counts. */
@@ -56,8 +60,9 @@ export interface JudgedEnd {
 export class ServiceJudge {
   readonly #watches: readonly { readonly rule: Rule; readonly watch: ServiceWatch }[];
 
-  constructor(run: ServiceRun) {
-    this.#watches = serviceProperties.map((rule) => ({ rule, watch: rule.watch(run) }));
+  constructor(run: ServiceRun, onlySafety = false) {
+    const rules = serviceProperties.filter(({ caps }) => caps || !onlySafety);
+    this.#watches = rules.map((rule) => ({ rule, watch: rule.watch(run) }));
   }
 
   /** Returns the verdict if the event breaks a rule. Give it no further events then. */
@@ -97,17 +102,13 @@ export function judgeRecording({
   return late?.verdict === 'wrong' ? late : (ended ?? late);
 }
 
-function broken(
-  { id, sentence, paper }: Rule,
-  event: ServiceStepEvent | ClientStepEvent,
-  fault: Fault,
-): RunEnded {
+function broken(rule: Rule, event: ServiceStepEvent | ClientStepEvent, fault: Fault): RunEnded {
   const { text, since } = {
     since: event.n,
     ...(typeof fault === 'string' ? { text: fault } : fault),
   };
   return new RunEnded('wrong', text, {
-    rule: { id, sentence, paper },
+    rule,
     server: event.node,
     handler: handlerName(event.kind, event.input),
     ...(since === event.n ? {} : { since }),

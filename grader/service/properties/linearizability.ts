@@ -19,6 +19,7 @@ export const linearizability: ServiceProperty = {
   sentence:
     'Each operation takes effect exactly once, at some moment between its call and its return.',
   paper: '§8',
+  caps: true,
   watch() {
     const calls: ClientCall[] = [];
     /** For each client, the place of its last call. */

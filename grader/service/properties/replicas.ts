@@ -10,6 +10,7 @@ export const lastApplied: ServiceProperty = {
   id: 'last-applied',
   sentence: 'lastApplied is the index of the last apply or restore, and no snapshot is beyond it.',
   paper: 'Figure 2, §7',
+  caps: true,
   watch() {
     const indexes = new Map<string, number>();
     return {
@@ -36,6 +37,7 @@ export const onlyTheLogWrites: ServiceProperty = {
   id: 'only-the-log-writes',
   sentence: 'Only apply and restore change the replicated state.',
   paper: '§2, Figure 1',
+  caps: true,
   watch() {
     const known = new Map<string, Json>();
     return {
@@ -57,6 +59,7 @@ export const replicasAgree: ServiceProperty = {
   id: 'replicas-agree',
   sentence: 'The replicated state is the same wherever lastApplied is the same.',
   paper: '§2, §5.4.3',
+  caps: true,
   watch() {
     /** The first step that reached each index. */
     const firsts = new Map<number, ServiceStepEvent>();

@@ -1,4 +1,5 @@
 /** The search as a part of a scenario: random walks, until one fails or the budget is spent. */
+import { isLesserFailure, LESSER_FAILURES_MAX } from '../../run/unsafe-first.ts';
 import { Stream, seedOf } from '../../sim/random.ts';
 import { playWith, serviceRunOf } from '../play.ts';
 import type { ServiceScript } from '../scenario.ts';
@@ -13,13 +14,15 @@ export function serviceSearchOf(
   return {
     steps: budget,
     find({ scenario, seed, ...options }, steps) {
-      for (let attempt = 1, spent = 0; spent < steps; attempt++) {
+      let failures = 0;
+      for (let attempt = 1, spent = 0; spent < steps && failures < LESSER_FAILURES_MAX; attempt++) {
         const walk = { scenario: scenario.id, seed, attempt };
         const profile = drawProfile(new Stream(seedOf(walk), 'profile'), features);
         const run = serviceRunOf(walk, profile.setup);
         const result = playWith(options, run, (world) => playWalk(world, profile));
+        if (options.onlySafety && isLesserFailure(result)) failures++;
         // A history that is too hard to check is a weakness of the walk, and says nothing about the service.
-        if (result.verdict !== 'passed' && result.verdict !== 'inconclusive') return result;
+        else if (result.verdict !== 'passed' && result.verdict !== 'inconclusive') return result;
         spent += result.handlerCalls;
       }
       return null;

@@ -4,6 +4,7 @@
  * This is delta debugging, as in `run/search/shrink.ts`: leave out half of the steps, then a quarter, down to single ones.
  * Steps keep their ids, so a later step still finds the packet that it delivers.
  */
+import { isSafetyRule } from '../../checkers/harmless.ts';
 import { playSchedule } from '../play.ts';
 import type { ServiceOptions, ServiceResult } from '../scenario.ts';
 import type { ServiceAction, ServiceSchedule, TakenAction } from '../schedule.ts';
@@ -27,7 +28,12 @@ export function shortestServiceRun(
   const hasFailed = result.verdict !== 'passed' && result.verdict !== 'inconclusive';
   if (result.schedule === null || !hasFailed) return null;
   if (result.schedule.steps.length > STEPS_MAX) return null;
-  const judged = { ...options, raft: undefined, record: false };
+  const judged = {
+    ...options,
+    raft: undefined,
+    record: false,
+    onlySafety: isSafetyRule(result.rule),
+  };
   // A stall needs its healing. Any other failure gets the healing's single steps, so that they can be left out too.
   const unfolds = result.verdict !== 'no progress';
   const first = playSchedule({ ...judged, unfolds }, result.schedule);

@@ -1,7 +1,9 @@
 /** The clock of a run, its steps and its events. Each event is judged as it happens. */
+
 import { OutOfBudget } from '../../sim/fault.ts';
 import type { ServiceEvent } from '../event.ts';
 import { ServiceJudge } from '../properties/index.ts';
+import type { ServiceOptions } from '../scenario.ts';
 import type { ServiceAction, ServiceRun, TakenAction } from '../schedule.ts';
 
 /** A run with more events is assumed to be endless. */
@@ -23,9 +25,9 @@ export class EventLog {
   /** For each step, the number of events before it. */
   readonly #starts: number[] = [];
 
-  constructor(run: ServiceRun, isRecording: boolean) {
-    this.judge = new ServiceJudge(run);
-    this.isRecording = isRecording;
+  constructor(run: ServiceRun, { record = false, onlySafety = false }: ServiceOptions) {
+    this.judge = new ServiceJudge(run, onlySafety);
+    this.isRecording = record;
   }
 
   /** Virtual time in milliseconds. */

@@ -36,7 +36,7 @@ export class ServiceSystem implements NodeParts {
   constructor(run: ServiceRun, options: ServiceOptions, take: LayerParts['take']) {
     this.run = run;
     this.options = options;
-    this.eventLog = new EventLog(run, options.record === true);
+    this.eventLog = new EventLog(run, options);
     this.links = new NodeLinks(run.servers);
     this.packets = new Packets(this.eventLog, this.links);
     const parts: LayerParts = {

@@ -147,6 +147,10 @@ export class SimulatedWorld implements ServiceWorld {
     return this.system.links.stateOf(from, to);
   }
 
+  breach(rule: Rule, seen: string): void {
+    if (!this.system.options.onlySafety || rule.caps !== false) this.wrong(rule, seen);
+  }
+
   wrong(rule: Rule, seen: string): never {
     throw new RunEnded('wrong', seen, { rule });
   }

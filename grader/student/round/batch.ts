@@ -1,4 +1,5 @@
 /** The message from a round to the place where the student's code runs. It is JSON, so any process can do it. */
+import { pastRules } from '../../checkers/property.ts';
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { type CallListener, doJobs } from '../../grade/local/in-process.ts';
 import type { JobSetting, LoadedWork } from '../../grade/worker/job-doer.ts';
@@ -33,7 +34,7 @@ export function labOf({ lab: id }: JobBatch, labs: readonly Lab[]): Lab {
 export function batchDoer(work: LoadedWork, setting: JobSetting): BatchDoer {
   return (batch, ...callbacks) => {
     const lab = labOf(batch, setting.labs);
-    const properties = lab.properties.filter(({ id }) => !batch.past?.includes(id));
+    const properties = pastRules(lab.properties, batch.past ?? []);
     return doJobs(work({ ...setting, labs: [{ ...lab, properties }] }), batch.jobs, ...callbacks);
   };
 }

@@ -111,7 +111,7 @@ function checksOf(
   const [first, ...others] = named;
   const [rule] = namedRules;
   const sentences = [...new Set(namedRules.map(({ sentence, paper }) => `${sentence} (${paper})`))];
-  const harmless = (rule && harmlessText(rule.id)) ?? [];
+  const harmless = (rule && harmlessText(rule)) ?? [];
   if (first === undefined) {
     if (rule === undefined) return [];
     return [`${rule.id}: a rule that the grader checks`, ...sentences].concat(harmless);

@@ -1,8 +1,10 @@
 /** Records what goes wrong with a mutant. */
+
 import { allCounterexamples } from '../../../../labs/counterexamples.ts';
 import { clearestRun, type FailedRun } from '../../../mutants/failed-run.ts';
 import { labOf } from '../../../mutants/labs.ts';
 import type { Mutant } from '../../../mutants/mutant.ts';
+import { CRASHES, STALLS } from '../../../run/search/past.ts';
 import { losses, RandomSearch } from '../../../run/search/search.ts';
 import { shortestRun } from '../../../run/search/shortest-run.ts';
 import { type FailedSchedule, recordingOf } from '../../../run/search/shrink.ts';
@@ -60,6 +62,8 @@ function lossOf(mutant: Mutant, { subject, properties }: FailedRun): MutantRun {
     properties: losses,
     features,
     harmOnly: true,
+    hasProbes: false,
+    past: [CRASHES, STALLS],
     seed: 1,
   });
   while (search.steps < STEPS_MAX) {
