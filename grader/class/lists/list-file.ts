@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import papa from 'papaparse';
 import { ClassError } from '../class-error.ts';
+import { detail } from './description.ts';
 import { inQuotes, isUtf16, TABLE_BYTES_MAX } from './table.ts';
 
 export interface ListFileOptions {
@@ -27,11 +28,13 @@ export async function asCsv(
     return text;
   }
   const { readWorkbook } = await import('./workbook.ts');
-  const { rows, names } = await readWorkbook(bytes, file);
+  const { rows, names, hidden } = await readWorkbook(bytes, file);
   const [first, ...others] = names.map(inQuotes);
   if (others.length > 0) {
     print?.(`Read only the sheet ${first} of ${file}. Ignored sheets: ${others.join(', ')}`);
   }
+  const remarks = detail(`Also read the hidden rows of ${file}`, hidden.map(String));
+  for (const line of remarks) print?.(line.trim());
   // Each row stays one line, so that a message names the row of the sheet.
   const lines = rows.map((cells) => cells.map((cell) => cell.replace(/\s*[\r\n\t]/g, ' ').trim()));
   return Buffer.from(papa.unparse(lines, { delimiter: '\t', quotes: true }));

@@ -1,0 +1,76 @@
+/** Writes a cell of a workbook as text (ECMA-376, part 1, §18.3.1.4). */
+import type { XmlElement } from '@rgrove/parse-xml';
+import { format, getFormatFromId, getFormatInfo, isValidFormat } from 'numfmt';
+import { below } from './parts.ts';
+
+/** The data that all cells of a workbook share. */
+export interface CellContext {
+  readonly strings: readonly string[];
+  /** The number format of each style. */
+  readonly formats: readonly string[];
+  /** True if dates count from 1904, not from 1900. */
+  readonly is1904: boolean;
+  /** True if the workbook asks for a calculation when it opens. XlsxWriter then stores 0 for each formula. */
+  readonly isUncalculated: boolean;
+}
+
+const DAYS_TO_1904 = 1462;
+
+export function cellText(
+  cell: XmlElement,
+  { strings, formats, is1904, isUncalculated }: CellContext,
+  refuse: (problem: string) => never,
+): string {
+  const { t: type = 'n', s: style = '0' } = cell.attributes;
+  const [inline] = below(cell, 'is');
+  if (inline !== undefined) return stringOf(inline);
+  const value = below(cell, 'v')[0]?.text.trim();
+  const isMissing = value === undefined || (value === '' && type !== 'str');
+  if (below(cell, 'f').length > 0 && (isMissing || (isUncalculated && value === '0'))) {
+    refuse('has a formula that was never calculated');
+  }
+  if (isMissing) return '';
+  if (type === 's') return strings[Number(value)] ?? refuse('refers to a text that is missing');
+  if (type === 'b') return /^(1|true)$/i.test(value) ? 'TRUE' : 'FALSE';
+  if (type === 'd') return value.replace(/(?<=\d)T/, ' ').replace(/^1899-12-3\d |Z$/g, '');
+  if (type !== 'n' || !Number.isFinite(Number(value))) return unescaped(value);
+  return numberText(Number(value), formats[Number(style)] ?? 'General', is1904);
+}
+
+/** Joins the plain text of a string and its formatted runs. Phonetic runs are not a part of the text. */
+export function stringOf(item: XmlElement): string {
+  return [...below(item, 't'), ...below(item, 'r', 't')]
+    .map(({ text }) => unescaped(text))
+    .join('');
+}
+
+function unescaped(text: string): string {
+  return text.replace(/_x([\dA-Fa-f]{4})_/g, (_, code) => String.fromCharCode(Number(`0x${code}`)));
+}
+
+export function formatsOf(styles: XmlElement | null): readonly string[] {
+  const own = below(styles, 'numFmts', 'numFmt').map(({ attributes }) => attributes);
+  const codes = new Map(own.map(({ numFmtId, formatCode }) => [numFmtId, formatCode]));
+  return below(styles, 'cellXfs', 'xf').map(({ attributes: { numFmtId = '0' } }) => {
+    const code = codes.get(numFmtId) ?? getFormatFromId(Number(numFmtId));
+    return code && isValidFormat(code) ? code : 'General';
+  });
+}
+
+/** Unlike a sheet, writes all dates in one notation and rounds no number, because that could change a grade. */
+function numberText(value: number, code: string, is1904: boolean): string {
+  const { type, isDate, maxDecimals } = getFormatInfo(code);
+  if (isDate && /\[(h+|m+|s+)\]/i.test(code)) return format('[h]:mm:ss', value);
+  if (type === 'time' || (isDate && value < 1)) return format('hh:mm:ss', value);
+  if (isDate) {
+    const time = format('yyyy-mm-dd hh:mm:ss', value + (is1904 ? DAYS_TO_1904 : 0));
+    return type === 'date' ? time.replace(' 00:00:00', '') : time;
+  }
+  // Spreadsheets keep 15 digits.
+  if (type === 'percent') return `${Number((100 * value).toPrecision(15))}%`;
+  // Formats such as `00000` and `"S"000-000` are a part of an id.
+  const isPattern =
+    type === 'general' ? /["\\]/.test(code) : type === 'number' && maxDecimals === 0;
+  const isId = isPattern && Number.isInteger(value) && value >= 0;
+  return isId ? format(code, value, { nbsp: false }) : `${Number(value.toPrecision(15))}`;
+}
