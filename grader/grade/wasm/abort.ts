@@ -25,18 +25,29 @@ export class Exit extends Error {}
 /** Many languages trap if the memory cannot grow. A trap with this much memory counts as that. */
 const NEARLY_FULL = (MEMORY_MB - 64) * 2 ** 20;
 
+/** The last words of each language's runtime. */
+const PANICS = [
+  // Go: a reason that no code can recover from, and then a stack.
+  /^(?:fatal error|panic): (?<reason>.*)(?:[\s\S]*?^\traft\/(?!contract\/)(?<file>\S+):(?<line>\d+))?/m,
+  // Rust before 1.73, and since.
+  / panicked at '(?<reason>[\s\S]*?)', (?<file>[^'\n]+):(?<line>\d+):\d+$/m,
+  / panicked at (?<file>.+):(?<line>\d+):\d+:\n(?<reason>[\s\S]*?)\n?(?:\nnote: run with|\nstack backtrace:|$)/,
+  // `assert` in C and C++.
+  /(?<reason>Assertion failed: .*) \((?<file>[^(\n]+?): \S+: (?<line>\d+)\)$/m,
+];
+
 /** Explains an exit or a trap, with the help of what the module printed in that call. */
 export function abortOf(
   error: unknown,
   { printed, memoryBytes }: { readonly printed: string; readonly memoryBytes: number },
 ): Abort {
   const message = error instanceof Error ? error.message : 'an exception';
-  if (message === 'Maximum call stack size exceeded') {
+  if (/^(Maximum call stack size exceeded|too much recursion)/.test(message)) {
     return new Abort('overflows its stack', 'a recursion does not end');
   }
-  // The runtime of Go prints a reason that no code can recover from, and then a stack.
-  const [, reason, stack = ''] = /^(?:fatal error|panic): (.*)([\s\S]*)/m.exec(printed) ?? [];
-  const [, where = null] = /^\traft\/(?!contract\/)(\S+:\d+)/m.exec(stack) ?? [];
+  const panic = PANICS.map((pattern) => pattern.exec(printed)).find((found) => found !== null);
+  const { reason, file, line } = panic?.groups ?? {};
+  const where = file === undefined ? null : `${file}:${line}`;
   if (reason === 'out of memory' || memoryBytes > NEARLY_FULL) {
     return new Abort('fills its memory', `a module has ${MEMORY_MB} MB for all servers`, where);
   }

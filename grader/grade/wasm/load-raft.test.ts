@@ -78,6 +78,21 @@ describe('a module gets a verdict', () => {
     expect(verdictOf(tinyModule(parts))).toMatch(expected);
   });
 
+  const note = 'note: run with `RUST_BACKTRACE=1` environment variable to display a backtrace\n';
+  it.each([
+    [`thread '<unnamed>' panicked at 'no 'a', b', log.rs:9:5\n${note}`, "(log.rs:9): no 'a', b"],
+    [
+      `\nthread '<unnamed>' (1) panicked at a/b.rs:9:5:\nno\n left: 1\n${note}`,
+      '(a/b.rs:9): no\n left: 1',
+    ],
+    ["thread 'main' panicked at log.rs:9:5:\nno\n", '(log.rs:9): no'],
+    ['Assertion failed: a && (b) (log.c: step: 12)\n', '(log.c:12): Assertion failed: a && (b)'],
+    ['fatal error: no\n\n\traft/contract/a.go:1\n\traft/log.go:4 +0x2\n', '(log.go:4): no'],
+  ])('if it traps after it printed %j', (words, expected) => {
+    const code = tinyModule({ does: [...PRINT, ...TRAP], data: `earlier\n${words}` });
+    expect(verdictOf(code).split(' panics ')[1]).toBe(expected);
+  });
+
   it.each(['', 'version https://git-lfs.github.com/spec/v1', '\0asm\x01\0\0\0\x05'])(
     'if the file is %j',
     (text) => {

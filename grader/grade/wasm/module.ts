@@ -7,7 +7,7 @@ const PAGES_MAX = MEMORY_MB * 16;
 const MEMORY_SECTION = 5;
 const HEADER_LENGTH = 8;
 
-export const WASI = 'wasi_snapshot_preview1';
+const WASI = 'wasi_snapshot_preview1';
 const OWN_IMPORTS = ['input', 'output', 'random'];
 const SEE = 'See docs/wasm-protocol.md.';
 
@@ -35,10 +35,10 @@ declare const WebAssembly: {
   readonly CompileError: ErrorConstructor;
 };
 
-/** Makes an instance. A function of WASI that the host lacks gets `missing`. */
+/** Makes an instance with the kit's own functions, and those of WASI by their names. */
 export type Instantiate = (
-  host: Readonly<Record<'raft' | typeof WASI, HostFunctions>>,
-  missing: () => number,
+  raft: HostFunctions,
+  wasiOf: (name: string) => HostFunctions[string],
 ) => WasmExports;
 
 /** @throws {@link SubmissionError} if the bytes are no module that the host can run. */
@@ -62,10 +62,9 @@ export function compileModule(bytes: Uint8Array): Instantiate {
       `the module is a program with \`_start\`. Build it as a library; in Go, with -buildmode=c-shared. ${SEE}`,
     );
   }
-  return (host, missing) => {
-    const wasi = Object.fromEntries(imports.map(({ name }) => [name, missing]));
-    return new WebAssembly.Instance(module, { ...host, [WASI]: { ...wasi, ...host[WASI] } })
-      .exports;
+  return (raft, wasiOf) => {
+    const wasi = Object.fromEntries(imports.map(({ name }) => [name, wasiOf(name)]));
+    return new WebAssembly.Instance(module, { raft, [WASI]: wasi }).exports;
   };
 }
 
@@ -93,7 +92,7 @@ function withMemoryLimit(bytes: Uint8Array): Uint8Array {
     }
     return value;
   };
-  while (at < bytes.length && Buffer.from(bytes.subarray(1, 4)).toString() === 'asm') {
+  while (at < bytes.length && String.fromCharCode(...bytes.subarray(1, 4)) === 'asm') {
     const [begin, id, length] = [at, number(), number()];
     const end = at + length;
     if (id === MEMORY_SECTION) {
@@ -108,8 +107,13 @@ function withMemoryLimit(bytes: Uint8Array): Uint8Array {
         1,
         ...[least, most].flatMap((pages) => [128 + (pages % 128), pages >> 7]),
       ];
-      const middle = Buffer.from([id, section.length, ...section]);
-      return Buffer.concat([bytes.subarray(0, begin), middle, bytes.subarray(end)]);
+      const middle = [id, section.length, ...section];
+      const rest = bytes.subarray(end);
+      const limited = new Uint8Array(begin + middle.length + rest.length);
+      limited.set(bytes.subarray(0, begin));
+      limited.set(middle, begin);
+      limited.set(rest, begin + middle.length);
+      return limited;
     }
     at = end;
   }

@@ -5,7 +5,7 @@ import { type PastCall, Slots } from './slots.ts';
 
 /** A module that replies with all calls of a slot since its start, and their random numbers. */
 const instantiate: Instantiate = (host) => {
-  const { input, output, random } = host.raft as Record<
+  const { input, output, random } = host as Record<
     'input' | 'output' | 'random',
     (...values: number[]) => unknown
   >;
