@@ -1,5 +1,6 @@
 /** Writes the table of grades and the report of a class. Both are made from the stored results. */
-import { readFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { readFile, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { MAIN_CODE } from '../run/lab-kinds.ts';
 import { CUT_SHORT, isCutShort } from './cut-short.ts';
@@ -21,6 +22,8 @@ import type { SimilarPair } from './similar/similar.ts';
 import { readFingerprints } from './similar/syntax-file.ts';
 import { textsIn } from './similar/texts.ts';
 
+const UNGRADED = 'ungraded.txt';
+
 /** Other results that the report of a class refers to. */
 export interface OtherGradings {
   /** Earlier gradings of the same class, used to show progress since then. */
@@ -32,9 +35,10 @@ export interface OtherGradings {
 export async function writeSummaries(
   directory: ResultsDirectory,
   { before: gradings = [], earlierClasses = [] }: OtherGradings = {},
-  ungraded: readonly string[] = [],
+  leftOut?: readonly string[],
 ): Promise<void> {
   const all = await readBrief(directory);
+  const ungraded = await remembered(directory, leftOut);
   const before = await Promise.all(
     gradings.map(async (one) => ({ name: basename(one.path), all: await readBrief(one) })),
   );
@@ -67,6 +71,19 @@ export async function writeSummaries(
     (pair, at) => [`${at + 1}.html`, () => pairPage(directory, pair)] as const,
   );
   await directory.replaceFolder('similar', pages);
+}
+
+/** Stores the ids that a grading has left ungraded. Without any list, returns that of the last grading. */
+async function remembered(
+  directory: ResultsDirectory,
+  ids?: readonly string[],
+): Promise<readonly string[]> {
+  const file = join(directory.path, UNGRADED);
+  if (ids === undefined) return existsSync(file) ? (await readFile(file, 'utf8')).split('\n') : [];
+  await (ids.length === 0
+    ? rm(file, { force: true })
+    : directory.writeSummary(UNGRADED, ids.join('\n')));
+  return ids;
 }
 
 async function pairPage(

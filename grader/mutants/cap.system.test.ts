@@ -7,7 +7,7 @@ import { distinct, failuresOf } from '../run/report/failures.ts';
 import { hintsFor } from '../student/round/hints.ts';
 import { rules } from '../student/round/rules.ts';
 import { graderOf, safeHabits } from './cap.test-helper.ts';
-import { change, type Mutant } from './mutant.ts';
+import { change, type Mutant, type TestedRaft } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { cappingRule, paired } from './pairs.test-helper.ts';
 
@@ -29,7 +29,7 @@ it.each([
 
 const mutant = (id: string): Mutant => mutants.find((one) => one.id === id) ?? expect.fail(id);
 
-async function gradeOf(raft: Mutant, id: string) {
+async function gradeOf(raft: TestedRaft, id: string) {
   return (await graderOf(raft, labWith(labs, id)))(scenarioIn(labs, id), 1);
 }
 
@@ -90,4 +90,12 @@ it('a timer of 0 ms may count the time between heartbeats', async () => {
     ),
   ];
   expect((await gradeOf({ ...mutant('keeps-the-log'), edits }, '2A.1')).failure).toBe(null);
+});
+
+it.each([
+  ['2E.41', safeHabits['resumes-as-leader']],
+  ['2E.23', safeHabits['resumes-as-leader']],
+  ['2E.13', mutant('deaf-to-a-newer-leader')],
+])('%s takes no old leader for a new one after a harmless breach', async (id, raft) => {
+  expect((await gradeOf(raft, id)).violation?.rule?.caps).toBe(false);
 });

@@ -199,3 +199,12 @@ describe('a scenario whose basic scenario failed', () => {
     expect(skipIfBasisFailed(grade, ['0X.1'], [earlier])).toBe(grade);
   });
 });
+
+it('remembers a killed run behind an earlier failure', () => {
+  const about = { id: '2A.1', name: 'a', title: '', kind: 'safety', points: 1 } as const;
+  const stall = run(1, 'no progress', { events: 9 });
+  expect(gradeScenario(about, [stall]).isCutShort).toBe(undefined);
+  expect(gradeScenario(about, [stall, run(2, 'endless loop', { events: 0 })]).isCutShort).toBe(
+    true,
+  );
+});

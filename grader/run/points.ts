@@ -8,7 +8,14 @@ import { isSafetyRule } from '../checkers/harmless.ts';
 import type { Rule } from '../checkers/property.ts';
 import { type Lab, moduleOf } from './lab.ts';
 import type { Scenario } from './scenario.ts';
-import { type RunResult, type RunVerdict, resultWithoutRun, type Verdict } from './verdict.ts';
+import {
+  isKilled,
+  isNotPlayed,
+  type RunResult,
+  type RunVerdict,
+  resultWithoutRun,
+  type Verdict,
+} from './verdict.ts';
 
 export interface ScenarioGrade {
   readonly id: string;
@@ -33,6 +40,8 @@ export interface ScenarioGrade {
   /** The first failed run of a scenario that is "not judged". Its `failure` only names the basic scenario. */
   readonly ownFailure?: RunVerdict;
   readonly failedSeeds: readonly number[];
+  /** Set if a run was killed, or was not played after earlier kills. */
+  readonly isCutShort?: true;
   /** Set for an instructor's private scenario, see `class/formats/redact.ts`. */
   readonly isPrivate?: true;
 }
@@ -119,6 +128,7 @@ export function gradeScenario(
     failure: nondeterministic ?? failed[0] ?? null,
     violation: wrong.find(({ rule }) => isSafetyRule(rule)) ?? wrong[0] ?? null,
     failedSeeds: failed.map(({ seed }) => seed),
+    ...(failed.some((run) => isKilled(run) || isNotPlayed(run)) && { isCutShort: true }),
     ...(scenario.isPrivate && { isPrivate: true }),
   };
 }
@@ -155,7 +165,9 @@ export function skipIfBasisFailed(
   const seed = grade.failure?.seed ?? reason.failure?.seed ?? 1;
   const { recording: _, ...failure } = resultWithoutRun({ scenario: id, seed }, 'not judged', text);
   // Code that does not load has no run to show.
-  const own = grade.failure !== null && grade.failure.events > 0 && { ownFailure: grade.failure };
+  const { failure: ownFailure } = grade;
+  const own = ownFailure !== null &&
+    (ownFailure.events > 0 || isKilled(ownFailure)) && { ownFailure };
   return { ...grade, verdict: 'not judged', earned: 0, failure, ...own };
 }
 

@@ -26,7 +26,8 @@ export function unsafeFirst<Result extends RunResult>(
   if (!isLesserFailure(first) || (first.rule === null && !hasSearch)) return first;
   try {
     const second = play(true);
-    return isSafetyRule(second.rule) ? second : first;
+    // A rule without `caps` comes from a scenario that expects any breach to end its run.
+    return second.rule?.caps ? second : first;
   } catch (error) {
     if (error instanceof InstallationError) throw error;
     // The scenario relied on the rule that was broken.

@@ -130,3 +130,10 @@ export const NOT_PLAYED = 'not judged, because the grading was stopped before th
 export function isNotPlayed(run: RunVerdict | null): boolean {
   return run?.events === 0 && /^(not played, because|the submission has used up) /.test(run.text);
 }
+
+/** True if the process of a run was killed. It then reports no events. */
+export function isKilled(run: RunVerdict | null): boolean {
+  if (run?.events !== 0 || isNotPlayed(run)) return false;
+  const isAtLimit = run.verdict === 'endless loop' || run.verdict === 'out of budget';
+  return isAtLimit || /^the (system|submission) ended /.test(run.text);
+}

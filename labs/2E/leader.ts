@@ -46,7 +46,11 @@ function mustCommit(server: RealServer, index: number): void {
 function mustRejectAtFirst(server: RealServer, servers: readonly ServerId[]): void {
   const { world, id } = server;
   server.peersReplyTo({ votes: true, acks: false });
-  world.reach(`${id} becomes leader`, () => server.role === 'leader');
+  const ledTerm = server.role === 'leader' ? server.currentTerm : 0;
+  world.reach(
+    `${id} becomes leader`,
+    () => server.role === 'leader' && server.currentTerm > ledTerm,
+  );
   for (let asked = 0; asked < 10; asked += 1) {
     const change = world.changeServers(id, servers);
     if (change !== null) {

@@ -241,9 +241,12 @@ export const returning = scenarios(defaults, {
       }
       world.takeSnapshot(id, index);
       server.peersReplyTo({ votes: false, acks: false });
+      const { currentTerm } = server;
       world.restart(id);
       world.watch(QUIET, newestCounts, () =>
-        server.role === 'leader' ? `${id} becomes leader without the vote of ${added.id}` : null,
+        server.role === 'leader' && server.currentTerm > currentTerm
+          ? `${id} becomes leader without the vote of ${added.id}`
+          : null,
       );
     }),
   },

@@ -220,12 +220,13 @@ export const trouble = scenarios(defaults, {
       mustChange(world, servers.slice(0, 4), servers);
       mustApply(world, servers, 'b');
       world.run(200);
+      const term = Math.max(...servers.map((server) => world.state(server).currentTerm));
       for (const server of servers) world.crash(server);
       const two = random.shuffle(first).slice(0, 2);
       for (const server of two) world.restart(server);
       world.watch(5_000, newestCounts, () => {
         const leader = leaderAmong(world, two);
-        return leader === undefined
+        return leader === undefined || world.state(leader).currentTerm <= term
           ? null
           : `${leader} becomes leader while only ${show(two)} are up, but the cluster is ${show(servers)}`;
       });

@@ -6,6 +6,8 @@ import type { ListColumn } from './layout.ts';
 /** A time of day without a date, such as `22:15`, `10:15:30 PM +01:00` or `22h15`. */
 export const CLOCK_ALONE = /^\d\d?((:\d\d){1,2}(\.\d+)?|[.h]\d\d)\D*([+-]\d\d:?\d\d)?$/;
 
+const DATE = /^\d+[-./]\d+[-./]\d+/;
+
 const CLOCK_IN_DATE = /\d:\d\d|\s\d\d?[.h]\d\d(?![\d.])/;
 
 /** Programs write this after a date that has no time of day. */
@@ -31,7 +33,12 @@ export function clockColumnOf(
 ): ListColumn | undefined {
   // Beside a whole timestamp, `Time` is something else, such as a duration.
   if (dates.values.every(hasOwnClock) && !/^dat(e|a|um)$/i.test(dates.heading)) return undefined;
-  const clocks = free.filter(isClockColumn).filter(isHeadedAsClock);
+  // After another date, such as the due date, the time belongs to that one.
+  const otherDates = free.filter(({ at, values }) => at !== dates.at && mostMatch(values, DATE));
+  const clocks = free
+    .filter(isClockColumn)
+    .filter(isHeadedAsClock)
+    .filter(({ at }) => otherDates.every((other) => other.at !== at - 1));
   return clocks.length === 1 ? clocks[0] : clocks.find(({ at }) => at === dates.at + 1);
 }
 

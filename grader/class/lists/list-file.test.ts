@@ -30,7 +30,9 @@ describe('an encoding', () => {
       encoding: 'gbk',
       print: (line) => lines.push(line),
     });
-    expect(lines).toEqual(['Read list as gbk, but it is also valid UTF-8. Check the names.']);
+    expect(lines).toEqual([
+      'Read list as gbk, but it is also valid UTF-8. If the names look wrong, save it as "CSV UTF-8".',
+    ]);
   });
 
   it.each([

@@ -23,7 +23,9 @@ export async function asCsv(
     if (encoding === undefined) return bytes;
     const text = decoded(bytes, file, encoding);
     if (isUtf8(bytes) && !text.equals(bytes)) {
-      print?.(`Read ${file} as ${encoding}, but it is also valid UTF-8. Check the names.`);
+      print?.(
+        `Read ${file} as ${encoding}, but it is also valid UTF-8. If the names look wrong, save it as "CSV UTF-8".`,
+      );
     }
     return text;
   }

@@ -67,6 +67,7 @@ it.each([
 it.each([
   ['Login,Time\nal,22:15', 'has times of day in "Time", but no dates'],
   ['Login,Time,Siku\nal,22:15,2026-11-30', 'add --columns submitted=3'],
+  ['Login,Submitted,Due date,Time\nal,2026-11-30,2026-11-29,12:00', '--columns clock='],
   ['Login,Date,Duration\nal,2026-11-30,2:15', 'add --columns clock=3'],
   [
     'Login,Date,Time\nal,2026-11-30,8:00\nbl,,9:00',
