@@ -32,14 +32,11 @@ Examples:
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
       const { optionalHints } = await import('../../labs/hints/optional.ts');
       const labs = labsOnOffer(await openCourse(course), { scenario: [await idOf(name)] });
-      const stages = hintsFor(name, handoutOf, labs, optionalHints);
-      if (stages.length === 0) await refuse(name);
-      const { inLanguage } = await import('../student/round/in-language.ts');
       // Only a Raft can be in another language, and the labs of a Raft are not optional.
       const language = (hintsFor(name).length > 0 && languageIn(folder)?.id) || 'typescript';
-      const [heading, ...paragraphs] = (stages[stage - 1] ?? []).map((text) =>
-        inLanguage(text, language),
-      );
+      const stages = hintsFor(name, handoutOf, labs, optionalHints, language);
+      if (stages.length === 0) await refuse(name);
+      const [heading, ...paragraphs] = stages[stage - 1] ?? [];
       if (heading === undefined)
         throw new UsageError(`${name} has only stage 1. Leave out --stage.`);
       const option = folder === usualRaft() ? '' : ` --folder ${shellWord(folder)}`;

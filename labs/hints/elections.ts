@@ -7,7 +7,7 @@ export const electionHints: readonly Hint[] = [
     read: '§5.2, first paragraph, and Figure 2 "Followers"',
     lookAt: ['handleAppendEntriesRequest', 'heartbeatTimeout', 'handleRequestVoteResponse'],
     mistakes: [
-      "A heartbeat does not restart the follower's election timer, or the effect is built but not returned.",
+      "A heartbeat does not restart the follower's election timer, or its effect is never emitted.",
       'The leader sends heartbeats only once. A timer does not repeat, so each heartbeat must arm it again.',
       'The new leader keeps its election timer, and starts an election against itself.',
     ],
@@ -49,7 +49,11 @@ export const electionHints: readonly Hint[] = [
     mistakes: [
       'Exactly half counts as a majority. Try your function with two of four servers.',
       'The majority is computed from the peers, without the server itself, or the own vote is not counted.',
-      'Every reply counts as a vote, even a denial. A misspelled field of the reply is undefined, and then none counts.',
+      {
+        typescript:
+          'Every reply counts as a vote, even a denial. A misspelled field of the reply is undefined, and then none counts.',
+        go: 'Every reply counts as a vote, even a denial.',
+      },
       'Votes of an earlier election still count, or they are kept in a variable outside the state, which all servers share.',
     ],
   },
@@ -58,8 +62,12 @@ export const electionHints: readonly Hint[] = [
     read: '§5.1, on how servers compare terms',
     lookAt: ['updateTerm', 'electionTimeout'],
     mistakes: [
-      'Terms are compared as text, for example after they were used as keys of an object.',
-      'A bitwise operator rounds or copies a term. These operators keep only 32 bits.',
+      'Terms are compared as text, so "10" comes before "9".',
+      {
+        typescript:
+          'A bitwise operator rounds or copies a term. These operators keep only 32 bits.',
+        go: 'A term is converted to a type with 32 bits.',
+      },
       'The server adds 1 to its own term instead of adopting the term of the message.',
     ],
   },
@@ -74,7 +82,7 @@ export const electionHints: readonly Hint[] = [
     ],
     mistakes: [
       'The vote is cleared whenever the server becomes a follower or hears a leader. Only a newer term may clear it.',
-      'The reply grants the vote, but the returned state does not record it. Check the spelling of the field, too.',
+      'The reply grants the vote, but the new state does not record it, or does so in another field.',
       'A candidate does not record its vote for itself, or clears it when it becomes leader.',
     ],
   },
@@ -86,7 +94,11 @@ export const electionHints: readonly Hint[] = [
       'The vote: it is cleared for a message of the same term, not only for a newer one.',
       'The term: it is copied from every message, even from an older one.',
       'commitIndex: it is set from a late request, or from a new leader that knows less than the old one.',
-      'The handler builds its result from the state that it got, and so drops a change that it made earlier.',
+      {
+        typescript:
+          'The handler builds its result from the state that it got, and so drops a change that it made earlier.',
+        go: 'A method has a value receiver, so it changes only a copy of the server.',
+      },
     ],
   },
   {
@@ -177,7 +189,7 @@ export const electionHints: readonly Hint[] = [
     ],
     mistakes: [
       'Only the handlers of requests compare terms.',
-      'The handler returns early, for a denial or because of the role, before it looks at the term. Or it returns the old state.',
+      'The handler returns early, for a denial or because of the role, before it looks at the term. Or it updates a copy of the state, and drops that copy.',
       'A candidate stays a candidate when the leader of its own term sends a heartbeat.',
     ],
   },

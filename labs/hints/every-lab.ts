@@ -4,7 +4,7 @@ import type { Hint } from './hint.ts';
 export const everyLabHints: readonly Hint[] = [
   {
     about: ['awkward-names'],
-    read: 'the comment on `ServerId` in skeleton/contract/data.ts',
+    read: 'the comment on the name of a server in skeleton/contract/',
     lookAt: ['isQuorum', 'handleRequestVoteRequest', 'handleAppendEntriesResponse'],
     mistakes: [
       'A name is converted to a number, or its digits are used as a position in an array.',

@@ -8,6 +8,6 @@ export interface Hint {
   readonly read: string;
   /** The functions of the skeleton that most likely have the bug. */
   readonly lookAt: readonly string[];
-  /** The usual mistakes, the most common one first. */
-  readonly mistakes: readonly string[];
+  /** The usual mistakes, the most common one first. A few depend on the language of the Raft. */
+  readonly mistakes: readonly (string | { readonly typescript: string; readonly go: string })[];
 }

@@ -7,7 +7,7 @@ export const membershipHints: readonly Hint[] = [
     read: 'dissertation §4.1',
     lookAt: ['changeServers', 'configuration', 'commitIndexOfLeader', 'heartbeatTimeout'],
     mistakes: [
-      'The new server has no nextIndex or matchIndex, so the leader computes with undefined.',
+      'The new server has no nextIndex or matchIndex, but the leader computes with them.',
       'The leader sends and counts by the state from before it appended the configuration.',
       'Some code still reads the servers from the environment, or uses only committed configurations.',
     ],

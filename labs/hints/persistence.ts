@@ -9,7 +9,10 @@ export const persistenceHints: readonly Hint[] = [
     mistakes: [
       'The server starts fresh although its disk has a state.',
       'The log is persisted on followers but not on the leader, or the other way round.',
-      'The effect persists the state that the handler got, not the new one.',
+      {
+        typescript: 'The effect persists the state that the handler got, not the new one.',
+        go: 'The handler calls `persist` before it changes the state. Or it has `defer s.persist()`, which runs after the sends.',
+      },
     ],
   },
   {

@@ -107,7 +107,7 @@ export const snapshotHints: readonly Hint[] = [
     lookAt: ['takeSnapshot', 'handleInstallSnapshotRequest'],
     mistakes: [
       'The index is checked against the end of the log, not against lastApplied.',
-      'An older snapshot replaces a newer one. A negative position in a slice counts from the end of the array.',
+      'An older snapshot replaces a newer one. The log is then cut at a negative position.',
       'The snapshot gets the current term, instead of the term of the entry at its index.',
     ],
   },
@@ -181,7 +181,10 @@ export const snapshotHints: readonly Hint[] = [
     lookAt: ['restart', 'commitTo', 'handleInstallSnapshotRequest'],
     mistakes: [
       'A loop starts at index 1, or an array has a place for every discarded entry.',
-      'A bitwise operator is used on an index. These operators keep only 32 bits.',
+      {
+        typescript: 'A bitwise operator is used on an index. These operators keep only 32 bits.',
+        go: 'An index is converted to a type with 32 bits.',
+      },
     ],
   },
   {

@@ -4,7 +4,6 @@ import { allLabs } from '../../../labs/optional.ts';
 import { isRaftLab, isServiceLab } from '../../run/lab.ts';
 import type { TerminalSize } from '../../run/report/columns.ts';
 import { hintsFor } from '../../student/round/hints.ts';
-import { inLanguage } from '../../student/round/in-language.ts';
 import { bodyOf } from './screen.ts';
 import type { ScreenState } from './views.ts';
 
@@ -42,17 +41,15 @@ function withNextHint(state: ScreenState): ScreenState {
   if (results.next === null) return state;
   const { lab, grade, failure } = results.next;
   const rule = failure?.run.rule?.id ?? '';
+  const language = isRaftLab(lab) ? state.language?.id : undefined;
   const [ofScenario, ofRule] = [
-    hintsFor(grade.id, undefined, allLabs, optionalHints),
-    hintsFor(rule, undefined, [lab], isServiceLab(lab) ? optionalHints : []),
+    hintsFor(grade.id, undefined, allLabs, optionalHints, language),
+    hintsFor(rule, undefined, [lab], isServiceLab(lab) ? optionalHints : [], language),
   ];
   // The scenario says what happened. A broken rule says better where to look.
   const [first] = ofScenario.length > 0 ? ofScenario : ofRule;
   if (first === undefined) return { ...state, notice: 'There is no hint for this failure.' };
-  const language = isRaftLab(lab) ? state.language?.id : undefined;
-  const stages = [first, ...(ofRule.length > 1 ? ofRule : ofScenario).slice(1)].map((paragraphs) =>
-    paragraphs.map((text) => inLanguage(text, language ?? 'typescript')),
-  );
+  const stages = [first, ...(ofRule.length > 1 ? ofRule : ofScenario).slice(1)];
   const about = `${grade.id} ${rule}`;
   const stage = hint?.about === about ? (hint.stage + Number(view === 'hint')) % stages.length : 0;
   return { ...state, view: 'hint', scroll: 0, hint: { about, stages, stage } };

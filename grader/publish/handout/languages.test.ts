@@ -4,16 +4,21 @@ import { describe, expect, it } from 'vitest';
 import { hints } from '../../../labs/hints/index.ts';
 import { labs } from '../../../labs/index.ts';
 import { ROOT } from '../../grade/root.ts';
-import { GO_PHRASES, inLanguage, phrasePattern } from '../../student/round/in-language.ts';
+import { mistakesOf } from '../../student/round/hints.ts';
+import { inLanguage } from '../../student/round/in-language.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 
 /** The handouts and the hints of labs 2A to 2E. */
-const TEXT = [
-  ...labs.map(({ id }) => read(`labs/${id}/README.md`)),
-  ...hints.flatMap((hint) => [hint.read, ...hint.mistakes]),
-  ...hints.flatMap(({ lookAt }) => lookAt.map((name) => `\`${name}\``)),
-].join('\n');
+function textIn(language: string): string {
+  const texts = [
+    ...labs.map(({ id }) => read(`labs/${id}/README.md`)),
+    ...hints.flatMap((hint) => [hint.read, ...mistakesOf(hint, language)]),
+    ...hints.flatMap(({ lookAt }) => lookAt.map((name) => `\`${name}\``)),
+  ];
+  return inLanguage(texts.join('\n'), language);
+}
+
 const GUIDE = read('docs/student-guide.md');
 
 const SKELETONS = {
@@ -37,7 +42,7 @@ function functionsOf({ folder, ending, declared }: Skeleton): readonly string[] 
 
 describe.each(Object.entries(SKELETONS))('the handouts and hints for %s', (language, skeleton) => {
   const { folder, ending } = skeleton;
-  const text = inLanguage(TEXT, language);
+  const text = textIn(language);
 
   it('name only functions of the skeleton, and names of the contract', () => {
     const functions = functionsOf(skeleton);
@@ -63,20 +68,28 @@ describe.each(Object.entries(SKELETONS))('the handouts and hints for %s', (langu
   });
 
   it('have no marks of passages left', () => {
-    expect(inLanguage(TEXT + GUIDE, language)).not.toMatch(/<!--|<summary>In Go/);
+    expect(text + inLanguage(GUIDE, language)).not.toMatch(/<!--|<summary>In Go/);
   });
 });
 
 describe('the form for Go', () => {
   it('says nothing that holds only for TypeScript', () => {
     const wrong =
-      /.*(frozen|\.\.\.state|console\.log|undefined|JavaScript|raft-lab debug|npm test|Try it|\bthr[eo]w|returned (state|effect)|not returned).*/g;
-    expect(inLanguage(TEXT, 'go').match(wrong)).toBeNull();
+      /.*(frozen|\.\.\.state|console\.log|undefined|JavaScript|npm test|[Rr]eturn\w*\s(\w+ )?`(persist|apply|accepted|rejected|note)`|\bthr[eo]w|returned (state|effect)|not returned).*/g;
+    expect(textIn('go').match(wrong)).toBeNull();
   });
 
-  it('replaces only phrases that the texts have', () => {
-    const unused = GO_PHRASES.filter(([phrase]) => !phrasePattern(phrase).test(TEXT + GUIDE));
-    expect(unused).toEqual([]);
+  it('has every exercise and tool of the form for TypeScript', () => {
+    const tools = /Try it|npx raft-lab (debug|play)|--coverage/g;
+    expect(textIn('go').match(tools)).toEqual(textIn('typescript').match(tools));
+  });
+
+  it("has a guide about Go, whose table for MIT's lab names methods of the skeleton", () => {
+    const guide = inLanguage(GUIDE, 'go');
+    expect(guide).not.toMatch(/JavaScript|lab\.html|npx tsc|\.ts\b/);
+    const methods = guide.match(/(?<=`s\.)(?!env)[a-z]\w+/g) ?? [];
+    expect(methods).toContain('apply');
+    expect(functionsOf(SKELETONS.go)).toEqual(expect.arrayContaining(methods));
   });
 });
 

@@ -10,6 +10,7 @@ import { milestoneClauses } from '../../run/milestones.ts';
 import { SIMILARITY_MIN, similarity } from '../../run/report/similar-words.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { Stream } from '../../sim/random.ts';
+import { inLanguage } from './in-language.ts';
 import { rules } from './rules.ts';
 
 const PUPPETS = 'Your code runs on one server only, "the server". The scenario plays its peers.';
@@ -32,12 +33,14 @@ function scenariosIn(from: readonly Lab[]): readonly LabScenario[] {
  * @param handoutOf - Names the handout of a lab.
  * @param course - The labs, with the points of the course.
  * @param more - The hints of optional labs.
+ * @param language - The language of the student's code.
  */
 export function hintsFor(
   name: string,
   handoutOf = (lab: string): string => `labs/${lab}/README.md`,
   course = labs,
   more: readonly Hint[] = [],
+  language = 'typescript',
 ): readonly (readonly string[])[] {
   const key = keyOf(name);
   const isAbout = (subject: string) => (hint: Hint) => hint.about.includes(subject);
@@ -53,7 +56,8 @@ export function hintsFor(
     [keyOf(scenario.id), scenario.name, scenario.definition?.toLowerCase()].includes(key),
   );
   const namedRules = rulesWith(course, key);
-  const checks = checksOf(named, namedRules, handoutOf);
+  const withNames = (text: string): string => inLanguage(text, language);
+  const checks = checksOf(named, namedRules, handoutOf).map(withNames);
   if (checks.length === 0) return [];
   const found = new Set([
     ...named.flatMap(({ scenario }) => hintAbout(scenario.id) ?? hintAbout(scenario.name) ?? []),
@@ -62,10 +66,10 @@ export function hintsFor(
   if (found.size === 0) return [checks];
   const [only] = named;
   const title = only && named.length === 1 ? `${only.scenario.id} ${only.scenario.name}` : key;
-  const mistakes = [...found].flatMap((hint) => hint.mistakes);
+  const mistakes = [...found].flatMap((hint) => mistakesOf(hint, language));
   return [
     checks,
-    [`${title}: where to look`, ...[...found].flatMap(placesOf)],
+    [`${title}: where to look`, ...[...found].flatMap(placesOf).map(withNames)],
     [`${title}: the usual mistakes`, ...mistakes.map((text, at) => `${at + 1}. ${text}`)],
   ];
 }
@@ -150,6 +154,11 @@ function namesakesText({ id, name }: Scenario, named: readonly LabScenario[]): r
     ...named.map(({ scenario }) => `${scenario.id}: ${scenario.title}.`),
     `To read about one of them: npx raft-lab hint ${id}`,
   ];
+}
+
+export function mistakesOf({ mistakes }: Hint, language: string): readonly string[] {
+  const form = language === 'go' ? 'go' : 'typescript';
+  return mistakes.map((one) => inLanguage(typeof one === 'string' ? one : one[form], language));
 }
 
 function placesOf({ read, lookAt }: Hint): readonly string[] {

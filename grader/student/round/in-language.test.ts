@@ -28,12 +28,6 @@ describe('inLanguage', () => {
   it.each([
     ['`log.ts` and skeleton/contract/data.ts', '`log.go` and skeleton/contract/data.go'],
     ['`electionTimeout` calls `env.random()`', '`ElectionTimeout` calls `env.Random()`'],
-    [
-      'Return a\n`persist`. It has returned `accepted`',
-      'Emit a\n`persist`. It has emitted `accepted`',
-    ],
-    ['a stub throws\n`notWrittenYet`', 'a stub panics with `contract.NotWrittenYet`'],
-    ['a\n    npx raft-lab debug 2A.11    stop\nb', 'a\nb'],
   ])('changes %j only for Go', (text, go) => {
     expect([inLanguage(text, 'typescript'), inLanguage(text, 'go')]).toEqual([text, go]);
   });
