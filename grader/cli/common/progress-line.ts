@@ -1,6 +1,6 @@
 /**
  * Prints the progress of a long command. A terminal shows one line that changes, and a log gets a new line every ten
- * seconds.
+ * seconds, if the text has changed.
  */
 import { clearLine, cursorTo } from 'node:readline';
 import { print } from './terminal.ts';
@@ -11,14 +11,16 @@ const LOG_MS = 10_000;
 export class ProgressLine {
   #isShown = false;
   #logged = performance.now();
+  #loggedText = '';
 
   show(text: string): void {
     if (process.stdout.isTTY) {
       this.clear();
       process.stdout.write(text.slice(0, process.stdout.columns - 1));
       this.#isShown = true;
-    } else if (performance.now() - this.#logged > LOG_MS) {
+    } else if (text !== this.#loggedText && performance.now() - this.#logged > LOG_MS) {
       this.#logged = performance.now();
+      this.#loggedText = text;
       print([text]);
     }
   }

@@ -46,6 +46,13 @@ describe('a folder in Go', () => {
     expect(text).not.toMatch(/type error|debug|\.ts\b/);
   });
 
+  it('lab --test shows the prints of a scenario that passes', async () => {
+    const folder = goCopy([inElection('println("term", s.CurrentTerm)')]);
+    const { code, text } = await raftLab('lab', '2A', '--test', '2A.6', '--folder', folder);
+    expect(text).toMatch(/in 2A\.6, with seed 1:\n {2}#2 at \d+ ms on \w+: term 0\n\n/);
+    expect(code).toBe(0);
+  });
+
   it('SARIF has the line of a compiler error', async () => {
     const file = join(work, 'errors.sarif');
     const folder = goCopy([inElection('s.currentTerm++')]);

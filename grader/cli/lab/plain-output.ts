@@ -89,7 +89,7 @@ export function resultLines(results: LabResults, output: PlainOutput): readonly 
     ...rowsOf(intactLabLines(results), output),
   ];
   if (done.length > 0) return [...before, ...points, '', ...rowsOf(done, output)];
-  if (next === null) return [...before, ...points];
+  if (next === null) return [...before, ...results.printed.map((line) => plainly(line)), ...points];
   const advice = rowsOf(adviceLines(next, results, output), output);
   const after = [...(advice.length === 0 ? [] : ['', ...advice]), ...points];
   // The heading, an empty line and the shell's prompt need rows too.

@@ -41,7 +41,16 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
   const labs = withoutRules(selected, past);
   const isWhole = test === undefined && past.length === 0 && !onOwnRaft;
   const earlier = isWhole ? labsBefore(labs, course) : [];
-  const choice = { labs, earlier, course, folder, past, isWhole, onOwnRaft };
+  const choice = {
+    labs,
+    earlier,
+    course,
+    folder,
+    past,
+    isWhole,
+    onOwnRaft,
+    showsOutput: test !== undefined,
+  };
   const { length } = [...earlier, ...labs].flatMap(({ scenarios }) => scenarios);
   // The screen of `--watch` can go on to any later lab of the course.
   const workers = courseWorkers(course ?? labs, () => codeWorkers(Math.min(jobs, length)));

@@ -5,11 +5,10 @@ import { isRaftLab, isServiceLab } from '../../run/lab.ts';
 import type { TerminalSize } from '../../run/report/columns.ts';
 import { hintsFor } from '../../student/round/hints.ts';
 import { bodyOf } from './screen.ts';
-import type { ScreenState } from './views.ts';
+import { hasReport, type ScreenState } from './views.ts';
 
 /** @param key - A name as `readline` gives it, such as `h` or `pagedown`. */
 export function afterKey(state: ScreenState, key: string, size: TerminalSize): ScreenState {
-  const { results } = state;
   const show = (view: ScreenState['view']): ScreenState => ({
     ...state,
     view: view === state.view ? 'verdict' : view,
@@ -17,8 +16,7 @@ export function afterKey(state: ScreenState, key: string, size: TerminalSize): S
   });
   if (key === 'h') return withNextHint(state);
   if (key === 'l') return show('list');
-  if (key === 'f' && (results.next?.failure != null || results.typeErrors.length > 0))
-    return show('report');
+  if (key === 'f' && hasReport(state)) return show('report');
   if (['escape', 'return', 'backspace'].includes(key)) return show('verdict');
   const { scroll, height } = bodyOf(state, size, (_, text) => text);
   const moves = new Map([

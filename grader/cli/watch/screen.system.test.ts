@@ -8,7 +8,7 @@ import {
 import { type TerminalSize, widthOf } from '../../run/report/columns.ts';
 import type { Painter } from '../../run/report/terminal.ts';
 import { hintsFor } from '../../student/round/hints.ts';
-import type { LabChoice, LabResults } from '../../student/round/results.ts';
+import { type LabChoice, type LabResults, noResults } from '../../student/round/results.ts';
 import { LabRound } from '../../student/round/round.ts';
 import type { Workers } from '../../student/round/runner.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
@@ -102,6 +102,15 @@ describe('the screen', () => {
     expect(screen[0]).toMatch(/^Lab 2A Leader election +2A 1\/\d+ {2}2B · /);
     expect(screen[1]).toMatch(/^✓✗ Step \d+ of \d+: /);
     expect(screen[23]).toBe('r rerun  h hint  f full report  o picture  l list  d debug  q quit');
+  });
+
+  it('offers the next lab while a save is played, until a scenario fails', () => {
+    const replayed = { ...noResults(state.results), passedBefore: new Set(['2A.6', '2A.11']) };
+    const keysWith = (change: Partial<LabResults>) =>
+      after([], USUAL, stateOf({ ...replayed, ...change }))[23];
+    expect(keysWith({})).toContain('n next lab');
+    expect(keysWith({ next: state.results.next })).not.toContain('  n ');
+    expect(keysWith({ passedBefore: new Set(['2A.6']) })).not.toContain('  n ');
   });
 
   it('shows a hint stage by stage, the list, and the full report, and goes back', () => {

@@ -13,12 +13,20 @@ import {
   intactLabLines,
   isPassed,
   type LabResults,
-  labAfter,
   labGradeOf,
   otherFailureLines,
   progressText,
 } from '../../student/round/results.ts';
-import { canDebug, markOf, pageOf, type ScreenState, type Span, verdictRows } from './views.ts';
+import {
+  canDebug,
+  hasReport,
+  markOf,
+  nextLab,
+  pageOf,
+  type ScreenState,
+  type Span,
+  verdictRows,
+} from './views.ts';
 
 /** The heights from which the screen has a title and keys, and from which it also has the steps and a status. */
 const ROWS_FOR_TITLE = 8;
@@ -160,11 +168,11 @@ function keysOf(state: ScreenState, columns: number): readonly Span[] {
       view === 'hint' && hint !== null && hint.stage + 1 < hint.stages.length ? 'more' : 'hint',
       next !== null,
     ],
-    ['f', view === 'report' ? 'back' : 'full report', hasRun || results.typeErrors.length > 0],
+    ['f', view === 'report' ? 'back' : 'full report', hasReport(state)],
     ['o', 'picture', hasRun],
     ['l', view === 'list' ? 'back' : 'list', true],
     ['d', 'debug', canDebug(state)],
-    ['n', 'next lab', labAfter(results) !== undefined],
+    ['n', 'next lab', nextLab(state) !== undefined],
     ['esc', 'back', view === 'hint'],
     ['q', 'quit', true],
   ] as const;

@@ -15,6 +15,7 @@ import {
   gradesOf,
   isPassed,
   type LabResults,
+  labAfter,
   savedLines,
   stubGradesOf,
   warningLines,
@@ -50,6 +51,18 @@ export function canDebug({ results: { next, onOwnRaft }, language }: ScreenState
   if (next?.failure == null || !supports(next.lab, 'debug')) return false;
   const needsRaft = onOwnRaft === true || isRaftLab(next.lab);
   return !needsRaft || language === undefined || supportsIn(language, 'debug');
+}
+
+/** True if the key `f` has something to show. */
+export function hasReport({ results: { next, typeErrors, printed } }: ScreenState): boolean {
+  return next?.failure != null || typeErrors.length > 0 || printed.length > 0;
+}
+
+/** The lab to which the key `n` leads. While a save is played, a lab that has passed stays done until something fails. */
+export function nextLab({ results }: ScreenState): Lab | undefined {
+  const { labs, isPlaying, isWhole, next, passedBefore } = results;
+  const wasDone = labs.every(({ scenarios }) => scenarios.every(({ id }) => passedBefore.has(id)));
+  return labAfter(results, isPlaying && isWhole && next === null && wasDone ? labs : undefined);
 }
 
 /** The mark of a lab, a step or a scenario: passed, failed, or not played yet. */
@@ -131,7 +144,10 @@ function newsOf(results: LabResults, [heading, ...tries]: readonly string[]): re
   }
   if (isPlaying) return [['dim', 'No failure so far.']];
   const grades = labs.flatMap((lab) => gradesOf(lab, results));
-  return styled('green', [...savedLines(results), passedText(grades)]);
+  return [
+    ...styled('green', [...savedLines(results), passedText(grades)]),
+    ...styled(null, results.printed),
+  ];
 }
 
 /** A page, and the verdict that stays above it. `size.rows` limits only the verdict. */
@@ -144,7 +160,10 @@ export function pageOf(
   const whole = { ...size, rows: Infinity };
   if (view === 'report') {
     const notes = textRows([...typeErrorsOf(results), ...warningsOf(results)], whole, paint);
-    const report = next?.failure == null ? [] : fittedReport(next.failure, whole, paint);
+    const report =
+      next?.failure == null
+        ? textRows(styled(null, results.printed), whole, paint)
+        : fittedReport(next.failure, whole, paint);
     return { above: [], page: [...notes, ...(notes.length === 0 ? [] : ['']), ...report] };
   }
   const run = next?.failure?.run ?? next?.grade.failure;

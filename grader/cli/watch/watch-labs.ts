@@ -3,12 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { languageIn } from '../../grade/code.ts';
-import {
-  type LabChoice,
-  type LabResults,
-  labAfter,
-  noResults,
-} from '../../student/round/results.ts';
+import { type LabChoice, type LabResults, noResults } from '../../student/round/results.ts';
 import type { Workers } from '../../student/round/runner.ts';
 import { announced } from '../common/building.ts';
 import { openInBrowser } from '../common/picture.ts';
@@ -19,7 +14,7 @@ import { FullScreen, hasFullScreen } from './full-screen.ts';
 import { afterKey } from './keys.ts';
 import { WatchedRounds } from './rounds.ts';
 import { screenRows } from './screen.ts';
-import { canDebug, type ScreenState } from './views.ts';
+import { canDebug, nextLab, type ScreenState } from './views.ts';
 
 /** The time between two drawings that show only progress, in milliseconds. */
 const FRAME_MS = 100;
@@ -73,6 +68,8 @@ class WatchScreen {
   #frame: NodeJS.Timeout | undefined;
   /** True if the picture must open as soon as it is saved. */
   #wantsPicture = false;
+  /** True if the next lab must start as soon as this round has passed. */
+  #wantsNextLab = false;
 
   constructor(choice: LabChoice, options: WatchScreenOptions) {
     this.#options = options;
@@ -115,6 +112,7 @@ class WatchScreen {
     const isProgress = results.isPlaying && results.next === this.#state.results.next;
     this.#state = { ...this.#state, results };
     if (this.#wantsPicture && !results.isPlaying) this.#openPicture();
+    if (this.#wantsNextLab && !results.isPlaying) this.#goOn();
     if (isProgress) this.#frame ??= setTimeout(() => this.#draw(), FRAME_MS);
     else this.#draw();
   }
@@ -132,16 +130,23 @@ class WatchScreen {
 
   #press(key: string): void {
     this.#state = { ...this.#state, notice: null };
-    const after = labAfter(this.#state.results);
     if (key === 'q' || key === 'ctrl-d') {
       this.#close();
       this.#options.quit();
     } else if (key === 'r') this.#rounds.start();
-    else if (key === 'n' && after !== undefined) this.#rounds.switchTo([after]);
+    else if (key === 'n') this.#goOn();
     else if (key === 'o') this.#openPicture();
     else if (key === 'd') this.#debug().catch((error: unknown) => this.#fail(error));
     else this.#state = afterKey(this.#state, key, this.#screen.size);
     this.#draw();
+  }
+
+  #goOn(): void {
+    const after = nextLab(this.#state);
+    const { isPlaying, isWhole } = this.#state.results;
+    this.#wantsNextLab = after === undefined && isPlaying && isWhole;
+    this.#notify(this.#wantsNextLab ? 'The next lab starts if this one passes.' : null);
+    if (after !== undefined) this.#rounds.switchTo([after]);
   }
 
   #openPicture(): void {

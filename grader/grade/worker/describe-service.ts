@@ -1,7 +1,7 @@
 /** Describes a failed run of lab 3, using the shortest run that fails in the same way. */
 import { url } from 'node:inspector';
 import { durability, safetyProperties } from '../../checkers/index.ts';
-import type { ConsoleLines } from '../../run/report/console-lines.ts';
+import { type ConsoleLines, linesOfRun } from '../../run/report/console-lines.ts';
 import type { Subject } from '../../run/subject.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import { playService } from '../../service/play.ts';
@@ -28,6 +28,8 @@ interface DescribedChoice extends ServiceRunChoice {
 interface ServiceDescribing {
   /** The description has the trace of the whole run if it has at most this number of events. */
   readonly traceUpTo: number;
+  /** See the job `describe`. */
+  readonly isLocal?: boolean;
   /** Called often, for a watchdog. */
   alive(): void;
 }
@@ -35,7 +37,7 @@ interface ServiceDescribing {
 /** Plays a run again, and describes it. */
 export function describeService(
   choice: DescribedChoice,
-  { traceUpTo, alive }: ServiceDescribing,
+  { traceUpTo, isLocal, alive }: ServiceDescribing,
 ): RunDescription {
   const { subject, raft } = choice;
   const played = quietly(() => playService({ ...choice, record: true }));
@@ -44,6 +46,10 @@ export function describeService(
   }
   const { trace: whole } = played;
   if (whole === null) return descriptionOf(plainResult(played));
+  if (isLocal && played.verdict === 'passed') {
+    const steps = shortLines(linesOfRun(whole.events, outputIn(whole, subject, alive)));
+    return { ...descriptionOf(plainResult(played)), steps };
+  }
   // The search for the shortest run plays hundreds of runs, and would stop at each breakpoint of a debugger.
   const isDebugged = url() !== undefined;
   const shortest = isDebugged

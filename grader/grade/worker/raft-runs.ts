@@ -5,6 +5,7 @@ import { brokenRule } from '../../formal/conformance/unspecified.ts';
 import { checkDeterminism, upToDifference } from '../../run/determinism.ts';
 import { labWith, scenarioIn } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
+import { linesOfRun } from '../../run/report/console-lines.ts';
 import type { Subject } from '../../run/subject.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -66,6 +67,10 @@ function describeJob(
     : [play(run), null];
   const output = (played.recording && outputs?.get(played.recording.run)) ?? new Map();
   const result = upToDifference(played, subject, { calling });
+  if (isLocal && result.verdict === 'passed') {
+    const steps = shortLines(linesOfRun(result.recording?.events ?? [], output));
+    return { ...descriptionOf({ ...result, recording: null }), steps };
+  }
   const whole = result.recording && { ...result.recording, ended: result };
   const { steps, code, shorter, schedule } = describeFailedRun(
     result,

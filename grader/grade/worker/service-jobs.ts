@@ -30,7 +30,7 @@ export function serviceJobs(subject: LoadedService, { labs, raft }: JobSetting):
         return { kind: 'played', result: playServiceRun(run, job.checkDeterminism) };
       }
       case 'describe':
-        return describeService(choice, { traceUpTo: job.traceUpTo, alive });
+        return describeService(choice, { ...job, alive });
       case 'record': {
         const played = playService({ ...choice, record: true });
         if (played.trace !== null) keepTrace([serviceTraceText(played.trace)]);

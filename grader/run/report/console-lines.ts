@@ -16,3 +16,22 @@ export function linesUnder(event: Pick<TraceEvent, 'n'>, output: ConsoleLines): 
     (line) => `    console: ${line}`,
   );
 }
+
+/** The maximum number of lines for a whole run. */
+const LINES_PER_RUN = 500;
+
+/** The output of a run that passed. Each line begins with its event, its time, and its server or client. */
+export function linesOfRun(
+  events: readonly (Pick<TraceEvent, 'n' | 'at'> & {
+    readonly server?: string;
+    readonly node?: string;
+  })[],
+  output: ConsoleLines,
+): readonly string[] {
+  const lines = events.flatMap(({ n, at, server, node = server }) => {
+    const place = `#${n} at ${at.toFixed(0)} ms${node === undefined ? '' : ` on ${node}`}`;
+    return (output.get(n) ?? []).map((line) => `  ${place}: ${line}`);
+  });
+  const more = lines.length - LINES_PER_RUN;
+  return more > 1 ? [...lines.slice(0, LINES_PER_RUN), `  … ${more} more lines`] : lines;
+}

@@ -33,6 +33,8 @@ export interface LabChoice {
   readonly past: readonly string[];
   /** Runs the service of lab 3 on the student's Raft, instead of the ideal log. */
   readonly onOwnRaft?: boolean;
+  /** Collects what the code prints in the first scenario, if all scenarios pass. */
+  readonly showsOutput?: boolean;
 }
 
 /** The options of `lab` that change how a run is played, each after a space. */
@@ -70,6 +72,8 @@ export interface LabResults extends LabChoice {
   readonly next: NextThing | null;
   /** Says where the run that a search has found is saved. */
   readonly kept: string | null;
+  /** The lines for {@link LabChoice.showsOutput}, with a heading; none if the code prints nothing. */
+  readonly printed: readonly string[];
 }
 
 /** The results before anything is played. */
@@ -85,6 +89,7 @@ export function noResults(choice: LabChoice): LabResults {
     saved: { passed: 0, failed: [], problems: [] },
     next: null,
     kept: null,
+    printed: [],
   };
 }
 
@@ -207,9 +212,8 @@ export function doneLabs(results: LabResults): readonly Lab[] {
 }
 
 /** The lab after those that are done. */
-export function labAfter(results: LabResults): Lab | undefined {
+export function labAfter(results: LabResults, done = doneLabs(results)): Lab | undefined {
   const { course = allLabs } = results;
-  const done = doneLabs(results);
   if (done.length === 0) return undefined;
   return course[course.findIndex(({ id }) => id === done.at(-1)?.id) + 1];
 }

@@ -150,6 +150,20 @@ export class LabRound {
     const all = Promise.all([saved, ...this.#startAll(runner)]);
     await Promise.all([all, this.#findNext(runner, saved)]);
     await this.#finishReport(runner);
+    if (this.#results.showsOutput && this.#results.next === null) await this.#listen(runner);
+  }
+
+  /** Plays the first run again, for its output. */
+  async #listen(runner: JobRunner): Promise<void> {
+    const [lab] = this.#results.labs;
+    const scenario = lab?.scenarios[0]?.id;
+    if (lab === undefined || scenario === undefined || kindOf(lab).form !== 'code') return;
+    const job: RunJob = { kind: 'describe', scenario, seed: 1, traceUpTo: 0, isLocal: true };
+    const [report] = await this.#do(runner, lab, [job]).catch(ifKilled(() => []));
+    if (report?.kind !== 'described' || report.steps.length === 0) return;
+    this.#update({
+      printed: ['', `Your code printed this in ${scenario}, with seed 1:`, ...report.steps],
+    });
   }
 
   #mains(): readonly MainFile[] {
