@@ -82,7 +82,7 @@ async function makeStudentsFolder(out: string, options: InitOptions): Promise<vo
     ? await keptLanguage(out, options.language)
     : (options.language ?? languageOf(course?.course));
   if (course !== null) await writePublicCourse(out, course);
-  await writeStudentsFolder(out, { lab2T, language });
+  await writeStudentsFolder(out, { lab2T, language, course: course?.labs });
   // The package was searched when it was built.
   if (!IS_PACKAGE && (await hasLeaks(out))) {
     print([`DO NOT HAND OUT ${out}. It contains parts that no student may get.`]);

@@ -18,7 +18,7 @@ export function addPack(program: CommandUnknownOpts): void {
       `
 The file has raft.ts and kv.ts with all files that they import, and the module of
 lab 2S, also with --lab. In Go, it has the .go files instead of raft.ts. Your tests
-are not in it.
+are not in it, and neither are other labs that you have not begun.
 
 Examples:
   npx raft-lab pack

@@ -1,4 +1,5 @@
 /** The labs that the command line of `raft-lab lab` selects. */
+import { relative } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
 import { languageIn } from '../../grade/code.ts';
 import { isRaftLab, isServiceLab, type Lab, labsFor, serviceLabs } from '../../run/lab.ts';
@@ -8,6 +9,7 @@ import { labsOnOffer, openCourse } from '../common/course.ts';
 import { checkWork, requireLanguage } from '../common/files.ts';
 import { onOwnRaft } from '../common/own-raft.ts';
 import { requireAnySupport, selectByName } from '../common/selection.ts';
+import { inProject } from '../places.ts';
 
 interface LabWords {
   readonly folder: string;
@@ -39,12 +41,21 @@ export async function labsToPlay(
   }
   const played = coverage ? labsFor('--coverage', selected) : selected;
   const labs = raft === undefined ? played : onOwnRaft(selected, raft);
+  if (!labs.every(isRaftLab)) await beginLabs(folder, labs);
   checkWork(folder, labs);
   if (raft !== undefined) checkWork(folder, []);
   if (coverage && labs.some(isRaftLab)) requireLanguage(folder, '--coverage');
   // Without a course file, each lab of the service leads to the next one.
   const course = applied === null && labs.some(isServiceLab) ? serviceLabs(allLabs) : offered;
   return { labs, course };
+}
+
+/** Adds the files of optional labs that `skeleton/` of a students' folder lacks. */
+async function beginLabs(folder: string, labs: readonly Lab[]): Promise<void> {
+  if (relative(folder, inProject('skeleton')) !== '') return;
+  const { addStarters } = await import('../../publish/handout/starters.ts');
+  const added = await addStarters(inProject('.'), labs);
+  for (const path of added) console.error(`Added ${inProject(path)}`);
 }
 
 /** A lab whose steps name files and handlers in the language of the student's Raft. */

@@ -1,6 +1,6 @@
 /** Packs a student's work into a zip file, and grades that file as an instructor does. */
 import { mkdir, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname, relative } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
 import { filesInFolder } from '../../class/intake/handed-in.ts';
 import { importedFiles } from '../../class/intake/imported-files.ts';
@@ -14,7 +14,9 @@ import { contractNotes } from '../../grade/sandbox/contract.ts';
 import { DEFAULT_LEVEL } from '../../grade/sandbox/level.ts';
 import { Session, type SessionOptions } from '../../grade/session.ts';
 import { type FileMap, zipped } from '../../publish/handout/files.ts';
-import { mainFilesOf, modulesOf, RAFT_FILE } from '../../run/lab.ts';
+import { kitSkeleton } from '../../publish/handout/kit-files.ts';
+import { readStarters } from '../../publish/handout/starters.ts';
+import { fileOf, mainFilesOf, modulesOf, RAFT_FILE } from '../../run/lab.ts';
 import { MAIN_CODE, type MainFile } from '../../run/lab-kinds.ts';
 import type { Grade } from '../../run/points.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
@@ -29,6 +31,7 @@ import { ProgressLine } from '../common/progress-line.ts';
 import { selectLabs } from '../common/selection.ts';
 import { paint, print } from '../common/terminal.ts';
 import { checkLevel } from '../doctor.ts';
+import { inKit, inProject } from '../places.ts';
 
 /** The options of `raft-lab pack`. */
 export interface PackOptions {
@@ -47,7 +50,7 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
   const refuse = refuseOn(SubmissionError, `Nothing was packed. ${folder} cannot be loaded`);
   const mains = mainFilesOf(labs);
   if (mains.includes(RAFT_FILE)) requireLanguage(folder, 'pack');
-  const code = await workIn(folder, mains).catch(refuse);
+  const code = await workIn(folder, labs.map(fileOf)).catch(refuse);
   const archive = Buffer.from(zipped(code));
   const files = async () => [{ path: 'raft.zip', size: archive.length, read: async () => archive }];
   const programs = await buildPrograms();
@@ -79,20 +82,28 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
 /**
  * Returns the Raft and `kv.ts` with the files that they import, and the TLA+ modules.
  *
- * @param graded - The main files of the selected labs. A mistake in another one stops nothing.
+ * @param graded - The files that the selected labs judge. A mistake in another one stops nothing, and an optional lab
+ *   that the student has not begun is left out.
  */
-async function workIn(folder: string, graded: readonly MainFile[]): Promise<FileMap> {
+async function workIn(folder: string, graded: readonly string[]): Promise<FileMap> {
   const files = await filesInFolder(folder);
   const work = new Map<string, Buffer>();
   const unlessGraded = (main: MainFile) => (error: unknown) => {
     if (graded.includes(main) || !(error instanceof SubmissionError)) throw error;
     return [];
   };
+  const starters = await startersFor(folder);
+  const isUnchanged = ([path, content]: readonly [string, Buffer]): boolean =>
+    content.toString().replaceAll('\r\n', '\n') === starters.get(`skeleton/${path}`);
+  const add = (name: string, part: readonly (readonly [string, Buffer])[]): void => {
+    if (name !== RAFT_FILE && !graded.includes(name) && part.every(isUnchanged)) return;
+    for (const [path, content] of part) work.set(path, content);
+  };
   for (const name of MAIN_CODE) {
     const main = files.find(({ path }) => path.toLowerCase() === name);
     if (main === undefined) continue;
     const code = await importedFiles(main, name, files).catch(unlessGraded(name));
-    for (const [path, content] of code) work.set(path, content);
+    add(name, [...code]);
   }
   const { id, file = RAFT_FILE } = languageIn(folder) ?? {};
   if (id === 'go') {
@@ -104,9 +115,15 @@ async function workIn(folder: string, graded: readonly MainFile[]): Promise<File
   }
   for (const name of modulesOf(allLabs)) {
     const module = files.find(({ path }) => path.toLowerCase() === name.toLowerCase());
-    if (module !== undefined) work.set(name, await module.read());
+    if (module !== undefined) add(name, [[name, await module.read()]]);
   }
   return work;
+}
+
+/** The files as they were handed out. They are unknown if the student works in the skeleton of a clone. */
+async function startersFor(folder: string): Promise<FileMap> {
+  const starters = await readStarters(inProject('.'));
+  return starters.size > 0 || relative(folder, inKit('skeleton')) === '' ? starters : kitSkeleton();
 }
 
 async function gradeWithProgress(

@@ -21,13 +21,17 @@ import {
 } from './import-rules.ts';
 import { isInside } from './paths.ts';
 
+/** The place of the contract in a students' folder in Go, whose skeleton need not have it. */
+export const ENGINE_CONTRACT = 'grader/engine/contract';
+
 /**
  * Returns the folder of the kit's contract. It replaces a copy in the submission.
  *
  * @throws {@link InstallationError} if one of its files is missing.
  */
 export function contractFolder(): string {
-  const folder = join(ROOT, 'skeleton/contract');
+  const inEngine = join(ROOT, ENGINE_CONTRACT);
+  const folder = existsSync(inEngine) ? inEngine : join(ROOT, 'skeleton/contract');
   const missing = CONTRACT_FILES.map((file) => join(folder, file)).find(
     (path) => !existsSync(path),
   );

@@ -1,13 +1,14 @@
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { allLabs } from '../../../labs/optional.ts';
 import { ROOT } from '../../grade/root.ts';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
-import { readFiles } from './files.ts';
-import { writeStudentsFolder } from './students.ts';
+import { filesOf, readFiles, unzipped, writeFiles } from './files.ts';
+import { skeletonIn, writeStudentsFolder } from './students.ts';
 
 const top = mkdtempSync(join(tmpdir(), 'go labs '));
 const out = join(top, 'labs');
@@ -35,9 +36,9 @@ describe("the students' folder of a course in Go", () => {
     expect(printed).toMatchObject({ code: 0 });
   });
 
-  it('has the Raft in Go, lab 3 in TypeScript, and no broken link', async () => {
-    const others = readdirSync(join(out, 'skeleton')).filter((name) => !name.endsWith('.go'));
-    expect(others).toEqual(['Specify.tla', 'assert.ts', 'contract', 'go.mod', 'kv.ts', 'service']);
+  it('has the Raft in Go, no optional lab, and no broken link', async () => {
+    const others = (await filesOf(join(out, 'skeleton'))).filter((name) => !name.endsWith('.go'));
+    expect(others).toEqual(['go.mod']);
     expect(text('labs/2B/README.md')).toContain('Write `entryAt` and `termAt` in `log.go`');
     expect(text('course.yaml')).toContain('language: go\n');
     const files = [...(await readFiles(out))];
@@ -91,5 +92,33 @@ describe("the students' folder of a course in Go", () => {
     expect(graded.all).toMatch(/2A\.1 +initial-election +4\/4/);
     const tested = await run('go', 'test', '-C', 'skeleton', '-v', '-run', 'Follower');
     expect(tested.all).toContain('PASS: TestFollowerThatHasNotVotedGrantsItsVote');
+  });
+
+  it('gets lab 3 when the student plays it, and packs it once it is changed', async () => {
+    const command = (...args: readonly string[]) =>
+      run(process.execPath, 'grader/engine/raft-lab.mjs', ...args);
+    const packed = async (): Promise<readonly string[]> => {
+      await command('pack', '--lab', '2A');
+      const names = [...unzipped(readFileSync(join(out, 'out/raft.zip'))).keys()];
+      return names.filter((name) => !name.endsWith('.go'));
+    };
+    const { all } = await command('lab', '3A', '--test', '3A.1');
+    expect(all).toMatch(/^Added skeleton\/kv\.ts$.*not written/ims);
+    expect(existsSync(join(out, 'skeleton/Specify.tla'))).toBe(false);
+    // The stubs are graded at once.
+    await writeFiles(out, await skeletonIn('go'));
+    expect(await packed()).toEqual([]);
+    const file = 'skeleton/service/server.ts';
+    writeFileSync(join(out, file), `${text(file)}// Mine.\n`);
+    expect(await packed()).toEqual(expect.arrayContaining(['kv.ts', 'service/server.ts']));
+  });
+
+  it('gets the labs that the course has added in an update, and keeps the others', async () => {
+    const course = allLabs.filter(({ id }) => id === '2S');
+    writeFileSync(join(out, 'skeleton/contract/service.ts'), '');
+    await writeStudentsFolder(out, { lab2T: false, language: 'go', course });
+    expect(text('skeleton/Specify.tla')).toContain('MODULE Specify');
+    expect(text('skeleton/service/server.ts')).toContain('// Mine.');
+    expect(text('skeleton/contract/service.ts')).toContain('export');
   });
 });

@@ -9,8 +9,10 @@ import type { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { COURSE_FILES, CourseError, type SkeletonLanguage } from '../../grade/course/course.ts';
 import { COPY_HEADING, publicCourseText } from '../../grade/course/public-part.ts';
 import { ROOT } from '../../grade/root.ts';
+import { CONTRACT_FILES } from '../../grade/sandbox/contract.ts';
 import { isInside } from '../../grade/sandbox/paths.ts';
-import { modulesOf, SERVICE_FILE } from '../../run/lab.ts';
+import { ENGINE_CONTRACT } from '../../grade/sandbox/resolve.ts';
+import { fileOf, type Lab, modulesOf, SERVICE_FILE } from '../../run/lab.ts';
 import { subjectsText } from '../../student/own-scenarios/test-subjects.ts';
 import { inLanguage } from '../../student/round/in-language.ts';
 import { BUILT_INS } from '../../student/type-check/submission-types.ts';
@@ -19,6 +21,7 @@ import { type FileMap, jsonText, unzipped, writeFiles } from './files.ts';
 import { GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
+import { starterOf, startersFile } from './starters.ts';
 import { EXAMPLES, TOOL_PACKAGES, TOOL_SCRIPTS, toolFiles, toolSettings } from './tools.ts';
 import { scenarioTypes } from './types.ts';
 
@@ -65,10 +68,7 @@ const OWN_SCENARIOS = 'labs/2T/scenarios.ts';
 const SUBJECTS = 'labs/2T/panel.json';
 
 /** The files of lab 3. */
-const SERVICE_FILES = /^skeleton\/(kv\.ts$|service\/)/;
-
-/** The TypeScript of a Raft. Lab 3 needs the contract and `assert.ts` in every language. */
-const RAFT_CHAPTER = /^skeleton\/(?!kv\.ts$|assert\.ts$)[^/]+\.ts$/;
+const SERVICE_FILES = /^skeleton\/(kv\.ts$|assert\.ts$|service\/)/;
 
 /** The configurations for `raft-lab debug` in VS Code. */
 const LAUNCH = '.vscode/launch.json';
@@ -78,6 +78,8 @@ export interface HandoutOptions {
   readonly lab2T: boolean;
   /** The language of labs 2A to 2E. */
   readonly language: SkeletonLanguage;
+  /** The labs of the course file, if there is one. */
+  readonly course?: readonly Lab[] | undefined;
 }
 
 /** True if a students' folder already has lab 2T. */
@@ -90,6 +92,7 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
   const settings = toolSettings(options.language);
   const files = new Map([
     ...(IS_PACKAGE ? unzipped(await readPrebuilt('students')) : await commonFiles(options)),
+    ...(options.language === 'go' ? await besideGo() : []),
     ...(await skeletonIn(options.language)),
     ...(await pagesIn(options)),
     ...settings,
@@ -107,7 +110,29 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
       : isUpdate && /^skeleton\/(?!contract\/)/.test(path);
   await rm(join(out, ENGINE), { recursive: true, force: true });
   await removeGoFiles(join(out, 'skeleton/contract'));
-  await writeFiles(out, new Map([...files].filter(([path]) => !isKept(path))));
+  const written = [...files].filter(([path]) => !isKept(path) && isNeeded(path, out, options));
+  await writeFiles(out, new Map([...written, ...startersFile(files)]));
+}
+
+/** The parts of the kit's skeleton that a folder in Go can need: the starters, and the contract for the grader. */
+async function besideGo(): Promise<FileMap> {
+  const files = new Map(
+    [...(await kitSkeleton())].filter(([path]) => starterOf(path) !== undefined),
+  );
+  for (const name of CONTRACT_FILES) {
+    files.set(`${ENGINE_CONTRACT}/${name}`, await kitText(`skeleton/contract/${name}`));
+  }
+  return files;
+}
+
+/** A folder in Go gets the starters of a lab only if the course includes it, or if the folder already has it. */
+function isNeeded(path: string, out: string, options: HandoutOptions): boolean {
+  const { language, lab2T, course = [] } = options;
+  const file = starterOf(path);
+  if (language === 'typescript' || file === undefined) return true;
+  if (lab2T && path.startsWith('skeleton/contract/')) return true;
+  const isThere = [path, `skeleton/${file}`].some((one) => existsSync(join(out, one)));
+  return isThere || course.map(fileOf).includes(file);
 }
 
 /** Go compiles every file of a folder, so a file of an earlier contract would break the new one. */
@@ -116,14 +141,14 @@ async function removeGoFiles(folder: string): Promise<void> {
   for (const name of names.filter((one) => one.endsWith('.go'))) await rm(join(folder, name));
 }
 
-/** The files of `skeleton/` in a new students' folder. */
+/** The files of `skeleton/` in a new students' folder without a course file. */
 export async function skeletonIn(language: SkeletonLanguage): Promise<FileMap> {
-  const files = await kitSkeleton();
-  if (language === 'typescript') return new Map([...files, ...(await kitFiles(EXAMPLES))]);
+  if (language === 'typescript')
+    return new Map([...(await kitSkeleton()), ...(await kitFiles(EXAMPLES))]);
   const inGo = [...(await kitGoModule(GO_FOLDER))].map(
     ([path, text]) => [path.replace(GO_FOLDER, 'skeleton/'), text] as const,
   );
-  return new Map([...[...files].filter(([path]) => !RAFT_CHAPTER.test(path)), ...inGo]);
+  return new Map(inGo);
 }
 
 async function pagesIn(options: HandoutOptions): Promise<FileMap> {

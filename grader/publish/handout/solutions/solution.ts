@@ -125,7 +125,11 @@ folder. The first one keeps all your work, in \`../my-${lab}\`:
 Copy your own tests, your \`Specify.tla\` of lab 2S, your \`kv.ts\` and \`service/\` of lab 3, and the line \`Hours:\` of
 \`raft.ts\` back from there. Leave your old Raft outside the labs' folder, because a submission must have only one Raft.
 `;
-  if (language === 'go') return inLanguage(text, language);
+  if (language === 'go') {
+    const service =
+      'Before you copy `kv.ts` back, run `npx raft-lab lab 3A`, which adds the files that it imports.';
+    return `${inLanguage(text, language)}\n${service}\n`;
+  }
   return `${text}\nIn the browser, first download your work under "My work". Then load a zip of this folder there.\n`;
 }
 

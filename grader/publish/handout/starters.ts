@@ -1,0 +1,52 @@
+/**
+ * The starters: the files with which a student begins an optional lab. A students' folder has a copy of them in one file.
+ * So a folder in Go needs them in `skeleton/` only once the student wants the lab, and `pack` can tell them from work.
+ */
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { optionalLabs } from '../../../labs/optional.ts';
+import { fileOf, type Lab, SERVICE_FILE } from '../../run/lab.ts';
+import { type FileMap, jsonText, writeFiles } from './files.ts';
+
+const STARTERS_FILE = 'grader/engine/starters.json';
+
+const SERVICE_STARTER = /^skeleton\/(kv|assert|(service|contract)\/.*)\.ts$/;
+
+/** For a starter, returns the file that its labs judge, such as `kv.ts`. */
+export function starterOf(path: string): string | undefined {
+  if (SERVICE_STARTER.test(path)) return SERVICE_FILE;
+  const lab = optionalLabs.find((one) =>
+    [`skeleton/${fileOf(one)}`, `labs/${one.id}/lab.test.ts`].includes(path),
+  );
+  return lab && fileOf(lab);
+}
+
+/** Returns the file with the copy of all starters among these files. */
+export function startersFile(files: FileMap): FileMap {
+  const texts = [...files]
+    .filter(([path]) => starterOf(path) !== undefined)
+    .map(([path, content]) => [path, Buffer.from(content).toString()]);
+  return new Map([[STARTERS_FILE, jsonText(Object.fromEntries(texts))]]);
+}
+
+/** Returns the starters of a students' folder. Other folders have none. */
+export async function readStarters(project: string): Promise<FileMap> {
+  const file = join(project, STARTERS_FILE);
+  if (!existsSync(file)) return new Map();
+  return new Map(Object.entries<string>(JSON.parse(await readFile(file, 'utf8'))));
+}
+
+/** Writes the starters of the labs whose file a students' folder lacks, and returns their paths. It replaces nothing. */
+export async function addStarters(
+  project: string,
+  labs: readonly Lab[],
+): Promise<readonly string[]> {
+  const lacks = (path: string): boolean => !existsSync(join(project, path));
+  const wanted = labs.map(fileOf).filter((file) => lacks(`skeleton/${file}`));
+  const added = [...(await readStarters(project))].filter(
+    ([path]) => wanted.includes(starterOf(path) ?? '') && lacks(path),
+  );
+  await writeFiles(project, new Map(added));
+  return added.map(([path]) => path);
+}
