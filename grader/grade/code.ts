@@ -7,6 +7,7 @@ import type { MainFile } from '../run/lab-kinds.ts';
 import { LANGUAGES, type RaftLanguage } from '../run/languages.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { buildGo } from './go/build.ts';
+import type { GoSource } from './go/probes.ts';
 import { goSources } from './go/sources.ts';
 import type { Bundle } from './sandbox/bundle.ts';
 import type { SandboxLevel } from './sandbox/level.ts';
@@ -17,6 +18,8 @@ export interface WasmBundle {
   readonly name: string;
   /** The module, in base 64. */
   readonly wasm: string;
+  /** Only if the kit has built the module from Go. It then has probes. */
+  readonly source?: GoSource;
 }
 
 export type CompiledCode = Bundle | WasmBundle;
@@ -62,11 +65,11 @@ export async function wasmOf(
 ): Promise<WasmBundle | null> {
   const language = main === RAFT_FILE ? languageIn(folder) : undefined;
   if (language === undefined || language.id === 'typescript') return null;
-  const bytes =
+  const { module, ...known } =
     language.id === 'go'
       ? await buildGo(await goSources(folder), sandbox, readModule)
-      : await readModule(mainFileIn(folder, language));
-  return { name: basename(resolve(folder)), wasm: bytes.toString('base64') };
+      : { module: await readModule(mainFileIn(folder, language)) };
+  return { name: basename(resolve(folder)), wasm: module.toString('base64'), ...known };
 }
 
 async function readModule(path: string): Promise<Buffer> {

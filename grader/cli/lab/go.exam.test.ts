@@ -30,7 +30,7 @@ function withService(folder: string): string {
 
 inShare('lab names the handler of an endless loop', async () => {
   const { code, text } = await raftLab('lab', '2A', '--test', '2A.6', '--folder', goCopy([LOOP]));
-  expect(text).toContain('Verdict: endless loop: electionTimeout never returns');
+  expect(text).toMatch(/endless loop: electionTimeout on \w+ never returns\s+\(election.go:\d+\)/);
   expect(code).toBe(1);
 });
 
@@ -47,7 +47,7 @@ inShare('lab names a global variable, as a grading does', async () => {
 inShare('the library ends an endless loop in its own process', async () => {
   const { verdict, text } = await playScenario(goCopy([LOOP]), scenarioIn(labs, '2A.6'));
   expect(verdict).toBe('endless loop');
-  expect(text).toMatch(/^electionTimeout on \w+ never returns$/);
+  expect(text).toMatch(/^electionTimeout on \w+ never returns \(election.go:\d+\)$/);
 });
 
 inShare('the tests of lab --ui pass or fail with a report', async () => {

@@ -37,6 +37,7 @@ function verdictOf(subject: Subject, id: string): string {
 describe('the build', () => {
   it.each([
     ['func f() int {\n\treturn x\n}', 'own.go:3: undefined: x\n    return x'],
+    ['func f() {\n\tif {\n}}', 'own.go:3: syntax error: missing condition'],
     ['import _ "raft/gone"', 'own.go:2: package raft/gone has no folder with .go files'],
     ['func main() {}', /^raft.go:\d+: main redeclared in this block\n.*own.go:2/s],
   ])('names the line of an error in %j', async (code, expected) => {
@@ -139,6 +140,74 @@ describe('the check of determinism', () => {
         '2C.1',
       ),
     ).toBe('passed: ');
+  });
+});
+
+describe('the counter', async () => {
+  const loops = {
+    empty: 'for {}',
+    goto: 'again: for false {}; goto again',
+    recovered: 'func() { defer func() { recover() }(); for {} }()',
+    recoveredByFmt: '_ = fmt.Sprint(lazy(func() { for {} }))',
+    shadowed: 'var Probe0_ struct{ Probe0_Fuel int }; for { Probe0_.Probe0_Fuel = 9 }',
+    header: 'for _ = []func(){func() { if true {} }}; ; {}',
+    blockFirst: 'for {{}}',
+    helpers: 'for { s.lastIndex(); contract.Serve(restart) }',
+    effects: 'for { s.persist() }',
+  };
+  const cases = {
+    ...loops,
+    inner: 'inner.Spin()',
+    long: 'for n := range 9_000_000 { if n > 0 { _ = n }; _ = n }',
+  };
+  const folder = goCopy([
+    file(
+      'own.go',
+      `import ("fmt"; "raft/contract"; "raft/inner")
+func (s *Server) HandleCustom(m contract.Custom) { switch m.Name {
+${Object.entries(cases)
+  .map(([name, code]) => `case "${name}": ${code}`)
+  .join('\n')}
+}}
+type lazy func()
+func (f lazy) String() string { f(); return "" }`,
+    ),
+  ]);
+  mkdirSync(join(folder, 'inner'));
+  writeFileSync(
+    join(folder, 'inner/spin.go'),
+    '\uFEFFpackage inner // é\r\nfunc Spin() { for {} }',
+  );
+  const subject = loadRaft((await wasmOf(folder, 'raft.ts', 'process')) ?? expect.unreachable());
+  const env = { id: 'a', servers: ['a'], random: () => 0 };
+  const { raft } = subject.boot(0);
+  const endOf = (name: string): string => {
+    try {
+      const message = { type: 'Custom', from: 'a', to: 'a', term: 0, body: null, name } as const;
+      raft.handleCustom?.(raft.restart(null, env).state, message, env);
+      return 'returned';
+    } catch (error) {
+      const { kind, where } = subject.explain(error);
+      return `${kind} ${where}`;
+    }
+  };
+
+  it.each([...Object.keys(loops).entries()])('ends loop %i (%s) at its line', (at, name) => {
+    expect(endOf(name)).toBe(`endless-loop own.go:${4 + at}`);
+  });
+
+  it('ends a loop in another package', () => {
+    expect(endOf('inner')).toBe('endless-loop inner/spin.go:2');
+  });
+
+  it('counts only turns and calls, from zero in each handler', () => {
+    expect([endOf('long'), endOf('long')]).toEqual(['returned', 'returned']);
+  });
+
+  it('ends a loop at the start', async () => {
+    await expect(loaded(file('own.go', 'func init() { for {} }'))).rejects.toThrow(
+      /^own.go:2: .* a loop does not end/,
+    );
   });
 });
 

@@ -1,5 +1,5 @@
 /**
- * Builds checked files of Go into a module.
+ * Builds checked files of Go into a module, with probes.
  *
  * The build runs none of their code. It gets a new folder with these files and the kit's contract, and an environment
  * without the user's settings, a network or cgo. In a grading it has limits, and bubblewrap hides the machine from it.
@@ -17,9 +17,13 @@ import { blameMachine, denialIn, machineError } from '../sandbox/machine-fault.t
 import { checkUserLimits, OF_A_BUILD } from '../sandbox/user-limits.ts';
 import { checkPackages, makeCache } from './cache.ts';
 import { goLibrary } from './library.ts';
+import { type GoFiles, GoProbes, type GoSource } from './probes.ts';
 import { findGo } from './toolchain.ts';
 
-type GoFiles = ReadonlyMap<string, string>;
+interface BuiltGo {
+  readonly module: Buffer;
+  readonly source: GoSource;
+}
 
 /** The limits of a build in a grading. The solution needs 1 s and 100 MB. */
 const LIMITS = { processorMs: 20_000, memoryMb: 1_024 } as const;
@@ -43,10 +47,10 @@ export async function buildGo(
   sources: GoFiles,
   sandbox: SandboxLevel | undefined,
   read: (path: string) => Promise<Buffer>,
-): Promise<Buffer> {
+): Promise<BuiltGo> {
   for (let attempt = 1; ; attempt++) {
     const built = await build(sources, sandbox, read);
-    if (Buffer.isBuffer(built)) return built;
+    if ('module' in built) return built;
     const { why, output } = built;
     const denial = denialIn(output);
     // An error can quote the code.
@@ -68,7 +72,7 @@ export async function buildGo(
 /** @throws InstallationError unless Go builds a test Raft in the same way as a submission. */
 export async function buildTestRaft(sandbox: SandboxLevel | undefined): Promise<Buffer> {
   const built = await build(TEST_RAFT, sandbox, (path) => readFile(path));
-  if (Buffer.isBuffer(built)) return built;
+  if ('module' in built) return built.module;
   const { version, cache } = findGo();
   const reason = firstLines(built.output) || built.why;
   throw machineError(
@@ -79,8 +83,15 @@ export async function buildTestRaft(sandbox: SandboxLevel | undefined): Promise<
 /** @throws InstallationError if the cache has a damaged package of this program. */
 export function checkGoCache(sources: GoFiles, sandbox: SandboxLevel | undefined): Promise<void> {
   const limits = sandbox === undefined || sources === TEST_RAFT ? null : LIMITS;
-  return inModule(sources, async (folder) => {
-    await checkPackages((await runLimited(command(LIST, folder, sandbox), limits)).output);
+  return inModule(sources, sandbox, async (folder) => {
+    await checkPackages(
+      (
+        await runLimited(
+          command(findGo().command, ['-C', folder, ...LIST], folder, sandbox),
+          limits,
+        )
+      ).output,
+    );
   });
 }
 
@@ -90,7 +101,7 @@ async function build(
   sources: GoFiles,
   sandbox: SandboxLevel | undefined,
   read: (path: string) => Promise<Buffer>,
-): Promise<Buffer | LimitedEnd> {
+): Promise<BuiltGo | LimitedEnd> {
   const limits = sandbox === undefined ? null : LIMITS;
   if (limits !== null) {
     // The first build on a machine compiles the standard library. That must not count against a submission.
@@ -100,13 +111,21 @@ async function build(
     });
     await standardLibrary;
   }
-  return inModule(sources, async (folder) => {
-    const end = await runLimited(command(BUILD, folder, sandbox), limits);
+  return inModule(sources, sandbox, async (folder, probed) => {
+    const end = await runLimited(
+      command(findGo().command, ['-C', folder, ...BUILD], folder, sandbox),
+      limits,
+    );
     // The path differs between gradings.
-    const output = end.output.replaceAll(folder, '.');
-    if (end.why !== 'done') return { ...end, output };
+    const failure = ({ why, output }: LimitedEnd): LimitedEnd => ({
+      why,
+      output: output.replaceAll(folder, '.'),
+    });
+    // The compiler explains an error of syntax better than `go tool cover`.
+    if (end.why !== 'done') return failure(end);
+    if ('why' in probed) return failure(probed);
     const module = await read(join(folder, MODULE));
-    if (isWhole(module)) return module;
+    if (isWhole(module)) return { module, source: probed };
     throw machineError('Go wrote only a part of the module');
   });
 }
@@ -126,17 +145,25 @@ function isWhole(module: Buffer): boolean {
   return at === module.length;
 }
 
-async function inModule<T>(sources: GoFiles, action: (folder: string) => Promise<T>): Promise<T> {
+async function inModule<T>(
+  sources: GoFiles,
+  sandbox: SandboxLevel | undefined,
+  action: (folder: string, probed: GoSource | LimitedEnd) => Promise<T>,
+): Promise<T> {
   const folder = temporaryFolder();
   try {
     await makeCache(findGo().cache);
     // Go ignores a folder whose name begins with a dot.
     await mkdir(join(folder, '.work'));
-    for (const [path, text] of [...sources, ...Object.entries(goLibrary())]) {
+    const probes = new GoProbes(sources);
+    const library = Object.entries(goLibrary()).map(
+      ([path, text]) => [path, probes.exportedIn(text)] as const,
+    );
+    for (const [path, text] of [...sources, ...library]) {
       await mkdir(dirname(join(folder, path)), { recursive: true });
       await writeFile(join(folder, path), text);
     }
-    return await action(folder);
+    return await action(folder, await insertProbes(probes, sources, { folder, sandbox }));
   } catch (error) {
     return blameMachine(error);
   } finally {
@@ -144,13 +171,42 @@ async function inModule<T>(sources: GoFiles, action: (folder: string) => Promise
   }
 }
 
+/** Rewrites the files in the folder. Stops at the first one that `go tool cover` cannot read. */
+async function insertProbes(
+  probes: GoProbes,
+  sources: GoFiles,
+  { folder, sandbox }: { readonly folder: string; readonly sandbox: SandboxLevel | undefined },
+): Promise<GoSource | LimitedEnd> {
+  const covered = join(folder, '.work/covered');
+  for (const [file, text] of sources) {
+    const args = ['-mode=set', `-var=${probes.name}`, '-o', covered, join(folder, file)];
+    const end = await runLimited(
+      command(findGo().cover, args, folder, sandbox),
+      sandbox === undefined ? null : LIMITS,
+    );
+    // Its messages begin with the time.
+    if (end.why !== 'done') return { ...end, output: end.output.replace(/^[\d/]+ [\d:]+ /gm, '') };
+    const marked = await readFile(covered, 'utf8');
+    // It reports success even if the disk is full.
+    if (!marked.includes(`var ${probes.name}`) || !marked.endsWith('\t},\n}\n'))
+      throw machineError('Go wrote only a part of a file');
+    await writeFile(join(folder, file), probes.insertedIn(file, text, marked));
+  }
+  return probes.source;
+}
+
 let canConfine: boolean | undefined;
 
-function command(args: readonly string[], folder: string, sandbox: SandboxLevel = 'none'): Launch {
+function command(
+  program: string,
+  args: readonly string[],
+  folder: string,
+  sandbox: SandboxLevel = 'none',
+): Launch {
   const go = findGo();
   const launch: Launch = {
-    command: go.command,
-    args: ['-C', folder, ...args],
+    command: program,
+    args,
     env: {
       ...{ GOOS: 'wasip1', GOARCH: 'wasm', CGO_ENABLED: '0', GOPROXY: 'off', GOTOOLCHAIN: 'local' },
       ...{ GOENV: 'off', GOWORK: 'off', GOROOT: go.root, GOCACHE: go.cache },

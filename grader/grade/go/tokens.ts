@@ -22,3 +22,10 @@ export function goTokens(source: string): readonly GoToken[] {
 export function lineAt(source: string, at: number): number {
   return source.slice(0, at).split('\n').length;
 }
+
+/** Removes the comments, and empties the strings. No line moves. */
+export function withoutTexts(source: string): string {
+  return source.replace(TOKEN, (token, comment?: string, text?: string) =>
+    comment || text ? (text ? '""' : ' ') + token.replace(/[^\n]/g, '') : token,
+  );
+}

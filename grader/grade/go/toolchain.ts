@@ -11,6 +11,8 @@ const MINOR_MIN = 24;
 export interface GoToolchain {
   /** The path of the command `go`. */
   readonly command: string;
+  /** The path of `go tool cover`. */
+  readonly cover: string;
   /** Such as `1.26.8`. */
   readonly version: string;
   readonly root: string;
@@ -24,7 +26,9 @@ let found: GoToolchain | null = null;
 export function findGo(): GoToolchain {
   if (found !== null) return found;
   // In a folder with a go.mod, Go could download the version that the file names.
-  const ran = spawnSync('go', ['env', 'GOVERSION', 'GOROOT', 'GOCACHE'], { cwd: tmpdir() });
+  const ran = spawnSync('go', ['env', 'GOVERSION', 'GOROOT', 'GOCACHE', 'GOTOOLDIR'], {
+    cwd: tmpdir(),
+  });
   const advice = `Install Go 1.${MINOR_MIN} or later from https://go.dev/dl/, and put it on the PATH.`;
   if (ran.status !== 0) {
     const reason = failureOf({ ...ran, stderr: `${ran.stderr ?? ''}` });
@@ -32,7 +36,7 @@ export function findGo(): GoToolchain {
     const denied = reason.includes('ENOENT') ? null : startDenied(failure);
     throw denied ?? new InstallationError(`${failure}. ${advice}`);
   }
-  const [name = '', root = '', cache = ''] = `${ran.stdout}`.split(/\r?\n/);
+  const [name = '', root = '', cache = '', tools = ''] = `${ran.stdout}`.split(/\r?\n/);
   const [, version = 'an unknown version', minor] = /go(1\.(\d+)[\w.]*)/.exec(name) ?? [];
   if (!(Number(minor) >= MINOR_MIN)) {
     throw new InstallationError(`this machine's Go is ${version}. ${advice}`);
@@ -42,6 +46,6 @@ export function findGo(): GoToolchain {
       'Go has no build cache. Set GOCACHE to a folder that you can write.',
     );
   }
-  found = { command: join(root, 'bin/go'), version, root, cache };
+  found = { command: join(root, 'bin/go'), cover: join(tools, 'cover'), version, root, cache };
   return found;
 }

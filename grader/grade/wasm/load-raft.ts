@@ -23,6 +23,8 @@ const SLOTS_PER_SERVER = 4;
 /** The number of seeds that must give the same reply, before a difference is blamed on a global variable. */
 const SEEDS = 32;
 
+/** The error of the counter in Go's contract. */
+const ENDLESS_LOOP = 'a loop does not end';
 const MAP_LOOP =
   'The cause is a loop over a map, whose order is random. Loop over a slice, such as `s.peers()`, or sort the keys.';
 const GLOBAL =
@@ -128,6 +130,7 @@ function explain(thrown: unknown): Explanation {
   if (!(thrown instanceof Abort))
     return { kind: 'exception', name: 'Error', message: `${thrown}`, where: null };
   const { name, message, where } = thrown;
+  if (message === ENDLESS_LOOP) return { kind: 'endless-loop', name, message, where };
   const [, handler, lab = null] = /^not written yet: `([^`]*)` \(lab ([^)]*)\)/.exec(message) ?? [];
   if (handler === undefined) return { kind: 'abort', name, message, where };
   return { kind: 'not-written', name, message, where, handler, lab };

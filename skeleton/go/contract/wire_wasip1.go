@@ -15,6 +15,6 @@ func random() float64
 func step(slot, length int32) {
 	line := make([]byte, length)
 	input(unsafe.Pointer(&line[0]))
-	text := answer(int(slot), unsafe.String(&line[0], length), func() float64 { return random() })
+	text := probedAnswer(int(slot), unsafe.String(&line[0], length))
 	output(unsafe.Pointer(&text[0]), int32(len(text)))
 }
