@@ -59,7 +59,7 @@ describe('docs/limits.md', () => {
     ['files and folders', 'class/intake/handed-in', 'FILES_MAX', 1],
     ['attempts', 'class/intake/attempts', 'ATTEMPTS_MAX', 1],
     ['a list', 'class/lists/table', 'TABLE_BYTES_MAX', 1e6],
-    ['cells in a sheet', 'class/lists/workbook', 'CELLS_MAX', 1],
+    ['cells in a sheet', 'class/lists/xlsx/grid', 'CELLS_MAX', 1],
     ['title rows', 'class/lists/table', 'TITLE_ROWS_MAX', 1],
     ['members of a group', 'class/intake/list-match', 'GROUP_MAX', 1],
     ['events of one healing', 'run/search/healing', 'EVENTS_MAX', 1],
