@@ -40,14 +40,12 @@ export class WasmMemory {
 
   read(at: number, length: number): string {
     this.view(at, length);
-    return (
-      this.#texts?.toString(undefined, at, at + length) ?? decoder.decode(this.bytes(at, length))
-    );
+    return this.#texts?.toString('utf8', at, at + length) ?? decoder.decode(this.bytes(at, length));
   }
 
   write(at: number, length: number, text: string): void {
     this.view(at, length);
     if (this.#texts === null) encoder.encodeInto(text, this.bytes(at, length));
-    else this.#texts.write(text, at, length);
+    else this.#texts.write(text, at);
   }
 }
