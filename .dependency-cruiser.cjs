@@ -33,6 +33,7 @@ const BROWSER_SAFE = [
   '^grader/(index[.]ts|(trace|sim|checkers|run|service|class/formats|formal/(tla|exercises)|viewer(?!/bundles))/)',
   '^grader/formal/conformance/(counterexample|messages|recorded-values|server|spec-state|values)[.]ts',
   '^grader/grade/course/(course|apply)[.]ts',
+  '^grader/grade/wasm/',
   '^(labs|reference)/',
 ];
 /** The files of the TLA+ checker that read modules from the disk, and run TLC. */

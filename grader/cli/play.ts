@@ -9,9 +9,9 @@ export function addPlay(program: CommandUnknownOpts): void {
   program
     .command('play')
     .description('Drive a cluster of your Raft in your browser.')
-    .argument('[folder]', 'folder that contains raft.ts', usualRaft())
+    .argument('[folder]', 'folder that contains your Raft, or a module', usualRaft())
     .option('--beside <folder>', 'another Raft that gets the same steps')
-    .option('--stories', 'only the stories, which need no Raft; also in a course in Go')
+    .option('--stories', 'only the stories, which need no Raft')
     .option('--port <port>', 'port of the page on this machine (default: a free one)', upTo(65_535))
     .option('--no-open', 'only print the address')
     .addHelpText(
@@ -24,17 +24,19 @@ Examples:
   npx raft-lab play skeleton --beside reference`,
     )
     .action(async (folder, options) => {
-      const { checkSubmission, requireLanguage } = await import('./common/files.ts');
+      const { checkSubmission } = await import('./common/files.ts');
       const { addressOf } = await import('./servers/page-server.ts');
       const { startPlayServer } = await import('./servers/play-server.ts');
       const { checkCompiler } = await import('../grade/sandbox/compiler.ts');
+      const { languageIn } = await import('../grade/code.ts');
+      const { findGo } = await import('../grade/go/toolchain.ts');
       const { stories, beside } = options;
       for (const raft of [
         ...(stories ? [] : [folder]),
         ...(beside === undefined ? [] : [beside]),
       ]) {
         checkSubmission(raft);
-        requireLanguage(raft, 'play');
+        if (languageIn(raft)?.id === 'go') findGo();
       }
       await checkCompiler();
       const address = addressOf(await startPlayServer(folder, options));

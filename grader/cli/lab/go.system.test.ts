@@ -115,8 +115,6 @@ describe('a ready module', () => {
 it.each([
   ['debug', ['debug', '2A.1', '--folder']],
   ['--coverage', ['lab', '2A', '--coverage', '--folder']],
-  ['play', ['play']],
-  ['play', ['play', 'reference', '--beside']],
   ['spec conformance', ['spec', 'conformance']],
 ])('%s refuses Go in one sentence', async (command, args) => {
   expect(await raftLab(...args, GO_SOLUTION)).toEqual({

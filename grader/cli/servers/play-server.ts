@@ -1,7 +1,7 @@
 /** The server for the playground. */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import { compile } from '../../grade/local/compile.ts';
 import { saveSchedule } from '../../grade/local/saved-schedules.ts';
-import { bundle } from '../../grade/sandbox/bundle.ts';
 import { readSchedule, ScheduleError } from '../../run/search/file.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { HttpError } from '../../student/cluster/http-error.ts';
@@ -33,7 +33,9 @@ export async function startPlayServer(
   const server = await startPageServer(port, (request, response) =>
     respond({ folder, beside, stories, pages }, request, response),
   );
-  const stop = watchSaves(folder, () => {
+  const stop = watchSaves(folder, (file) => {
+    // The page has saved this test itself.
+    if (/^schedules.played/.test(file)) return;
     for (const page of pages) page.write('data: changed\n\n');
   });
   server.on('close', stop);
@@ -98,11 +100,11 @@ async function respond(
   }
 }
 
-/** The bundled code, or the reason why there is none. */
+/** The built code, or the reason why there is none. */
 async function codeOf(folder: string | undefined): Promise<object | null> {
   if (folder === undefined) return null;
   try {
-    return { bundle: await bundle(folder) };
+    return { bundle: await compile(folder) };
   } catch (error) {
     if (error instanceof SubmissionError) return { problem: error.message };
     throw error;

@@ -6,6 +6,7 @@
  */
 import type { Raft } from '../../../skeleton/contract/index.ts';
 import { Copier, frozen } from './copy-out.ts';
+import { HANDLERS } from './exports/handlers.ts';
 import type { Guarded } from './instrument.ts';
 import { type AnyState, copyOf, FIELDS, sameFields } from './state.ts';
 
@@ -15,25 +16,6 @@ const copier = new Copier();
 const { apply } = Reflect;
 
 type Handler = (first: unknown, second: unknown, third?: unknown, fourth?: unknown) => unknown;
-
-/** The number of arguments of each handler, including `env`. */
-const ARGUMENTS: Readonly<Record<keyof Raft, 2 | 3 | 4>> = {
-  restart: 2,
-  electionTimeout: 2,
-  heartbeatTimeout: 2,
-  handleRequestVoteRequest: 3,
-  handleRequestVoteResponse: 3,
-  handleAppendEntriesRequest: 3,
-  handleAppendEntriesResponse: 3,
-  clientRequest: 3,
-  handleInstallSnapshotRequest: 3,
-  handleInstallSnapshotResponse: 3,
-  takeSnapshot: 4,
-  changeServers: 3,
-  handleCustom: 3,
-};
-
-export const HANDLERS = Object.entries(ARGUMENTS).map(([name, count]) => ({ name, count }));
 
 /** Wraps the handlers of a submission. */
 export function membraneAround(raft: Raft, guarded: Guarded): Raft {

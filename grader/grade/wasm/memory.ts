@@ -11,6 +11,12 @@ export function byteLength(text: string): number {
   return HAS_BUFFER ? Buffer.byteLength(text) : encoder.encode(text).length;
 }
 
+export function fromBase64(base64: string): Uint8Array {
+  if (HAS_BUFFER) return Buffer.from(base64, 'base64');
+  const text = atob(base64);
+  return new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
+}
+
 export class WasmMemory {
   readonly #bufferOf: () => ArrayBuffer;
   #bytes = new Uint8Array();

@@ -16,7 +16,15 @@ export function PlayHeading({
 }) {
   const problem = playground.problem.value;
   const failure = playground.failure.value;
-  if (problem !== null) return <h1>✗ {problem}</h1>;
+  if (problem !== null) {
+    const [first, ...details] = problem.split('\n');
+    return (
+      <>
+        <h1>✗ {first}</h1>
+        {details.length > 0 && <pre>{details.join('\n')}</pre>}
+      </>
+    );
+  }
   if (failure?.verdict === 'not written yet') return <h1>Not written yet: {failure.text}</h1>;
   if (failure !== null) {
     return (

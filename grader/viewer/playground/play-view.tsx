@@ -58,7 +58,7 @@ export function PlayView(props: PlayViewProps) {
           <ViewSwitch view={view} />
           {!compact && <More {...props} onHelp={showHelp} />}
         </div>
-        <output>{playground.isSearching.value ? 'Searching…' : playground.message.value}</output>
+        <output>{outputOf(playground)}</output>
       </Top>
       <Middle class="play-middle">
         {view.value === 'ring' ? (
@@ -76,6 +76,11 @@ export function PlayView(props: PlayViewProps) {
       <Help dialog={help} keys={KEYS} />
     </div>
   );
+}
+
+function outputOf({ isBuilding, isSearching, message }: PlaygroundState): string {
+  if (isBuilding.value) return 'Building your code…';
+  return isSearching.value ? 'Searching…' : message.value;
 }
 
 function More({ playground, onSave, onStories, onHelp }: PlayViewProps & { onHelp(): void }) {

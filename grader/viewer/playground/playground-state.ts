@@ -6,7 +6,7 @@
  */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import type { Bundle } from '../../grade/sandbox/bundle.ts';
+import type { CompiledCode } from '../../grade/code.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
 import type { Schedule } from '../../run/schedule.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -92,6 +92,7 @@ export class PlaygroundState {
     }
     return isolated;
   });
+  readonly isBuilding = signal(false);
   readonly isSearching = signal(false);
   /** The answer to the last command of the user. */
   readonly message = signal('');
@@ -131,7 +132,7 @@ export class PlaygroundState {
   }
 
   /** Uses new code and plays the same steps on it. */
-  load(bundle: Bundle): void {
+  load(bundle: CompiledCode): void {
     this.problem.value = null;
     this.isSearching.value = false;
     this.#old = this.events.value.length === 0 ? null : this.events.value;

@@ -70,7 +70,8 @@ function searched(seed: number): PlayResponse {
   return { does: 'searched', extent: search.progress, found: found?.schedule ?? null };
 }
 
+/** A module gets a new instance, so that an undone step leaves nothing in its variables. */
 function loaded(): Subject {
   if (subject === null) throw new Error('there is no code yet');
-  return subject;
+  return subject.forRun?.() ?? subject;
 }

@@ -1,15 +1,15 @@
 /** The page of `raft-lab play`: the playground with the user's own Raft. */
 import { signal } from '@preact/signals';
 import { render } from 'preact';
-import type { Bundle } from '../../grade/sandbox/bundle.ts';
+import type { CompiledCode } from '../../grade/code.ts';
 import type { AnyStory } from '../stories/record.ts';
 import { Playground } from './playground-app.tsx';
 import type { PlaygroundState } from './playground-state.ts';
 import type { TimedSchedule } from './protocol.ts';
 import { newPlayground } from './worker-runner.ts';
 
-/** The bundled submission, or the reason why bundling failed. */
-type CodeVersion = { readonly bundle: Bundle } | { readonly problem: string };
+/** The built submission, or the reason why the build failed. */
+type CodeVersion = { readonly bundle: CompiledCode } | { readonly problem: string };
 
 const WORKER = '/worker.js';
 const playground = newPlayground(WORKER);
@@ -29,15 +29,42 @@ async function save(played: TimedSchedule): Promise<string> {
   return response.text();
 }
 
+async function codeAt<Code>(path: string): Promise<Code | CodeVersion> {
+  try {
+    const response = await fetch(path);
+    return response.ok ? await response.json() : { problem: await response.text() };
+  } catch {
+    return { problem: '`raft-lab play` does not answer. Start it again.' };
+  }
+}
+
+/** True if a file was saved after the last build began. */
+let isStale = false;
+
+/** Asks for one build at a time, so that a slow one never replaces a newer one. */
 async function loadCode(): Promise<void> {
-  const code: CodeVersion = await (await fetch('/code')).json();
-  if ('problem' in code) playground.problem.value = code.problem;
-  else playground.load(code.bundle);
+  isStale = true;
+  if (playground.isBuilding.value) return;
+  playground.isBuilding.value = true;
+  let code: CodeVersion;
+  do {
+    isStale = false;
+    code = await codeAt<never>('/code');
+  } while (isStale);
+  playground.isBuilding.value = false;
+  if ('problem' in code) {
+    playground.problem.value = code.problem;
+    playground.message.value = '';
+  } else playground.load(code.bundle);
 }
 
 async function loadOther(): Promise<void> {
-  const code: CodeVersion | null = await (await fetch('/beside')).json();
-  if (code === null || 'problem' in code) return;
+  const code = await codeAt<null>('/beside');
+  if (code === null) return;
+  if ('problem' in code) {
+    playground.message.value = `The other Raft cannot run: ${code.problem}`;
+    return;
+  }
   const other = newPlayground(WORKER);
   other.load(code.bundle);
   playground.schedule.subscribe((schedule) => other.follow(schedule));

@@ -1,7 +1,7 @@
 /** The messages between the playground and the worker that runs the servers. */
 
 import type { Rule } from '../../checkers/property.ts';
-import type { Bundle } from '../../grade/sandbox/bundle.ts';
+import type { CompiledCode } from '../../grade/code.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
 import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
 import type { Verdict } from '../../run/verdict.ts';
@@ -26,7 +26,7 @@ export type TimedMessage = SentMessage & { readonly at: number };
 
 export type PlayRequest =
   /** Uses this code from now on. */
-  | { readonly does: 'load'; readonly bundle: Bundle }
+  | { readonly does: 'load'; readonly bundle: CompiledCode }
   /** Plays a schedule from the start. */
   | { readonly does: 'play'; readonly schedule: TimedSchedule }
   /** Takes more steps. */

@@ -1,10 +1,11 @@
-/** Runs a bundled submission in a browser. */
+/** Runs a script or a module in a browser. */
 
+import type { CompiledCode } from '../../grade/code.ts';
 import { unconfined } from '../../grade/sandbox/built-ins.ts';
-import type { Bundle } from '../../grade/sandbox/bundle.ts';
 import { explainError } from '../../grade/sandbox/explain.ts';
 import { checkedRaft } from '../../grade/sandbox/exports/handlers.ts';
 import type { Guarded } from '../../grade/sandbox/instrument.ts';
+import { moduleSubject } from '../../grade/wasm/module-subject.ts';
 import type { Subject } from '../../run/subject.ts';
 import { evaluateScript } from './evaluate.ts';
 
@@ -14,7 +15,8 @@ import { evaluateScript } from './evaluate.ts';
  *
  * @throws {@link SubmissionError} if it exports no valid `raft`.
  */
-export function subjectOf(submission: Bundle): Subject {
+export function subjectOf(submission: CompiledCode): Subject {
+  if ('wasm' in submission) return moduleSubject(submission);
   const { source, globals, bundle } = unconfined(submission);
   const factory = (evaluateScript(source) as () => () => Guarded).call(globals);
   const boot = () => {

@@ -20,3 +20,12 @@ it.each([
   vi.runAllTimers();
   expect(worker.terminate).toHaveBeenCalledTimes(terminations);
 });
+
+it('blames no handler before there is code', () => {
+  vi.useFakeTimers();
+  const runner = new WorkerRunner('worker.js');
+  runner.onResponse = vi.fn();
+  runner.send({ does: 'search', seed: 1 });
+  vi.runAllTimers();
+  expect(runner.onResponse).not.toHaveBeenCalled();
+});

@@ -4,6 +4,8 @@ import type { PlayRequest, PlayResponse } from './protocol.ts';
 
 /** The request timeout, in milliseconds. A slower worker is assumed to be stuck or running out of memory. */
 const RESPONSE_MAX = 10_000;
+/** The error of a script that does not load has no message. */
+const NO_WORKER = 'The servers cannot start. Reload the page.';
 
 /** The members of a `Worker` that the playground uses. */
 export interface PlayWorker {
@@ -43,11 +45,13 @@ export class WorkerRunner implements ServerRunner {
       this.#watch();
       this.onResponse(data);
     };
-    this.#worker.onerror = ({ message }: ErrorEvent) => this.#refuse(message);
+    this.#worker.onerror = ({ message = NO_WORKER }: Partial<ErrorEvent>) => this.#refuse(message);
   }
 
   send(request: PlayRequest): void {
-    this.#worker?.postMessage(request);
+    // There is no worker during the first build.
+    if (this.#worker === null) return;
+    this.#worker.postMessage(request);
     if (request.does !== 'load') this.#unanswered += 1;
     this.#watch();
   }

@@ -3,6 +3,25 @@ import type { Raft } from '../../../../skeleton/contract/index.ts';
 import { RAFT_FILE } from '../../../run/lab.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
 
+/** The number of arguments of each handler, including `env`. */
+const ARGUMENTS: Readonly<Record<keyof Raft, 2 | 3 | 4>> = {
+  restart: 2,
+  electionTimeout: 2,
+  heartbeatTimeout: 2,
+  handleRequestVoteRequest: 3,
+  handleRequestVoteResponse: 3,
+  handleAppendEntriesRequest: 3,
+  handleAppendEntriesResponse: 3,
+  clientRequest: 3,
+  handleInstallSnapshotRequest: 3,
+  handleInstallSnapshotResponse: 3,
+  takeSnapshot: 4,
+  changeServers: 3,
+  handleCustom: 3,
+};
+
+export const HANDLERS = Object.entries(ARGUMENTS).map(([name, count]) => ({ name, count }));
+
 /** An export that the contract demands, such as `export const raft: Raft` in `raft.ts`. */
 export interface WantedExport {
   readonly file: string;

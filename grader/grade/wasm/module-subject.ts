@@ -1,0 +1,138 @@
+/** Turns a module into a subject, also in a browser. Each handler is one call of `docs/wasm-protocol.md`. */
+import type {
+  Environment,
+  PersistentState,
+  Raft,
+  ServerState,
+  Step,
+} from '../../../skeleton/contract/index.ts';
+import type { ApartSubject, Explanation, Subject } from '../../run/subject.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import type { Booted } from '../../sim/machine.ts';
+import type { WasmBundle } from '../code.ts';
+import { HANDLERS } from '../sandbox/exports/handlers.ts';
+import { Abort } from './abort.ts';
+import { fromBase64 } from './memory.ts';
+import { compileModule, type Instantiate } from './module.ts';
+import { parseReply, stepOf } from './reply.ts';
+import { type PastCall, Slots } from './slots.ts';
+
+const PROTOCOL = 1;
+/** The starts of one server take turns in this many slots. A search plays several clusters at once. */
+const SLOTS_PER_SERVER = 4;
+/** The number of seeds that must give the same reply, before a difference is blamed on a global variable. */
+const SEEDS = 32;
+
+/** The error of the counter in Go's contract. */
+const ENDLESS_LOOP = 'a loop does not end';
+const MAP_LOOP =
+  'The cause is a loop over a map, whose order is random. Loop over a slice, such as `s.peers()`, or sort the keys.';
+const GLOBAL =
+  'The cause is a global variable, which all servers share and which survives a crash. Make it a field of your server.';
+
+/** The calls that led to each state. The simulator hands a frozen state back as it is. */
+const pasts = new WeakMap<ServerState, PastCall>();
+
+export interface ModuleSubjectOptions {
+  /** Drops the module's output. */
+  readonly confined?: boolean;
+  /** Keeps no history of a module's calls. A real server never goes back to an earlier state, and runs for days. */
+  readonly forgets?: boolean;
+}
+
+/** @throws {@link SubmissionError} if the code cannot be loaded. */
+export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = {}): Subject {
+  const instantiate = compileModule(fromBase64(code.wasm));
+  const slotsOf = (seed: number, isHeard = false): Slots =>
+    new Slots({ instantiate, seed }, isHeard);
+  const hasCustom = optionalHandlers(instantiate).includes('handleCustom');
+  let last: PastCall | null = null;
+  /** The servers, and the starts of each, take turns in the instances. */
+  const bootIn = (instances: readonly Slots[]): Subject['boot'] => {
+    const starts: number[] = [];
+    return (server) => {
+      const start = (starts[server] ?? -1) + 1;
+      starts[server] = start;
+      const slots = instances[(server + start) % instances.length] as Slots;
+      const slot = server * SLOTS_PER_SERVER + (start % SLOTS_PER_SERVER);
+      return booted(hasCustom, (call, random) => {
+        last = call;
+        if (options.forgets && call.before !== null) call.before.before = null;
+        return slots.ask(slot, call, random);
+      });
+    };
+  };
+  const cause = (): string => (last !== null && varies(last, slotsOf) ? MAP_LOOP : GLOBAL);
+  const apart = (): ApartSubject => ({ boot: bootIn([slotsOf(1), slotsOf(2)]), explain, cause });
+  const forRun = (): Subject => {
+    return { boot: bootIn([slotsOf(0, !options.confined)]), explain, forRun, apart };
+  };
+  return forRun();
+}
+
+function optionalHandlers(instantiate: Instantiate): readonly unknown[] {
+  const hello = { line: JSON.stringify(['hello', PROTOCOL]), drawn: [], before: null };
+  try {
+    const { protocol, optional } = parseReply(
+      new Slots({ instantiate, seed: 0 }, false).ask(0, hello),
+    );
+    if (protocol === PROTOCOL) return Array.isArray(optional) ? optional : [];
+  } catch (error) {
+    if (!(error instanceof Abort)) throw error;
+    throw new SubmissionError(
+      `the module ${error.name} at its start: ${error.message}`,
+      error.where,
+    );
+  }
+  throw new SubmissionError(
+    `the module must answer "hello" with {"protocol":${PROTOCOL}}, the version of this kit. See docs/wasm-protocol.md.`,
+  );
+}
+
+/** True if the reply to a call depends on the random bytes of the instance. */
+function varies(call: PastCall, slotsOf: (seed: number) => Slots): boolean {
+  const replyWith = (seed: number): string => {
+    try {
+      return slotsOf(seed).ask(0, call);
+    } catch (error) {
+      return `${error}`;
+    }
+  };
+  const first = replyWith(1);
+  for (let seed = 2; seed <= SEEDS; seed++) if (replyWith(seed) !== first) return true;
+  return false;
+}
+
+function booted(hasCustom: boolean, ask: (call: PastCall, random: () => number) => string): Booted {
+  const step = (call: PastCall, known: PersistentState | null, env: Environment): Step => {
+    const result = stepOf(parseReply(ask(call, env.random)), known);
+    pasts.set(Object.freeze(result.state), call);
+    return result;
+  };
+  const raft: Record<string, unknown> = {};
+  for (const { name } of HANDLERS) {
+    raft[name] = (state: ServerState, ...rest: unknown[]): Step => {
+      const env = rest.pop() as Environment;
+      const before = pasts.get(state);
+      if (before === undefined)
+        throw new Error('a module cannot start from a state that it did not reach');
+      return step({ line: JSON.stringify([name, ...rest]), drawn: [], before }, state, env);
+    };
+  }
+  raft['restart'] = (disk: PersistentState | null, env: Environment): Step => {
+    const line = JSON.stringify(['restart', disk, env.id, env.servers]);
+    return step({ line, drawn: [], before: null }, disk, env);
+  };
+  if (!hasCustom) raft['handleCustom'] = undefined;
+  return { raft: raft as unknown as Raft, beginCall: () => 0, endCall() {} };
+}
+
+function explain(thrown: unknown): Explanation {
+  if (!(thrown instanceof Abort))
+    return { kind: 'exception', name: 'Error', message: `${thrown}`, where: null };
+  const { name, message, where } = thrown;
+  if (message === ENDLESS_LOOP) return { kind: 'endless-loop', name, message, where };
+  const [, handler, lab = null] = /^not written yet: `([^`]*)` \(lab ([^)]*)\)/.exec(message) ?? [];
+  if (handler === undefined) return { kind: 'abort', name, message, where };
+  return { kind: 'not-written', name, message, where, handler, lab };
+}
