@@ -59,7 +59,7 @@ withBrowser('the playground with a module', () => {
     save('panic("é")');
     await heading(/panics \(election.go:\d+\): é$/);
     save('for s.CurrentTerm > 0 {}');
-    await heading(/^✗ (?=.*loop).*election.go:\d+/);
+    await heading(/never returns \(election.go:\d+/);
     save('');
     await button('s1: leader, term 1').waitFor();
   });
