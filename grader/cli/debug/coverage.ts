@@ -30,7 +30,7 @@ export async function printCoverage(
 
 async function coverRaft(labs: readonly Lab[], folder: string): Promise<boolean> {
   const submission = await raftForDebugging(folder);
-  if (submission === null) return false;
+  if (submission === null || !('original' in submission)) return false;
   const subject = new ProbedCode(submission.subject, { logs: false });
   const grades = labs.flatMap((lab) =>
     lab.scenarios.map((scenario) => playScenario(lab, scenario, { ...submission, subject })),

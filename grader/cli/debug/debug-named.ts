@@ -13,8 +13,9 @@ import { onOwnRaft } from '../common/own-raft.ts';
 import { requireSupport, selectLabs, usualLabs } from '../common/selection.ts';
 import { readTraceText } from '../common/trace-file.ts';
 import { type DebugOptions, debugRun } from './debug-run.ts';
-import { debuggedRaft, findRun } from './find-run.ts';
-import { raftForDebugging, serviceForDebugging } from './load-code.ts';
+import { debuggedRaft, type FoundRun, findRun } from './find-run.ts';
+import { debugGo } from './go/debug-go.ts';
+import { type DebuggedSubmission, raftForDebugging, serviceForDebugging } from './load-code.ts';
 import { debuggedService, serviceRunToDebug } from './service-run.ts';
 
 interface NamedOptions extends DebugOptions {
@@ -42,8 +43,17 @@ export async function debugNamed(name: string, options: NamedOptions): Promise<0
   checkSubmission(folder);
   const code = await raftForDebugging(folder);
   if (code === null) return 1;
-  await debugRun(debuggedRaft(await findRun(name, code, seed), code), options);
+  await debugRaft(await findRun(name, code, seed), code, options);
   return 0;
+}
+
+function debugRaft(
+  found: FoundRun,
+  code: DebuggedSubmission,
+  options: DebugOptions,
+): Promise<void> {
+  if (!('original' in code)) return debugGo(found, code, options);
+  return debugRun(debuggedRaft(found, code), code, options);
 }
 
 function has({ scenarios }: Lab, name: string): boolean {
@@ -79,9 +89,8 @@ async function debugScenario(labs: readonly Lab[], options: NamedOptions): Promi
     { subject: code.subject, raft: raft?.subject },
     seed,
   );
-  if (raft !== undefined && ofRaft !== null)
-    await debugRun(debuggedRaft({ ...ofRaft, title }, raft), options);
-  else await debugRun(debuggedService(service, title, code), options);
+  if (raft !== undefined && ofRaft !== null) await debugRaft({ ...ofRaft, title }, raft, options);
+  else await debugRun(debuggedService(service, title, code), code, options);
   return 0;
 }
 
@@ -93,6 +102,6 @@ async function debugTrace(file: string, text: string, options: NamedOptions): Pr
   checkWork(options.folder, services);
   const code = await serviceForDebugging(options.folder);
   if (code === null) return 1;
-  await debugRun(debuggedService(recording, file, code), options);
+  await debugRun(debuggedService(recording, file, code), code, options);
   return 0;
 }

@@ -2,10 +2,12 @@
 import { close, open, url } from 'node:inspector';
 import { type AddressInfo, createServer } from 'node:net';
 import { debuggable } from '../../grade/debug/debuggable.ts';
+import type { LoadedCode } from '../../grade/sandbox/load.ts';
 import { plainly } from '../../run/report/terminal.ts';
 import { UsageError } from '../command-line.ts';
 import { print } from '../common/terminal.ts';
 import type { DebuggedRun } from './debugged-run.ts';
+import type { DebuggedCode } from './load-code.ts';
 
 /** An inspector can run any code, so only this machine may reach it. */
 const HOST = '127.0.0.1';
@@ -19,15 +21,12 @@ export interface DebugOptions {
 
 export async function debugRun<Handlers>(
   run: DebuggedRun<Handlers>,
+  code: DebuggedCode<LoadedCode<Handlers>>,
   { step, port }: DebugOptions,
 ): Promise<void> {
-  const { code, title, divergence } = run;
-  const stop = step === undefined ? (divergence?.n ?? run.failing) : checkedStep(run, step);
-  if (stop === undefined) {
-    print([plainly(`${title}: the run passes. To stop in it anyway, add --step N.`)]);
-    return;
-  }
-  print(introduction(run, stop).map(plainly));
+  const { divergence } = run;
+  const stop = announceStop(run, step);
+  if (stop === undefined) return;
   const isOwn = url() === undefined;
   if (isOwn) await awaitDebugger(port);
   const subject = debuggable({ ...code.subject, bundle: code.original }, code.folder);
@@ -42,6 +41,26 @@ export async function debugRun<Handlers>(
     `The run has ended.${mayBeAlone ? ' If no debugger has stopped it, leave out --inspect.' : ''}`,
   ]);
   if (isOwn) close();
+}
+
+/**
+ * Prints and returns the step at which the debugger stops; `undefined` if the run passes.
+ *
+ * @param nameOf - Gives the name of a handler in the student's language.
+ */
+export function announceStop<Handlers>(
+  run: DebuggedRun<Handlers>,
+  step: number | undefined,
+  nameOf = (handler: string): string => handler,
+): number | undefined {
+  const stop = step === undefined ? (run.divergence?.n ?? run.failing) : checkedStep(run, step);
+  const passes = `${run.title}: the run passes. To stop in it anyway, add --step N.`;
+  print((stop === undefined ? [passes] : introduction(run, stop, nameOf)).map(plainly));
+  return stop;
+}
+
+export function isEndless<Handlers>({ divergence, ended }: DebuggedRun<Handlers>): boolean {
+  return (divergence?.seen instanceof Error ? divergence.seen : ended)?.verdict === 'endless loop';
 }
 
 function checkedStep<Handlers>(
@@ -60,10 +79,13 @@ function checkedStep<Handlers>(
   );
 }
 
-function introduction<Handlers>(run: DebuggedRun<Handlers>, stop: number): readonly string[] {
+function introduction<Handlers>(
+  run: DebuggedRun<Handlers>,
+  stop: number,
+  nameOf: (handler: string) => string,
+): readonly string[] {
   const { title, ended, divergence } = run;
   const hasFailed = ended && ended.verdict !== 'passed';
-  const now = divergence?.seen instanceof Error ? divergence.seen : ended;
   const { handler, lines } = run.describe(stop);
   return [
     title,
@@ -71,10 +93,8 @@ function introduction<Handlers>(run: DebuggedRun<Handlers>, stop: number): reado
     ...(divergence === null
       ? []
       : [`Your code no longer does what was recorded, from event #${divergence.n} on.`]),
-    ...(now?.verdict === 'endless loop'
-      ? ['Nothing ends the endless loop here. Pause it in the debugger.']
-      : []),
-    `The debugger stops in ${handler}, at the start of this step:`,
+    ...(isEndless(run) ? ['Nothing ends the endless loop here. Pause it in the debugger.'] : []),
+    `The debugger stops in ${nameOf(handler)}, at the start of this step:`,
     ...lines.map((line) => `  ${line}`),
   ];
 }

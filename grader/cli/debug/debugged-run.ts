@@ -1,13 +1,10 @@
 /** A run of a Raft or of a service, as `raft-lab debug` plays it. */
 import type { RepeatableCall } from '../../grade/debug/repeat-step.ts';
-import type { LoadedCode } from '../../grade/sandbox/load.ts';
 import type { Divergence } from '../../run/replay.ts';
 import type { RunEnding } from '../../trace/event.ts';
-import type { DebuggedCode } from './load-code.ts';
 
 /** Its steps have the same numbers as in the report. */
 export interface DebuggedRun<Handlers> {
-  readonly code: DebuggedCode<LoadedCode<Handlers>>;
   /** `2A.11 one-vote, seed 1, the shortest run` */
   readonly title: string;
   readonly ended: RunEnding | null | undefined;

@@ -29,7 +29,7 @@ import { readTraceText } from '../common/trace-file.ts';
 import type { DebuggedRun } from './debugged-run.ts';
 import type { DebuggedSubmission } from './load-code.ts';
 
-interface FoundRun extends Recorded {
+export interface FoundRun extends Recorded {
   readonly title: string;
 }
 
@@ -42,7 +42,6 @@ export function debuggedRaft(
   const divergence = quietly(() => firstDivergence(found, code.subject, {}));
   const hasFailed = ended && ended.verdict !== 'passed';
   return {
-    code,
     title,
     ended,
     calls: raftCalls(found),

@@ -1,15 +1,18 @@
 /** Loads a Raft or a service for many runs in which no debugger should stop. */
 import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
+import { wasmOf } from '../../grade/code.ts';
 import { withoutDebuggerStatements } from '../../grade/debug/debuggable.ts';
 import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { type Bundle, bundle } from '../../grade/sandbox/bundle.ts';
 import { type LoadedRaft, type LoadOptions, load } from '../../grade/sandbox/load.ts';
 import { type LoadedService, loadService } from '../../grade/sandbox/load-service.ts';
+import { loadRaft } from '../../grade/wasm/load-raft.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { whileBuilding } from '../common/building.ts';
 import { requireLanguage } from '../common/files.ts';
 import { print } from '../common/terminal.ts';
 
@@ -20,32 +23,39 @@ export interface DebuggedCode<Code> {
   readonly original: Bundle;
 }
 
-export type DebuggedSubmission = DebuggedCode<LoadedRaft> & Pick<LoadedSubmission, 'specification'>;
+/** A Raft in Go has no `original`. */
+export type DebuggedSubmission = LoadedSubmission | (LoadedSubmission & DebuggedCode<LoadedRaft>);
 
 /** If the Raft cannot be loaded, prints the reason and returns `null`. */
 export async function raftForDebugging(folder: string): Promise<DebuggedSubmission | null> {
   requireLanguage(folder, 'debug');
-  const code = await loaded(folder, RAFT_FILE, load);
+  const code = await whileBuilding(folder, async () => {
+    const module = await wasmOf(folder);
+    if (module === null) return loaded(folder, RAFT_FILE, load);
+    return { folder, subject: quietly(() => loadRaft(module)) };
+  }).catch((error: unknown) => refused(folder, error));
   return code && { ...code, specification: compiledOnce(await readableSpec()) };
 }
 
 /** If the service cannot be loaded, prints the reason and returns `null`. */
 export function serviceForDebugging(folder: string): Promise<DebuggedCode<LoadedService> | null> {
-  return loaded(folder, SERVICE_FILE, loadService);
+  return loaded(folder, SERVICE_FILE, loadService).catch((error: unknown) =>
+    refused(folder, error),
+  );
 }
 
 async function loaded<Code>(
   folder: string,
   main: MainFile,
   loadCode: (bundled: Bundle, options: LoadOptions) => Code,
-): Promise<DebuggedCode<Code> | null> {
-  try {
-    const original = await bundle(folder, { main });
-    const subject = quietly(() => loadCode(withoutDebuggerStatements(original), { copied: true }));
-    return { folder, subject, original };
-  } catch (error) {
-    if (!(error instanceof SubmissionError)) throw error;
-    print([`${folder} cannot be loaded. ${error.message}`]);
-    return null;
-  }
+): Promise<DebuggedCode<Code>> {
+  const original = await bundle(folder, { main });
+  const subject = quietly(() => loadCode(withoutDebuggerStatements(original), { copied: true }));
+  return { folder, subject, original };
+}
+
+function refused(folder: string, error: unknown): null {
+  if (!(error instanceof SubmissionError)) throw error;
+  print([`${folder} cannot be loaded. ${error.message}`]);
+  return null;
 }

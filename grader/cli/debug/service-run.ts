@@ -73,7 +73,6 @@ export function debuggedService(
   const steps = events.filter(isNodeCall);
   const divergence = quietly(() => firstNodeDivergence(recording, code.subject));
   return {
-    code,
     title,
     ended,
     calls: nodeCalls(recording),

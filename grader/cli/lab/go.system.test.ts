@@ -113,7 +113,6 @@ describe('a ready module', () => {
 });
 
 it.each([
-  ['debug', ['debug', '2A.1', '--folder']],
   ['--coverage', ['lab', '2A', '--coverage', '--folder']],
   ['spec conformance', ['spec', 'conformance']],
 ])('%s refuses Go in one sentence', async (command, args) => {

@@ -1,11 +1,14 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs as kitLabs } from '../../../labs/index.ts';
+import { findDelve } from '../../cli/debug/go/debug-go.ts';
 import { PRIVATE_WORDS, privateFile } from '../../grade/private/private.test-helper.ts';
 import { ROOT } from '../../grade/root.ts';
 import type { Grade } from '../../run/points.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
+import { GO_SOLUTION, HAS_GO } from '../../testing/go.test-helper.ts';
 import { readFiles, unzipped, writeFiles } from './files.ts';
 import { kitText } from './kit-files.ts';
 import { leaksIn } from './leaks.ts';
@@ -45,6 +48,33 @@ describe('the package', () => {
     },
     LONG_MS,
   );
+
+  if (!HAS_GO || findDelve() === undefined)
+    console.warn('NOT CHECKED: THE DEBUGGER FOR GO: Delve is missing');
+  else
+    it('stops Delve in the failing handler of a Raft in Go, and at its panic', stopsDelve, LONG_MS);
+
+  async function stopsDelve(): Promise<void> {
+    await must(local.folder, [local.bin, 'init', 'go labs', '--language', 'go']);
+    const cwd = join(local.folder, 'go labs');
+    cpSync(GO_SOLUTION, join(cwd, 'skeleton'), {
+      recursive: true,
+      filter: (path) => !path.endsWith('go.mod'),
+    });
+    const file = join(cwd, 'skeleton/election.go');
+    const secondRequest =
+      '$&\nif s.VotedFor != "" && m.Term == s.CurrentTerm { panic("from " + m.From) }';
+    writeFileSync(
+      file,
+      `${readFileSync(file)}`.replace(/^func .* HandleRequestVoteRequest.*/m, secondRequest),
+    );
+    const input = 'print m.From\ncontinue\nstack\nquit\n';
+    const { stdout } = await execa(local.bin, ['debug', '2A.11'], { cwd, input });
+    const [, sender] = /^Verdict: crashed: .*from (\w+)/m.exec(stdout) ?? [];
+    expect(stdout).toMatch(/^> raft\.\(\*Server\)\.HandleRequestVoteRequest\(\) \S*election\.go/m);
+    expect(stdout).toContain(`(dlv) "${sender}"`);
+    expect(stdout).toMatch(/unrecovered-panic.*election\.go:\d+/s);
+  }
 
   it('is small, and has no part of the solution', async () => {
     const { packages } = JSON.parse(

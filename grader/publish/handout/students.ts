@@ -1,6 +1,6 @@
 /** The students' folder: the skeleton, the handouts of the labs, and the built grader. */
 import { existsSync } from 'node:fs';
-import { readdir, readFile, rm } from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { labs } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
@@ -18,6 +18,7 @@ import { inLanguage } from '../../student/round/in-language.ts';
 import { BUILT_INS } from '../../student/type-check/submission-types.ts';
 import { ALL_PROGRAMS, COMMAND, ENGINE, engineFiles } from './engine.ts';
 import { type FileMap, jsonText, unzipped, writeFiles } from './files.ts';
+import { withGoLaunch } from './go-launch.ts';
 import { GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
@@ -112,6 +113,8 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
   await removeGoFiles(join(out, 'skeleton/contract'));
   const written = [...files].filter(([path]) => !isKept(path) && isNeeded(path, out, options));
   await writeFiles(out, new Map([...written, ...startersFile(files)]));
+  if (options.language !== 'go') return;
+  await writeFile(join(out, LAUNCH), withGoLaunch(await readFile(join(out, LAUNCH), 'utf8')));
 }
 
 /** The parts of the kit's skeleton that a folder in Go can need: the starters, and the contract for the grader. */

@@ -1,0 +1,97 @@
+/** Turns a step of a Raft in Go into a test, and runs that in Delve. */
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { goLibrary } from '../../../grade/go/library.ts';
+import { findGo } from '../../../grade/go/toolchain.ts';
+import { temporaryFolder } from '../../../grade/process/cleanup.ts';
+import { quietly } from '../../../grade/worker/console.ts';
+import { writeFiles } from '../../../publish/handout/files.ts';
+import { GO_LAUNCH, STEP_TEST, STOP_VARIABLE } from '../../../publish/handout/go-launch.ts';
+import { shellWord } from '../../../run/report/replay-hint.ts';
+import { plainly } from '../../../run/report/terminal.ts';
+import { UsageError } from '../../command-line.ts';
+import { print } from '../../common/terminal.ts';
+import { announceStop, type DebugOptions, isEndless } from '../debug-run.ts';
+import { debuggedRaft, type FoundRun } from '../find-run.ts';
+import type { DebuggedSubmission } from '../load-code.ts';
+import { serverCalls } from './server-calls.ts';
+import { methodOf, writeStepTest } from './test-file.ts';
+
+export async function debugGo(
+  found: FoundRun,
+  code: DebuggedSubmission,
+  { step, port }: DebugOptions,
+): Promise<void> {
+  if (port !== undefined) throw new UsageError('Delve needs no port. Leave out --port.');
+  const { folder, subject } = code;
+  const run = debuggedRaft(found, code);
+  const stop = announceStop(run, step, methodOf);
+  if (stop === undefined) return;
+  const calls = quietly(() => serverCalls(found, subject, stop));
+  if (calls.at(-1)?.n !== stop) {
+    throw new UsageError(`Your code has no handler for event #${stop}. Name another with --step.`);
+  }
+  const path = await writeStepTest(folder, { title: run.title, calls, isEndless: isEndless(run) });
+  await completeModule(folder);
+  print(
+    [
+      '',
+      `Wrote the inputs of this server as a test, ${path}. To run it yourself:`,
+      `  terminal   go test -C ${shellWord(folder)} -v -run ${STEP_TEST}`,
+      `  VS Code    Run and Debug, then "${GO_LAUNCH.name}"; F11 enters the handler`,
+      '',
+    ].map(plainly),
+  );
+  const delve = findDelve();
+  if (delve === undefined) runAlone(folder);
+  else runInDelve(delve, folder);
+}
+
+/** A submission or a model solution comes without `go.mod` and the contract, which Go's own tools need. */
+async function completeModule(folder: string): Promise<void> {
+  const has = (path: string): boolean => existsSync(join(folder, path));
+  if (has('go.mod') && !/^module raft\s/m.test(readFileSync(join(folder, 'go.mod'), 'utf8')))
+    return;
+  const missing = Object.entries(goLibrary()).filter(
+    ([path]) => !has(path) && (path === 'go.mod' || !has('contract/contract.go')),
+  );
+  await writeFiles(folder, new Map(missing));
+  const names = new Set(missing.map(([path]) => path.replace(/\/.*/, '/')));
+  if (names.size > 0) print(['', `Added ${[...names].join(' and ')}, which the test needs.`]);
+}
+
+/** `go install` puts Delve into a folder that is often not on the PATH. */
+export function findDelve(): string | undefined {
+  const { stdout } = spawnSync(findGo().command, ['env', 'GOBIN', 'GOPATH'], { cwd: tmpdir() });
+  const [bin, paths = ''] = `${stdout}`.split(/\r?\n/);
+  const installed = join(bin || join(paths.split(delimiter)[0] ?? '', 'bin'), 'dlv');
+  return ['dlv', installed].find((command) => spawnSync(command, ['version']).status === 0);
+}
+
+function runAlone(cwd: string): void {
+  print(['Running the test without a debugger. It shows the step, and checks no rule of Raft.']);
+  const args = ['test', '-vet=off', '-v', ...GO_LAUNCH.args];
+  spawnSync(findGo().command, args, { cwd, stdio: 'inherit' });
+  print([
+    '',
+    "To stop in the handler, install Go's debugger Delve, and repeat this command:",
+    '  go install github.com/go-delve/delve/cmd/dlv@latest',
+  ]);
+}
+
+function runInDelve(delve: string, cwd: string): void {
+  print(['Starting Delve. Useful commands: args, print s, next, step, continue, quit.']);
+  const work = temporaryFolder();
+  writeFileSync(join(work, 'init'), 'continue\nstep\n');
+  const args = [
+    ...['test', '--init', join(work, 'init'), '--output', join(work, 'test.exe')],
+    ...['--allow-non-terminal-interactive', ...GO_LAUNCH.dlvFlags, '--', ...GO_LAUNCH.args],
+  ];
+  const env = { ...process.env, [STOP_VARIABLE]: '1' };
+  // The call blocks, so that Ctrl+C pauses the test and does not end this process before Delve.
+  const { status } = spawnSync(delve, [...args, '-test.v'], { cwd, env, stdio: 'inherit' });
+  rmSync(work, { recursive: true, force: true });
+  if (status) throw new UsageError('Delve failed. Fix the error above, and repeat this command.');
+}

@@ -1,0 +1,47 @@
+/** Writes recorded values as Go. The types come from the Go contract, whose layout the kit generates. */
+import { goLibrary } from '../../../grade/go/library.ts';
+
+export class GoLiterals {
+  readonly #contract = Object.values(goLibrary()).join('\n');
+
+  /** Returns `TakeSnapshot(3, "7")` for the method `TakeSnapshot`. */
+  call(method: string, args: readonly unknown[]): string {
+    const [, list = ''] = new RegExp(`^\\t${method}\\((.*)\\)$`, 'm').exec(this.#contract) ?? [];
+    const parameters = [...list.matchAll(/\w+ ([^,]+)/g)];
+    return `${method}(${parameters.map(([, type = ''], at) => this.of(type, args[at])).join(', ')})`;
+  }
+
+  /** @param type - As the contract writes it, such as `[]LogEntry`. */
+  of(type: string, value: unknown): string {
+    if (type === 'JSON') return quoted(JSON.stringify(value));
+    if (value === null) return 'nil';
+    const name = type.replace('*', '&').replace(/\w/, 'contract.$&');
+    return `${typeof value === 'object' ? name : ''}${this.#untyped(type, value)}`;
+  }
+
+  #untyped(type: string, value: unknown): string {
+    if (typeof value === 'string') return quoted(value);
+    if (typeof value !== 'object' || value === null) return `${value}`;
+    const parts = Array.isArray(value)
+      ? value.map((item) => this.#untyped(type.replace('[]', ''), item))
+      : this.#fields(type.replace('*', ''), value);
+    return `{${parts.join(', ')}}`;
+  }
+
+  #fields(struct: string, value: object): readonly string[] {
+    const [body = ''] = new RegExp(`^type ${struct} struct .*?^}`, 'ms').exec(this.#contract) ?? [];
+    return [...body.matchAll(/^\t(\w+)(?: +(\S+))?$/gm)].flatMap(([, name = '', type]) => {
+      // The fields of an embedded struct lie in the same object.
+      if (type === undefined) return `${name}: ${this.of(name, value)}`;
+      const field: unknown = Reflect.get(value, name.charAt(0).toLowerCase() + name.slice(1));
+      const isZero = field === undefined || (field === null && type !== 'JSON');
+      return isZero ? [] : `${name}: ${this.of(type, field)}`;
+    });
+  }
+}
+
+/** Go's source can have no half of a surrogate pair, and no byte order mark. */
+function quoted(text: string): string {
+  if (text.includes('"') && !/[`\p{C}]/u.test(text)) return `\`${text}\``;
+  return JSON.stringify(text.replace(/\p{Cs}/gu, '\ufffd')).replaceAll('\ufeff', '\\ufeff');
+}
