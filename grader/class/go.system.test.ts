@@ -34,6 +34,7 @@ beforeAll(async () => {
       .replaceAll(' {\n', ' { // Mine.\n\n');
     writeFileSync(at(`class/cleo/${name}`), text);
   }
+  writeFileSync(at('class/cleo/raft copy.go'), read('class/cleo/raft.go'));
   handIn('dan', withFile('var term int = "one"'));
   handIn('eve', withFile('import _ "net"'));
   mkdirSync(at('class/fay'));
@@ -58,6 +59,12 @@ it('grades both languages, and gives each other submission its reason', () => {
   }
   expect(graded.text).toContain('1 of 6 submissions could not be read: 1 × a ready module.');
   expect(graded.code).toBe(3);
+});
+
+it('remarks on a stray copy, and names the version of Go in the results', () => {
+  expect(read('results/submissions/cleo/student.txt')).toContain('raft copy.go was left out');
+  expect(read('results/submissions/cleo/result.json')).toMatch(/"go": "1\.\d+/);
+  expect(read('results/submissions/ada/result.json')).not.toContain('"go"');
 });
 
 it('stores only the files of the Raft', () => {

@@ -1,11 +1,13 @@
 /** One bundle of a submission in a grading, such as its Raft or its service. Each has its own workers and its own limits. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { RAFT_FILE } from '../run/lab.ts';
 import { kindOfFile, type MainFile } from '../run/lab-kinds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import { bundleIn } from './bundle-task.ts';
-import { type CompiledCode, wasmOf } from './code.ts';
+import { type CompiledCode, languageIn, wasmOf } from './code.ts';
+import { goNotes } from './go/sources.ts';
 import { type JobReport, notBegun, type RunJob, reportOf } from './jobs.ts';
 import { KillLimit } from './kill-limit.ts';
 import { MachineGuard } from './machine/guard.ts';
@@ -75,15 +77,16 @@ export class PlayedCode implements GradedWork {
     if (kindOfFile(main).isRequired ? unreadable !== undefined : !existsSync(join(folder, main))) {
       return new PlayedCode(main, guard, unreadable ?? null);
     }
+    const ofGo = main === RAFT_FILE && languageIn(folder)?.id === 'go' ? await goNotes(folder) : [];
     try {
       const module = await wasmOf(folder, main, options.sandbox);
-      if (module !== null) return new PlayedCode(main, guard, poolOf(module));
+      if (module !== null) return new PlayedCode(main, guard, poolOf(module), ofGo);
       const { bundle, notes } = await bundleIn(reader, folder, { main, edits });
       return new PlayedCode(main, guard, poolOf(bundle), notes);
     } catch (error) {
       if (!(error instanceof SubmissionError)) throw error;
       if (error.verdict !== 'forbidden') await guard.afterFailedBuild();
-      return new PlayedCode(main, guard, error);
+      return new PlayedCode(main, guard, error, ofGo);
     }
   }
 

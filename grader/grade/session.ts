@@ -29,7 +29,8 @@ import type { SubmissionError } from '../run/submission-error.ts';
 import { isNotPlayed, type RunResult } from '../run/verdict.ts';
 import type { Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
-import { type CompiledCode, isWasm } from './code.ts';
+import { type CompiledCode, isWasm, languageIn } from './code.ts';
+import { findGo } from './go/toolchain.ts';
 import type { ExplainedRun, JobReport, ReplayedRun, RunDescription, RunJob } from './jobs.ts';
 import { JudgedModule } from './judged-module.ts';
 import { type GradedWork, PlayedCode } from './played-code.ts';
@@ -157,7 +158,9 @@ export class Session {
       graded.push(gradeLab(lab, grades));
     }
     const { firstSeed, salt } = seedChoice;
-    return gradeAll(this.name, salt === undefined ? firstSeed : null, graded, process.version);
+    const isGo = this.#work.has(RAFT_FILE) && languageIn(this.#options.folder)?.id === 'go';
+    const go = isGo ? findGo().version : undefined;
+    return gradeAll(this.name, salt === undefined ? firstSeed : null, graded, process.version, go);
   }
 
   /** Plays one run, without giving points. */

@@ -91,6 +91,8 @@ export interface Grade {
   readonly version: 3;
   /** The version of Node.js that played the runs, such as `v20.20.2`; `null` if it is unknown. */
   readonly node: string | null;
+  /** The version of Go that compiled the Raft, such as `1.24.3`. Only a Raft in Go has it. */
+  readonly go?: string;
   readonly submission: string;
   /** The first seed of each scenario, `null` if a salt chose the seeds. */
   readonly firstSeed: number | null;
@@ -230,10 +232,12 @@ export function gradeAll(
   firstSeed: number | null,
   labs: readonly LabGrade[],
   node: string | null = null,
+  go?: string,
 ): Grade {
   return {
     version: 3,
     node,
+    ...(go === undefined ? {} : { go }),
     submission,
     firstSeed,
     points: sum(labs, ({ points }) => points),

@@ -2,8 +2,9 @@
  * Scenarios as tests of a course platform: status, score and report. All formats contain the same facts, in different
  * fields.
  */
+
 import type { LabGrade, ScenarioGrade } from '../../run/points.ts';
-import { failureText, seedsText } from '../../run/report/failure-text.ts';
+import { failureText, hasNoEvents, isUnloaded, seedsText } from '../../run/report/failure-text.ts';
 import { gradeCommand, replayHint } from '../../run/report/replay-hint.ts';
 import { isNotPlayed, NOT_PLAYED, type RunVerdict } from '../../run/verdict.ts';
 import type { Audience } from './audience.ts';
@@ -181,17 +182,9 @@ function replayOf(folder: string, run: RunVerdict): string {
   return hasNoEvents(run) ? gradeCommand(folder, run) : replayHint(folder, run);
 }
 
-function isUnloaded(run: RunVerdict): boolean {
-  return (run.verdict === 'crashed' || run.verdict === 'forbidden') && hasNoEvents(run);
-}
-
 /** A Raft can be wrong only in an event. A wrong TLA+ module has no run to play again. */
 function isOfModule(run: RunVerdict): boolean {
   return run.verdict === 'wrong' && hasNoEvents(run);
-}
-
-function hasNoEvents({ events, server }: RunVerdict): boolean {
-  return events === 0 && server === null;
 }
 
 function statusOf(scenario: ScenarioGrade): TestStatus {

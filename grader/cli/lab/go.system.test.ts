@@ -112,6 +112,12 @@ describe('a ready module', () => {
   });
 });
 
+it('a refusal does not describe the scenario', async () => {
+  const { text } = await raftLab('grade', goCopy([inElection('go main()')]), '--scenario', '2A.1');
+  expect(text).toContain('Verdict: forbidden');
+  expect(text).not.toContain('About this scenario');
+});
+
 it.each([
   ['--coverage', ['lab', '2A', '--coverage', '--folder']],
   ['spec conformance', ['spec', 'conformance']],

@@ -7,7 +7,8 @@ import { importedFiles } from '../../class/intake/imported-files.ts';
 import { withOpen } from '../../class/intake/open-submission.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import { languageIn } from '../../grade/code.ts';
-import { goSources } from '../../grade/go/sources.ts';
+import { newerLibraryNotes } from '../../grade/go/build.ts';
+import { goNotes, goSources } from '../../grade/go/sources.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
 import { compile } from '../../grade/local/compile.ts';
 import { contractNotes } from '../../grade/sandbox/contract.ts';
@@ -69,9 +70,12 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
     const grade = await gradeWithProgress({ folder: path, labs, programs }, options);
     const lost = grade.labs.find(({ earned, points }) => earned < points);
     const why = `To see the failures: npx raft-lab grade ${shellWord(folder)} --lab ${lost?.id}`;
+    const isGo = mains.includes(RAFT_FILE) && languageIn(folder)?.id === 'go';
+    const warnings = isGo ? await whileBuilding(folder, () => goWarnings(folder)) : [];
     print([
       ...totals(grade, paint),
       ...(lost === undefined ? [] : [why]),
+      ...warnings.map((text) => paint('yellow', plainly(`Warning: ${text}`))),
       `Hand in ${out}.${mains.length > 0 ? ' Your instructor may grade it with other seeds.' : ''}`,
       kitLine(await thisKit()),
     ]);
@@ -124,6 +128,10 @@ async function workIn(folder: string, graded: readonly string[]): Promise<FileMa
 async function startersFor(folder: string): Promise<FileMap> {
   const starters = await readStarters(inProject('.'));
   return starters.size > 0 || relative(folder, inKit('skeleton')) === '' ? starters : kitSkeleton();
+}
+
+async function goWarnings(folder: string): Promise<readonly string[]> {
+  return [...(await goNotes(folder)), ...(await newerLibraryNotes(await goSources(folder)))];
 }
 
 async function gradeWithProgress(

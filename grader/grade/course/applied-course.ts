@@ -46,7 +46,8 @@ export class AppliedCourse {
       this.#refuseUnplayed(stored, [...points.keys()], where);
       return [regraded(stored, lab, points)];
     });
-    if (labs.length > 0) return gradeAll(grade.submission, grade.firstSeed, labs, grade.node);
+    if (labs.length > 0)
+      return gradeAll(grade.submission, grade.firstSeed, labs, grade.node, grade.go);
     const ids = grade.labs.map(({ id }) => id).join(', ');
     throw new CourseError(
       `${where} has only lab ${ids}, which does not count in ${this.course.file}.`,

@@ -17,6 +17,8 @@ import type { Edit } from '../sandbox/bundle.ts';
 import { loadRaft } from '../wasm/load-raft.ts';
 import { eavesdropper } from '../worker/console.ts';
 import { raftRuns } from '../worker/raft-runs.ts';
+import { newerLibraryNotes } from './build.ts';
+import { findGo } from './toolchain.ts';
 
 const file = (name: string, code: string): Edit => ({
   file: name,
@@ -39,6 +41,7 @@ describe('the build', () => {
     ['func f() int {\n\treturn x\n}', 'own.go:3: undefined: x\n    return x'],
     ['func f() {\n\tif {\n}}', 'own.go:3: syntax error: missing condition'],
     ['import _ "raft/gone"', 'own.go:2: package raft/gone has no folder with .go files'],
+    ['import "errors"\nvar _ = errors.Newer', /errors.Newer \(compiled with Go 1\.\d+/],
     ['func main() {}', /^raft.go:\d+: main redeclared in this block\n.*own.go:2/s],
   ])('names the line of an error in %j', async (code, expected) => {
     await expect(compile(goCopy([file('own.go', code)]))).rejects.toThrow(expected);
@@ -77,6 +80,15 @@ describe('the build', () => {
     await expect(compile(folder)).rejects.toThrow(
       /^link.go: this is a link to no file in the folder/,
     );
+  });
+
+  it('warns of a function that Go 1.24 lacks, if this Go has it', async () => {
+    const code = 'package main\nimport "reflect"\nvar _ = reflect.TypeAssert[int]\nfunc main() {}';
+    const warning = expect.stringContaining(
+      'raft.go:3: reflect.TypeAssert requires go1.25 or later. It',
+    );
+    const expected = findGo().version.startsWith('1.24') ? [] : [warning];
+    expect(await newerLibraryNotes(new Map([['raft.go', code]]))).toEqual(expected);
   });
 
   it('gives a skeleton that has not been written yet', async () => {

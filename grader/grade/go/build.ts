@@ -16,9 +16,11 @@ import { atLeast, type SandboxLevel } from '../sandbox/level.ts';
 import { blameMachine, denialIn, machineError } from '../sandbox/machine-fault.ts';
 import { checkUserLimits, OF_A_BUILD } from '../sandbox/user-limits.ts';
 import { checkPackages, makeCache } from './cache.ts';
+import { FOR_OTHER_SYSTEM } from './left-out.ts';
 import { goLibrary } from './library.ts';
 import { type GoFiles, GoProbes, type GoSource } from './probes.ts';
 import { findGo } from './toolchain.ts';
+import { withVersion } from './versions.ts';
 
 interface BuiltGo {
   readonly module: Buffer;
@@ -92,6 +94,18 @@ export function checkGoCache(sources: GoFiles, sandbox: SandboxLevel | undefined
         )
       ).output,
     );
+  });
+}
+
+/** Warns of each name of the standard library that the oldest supported Go lacks. The compiler accepts them. */
+export function newerLibraryNotes(sources: GoFiles): Promise<readonly string[]> {
+  return inModule(sources, undefined, async (folder) => {
+    const args = ['-C', folder, 'vet', '-trimpath', '-stdversion', './...'];
+    const vet = command(findGo().command, args, folder);
+    const advice = `It compiles with your Go ${findGo().version}, but earns no points if your course grades with an older one.`;
+    return problemsIn((await runLimited(vet, null)).output, sources)
+      .filter(({ text }) => text.includes(' requires go1'))
+      .map(({ where, text }) => `${where}: ${text.replace(/ \(\w+ is go1.*/, '')}. ${advice}`);
   });
 }
 
@@ -232,7 +246,9 @@ function problemsIn(output: string, sources: GoFiles): readonly CompileProblem[]
     if (lineText === undefined) return [];
     // Go names the folder of the standard library, which differs between machines.
     const short = text.replace(/ is not in std \(.*/, ' has no folder with .go files');
-    return [{ text: short.replaceAll('\t', '    '), where: `${file}:${line}`, lineText }];
+    return [
+      { text: withVersion(short).replaceAll('\t', '    '), where: `${file}:${line}`, lineText },
+    ];
   });
 }
 
@@ -240,7 +256,7 @@ function problemsIn(output: string, sources: GoFiles): readonly CompileProblem[]
 function leftOut(sources: GoFiles): readonly CompileProblem[] {
   const text = 'Go builds a file with this ending only for that system. Rename it.';
   return [...sources.keys()]
-    .filter((file) => /_(linux|darwin|windows|js|amd64|arm64)\.go$/.test(file))
+    .filter((file) => FOR_OTHER_SYSTEM.test(file))
     .map((where) => ({ text, where, lineText: '' }));
 }
 

@@ -9,7 +9,10 @@ it.each([
   ['import /* ) */ . "github.com/a/b"', /downloads no module/],
   ['import ("fmt"; _ "embed")', /"embed" .* Import only/],
   ['import "math/rand/v2"', /env.Random/],
-  ['import "time"', /no clock/],
+  ['import "time"', /no clock.* takes milliseconds/],
+  ['import "example.org/me/raft/contract"', /own go.mod, with `module raft`/],
+  ['import "lab/contract"', /own go.mod/],
+  ['//go:build go1.26', /the directive/],
   ['import "sync"', /no locks/],
   ['import "\\x6fs"', /Import only/],
   ['import "raft/../../etc"', /Import only/],
@@ -27,6 +30,7 @@ it.each([
   'import "fmt"\nvar a = "os"',
   'import ("fmt")\nvar a = f("net")',
   '// go on, import "os"\n/* go */ var gone, gö, go_ = "go //go:embed", `\n//go:embed`, \'"\'',
+  '//go:generate stringer -type=Topic',
   '//line up the votes',
 ])('accepts %j', (source) => {
   expect(check(source)).toEqual([]);

@@ -1,6 +1,7 @@
-/** The rules for a file of Go: the packages that it may import, and no directives or goroutines. */
+/** The rules for a file of Go: the packages that it may import, the directives that it may have, and no goroutines. */
 import { SubmissionError } from '../../run/submission-error.ts';
 import { type GoToken, goTokens, lineAt } from './tokens.ts';
+import { GRADERS_MODULE } from './versions.ts';
 
 export const STANDARD_PACKAGES: readonly string[] = [
   ...['bytes', 'cmp', 'container/heap', 'container/list', 'encoding/json', 'errors', 'fmt', 'iter'],
@@ -12,21 +13,30 @@ const NO_THREADS = 'The grader calls one handler at a time, and a handler never 
 const REASONS: readonly (readonly [RegExp, string])[] = [
   [/^C$/, 'The build has no cgo.'],
   [/^net(\/|$)/, 'A server has no network. Send messages as effects.'],
-  [/^(time|context)$/, 'A server has no clock. Arm its timers with effects.'],
+  [
+    /^(time|context)$/,
+    'A server has no clock. Arm its timers with effects. A timer takes milliseconds as a plain number: 50, not `50 * time.Millisecond`.',
+  ],
+  [/(^|\/)contract$/, `${GRADERS_MODULE} Import "raft/contract".`],
   [/\/rand(\/|$)/, 'Use `env.Random()`, so that a run can be replayed.'],
   [/^sync(\/|$)/, `You need no locks. ${NO_THREADS}`],
   [/^os$/, 'A server has no files. To print, use `fmt.Println`.'],
   [
     /^[^/]*\./,
-    'The build has no network, and downloads no module. To test a library, build raft.wasm yourself, in a folder without raft.go.',
+    'The build has no network, and downloads no module. Import your own folders as "raft/<folder>". To test a library, build raft.wasm yourself, in a folder without raft.go.',
   ],
-  [/^/, `Import only "raft/contract", your own folders, and ${STANDARD_PACKAGES.join(', ')}.`],
+  [
+    /^/,
+    `Import only "raft/contract", your own folders as "raft/<folder>", and ${STANDARD_PACKAGES.join(', ')}.`,
+  ],
 ];
 
 /** A package in a folder of the submission. */
 const OWN_PACKAGE = /^raft\/(\w[\w-]*(?:\/\w[\w-]*)*)$/;
 /** The comments that the compiler obeys. They could embed files, export functions, or name other lines. */
 const DIRECTIVE = /^\/\/go:\w*|^\/[/*]line(?= .*:\d+(\*\/|\s*$))/s;
+/** The harmless ones. A version in a constraint would change the language of the file. */
+const ALLOWED_DIRECTIVE = /^\/\/go:(generate|noinline|fix|build(?!.*go1))(\s|$)/s;
 
 /**
  * Returns the submission's folders that a file imports.
@@ -42,7 +52,8 @@ export function checkedImports(file: string, source: string): readonly string[] 
   let within: 'import' | 'list' | null = null;
   for (const token of goTokens(source)) {
     const { kind, text } = token;
-    const [directive] = (kind === 'comment' && DIRECTIVE.exec(text)) || [];
+    const [directive] =
+      (kind === 'comment' && !ALLOWED_DIRECTIVE.test(text) && DIRECTIVE.exec(text)) || [];
     if (directive) refuse(token, `the directive \`${directive}\``, 'Remove it.');
     else if (text === 'go') refuse(token, 'a goroutine', NO_THREADS);
     else if (text === 'import') within = 'import';

@@ -6,7 +6,9 @@ import { blameMachine, isDenial } from '../sandbox/machine-fault.ts';
 import { isInside, realFolder } from '../sandbox/paths.ts';
 import { readSource } from '../sandbox/source.ts';
 import { OUTPUT_MAX } from '../sandbox/source-limits.ts';
+import { copiesIn, isExcluded } from './left-out.ts';
 import { checkedImports } from './rules.ts';
+import { moduleNotes } from './versions.ts';
 
 /** The names of the files that Go compiles. It ignores those that begin with `.` or `_`. */
 export const GO_SOURCE = /^[^._].*(?<!_test)\.go$/s;
@@ -16,31 +18,60 @@ const FILES_MAX = 200;
 /**
  * Returns the texts by their paths in the folder.
  *
+ * @param remark - Gets a sentence for each copy that is left out.
  * @throws {@link SubmissionError} for a file that is no text, is too large, or breaks a rule of `rules.ts`.
  */
-export async function goSources(folder: string): Promise<ReadonlyMap<string, string>> {
+export async function goSources(
+  folder: string,
+  remark = (_note: string): void => {},
+): Promise<ReadonlyMap<string, string>> {
   const root = realFolder(folder);
   const sources = new Map<string, string>();
   const folders = new Set(['']);
-  let length = 0;
+  let [count, length] = [0, 0];
   for (const inner of folders) {
     // The compiler reports a missing folder, at the line that imports it.
     const names = await readdir(join(root, inner)).catch((error: unknown) =>
       isDenial(error) ? blameMachine(error) : [],
     );
+    const texts = new Map<string, string>();
     for (const name of names.filter((one) => GO_SOURCE.test(one)).sort()) {
-      const file = posix.join(inner, name);
-      const text = await textOf(root, file);
+      const text = await textOf(root, posix.join(inner, name));
       length += text.length;
-      if (sources.set(file, text).size > FILES_MAX || length > OUTPUT_MAX) {
+      if (++count > FILES_MAX || length > OUTPUT_MAX) {
         throw new SubmissionError(
           `the code has more than ${FILES_MAX} files or ${OUTPUT_MAX / 1e6} MB. Hand in only your Raft.`,
         );
       }
+      if (!isExcluded(text)) texts.set(name, text);
+    }
+    for (const [copy, original] of copiesIn(texts)) {
+      texts.delete(copy);
+      remark(
+        `${posix.join(inner, copy)} was left out, because it is a copy of ${original}. Delete it.`,
+      );
+    }
+    for (const [name, text] of texts) {
+      const file = posix.join(inner, name);
+      sources.set(file, text);
       for (const imported of checkedImports(file, text)) folders.add(imported);
     }
   }
   return sources;
+}
+
+/** Remarks for the student about the files that the grader does not use, also if it refuses others. */
+export async function goNotes(folder: string): Promise<readonly string[]> {
+  const unlessRefused = (error: unknown): string => {
+    if (error instanceof SubmissionError) return '';
+    throw error;
+  };
+  const notes: string[] = [];
+  await goSources(folder, (note) => notes.push(note)).catch(unlessRefused);
+  return [
+    ...notes,
+    ...moduleNotes(await textOf(realFolder(folder), 'go.mod').catch(unlessRefused)),
+  ];
 }
 
 async function textOf(root: string, file: string): Promise<string> {

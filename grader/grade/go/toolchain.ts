@@ -6,7 +6,7 @@ import { failureOf, InstallationError } from '../../run/installation-error.ts';
 import { startDenied } from '../sandbox/user-limits.ts';
 
 /** The first version that can export functions from WebAssembly. */
-const MINOR_MIN = 24;
+export const MINOR_MIN = 24;
 
 export interface GoToolchain {
   /** The path of the command `go`. */

@@ -63,11 +63,20 @@ export function failureText(failed: FailureDetails): string[] {
     ...steps,
     ...section('In terms of the specification:', specification),
     ...(harmless === null ? [] : [harmless]),
-    ...(about === undefined || about === '' ? [] : [`About this scenario: ${about}`]),
+    ...(!about || isUnloaded(run) ? [] : [`About this scenario: ${about}`]),
     ...section('Play it again:', replay === null ? [] : [replay]),
     ...(picture === undefined ? [] : [`See it in your browser: ${picture}`]),
     ...(others.length === 0 ? [] : [othersText(others, run)]),
   ];
+}
+
+/** True if the code was refused, so that no scenario has begun. */
+export function isUnloaded(run: RunVerdict): boolean {
+  return (run.verdict === 'crashed' || run.verdict === 'forbidden') && hasNoEvents(run);
+}
+
+export function hasNoEvents({ events, server }: RunVerdict): boolean {
+  return events === 0 && server === null;
 }
 
 function section(heading: string, lines: readonly string[]): string[] {
