@@ -30,6 +30,8 @@ export interface Booted {
   beginCall(): number;
   /** Called after each handler call. Throws if the handler exceeded its budget but caught the resulting error. */
   endCall(): void;
+  /** Words the problem of an invalid step for a language other than TypeScript. */
+  inOwnWords?(problem: string): string;
 }
 
 /** The checked and frozen result of a handler call. Its effects are not carried out yet. */
@@ -199,7 +201,7 @@ export class Machine {
         effectAt < 0
           ? `returned an invalid state: ${error.message}`
           : `returned an invalid effect: ${error.within(`effects[${effectAt}]`).message}`;
-      throw new BadStep(this.id, handlerOf(input), problem);
+      throw new BadStep(this.id, handlerOf(input), this.booted?.inOwnWords?.(problem) ?? problem);
     }
   }
 }

@@ -32,7 +32,7 @@ import { isPlain } from './json.ts';
 
 const DISK_FIELDS = ['currentTerm', 'votedFor', 'log', 'snapshot'];
 
-const STATE_FIELDS = [
+export const STATE_FIELDS = [
   ...DISK_FIELDS,
   'role',
   'leaderId',

@@ -3,7 +3,7 @@
  *
  * Only when a failure is described, the submission is loaded again with a probe at each statement and value, at the same
  * sandbox level, and repeats the steps of one server. Freshly loaded code also gets that server's last steps: another
- * result means state outside the state.
+ * result means state outside the state. A Raft in Go always has probes, see `go/`.
  */
 import type { Raft } from '../../../skeleton/contract/index.ts';
 import { ReplayedServer } from '../../run/replay.ts';
@@ -12,19 +12,24 @@ import type { Recording } from '../../run/verdict.ts';
 import { handlerOf } from '../../trace/handler.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import { isLoaded } from '../sandbox/load.ts';
+import { goLines } from './go/go-lines.ts';
+import { isGo } from './go/probed-go.ts';
 import { type HandlerEvent, isHandlerEvent, type RepeatableCall } from './repeat-step.ts';
 import { EXPLAINED_VERDICTS, linesBehind, type StepToExplain } from './step-lines.ts';
 import { kindOfEffect, type SuspectStep, suspectOf } from './suspect.ts';
 
-/** Returns up to three sentences about a failed run; none if nothing is known. */
+/** Returns a few sentences about a failed run; none if nothing is known. */
 export function codeLines(
   subject: Subject,
   recorded: Recorded,
   alive = (): void => {},
 ): readonly string[] {
   const { events, ended } = recorded;
-  if (!isLoaded(subject) || !ended || !EXPLAINED_VERDICTS.includes(ended.verdict)) return [];
+  if (!ended || !EXPLAINED_VERDICTS.includes(ended.verdict)) return [];
   const suspect = suspectOf(recorded, ended);
+  if (isGo(subject)) return goLines(subject, recorded, suspect, alive);
+  // A ready module has no lines.
+  if (!isLoaded(subject)) return suspect?.remark ? [`Event #${suspect.event.n} ${suspect.remark}.`] : [];
   const last = suspect?.event ?? events.findLast(isHandlerEvent);
   if (last === undefined) return [];
   const calls = raftCalls(recorded, ({ server, n }) => server === last.server && n <= last.n);

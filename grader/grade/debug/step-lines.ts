@@ -4,14 +4,14 @@ import { type CodeDecision, choiceOf, keeperOf, mentions, returnOf } from './dec
 import { originOf, type StepPath } from './origin.ts';
 import { ProbedCode, type ProbeHit } from './probed-code.ts';
 import type { ModuleVariable, ProbeSite } from './probes.ts';
-import { placeText } from './program.ts';
+import { type CodePlace, placeText } from './program.ts';
 import { type OutsideState, type RepeatableCall, repeatStep } from './repeat-step.ts';
 
 const LINES_MAX = 3;
 /** The width of a list of lines. With the indentation of a report, it fits into 80 columns. */
 const WIDTH = 76;
 /** The skeleton has these files complete, so their lines are left out of the list. */
-const GIVEN_FILES = ['assert.ts', 'effects.ts', 'service/effects.ts', 'service/map.ts'];
+export const GIVEN_FILES = ['assert.go', 'effects.go', 'assert.ts', 'effects.ts', 'service/effects.ts', 'service/map.ts'];
 
 /** The verdicts that a step of the code can explain. */
 export const EXPLAINED_VERDICTS: readonly string[] = ['wrong', 'crashed', 'no progress'];
@@ -88,16 +88,22 @@ function stepLines(
   hits: readonly ProbeHit[],
 ): readonly string[] {
   if (hits.length === 0) return [];
-  const { n, remark } = suspect;
-  const facts = [
-    ...(remark === undefined ? [] : [`${remark}.`]),
-    ...originLines(code, suspect, hits),
-  ];
+  const ran = [...new Set(hits.map(({ site }) => site.place))];
+  const all = code.sites.map(({ place }) => place);
+  return sentencesAbout(suspect, originLines(code, suspect, hits), { ran, all });
+}
+
+/** The lines with code that ran in a step, in their order, and all lines with code. */
+type RanLines = Readonly<Record<'ran' | 'all', readonly Omit<CodePlace, 'column'>[]>>;
+
+/** @param origin - Sentences about the step. One that begins in lower case has no subject yet. */
+export function sentencesAbout({ n, remark }: Pick<StepToExplain, 'n' | 'remark'>, origin: readonly string[], ran: RanLines): readonly string[] {
+  const facts = [...(remark === undefined ? [] : [`${remark}.`]), ...origin];
   const step = `Event #${n}`;
   const lines = facts.map((fact, at) =>
-    /^[A-Z]/.test(fact) ? fact : `${at === 0 ? step : 'It'} ${fact}`,
+    /^[A-Z`]/.test(fact) ? fact : `${at === 0 ? step : 'It'} ${fact}`,
   );
-  return [...lines, ranLine(`${lines.length === 0 ? step : 'The event'} ran`, code, hits)];
+  return [...lines, ranLine(`${lines.length === 0 ? step : 'The event'} ran`, ran)];
 }
 
 /** The first sentence has no subject yet. */
@@ -155,14 +161,13 @@ function siteText({ parsed }: ProbedCode, { place, within }: ProbeSite, handler 
 }
 
 /** `Event #7 ran election.ts:32-35,39-40 term.ts:5 …`, with the files in the order in which it entered them. */
-function ranLine(head: string, { sites }: ProbedCode, hits: readonly ProbeHit[]): string {
-  const ran = [...new Set(hits.map(({ site }) => site))];
+function ranLine(head: string, { ran, all }: RanLines): string {
   let text = head;
-  for (const file of new Set(ran.map(({ place }) => place.file))) {
+  for (const file of new Set(ran.map((place) => place.file))) {
     if (GIVEN_FILES.includes(file)) continue;
-    const linesIn = (some: readonly ProbeSite[]): number[] =>
-      some.flatMap(({ place }) => (place.file === file ? [place.line] : []));
-    const more = ` ${file}:${rangesOf(new Set(linesIn(ran)), linesIn(sites))}`;
+    const linesIn = (some: RanLines['all']): number[] =>
+      some.flatMap((place) => (place.file === file ? [place.line] : []));
+    const more = ` ${file}:${rangesOf(new Set(linesIn(ran)), linesIn(all))}`;
     if (text !== head && text.length + more.length > WIDTH - 2) return `${text} …`;
     text += more;
   }

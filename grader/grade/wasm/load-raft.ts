@@ -1,6 +1,7 @@
 /** Turns a Raft in any language into a subject, in Node.js. `module-subject.ts` has all the code for a module. */
 import type { Subject } from '../../run/subject.ts';
 import type { CompiledCode } from '../code.ts';
+import { ProbedGo } from '../debug/go/probed-go.ts';
 import { type LoadOptions, load } from '../sandbox/load.ts';
 import { type ModuleSubjectOptions, moduleSubject } from './module-subject.ts';
 
@@ -9,5 +10,7 @@ export function loadRaft(
   code: CompiledCode,
   options: LoadOptions & ModuleSubjectOptions = {},
 ): Subject {
-  return 'wasm' in code ? moduleSubject(code, options) : load(code, options);
+  if (!('wasm' in code)) return load(code, options);
+  const module = moduleSubject(code, options);
+  return code.source === undefined ? module : new ProbedGo(module, code.source).subject();
 }

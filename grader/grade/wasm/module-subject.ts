@@ -25,7 +25,7 @@ const SEEDS = 32;
 
 /** The error of the counter in Go's contract. */
 const ENDLESS_LOOP = 'a loop does not end';
-const MAP_LOOP =
+export const MAP_LOOP =
   'The cause is a loop over a map, whose order is random. Loop over a slice, such as `s.peers()`, or sort the keys.';
 const GLOBAL =
   'The cause is a global variable, which all servers share and which survives a crash. Make it a field of your server.';
@@ -40,15 +40,25 @@ export interface ModuleSubjectOptions {
   readonly forgets?: boolean;
 }
 
+export interface ModuleSubject extends Subject {
+  apart(): ApartSubject;
+  /** Returns a subject that shows its instance to a listener after each call. */
+  watched(afterCall: (slots: Slots) => void): Subject;
+  /** The last call of any server, in any run. */
+  lastCall(): PastCall | null;
+  /** Returns a new instance. */
+  slotsOf(seed: number): Slots;
+}
+
 /** @throws {@link SubmissionError} if the code cannot be loaded. */
-export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = {}): Subject {
+export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = {}): ModuleSubject {
   const instantiate = compileModule(fromBase64(code.wasm));
   const slotsOf = (seed: number, isHeard = false): Slots =>
     new Slots({ instantiate, seed }, isHeard);
   const hasCustom = optionalHandlers(instantiate).includes('handleCustom');
   let last: PastCall | null = null;
   /** The servers, and the starts of each, take turns in the instances. */
-  const bootIn = (instances: readonly Slots[]): Subject['boot'] => {
+  const bootIn = (instances: readonly Slots[], afterCall?: (slots: Slots) => void): Subject['boot'] => {
     const starts: number[] = [];
     return (server) => {
       const start = (starts[server] ?? -1) + 1;
@@ -58,16 +68,19 @@ export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = 
       return booted(hasCustom, (call, random) => {
         last = call;
         if (options.forgets && call.before !== null) call.before.before = null;
-        return slots.ask(slot, call, random);
+        const reply = slots.ask(slot, call, random);
+        afterCall?.(slots);
+        return reply;
       });
     };
   };
   const cause = (): string => (last !== null && varies(last, slotsOf) ? MAP_LOOP : GLOBAL);
   const apart = (): ApartSubject => ({ boot: bootIn([slotsOf(1), slotsOf(2)]), explain, cause });
-  const forRun = (): Subject => {
-    return { boot: bootIn([slotsOf(0, !options.confined)]), explain, forRun, apart };
+  const watched = (afterCall?: (slots: Slots) => void): Subject => {
+    const boot = bootIn([slotsOf(0, !options.confined)], afterCall);
+    return { boot, explain, forRun: () => watched(afterCall), apart };
   };
-  return forRun();
+  return { ...watched(), apart, watched, slotsOf, lastCall: () => last };
 }
 
 function optionalHandlers(instantiate: Instantiate): readonly unknown[] {

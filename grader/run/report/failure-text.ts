@@ -19,7 +19,7 @@ export interface ReportedVerdict extends RunVerdict {
 export interface FailureDetails {
   readonly scenario: ScenarioGrade;
   readonly run: ReportedVerdict;
-  /** Up to three sentences with files and lines of the submission, see `debug/code-lines.ts`. */
+  /** A few sentences with files and lines of the submission, see `debug/code-lines.ts`. */
   readonly code?: readonly string[];
   /** See `grade/worker/describe-run.ts`. */
   readonly steps?: readonly string[];

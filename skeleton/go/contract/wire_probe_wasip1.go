@@ -69,7 +69,7 @@ func probeHit(block int) {
 }
 
 func init() {
-	onEffect = func() {
+	notePlace = func() {
 		probeFuel -= ticksPerEffect
 		if recordsEffects && len(effectPlaces) < 1_000 {
 			var places []string

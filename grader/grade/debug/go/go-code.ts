@@ -1,0 +1,73 @@
+/**
+ * The lines of a Raft in Go, and the blocks that they belong to.
+ *
+ * There is no syntax tree. Patterns find what a line does, in code that is laid out as gofmt does it. In other code,
+ * they find less.
+ */
+import type { GoBlock, GoSource } from '../../go/probes.ts';
+
+export interface GoLine {
+  readonly file: string;
+  readonly line: number;
+  /** Without comments and strings. */
+  readonly code: string;
+  /** The first line of the declaration that it is in, such as `func (s *Server) peers() []ServerID {`. */
+  readonly within: string;
+}
+
+export class GoCode {
+  readonly lines: readonly GoLine[];
+  /** Each block with its parts of lines. */
+  readonly blocks: readonly (GoBlock & { readonly lines: readonly GoLine[] })[];
+  readonly #byPlace: ReadonlyMap<string, GoLine>;
+
+  constructor({ files, blocks }: GoSource) {
+    this.lines = Object.entries(files).flatMap(([file, text]) => {
+      let within = '';
+      return linesOf(text).map((code, at) => {
+        if (/^(func|type|var|const|import)\b/.test(code)) within = code;
+        return { file, line: at + 1, code, within };
+      });
+    });
+    this.#byPlace = new Map(this.lines.map((line) => [placeOf(line), line]));
+    this.blocks = blocks.map((block) => ({
+      ...block,
+      lines: linesOf(block.code).flatMap((code, at) => {
+        const line = this.at(`${block.file}:${block.line + at}`);
+        return line !== undefined && /\w/.test(code) ? [{ ...line, code }] : [];
+      }),
+    }));
+  }
+
+  /** @param place - Such as `log.go:17`. */
+  at(place: string): GoLine | undefined {
+    return this.#byPlace.get(place);
+  }
+}
+
+/** Patterns could take long on longer lines. */
+const LINE_MAX = 300;
+
+function linesOf(text: string): readonly string[] {
+  return text.split('\n').map((line) => line.slice(0, LINE_MAX).trimEnd());
+}
+
+export function placeOf({ file, line }: GoLine): string {
+  return `${file}:${line}`;
+}
+
+export function functionOf({ within }: GoLine): string | null {
+  return /^func\s*(?:\([^)]*\))?\s*([\p{L}\d_]+)/u.exec(within)?.[1] ?? null;
+}
+
+/** The targets of a line's assignment, such as `s.Role` and `s.NextIndex[]`. */
+export function assignedIn({ code }: GoLine): readonly string[] {
+  const plain = code.replace(/\[[^=]*?\]+/g, '[]');
+  const [, left] = /(?:^|[{;])\s*([\w.[\]]+(?:, ?[\w.[\]]+)*) ?(?:[-+*/|]?=(?!=)|\+\+|--)/.exec(plain) ?? [];
+  return left?.split(/, ?/) ?? [];
+}
+
+/** The name that a field or a handler of the contract has in Go. */
+export function goName(name: string): string {
+  return name.replace(/^./, (first) => first.toUpperCase()).replace(/Id$/, 'ID');
+}

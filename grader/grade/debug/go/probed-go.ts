@@ -1,0 +1,112 @@
+/** A module that the kit has built from Go. Its probes tell which lines ran, see `go/probes.ts`. */
+import type { Subject } from '../../../run/subject.ts';
+import type { GoSource } from '../../go/probes.ts';
+import { Abort } from '../../wasm/abort.ts';
+import { MAP_LOOP, type ModuleSubject } from '../../wasm/module-subject.ts';
+import { parseReply } from '../../wasm/reply.ts';
+import type { Slots } from '../../wasm/slots.ts';
+import { GoCode, type GoLine, goName } from './go-code.ts';
+import { globalUses, mapLoops } from './traps.ts';
+
+export interface ProbedCall {
+  readonly reply: string;
+  /** The lines, by the first start of their blocks. */
+  readonly ran: readonly GoLine[];
+  /** The stack of each effect, from the inside out. */
+  readonly stacks: readonly (readonly GoLine[])[];
+}
+
+export interface GoSubject extends Subject {
+  readonly probed: ProbedGo;
+}
+
+export function isGo(subject: Subject): subject is GoSubject {
+  return 'probed' in subject;
+}
+
+export class ProbedGo {
+  readonly #module: ModuleSubject;
+  readonly #source: GoSource;
+  #code: GoCode | undefined;
+
+  constructor(module: ModuleSubject, source: GoSource) {
+    this.#module = module;
+    this.#source = source;
+  }
+
+  get code(): GoCode {
+    this.#code ??= new GoCode(this.#source);
+    return this.#code;
+  }
+
+  /** The module, with Go's words and lines in its verdicts. */
+  subject(plain: Subject = this.#module): GoSubject {
+    return {
+      probed: this,
+      explain: plain.explain,
+      boot: (server) => ({ ...plain.boot(server), inOwnWords }),
+      forRun: () => this.subject(plain.forRun?.()),
+      apart: () => {
+        const apart = this.#module.apart();
+        return { ...apart, cause: () => this.#withLines(apart.cause()) };
+      },
+    };
+  }
+
+  /** Returns a subject that adds the number of each block that runs to a set. */
+  covering(ran: Set<number>): Subject {
+    return this.#module.watched((slots) => {
+      for (const block of takeRecord(slots, 'blocks').blocks) ran.add(block);
+    });
+  }
+
+  /** Repeats the last call of any server in a new instance. Returns `null` if the instance does not survive it. */
+  repeatLast(): ProbedCall | null {
+    const { code } = this;
+    const [call, slots] = [this.#module.lastCall(), this.#module.slotsOf(1)];
+    if (call === null) return null;
+    try {
+      if (call.before !== null) slots.ask(0, call.before);
+      takeRecord(slots, 'effects');
+      const reply = slots.ask(0, call);
+      const { blocks, effects } = takeRecord(slots, 'blocks');
+      const stacks = effects.map((places) => places.flatMap((place) => code.at(place) ?? []));
+      const panic = (reply.startsWith('{"error"') && stacks.pop()) || [];
+      const ran = blocks.flatMap((block) => upTo(panic, code.blocks[block]?.lines ?? []));
+      return { reply, ran, stacks };
+    } catch (error) {
+      if (error instanceof Abort) return null;
+      throw error;
+    }
+  }
+
+  #withLines(cause: string): string {
+    const find = cause === MAP_LOOP ? mapLoops : globalUses;
+    return [cause, ...find(this.code, this.repeatLast()?.ran ?? [])].join(' ');
+  }
+}
+
+/** A panic ends a block early. */
+function upTo(stack: readonly GoLine[], lines: readonly GoLine[]): readonly GoLine[] {
+  const last = lines.findIndex(({ file, line }) => stack.some((one) => one.file === file && one.line === line));
+  return last < 0 ? lines : lines.slice(0, last + 1);
+}
+
+/** No server has this slot. */
+const NO_SLOT = -1;
+
+/** @param next - The content of the next record: only blocks, or also the places of effects. */
+function takeRecord(slots: Slots, next: 'blocks' | 'effects'): { blocks: number[]; effects: string[][] } {
+  const reply = slots.ask(NO_SLOT, { line: `["${next}"]`, drawn: [], before: null });
+  const { blocks, effects } = parseReply(reply);
+  return { blocks: Array.isArray(blocks) ? blocks : [], effects: Array.isArray(effects) ? effects.filter(Array.isArray) : [] };
+}
+
+/** `effects[2].message.to is null` becomes `effects[2].Message.To is ""`. */
+function inOwnWords(problem: string): string {
+  return problem
+    .replace(/\.payload\.kind is "";.*/, ' is a LogEntry without a Payload.Kind, such as the zero value')
+    .replace(/(?<=: )\S+/, (path) => path.replace(/(?<=\.)\w+/g, goName))
+    .replace(' is null; it must be a server name', ' is ""; it must be a server name')
+    .replace(/(?<=\.From is )null/, '""');
+}
