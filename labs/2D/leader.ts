@@ -80,7 +80,7 @@ export const leader = scenarios(defaults, {
       const request = mustSendSnapshot(server, behind);
       const { data, servers } = request.snapshot;
       if ([...servers].sort().join() !== [...world.servers].sort().join()) {
-        const seen = `${server.id} sends a snapshot with the servers ${[...servers].sort().join()}`;
+        const seen = `${server.id} sends a snapshot with the servers [${servers.join(', ')}], but the cluster has [${world.servers.join(', ')}]`;
         world.wrong(snapshotIsWhole, seen);
       }
       if (JSON.stringify(data) !== JSON.stringify(server.state.snapshot?.data)) {
