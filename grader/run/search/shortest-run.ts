@@ -22,7 +22,8 @@ export function shortestRun(
   const { recording, rule, verdict } = result;
   const isProperty = judged.properties.some(({ id }) => id === wholeRuleOf(rule?.id ?? ''));
   if (recording === null) return null;
-  const isUntimed = (isProperty || verdict === 'crashed') && recording.events.length <= EVENTS_MAX;
+  const isError = verdict === 'crashed' || verdict === 'endless loop';
+  const isUntimed = (isProperty || isError) && recording.events.length <= EVENTS_MAX;
   const schedule = recording.schedule ?? (isUntimed ? scheduleOf(recording) : null);
   if (schedule === null) return null;
   const isOver = (): boolean => {

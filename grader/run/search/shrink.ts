@@ -39,6 +39,8 @@ export function recordingOf({ schedule, events, ended }: FailedSchedule): Record
 }
 
 const EVENTS_MAX = 300_000;
+/** An endless loop runs up to its limit, so it counts as this many events. */
+const EVENTS_PER_LOOP = 8_000;
 /** While a run is shortened, this time without progress counts as a stall. The result gets the full time again. */
 const PATIENCE_MS = 3_000;
 
@@ -93,6 +95,7 @@ class Shrinker {
     if (this.#events >= eventsMax || isOver?.() === true) return false;
     const played = playSchedule(simpler, this.#options, PATIENCE_MS);
     this.#events += played.events.length;
+    if (played.ended?.verdict === 'endless loop') this.#events += EVENTS_PER_LOOP;
     const failed = failedSchedule(simpler, played);
     if (failed === null || failureOf(failed.ended) !== failureOf(this.#best.ended)) return false;
     this.#best = failed;

@@ -18,6 +18,11 @@ export interface Lapse extends Shortfall {
   readonly step: StepEvent;
 }
 
+interface OpenLapse extends Lapse {
+  /** The time of the latest shortfall. */
+  until: number;
+}
+
 const PEER_DUTIES = [...candidateDuties, ...replicationDuties];
 const OWN_DUTIES = [...electionDuties, ...followerDuties, ...leaderDuties];
 
@@ -29,11 +34,23 @@ export function firstLapse(recording: RunEvents): Lapse | null {
     text: `left the server without the ${step.state.role === 'leader' ? 'heartbeat' : 'election'} timer that it needs`,
     effect: step.effects.find(({ type }) => type === 'cancelTimer'),
   }));
-  const all = [...lastingLapses(recording), ...asleep];
-  return all.sort((one, other) => one.step.n - other.step.n)[0] ?? null;
+  const open = openLapses(recording);
+  const lasting = open.filter((lapse) => lasts(lapse, lapse.until));
+  // A follower may never get a second request that could show the shortfall again.
+  const end = recording.events.at(-1)?.at ?? 0;
+  const uncommitted = open.filter((lapse) => lapse.field === 'commitIndex' && lasts(lapse, end));
+  return earliest([...lasting, ...asleep]) ?? earliest(uncommitted);
 }
 
-function lastingLapses({ run, events }: RunEvents): readonly Lapse[] {
+function lasts({ step, waitMs = 0 }: Lapse, until: number): boolean {
+  return until - step.at >= waitMs;
+}
+
+function earliest(lapses: Lapse[]): Lapse | null {
+  return lapses.sort((one, other) => one.step.n - other.step.n)[0] ?? null;
+}
+
+function openLapses({ run, events }: RunEvents): readonly OpenLapse[] {
   const servers = new Map<ServerId, ServerDuties>();
   const members = watchMembers(run);
   for (const event of events) {
@@ -52,8 +69,8 @@ class ServerDuties {
   readonly #initial: RunInfo['initial'];
   readonly #votes = new Map<ServerId, boolean>();
   readonly #acks = new Map<ServerId, PeerResponse>();
-  /** By duty and peer, with the time of the latest shortfall. */
-  readonly #open = new Map<string, { readonly lapse: Lapse; until: number }>();
+  /** By duty and peer. */
+  readonly #open = new Map<string, OpenLapse>();
   #heardAt: number;
   #hasTimedOut = false;
 
@@ -88,10 +105,8 @@ class ServerDuties {
     for (const [place, duty] of OWN_DUTIES.entries()) this.#note(`${place}`, duty(step), event);
   }
 
-  lapses(): readonly Lapse[] {
-    return [...this.#open.values()]
-      .filter(({ lapse, until }) => until - lapse.step.at >= (lapse.waitMs ?? 0))
-      .map(({ lapse }) => lapse);
+  lapses(): readonly OpenLapse[] {
+    return [...this.#open.values()];
   }
 
   #remember(got: Message, at: number): void {
@@ -108,7 +123,7 @@ class ServerDuties {
     if (outcome === null) return;
     const open = this.#open.get(key);
     if (outcome === 'met') this.#open.delete(key);
-    else if (open !== undefined && open.lapse.kind === outcome.kind) open.until = step.at;
-    else this.#open.set(key, { lapse: { ...outcome, step }, until: step.at });
+    else if (open !== undefined && open.kind === outcome.kind) open.until = step.at;
+    else this.#open.set(key, { ...outcome, step, until: step.at });
   }
 }
