@@ -11,9 +11,9 @@ export const GO_SKELETON = join(ROOT, 'skeleton/go');
 export const GO_SOLUTION = join(ROOT, 'labs/solutions/go');
 
 /** Copies the solution to a temporary folder, with edits. An edit whose `find` is empty writes a whole file. */
-export function goCopy(edits: readonly Edit[] = []): string {
+export function goCopy(edits: readonly Edit[] = [], original = GO_SOLUTION): string {
   const folder = mkdtempSync(join(tmpdir(), 'go-'));
-  cpSync(GO_SOLUTION, folder, { recursive: true });
+  cpSync(original, folder, { recursive: true });
   for (const { file, find, replace } of edits) {
     const path = join(folder, file);
     const parts = find !== '' && existsSync(path) ? readFileSync(path, 'utf8').split(find) : [];

@@ -29,7 +29,8 @@ export function codeLines(
   const suspect = suspectOf(recorded, ended);
   if (isGo(subject)) return goLines(subject, recorded, suspect, alive);
   // A ready module has no lines.
-  if (!isLoaded(subject)) return suspect?.remark ? [`Event #${suspect.event.n} ${suspect.remark}.`] : [];
+  if (!isLoaded(subject))
+    return suspect?.remark ? [`Event #${suspect.event.n} ${suspect.remark}.`] : [];
   const last = suspect?.event ?? events.findLast(isHandlerEvent);
   if (last === undefined) return [];
   const calls = raftCalls(recorded, ({ server, n }) => server === last.server && n <= last.n);

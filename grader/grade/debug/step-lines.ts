@@ -11,7 +11,14 @@ const LINES_MAX = 3;
 /** The width of a list of lines. With the indentation of a report, it fits into 80 columns. */
 const WIDTH = 76;
 /** The skeleton has these files complete, so their lines are left out of the list. */
-export const GIVEN_FILES = ['assert.go', 'effects.go', 'assert.ts', 'effects.ts', 'service/effects.ts', 'service/map.ts'];
+export const GIVEN_FILES = [
+  'assert.go',
+  'effects.go',
+  'assert.ts',
+  'effects.ts',
+  'service/effects.ts',
+  'service/map.ts',
+];
 
 /** The verdicts that a step of the code can explain. */
 export const EXPLAINED_VERDICTS: readonly string[] = ['wrong', 'crashed', 'no progress'];
@@ -93,11 +100,21 @@ function stepLines(
   return sentencesAbout(suspect, originLines(code, suspect, hits), { ran, all });
 }
 
-/** The lines with code that ran in a step, in their order, and all lines with code. */
-type RanLines = Readonly<Record<'ran' | 'all', readonly Omit<CodePlace, 'column'>[]>>;
+interface RanLines {
+  /** The lines that ran in a step, in their order. */
+  readonly ran: readonly Omit<CodePlace, 'column'>[];
+  /** All lines with code. */
+  readonly all: RanLines['ran'];
+  /** The number of rows that the list may fill. */
+  readonly rows?: number;
+}
 
 /** @param origin - Sentences about the step. One that begins in lower case has no subject yet. */
-export function sentencesAbout({ n, remark }: Pick<StepToExplain, 'n' | 'remark'>, origin: readonly string[], ran: RanLines): readonly string[] {
+export function sentencesAbout(
+  { n, remark }: Pick<StepToExplain, 'n' | 'remark'>,
+  origin: readonly string[],
+  ran: RanLines,
+): readonly string[] {
   const facts = [...(remark === undefined ? [] : [`${remark}.`]), ...origin];
   const step = `Event #${n}`;
   const lines = facts.map((fact, at) =>
@@ -161,14 +178,14 @@ function siteText({ parsed }: ProbedCode, { place, within }: ProbeSite, handler 
 }
 
 /** `Event #7 ran election.ts:32-35,39-40 term.ts:5 …`, with the files in the order in which it entered them. */
-function ranLine(head: string, { ran, all }: RanLines): string {
+function ranLine(head: string, { ran, all, rows = 1 }: RanLines): string {
   let text = head;
   for (const file of new Set(ran.map((place) => place.file))) {
     if (GIVEN_FILES.includes(file)) continue;
     const linesIn = (some: RanLines['all']): number[] =>
       some.flatMap((place) => (place.file === file ? [place.line] : []));
     const more = ` ${file}:${rangesOf(new Set(linesIn(ran)), linesIn(all))}`;
-    if (text !== head && text.length + more.length > WIDTH - 2) return `${text} …`;
+    if (text !== head && text.length + more.length > rows * WIDTH - 2) return `${text} …`;
     text += more;
   }
   return text;

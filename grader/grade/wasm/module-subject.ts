@@ -58,7 +58,10 @@ export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = 
   const hasCustom = optionalHandlers(instantiate).includes('handleCustom');
   let last: PastCall | null = null;
   /** The servers, and the starts of each, take turns in the instances. */
-  const bootIn = (instances: readonly Slots[], afterCall?: (slots: Slots) => void): Subject['boot'] => {
+  const bootIn = (
+    instances: readonly Slots[],
+    afterCall?: (slots: Slots) => void,
+  ): Subject['boot'] => {
     const starts: number[] = [];
     return (server) => {
       const start = (starts[server] ?? -1) + 1;

@@ -6,6 +6,7 @@ const commit = editsOf('commit.go');
 const election = editsOf('election.go');
 const log = editsOf('log.go');
 const quorum = editsOf('quorum.go');
+const replication = editsOf('replication.go');
 const snapshot = editsOf('snapshot.go');
 const term = editsOf('term.go');
 
@@ -63,4 +64,110 @@ export const goTwins: Readonly<Record<string, readonly Edit[]>> = {
 \tif n := `,
     ),
   ],
+};
+
+const VOTE =
+  's.send(contract.RequestVoteResponse{Envelope: s.envelope(m.From), VoteGranted: grant})';
+
+interface GoSlip {
+  /** A scenario that fails with its first seed. */
+  readonly scenario: string;
+  readonly edits: readonly Edit[];
+  /** A part of its report. `@` stands for a line in a changed declaration. */
+  readonly report: string;
+}
+
+/** Wrong Rafts without a twin. Most of these mistakes are possible only in Go. */
+export const goSlips: Readonly<Record<string, GoSlip>> = {
+  'denial-has-term-zero': {
+    scenario: '2A.3',
+    edits: [
+      election(
+        VOTE,
+        `if !grant {\ns.send(contract.RequestVoteResponse{Envelope: contract.Envelope{From: m.To, To: m.From}})\nreturn\n\t}\n${VOTE}`,
+      ),
+    ],
+    report: 'made its RequestVoteResponse at @. The event ran election.go:',
+  },
+  'defer-copies-the-reply': {
+    scenario: '2A.1',
+    edits: [
+      election(
+        VOTE,
+        'reply := contract.RequestVoteResponse{Envelope: s.envelope(m.From)}\ndefer s.send(reply)\nreply.VoteGranted = grant',
+      ),
+    ],
+    report: 'with the `defer` at @',
+  },
+  'commit-capped-by-old-length': {
+    scenario: '2B.10',
+    edits: [replication('min(m.LeaderCommit, ', 'min(m.LeaderCommit, len(before.Log), ')],
+    report: 'but left commitIndex at 4. .*The event ran @',
+  },
+  'snapshot-of-one-entry-ignored': {
+    scenario: '2D.51',
+    edits: [snapshot('index <= s.baseIndex()', 'index <= s.baseIndex()+1')],
+    report: 'took no snapshot at the applied index 1. It returned at @',
+  },
+  'acknowledges-what-it-lacks': {
+    scenario: '2B.10',
+    edits: [
+      replication(
+        'if len(missing) > 0 {',
+        'if len(missing) > 0 {\ns.apply(1, contract.LogEntry{})\n\t} else if false {',
+      ),
+    ],
+    report:
+      'Entry is a LogEntry without .* but its log ends at index 0. It made its AppendEntriesResponse at @',
+  },
+  'snapshot-without-servers': {
+    scenario: '2D.18',
+    edits: [snapshot(' Servers: servers,', '')],
+    report: 'TakeSnapshot makes a Snapshot without `Servers` at @',
+  },
+  'peers-aliased': {
+    scenario: '2A.1',
+    edits: [
+      editsOf('configuration.go')(
+        'slices.Clone(s.configuration()), isSelf',
+        's.configuration(), isSelf',
+      ),
+    ],
+    report: 'Message.To is "".* The call at @ deletes in place',
+  },
+  'value-receiver': {
+    scenario: '2A.1',
+    edits: [term('(s *Server) updateTerm', '(s Server) updateTerm')],
+    report: 'updateTerm sets `s.CurrentTerm` .@. only in a copy',
+  },
+  'own-term-field': {
+    scenario: '2A.1',
+    edits: [
+      editsOf('raft.go')('\tcontract.ServerState\n', '\tcontract.ServerState\n\tCurrentTerm int\n'),
+    ],
+    report: 'Your field `CurrentTerm` .@. hides',
+  },
+  'global-term': {
+    scenario: '2A.2',
+    edits: [
+      election('s.CurrentTerm++', 'terms++\ns.CurrentTerm += terms'),
+      election('\n)\n', '\n)\n\nvar terms int\n'),
+    ],
+    report: 'The step uses `terms` .election.go:\\d+. at @',
+  },
+  'sends-in-a-map-loop': {
+    scenario: '2A.1',
+    edits: [
+      replication(
+        'Leader {\n\t\ts.replicateToAll()',
+        'Leader {\nfor peer := range s.NextIndex {\ns.replicate(peer)\n\t}',
+      ),
+    ],
+    report: 'The step loops over a map at @',
+  },
+  'endless-loop': {
+    scenario: '2A.1',
+    edits: [election('s.cancelTimer(contract.Election)', 'for s.lastIndex() == 0 {\n\t}')],
+    report: 'on s\\d never returns .@.* The shortest run that fails like this: \\d steps',
+  },
 };

@@ -63,7 +63,8 @@ export function functionOf({ within }: GoLine): string | null {
 /** The targets of a line's assignment, such as `s.Role` and `s.NextIndex[]`. */
 export function assignedIn({ code }: GoLine): readonly string[] {
   const plain = code.replace(/\[[^=]*?\]+/g, '[]');
-  const [, left] = /(?:^|[{;])\s*([\w.[\]]+(?:, ?[\w.[\]]+)*) ?(?:[-+*/|]?=(?!=)|\+\+|--)/.exec(plain) ?? [];
+  const [, left] =
+    /(?:^|[{;])\s*([\w.[\]]+(?:, ?[\w.[\]]+)*) ?(?:[-+*/|]?=(?!=)|\+\+|--)/.exec(plain) ?? [];
   return left?.split(/, ?/) ?? [];
 }
 

@@ -11,7 +11,10 @@ export function goCoverage(code: GoCode, ran: ReadonlySet<number>): CodeCoverage
       if (!first || !last || GIVEN_FILES.includes(file)) return [];
       return [{ first, last, statements, owner: `${file} ${first.within}`, hasRun: ran.has(at) }];
     })
-    .sort(({ first: a }, { first: b }) => Number(a.file > b.file) - Number(a.file < b.file) || a.line - b.line);
+    .sort(
+      ({ first: a }, { first: b }) =>
+        Number(a.file > b.file) - Number(a.file < b.file) || a.line - b.line,
+    );
   const covered = blocks.filter(({ hasRun }) => hasRun);
   const called = new Set(covered.map(({ owner }) => owner));
   const unrun: UnrunCode[] = [];
@@ -25,6 +28,7 @@ export function goCoverage(code: GoCode, ran: ReadonlySet<number>): CodeCoverage
       uncalled: called.has(owner) ? null : functionOf(first),
     });
   }
-  const count = (some: typeof blocks): number => some.reduce((sum, { statements }) => sum + statements, 0);
+  const count = (some: typeof blocks): number =>
+    some.reduce((sum, { statements }) => sum + statements, 0);
   return { all: count(blocks), ran: count(covered), unrun };
 }

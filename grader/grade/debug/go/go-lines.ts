@@ -9,7 +9,7 @@ import { GIVEN_FILES, sentencesAbout } from '../step-lines.ts';
 import { kindOfEffect, type SuspectStep } from '../suspect.ts';
 import { assignedIn, functionOf, type GoLine, goName, placeOf } from './go-code.ts';
 import type { GoSubject, ProbedCall } from './probed-go.ts';
-import { lostChanges } from './traps.ts';
+import { lostChanges, zeroValues } from './traps.ts';
 
 export function goLines(
   subject: GoSubject,
@@ -23,7 +23,10 @@ export function goLines(
   const apart = subject.apart?.();
   const divergence = apart && firstDivergence({ ...recording, events }, apart, { calling: alive });
   if (divergence) {
-    return [...traps, `Event #${divergence.event.n} ends differently when it is repeated. ${apart.cause()}`];
+    const head = `Event #${divergence.event.n} ends differently when it is repeated.`;
+    const cause = apart.cause();
+    // Without a line, the cause is only a guess.
+    return /\.go:\d/.test(cause) ? [...traps, `${head} ${cause}`] : traps;
   }
   const call = suspect && probed.repeatLast();
   if (!suspect || !call) return traps;
@@ -32,14 +35,31 @@ export function goLines(
   const about = event.kind === 'fault' && step !== null ? beyondLog(suspect, step) : suspect;
   const facts = step === null ? [] : factsOf(about, { ...call, ...step });
   const all = probed.code.blocks.flatMap(({ lines }) => lines);
-  return [...traps, ...sentencesAbout({ ...about, n: event.n }, facts, { ran: call.ran, all })];
+  const ran = { ran: call.ran, all, rows: 2 };
+  return [
+    ...traps,
+    ...(step === null ? [] : zeroValues(step, call.ran)),
+    ...sentencesAbout({ ...about, n: event.n }, facts, ran),
+  ];
 }
 
 /** The step that the simulator has called invalid; `null` if the handler returned none. */
-function refusedStep({ reply }: ProbedCall, { event, path }: SuspectStep, events: Recording['events']): Step | null {
+function refusedStep(
+  { reply }: ProbedCall,
+  { event, path }: SuspectStep,
+  events: Recording['events'],
+): Step | null {
   if (path === null) return null;
-  const steps = events.filter((one) => one.kind === 'step').filter(({ server }) => server === event.server);
-  const before = event.input.type === 'restart' ? diskAfter(emptyDisk, steps.flatMap(({ effects }) => effects)) : steps.at(-1)?.state;
+  const steps = events
+    .filter((one) => one.kind === 'step')
+    .filter(({ server }) => server === event.server);
+  const before =
+    event.input.type === 'restart'
+      ? diskAfter(
+          emptyDisk,
+          steps.flatMap(({ effects }) => effects),
+        )
+      : steps.at(-1)?.state;
   return stepOf(parseReply(reply), before ?? null);
 }
 
@@ -55,11 +75,18 @@ function beyondLog(suspect: SuspectStep, { state, effects }: Step): SuspectStep 
     }
   }
   if (state.commitIndex <= last) return suspect;
-  return { ...suspect, path: ['state', 'commitIndex'], remark: `committed index ${state.commitIndex}, ${ends}` };
+  return {
+    ...suspect,
+    path: ['state', 'commitIndex'],
+    remark: `committed index ${state.commitIndex}, ${ends}`,
+  };
 }
 
 /** The first sentence has no subject yet. */
-function factsOf({ event, path, remark }: SuspectStep, { ran, stacks, effects }: ProbedCall & Step): readonly string[] {
+function factsOf(
+  { event, path, remark }: SuspectStep,
+  { ran, stacks, effects }: ProbedCall & Step,
+): readonly string[] {
   const handler = goName(handlerOf(event.input));
   const text = (line: GoLine): string => {
     const name = functionOf(line) ?? handler;
@@ -72,16 +99,33 @@ function factsOf({ event, path, remark }: SuspectStep, { ran, stacks, effects }:
     assignedIn(line).some((target) => target.replace(/\[\]$/, '').endsWith(`.${field}`));
 
   const effect = effects[Number(key)];
-  const [made, caller] = stacks[Number(key)]?.filter(({ file }) => !GIVEN_FILES.includes(file)) ?? [];
+  const [made, caller] =
+    stacks[Number(key)]?.filter(({ file }) => !GIVEN_FILES.includes(file)) ?? [];
   if (part === 'effects' && effect !== undefined && made !== undefined) {
+    const deed = `made its ${goName(kindOfEffect(effect))}`;
+    // A deferred call has the line at which its function ends.
+    const defers = ran.filter(
+      (line) => line.within === made.within && /^\s*defer (?!func\b)/.test(line.code),
+    );
+    if (/^\s*(}|return)$/.test(made.code) && defers.length > 0) {
+      return [
+        `${deed} with the \`defer\` at ${both(defers)}, which copies its arguments there and runs last.`,
+      ];
+    }
     const from = caller === undefined ? '' : `, called at ${text(caller)}`;
-    const sources = ran.filter((line) => line.within === made.within && line.line < made.line && (sets(line) || line.code.split(/[\s{,]/).includes(`${field}:`)));
+    const fills = ({ code }: GoLine): boolean =>
+      code.includes(`${kindOfEffect(effect)}{`) && code.split(/[\s{,]/).includes(`${field}:`);
+    const sources = ran.filter(
+      (line) => line.within === made.within && line.line < made.line && (sets(line) || fills(line)),
+    );
     return [
-      `made its ${goName(kindOfEffect(effect))} at ${text(made)}${from}.`,
+      `${deed} at ${text(made)}${from}.`,
       ...(sources.length === 0 ? [] : [`\`${field}\` is set at ${both(sources)}.`]),
     ];
   }
   if (part === 'state' && ran.some(sets)) return [`set \`${field}\` at ${both(ran.filter(sets))}.`];
-  const returned = ran.find((line) => /^\s+return$/.test(line.code) && functionOf(line) === handler);
+  const returned = ran.find(
+    (line) => /^\s+return$/.test(line.code) && functionOf(line) === handler,
+  );
   return remark === undefined || returned === undefined ? [] : [`returned at ${text(returned)}.`];
 }

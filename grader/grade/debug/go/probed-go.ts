@@ -88,7 +88,9 @@ export class ProbedGo {
 
 /** A panic ends a block early. */
 function upTo(stack: readonly GoLine[], lines: readonly GoLine[]): readonly GoLine[] {
-  const last = lines.findIndex(({ file, line }) => stack.some((one) => one.file === file && one.line === line));
+  const last = lines.findIndex(({ file, line }) =>
+    stack.some((one) => one.file === file && one.line === line),
+  );
   return last < 0 ? lines : lines.slice(0, last + 1);
 }
 
@@ -96,16 +98,25 @@ function upTo(stack: readonly GoLine[], lines: readonly GoLine[]): readonly GoLi
 const NO_SLOT = -1;
 
 /** @param next - The content of the next record: only blocks, or also the places of effects. */
-function takeRecord(slots: Slots, next: 'blocks' | 'effects'): { blocks: number[]; effects: string[][] } {
+function takeRecord(
+  slots: Slots,
+  next: 'blocks' | 'effects',
+): { blocks: number[]; effects: string[][] } {
   const reply = slots.ask(NO_SLOT, { line: `["${next}"]`, drawn: [], before: null });
   const { blocks, effects } = parseReply(reply);
-  return { blocks: Array.isArray(blocks) ? blocks : [], effects: Array.isArray(effects) ? effects.filter(Array.isArray) : [] };
+  return {
+    blocks: Array.isArray(blocks) ? blocks : [],
+    effects: Array.isArray(effects) ? effects.filter(Array.isArray) : [],
+  };
 }
 
 /** `effects[2].message.to is null` becomes `effects[2].Message.To is ""`. */
 function inOwnWords(problem: string): string {
   return problem
-    .replace(/\.payload\.kind is "";.*/, ' is a LogEntry without a Payload.Kind, such as the zero value')
+    .replace(
+      /\.payload\.kind is "";.*/,
+      ' is a LogEntry without a Payload.Kind, such as the zero value',
+    )
     .replace(/(?<=: )\S+/, (path) => path.replace(/(?<=\.)\w+/g, goName))
     .replace(' is null; it must be a server name', ' is ""; it must be a server name')
     .replace(/(?<=\.From is )null/, '""');

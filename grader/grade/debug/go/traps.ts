@@ -1,4 +1,5 @@
 /** Finds the traps of Go whose symptoms are far from their lines. */
+import type { Step } from '../../../../skeleton/contract/index.ts';
 import { STATE_FIELDS } from '../../../sim/shape.ts';
 import { assignedIn, functionOf, type GoCode, type GoLine, goName, placeOf } from './go-code.ts';
 
@@ -11,7 +12,8 @@ export function lostChanges({ lines }: GoCode): readonly string[] {
   if (server === undefined) return [];
   const fields = STATE_FIELDS.map(goName);
   const hidden = lines.flatMap((line) => {
-    const [, names = ''] = (line.within === struct && /^(?:\t| {1,4})(\w+(?:, \w+)*)\s/.exec(line.code)) || [];
+    const [, names = ''] =
+      (line.within === struct && /^(?:\t| {1,4})(\w+(?:, \w+)*)\s/.exec(line.code)) || [];
     const field = names.split(', ').find((name) => fields.includes(name));
     if (field === undefined) return [];
     return `Your field \`${field}\` (${placeOf(line)}) hides the one in contract.ServerState, which the grader reads. Remove it.`;
@@ -27,11 +29,30 @@ export function lostChanges({ lines }: GoCode): readonly string[] {
   return [...hidden.slice(0, 1), ...copied.slice(0, 1)];
 }
 
+/** Names the source of a zero value in a step, which the compiler accepts in place of a missing one. */
+export function zeroValues({ state, effects }: Step, ran: readonly GoLine[]): readonly string[] {
+  const snapshot = ran.find(({ code }) => code.includes('contract.Snapshot{'));
+  if (snapshot !== undefined && state.snapshot?.servers.length === 0) {
+    return [
+      `${functionOf(snapshot)} makes a Snapshot without \`Servers\` at ${placeOf(snapshot)}.`,
+    ];
+  }
+  const deletion = ran.find(({ code }) =>
+    /slices\.(Delete|Compact)\w*\((?!slices\.Clone|\w+\.Log)/.test(code),
+  );
+  if (deletion === undefined || effects.every((one) => one.type !== 'send' || one.message.to))
+    return [];
+  return [
+    `The call at ${placeOf(deletion)} deletes in place, and leaves "" in the slice that it gets. Give it a copy, with slices.Clone.`,
+  ];
+}
+
 /** Names the loops over maps among the lines that ran. */
 export function mapLoops({ lines }: GoCode, ran: readonly GoLine[]): readonly string[] {
   const maps = new Set(['NextIndex', 'MatchIndex']);
   for (const { code } of lines) {
-    for (const [, name = ''] of code.matchAll(/(\w+)(?:\([^()]*\))?[\s:=]+(?:make\()?map\[/g)) maps.add(name);
+    for (const [, name = ''] of code.matchAll(/(\w+)(?:\([^()]*\))?[\s:=]+(?:make\()?map\[/g))
+      maps.add(name);
   }
   const loops = ran.filter(({ code }) => {
     const [, over = ''] = /\brange [\w.]*?(\w+)(?:\(.*\))?$/.exec(code) ?? [];
@@ -46,7 +67,11 @@ export function globalUses({ lines }: GoCode, ran: readonly GoLine[]): readonly 
   const changing = lines.filter((line) => (functionOf(line) ?? 'init') !== 'init');
   const changed = new Set(changing.flatMap(assignedIn).map((target) => target.split(/\W/)[0]));
   const uses = new Map(
-    ran.toReversed().flatMap((line) => (line.code.match(/(?<![.\w])\w+/g) ?? []).map((word) => [word, line] as const)),
+    ran
+      .toReversed()
+      .flatMap((line) =>
+        (line.code.match(/(?<![.\w])\w+/g) ?? []).map((word) => [word, line] as const),
+      ),
   );
   const found = lines.flatMap((line) => {
     const declared = line.within === 'var (' ? /^\t(\w+(?:, \w+)*)/ : /^var (\w+(?:, \w+)*)/;
