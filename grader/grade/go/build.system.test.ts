@@ -88,7 +88,8 @@ describe('the build', () => {
       'raft.go:3: reflect.TypeAssert requires go1.25 or later. It',
     );
     const expected = findGo().version.startsWith('1.24') ? [] : [warning];
-    expect(await newerLibraryNotes(new Map([['raft.go', code]]))).toEqual(expected);
+    const notes = () => newerLibraryNotes(new Map([['raft.go', code]]));
+    expect([await notes(), await notes()]).toEqual([expected, expected]);
   });
 
   it('gives a skeleton that has not been written yet', async () => {

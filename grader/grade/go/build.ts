@@ -4,7 +4,7 @@
  * The build runs none of their code. It gets a new folder with these files and the kit's contract, and an environment
  * without the user's settings, a network or cgo. In a grading it has limits, and bubblewrap hides the machine from it.
  */
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { IN_GO } from '../machine/test-rafts.ts';
@@ -100,6 +100,8 @@ export function checkGoCache(sources: GoFiles, sandbox: SandboxLevel | undefined
 /** Warns of each name of the standard library that the oldest supported Go lacks. The compiler accepts them. */
 export function newerLibraryNotes(sources: GoFiles): Promise<readonly string[]> {
   return inModule(sources, undefined, async (folder) => {
+    // From its cache, Go would repeat the paths of an earlier folder.
+    for (const file of sources.keys()) await appendFile(join(folder, file), `\n// ${folder}\n`);
     const args = ['-C', folder, 'vet', '-trimpath', '-stdversion', './...'];
     const vet = command(findGo().command, args, folder);
     const advice = `It compiles with your Go ${findGo().version}, but earns no points if your course grades with an older one.`;
