@@ -1,13 +1,16 @@
 /** `raft-lab lab --coverage`: lists the lines of a Raft or a service that no scenario has run. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { coverageOf, type UnrunCode } from '../../grade/debug/coverage.ts';
+import { type CodeCoverage, coverageOf, type UnrunCode } from '../../grade/debug/coverage.ts';
+import { goCoverage } from '../../grade/debug/go/go-coverage.ts';
+import { isGo } from '../../grade/debug/go/probed-go.ts';
 import { ProbedCode } from '../../grade/debug/probed-code.ts';
 import { playScenario } from '../../grade/local/in-process.ts';
 import { type Lab, raftLabs, serviceLabs } from '../../run/lab.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
 import { plainly } from '../../run/report/terminal.ts';
 import { counted } from '../../run/report/words.ts';
+import type { Subject } from '../../run/subject.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
 import { withoutRules } from '../common/selection.ts';
 import { print } from '../common/terminal.ts';
@@ -30,12 +33,19 @@ export async function printCoverage(
 
 async function coverRaft(labs: readonly Lab[], folder: string): Promise<boolean> {
   const submission = await raftForDebugging(folder);
-  if (submission === null || !('original' in submission)) return false;
-  const subject = new ProbedCode(submission.subject, { logs: false });
-  const grades = labs.flatMap((lab) =>
-    lab.scenarios.map((scenario) => playScenario(lab, scenario, { ...submission, subject })),
-  );
-  return printUnrun(subject, grades, folder);
+  if (submission === null) return false;
+  const play = (subject: Subject): readonly ScenarioGrade[] =>
+    labs.flatMap((lab) =>
+      lab.scenarios.map((scenario) => playScenario(lab, scenario, { ...submission, subject })),
+    );
+  if ('original' in submission) {
+    const subject = new ProbedCode(submission.subject, { logs: false });
+    return printUnrun(play(subject), coverageOf(subject), folder);
+  }
+  if (!isGo(submission.subject)) throw new Error('a ready module has no probes');
+  const { probed } = submission.subject;
+  const ran = new Set<number>();
+  return printUnrun(play(probed.covering(ran)), goCoverage(probed.code, ran), folder);
 }
 
 async function coverService(labs: readonly Lab[], folder: string): Promise<boolean> {
@@ -44,16 +54,15 @@ async function coverService(labs: readonly Lab[], folder: string): Promise<boole
   const subject = new ProbedCode(code.subject, { logs: false });
   const scenarios = labs.flatMap((lab) => lab.scenarios).filter(isServiceScenario);
   const grades = scenarios.map((scenario) => playServiceScenario(scenario, { subject }));
-  return printUnrun(subject, grades, folder);
+  return printUnrun(grades, coverageOf(subject), folder);
 }
 
 async function printUnrun(
-  subject: ProbedCode,
   grades: readonly ScenarioGrade[],
+  { all, ran, summary, unrun }: CodeCoverage,
   folder: string,
 ): Promise<boolean> {
   const passed = grades.filter(({ verdict }) => verdict === 'passed').length;
-  const { all, ran, unrun } = coverageOf(subject);
   const places = unrun.map((code) => placeOf(code, folder));
   const width = Math.max(...places.map(({ length }) => length));
   const lines = unrun.map(async (code, at) => {
@@ -66,7 +75,7 @@ async function printUnrun(
     ...(unrun.length === 0
       ? []
       : ['No scenario ran this code:', ...(await Promise.all(lines)), '']),
-    `${ran} of ${all} statements and branches ran. Functions that nothing uses do not count.`,
+    `${ran} of ${all} ${summary}`,
     `${passed} of ${counted(grades.length, 'scenario')} passed.${passed < grades.length ? ' A run ends at its failure, so later code may be listed.' : ''}`,
   ]);
   return passed === grades.length;

@@ -118,12 +118,19 @@ it('a refusal does not describe the scenario', async () => {
   expect(text).not.toContain('About this scenario');
 });
 
-it.each([
-  ['--coverage', ['lab', '2A', '--coverage', '--folder']],
-  ['spec conformance', ['spec', 'conformance']],
-])('%s refuses Go in one sentence', async (command, args) => {
-  expect(await raftLab(...args, GO_SOLUTION)).toEqual({
+it('lab --coverage lists the lines and the functions that did not run', async () => {
+  const folder = goCopy([inElection('s.CurrentTerm++\nif s.CurrentTerm < 0 {\npanic("never")\n}')]);
+  const { code, text } = await raftLab('lab', '--test', '2A.6', '--coverage', '--folder', folder);
+  expect(text).toMatch(/election.go:\d+ +panic\("never"\)\n/);
+  expect(text).toMatch(/snapshot.go:\d+-\d+ +all of TakeSnapshot\n/);
+  expect(text).not.toMatch(/all of (init|restart|ElectionTimeout)\n/);
+  expect(text).toMatch(/\d+ of \d+ statements ran.\n1 of 1 scenario passed/);
+  expect(code).toBe(0);
+});
+
+it('spec conformance refuses Go in one sentence', async () => {
+  expect(await raftLab('spec', 'conformance', GO_SOLUTION)).toEqual({
     code: 2,
-    text: `error: ${command} needs a Raft in TypeScript, but the Raft in ${GO_SOLUTION} is in Go.\n`,
+    text: `error: spec conformance needs a Raft in TypeScript, but the Raft in ${GO_SOLUTION} is in Go.\n`,
   });
 });

@@ -15,6 +15,8 @@ export interface CodeCoverage {
   /** The number of statements and branches. */
   readonly all: number;
   readonly ran: number;
+  /** Completes "3 of 4 …". */
+  readonly summary: string;
   /** By file and line. */
   readonly unrun: readonly UnrunCode[];
 }
@@ -48,6 +50,7 @@ export function coverageOf(raft: ProbedCode): CodeCoverage {
   return {
     all: counted.length,
     ran: counted.filter(({ hasRun }) => hasRun).length,
+    summary: 'statements and branches ran. Functions that nothing uses do not count.',
     unrun: unrun.sort(byFile),
   };
 }

@@ -1,8 +1,8 @@
 /**
  * Loads a Raft into a process that no other one watches.
  *
- * A counter ends a loop in TypeScript. A module has none, so each of its calls gets a time limit here. That costs more
- * than the call itself, so workers rely on their watchdog instead.
+ * A counter ends a loop in TypeScript and Go. A ready module has none, so each call of a module gets a time limit here.
+ * That costs more than the call itself, so workers rely on their watchdog instead.
  */
 import { createContext, Script } from 'node:vm';
 import type { Raft } from '../../../skeleton/contract/index.ts';

@@ -42,7 +42,7 @@ export interface ModuleSubjectOptions {
 
 export interface ModuleSubject extends Subject {
   apart(): ApartSubject;
-  /** Returns a subject that shows its instance to a listener after each call. */
+  /** Returns a subject that shows its instance to a listener at the start, and after each call. */
   watched(afterCall: (slots: Slots) => void): Subject;
   /** The last call of any server, in any run. */
   lastCall(): PastCall | null;
@@ -80,7 +80,9 @@ export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = 
   const cause = (): string => (last !== null && varies(last, slotsOf) ? MAP_LOOP : GLOBAL);
   const apart = (): ApartSubject => ({ boot: bootIn([slotsOf(1), slotsOf(2)]), explain, cause });
   const watched = (afterCall?: (slots: Slots) => void): Subject => {
-    const boot = bootIn([slotsOf(0, !options.confined)], afterCall);
+    const slots = slotsOf(0, !options.confined);
+    afterCall?.(slots);
+    const boot = bootIn([slots], afterCall);
     return { boot, explain, forRun: () => watched(afterCall), apart };
   };
   return { ...watched(), apart, watched, slotsOf, lastCall: () => last };

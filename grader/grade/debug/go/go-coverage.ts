@@ -30,5 +30,5 @@ export function goCoverage(code: GoCode, ran: ReadonlySet<number>): CodeCoverage
   }
   const count = (some: typeof blocks): number =>
     some.reduce((sum, { statements }) => sum + statements, 0);
-  return { all: count(blocks), ran: count(covered), unrun };
+  return { all: count(blocks), ran: count(covered), summary: 'statements ran.', unrun };
 }
