@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Kit } from '../grade/kit.ts';
 import { WorkQueue } from '../grade/process/work-queue.ts';
-import { blameMachine, MachineError } from '../grade/sandbox/machine-fault.ts';
+import { blameMachine, MachineError } from '../grade/sandbox/limits/machine-fault.ts';
 import { isInside } from '../grade/sandbox/paths.ts';
 import { InstallationError } from '../run/installation-error.ts';
 import { PrivateScenarioError } from '../run/private-script.ts';

@@ -3,7 +3,7 @@ import type { Programs } from '../grade/build.ts';
 import { bundleTestRaft } from '../grade/machine/trial.ts';
 import type { Reader } from '../grade/reader-process.ts';
 import type { SandboxLevel } from '../grade/sandbox/level.ts';
-import { blameMachine } from '../grade/sandbox/machine-fault.ts';
+import { blameMachine } from '../grade/sandbox/limits/machine-fault.ts';
 import { contractFolder } from '../grade/sandbox/resolve.ts';
 import { Session } from '../grade/session.ts';
 import type { Lab } from '../run/lab.ts';

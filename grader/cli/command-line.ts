@@ -9,7 +9,7 @@ import {
 import kit from '../../package.json' with { type: 'json' };
 import { ClassError } from '../class/class-error.ts';
 import { CourseError } from '../grade/course/course.ts';
-import { isDenial, machineError } from '../grade/sandbox/machine-fault.ts';
+import { isDenial, machineError } from '../grade/sandbox/limits/machine-fault.ts';
 import { InstallationError, REINSTALL } from '../run/installation-error.ts';
 import { PrivateScenarioError } from '../run/private-script.ts';
 import { inCurrentSpelling } from './aliases.ts';

@@ -9,7 +9,7 @@ import {
   SANDBOX_LEVELS,
   type SandboxLevel,
 } from '../grade/sandbox/level.ts';
-import { lowLimits, OF_A_BUILD } from '../grade/sandbox/user-limits.ts';
+import { lowLimits, OF_A_BUILD } from '../grade/sandbox/limits/user-limits.ts';
 import { InstallationError } from '../run/installation-error.ts';
 import type { RaftLanguage } from '../run/languages.ts';
 import { print } from './common/terminal.ts';

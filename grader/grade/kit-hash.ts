@@ -70,8 +70,8 @@ export const UNHASHED = [
   'grader/grade/process/startup.ts',
   'grader/run/installation-error.ts',
   'grader/grade/sandbox/compiler.ts',
-  'grader/grade/sandbox/machine-fault.ts',
-  'grader/grade/sandbox/user-limits.ts',
+  'grader/grade/sandbox/limits/machine-fault.ts',
+  'grader/grade/sandbox/limits/user-limits.ts',
 ];
 
 export interface GradingCode {

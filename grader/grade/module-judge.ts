@@ -28,8 +28,8 @@ import {
 import { WorkQueue } from './process/work-queue.ts';
 import { launch } from './sandbox/launch.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from './sandbox/level.ts';
-import { machineError } from './sandbox/machine-fault.ts';
-import { checkUserLimits, OF_A_PROCESS } from './sandbox/user-limits.ts';
+import { machineError } from './sandbox/limits/machine-fault.ts';
+import { checkUserLimits, OF_A_PROCESS } from './sandbox/limits/user-limits.ts';
 import { parseWorkerMessage } from './worker-message.ts';
 
 export const MODULE_WORKER = 'grader/cli/entries/module-worker.ts';

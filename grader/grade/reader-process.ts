@@ -19,8 +19,8 @@ import {
 import { COMPILER_VARIABLE, checkCompiler, installedPath } from './sandbox/compiler.ts';
 import { launch } from './sandbox/launch.ts';
 import { atLeast, type SandboxLevel } from './sandbox/level.ts';
-import { denialIn, machineError } from './sandbox/machine-fault.ts';
-import { checkUserLimits, OF_A_PROCESS } from './sandbox/user-limits.ts';
+import { denialIn, machineError } from './sandbox/limits/machine-fault.ts';
+import { checkUserLimits, OF_A_PROCESS } from './sandbox/limits/user-limits.ts';
 
 /** The heap limit of the process, in megabytes. */
 const HEAP_MB = 512;

@@ -39,7 +39,7 @@ import {
   WatchedProcess,
 } from './process/watched-process.ts';
 import { launch } from './sandbox/launch.ts';
-import { checkUserLimits, OF_A_PROCESS } from './sandbox/user-limits.ts';
+import { checkUserLimits, OF_A_PROCESS } from './sandbox/limits/user-limits.ts';
 import { parsePiece, parseWorkerMessage } from './worker-message.ts';
 
 /** The processor time without a message after which a process is killed, in milliseconds. */

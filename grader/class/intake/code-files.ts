@@ -2,7 +2,7 @@
 
 import { isUtf8 } from 'node:buffer';
 import { extname } from 'node:path';
-import { isDenial } from '../../grade/sandbox/machine-fault.ts';
+import { isDenial } from '../../grade/sandbox/limits/machine-fault.ts';
 import { decodedText } from '../../grade/sandbox/saved-files.ts';
 import { LAB_KINDS } from '../../run/lab-kinds.ts';
 import { LANGUAGES } from '../../run/languages.ts';

@@ -5,12 +5,11 @@ import { findGo } from '../../grade/go/toolchain.ts';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { ROOT } from '../../grade/root.ts';
 import type { Edit } from '../../grade/sandbox/bundle.ts';
-import { costIn, line } from './grading.ts';
+import { costIn, GO_SOLUTION, line } from './grading.ts';
 import { median } from './median.ts';
 import { measureSaves } from './watch.ts';
 
 const ROUNDS = 3;
-const SOLUTION = 'labs/solutions/go';
 /** The edit that makes the solution vote for any log. */
 export const ANY_LOG: Edit = {
   file: 'election.go',
@@ -26,11 +25,11 @@ export async function* measureGo(scenarios: readonly string[]): AsyncGenerator<s
     return (await costIn(ROOT, ['grade', folder, ...selection])).processor;
   };
   // The first use builds the kit's commands, and the standard library of Go.
-  await seconds(SOLUTION, ['2A.1']);
+  await seconds(GO_SOLUTION, ['2A.1']);
   const ratios: number[] = [];
   for (let round = 1; round <= ROUNDS; round++) {
     const typescript = await seconds('reference', scenarios);
-    const go = await seconds(SOLUTION, scenarios);
+    const go = await seconds(GO_SOLUTION, scenarios);
     ratios.push(go / typescript);
     yield line(go / typescript, `round ${round} (${go.toFixed(2)} s / ${typescript.toFixed(2)} s)`);
   }
@@ -46,10 +45,10 @@ export async function* measureGo(scenarios: readonly string[]): AsyncGenerator<s
 
 function wrongGoRaft(): string {
   const folder = temporaryFolder();
-  cpSync(join(ROOT, SOLUTION), folder, { recursive: true });
+  cpSync(join(ROOT, GO_SOLUTION), folder, { recursive: true });
   const text = readFileSync(join(folder, ANY_LOG.file), 'utf8');
   if (!text.includes(ANY_LOG.find))
-    throw new Error(`${SOLUTION}/${ANY_LOG.file} lacks ${ANY_LOG.find}`);
+    throw new Error(`${GO_SOLUTION}/${ANY_LOG.file} lacks ${ANY_LOG.find}`);
   writeFileSync(join(folder, ANY_LOG.file), text.replace(ANY_LOG.find, ANY_LOG.replace));
   return folder;
 }

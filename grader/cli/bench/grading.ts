@@ -1,4 +1,5 @@
 /** Compares the costs of gradings and of `kit students` with those in another clone of the kit. The two take turns. */
+import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
@@ -19,10 +20,14 @@ export function requireClone(folder: string): void {
   }
 }
 
+export const GO_SOLUTION = 'labs/solutions/go';
+const IN_GO = 'a whole grading in Go';
+
 /** The commands that users wait for. `kit students` needs a new folder each time. */
 const COMPARED: Readonly<Record<string, () => readonly string[]>> = {
   'one run': () => ['grade', 'reference', '--scenario', '2A.1', '--seeds', '1'],
   'a whole grading': () => ['grade', 'reference'],
+  [IN_GO]: () => ['grade', GO_SOLUTION],
   'kit students': () => ['kit', 'students', '--out', temporaryFolder()],
 };
 
@@ -30,7 +35,9 @@ const COMPARED: Readonly<Record<string, () => readonly string[]>> = {
 export async function* compareGradings(own: string, other: string): AsyncGenerator<string> {
   // A clone builds its commands at their first use.
   for (const clone of [other, own]) await gradeReference(clone, ['--scenario', '2A.1']);
+  const hasGo = existsSync(join(other, GO_SOLUTION)) && spawnSync('go', ['version']).status === 0;
   for (const [name, args] of Object.entries(COMPARED)) {
+    if (name === IN_GO && !hasGo) continue;
     const ratios: number[] = [];
     for (let round = 1; round <= ROUNDS; round++) {
       const theirs = (await costIn(other, args())).processor;

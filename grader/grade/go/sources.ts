@@ -2,7 +2,7 @@
 import { readdir, realpath } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { blameMachine, isDenial } from '../sandbox/machine-fault.ts';
+import { blameMachine, isDenial } from '../sandbox/limits/machine-fault.ts';
 import { isInside, realFolder } from '../sandbox/paths.ts';
 import { readSource } from '../sandbox/source.ts';
 import { OUTPUT_MAX } from '../sandbox/source-limits.ts';

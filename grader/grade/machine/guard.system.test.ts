@@ -9,7 +9,7 @@ import { buildPrograms, type Programs } from '../build.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { READY } from '../process/frames.ts';
 import { ROOT } from '../root.ts';
-import { MachineError } from '../sandbox/machine-fault.ts';
+import { MachineError } from '../sandbox/limits/machine-fault.ts';
 import { Session } from '../session.ts';
 import { inWasm } from './test-rafts.ts';
 import { playTrial } from './trial.ts';

@@ -8,7 +8,7 @@ import { languageIn } from '../code.ts';
 import { checkGoCache } from '../go/build.ts';
 import { goSources } from '../go/sources.ts';
 import type { JobReport } from '../jobs.ts';
-import { checkUserLimits, OF_A_PROCESS } from '../sandbox/user-limits.ts';
+import { checkUserLimits, OF_A_PROCESS } from '../sandbox/limits/user-limits.ts';
 import { bundleTestRaft, playTrial, type TrialOptions } from './trial.ts';
 
 /** The texts of a handler that was denied memory. Its process lives on. */

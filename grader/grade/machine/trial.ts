@@ -13,7 +13,7 @@ import type { RunJob } from '../jobs.ts';
 import { Pool } from '../pool.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import type { SandboxLevel } from '../sandbox/level.ts';
-import { blameMachine, machineError } from '../sandbox/machine-fault.ts';
+import { blameMachine, machineError } from '../sandbox/limits/machine-fault.ts';
 import { IN_TYPESCRIPT, inWasm } from './test-rafts.ts';
 
 export interface TrialOptions {

@@ -12,7 +12,7 @@ import { constants } from 'node:os';
 import type { Readable } from 'node:stream';
 import { visible } from '../../run/report/visible.ts';
 import type { Launch } from '../sandbox/launch.ts';
-import { lowLimits } from '../sandbox/user-limits.ts';
+import { lowLimits } from '../sandbox/limits/user-limits.ts';
 import { kill, start } from './cleanup.ts';
 import { FrameReader, frameOf, newToken, READY } from './frames.ts';
 import { Startup } from './startup.ts';

@@ -30,7 +30,7 @@ import { checkCompiler, compilerPath } from './compiler.ts';
 import { dynamicImport } from './import-rules.ts';
 import type { Insertion } from './insertions.ts';
 import { EXPORTS_NAME } from './instrument.ts';
-import { blameMachine, isDenial } from './machine-fault.ts';
+import { blameMachine, isDenial } from './limits/machine-fault.ts';
 import { isInside, realFolder } from './paths.ts';
 import { contractFolder, resolveImport } from './resolve.ts';
 import { readSource } from './source.ts';

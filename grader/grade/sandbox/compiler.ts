@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { failureOf, InstallationError } from '../../run/installation-error.ts';
-import { startDenied } from './user-limits.ts';
+import { startDenied } from './limits/user-limits.ts';
 
 /** The environment variable in which esbuild's library looks for its program. */
 export const COMPILER_VARIABLE = 'ESBUILD_BINARY_PATH';

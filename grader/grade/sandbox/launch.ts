@@ -4,8 +4,8 @@ import { existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { failureOf } from '../../run/installation-error.ts';
 import { atLeast, type SandboxLevel } from './level.ts';
+import { userLimit } from './limits/user-limits.ts';
 import { isInside, realFolder } from './paths.ts';
-import { userLimit } from './user-limits.ts';
 
 /** `env` is the whole environment of the process. */
 export interface Launch {

@@ -1,4 +1,5 @@
 /** Turns a module into a subject, also in a browser. Each handler is one call of `docs/wasm-protocol.md`. */
+
 import type {
   Environment,
   PersistentState,
@@ -16,6 +17,7 @@ import { fromBase64 } from './memory.ts';
 import { compileModule, type Instantiate } from './module.ts';
 import { parseReply, stepOf } from './reply.ts';
 import { type PastCall, Slots } from './slots.ts';
+import { StateWithPast } from './state-with-past.ts';
 
 const PROTOCOL = 1;
 /** The starts of one server take turns in this many slots. A search plays several clusters at once. */
@@ -29,9 +31,6 @@ export const MAP_LOOP =
   'The cause is a loop over a map, whose order is random. Loop over a slice, such as `s.peers()`, or sort the keys.';
 const GLOBAL =
   'The cause is a global variable, which all servers share and which survives a crash. Make it a field of your server.';
-
-/** The calls that led to each state. The simulator hands a frozen state back as it is. */
-const pasts = new WeakMap<ServerState, PastCall>();
 
 export interface ModuleSubjectOptions {
   /** Drops the module's output. */
@@ -124,14 +123,14 @@ function varies(call: PastCall, slotsOf: (seed: number) => Slots): boolean {
 function booted(hasCustom: boolean, ask: (call: PastCall, random: () => number) => string): Booted {
   const step = (call: PastCall, known: PersistentState | null, env: Environment): Step => {
     const result = stepOf(parseReply(ask(call, env.random)), known);
-    pasts.set(Object.freeze(result.state), call);
+    Object.freeze(new StateWithPast(result.state, call));
     return result;
   };
   const raft: Record<string, unknown> = {};
   for (const { name } of HANDLERS) {
     raft[name] = (state: ServerState, ...rest: unknown[]): Step => {
       const env = rest.pop() as Environment;
-      const before = pasts.get(state);
+      const before = StateWithPast.lastCall(state);
       if (before === undefined)
         throw new Error('a module cannot start from a state that it did not reach');
       return step({ line: JSON.stringify([name, ...rest]), drawn: [], before }, state, env);

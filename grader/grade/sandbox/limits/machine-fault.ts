@@ -1,6 +1,6 @@
 /** Recognizes a machine that lacks something, such as memory or disk space. */
 import { tmpdir } from 'node:os';
-import { InstallationError } from '../../run/installation-error.ts';
+import { InstallationError } from '../../../run/installation-error.ts';
 
 /** The machine failed while it graded one submission. That one has no grade, but others may get theirs. */
 export class MachineError extends InstallationError {}
