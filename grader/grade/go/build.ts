@@ -54,8 +54,8 @@ export async function buildGo(
     const built = await build(sources, sandbox, read);
     if ('module' in built) return built;
     const { why, output } = built;
-    const denial = denialIn(output);
-    // An error can quote the code.
+    // An error at a line can quote the code. If the machine has caused it, the checks below fail.
+    const denial = denialIn(output.replace(/^.*\.go:\d+(?!.*could not import).*$/gm, ''));
     if (denial !== undefined && ![...sources].flat().some((text) => text.includes(denial))) {
       throw machineError(`Go reports "${denial}" with its cache in ${findGo().cache}`);
     }
