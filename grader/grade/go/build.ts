@@ -22,6 +22,11 @@ import { type GoFiles, GoProbes, type GoSource } from './probes.ts';
 import { findGo } from './toolchain.ts';
 import { withVersion } from './versions.ts';
 
+interface BuildPlace {
+  readonly folder: string;
+  readonly sandbox: SandboxLevel | undefined;
+}
+
 interface BuiltGo {
   readonly module: Buffer;
   readonly source: GoSource;
@@ -187,28 +192,43 @@ async function inModule<T>(
   }
 }
 
+/** The files of the last build with their marks. A save changes only one, and each costs a process. */
+let lastMarked: ReadonlyMap<string, string> = new Map();
+
 /** Rewrites the files in the folder. Stops at the first one that `go tool cover` cannot read. */
 async function insertProbes(
   probes: GoProbes,
   sources: GoFiles,
-  { folder, sandbox }: { readonly folder: string; readonly sandbox: SandboxLevel | undefined },
+  place: BuildPlace,
 ): Promise<GoSource | LimitedEnd> {
-  const covered = join(folder, '.work/covered');
+  const allMarked = new Map<string, string>();
   for (const [file, text] of sources) {
-    const args = ['-mode=set', `-var=${probes.name}`, '-o', covered, join(folder, file)];
-    const end = await runLimited(
-      command(findGo().cover, args, folder, sandbox),
-      sandbox === undefined ? null : LIMITS,
-    );
-    // Its messages begin with the time.
-    if (end.why !== 'done') return { ...end, output: end.output.replace(/^[\d/]+ [\d:]+ /gm, '') };
-    const marked = await readFile(covered, 'utf8');
-    // It reports success even if the disk is full.
-    if (!marked.includes(`var ${probes.name}`) || !marked.endsWith('\t},\n}\n'))
-      throw machineError('Go wrote only a part of a file');
-    await writeFile(join(folder, file), probes.insertedIn(file, text, marked));
+    const key = probes.name + text;
+    const marked = lastMarked.get(key) ?? (await withMarks(file, probes.name, place));
+    if (typeof marked !== 'string') return marked;
+    allMarked.set(key, marked);
+    await writeFile(join(place.folder, file), probes.insertedIn(file, text, marked));
   }
+  lastMarked = allMarked;
   return probes.source;
+}
+
+/** Returns the output of `go tool cover` for a file. */
+async function withMarks(
+  file: string,
+  name: string,
+  { folder, sandbox }: BuildPlace,
+): Promise<string | LimitedEnd> {
+  const covered = join(folder, '.work/covered');
+  const args = ['-mode=set', `-var=${name}`, '-o', covered, join(folder, file)];
+  const limits = sandbox === undefined ? null : LIMITS;
+  const end = await runLimited(command(findGo().cover, args, folder, sandbox), limits);
+  // Its messages begin with the time.
+  if (end.why !== 'done') return { ...end, output: end.output.replace(/^[\d/]+ [\d:]+ /gm, '') };
+  const marked = await readFile(covered, 'utf8');
+  // It reports success even if the disk is full.
+  if (marked.includes(`var ${name}`) && marked.endsWith('\t},\n}\n')) return marked;
+  throw machineError('Go wrote only a part of a file');
 }
 
 let canConfine: boolean | undefined;
