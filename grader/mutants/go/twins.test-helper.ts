@@ -102,7 +102,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
   'commit-capped-by-old-length': {
     scenario: '2B.10',
     edits: [replication('min(m.LeaderCommit, ', 'min(m.LeaderCommit, len(before.Log), ')],
-    report: 'but left commitIndex at 4. .*The event ran @',
+    report: 'but left commitIndex at 4. .*The event ran .*@',
   },
   'snapshot-of-one-entry-ignored': {
     scenario: '2D.51',

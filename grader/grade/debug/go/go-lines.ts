@@ -35,7 +35,9 @@ export function goLines(
   const about = event.kind === 'fault' && step !== null ? beyondLog(suspect, step) : suspect;
   const facts = step === null ? [] : factsOf(about, { ...call, ...step });
   const all = probed.code.blocks.flatMap(({ lines }) => lines);
-  const ran = { ran: call.ran, all, rows: 2 };
+  // The list may be cut short, so it begins with the files that the facts name.
+  const named = call.ran.filter(({ file }) => facts.some((fact) => fact.includes(` ${file}:`)));
+  const ran = { ran: [...named, ...call.ran], all, rows: 2 };
   return [
     ...traps,
     ...(step === null ? [] : zeroValues(step, call.ran)),
