@@ -8,7 +8,7 @@ export function addDebug(program: CommandUnknownOpts): void {
     .command('debug')
     .description('Stop a debugger in your code at the failing step.')
     .argument('<run>', 'id or name of a scenario, or the file of a saved schedule or a trace')
-    .option('--folder <folder>', 'folder that contains raft.ts and kv.ts', usualRaft())
+    .option('--folder <folder>', 'folder that contains your code', usualRaft())
     .option(
       '--seed <number>',
       'seed of the scenario (default: the one in the report)',

@@ -75,3 +75,10 @@ export const onlyAppliedIsTaken: Rule = {
   paper: '§7',
   caps: true,
 };
+
+export const snapshotNamesServers: Rule = {
+  id: 'snapshot-names-servers',
+  sentence: 'A server that takes a snapshot stores the servers of the cluster in it.',
+  paper: '§7',
+  ...HARMLESS.misleads,
+};

@@ -7,7 +7,7 @@ import { EVERY_SINGLE, EVERY_TENTH } from '../journal.ts';
 import { heartbeatsAreRegular } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, applies, type RealServer } from '../stage.ts';
-import { onlyAppliedIsTaken, snapshotIsWhole } from './rules.ts';
+import { onlyAppliedIsTaken, snapshotNamesServers } from './rules.ts';
 import {
   agreeOn,
   allServicesAgree,
@@ -54,7 +54,7 @@ export const taking = scenarios(defaults, {
       world.takeSnapshot(server.id, 3);
       if (server.state.snapshot?.servers.length === 0) {
         const seen = `${server.id} took a snapshot without servers, but the cluster has [${world.servers.join(', ')}]`;
-        world.wrong(snapshotIsWhole, seen);
+        world.breach(snapshotNamesServers, seen);
       }
       leader.appendEntries({ leaderCommit: 6 });
       mustHaveJournalOf(server, leader);

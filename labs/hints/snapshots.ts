@@ -102,7 +102,7 @@ export const snapshotHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2D.18', '2D.19', 'only-applied-is-taken', 'snapshots'],
+    about: ['2D.18', '2D.19', 'only-applied-is-taken', 'snapshot-names-servers', 'snapshots'],
     read: '"Take every valid snapshot" in the handout of lab 2D',
     lookAt: ['takeSnapshot', 'handleInstallSnapshotRequest'],
     mistakes: [

@@ -1,9 +1,13 @@
 /** Tells the user about a build that may take long. */
+
 import { languageIn } from '../../grade/code.ts';
+import { goNotes } from '../../grade/go/sources.ts';
 import { Session, type SessionOptions } from '../../grade/session.ts';
 import { isRaftLab, RAFT_FILE } from '../../run/lab.ts';
+import { plainly } from '../../run/report/terminal.ts';
 import type { Workers } from '../../student/round/runner.ts';
 import { ProgressLine } from './progress-line.ts';
+import { print } from './terminal.ts';
 
 const BUILDING = 'Building your Go code. The first build takes about 20 s.';
 /** The time between two tries to show the text, in milliseconds. A log shows it only in a long build. */
@@ -48,4 +52,10 @@ export function announced(workers: Workers, line: StatusLine): Workers {
     },
     close: () => workers.close(),
   };
+}
+
+/** Prints the remarks about files of Go that the grader does not use. */
+export async function printGoNotes(folder: string): Promise<void> {
+  if (languageIn(folder)?.id === 'go')
+    print((await goNotes(folder)).map((note) => plainly(`Note: ${note}`)));
 }

@@ -166,6 +166,8 @@ describe('the counter', async () => {
     header: 'for _ = []func(){func() { if true {} }}; ; {}',
     blockFirst: 'for {{}}',
     helpers: 'for { s.lastIndex(); contract.Serve(restart) }',
+    prints: 'for { fmt.Println("applies an entry") }',
+    appends: 'var all []contract.LogEntry; for { all = append(all, contract.LogEntry{}) }',
     effects: 'for { s.persist() }',
   };
   const cases = {

@@ -16,7 +16,7 @@ import { atLeast, type SandboxLevel } from '../sandbox/level.ts';
 import { blameMachine, denialIn, machineError } from '../sandbox/limits/machine-fault.ts';
 import { checkUserLimits, OF_A_BUILD } from '../sandbox/limits/user-limits.ts';
 import { checkPackages, makeCache } from './cache.ts';
-import { FOR_OTHER_SYSTEM } from './left-out.ts';
+import { FOR_OTHER_SYSTEM, mayBeIgnored } from './left-out.ts';
 import { goLibrary } from './library.ts';
 import { type GoFiles, GoProbes, type GoSource } from './probes.ts';
 import { findGo } from './toolchain.ts';
@@ -195,7 +195,7 @@ async function inModule<T>(
 /** The files of the last build with their marks. A save changes only one, and each costs a process. */
 let lastMarked: ReadonlyMap<string, string> = new Map();
 
-/** Rewrites the files in the folder. Stops at the first one that `go tool cover` cannot read. */
+/** Rewrites the files in the folder. Stops at the first one that `go tool cover` cannot read, unless Go may ignore it. */
 async function insertProbes(
   probes: GoProbes,
   sources: GoFiles,
@@ -205,7 +205,11 @@ async function insertProbes(
   for (const [file, text] of sources) {
     const key = probes.name + text;
     const marked = lastMarked.get(key) ?? (await withMarks(file, probes.name, place));
-    if (typeof marked !== 'string') return marked;
+    if (typeof marked !== 'string') {
+      if (marked.why !== 'failed' || !mayBeIgnored(file, text)) return marked;
+      await rm(join(place.folder, file));
+      continue;
+    }
     allMarked.set(key, marked);
     await writeFile(join(place.folder, file), probes.insertedIn(file, text, marked));
   }

@@ -31,8 +31,13 @@ const COPY_MARK = /[^\w-]|\d|^-[A-Z]|^[_-]?([Cc]opy|[Oo]ld|bak|[Bb]ackup|orig)[_
 /** Go builds a file with this ending only for that system. */
 export const FOR_OTHER_SYSTEM = /_(linux|darwin|windows|js|amd64|arm64)\.go$/;
 
+/** True if Go itself may leave out a file, for its name or for a constraint in the old form. */
+export function mayBeIgnored(file: string, text: string): boolean {
+  return FOR_OTHER_SYSTEM.test(file) || text.includes('+build');
+}
+
 /**
- * Returns the name of the original for each copy in a package. A copy declares a name of its original again, so the two
+ * Returns the name of the original for each copy in a package. At least half the names of a copy are those of its original, so the two
  * would not compile together.
  *
  * @param files - The texts by their names.
@@ -45,7 +50,7 @@ export function copiesIn(files: ReadonlyMap<string, string>): ReadonlyMap<string
     return names;
   };
   const built = [...files]
-    .filter(([file, text]) => !FOR_OTHER_SYSTEM.test(file) && !text.includes('+build'))
+    .filter(([file, text]) => !mayBeIgnored(file, text))
     .map(([file]) => file)
     .sort((one, other) => one.length - other.length);
   const copies = new Map<string, string>();
@@ -53,7 +58,8 @@ export function copiesIn(files: ReadonlyMap<string, string>): ReadonlyMap<string
     const original = built.find((other) => {
       const [stem, inner] = [file.slice(0, -3), other.slice(0, -3)];
       if (!stem.includes(inner) || !COPY_MARK.test(stem.replace(inner, ''))) return false;
-      return [...namesIn(file)].some((name) => namesIn(other).has(name));
+      const shared = [...namesIn(file)].filter((name) => namesIn(other).has(name));
+      return shared.length > 0 && 2 * shared.length >= namesIn(file).size;
     });
     if (original !== undefined) copies.set(file, original);
   }

@@ -59,13 +59,25 @@ export class GoProbes {
       name,
     );
     const contract = `${name}.${name}`;
-    const probe = (_: string, block: string): string =>
-      `if ${ticks.shift() ? `${contract}Fuel--; ` : ''}${contract}Fuel < 0 { ${contract}Hit(${first + Number(block)}) }`;
+    const probe = (_: string, inFile: string): string => {
+      const block = first + Number(inFile);
+      const cost = Math.max(
+        Number(ticks.shift() ?? false),
+        libraryCost(source.blocks[block]?.code),
+      );
+      return `if ${cost > 0 ? `${contract}Fuel -= ${cost}; ` : ''}${contract}Fuel < 0 { ${contract}Hit(${block}) }`;
+    };
     const afterPackage = (tokens[1]?.at ?? 0) + (tokens[1]?.text.length ?? 0);
     const mark = new RegExp(`${name}\\.Count\\[(\\d+)\\] = 1`, 'g');
     const body = marked.slice(afterPackage).replace(mark, probe);
     return `${marked.slice(0, afterPackage)}; import ${name} "raft/contract"${body}`;
   }
+}
+
+/** The library has no probes. Without these ticks, a loop that calls it would meet the clock or fill the memory first. */
+function libraryCost(code = ''): number {
+  if (/\b(fmt\.|log\.Print|json\.)/.test(code)) return 50;
+  return /\bappend\(/.test(code) ? 5 : 0;
 }
 
 /** Says for each mark if its block is a tick: it begins the body of a loop or a function, or it has a `goto`. */

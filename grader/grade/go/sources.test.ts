@@ -19,7 +19,9 @@ it.each([
 ])('leaves out %s.go with a remark, even if it breaks a rule', async (name) => {
   expect(await beside(`${name}.go`, `${LOG}func f() { go f() }`)).toEqual({
     isBuilt: false,
-    notes: [`${name}.go was left out, because it is a copy of log.go. Delete it.`],
+    notes: [
+      `${name}.go was left out, because it repeats the declarations of log.go. Keep only one of the two.`,
+    ],
   });
 });
 
@@ -28,6 +30,7 @@ it.each([
   ['log2.go', `package main\n/*\n${LOG}*/`, LOG],
   ['log2.go', LOG, `// +build ignore\n\n${LOG}`],
   ['log2.go', LOG, `//go:build ignore\n\n${LOG}`],
+  ['log2.go', `${LOG}func a() {}\nfunc b() {}`, LOG],
   ['log_helpers.go', LOG, LOG],
 ])('builds %s if it is no copy (%#)', async (name, text, log) => {
   expect(await beside(name, text, log)).toEqual({ isBuilt: true, notes: [] });

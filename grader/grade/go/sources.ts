@@ -48,7 +48,7 @@ export async function goSources(
     for (const [copy, original] of copiesIn(texts)) {
       texts.delete(copy);
       remark(
-        `${posix.join(inner, copy)} was left out, because it is a copy of ${original}. Delete it.`,
+        `${posix.join(inner, copy)} was left out, because it repeats the declarations of ${original}. Keep only one of the two.`,
       );
     }
     for (const [name, text] of texts) {

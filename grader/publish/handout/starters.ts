@@ -2,14 +2,16 @@
  * The starters: the files with which a student begins an optional lab. A students' folder has a copy of them in one file.
  * So a folder in Go needs them in `skeleton/` only once the student wants the lab, and `pack` can tell them from work.
  */
+
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { optionalLabs } from '../../../labs/optional.ts';
 import { fileOf, type Lab, SERVICE_FILE } from '../../run/lab.ts';
 import { type FileMap, jsonText, writeFiles } from './files.ts';
 
-const STARTERS_FILE = 'grader/engine/starters.json';
+const STARTERS_FILE = 'grader/engine/starters.json.gz';
 
 const SERVICE_STARTER = /^skeleton\/(kv|assert|(service|contract)\/.*)\.ts$/;
 
@@ -27,14 +29,14 @@ export function startersFile(files: FileMap): FileMap {
   const texts = [...files]
     .filter(([path]) => starterOf(path) !== undefined)
     .map(([path, content]) => [path, Buffer.from(content).toString()]);
-  return new Map([[STARTERS_FILE, jsonText(Object.fromEntries(texts))]]);
+  return new Map([[STARTERS_FILE, gzipSync(jsonText(Object.fromEntries(texts)))]]);
 }
 
 /** Returns the starters of a students' folder. Other folders have none. */
 export async function readStarters(project: string): Promise<FileMap> {
   const file = join(project, STARTERS_FILE);
   if (!existsSync(file)) return new Map();
-  return new Map(Object.entries<string>(JSON.parse(await readFile(file, 'utf8'))));
+  return new Map(Object.entries<string>(JSON.parse(gunzipSync(await readFile(file)).toString())));
 }
 
 /** Writes the starters of the labs whose file a students' folder lacks, and returns their paths. It replaces nothing. */

@@ -1,4 +1,5 @@
 /** Turns a step of a Raft in Go into a test, and runs that in Delve. */
+
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,6 +13,7 @@ import { GO_LAUNCH, STEP_TEST, STOP_VARIABLE } from '../../../publish/handout/go
 import { shellWord } from '../../../run/report/replay-hint.ts';
 import { plainly } from '../../../run/report/terminal.ts';
 import { UsageError } from '../../command-line.ts';
+import { printGoNotes } from '../../common/building.ts';
 import { print } from '../../common/terminal.ts';
 import { announceStop, type DebugOptions, isEndless } from '../debug-run.ts';
 import { debuggedRaft, type FoundRun } from '../find-run.ts';
@@ -39,11 +41,12 @@ export async function debugGo(
     [
       '',
       `Wrote the inputs of this server as a test, ${path}. To run it yourself:`,
-      `  terminal   go test -C ${shellWord(folder)} -v -run ${STEP_TEST}`,
+      `  terminal   go test -C ${shellWord(folder)} -vet=off -v -run ${STEP_TEST}`,
       `  VS Code    Run and Debug, then "${GO_LAUNCH.name}"; F11 enters the handler`,
       '',
     ].map(plainly),
   );
+  await printGoNotes(folder);
   const delve = findDelve();
   if (delve === undefined) runAlone(folder);
   else runInDelve(delve, folder);

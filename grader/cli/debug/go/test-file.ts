@@ -1,7 +1,7 @@
 /** Writes the Go test that repeats the calls of one server. It works with the contract of every release. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { goSources } from '../../../grade/go/sources.ts';
 import { STEP_TEST, STOP_VARIABLE } from '../../../publish/handout/go-launch.ts';
 import { UsageError } from '../../command-line.ts';
@@ -24,7 +24,11 @@ export function methodOf(handler: string): string {
 /** Returns the path of the test. It replaces only a test that this function wrote, and that nobody has changed. */
 export async function writeStepTest(folder: string, test: GoStepTest): Promise<string> {
   const path = earlierTest(folder) ?? freePath(folder);
-  const text = testText(test, await startFunction(folder));
+  // A test that the student has kept declares the same variable.
+  const text = testText(test, await startFunction(folder)).replace(
+    /(?<=(linkname|var|:=) servedRestart)/g,
+    basename(path).replace(/\D/g, ''),
+  );
   checkOutput(path);
   writeFileSync(path, `${headingOf(text)}\n${text}`);
   return path;
