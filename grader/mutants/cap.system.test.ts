@@ -4,6 +4,7 @@ import { labWith, scenarioIn } from '../run/lab.ts';
 import { gradeLab, skipIfBasisFailed } from '../run/points.ts';
 import { failureText } from '../run/report/failure-text.ts';
 import { distinct, failuresOf } from '../run/report/failures.ts';
+import { searchOf } from '../run/search/graded-search.ts';
 import { hintsFor } from '../student/round/hints.ts';
 import { rules } from '../student/round/rules.ts';
 import { graderOf, safeHabits } from './cap.test-helper.ts';
@@ -98,4 +99,16 @@ it.each([
   ['2E.13', mutant('deaf-to-a-newer-leader')],
 ])('%s takes no old leader for a new one after a harmless breach', async (id, raft) => {
   expect((await gradeOf(raft, id)).violation?.rule?.caps).toBe(false);
+});
+
+it('a search plays a cluster of one, however small its budget is', async () => {
+  const edits = [
+    change.election(
+      'if (!mayStart)',
+      "if (env.servers.length === 1) throw new Error('alone');\nif (!mayStart)",
+    ),
+  ];
+  const grade = await graderOf({ ...mutant('keeps-the-log'), edits }, labWith(labs, '2A.41'));
+  const search = searchOf({ features: [], steps: 1 });
+  expect(grade({ ...scenarioIn(labs, '2A.41'), search }, 3).passed).toBe(0);
 });

@@ -166,7 +166,7 @@ describe('the counter', async () => {
     header: 'for _ = []func(){func() { if true {} }}; ; {}',
     blockFirst: 'for {{}}',
     helpers: 'for { s.lastIndex(); contract.Serve(restart) }',
-    prints: 'for { fmt.Println("applies an entry") }',
+    formats: 'for n := 0; ; n++ { _ = fmt.Sprint(n); if n > 300_000 { return } }',
     appends: 'var all []contract.LogEntry; for { all = append(all, contract.LogEntry{}) }',
     effects: 'for { s.persist() }',
   };

@@ -29,8 +29,10 @@ export function searchOf(options: {
         avoided,
         ignoresStalls: onlySafety,
       });
-      for (let failures = 0; explorer.steps < steps && failures < LESSER_FAILURES_MAX; ) {
-        const failed = explorer.next();
+      for (let failures = 0, isLast = false; !isLast && failures < LESSER_FAILURES_MAX; ) {
+        isLast = explorer.steps >= steps;
+        // A small budget may never draw a cluster of one. Luck would then decide the points for a bug in it.
+        const failed = explorer.next(isLast ? ['s1'] : undefined);
         if (failed === null) continue;
         const { schedule, events, ended } = failed;
         const run = runOf(schedule);
