@@ -72,9 +72,9 @@ describe('a random search', () => {
   });
 
   it('finds Figure 8 if only harm counts', async () => {
-    const options = await optionsFor('commits-older-terms-by-counting-batching', '2C');
+    const options = await optionsFor('commits-older-terms-by-counting-batching', '2B');
     // With this seed, it does not take long.
-    const failed = searchOf({ ...options, seed: 3, properties: harm, harmOnly: true }, 200);
+    const failed = searchOf({ ...options, seed: 2, properties: harm, harmOnly: true }, 200);
     expect(failed?.ended.blame.rule?.id).toBe('leader-completeness');
   });
 });
