@@ -109,7 +109,7 @@ describe('the results fit their schema', () => {
 describe('the schema', () => {
   it('refuses another version, unknown fields and missing fields', () => {
     const document = {
-      version: 3,
+      version: 4,
       node: null,
       submission: 'x',
       firstSeed: 1,
