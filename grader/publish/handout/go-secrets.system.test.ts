@@ -32,7 +32,7 @@ beforeAll(async () => {
     ['stage.zip', zipped(stage)],
     ['stage.go', disguised(stage.get('term.go') ?? '')],
     ['solution.wasm', await built(GO_SOLUTION)],
-    ['stage.json', JSON.stringify(await compile(folder))],
+    ['stage.json', JSON.stringify({ wasm: (await built(folder)).toString('base64') })],
     ['given/raft.wasm', await built(GO_SKELETON)],
     ...below('given', await readFiles(GO_SKELETON)),
     ...below('etcd', await readFiles(join(ROOT, 'docs/examples/etcd'))),
