@@ -105,7 +105,11 @@ describe('the search of a lab', () => {
 
   it('crashes a server between two writes', async () => {
     const { run } = await searchIn('2C', 'clears-the-disk-before-it-writes');
-    const { verdict, text, recording } = play({ ...run, sampledRule: undefined });
+    const plain = { ...run, sampledRule: undefined };
+    // A stall comes first, and does not hide the lost entries.
+    expect(play(plain).rule?.caps).toBe(true);
+    const { search } = run.scenario;
+    const { verdict, text, recording } = search?.find(plain, search.steps) ?? expect.fail();
     expect([verdict, text]).toEqual(['no progress', expect.stringContaining('its log ends at 0')]);
     const lastWrites = recording?.events.flatMap((event) =>
       event.kind === 'step' && event.crashed && event.state.log.length > 0
