@@ -11,6 +11,8 @@ const STEPS: Readonly<Record<'elections' | Feature, number>> = {
   crashes: 10_000,
   snapshots: 10_000,
   membership: 20_000,
+  steady: 0,
+  joint: 0,
 };
 
 /** Returns a lab's `search` scenario. It uses only the lab's features. */

@@ -12,10 +12,10 @@ import {
 import type { PrivateScript } from './private-script.ts';
 import type { Scenario } from './scenario.ts';
 
-/** A part of Raft beyond leader election. */
-export type Feature = 'replication' | 'crashes' | 'snapshots' | 'membership';
+/** A part of Raft beyond leader election. `steady` is pre-vote, check-quorum and transfer; `joint` includes learners. */
+export type Feature = 'replication' | 'crashes' | 'snapshots' | 'membership' | 'steady' | 'joint';
 
-/** All features, in the order in which a course adds them. */
+/** The features of the plain Raft, in the order in which a course adds them. */
 export const FEATURES: readonly Feature[] = ['replication', 'crashes', 'snapshots', 'membership'];
 
 export const RAFT_FILE = 'raft.ts';

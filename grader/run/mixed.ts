@@ -12,7 +12,7 @@ import type { Subject } from './subject.ts';
  */
 export function mixed(submission: Subject, beside: Subject): Subject {
   const both: Subject = {
-    boot: (server) => (server % 2 === 0 ? submission : beside).boot(server),
+    boot: (server, isExtended) => (server % 2 === 0 ? submission : beside).boot(server, isExtended),
     explain: (thrown) => submission.explain(thrown),
     forRun: () => mixed(submission.forRun?.() ?? submission, beside.forRun?.() ?? beside),
   };

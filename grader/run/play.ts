@@ -11,6 +11,7 @@ import { Cluster } from '../sim/cluster.ts';
 import { environmentOf } from '../sim/machine.ts';
 import { CALM } from '../sim/network.ts';
 import { Stream, seedOf } from '../sim/random.ts';
+import { isExtended } from '../trace/administrator.ts';
 import type { RunInfo, TraceEvent } from '../trace/event.ts';
 import { Milestones, milestoneClauses } from './milestones.ts';
 import { PuppetServer } from './puppet.ts';
@@ -115,13 +116,15 @@ class Run {
       run: this.#info,
       weather: { ...CALM, ...this.#setup.weather },
       service: this.#setup.service ?? null,
-      boot: (server) => subject.boot(server),
+      boot: (...start) => subject.boot(...start),
       observe: (event) => this.#observe(event),
       ...(calling === undefined ? {} : { calling }),
     });
     this.#cluster = cluster;
     const puppets = this.#info.puppets.map((id) => {
-      return new PuppetServer(cluster, this.#environment(id), () => subject.boot(0));
+      return new PuppetServer(cluster, this.#environment(id), () =>
+        subject.boot(0, isExtended(this.#info)),
+      );
     });
     const { seed, onlySafety = false } = this.#options;
     const parts = { cluster, random: this.#random, seed, milestones: this.#milestones, puppets };

@@ -2,8 +2,13 @@
 import type { Booted } from '../sim/machine.ts';
 
 export interface Subject {
-  /** Evaluates the code again for each start of a server. `server` is its index in `RunInfo.servers`. */
-  boot(server: number): Booted;
+  /**
+   * Evaluates the code again for each start of a server.
+   *
+   * @param server - Its index in `RunInfo.servers`.
+   * @param isExtended - Takes the export `extended` in place of `raft`, if the submission has one.
+   */
+  boot(server: number, isExtended?: boolean): Booted;
   /** Explains an exception that a handler has thrown. */
   explain(thrown: unknown): Explanation;
   /** Only for a module, whose servers share their variables. Returns it without the leftovers of earlier runs. */

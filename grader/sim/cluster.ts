@@ -4,6 +4,7 @@
  * Time jumps from event to event, in whole microseconds. Simultaneous events happen in the order in which they were
  * queued. Nothing here waits, uses a global random source, or reads a clock.
  */
+
 import type {
   Apply,
   Effect,
@@ -12,6 +13,7 @@ import type {
   ServerId,
   TimerName,
 } from '../../skeleton/contract/index.ts';
+import { isExtended } from '../trace/administrator.ts';
 import type {
   Input,
   LostEvent,
@@ -39,7 +41,7 @@ export interface ClusterOptions {
   /** The state machine on every server, if there is one. */
   readonly service: ServicePlan | null;
   /** Loads the submission again, for each start of a server. */
-  boot(server: number): Booted;
+  boot(server: number, isExtended: boolean): Booted;
   /** Gets every event as it happens. An error that it throws ends the run. */
   observe(event: TraceEvent): void;
   /** Called before every handler call, so that a watchdog knows which handler hangs. */
@@ -145,7 +147,7 @@ export class Cluster {
   }
 
   restart(machine: Machine): void {
-    machine.booted = this.#options.boot(machine.index);
+    machine.booted = this.#options.boot(machine.index, isExtended(this.#options.run));
     machine.boots += 1;
     const stream = new Stream(this.#seed, purposeOf(machine.id, machine.boots));
     this.#environments[machine.index] = environmentOf(this.#options.run, machine.id, stream);

@@ -1,12 +1,14 @@
 /** Server names in sentences. */
+
 import type { ServerId } from '../../skeleton/contract/index.ts';
+import { ADMINISTRATOR } from './administrator.ts';
 
 /**
  * A server's name as a sentence shows it: `s1` as it is; `"0"`, `"a b"` and `"only"` in quotes, because they would read
  * as a number or a word.
  */
 export function nameOf(server: ServerId): string {
-  return /^[a-z]+\d+$/i.test(server) ? server : JSON.stringify(server);
+  return /^[a-z]+\d+$/i.test(server) || server === ADMINISTRATOR ? server : JSON.stringify(server);
 }
 
 /** Several names: `s1`, `s1 and s2`, `s1, s2 and s3`, or `nobody`. */

@@ -87,11 +87,11 @@ export class ProbedCode<Handlers = object> implements CodeSubject<Handlers> {
     this.#records = this.#factory().records;
   }
 
-  boot(): ProbedServer<Handlers> {
+  boot(_server?: unknown, isExtended?: boolean): ProbedServer<Handlers> {
     const guarded = this.#factory();
     const { log } = this.#records;
     return {
-      ...this.#handlersIn(guarded),
+      ...this.#handlersIn(guarded, isExtended),
       beginCall() {
         log.length = 0;
         return guarded.beginCall();

@@ -71,10 +71,12 @@ export function repeatStep<Handlers extends object>(
   alive: () => void,
 ): RepeatedStep | null {
   const heard: { booted?: ProbedServer<Handlers>; call?: HeardCall } = {};
+  let bootAgain = (): ProbedServer<Handlers> => code.boot();
   const subject: CodeSubject<Handlers> = {
     explain: code.explain,
-    boot() {
-      const booted = code.boot();
+    boot(...start) {
+      bootAgain = () => code.boot(...start);
+      const booted = bootAgain();
       heard.booted = booted;
       const handlers = listening(booted[exported] as object, (call) => {
         heard.call = call;
@@ -93,7 +95,7 @@ export function repeatStep<Handlers extends object>(
     const hits = code.hits() ?? [];
     repeated = { ...repeated, hits };
     if (step === null || isCut || heard.call === undefined) continue;
-    const fresh = code.boot();
+    const fresh = bootAgain();
     const first = fresh.variables();
     fresh.beginCall();
     if (givesSameStep(fresh[exported] as object, heard.call, step)) continue;

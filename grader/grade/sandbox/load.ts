@@ -23,13 +23,13 @@ import { fixPowers } from './powers.ts';
 
 /** Code that can start servers or clients, which all run the same code. */
 export interface CodeSubject<Handlers> extends Pick<Subject, 'explain'> {
-  boot(): Handlers & Pick<Guarded, 'beginCall' | 'endCall'>;
+  boot(server?: unknown, isExtended?: boolean): Handlers & Pick<Guarded, 'beginCall' | 'endCall'>;
 }
 
 /** A bundle in memory. */
 export interface LoadedCode<Handlers> extends CodeSubject<Handlers> {
   /** Returns the handlers of another evaluation of the code, behind a membrane. */
-  handlersIn(guarded: Guarded): Handlers;
+  handlersIn(guarded: Guarded, isExtended?: boolean): Handlers;
   /** The code and its protection, for loading it again with probes. */
   readonly bundle: Bundle;
   readonly confined: boolean;
@@ -54,8 +54,8 @@ export interface LoadOptions {
  * @throws {@link SubmissionError} if the code does not compile, throws an exception, or exports no valid `raft`.
  */
 export function load(bundle: Bundle, options: LoadOptions = {}): LoadedRaft {
-  return loadWith(bundle, options, (guarded, isCopied) => {
-    const raft = checkedRaft(guarded.exports);
+  return loadWith(bundle, options, (guarded, isCopied, isExtended) => {
+    const raft = checkedRaft(guarded.exports, isExtended);
     return { raft: isCopied ? membraneAround(raft, guarded) : raft };
   });
 }
@@ -68,16 +68,18 @@ export function load(bundle: Bundle, options: LoadOptions = {}): LoadedRaft {
 export function loadWith<Handlers extends object>(
   bundle: Bundle,
   { confined = false, copied = false }: LoadOptions,
-  handlersOf: (guarded: Guarded, isCopied: boolean) => Handlers,
+  handlersOf: (guarded: Guarded, isCopied: boolean, isExtended?: boolean) => Handlers,
 ): LoadedCode<Handlers> {
   // An error here is a fault of the kit, so it must not look like an error in the submission.
   fixBuiltIns();
   fixPowers();
   const code = compiled(bundle, confined);
-  const boot: LoadedCode<Handlers>['boot'] = () => {
+  const boot: LoadedCode<Handlers>['boot'] = (_server, isExtended) => {
     const guarded = run(code.factory, code.bundle);
     // An export may be a proxy or have getters, so reading it may throw an exception.
-    const handlers = whileLoading(code.bundle, () => handlersOf(guarded, confined || copied));
+    const handlers = whileLoading(code.bundle, () =>
+      handlersOf(guarded, confined || copied, isExtended),
+    );
     const { beginCall, endCall } = guarded;
     // A spread would give each start of a server an object of a new shape, which slows down every step.
     return Object.assign({ beginCall, endCall }, handlers);
@@ -85,7 +87,7 @@ export function loadWith<Handlers extends object>(
   boot();
   return {
     boot,
-    handlersIn: (guarded) => handlersOf(guarded, true),
+    handlersIn: (guarded, isExtended) => handlersOf(guarded, true, isExtended),
     explain: (thrown) => explainError(thrown, code.bundle),
     bundle,
     confined,

@@ -20,13 +20,13 @@ type Unjudged = Omit<Judged, 'properties'>;
 
 /** The newest lab for which a Raft has code: a handler that is not a stub, or a first `persist`. */
 export function newestLab(labs: readonly Lab[], raft: Unjudged): Lab {
-  const isBegun: Readonly<Record<Feature, () => boolean>> = {
+  const isBegun: Partial<Record<Feature, () => boolean>> = {
     replication: () => isWritten(raft, { id: 2, does: 'clientRequest', server, command: 'c1' }),
     crashes: () => persists(raft),
     snapshots: () => takesSnapshots(raft),
     membership: () => isWritten(raft, { id: 2, does: 'changeServers', server, servers: [server] }),
   };
-  const newest = FEATURES.findLast((feature) => isBegun[feature]());
+  const newest = FEATURES.findLast((feature) => isBegun[feature]?.());
   return firstLabWith(labs, newest === undefined ? [] : [newest]);
 }
 

@@ -103,7 +103,7 @@ export class Player {
       run,
       weather: CALM,
       service: { machine: register },
-      boot: (server) => subject.boot(server),
+      boot: (...start) => subject.boot(...start),
       observe: (event) => this.#observe(event, judge(event)),
       ...(calling === undefined ? {} : { calling }),
     });

@@ -19,11 +19,11 @@ export function subjectOf(submission: CompiledCode): Subject {
   if ('wasm' in submission) return moduleSubject(submission);
   const { source, globals, bundle } = unconfined(submission);
   const factory = (evaluateScript(source) as () => () => Guarded).call(globals);
-  const boot = () => {
+  const boot: Subject['boot'] = (_server, isExtended) => {
     const { exports, beginCall, endCall } = factory();
     endCall();
-    return { raft: checkedRaft(exports), beginCall, endCall };
+    return { raft: checkedRaft(exports, isExtended), beginCall, endCall };
   };
-  boot();
+  boot(0);
   return { boot, explain: (thrown) => explainError(thrown, bundle) };
 }

@@ -99,11 +99,15 @@ const RAFT: WantedExport = {
   optional: ['handleCustom'],
 };
 
+const EXTENDED: WantedExport = { ...RAFT, name: 'extended' };
+
 /**
  * Returns the exported Raft, without calling it.
  *
+ * @param isExtended - Prefers the export `extended`, the Raft of labs 2F and 2G.
  * @throws SubmissionError if there is none, or if it lacks a handler.
  */
-export function checkedRaft(exported: unknown): Raft {
-  return exportedHandlers(exported, RAFT) as Raft;
+export function checkedRaft(exported: unknown, isExtended = false): Raft {
+  const hasOwn = isExtended && isObject(exported) && EXTENDED.name in exported;
+  return exportedHandlers(exported, hasOwn ? EXTENDED : RAFT) as Raft;
 }
