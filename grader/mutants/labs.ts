@@ -2,7 +2,9 @@
 import { labs } from '../../labs/index.ts';
 import { allLabs } from '../../labs/optional.ts';
 import { hasFeature, type Lab, serviceLabs } from '../run/lab.ts';
-import type { Mutant, Variant } from './mutant.ts';
+import type { Mutant, TestedRaft, Variant } from './mutant.ts';
+
+const extendedLabs = allLabs.filter((lab) => hasFeature(lab, 'steady'));
 
 /** The first lab that must kill a mutant. */
 export function labOf(mutant: Mutant): Lab {
@@ -12,7 +14,16 @@ export function labOf(mutant: Mutant): Lab {
 }
 
 /** The labs for which a variant is correct. */
-export function labsOf({ lacks, lastLab }: Variant): readonly Lab[] {
+export function labsOf({ lacks, lastLab, isExtended }: Variant): readonly Lab[] {
   if (lastLab !== undefined) return serviceLabs(allLabs).filter(({ id }) => id <= lastLab);
-  return labs.filter((lab) => lacks === undefined || !hasFeature(lab, lacks));
+  return (isExtended ? extendedLabs : labs).filter(
+    (lab) => lacks === undefined || !hasFeature(lab, lacks),
+  );
+}
+
+/** True for a Raft of lab 2F or 2G. */
+export function hasExtensions(raft: TestedRaft): boolean {
+  return raft.kind === 'variant'
+    ? raft.isExtended === true
+    : extendedLabs.some(({ id }) => id === raft.lab);
 }

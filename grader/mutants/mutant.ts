@@ -44,6 +44,8 @@ export interface Variant extends EditedRaft {
   readonly kind: 'variant';
   /** It is correct only for the labs without this feature. By default, it is correct for all labs. */
   readonly lacks?: Feature;
+  /** True if it differs in the extensions. It then plays labs 2F and 2G in place of the others. */
+  readonly isExtended?: true;
   /** Only for a service: the last lab for which it is correct. */
   readonly lastLab?: LabId;
   /** The folder of a Raft or a service that is written from scratch, next to this file. Default: the reference. */
@@ -128,3 +130,9 @@ export const newerTermRestartsTheTimer = change.term(
   'return rule.restart ?',
   'return rule.restart || after.currentTerm > before.currentTerm ?',
 );
+
+/** Takes the extensions out of the reference. */
+export const PLAIN: readonly Edit[] = [
+  editsOf('raft.ts')("import { extend } from './extensions/index.ts';", ''),
+  editsOf('raft.ts')('export const extended: Raft = extend(raft);', ''),
+];

@@ -4,6 +4,7 @@
  * One process plays all runs of a Raft. These Rafts belong to the kit, and the loop guard ends any endless loop
  * in them, so there is no watchdog.
  */
+
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { LabId } from '../../skeleton/contract/index.ts';
@@ -17,8 +18,8 @@ import { type Bundle, type BundleOptions, bundle, type Edit } from '../grade/san
 import { FOR_SHORT_LIVED_DATA } from '../grade/sandbox/launch.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../run/lab.ts';
 import { type GradingPlan, type GradingResult, isFirmlyFound } from './gradings.ts';
-import { labsOf } from './labs.ts';
-import { type TestedRaft, withoutAssertions } from './mutant.ts';
+import { hasExtensions, labsOf } from './labs.ts';
+import { PLAIN, type TestedRaft, withoutAssertions } from './mutant.ts';
 import { combined } from './right/combined.ts';
 import { hostOf, isService } from './services.ts';
 import type { GradingTask } from './worker.ts';
@@ -86,7 +87,9 @@ export async function codeOf(
   options: Pick<BundleOptions, 'minify'> = {},
 ): Promise<Bundle> {
   const main = isService(raft) ? SERVICE_FILE : RAFT_FILE;
-  return bundle(folderOf(raft), { ...options, main, edits: editsOf(raft) });
+  const folder = folderOf(raft);
+  const isPlain = folder === REFERENCE && main === RAFT_FILE && !hasExtensions(raft);
+  return bundle(folder, { ...options, main, edits: [...editsOf(raft), ...(isPlain ? PLAIN : [])] });
 }
 
 /** The folder to which the edits of a mutant or variant apply. */
