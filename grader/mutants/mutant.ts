@@ -136,3 +136,15 @@ export const PLAIN: readonly Edit[] = [
   editsOf('raft.ts')("import { extend } from './extensions/index.ts';", ''),
   editsOf('raft.ts')('export const extended: Raft = extend(raft);', ''),
 ];
+
+/** Adds an import to a chapter, for the code of another edit. */
+export function importing(
+  chapter: keyof typeof change,
+  names: string,
+  from: keyof typeof change,
+): Edit {
+  return change[chapter](
+    ' * @module\n */\n',
+    ` * @module\n */\nimport { ${names} } from './${from}.ts';\n`,
+  );
+}

@@ -11,11 +11,10 @@ const COUNT_BEATS = `  const beats = s.beats + 1;
   return { state: leader, effects`;
 
 const ASK_FIRST = `export function electionTimeout(state: ServerState, env: Environment): Step {
-  const servers = configuration(state, env);
   const mayStart = state.role !== 'leader' && belongs(state, env);
   if (!mayStart) return { state: withoutLeader(state), effects: [] };
   const asking = { ...state, leaderId: null, preVotes: [env.id] };
-  if (isQuorum(asking.preVotes, servers)) return startElection(asking, env);
+  if (hasQuorum(asking.preVotes, state, env)) return startElection(asking, env);
   const requests = peers(asking, env).map((to) => {
     const body = { lastLogIndex: lastIndex(asking), lastLogTerm: lastTerm(asking) };
     return send({ type: 'Custom', name: 'PreVoteRequest', from: env.id, to, term: asking.currentTerm, body });
@@ -41,7 +40,7 @@ export function handleCustom(state: ServerState, m, env: Environment): Step {
     return { state: s, effects: adopted };
   }
   const asking = { ...s, preVotes: [...s.preVotes, m.from] };
-  const mayStart = isQuorum(asking.preVotes, configuration(asking, env));
+  const mayStart = hasQuorum(asking.preVotes, asking, env);
   return mayStart ? startElection(asking, env) : { state: asking, effects: [] };
 }
 
@@ -260,8 +259,8 @@ export function unused(env: Environment): SetTimer {`,
         '{ ...s, voters: [...s.voters, m.from] }',
       ),
       change.election(
-        'isQuorum(candidate.votesGranted, configuration(s, env))',
-        'isQuorum(candidate.voters, configuration(s, env))',
+        'hasQuorum(candidate.votesGranted, s, env)',
+        'hasQuorum(candidate.voters, s, env)',
       ),
       change.election('votesGranted: [env.id],', 'votesGranted: [env.id], voters: [env.id],'),
       change.restart('matchIndex: {},', 'matchIndex: {},\n    voters: [],'),

@@ -102,7 +102,7 @@ function retryIndex(s: ServerState, m: AppendEntriesResponse): number {
         '  if (!counts) {',
         `  if (s.role === 'candidate' && thisTerm && !m.voteGranted && !s.deniedBy.includes(m.from)) {
     const deniedBy = [...s.deniedBy, m.from];
-    const role = isQuorum(deniedBy, configuration(s, env)) ? 'follower' : 'candidate';
+    const role = hasQuorum(deniedBy, s, env) ? 'follower' : 'candidate';
     return { state: { ...s, deniedBy, role }, effects: [] };
   }
   if (!counts) {`,

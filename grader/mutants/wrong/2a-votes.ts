@@ -134,7 +134,7 @@ export const mutants2AVotes = mutantsOf('2A', {
     story: `A candidate checks for a majority only when a vote arrives. In a cluster of one, no vote arrives, and the
       server never becomes leader.`,
     source: 'etcd-raft 797b167; openraft 86e2ccd0',
-    edits: change.election('isQuorum(candidate.votesGranted, servers); //', 'false; //'),
+    edits: change.election('hasQuorum(candidate.votesGranted, state, env); //', 'false; //'),
   },
   'names-as-text': {
     story: `A candidate keeps the names of its voters in one string and searches it for substrings. After a vote from

@@ -24,8 +24,8 @@ export const mutants2BAnswers = mutantsOf('2B', {
   const voteFree`,
       ),
       change.election(
-        "import { isQuorum } from './quorum.ts';",
-        "import { isQuorum } from './quorum.ts';\nimport { commitIndexOfLeader, commitTo } from './commit.ts';",
+        "import { finishChange } from './membership.ts';",
+        "import { finishChange } from './membership.ts';\nimport { commitIndexOfLeader, commitTo } from './commit.ts';",
       ),
     ],
   },

@@ -1,5 +1,5 @@
 /** Mutants of lab 2E: which configuration changes a leader accepts, and what happens to removed and added servers. */
-import { believesItsMatchIndex, change, mutantsOf } from '../mutant.ts';
+import { believesItsMatchIndex, change, importing, mutantsOf } from '../mutant.ts';
 import { combined } from '../right/combined.ts';
 import { membership } from '../right/membership.ts';
 
@@ -305,10 +305,13 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A server denies all votes once its removal is committed. If it is added again and the leader crashes, the
       others may never get a majority.`,
     source: 'dissertation §4.1',
-    edits: change.election(
-      'thisTerm && voteFree && logOk',
-      'thisTerm && voteFree && logOk && (configuration(s, env).length === 0 || belongs(s, env))',
-    ),
+    edits: [
+      change.election(
+        'thisTerm && voteFree && logOk',
+        'thisTerm && voteFree && logOk && (configuration(s, env).length === 0 || belongs(s, env))',
+      ),
+      importing('election', 'configuration', 'configuration'),
+    ],
   },
   'returned-server-keeps-its-match-index': {
     story: `A leader lowers nextIndex for a server that has lost its log, but not matchIndex. It ignores the
@@ -329,10 +332,13 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A server without a configuration ignores vote requests. It already counts in majorities, and the other
       servers may need its vote.`,
     source: 'the handout of lab 2E',
-    edits: change.election(
-      'if (isDisregarded(state, m, env)) return { state, effects: [] }; // lab 2E',
-      'if (isDisregarded(state, m, env) || configuration(state, env).length === 0) return { state, effects: [] };',
-    ),
+    edits: [
+      change.election(
+        'if (isDisregarded(state, m, env)) return { state, effects: [] }; // lab 2E',
+        'if (isDisregarded(state, m, env) || configuration(state, env).length === 0) return { state, effects: [] };',
+      ),
+      importing('election', 'configuration', 'configuration'),
+    ],
   },
   'waiting-server-crashes-when-asked': {
     story: `A server that knows no configuration crashes when an administrator asks it for a change.`,

@@ -1,10 +1,35 @@
 /** Mutants of lab 2E: which configuration counts, where it is stored, and which servers are heard. */
-import { change, mutantsOf } from '../mutant.ts';
+import type { Edit } from '../../grade/sandbox/bundle.ts';
+import { change, importing, mutantsOf } from '../mutant.ts';
 
 const NEWEST = 'return configurationAt(s, lastIndex(s), env);';
-const REACHED = 'const reached = configuration(s, env).map((server) =>';
-const ELECTED = 'isQuorum(candidate.votesGranted, configuration(s, env))';
+const COUNTED = 'indexOfQuorum(reached, s, env)';
+const ELECTED = 'hasQuorum(candidate.votesGranted, s, env)';
 const STRANGERS = 'believesInLeader && isStranger';
+
+/** A candidate counts its votes among these servers. */
+function electsAmong(servers: string): readonly Edit[] {
+  return [
+    change.election(ELECTED, `isQuorum(candidate.votesGranted, ${servers})`),
+    importing('election', 'isQuorum', 'quorum'),
+  ];
+}
+
+/** A leader commits the index that a majority of this list has reached. */
+function commitsBy(indexes: string): readonly Edit[] {
+  return [
+    change.commit(COUNTED, `indexOfMajority(${indexes})`),
+    importing('commit', 'indexOfMajority', 'quorum'),
+  ];
+}
+
+/** The same, with only as many of the highest indexes as the configuration has servers. */
+function commitsByBestOf(indexes: string): readonly Edit[] {
+  return [
+    ...commitsBy(`${indexes}.sort((a, b) => b - a).slice(0, configuration(s, env).length)`),
+    importing('commit', 'configuration', 'configuration'),
+  ];
+}
 
 export const mutants2EMajorities = mutantsOf('2E', {
   // Counting majorities.
@@ -13,10 +38,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
       to five servers, two of the first three elect leaders and commit entries.`,
     source: 'redisraft#17',
     losesData: true,
-    edits: [
-      change.commit(REACHED, 'const reached = env.servers.map((server) =>'),
-      change.election(ELECTED, ELECTED.replace('configuration(s, env)', 'env.servers')),
-    ],
+    edits: [...commitsBy('env.servers.map(reached)'), ...electsAmong('env.servers')],
   },
   'knows-the-first-servers-only': {
     story: `A server stores a configuration change but does not use it. It sends entries only to the initial servers and
@@ -31,14 +53,14 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `Votes are counted among the initial servers, but copies of entries among the current servers. A server can
       become leader without a majority of the current servers.`,
     source: 'dissertation §4.1',
-    edits: change.election(ELECTED, ELECTED.replace('configuration(s, env)', 'env.servers')),
+    edits: electsAmong('env.servers'),
   },
   'first-servers-commit': {
     story: `Copies of entries are counted among the initial servers, but votes among the current servers. A leader can
       commit an entry without a majority of the current servers.`,
     source: 'dissertation §4.1',
     losesData: true,
-    edits: change.commit(REACHED, 'const reached = env.servers.map((server) =>'),
+    edits: commitsBy('env.servers.map(reached)'),
   },
   'counts-from-the-commit-on': {
     story: `A server uses a new configuration only when it is committed. A majority of the old configuration commits the
@@ -52,11 +74,8 @@ export const mutants2EMajorities = mutantsOf('2E', {
       uncommitted, two of the old three servers elect a leader.`,
     source: 'dissertation §4.1',
     edits: [
-      change.election(
-        ELECTED,
-        ELECTED.replace('configuration(s, env)', 'configurationAt(s, s.commitIndex, env)'),
-      ),
-      change.election('configuration, ', 'configuration, configurationAt, '),
+      ...electsAmong('configurationAt(s, s.commitIndex, env)'),
+      importing('election', 'configurationAt', 'configuration'),
     ],
   },
   'commits-by-the-committed-configuration': {
@@ -64,11 +83,8 @@ export const mutants2EMajorities = mutantsOf('2E', {
       change to four servers.`,
     source: 'dissertation §4.1',
     edits: [
-      change.commit(
-        REACHED,
-        'const reached = configurationAt(s, s.commitIndex, env).map((server) =>',
-      ),
-      change.commit('import { configuration }', 'import { configurationAt }'),
+      ...commitsBy('configurationAt(s, s.commitIndex, env).map(reached)'),
+      importing('commit', 'configurationAt', 'configuration'),
     ],
   },
   'removed-server-counts': {
@@ -76,20 +92,14 @@ export const mutants2EMajorities = mutantsOf('2E', {
       with one current server and one removed server.`,
     source: 'hashicorp/raft ccea1b4',
     losesData: true,
-    edits: change.commit(
-      'const N = indexOfMajority(reached);',
-      'const all = [lastIndex(s), ...Object.values(s.matchIndex)].sort((a, b) => b - a);\n  const N = indexOfMajority(all.slice(0, reached.length));',
-    ),
+    edits: commitsByBestOf('[lastIndex(s), ...Object.values(s.matchIndex)]'),
   },
   'removed-leader-counts-itself': {
     story: `A leader that removes itself counts its own copy. It commits the change when only one of the two remaining
       servers has it, which is not a majority of the new configuration.`,
     source: 'RedisLabs/raft#13',
     losesData: true,
-    edits: change.commit(
-      'const N = indexOfMajority(reached);',
-      'const isMember = configuration(s, env).includes(env.id);\n  const N = indexOfMajority(isMember ? reached : [...reached, lastIndex(s)].sort((a, b) => b - a).slice(0, reached.length));',
-    ),
+    edits: commitsByBestOf('[...new Set([...configuration(s, env), env.id])].map(reached)'),
   },
   'any-vote-counts': {
     story: `A candidate that is not in its own configuration counts its own vote. It becomes leader with only one vote
@@ -126,10 +136,10 @@ export const mutants2EMajorities = mutantsOf('2E', {
       was acknowledged together with the change waits until another command comes.`,
     source: 'Figure 2, Leaders',
     edits: [
-      change.commit('import { configuration }', 'import { configuration, configurationIndex }'),
+      importing('commit', 'configurationIndex', 'configuration'),
       change.commit(
-        'const N = indexOfMajority(reached);',
-        'const at = configurationIndex(s, lastIndex(s));\n  const stops = at > s.commitIndex && termAt(s, at) === s.currentTerm;\n  const N = Math.min(indexOfMajority(reached), stops ? at : Infinity);',
+        'const N = indexOfQuorum(reached, s, env);',
+        'const at = configurationIndex(s, lastIndex(s));\n  const stops = at > s.commitIndex && termAt(s, at) === s.currentTerm;\n  const N = Math.min(indexOfQuorum(reached, s, env), stops ? at : Infinity);',
       ),
     ],
   },

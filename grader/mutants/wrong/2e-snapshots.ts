@@ -84,8 +84,8 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     source: 'dissertation §4.1',
     losesData: true,
     edits: change.election(
-      'isQuorum(candidate.votesGranted, servers);',
-      'isQuorum(candidate.votesGranted, servers) || isQuorum(candidate.votesGranted, state.snapshot?.servers ?? []);',
+      'hasQuorum(candidate.votesGranted, state, env);',
+      'hasQuorum(candidate.votesGranted, state, env) || (state.snapshot !== null && hasQuorum(candidate.votesGranted, { ...state, log: [] }, env));',
     ),
   },
   'listens-to-servers-of-its-snapshot': {
