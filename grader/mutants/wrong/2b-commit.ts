@@ -29,7 +29,7 @@ export const mutants2BCommit = mutantsOf('2B', {
   'commits-when-all-have-it': {
     story: `A leader commits an entry only when every server has it. With one server down, nothing commits.`,
     source: '§5.3',
-    edits: change.quorum('majority(env.servers.length) - 1', 'env.servers.length - 1'),
+    edits: change.quorum('majority(reached.length) - 1', 'reached.length - 1'),
   },
   'commits-one-short-of-a-majority': {
     story: `A leader commits an entry with one copy fewer than a majority. A leader in a minority commits an entry that
@@ -37,17 +37,14 @@ export const mutants2BCommit = mutantsOf('2B', {
     source: 'MIT suite, mutant 15',
     losesData: true,
     edits: change.quorum(
-      'descending[majority(env.servers.length) - 1]',
-      'descending[Math.max(0, majority(env.servers.length) - 2)]',
+      'descending[majority(reached.length) - 1]',
+      'descending[Math.max(0, majority(reached.length) - 2)]',
     ),
   },
   'half-of-an-even-cluster-commits': {
     story: `A leader of four servers commits an entry that only two of them have. A majority of four is three.`,
     source: 'hashicorp/raft 163a55f',
-    edits: change.quorum(
-      'majority(env.servers.length) - 1',
-      'Math.ceil(env.servers.length / 2) - 1',
-    ),
+    edits: change.quorum('majority(reached.length) - 1', 'Math.ceil(reached.length / 2) - 1'),
   },
   'leader-does-not-count-itself': {
     story: `A leader does not count its own copy of an entry. In a cluster of three with one server down, nothing
@@ -165,8 +162,8 @@ export const mutants2BCommit = mutantsOf('2B', {
       sizes are correct.`,
     source: '§5.3',
     edits: change.quorum(
-      'descending[majority(env.servers.length) - 1] ?? 0;',
-      'descending[([1, 1, 2, 2, 3, 3, 3, 4][env.servers.length] ?? 5) - 1] ?? 0;',
+      'descending[majority(reached.length) - 1] ?? 0;',
+      'descending[([1, 1, 2, 2, 3, 3, 3, 4][reached.length] ?? 5) - 1] ?? 0;',
     ),
   },
   'own-entry-need-not-be-replicated': {
