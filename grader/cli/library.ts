@@ -1,11 +1,12 @@
 /**
- * The library: grades a Raft, or plays one scenario on it. Import it as `raft-lab-kit`.
+ * The library: grades a Raft, or plays scenarios on it. Import it as `raft-lab-kit`.
  *
  * A wrong Raft is never an error here: it gets a verdict. The functions throw an error only for a wrong argument, and
  * an {@link InstallationError} if this machine cannot grade.
  *
  * @module
  */
+
 import { safetyProperties } from '../checkers/index.ts';
 import type { Property } from '../checkers/property.ts';
 import { buildPrograms } from '../grade/build.ts';
@@ -13,9 +14,11 @@ import { loadSubmission } from '../grade/local/load-submission.ts';
 import { DEFAULT_LEVEL, SANDBOX_LEVELS, type SandboxLevel } from '../grade/sandbox/level.ts';
 import { Session } from '../grade/session.ts';
 import { describeFailedRun } from '../grade/worker/describe-run.ts';
+import { type TimerRanges, withTimers } from '../run/other-timers.ts';
 import { play } from '../run/play.ts';
 import type { Grade, ScenarioGrade } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
+import type { Subject } from '../run/subject.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { type RunResult, type RunVerdict, resultWithoutRun } from '../run/verdict.ts';
 import { traceText } from '../trace/file.ts';
@@ -25,7 +28,7 @@ import { selectLabs } from './common/selection.ts';
 import { checkLevel } from './doctor.ts';
 
 export { InstallationError } from '../run/installation-error.ts';
-export type { Grade, RunVerdict, SandboxLevel, ScenarioGrade };
+export type { Grade, RunVerdict, SandboxLevel, ScenarioGrade, TimerRanges };
 export { SANDBOX_LEVELS };
 
 /** The options of {@link gradeFolder}. They mean the same as those of `raft-lab grade`. */
@@ -106,32 +109,80 @@ export async function playScenario(
   }
 }
 
+/** The options of {@link ReadyRaft.play}. */
+export interface ReadyRaftOptions extends Omit<PlayScenarioOptions, 'sandbox'> {
+  /** Replaces the durations that the Raft gives to its timers, such as `{ election: [150, 155] }`. */
+  readonly timers?: TimerRanges;
+}
+
+/** A Raft that {@link loadRaft} has compiled. */
+export interface ReadyRaft {
+  /** Plays a scenario of your own, and records nothing. {@link playScenario} gives the steps and the trace of a seed. */
+  play(scenario: Scenario, options?: ReadyRaftOptions): RunVerdict;
+}
+
+/**
+ * Compiles the Raft in a folder once, for many runs. It runs in this process, without a sandbox. If it cannot be loaded,
+ * each run has that verdict.
+ */
+export async function loadRaft(folder: string): Promise<ReadyRaft> {
+  const loaded = await subjectIn(folder);
+  return {
+    play(scenario, { seed = 1, properties = safetyProperties, timers } = {}) {
+      checkCounts({ seed });
+      if (typeof scenario === 'string') {
+        throw new TypeError(
+          `${scenario} is an id; pass a scenario of your own, or use gradeFolder with \`seeds\``,
+        );
+      }
+      if (loaded instanceof SubmissionError) return verdictOf(unloaded(loaded, scenario, seed));
+      const subject = timers === undefined ? loaded : withTimers(loaded, timers);
+      return verdictOf(play({ scenario, seed, subject, properties }));
+    },
+  };
+}
+
 async function playOwn(
   folder: string,
   scenario: Scenario,
   { seed, properties }: { readonly seed: number; readonly properties: readonly Property[] },
 ): Promise<PlayedScenario> {
   checkCounts({ seed });
+  const subject = await subjectIn(folder);
+  if (subject instanceof SubmissionError) return played(unloaded(subject, scenario, seed), [], '');
+  const result = play({ scenario, seed, subject, properties, record: true });
+  const { steps, shorter } = describeFailedRun(result, { subject, properties }, {});
+  const { recording } = result;
+  const trace = recording === null ? '' : traceText({ ...recording, ended: result });
+  // The steps show one run, so the text must come from that run.
+  const text = shorter?.ended?.text ?? result.text;
+  return played({ ...result, text }, steps, trace);
+}
+
+async function subjectIn(folder: string): Promise<Subject | SubmissionError> {
   checkSubmission(folder);
   try {
-    const { subject } = await loadSubmission(folder);
-    const result = play({ scenario, seed, subject, properties, record: true });
-    const { steps, shorter } = describeFailedRun(result, { subject, properties }, {});
-    const { recording } = result;
-    const trace = recording === null ? '' : traceText({ ...recording, ended: result });
-    // The steps show one run, so the text must come from that run.
-    const text = shorter?.ended?.text ?? result.text;
-    return played({ ...result, text }, steps, trace);
+    return (await loadSubmission(folder)).subject;
   } catch (error) {
-    if (!(error instanceof SubmissionError)) throw error;
-    const result = resultWithoutRun({ scenario: scenario.id, seed }, error.verdict, error.message);
-    return played(result, [], '');
+    if (error instanceof SubmissionError) return error;
+    throw error;
   }
 }
 
+function unloaded(
+  { verdict, message }: SubmissionError,
+  { id }: Scenario,
+  seed: number,
+): RunResult {
+  return resultWithoutRun({ scenario: id, seed }, verdict, message);
+}
+
+function verdictOf({ recording: _events, since: _event, ...verdict }: RunResult): RunVerdict {
+  return verdict;
+}
+
 function played(result: RunResult, steps: readonly string[], trace: string): PlayedScenario {
-  const { recording: _events, since: _event, ...verdict } = result;
-  return { ...verdict, steps: verdict.verdict === 'passed' ? [] : steps, trace };
+  return { ...verdictOf(result), steps: result.verdict === 'passed' ? [] : steps, trace };
 }
 
 async function openSession(folder: string, options: GradeFolderOptions): Promise<Session> {

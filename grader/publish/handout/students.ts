@@ -223,7 +223,10 @@ export async function studentTsconfig(): Promise<string> {
     await kitText('tsconfig.json'),
   );
   const include = ['skeleton', 'labs', `${ENGINE}/globals.d.ts`];
-  return jsonText({ compilerOptions: { ...compilerOptions, lib: BUILT_INS, types: [] }, include });
+  return jsonText({
+    compilerOptions: { ...compilerOptions, lib: BUILT_INS, types: [], paths: undefined },
+    include,
+  });
 }
 
 /**

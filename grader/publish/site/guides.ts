@@ -61,6 +61,7 @@ const KIT_ITSELF: Guides = {
     'README.md',
     'docs/cli.md',
     'docs/performance.md',
+    'docs/figure16.md',
     'docs/limits.md',
     'docs/own-library.md',
     'docs/wasm-protocol.md',

@@ -1,4 +1,4 @@
-/** The costs of the reference's simplicity, as its comments and `docs/left-out.md` describe them. */
+/** The costs of the plain Raft's simplicity, as its comments and chapters 10 to 14 describe them. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './cluster.test-helper.ts';
 import { lastIndex } from './log.ts';

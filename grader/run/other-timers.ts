@@ -1,0 +1,41 @@
+/** A Raft with other timeouts than its own, for experiments such as Figure 16 of the paper. */
+import type { Environment, Step, TimerName } from '../../skeleton/contract/index.ts';
+import type { Subject } from './subject.ts';
+
+/** For a timer, the range of milliseconds from which its duration is drawn each time that it is set. */
+export type TimerRanges = Readonly<
+  Partial<Record<TimerName, readonly [least: number, most: number]>>
+>;
+
+/** @throws RangeError if a range is none. */
+export function withTimers(subject: Subject, ranges: TimerRanges): Subject {
+  for (const [timer, [least, most]] of Object.entries(ranges)) {
+    if (least > 0 && least <= most && most < Infinity) continue;
+    throw new RangeError(
+      `timers.${timer} is [${least}, ${most}]; it must be [least, most] with 0 < least ≤ most`,
+    );
+  }
+  return {
+    boot(...start) {
+      const booted = subject.boot(...start);
+      const handlers = Object.entries(booted.raft).map(([name, handler]) => [
+        name,
+        handler &&
+          ((...all: unknown[]) => retimed(handler(...all), ranges, all.at(-1) as Environment)),
+      ]);
+      return { ...booted, raft: Object.fromEntries(handlers) };
+    },
+    explain: (thrown) => subject.explain(thrown),
+    forRun: () => withTimers(subject.forRun?.() ?? subject, ranges),
+  };
+}
+
+/** The step is not checked yet. An invalid one stays as it is, and gets its verdict from the machine. */
+function retimed(step: Step, ranges: TimerRanges, env: Environment): Step {
+  if (!Array.isArray(step?.effects)) return step;
+  const effects = (step.effects as Step['effects']).map((effect) => {
+    const range = effect?.type === 'setTimer' && ranges[effect.timer];
+    return range ? { ...effect, ms: range[0] + env.random() * (range[1] - range[0]) } : effect;
+  });
+  return { ...step, effects };
+}
