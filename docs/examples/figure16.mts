@@ -114,6 +114,7 @@ for (const name of new Set(PLOTS.flat())) {
 writeFileSync(
   'figure16.svg',
   `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 700 550" font-family="sans-serif" font-size="13" text-anchor="middle">
+<title>Time to replace a crashed leader</title>
 <rect width="700" height="550" fill="white"/>
 <text x="315" y="22">Trials that have a new leader, by election timeout</text>
 ${PLOTS.map((names, n) => plot(names, times, 40 + 250 * n)).join('\n')}

@@ -194,7 +194,7 @@ async function testSearch(options: MutantsOptions): Promise<void> {
 /** The named mutants and variants, or all of one kind in the selected labs; and the labs that they play. */
 async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
   const { allLabs } = await import('../../labs/optional.ts');
-  const { labsOf } = await import('../mutants/labs.ts');
+  const { allRaftLabs, labsOf } = await import('../mutants/labs.ts');
   const { testedServices } = await import('../mutants/services.ts');
   const { testedRafts } = await import('../mutants/tested-rafts.ts');
   const { requireSupport, selectLabs } = await import('./common/selection.ts');
@@ -208,7 +208,12 @@ async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
       : 'docs/mutants.md lists them all, and docs/wrong-services.md the services.';
     throw new UsageError(`There is no Raft ${unknown}. ${advice}`);
   }
-  const selected = options.services ? serviceLabs(allLabs) : selectLabs(options);
+  const isOpen = options.lab === undefined && options.scenario === undefined;
+  const selected = options.services
+    ? serviceLabs(allLabs)
+    : isOpen
+      ? allRaftLabs
+      : selectLabs(options);
   requireSupport(selected, 'mutants');
   const plays = (one: TestedRaft, { id }: Lab): boolean =>
     one.kind === 'mutant' ? one.lab === id : labsOf(one).some((lab) => lab.id === id);
@@ -216,8 +221,10 @@ async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
     if (names.length > 0) return names.includes(one.id);
     return (one.kind === 'variant') === variants && selected.some((lab) => plays(one, lab));
   });
-  const isOpen = names.length > 0 && options.lab === undefined && options.scenario === undefined;
-  const labs = isOpen ? allLabs.filter((lab) => rafts.some((one) => plays(one, lab))) : selected;
+  const labs =
+    isOpen && names.length > 0
+      ? allLabs.filter((lab) => rafts.some((one) => plays(one, lab)))
+      : selected;
   return { labs, rafts };
 }
 
@@ -229,7 +236,7 @@ function refuseServices(labs: readonly Lab[], option: string): void {
 
 /** Prints the verdict of the specification on each mutant. Returns whether it explains all of them. */
 async function explainAll(results: readonly MutationResult[]): Promise<boolean> {
-  const { labs } = await import('../../labs/index.ts');
+  const { allRaftLabs: labs } = await import('../mutants/labs.ts');
   const { loadSpecification } = await import('../formal/conformance/spec-source.ts');
   const { specVerdict, verdictLine, verdictSummary } = await import('../mutants/spec-verdict.ts');
   const spec = await loadSpecification();

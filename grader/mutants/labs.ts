@@ -1,8 +1,11 @@
 /** The labs in which mutants and variants are played. */
 import { labs } from '../../labs/index.ts';
 import { allLabs } from '../../labs/optional.ts';
-import { hasFeature, type Lab, serviceLabs } from '../run/lab.ts';
+import { hasFeature, type Lab, raftLabs, serviceLabs } from '../run/lab.ts';
 import type { Mutant, TestedRaft, Variant } from './mutant.ts';
+
+/** Labs 2A to 2G. */
+export const allRaftLabs: readonly Lab[] = raftLabs(allLabs);
 
 const extendedLabs = allLabs.filter((lab) => hasFeature(lab, 'steady'));
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { labs } from '../../labs/index.ts';
 import { LONG_MS } from '../testing/exam.test-helper.ts';
 import { recordedKills } from './killers.ts';
+import { allRaftLabs as labs } from './labs.ts';
 import { mutants } from './mutants.ts';
 import { codeOf, isMisjudged, mutationTest } from './mutation-test.ts';
 import { testedRafts } from './tested-rafts.ts';

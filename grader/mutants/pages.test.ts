@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { labs } from '../../labs/index.ts';
 import { describeFailure } from '../grade/local/in-process.ts';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import { gradeScenario } from '../run/points.ts';
 import { failuresOf } from '../run/report/failures.ts';
 import { failureReport } from '../run/report/terminal.ts';
+import { allRaftLabs as labs } from './labs.ts';
 import { mutants } from './mutants.ts';
 import { pageOf, rowsOf, subjectWith } from './rafts.test-helper.ts';
 import { variants } from './variants.ts';

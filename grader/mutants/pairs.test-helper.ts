@@ -4,7 +4,7 @@ import { gradeLab } from '../run/points.ts';
 import { rules } from '../student/round/rules.ts';
 import { graderOf } from './cap.test-helper.ts';
 import { recordedKills } from './killers.ts';
-import { labOf } from './labs.ts';
+import { hasExtensions, labOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';
 import { mutants } from './mutants.ts';
 
@@ -27,9 +27,9 @@ export function paired(unsafe: Mutant, harmless: Mutant): Mutant {
   return { ...harmless, ...unsafe, edits: [...new Set([...unsafe.edits, ...harmless.edits])] };
 }
 
-/** Each of the 20 unsafe mutants that the fewest scenarios catch, with each harmless one that fails one of those. */
+/** Each of the 20 unsafe mutants of labs 2A to 2E with the fewest killers, with each harmless one that fails one of those. */
 export const pairs = mutants
-  .filter(isUnsafe)
+  .filter((mutant) => isUnsafe(mutant) && !hasExtensions(mutant))
   .sort((one, other) => killersOf(one).length - killersOf(other).length)
   .slice(0, 20)
   .flatMap((unsafe) =>

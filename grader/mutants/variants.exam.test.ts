@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { labs } from '../../labs/index.ts';
 import { share } from '../testing/exam.test-helper.ts';
+import { allRaftLabs as labs } from './labs.ts';
 import { mutationTest } from './mutation-test.ts';
 import { variants } from './variants.ts';
 

@@ -1,5 +1,5 @@
 /** All variants: correct Rafts that differ from the reference. No scenario may deduct points from them. */
-import { type Variant, variantsOf } from './mutant.ts';
+import { change, type Variant, variantsOf } from './mutant.ts';
 import { combined } from './right/combined.ts';
 import { elections } from './right/elections.ts';
 import { membership } from './right/membership.ts';
@@ -7,7 +7,19 @@ import { production } from './right/production.ts';
 import { replication } from './right/replication.ts';
 import { storage } from './right/storage.ts';
 
-const unchanged = variantsOf({ reference: { story: 'The unchanged reference.', edits: [] } });
+const unchanged = variantsOf({
+  reference: { story: 'The unchanged reference.', edits: [] },
+  extended: {
+    story: 'The reference with all its extensions, in labs 2A to 2E.',
+    edits: [
+      change.raft(
+        'export const raft: Raft = {',
+        "import { extend as layered } from './extensions/index.ts';\nexport const raft: Raft = layered({",
+      ),
+      change.raft('changeServers,\n};', 'changeServers,\n});'),
+    ],
+  },
+});
 
 /** These share no code with the reference, so they expose scenarios that rely on its habits. */
 const fromScratch = variantsOf({

@@ -51,6 +51,21 @@ export async function* compareGradings(own: string, other: string): AsyncGenerat
       `${name}: processor time of all processes, this clone / ${other}, the median`,
     );
   }
+  yield* compareLabs(own);
+}
+
+/** The optional labs of Raft should cost no more than lab 2E. */
+async function* compareLabs(clone: string): AsyncGenerator<string> {
+  const cost = async (lab: string): Promise<number> =>
+    (await gradeReference(clone, ['--lab', lab])).processor;
+  for (const lab of ['2F', '2G']) {
+    const ratios: number[] = [];
+    while (ratios.length < ROUNDS) ratios.push((await cost(lab)) / (await cost('2E')));
+    yield line(
+      median(ratios, (value) => value),
+      `processor time of lab ${lab} / lab 2E, the median`,
+    );
+  }
 }
 
 export function line(figure: number, what: string): string {
